@@ -83,9 +83,6 @@ export class Swarm {
     this.world = world;
     this.#preVote = preVote;
     world.watch({
-      event: ({ kind }) => {
-        if (kind === 'fault') this.#changes += 1;
-      },
       note: (_host, note) => {
         if (isChange(note)) this.#changes += 1;
         if (note.kind === 'answer' && !this.#unwanted.delete(note.command))
@@ -161,7 +158,7 @@ export class Swarm {
 
   /** Counts up whenever an engine might begin to tell something else of the swarm. Whoever looks again and again need not while it stays. */
   get changes(): number {
-    return this.#changes;
+    return this.#changes + this.world.struck;
   }
 
   // Doing.
@@ -441,10 +438,12 @@ export class Swarm {
 
   /** The managers that run, by host, in the order in which their machines were added. */
   managers(): readonly (readonly [host: string, manager: ManagerState])[] {
-    return this.#machines.flatMap(({ name }) => {
+    const found: [string, ManagerState][] = [];
+    for (const { name } of this.#machines) {
       const manager = this.managerOf(name);
-      return manager === undefined ? [] : [[name, manager] as const];
-    });
+      if (manager !== undefined) found.push([name, manager]);
+    }
+    return found;
   }
 
   /** The host of the leader that was announced. If several managers believe that they lead, the one with the highest term counts. */

@@ -2,7 +2,7 @@
 // The world decides what happens with an event when its time comes.
 
 import type { Delivery, DeliveryKind, Intervention, SimEvent, WorldTypes } from './event.ts';
-import { EventQueue } from './queue.ts';
+import { byTurn, EventQueue } from './queue.ts';
 
 /** The plain data of an agenda. */
 export interface AgendaState<T extends WorldTypes> {
@@ -16,18 +16,27 @@ export interface AgendaState<T extends WorldTypes> {
 const manyCancelled = 1024;
 
 export class Agenda<T extends WorldTypes> {
-  readonly #queue = new EventQueue<SimEvent<T>>();
+  /** Most pending events are timers, and most handled ones are not. In a queue of their own the others need not pass them. */
+  readonly #timers = new EventQueue<SimEvent<T>>();
+  readonly #others = new EventQueue<SimEvent<T>>();
   /** Events that waited during a pause. They are due now, in this order, before everything in the queue. */
   readonly #resumed: Delivery<T>[] = [];
   readonly #cancelled = new Set<number>();
   #seq = 0;
 
   get size(): number {
-    return this.#queue.size + this.#resumed.length;
+    return this.#timers.size + this.#others.size + this.#resumed.length;
   }
 
   peek(): SimEvent<T> | undefined {
-    return this.#resumed[0] ?? this.#queue.peek();
+    return this.#resumed.length > 0 ? this.#resumed[0] : this.#nextQueue().peek();
+  }
+
+  #nextQueue(): EventQueue<SimEvent<T>> {
+    const other = this.#others.peek();
+    if (other === undefined) return this.#timers;
+    const timer = this.#timers.peek();
+    return timer !== undefined && byTurn(timer, other) < 0 ? this.#timers : this.#others;
   }
 
   /** Removes the event that `peek` returns. Returns true if it waited during a pause. */
@@ -36,7 +45,7 @@ export class Agenda<T extends WorldTypes> {
       this.#resumed.shift();
       return true;
     }
-    this.#queue.pop();
+    this.#nextQueue().pop();
     return false;
   }
 
@@ -51,12 +60,12 @@ export class Agenda<T extends WorldTypes> {
     body: T['body'],
   ): number {
     const seq = ++this.#seq;
-    this.#queue.push({ at, seq, cause, to, from, kind, epoch, body });
+    (kind === 'timer' ? this.#timers : this.#others).push({ at, seq, cause, to, from, kind, epoch, body });
     return seq;
   }
 
   addFault(at: number, body: Intervention<T>): void {
-    this.#queue.push({ at, seq: ++this.#seq, cause: 0, to: '', from: '', kind: 'fault', epoch: 0, body });
+    this.#others.push({ at, seq: ++this.#seq, cause: 0, to: '', from: '', kind: 'fault', epoch: 0, body });
   }
 
   /** Makes the events due `now` that waited during a pause. */
@@ -69,11 +78,11 @@ export class Agenda<T extends WorldTypes> {
 
   /** Moves the queued timers of a host. */
   moveTimers(host: string, move: (at: number) => number): void {
-    const events = this.#queue.inOrder();
+    const events = this.#timers.inOrder();
     for (const event of events) {
-      if (event.kind === 'timer' && event.to === host) event.at = move(event.at);
+      if (event.to === host) event.at = move(event.at);
     }
-    this.#queue.reset(events);
+    this.#timers.reset(events);
   }
 
   cancel(timerId: number): void {
@@ -89,14 +98,14 @@ export class Agenda<T extends WorldTypes> {
 
   /** The backlogs of paused hosts need not be searched: only the host itself can cancel its timers, and it is paused. */
   #forgetFired(): void {
-    const pending = new Set([...this.#queue.inOrder(), ...this.#resumed].map((event) => event.seq));
+    const pending = new Set([...this.#timers.inOrder(), ...this.#resumed].map((event) => event.seq));
     for (const timerId of this.#cancelled) if (!pending.has(timerId)) this.#cancelled.delete(timerId);
   }
 
   save(): AgendaState<T> {
     return {
       seq: this.#seq,
-      queue: this.#queue.inOrder(),
+      queue: [...this.#timers.inOrder(), ...this.#others.inOrder()].sort(byTurn),
       resumed: [...this.#resumed],
       cancelled: [...this.#cancelled],
     };
@@ -104,7 +113,8 @@ export class Agenda<T extends WorldTypes> {
 
   load(saved: AgendaState<T>): void {
     this.#seq = saved.seq;
-    this.#queue.reset(saved.queue);
+    this.#timers.reset(saved.queue.filter(({ kind }) => kind === 'timer'));
+    this.#others.reset(saved.queue.filter(({ kind }) => kind !== 'timer'));
     this.#resumed.push(...saved.resumed);
     for (const timerId of saved.cancelled) this.#cancelled.add(timerId);
   }

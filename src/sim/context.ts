@@ -5,6 +5,7 @@ import { readClock } from './clock.ts';
 import { type DiskFile, fileNames, readFile } from './disk.ts';
 import type { SimEvent, WorldTypes } from './event.ts';
 import type { Host } from './host.ts';
+import type { Site } from './sites.ts';
 
 /** The world as the program of one host sees it. It is valid only during the call to which it is passed. */
 export interface Context<T extends WorldTypes> {
@@ -71,9 +72,7 @@ export interface Program<T extends WorldTypes> {
 
 /** The part of a world that a context uses. */
 export interface Hands<T extends WorldTypes> {
-  readonly now: number;
-  readonly watched: boolean;
-  send(host: Host<T>, to: string, cause: number, body: T['body']): void;
+  send(site: Site<T>, to: string, cause: number, body: T['body']): void;
   later(host: Host<T>, delay: number, cause: number, body: T['body']): number;
   cancel(timerId: number): void;
   sync(host: Host<T>, cause: number, body: T['body']): void;
@@ -85,16 +84,19 @@ export interface Hands<T extends WorldTypes> {
 /** The context of a world. There is only one, and it always refers to the host whose event is being handled. */
 export class WorldContext<T extends WorldTypes> implements Context<T> {
   readonly #world: Hands<T>;
-  #current: Host<T> | undefined;
+  #current: Site<T> | undefined;
   #cause = 0;
+  #now = 0;
   from = '';
+  watched = false;
 
   constructor(world: Hands<T>) {
     this.#world = world;
   }
 
-  enter(host: Host<T>, event: SimEvent<T>): void {
-    this.#current = host;
+  enter(site: Site<T>, event: SimEvent<T>): void {
+    this.#current = site;
+    this.#now = event.at;
     this.#cause = event.seq;
     this.from = event.from;
   }
@@ -103,9 +105,13 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
     this.#current = undefined;
   }
 
-  get #host(): Host<T> {
+  get #site(): Site<T> {
     assert(this.#current !== undefined, 'a context is used only while an event is handled');
     return this.#current;
+  }
+
+  get #host(): Host<T> {
+    return this.#site.host;
   }
 
   get host(): string {
@@ -117,11 +123,11 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
   }
 
   now(): number {
-    return readClock(this.#host.clock, this.#world.now);
+    return readClock(this.#host.clock, this.#now);
   }
 
   send(to: string, body: T['body']): void {
-    this.#world.send(this.#host, to, this.#cause, body);
+    this.#world.send(this.#site, to, this.#cause, body);
   }
 
   later(delay: number, body: T['body']): number {
@@ -154,10 +160,6 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
 
   files(): readonly string[] {
     return fileNames(this.#host.disk);
-  }
-
-  get watched(): boolean {
-    return this.#world.watched;
   }
 
   note(note: T['note']): void {

@@ -64,7 +64,7 @@ export class Digest {
       if (depth > 0) for (const key in data) this.mixData(data[key], depth - 1);
     } else if (Array.isArray(data)) {
       this.#mixWord(marks.list + data.length);
-      if (depth > 0) for (const item of data) this.mixData(item, depth - 1);
+      if (depth > 0) for (let i = 0; i < data.length; i++) this.mixData(data[i], depth - 1);
     } else if (data instanceof Map) {
       this.#mixWord(marks.map + data.size);
       if (depth > 0) {

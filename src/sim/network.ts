@@ -37,12 +37,10 @@ export class Link {
   readonly state: LinkState;
   readonly #streams: Streams;
   /** Those that it has drawn from. Finding one by its name costs more than the draw. */
-  readonly #own: { [Name in Chance]: Stream | undefined } = {
-    latency: undefined,
-    loss: undefined,
-    duplicate: undefined,
-    reorder: undefined,
-  };
+  #latency: Stream | undefined;
+  #loss: Stream | undefined;
+  #duplicate: Stream | undefined;
+  #reorder: Stream | undefined;
 
   constructor(state: LinkState, streams: Streams) {
     this.state = state;
@@ -50,8 +48,24 @@ export class Link {
   }
 
   #draw(what: Chance, bound: number): number {
-    this.#own[what] ??= this.#streams.stream(`${what}/${this.state.from}/${this.state.to}`);
-    return this.#own[what].draw(bound);
+    switch (what) {
+      case 'latency':
+        this.#latency ??= this.#stream(what);
+        return this.#latency.draw(bound);
+      case 'loss':
+        this.#loss ??= this.#stream(what);
+        return this.#loss.draw(bound);
+      case 'duplicate':
+        this.#duplicate ??= this.#stream(what);
+        return this.#duplicate.draw(bound);
+      case 'reorder':
+        this.#reorder ??= this.#stream(what);
+        return this.#reorder.draw(bound);
+    }
+  }
+
+  #stream(what: Chance): Stream {
+    return this.#streams.stream(`${what}/${this.state.from}/${this.state.to}`);
   }
 
   #happens(ratio: Ratio, what: Chance): boolean {

@@ -5,6 +5,11 @@ interface Timed {
   readonly seq: number;
 }
 
+/** Negative if `one` is handled before `other`. */
+export function byTurn(one: Timed, other: Timed): number {
+  return one.at - other.at || one.seq - other.seq;
+}
+
 /** Pending events in total order: earlier `at` first, then lower `seq`. An event's `at` must not change while it is pending. */
 export class EventQueue<E extends Timed> {
   readonly #heap: E[] = [];
@@ -16,7 +21,7 @@ export class EventQueue<E extends Timed> {
   }
 
   peek(): E | undefined {
-    return this.#heap[0];
+    return this.#heap.length > 0 ? this.#heap[0] : undefined;
   }
 
   push(event: E): void {
@@ -79,7 +84,7 @@ export class EventQueue<E extends Timed> {
 
   /** All pending events in the order in which they will be taken out. */
   inOrder(): E[] {
-    return this.#heap.toSorted((a, b) => a.at - b.at || a.seq - b.seq);
+    return this.#heap.toSorted(byTurn);
   }
 
   /** Replaces the contents. */

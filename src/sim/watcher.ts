@@ -6,12 +6,30 @@ import type { SimEvent, WorldTypes } from './event.ts';
 export interface Watcher<T extends WorldTypes> {
   /** Before an event is handled. */
   event?(event: SimEvent<T>): void;
-  /** After an event was handled, when the world shows its effects. Not called if handling the event stopped the run with an error. */
-  handled?(event: SimEvent<T>): void;
+  /**
+   * After an event was handled, when the world shows its effects. Not called if handling the event stopped the run with an error.
+   * @param state the memory of the event's host; undefined for a fault
+   */
+  handled?(event: SimEvent<T>, state: T['state'] | undefined): void;
   /** A note that a host made while event `cause` was handled. */
   note?(host: string, note: T['note'], cause: number): void;
   /** A message that a host sent, even if it is lost later. @param due when it arrives; undefined if it is lost on the way */
   sent?(from: string, to: string, body: T['body'], due: number | undefined): void;
   /** A number in [0, bound) that a program drew while event `cause` was handled. */
   draw?(stream: string, bound: number, drawn: number, cause: number): void;
+}
+
+/** The watchers of a world by what they look at, so that an event passes none in vain. */
+export class Watchers<T extends WorldTypes> {
+  readonly event: Watcher<T>[] = [];
+  readonly handled: Watcher<T>[] = [];
+  readonly note: Watcher<T>[] = [];
+  readonly sent: Watcher<T>[] = [];
+  readonly draw: Watcher<T>[] = [];
+
+  add(watcher: Watcher<T>): void {
+    for (const hook of ['event', 'handled', 'note', 'sent', 'draw'] as const) {
+      if (watcher[hook] !== undefined) this[hook].push(watcher);
+    }
+  }
 }

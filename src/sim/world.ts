@@ -3,7 +3,7 @@
 // exactly as if it had never been interrupted.
 
 import { Agenda } from './agenda.ts';
-import { assert, unreachable } from './assert.ts';
+import { assert } from './assert.ts';
 import { worldTime } from './clock.ts';
 import { type Hands, type Program, WorldContext } from './context.ts';
 import { Digest, hashText } from './digest.ts';
@@ -22,7 +22,8 @@ import {
   type SavedWorld,
   type WorldParts,
 } from './saved.ts';
-import type { Watcher } from './watcher.ts';
+import { epochOf, type Route, type Site, Sites } from './sites.ts';
+import { type Watcher, Watchers } from './watcher.ts';
 
 export { WorldError } from './history.ts';
 export type { SavedWorld } from './saved.ts';
@@ -32,16 +33,19 @@ export type { Watcher } from './watcher.ts';
 const bodyDepth = 2;
 const faultDepth = 8;
 
+/** Stands in the digest for the recipient of a fault, which has none. */
+const nobody = hashText('');
+
 export class World<T extends WorldTypes> {
   readonly seed: string;
   readonly #program: Program<T>;
   readonly #hosts = new Map<string, Host<T>>();
   readonly #agenda = new Agenda<T>();
-  readonly #nameHashes = new Map<string, number>();
   readonly #digest = new Digest();
   readonly #streams: Streams;
   readonly #network: Network;
-  readonly #watchers: Watcher<T>[] = [];
+  readonly #sites: Sites<T>;
+  readonly #watchers = new Watchers<T>();
   readonly #journal: JournalEntry<T>[] = [];
   readonly #context: WorldContext<T>;
   readonly #ground: Ground<T>;
@@ -49,12 +53,14 @@ export class World<T extends WorldTypes> {
   #origin: SavedWorld<T> | undefined;
   #now = 0;
   #handled = 0;
+  #struck = 0;
 
   constructor(program: Program<T>, seed: string) {
     this.#program = program;
     this.seed = seed;
     this.#streams = new Streams(seed, (drawn) => this.#digest.mix(drawn));
     this.#network = new Network(this.#streams);
+    this.#sites = new Sites(this.#hosts, this.#network);
     this.#context = new WorldContext<T>(this.#hands());
     this.#ground = this.#makeGround();
   }
@@ -72,6 +78,11 @@ export class World<T extends WorldTypes> {
   /** How many events have been handled. */
   get handled(): number {
     return this.#handled;
+  }
+
+  /** How many interventions have been applied since the world was made, loaded or forked. */
+  get struck(): number {
+    return this.#struck;
   }
 
   /** How many events are pending, including those that will be dropped. */
@@ -140,7 +151,8 @@ export class World<T extends WorldTypes> {
   }
 
   watch(watcher: Watcher<T>): void {
-    this.#watchers.push(watcher);
+    this.#watchers.add(watcher);
+    this.#context.watched = true;
   }
 
   /** Gives the world an input now. It happens after everything that is already due. */
@@ -184,22 +196,26 @@ export class World<T extends WorldTypes> {
   }
 
   #strike(event: FaultEvent<T>): void {
-    this.#begin(event);
+    this.#struck += 1;
+    this.#begin(event, nobody, nobody);
     try {
       applyFault(this.#ground, event);
     } catch (error) {
       throw this.#history.explain(error, event);
     }
-    this.#end(event);
+    this.#end(event, undefined);
   }
 
   /** Hands `event` to its host. If the host has restarted or the link was cut since, the event is dropped without a trace. */
   #deliver(event: Delivery<T>, waited: boolean): boolean {
-    const host = this.#hosts.get(event.to);
-    if (host === undefined || !host.up) return false;
+    const site = this.#sites.find(event.to);
+    if (site === undefined || !site.host.up) return false;
+    const { host } = site;
     if (event.kind === 'timer' && this.#agenda.takeCancelled(event.seq)) return false;
+    const isRemote = event.kind === 'message' && event.from !== event.to;
+    const route = isRemote ? this.#sites.incoming(site, event.from) : undefined;
     if (!waited) {
-      if (!this.#alive(event, host)) return false;
+      if (!this.#alive(event, host, route)) return false;
       if (event.kind === 'sync') endSync(host.disk);
       if (host.paused) {
         // The message has arrived, or the sync has ended. From now on only a crash of the host or a cancel can remove the event.
@@ -207,58 +223,44 @@ export class World<T extends WorldTypes> {
         return false;
       }
     }
-    this.#begin(event);
-    this.#context.enter(host, event);
+    this.#begin(event, site.nameHash, (route?.from ?? site).nameHash);
+    this.#context.enter(site, event);
     try {
       this.#program.handle(this.#context, host.state, event.body);
     } catch (error) {
       throw this.#history.explain(error, event);
     }
-    this.#end(event);
+    this.#end(event, host.state);
     return true;
   }
 
-  #alive(event: Delivery<T>, host: Host<T>): boolean {
-    switch (event.kind) {
-      case 'timer':
-      case 'sync':
-        return event.epoch === host.boots;
-      case 'message':
-        if (event.from === event.to) return event.epoch === host.boots;
-        return event.epoch === this.#epochOf(event.from, host) && !this.#isDropped(event.body, host);
-      case 'command':
-        return true;
-      default:
-        return unreachable(event.kind);
-    }
+  /** @param route of a message from another host */
+  #alive(event: Delivery<T>, host: Host<T>, route: Route<T> | undefined): boolean {
+    if (route === undefined) return event.kind === 'command' || event.epoch === host.boots;
+    return event.epoch === epochOf(route) && !this.#isDropped(event.body, host);
   }
 
   #isDropped(body: T['body'], { closed }: Host<T>): boolean {
     return closed.size > 0 && closed.has(this.#program.portOf?.(body) ?? '');
   }
 
-  /** Both numbers only grow. So an equal sum means that the host has not booted again and the link was not cut. */
-  #epochOf(from: string, host: Host<T>): number {
-    return host.boots + this.#network.link(from, host.name).state.cuts;
-  }
-
-  #begin(event: SimEvent<T>): void {
+  #begin(event: SimEvent<T>, toHash: number, fromHash: number): void {
     assert(event.at === this.#now, 'time runs from event to event');
     const digest = this.#digest;
     digest.mix(event.at);
     digest.mix(event.seq);
     digest.mix(event.cause);
-    digest.mix(this.#nameHash(event.to));
-    if (event.from !== '') digest.mix(this.#nameHash(event.from));
+    digest.mix(toHash);
+    if (event.kind === 'message') digest.mix(fromHash);
     digest.mixData(event.body, event.kind === 'fault' ? faultDepth : bodyDepth);
     this.#history.add(event);
     this.#handled += 1;
-    for (const watcher of this.#watchers) watcher.event?.(event);
+    for (const watcher of this.#watchers.event) watcher.event?.(event);
   }
 
-  #end(event: SimEvent<T>): void {
+  #end(event: SimEvent<T>, state: T['state'] | undefined): void {
     this.#context.leave();
-    for (const watcher of this.#watchers) watcher.handled?.(event);
+    for (const watcher of this.#watchers.handled) watcher.handled?.(event, state);
   }
 
   /** The part of this world that faults can change. */
@@ -276,77 +278,66 @@ export class World<T extends WorldTypes> {
     };
   }
 
-  #nameHash(name: string): number {
-    let hash = this.#nameHashes.get(name);
-    if (hash === undefined) {
-      hash = hashText(name);
-      this.#nameHashes.set(name, hash);
-    }
-    return hash;
+  #site(name: string): Site<T> {
+    const site = this.#sites.find(name);
+    if (site === undefined) throw new Error(`there is no host ${name}`);
+    return site;
   }
 
   #host(name: string): Host<T> {
-    const host = this.#hosts.get(name);
-    if (host === undefined) throw new Error(`there is no host ${name}`);
-    return host;
+    return this.#site(name).host;
   }
 
   #boot(host: Host<T>, event: SimEvent<T>, kept?: T['kept']): void {
     host.up = true;
     host.paused = false;
     host.boots += 1;
-    this.#context.enter(host, event);
+    this.#context.enter(this.#site(host.name), event);
     host.state = this.#program.boot(this.#context, kept);
   }
 
   /** The part of this world that programs use through their context. */
   #hands(): Hands<T> {
-    const world = this;
     return {
-      get now() {
-        return world.#now;
-      },
-      get watched() {
-        return world.#watchers.length > 0;
-      },
-      send: (host, to, cause, body) => world.#send(host, to, cause, body),
-      later: (host, delay, cause, body) => world.#later(host, delay, cause, body),
-      cancel: (timerId) => world.#agenda.cancel(timerId),
-      sync: (host, cause, body) => world.#sync(host, cause, body),
-      draw: (stream, bound, cause) => world.#draw(stream, bound, cause),
-      mix: (value) => world.#digest.mix(value),
+      send: (site, to, cause, body) => this.#send(site, to, cause, body),
+      later: (host, delay, cause, body) => this.#later(host, delay, cause, body),
+      cancel: (timerId) => this.#agenda.cancel(timerId),
+      sync: (host, cause, body) => this.#sync(host, cause, body),
+      draw: (stream, bound, cause) => this.#draw(stream, bound, cause),
+      mix: (value) => this.#digest.mix(value),
       tell: (host, note, cause) => {
-        for (const watcher of world.#watchers) watcher.note?.(host, note, cause);
+        for (const watcher of this.#watchers.note) watcher.note?.(host, note, cause);
       },
     };
   }
 
   #draw(stream: string, bound: number, cause: number): number {
     const drawn = this.#streams.stream(stream).draw(bound);
-    for (const watcher of this.#watchers) watcher.draw?.(stream, bound, drawn, cause);
+    for (const watcher of this.#watchers.draw) watcher.draw?.(stream, bound, drawn, cause);
     return drawn;
   }
 
-  #send(host: Host<T>, to: string, cause: number, body: T['body']): void {
-    const due = this.#dispatch(host, to, cause, body);
-    for (const watcher of this.#watchers) watcher.sent?.(host.name, to, body, due);
+  #send(site: Site<T>, to: string, cause: number, body: T['body']): void {
+    const due = this.#dispatch(site, to, cause, body);
+    for (const watcher of this.#watchers.sent) watcher.sent?.(site.host.name, to, body, due);
   }
 
   /** Puts a message on its way. @returns when it arrives; undefined if it is lost */
-  #dispatch(host: Host<T>, to: string, cause: number, body: T['body']): number | undefined {
+  #dispatch(site: Site<T>, to: string, cause: number, body: T['body']): number | undefined {
+    const { host } = site;
     const from = host.name;
     if (to === from) {
       this.#agenda.add(this.#now, cause, to, from, 'message', host.boots, body);
       return this.#now;
     }
-    const target = this.#hosts.get(to);
-    if (target === undefined) return undefined;
-    const link = this.#network.link(from, to);
+    const route = this.#sites.outgoing(site, to);
+    if (route === undefined) return undefined;
+    const { link } = route;
     const { mtu } = link.state.settings;
     if (mtu !== undefined && (this.#program.packetOf?.(body) ?? 0) > mtu) return undefined;
     const at = link.arrival(this.#now);
     if (at === undefined) return undefined;
-    const epoch = target.boots + link.state.cuts;
+    const epoch = epochOf(route);
     this.#agenda.add(at, cause, to, from, 'message', epoch, body);
     const again = link.duplicate(this.#now);
     if (again !== undefined) this.#agenda.add(again, cause, to, from, 'message', epoch, body);

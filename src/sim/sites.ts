@@ -1,0 +1,68 @@
+// What the loop needs of a host at every event, kept together so that it looks up few names. Derived from hosts and links, never saved.
+
+import { hashText } from './digest.ts';
+import type { WorldTypes } from './event.ts';
+import type { Host } from './host.ts';
+import type { Link, Network } from './network.ts';
+
+export interface Site<T extends WorldTypes> {
+  readonly host: Host<T>;
+  /** Stands for the host in the digest. */
+  readonly nameHash: number;
+  /** By the name of the other host. */
+  readonly outgoing: Map<string, Route<T>>;
+  readonly incoming: Map<string, Route<T>>;
+}
+
+/** A link with both of its ends. */
+export interface Route<T extends WorldTypes> {
+  readonly from: Site<T>;
+  readonly to: Site<T>;
+  readonly link: Link;
+}
+
+/** Neither a host nor a link ever leaves its world, so nothing here gets out of date. */
+export class Sites<T extends WorldTypes> {
+  readonly #hosts: ReadonlyMap<string, Host<T>>;
+  readonly #network: Network;
+  readonly #sites = new Map<string, Site<T>>();
+
+  constructor(hosts: ReadonlyMap<string, Host<T>>, network: Network) {
+    this.#hosts = hosts;
+    this.#network = network;
+  }
+
+  /** Undefined if there is no such host. */
+  find(name: string): Site<T> | undefined {
+    return this.#sites.get(name) ?? this.#add(name);
+  }
+
+  outgoing(site: Site<T>, to: string): Route<T> | undefined {
+    return site.outgoing.get(to) ?? this.#connect(site, this.find(to));
+  }
+
+  incoming(site: Site<T>, from: string): Route<T> | undefined {
+    return site.incoming.get(from) ?? this.#connect(this.find(from), site);
+  }
+
+  #add(name: string): Site<T> | undefined {
+    const host = this.#hosts.get(name);
+    if (host === undefined) return undefined;
+    const site: Site<T> = { host, nameHash: hashText(name), outgoing: new Map(), incoming: new Map() };
+    this.#sites.set(name, site);
+    return site;
+  }
+
+  #connect(from: Site<T> | undefined, to: Site<T> | undefined): Route<T> | undefined {
+    if (from === undefined || to === undefined) return undefined;
+    const route = { from, to, link: this.#network.link(from.host.name, to.host.name) };
+    from.outgoing.set(to.host.name, route);
+    to.incoming.set(from.host.name, route);
+    return route;
+  }
+}
+
+/** Both numbers only grow. So an equal sum means that the recipient has not booted again and the link was not cut. */
+export function epochOf<T extends WorldTypes>({ to, link }: Route<T>): number {
+  return to.host.boots + link.state.cuts;
+}
