@@ -7,13 +7,21 @@ type Plain = Readonly<Record<string, unknown>>;
 
 /** Whether two values of plain data (no Maps or Sets) are equal. A member that is undefined counts as absent (R-O18). */
 export function equalData(a: unknown, b: unknown): boolean {
-  if (Object.is(a, b)) return true;
+  if (!isPlain(a) || !isPlain(b)) return Object.is(a, b);
+  if (a === b) return true;
   if (Array.isArray(a)) {
     return Array.isArray(b) && a.length === b.length && a.every((item, index) => equalData(item, b[index]));
   }
-  if (!isPlain(a) || !isPlain(b) || Array.isArray(b)) return false;
-  for (const key of Object.keys(a)) if (!equalData(a[key], b[key])) return false;
-  return Object.keys(b).every((key) => b[key] === undefined || a[key] !== undefined);
+  if (Array.isArray(b)) return false;
+  let members = 0;
+  for (const key in a) {
+    const member = a[key];
+    if (member === undefined) continue;
+    if (!equalData(member, b[key])) return false;
+    members += 1;
+  }
+  for (const key in b) if (b[key] !== undefined) members -= 1;
+  return members === 0;
 }
 
 function isPlain(value: unknown): value is Plain {
@@ -22,5 +30,22 @@ function isPlain(value: unknown): value is Plain {
 
 /** Whether the two versions of a task are the same for an agent: they differ only in status or meta (R-R177, R-R180). */
 export function equalAssignments(a: Task, b: Task): boolean {
-  return equalData({ ...a, status: b.status, meta: b.meta }, b);
+  // Field by field, because every change of a task is asked about. A test checks that none is missing.
+  return (
+    a.desiredState === b.desiredState &&
+    a.id === b.id &&
+    a.serviceId === b.serviceId &&
+    a.slot === b.slot &&
+    a.nodeId === b.nodeId &&
+    a.specVersion === b.specVersion &&
+    a.jobIteration === b.jobIteration &&
+    equalData(a.annotations, b.annotations) &&
+    equalData(a.serviceAnnotations, b.serviceAnnotations) &&
+    equalData(a.spec, b.spec) &&
+    equalData(a.endpoint, b.endpoint) &&
+    equalData(a.networks, b.networks) &&
+    equalData(a.assignedGenericResources, b.assignedGenericResources) &&
+    equalData(a.volumes, b.volumes) &&
+    equalData(a.logDriver, b.logDriver)
+  );
 }

@@ -5,7 +5,7 @@ import { assert } from '../sim/assert.ts';
 import { lend } from './buckets.ts';
 import type { StoreEvent } from './event.ts';
 import { nameOf } from './shelf.ts';
-import { replace, type Store, shelf } from './tables.ts';
+import { conclude, replace, type Store, shelf } from './tables.ts';
 
 /**
  * Applies a committed entry as one transaction. Records are stored by reference, with the version and times that the writer gave them
@@ -21,6 +21,7 @@ export function apply(
   assert(version >= store.version, 'entries are applied in index order');
   store.version = version;
   const events: StoreEvent[] = [];
+  let isAsWritten = true;
   for (const action of actions) {
     const event = applyAction(store, action);
     if (event === undefined) {
@@ -28,7 +29,9 @@ export function apply(
       return [];
     }
     events.push(event);
+    isAsWritten &&= event === action;
   }
+  conclude(store, isAsWritten ? actions : events);
   return events;
 }
 

@@ -9,57 +9,80 @@ const laneSize = 2 ** 32;
 /** Hashes by object. Records and their parts are frozen and shared between replicas, so each is hashed once. */
 const remembered = new WeakMap<object, number>();
 
-/** There are few field names, and each occurs often. */
-const keyHashes = new Map<string, number>();
+/** A name of a field, with the content that it had last and the hash of both. Records that are written together agree in most fields. */
+interface Field {
+  readonly name: number;
+  content: unknown;
+  hash: number;
+}
+
+/** There are few names, and each occurs often. */
+const fields = new Map<string, Field>();
 
 /** Hashes a record. The order of an object's keys does not count; a key whose value is undefined is ignored. */
 export function hashRecord(record: object): number {
   const known = remembered.get(record);
   if (known !== undefined) return known;
-  const hash = hashFields(record, hashPart);
+  const hash = hashObject(record, true);
   remembered.set(record, hash);
   return hash;
 }
 
-/** Most parts of a record stay the same objects, so their hashes are remembered. `status` and `meta` are small and change often. */
-function hashPart(value: unknown, key: string): number {
-  if (typeof value !== 'object' || value === null || key === 'status' || key === 'meta')
-    return hashValue(value);
-  if (Array.isArray(value) ? value.length === 0 : !Object.isFrozen(value)) return hashData(value);
-  const known = remembered.get(value);
-  if (known !== undefined) return known;
-  const hash = hashData(value);
-  remembered.set(value, hash);
+/** The same for a record that leaves its table. Logs keep it alive, and each remembered hash slows the collection of garbage. */
+export function hashOldRecord(record: object): number {
+  const hash = hashRecord(record);
+  remembered.delete(record);
   return hash;
 }
 
-/** Hashes plain data without Maps and Sets, and remembers nothing. */
-export function hashData(value: object): number {
-  if (Array.isArray(value)) {
-    let hash = mix(1, value.length);
-    for (const element of value) hash = mix(hash, hashValue(element));
-    return hash;
-  }
-  return hashFields(value, hashContent);
+/** The share of one field in the hash of an object. */
+export function hashField(key: string, content: unknown): number {
+  return mix(fieldOf(key).name, hashValue(content));
 }
 
-/** Objects that contain a record, as log entries do, contain it under the name `record`. */
-function hashContent(value: unknown, key: string): number {
-  return key === 'record' && typeof value === 'object' && value !== null
-    ? hashRecord(value)
-    : hashValue(value);
+/** The hash of an object, from the sum of its fields' shares. */
+export function hashOfFields(sum: number): number {
+  return mix(2, sum);
 }
 
-function hashFields<Data extends object>(
-  value: Data,
-  hashField: (content: unknown, key: string) => number,
-): number {
-  let hash = 0;
+function hashObject<Data extends object>(value: Data, isRecord: boolean): number {
+  let sum = 0;
   for (const key in value) {
     const content: unknown = value[key];
-    if (content !== undefined) hash = addHash(hash, mix(hashKey(key), hashField(content, key)));
+    if (content === undefined) continue;
+    const field = fieldOf(key);
+    if (content !== field.content)
+      hashContent(field, content, isRecord && key !== 'status' && key !== 'meta');
+    sum = addHash(sum, field.hash);
   }
-  return mix(2, hash);
+  return hashOfFields(sum);
+}
+
+/** @param lasts whether the content mostly stays the same object from one version of its record to the next */
+function hashContent(field: Field, content: unknown, lasts: boolean): void {
+  const isObject = typeof content === 'object' && content !== null;
+  const part = isObject && lasts ? hashPart(content) : undefined;
+  field.hash = mix(field.name, part ?? hashValue(content));
+  field.content = isObject && part === undefined ? undefined : content;
+}
+
+/** Undefined for a part that may still change, or that is not worth remembering. */
+function hashPart(part: object): number | undefined {
+  if (Array.isArray(part) && part.length === 0) return undefined;
+  let hash = remembered.get(part);
+  if (hash === undefined && Object.isFrozen(part)) {
+    hash = hashData(part);
+    remembered.set(part, hash);
+  }
+  return hash;
+}
+
+/** Hashes plain data without Maps and Sets. */
+function hashData(value: object): number {
+  if (!Array.isArray(value)) return hashObject(value, false);
+  let hash = mix(1, value.length);
+  for (const element of value) hash = mix(hash, hashValue(element));
+  return hash;
 }
 
 /** A table's hash is the sum of its records' hashes, so it can follow each change and does not depend on the order. */
@@ -94,12 +117,13 @@ function hashNumber(value: number): number {
   return mix(value < 0 ? 7 : 3, mix(size >>> 0, Math.floor(size / laneSize)));
 }
 
-function hashKey(key: string): number {
-  const known = keyHashes.get(key);
-  if (known !== undefined) return known;
-  const hash = hashString(key);
-  keyHashes.set(key, hash);
-  return hash;
+function fieldOf(key: string): Field {
+  let field = fields.get(key);
+  if (field === undefined) {
+    field = { name: hashString(key), content: undefined, hash: 0 };
+    fields.set(key, field);
+  }
+  return field;
 }
 
 function hashString(value: string): number {

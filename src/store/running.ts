@@ -94,7 +94,6 @@ export function begin(
   { version, now }: { readonly version: number; readonly now: number },
 ): RunningTransaction {
   const actions: StoreEvent[] = [];
-  let size = 0;
   const overlays: { [K in Kind]?: Overlay<Records[K]> } = {};
   let latestMeta: Meta | undefined;
 
@@ -170,17 +169,15 @@ export function begin(
     }
     log.push(action);
     actions.push(general[kind](action));
-    size += actionOverhead + (after === undefined ? 0 : estimateSize[kind](after));
+    tx.size += actionOverhead + (after === undefined ? 0 : estimateSize[kind](after));
+    tx.full = actions.length >= batchChanges || tx.size >= batchSize;
   }
 
-  return {
+  // No getters: V8 would build a slow object for each transaction.
+  const tx: RunningTransaction & { full: boolean; size: number } = {
     now,
-    get full() {
-      return actions.length >= batchChanges || size >= batchSize;
-    },
-    get size() {
-      return size;
-    },
+    full: false,
+    size: 0,
     get: find,
     list: (kind) => merge(shelf(store, kind).all, changesOf(kind)?.all),
     findByName,
@@ -239,6 +236,7 @@ export function begin(
 
     actions: () => actions,
   };
+  return tx;
 }
 
 /** The records of a bucket as the transaction sees them. */

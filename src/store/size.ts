@@ -16,14 +16,15 @@ export const estimateSize: { readonly [K in Kind]: (record: Records[K]) => numbe
   volume: sizeOfRecord,
 };
 
-/** Specs are the largest part of a record. They stay the same frozen objects while the rest changes. */
+/** Specs, and the descriptions of nodes, are the largest part of a record. They stay the same frozen objects while the rest changes. */
 const specSizes = new WeakMap<object, number>();
 
 function sizeOfRecord<R extends object>(record: R): number {
   let size = 0;
   for (const key in record) {
     const content: unknown = record[key];
-    if (typeof content === 'object' && content !== null && key === 'spec') size += sizeOfSpec(content);
+    if (typeof content === 'object' && content !== null && (key === 'spec' || key === 'description'))
+      size += sizeOfSpec(content);
     else size += sizeOfField(content);
   }
   return size;

@@ -3,7 +3,7 @@
 import { type Kind, kinds, type Records } from '../model/objects.ts';
 import { lend } from './buckets.ts';
 import type { StoreEvent } from './event.ts';
-import { reader, replace, type Store, shelf } from './tables.ts';
+import { conclude, reader, replace, type Store, shelf } from './tables.ts';
 
 /** The whole state at one applied index, with records in ascending ID order. Plain data; the store shares the records. */
 export interface StoreSnapshot {
@@ -39,6 +39,7 @@ export function snapshot(store: Store): StoreSnapshot {
 export function restore(store: Store, saved: StoreSnapshot): StoreEvent[] {
   const events = kinds.flatMap((kind) => restoreTable(store, kind, saved));
   store.version = saved.version;
+  conclude(store, events);
   return events;
 }
 

@@ -1,11 +1,11 @@
 // The committed cluster state of one manager: tables of records and the index of the last applied entry. Plain data that can be saved at
-// any moment. Everything else is derived (derived.ts) and recomputed when it is missing.
+// any moment. Everything else is derived (derived.ts, hashes.ts) and recomputed when it is missing.
 
 import type { Kind, Records } from '../model/objects.ts';
 import { type Bucket, lend } from './buckets.ts';
-import { type Derived, hashOf, noteChange, nothingDerived, shelfOf } from './derived.ts';
+import { type Derived, noteChange, nothingDerived, shelfOf } from './derived.ts';
 import type { StoreEvent } from './event.ts';
-import { hashData } from './hash.ts';
+import { type Hashes, hashesAfter, hashesOf } from './hashes.ts';
 import type { Reader } from './reader.ts';
 import { foldName, type Shelf } from './shelf.ts';
 
@@ -18,10 +18,11 @@ export interface Store {
 
 type DerivedTables = { readonly [K in Kind]: Derived<Records[K]> };
 
-/** The derived data of a store, and the hash of the whole store until something changes. */
+/** The derived data of a store. */
 interface Ledger {
   readonly tables: DerivedTables;
-  hash: number | undefined;
+  /** Undefined until they are first read. */
+  hashes: Hashes | undefined;
 }
 
 /** Only for stores that have been read; new and loaded ones have no entry. */
@@ -70,24 +71,8 @@ function makeReader(store: Store): Reader {
 /** One hash of the whole content: equal applied indexes must have equal hashes. */
 export function hashStore(store: Store): number {
   const ledger = ledgerOf(store);
-  ledger.hash ??= hashData(tableHashes(store));
-  return ledger.hash;
-}
-
-/** For each table the sum of its records' hashes. */
-export function tableHashes(store: Store): { readonly [K in Kind]: number } {
-  const { tables } = store;
-  const known = ledgerOf(store).tables;
-  return {
-    cluster: hashOf(tables.cluster, known.cluster),
-    config: hashOf(tables.config, known.config),
-    network: hashOf(tables.network, known.network),
-    node: hashOf(tables.node, known.node),
-    secret: hashOf(tables.secret, known.secret),
-    service: hashOf(tables.service, known.service),
-    task: hashOf(tables.task, known.task),
-    volume: hashOf(tables.volume, known.volume),
-  };
+  ledger.hashes ??= hashesOf(store.tables);
+  return ledger.hashes.whole;
 }
 
 /** The current buckets of a kind. */
@@ -108,7 +93,7 @@ function ledgerOf(store: Store): Ledger {
       task: nothingDerived<Records['task']>(),
       volume: nothingDerived<Records['volume']>(),
     };
-    known = { tables, hash: undefined };
+    known = { tables, hashes: undefined };
     ledgers.set(store, known);
   }
   return known;
@@ -121,7 +106,11 @@ export function replace<K extends Kind>(store: Store, event: StoreEvent<K>): voi
   if (event.action === 'remove') table.delete(id);
   else table.set(id, event.after);
   const known = ledgers.get(store);
-  if (known === undefined) return;
-  known.hash = undefined;
-  noteChange<Records[K]>(table, known.tables[kind], event);
+  if (known !== undefined) noteChange<Records[K]>(table, known.tables[kind], event);
+}
+
+/** Ends a transaction, whose events have all been applied by `replace`. */
+export function conclude(store: Store, events: readonly StoreEvent[]): void {
+  const known = ledgers.get(store);
+  if (known?.hashes !== undefined) known.hashes = hashesAfter(known.hashes, events);
 }

@@ -18,7 +18,6 @@ import {
   StoreError,
   snapshot,
 } from '../../src/store/store.ts';
-import { tableHashes } from '../../src/store/tables.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import { makeFile, makeNode, makeService, makeTask } from '../manager/fixtures.ts';
 
@@ -189,7 +188,7 @@ function reload(store: Store): Store {
 }
 
 function expectSame(one: Store, other: Store): void {
-  expect(tableHashes(one)).toEqual(tableHashes(other));
+  expect(hashStore(one)).toEqual(hashStore(other));
   expect(hashStore(one)).toBe(hashStore(other));
   expect(one.version).toBe(other.version);
   expect(answers(reader(one))).toEqual(answers(reader(other)));
@@ -271,11 +270,11 @@ test('the hash of a store is that of its content, however it came about', () => 
       const store = storeAfter(transactions);
       const copy = createStore();
       restore(copy, JSON.parse(JSON.stringify(snapshot(store))));
-      expect(tableHashes(copy)).toEqual(tableHashes(store));
+      expect(hashStore(copy)).toEqual(hashStore(store));
       const tx = begin(store, { version: store.version, now: 0 });
       for (const kind of kinds) for (const { id } of tx.list(kind)) tx.remove(kind, id);
       apply(store, tx.actions());
-      expect(tableHashes(store)).toEqual(tableHashes(createStore()));
+      expect(hashStore(store)).toEqual(hashStore(createStore()));
     }),
   );
 });

@@ -1,6 +1,7 @@
 // Transactions by rule: what they refuse, what they write, what is seen of them and when.
 
 import { describe, expect, test } from 'vitest';
+import { equalAssignments } from '../../src/model/equal.ts';
 import { makeLabels } from '../../src/model/labels.ts';
 import type { Service, Task } from '../../src/model/objects.ts';
 import { TaskState } from '../../src/model/state.ts';
@@ -266,6 +267,15 @@ describe('isolation (R-R200, R-R201)', () => {
     expect(tx.assign('task', 't1', { slot: 3 })).toMatchObject(others);
   });
 
+  test('every field of a task but its status and meta is part of its assignment (R-R177)', () => {
+    const task = begin(createStore(), { version: 0, now: 0 }).create('task', fullTask());
+    const ignored = Object.keys(task).filter((field) =>
+      equalAssignments(task, { ...task, [field]: 'other' }),
+    );
+    expect(ignored.sort()).toEqual(['meta', 'status']);
+    expect(equalAssignments(task, structuredClone(task))).toBe(true);
+  });
+
   test('what is assigned the value it has is no change, and nothing can be assigned to what is not there', () => {
     const store = storeWith((tx) => tx.create('task', makeTask({ id: 't1', nodeId: 'n1', slot: 3 })));
     const tx = begin(store, { version: 5, now: 9 });
@@ -468,4 +478,16 @@ describe('applying an entry (R-R19, R-R203)', () => {
     const store = withWeb();
     expect(() => apply(store, [], { version: 0 })).toThrow('index order');
   });
+});
+
+test('stores that differ keep hashes of their own when they apply the same entry', () => {
+  const tx = begin(createStore(), { version: 1, now: 0 });
+  tx.create('task', makeTask({ id: 't1' }));
+  for (const make of [createStore, withWeb, withWeb, createStore]) {
+    const [followed, unread] = [make(), make()];
+    const before = hashStore(followed);
+    for (const store of [followed, unread]) apply(store, tx.actions(), { version: 2 });
+    expect(hashStore(followed)).toBe(hashStore(unread));
+    expect(hashStore(followed)).not.toBe(before);
+  }
 });

@@ -1,0 +1,49 @@
+// The hash of a whole store, and how it follows the store's changes.
+
+import type { Kind, Records } from '../model/objects.ts';
+import { kinds } from '../model/objects.ts';
+import type { StoreEvent } from './event.ts';
+import { addHash, hashField, hashOfFields, hashOldRecord, hashRecord, subtractHash } from './hash.ts';
+
+export interface Hashes {
+  /** For each table, in the order of `kinds`, the sum of its records' hashes. So the order in which records came does not count. */
+  readonly tables: readonly number[];
+  /** The sum over the tables, each hashed with its name. */
+  readonly fields: number;
+  readonly whole: number;
+}
+
+/** All managers make the same changes to the same content, so the first one computes for the others. */
+const steps = new WeakMap<readonly StoreEvent[], { readonly from: number; readonly to: Hashes }>();
+
+export function hashesOf(content: { readonly [K in Kind]: ReadonlyMap<string, Records[K]> }): Hashes {
+  let fields = 0;
+  const tables = kinds.map((kind) => {
+    let sum = 0;
+    for (const record of content[kind].values()) sum = addHash(sum, hashRecord(record));
+    fields = addHash(fields, hashField(kind, sum));
+    return sum;
+  });
+  return { tables, fields, whole: hashOfFields(fields) };
+}
+
+export function hashesAfter(before: Hashes, events: readonly StoreEvent[]): Hashes {
+  const known = steps.get(events);
+  if (known?.from === before.whole) return known.to;
+  let { fields } = before;
+  const tables = before.tables.slice();
+  for (const event of events) {
+    const at = kinds.indexOf(event.kind);
+    let sum = tables[at] ?? 0;
+    if (event.action !== 'create') sum = subtractHash(sum, hashOldRecord(event.before));
+    if (event.action !== 'remove') sum = addHash(sum, hashRecord(event.after));
+    tables[at] = sum;
+  }
+  for (const [at, kind] of kinds.entries()) {
+    if (tables[at] === before.tables[at]) continue;
+    fields = addHash(subtractHash(fields, hashField(kind, before.tables[at])), hashField(kind, tables[at]));
+  }
+  const to = { tables, fields, whole: hashOfFields(fields) };
+  steps.set(events, { from: before.whole, to });
+  return to;
+}
