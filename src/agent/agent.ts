@@ -7,6 +7,7 @@ import { pullEnded, pullSilent, pullStarted } from './images.ts';
 import { tellFollowers } from './logs.ts';
 import { passOn } from './network/gossip.ts';
 import { containersChanged, networkMoment } from './network/network.ts';
+import { closeEnded } from './network/serve.ts';
 import { createNetworkState } from './network/state.ts';
 import { containerMoment, killContainer } from './program.ts';
 import { learnManagers } from './remotes.ts';
@@ -131,7 +132,11 @@ export function handleAgent(context: AgentContext, state: AgentState, event: Age
       containerMoment(context, container, event.what);
       tellFollowers(context, state, container);
       containerChanged(context, state, container);
-      break;
+      if (container.networked) break;
+      // No other node knows of this container, which spares a look at all containers for each of them.
+      closeEnded(context, state);
+      sendReports(context, state);
+      return;
     }
     case 'agent.volume':
       if (volumeMoment(context, state, event.volumeId)) volumesChanged(context, state);

@@ -10,6 +10,7 @@ import type { PortConfig } from '../model/spec.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { expandContainerSpec } from '../model/template.ts';
 import { assert } from '../sim/assert.ts';
+import { numberOnBridge } from './bridge.ts';
 import {
   type Container,
   createContainer,
@@ -291,7 +292,8 @@ function exitError(container: Container): string {
 }
 
 /** Why a container cannot be created from the task's spec; undefined when it can. */
-function wrongSpec(context: AgentContext, { spec: { container }, ...task }: Task): string | undefined {
+function wrongSpec(context: AgentContext, task: Task): string | undefined {
+  const { container } = task.spec;
   const mount = wrongMount(container.mounts);
   if (mount !== undefined) return mount;
   try {
@@ -361,30 +363,6 @@ function bindPorts(state: AgentState, task: Task): readonly PortConfig[] {
     }
     return { ...port, publishedPort };
   });
-}
-
-/**
- * The lowest number that no container has on the same network of the machine. Number 1 is its gateway, and on `docker_gwbridge` the routing mesh
- * has number 2.
- */
-function numberOnBridge(state: AgentState, task: Task): number | undefined {
-  const bridge = bridgeOf(task);
-  if (bridge === undefined) return undefined;
-  const taken = new Set<number | undefined>();
-  for (const { phase, bridgeNumber, taskId } of state.containers.values()) {
-    if (phase !== 'starting' && phase !== 'running') continue;
-    const other = state.tasks.get(taskId)?.task;
-    if (other !== undefined && bridgeOf(other) === bridge) taken.add(bridgeNumber);
-  }
-  let number = bridge === 'bridge' ? 2 : 3;
-  while (taken.has(number)) number += 1;
-  return number;
-}
-
-/** The network of the machine by which a container reaches the outside: tasks without a network are on `bridge`, those on overlay networks on `docker_gwbridge` too. */
-function bridgeOf({ networks }: Task): 'bridge' | 'docker_gwbridge' | undefined {
-  if (networks.length === 0 || networks.some(({ name }) => name === 'bridge')) return 'bridge';
-  return networks.some(({ name }) => name === 'host' || name === 'none') ? undefined : 'docker_gwbridge';
 }
 
 /** The key of a task on the disk. */

@@ -1,6 +1,7 @@
 // The container of a task as `docker inspect` and `docker ps` show it. The right values come from moby 28.2.2, from the files that the tests name.
 
 import { describe, expect, test } from 'vitest';
+import { numberOnBridge } from '../../src/agent/bridge.ts';
 import type * as api from '../../src/engine/api.ts';
 import { Bench, refusal } from './drive.ts';
 
@@ -151,6 +152,15 @@ describe('networks', () => {
     expect(ended.NetworkSettings).toMatchObject({ IPAddress: '', SandboxID: '', Ports: {} });
     bench.swarm.advance(20 * second);
     expect(onBridge().sort()).toEqual(['172.17.0.2/16', '172.17.0.3/16']);
+  });
+
+  // daemon/start.go (Cleanup): the addresses of a container are released when it has exited.
+  test('a container keeps its address while it stops, even if its task is gone', () => {
+    const bench = Bench.assembled(1, 0);
+    details(bench, service({}));
+    const agent = bench.swarm.memoryOf('manager1')?.agent;
+    const [local] = agent?.tasks.values() ?? [];
+    expect(agent && local && numberOnBridge({ ...agent, tasks: new Map() }, local.task)).toBe(3);
   });
 
   test('on the network `host` it has the name of the machine', () => {
