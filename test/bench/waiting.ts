@@ -11,34 +11,42 @@ const many = 10_000;
 const growthBudget = 11;
 /** What waits in vain costs at most so many times what an idle swarm costs. */
 const vainBudget = 1.5;
-const rounds = 5;
+const warmUp = 2;
+const rounds = 9;
 /** Whoever waits longer than this is stopped. */
 const hours = '2h';
 
 export async function benchWaiting(): Promise<BenchRow[]> {
   const deploy = (replicas: number) =>
-    least(1, (lab, begin) => {
+    timed(1, (lab, begin) => {
       lab.service.create('web', { image: 'nginx', replicas });
       begin();
       lab.untilConverged('web', '1h');
     });
-  // The first runs warm up the virtual machine.
-  deploy(few);
-  const growth = deploy(many) / deploy(few);
+  // As many tasks on both sides: one short run may fall between two collections of garbage, which a long one cannot.
+  const repeats = many / few;
+  const growth = compare(
+    () => deploy(many),
+    () => Array.from({ length: repeats }, () => deploy(few)).reduce((sum, time) => sum + time) / repeats,
+  );
 
   const create = 'service create --name web --constraint node.labels.ssd==yes';
-  const idle = least(3, (lab, begin) => {
-    begin();
-    lab.docker(`${create} --detach nginx`);
-    lab.wait(hours);
-  });
-  const vain = least(3, (lab, begin) => {
-    begin();
-    lab.docker(`${create} nginx`);
-  });
+  const vain = compare(
+    () =>
+      timed(3, (lab, begin) => {
+        begin();
+        lab.docker(`${create} nginx`);
+      }),
+    () =>
+      timed(3, (lab, begin) => {
+        begin();
+        lab.docker(`${create} --detach nginx`);
+        lab.wait(hours);
+      }),
+  );
   return [
     row(`waiting: until ${many} tasks run, beside ${few}`, growth, growthBudget),
-    row('waiting: a docker command for two hours in vain, beside an idle swarm', vain / idle, vainBudget),
+    row('waiting: a docker command for two hours in vain, beside an idle swarm', vain, vainBudget),
   ];
 }
 
@@ -47,21 +55,24 @@ function row(name: string, ratio: number, budget: number): BenchRow {
   return { name, figure: '-', ratio: `${text} times`, budget: `at most ${budget}`, met: ratio <= budget };
 }
 
-/** The least processor time of several runs, from where the script says that it begins. */
-function least(managers: number, script: (lab: Lab, begin: () => void) => void): number {
-  const times = Array.from({ length: rounds }, () => {
-    let begun = process.cpuUsage();
-    const begin = () => {
-      begun = process.cpuUsage();
-    };
-    const cluster = { managers, workers: 20 };
-    const limits = { time: hours, events: Number.MAX_SAFE_INTEGER };
-    const { failure } = runScenario(
-      { title: 'waiting', cluster, limits, script: (lab) => script(lab, begin) },
-      { seed: '1' },
-    );
-    if (failure !== undefined && !failure.includes('all its virtual time')) throw new Error(failure);
-    return process.cpuUsage(begun).user;
-  });
-  return Math.min(...times);
+/** The median of the ratios of two times. They are taken in turn, so that a busy machine slows both. */
+function compare(measured: () => number, reference: () => number): number {
+  const ratios = Array.from({ length: warmUp + rounds }, () => measured() / reference()).slice(warmUp);
+  return ratios.sort((a, b) => a - b)[(rounds - 1) / 2] ?? Number.NaN;
+}
+
+/** The processor time of a run, from where the script says that it begins. */
+function timed(managers: number, script: (lab: Lab, begin: () => void) => void): number {
+  let begun = process.cpuUsage();
+  const begin = () => {
+    begun = process.cpuUsage();
+  };
+  const cluster = { managers, workers: 20 };
+  const limits = { time: hours, events: Number.MAX_SAFE_INTEGER };
+  const { failure } = runScenario(
+    { title: 'waiting', cluster, limits, script: (lab) => script(lab, begin) },
+    { seed: '1' },
+  );
+  if (failure !== undefined && !failure.includes('all its virtual time')) throw new Error(failure);
+  return process.cpuUsage(begun).user;
 }
