@@ -23,9 +23,17 @@ export const addressesAreOnRecord: Invariant = {
       /** Addresses of networks that are gone are nobody's. */
       const isThere = ({ networkId }: { readonly networkId: string }): boolean =>
         allocator.networks.get(networkId)?.space !== undefined;
-      const addressesOf = (held: readonly HeldAddress[] = []) => held.filter(isThere).map(({ addr }) => addr);
-      const attachedTo = (attachments: readonly NetworkAttachment[] = []) =>
-        attachments.filter(isThere).map(({ addresses: [addr = ''] }) => addr);
+      // Loops, because V8 is slow to filter the frozen lists of records.
+      function addressesOf(held: readonly HeldAddress[] = []): string[] {
+        const found: string[] = [];
+        for (const each of held) if (isThere(each)) found.push(each.addr);
+        return found;
+      }
+      function attachedTo(attachments: readonly NetworkAttachment[] = []): string[] {
+        const found: string[] = [];
+        for (const each of attachments) if (isThere(each)) found.push(each.addresses[0] ?? '');
+        return found;
+      }
       /** A service that cannot get all it asks for gives back what it had, and its record keeps it (R-A31). Two records may have it after that. */
       let isMuddled = hasDoubles(state);
       function notice(): void {

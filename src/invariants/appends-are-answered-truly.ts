@@ -2,7 +2,7 @@
 // append has shown to match. It tells a leader of an earlier term of the new one (R-R59).
 
 import { lastIndex, termAt } from '../raft/index.ts';
-import type { Invariant } from './invariant.ts';
+import { fromLeaders, type Invariant } from './invariant.ts';
 
 export const appendsAreAnsweredTruly: Invariant = {
   name: 'a follower acknowledges and commits what an append has shown to match, and cuts only conflicts',
@@ -13,7 +13,7 @@ export const appendsAreAnsweredTruly: Invariant = {
     let conflicts = false;
     let isSaving = false;
     return {
-      kinds: ['append', 'heartbeat', 'snapshot'],
+      only: { arriving: fromLeaders, message: fromLeaders },
       arriving(message, { raft: { log }, round }) {
         isSaving = round !== undefined;
         if (message.kind !== 'append') return;

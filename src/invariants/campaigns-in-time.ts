@@ -3,7 +3,8 @@
 // install or has a change of members to apply.
 
 import type { RaftState } from '../raft/index.ts';
-import type { Invariant } from './invariant.ts';
+import { ByRaftId } from './by-raft-id.ts';
+import { fromLeaders, type Invariant } from './invariant.ts';
 
 interface Patience {
   /** Ticks since it certainly heard of a leader or changed its role. */
@@ -15,15 +16,14 @@ interface Patience {
 export const campaignsInTime: Invariant = {
   name: 'a manager without a leader campaigns after one to two election timeouts',
   watch(hold) {
-    /** By Raft ID. */
-    const patience = new Map<number, Patience>();
+    const patience = new ByRaftId<Patience>();
     return {
-      kinds: ['append', 'heartbeat', 'snapshot'],
+      only: { message: fromLeaders, manager: ['term', 'role', 'vote'] },
       message(message, manager) {
-        const waits = patience.get(message.to);
+        const waits = patience.get(manager.raft.id);
         if (waits === undefined || message.term !== manager.raft.term) return;
         waits.most = 0;
-        if (!manager.removed.has(message.from)) waits.least = 0;
+        if (manager.removed.size === 0 || !manager.removed.has(message.from)) waits.least = 0;
       },
       asked({ host, request, term, electionElapsed }, { raft }) {
         hold(
@@ -42,7 +42,6 @@ export const campaignsInTime: Invariant = {
           patience.set(id, { least: Math.max(0, config.electionTimeout - left), most: 0 });
           return;
         }
-        if (now.term === before.term && now.role === before.role && now.vote === before.vote) return;
         const stands = now.role === 'candidate' || now.role === 'pre-candidate';
         // Two campaigns begin without a timeout: the one after a won pre-vote, and the one that a leader asks for when it hands over.
         const byTime = message === undefined && before.role !== 'pre-candidate';

@@ -6,10 +6,9 @@ export const candidatesAreMembers: Invariant = {
   name: 'who stands for election is a member, and has applied all changes of the members',
   watch(hold) {
     return {
-      manager({ host, manager, now, before }) {
-        const stood = before?.role === 'candidate' || before?.role === 'pre-candidate';
+      only: { manager: ['term', 'role'] },
+      manager({ host, manager, now }) {
         if (now.role !== 'candidate' && now.role !== 'pre-candidate') return;
-        if (stood && before.term === now.term && before.role === now.role) return;
         const { id, log } = manager.raft;
         const { voters, outgoing } = now.configuration;
         hold(

@@ -8,8 +8,8 @@ export const commitsAreAgreed: Invariant = {
   name: 'an index is committed with the same entry everywhere',
   watch(hold, { history }) {
     return {
+      only: { manager: ['committed'] },
       manager({ host, manager, now, before }) {
-        if (before?.committed === now.committed) return;
         const { entries, baseIndex } = manager.raft.log;
         const from = Math.max(before?.committed ?? 0, baseIndex) + 1;
         for (let index = from; index <= now.committed; index++) {

@@ -8,9 +8,9 @@ export const commitsNeedAQuorum: Invariant = {
   name: 'a leader commits what a majority of the members has saved',
   watch(hold, records) {
     return {
+      only: { leader: ['committed'] },
       manager({ host, manager, now, before }) {
-        if (now.role !== 'leader' || before?.role !== 'leader' || before.term !== now.term) return;
-        if (now.committed === before.committed) return;
+        if (before?.role !== 'leader' || before.term !== now.term) return;
         const index = now.committed;
         const term = records.history.entry(index)?.term;
         hold(
@@ -44,7 +44,8 @@ function holds(raftId: number, index: number, term: number, { saved }: Records):
 }
 
 function hasMajority(voters: readonly number[], index: number, term: number, records: Records): boolean {
-  const count = voters.filter((raftId) => holds(raftId, index, term, records)).length;
+  let count = 0;
+  for (const raftId of voters) if (holds(raftId, index, term, records)) count += 1;
   return 2 * count > voters.length;
 }
 

@@ -7,8 +7,9 @@ export const demotionsLeaveAMajority: Invariant = {
   name: 'a demotion is accepted only if a majority of the others is reached',
   watch(hold) {
     return {
+      only: { leader: ['last'] },
       manager({ host, manager, now, before }) {
-        if (now.role !== 'leader' || before === undefined || before.lastIndex >= now.lastIndex) return;
+        if (before === undefined) return;
         const { raft, members, peers, store } = manager;
         for (let index = before.lastIndex + 1; index <= now.lastIndex; index++) {
           const entry = raft.log.entries[index - raft.log.baseIndex - 1];

@@ -7,8 +7,8 @@ export const equalStates: Invariant = {
   name: 'managers with the same applied index have the same store',
   watch(hold, { history }) {
     return {
-      manager({ host, manager, now, before }) {
-        if (before?.applied === now.applied) return;
+      only: { manager: ['applied'] },
+      manager({ host, manager, now }) {
         const agreed = history.stateHash(now.applied);
         if (agreed === undefined) return;
         const hash = hashStore(manager.store);

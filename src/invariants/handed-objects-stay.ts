@@ -4,8 +4,6 @@
 import { Digest } from '../sim/digest.ts';
 import type { Invariant } from './invariant.ts';
 
-/** A prime, so that the samples fall on all parts of an exchange that repeats. */
-const sampleEvery = 61;
 /** How many samples are kept until they are compared. */
 const kept = 4;
 /** Enough to reach the frozen records in assignments and entries. */
@@ -17,13 +15,10 @@ export const handedObjectsStay: Invariant = {
     const samples: {
       readonly body: { readonly kind: string };
       readonly host: string;
-      readonly hash: string;
+      readonly hash: number;
     }[] = [];
-    let count = 0;
     return {
       handed(body, host) {
-        count += 1;
-        if (count % sampleEvery !== 0) return;
         samples.push({ body, host, hash: hashOf(body) });
         const old = samples.length > kept ? samples.shift() : undefined;
         if (old === undefined) return;
@@ -36,8 +31,8 @@ export const handedObjectsStay: Invariant = {
   },
 };
 
-function hashOf(body: object): string {
+function hashOf(body: object): number {
   const digest = new Digest();
   digest.mixData(body, depth);
-  return digest.toString();
+  return digest.save()[1];
 }

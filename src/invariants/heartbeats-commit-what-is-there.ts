@@ -8,7 +8,7 @@ export const heartbeatsCommitWhatIsThere: Invariant = {
   name: 'a heartbeat commits only what its recipient is known to have',
   watch(hold, { history, saved, running }) {
     return {
-      kinds: ['heartbeat'],
+      only: { message: ['heartbeat'] },
       message(message) {
         if (message.kind !== 'heartbeat' || message.commit === 0) return;
         const { commit, from, to, term } = message;

@@ -81,26 +81,17 @@ export class History {
     return this.#voters.find((known) => known.index > from && isSameList(known.voters, voters))?.index;
   }
 
-  /** Whether this manager has committed an entry that no manager had committed before. */
-  isBehind({ raft }: ManagerState): boolean {
-    return this.#voters.length === 0 || this.last < raft.log.committed;
-  }
-
-  /** Adds the entries that this manager is the first to have committed, one by one. */
-  *follow(manager: ManagerState): Generator<News> {
-    if (this.#voters.length === 0 && manager.raft.log.baseIndex === 0) {
-      this.#voters.push({ index: 0, voters: [] });
-    }
+  /** Adds the next entry that this manager is the first to have committed; undefined if there is none. */
+  next(manager: ManagerState): News | undefined {
     const { log, term } = manager.raft;
-    while (this.last < log.committed) {
-      const entry = log.entries[this.last - log.baseIndex];
-      if (this.last >= log.baseIndex && entry !== undefined) yield* this.#append(entry, term);
-      else if (manager.store.version > this.last) yield* this.#begin(manager);
-      else return;
-    }
+    if (this.#voters.length === 0 && log.baseIndex === 0) this.#voters.push({ index: 0, voters: [] });
+    if (this.last >= log.committed) return undefined;
+    const entry = this.last >= log.baseIndex ? log.entries[this.last - log.baseIndex] : undefined;
+    if (entry !== undefined) return this.#append(entry, term);
+    return manager.store.version > this.last ? this.#begin(manager) : undefined;
   }
 
-  *#append(entry: Entry<EntryData>, seenInTerm: number): Generator<News> {
+  #append(entry: Entry<EntryData>, seenInTerm: number): News {
     const { index, term } = entry;
     this.#entries.set(index, { term, entry, seenInTerm });
     let events: readonly StoreEvent[] = [];
@@ -109,7 +100,7 @@ export class History {
     } else this.#store.version = index;
     if (entry.kind === 'configuration') this.#changeMembers(entry);
     this.#states.set(index, hashStore(this.#store));
-    yield { index, entry, events };
+    return { index, entry, events };
   }
 
   #changeMembers({ index, change }: ConfigurationEntry<EntryData>): void {
@@ -133,7 +124,7 @@ export class History {
   }
 
   /** The entries before are in no log any more. The history continues from this manager's state. */
-  *#begin({ store, raft, members, removed }: ManagerState): Generator<News> {
+  #begin({ store, raft, members, removed }: ManagerState): News {
     const events = restore(this.#store, snapshot(store));
     const index = this.last;
     this.#states.set(index, hashStore(this.#store));
@@ -141,7 +132,7 @@ export class History {
     for (const [raftId, member] of members) this.#members.set(raftId, member);
     for (const raftId of removed) this.#removed.add(raftId);
     this.#noteVoters(index, raft.configuration.voters);
-    yield { index, entry: undefined, events };
+    return { index, entry: undefined, events };
   }
 }
 

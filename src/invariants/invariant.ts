@@ -5,8 +5,9 @@ import type { NodeMemory, SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import type { RaftMessage } from '../manager/peer.ts';
 import type { ManagerState } from '../manager/state.ts';
 import type { ControlReply, ManagerCall } from '../model/calls.ts';
-import type { Configuration, Role, VoteRequest } from '../raft/index.ts';
+import type { VoteRequest } from '../raft/index.ts';
 import type { Fault } from '../sim/fault.ts';
+import type { Aspect, Course } from './course.ts';
 import type { History, News } from './history.ts';
 import type { OfficeChecks, OfficeView } from './office.ts';
 import type { Saved } from './saved.ts';
@@ -31,22 +32,6 @@ export class BrokenInvariant extends Error {
 
 /** Throws a `BrokenInvariant` with these facts unless `condition` holds. */
 export type Hold = (condition: boolean, facts: () => string) => void;
-
-/** The Raft state of a manager that checks compare between two events. */
-export interface Course {
-  /** 0 before the first term. */
-  readonly term: number;
-  readonly vote: number;
-  readonly role: Role;
-  readonly leader: number;
-  readonly transferTarget: number;
-  readonly baseIndex: number;
-  readonly applied: number;
-  readonly committed: number;
-  readonly lastIndex: number;
-  readonly lastTerm: number;
-  readonly configuration: Configuration;
-}
 
 /** A running manager after an event that changed its Raft state. */
 export interface Sight {
@@ -79,12 +64,26 @@ export interface Candidacy {
   readonly electionElapsed: number;
 }
 
+/** The messages by which a leader keeps its followers. */
+export const fromLeaders: readonly RaftMessage['kind'][] = ['append', 'heartbeat', 'snapshot'];
+
+/** Limits what the checks of the same name are told. A call costs more than most checks do. */
+export interface Interests {
+  readonly arriving?: readonly RaftMessage['kind'][];
+  readonly sent?: readonly RaftMessage['kind'][];
+  readonly message?: readonly RaftMessage['kind'][];
+  readonly called?: readonly ManagerCall['method'][];
+  /** One of these must have changed. A manager that has just come up is always shown. */
+  readonly manager?: readonly Aspect[];
+  /** Also for the check `manager`: changes that count only where the manager is the leader afterwards. */
+  readonly leader?: readonly Aspect[];
+}
+
 /**
  * The events that an invariant can observe. `arriving` is called before an event is handled, all others afterwards.
  */
 export interface Checks {
-  /** The kinds of Raft messages for `arriving`, `sent` and `message`; default: all. */
-  readonly kinds?: readonly RaftMessage['kind'][];
+  readonly only?: Interests;
   /** A fault was applied to the machines or the network. */
   fault?(fault: Fault): void;
   /** A Raft message is about to be handled by this manager. */
@@ -106,6 +105,8 @@ export interface Checks {
   sessions?(manager: ManagerState, host: string): void;
   /** A Raft tick has passed on a running manager. */
   tick?(manager: ManagerState, host: string): void;
+  /** The same, on one that takes itself for the leader. */
+  leaderTick?(manager: ManagerState, host: string): void;
   /** A running manager has received a call. */
   called?(call: ManagerCall, manager: ManagerState, host: string): void;
   /** A machine with an agent, as it is when the watch begins in the middle of a run. */
@@ -114,7 +115,7 @@ export interface Checks {
   node?(memory: NodeMemory, host: string, body: SwarmTypes['body']): void;
   /** A machine with an agent has handled gossip, a request, or a timer of its networks. */
   network?(memory: NodeMemory, host: string, body: SwarmTypes['body']): void;
-  /** A machine has sent a message that is no heartbeat. */
+  /** A machine has sent a message that is no heartbeat. Only a sample of them is told. */
   handed?(body: SwarmTypes['body'], host: string): void;
   /** A leadership has begun. Returns what is checked until it ends. */
   office?(office: OfficeView): OfficeChecks;

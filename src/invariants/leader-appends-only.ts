@@ -7,8 +7,9 @@ export const leaderAppendsOnly: Invariant = {
   name: 'a leader never removes or replaces an entry of its log',
   watch(hold) {
     return {
+      only: { leader: ['last'] },
       manager({ host, manager, now, before }) {
-        if (now.role !== 'leader' || before?.role !== 'leader' || before.term !== now.term) return;
+        if (before?.role !== 'leader' || before.term !== now.term) return;
         const { lastIndex, lastTerm } = before;
         const found = termAt(manager.raft.log, lastIndex);
         hold(

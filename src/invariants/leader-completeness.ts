@@ -8,8 +8,9 @@ export const leaderCompleteness: Invariant = {
   name: 'a new leader has all committed entries',
   watch(hold, { history }) {
     return {
-      manager({ host, manager, now, before }) {
-        if (now.role !== 'leader' || (before?.role === 'leader' && before.term === now.term)) return;
+      only: { leader: ['term', 'role'] },
+      manager({ host, manager, now }) {
+        if (now.role !== 'leader') return;
         for (let index = history.last; index > now.baseIndex; index--) {
           const entry = history.entry(index);
           if (entry === undefined) return;

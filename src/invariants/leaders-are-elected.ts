@@ -6,13 +6,13 @@ import type { Invariant } from './invariant.ts';
 export const leadersAreElected: Invariant = {
   name: 'a leader has the votes of a majority, and begins with an entry of its own',
   watch: (hold, { saved }) => ({
-    kinds: ['vote-response'],
+    only: { message: ['vote-response'], leader: ['role'] },
     message({ from }, { raft, self }) {
       const counted = raft.votes.filter((vote) => vote.from === from).length;
       hold(counted <= 1, () => `${self.host} counts member ${from} ${counted} times in term ${raft.term}`);
     },
     manager({ host, manager: { raft }, now, before }) {
-      if (now.role !== 'leader' || before?.role !== 'candidate') return;
+      if (before?.role !== 'candidate') return;
       const { voters } = before.configuration;
       // The vote of a member is unknown if it is in a later term, or was never seen.
       const possible = voters.filter((voter) => {

@@ -3,6 +3,7 @@
 
 import type { Configuration } from '../raft/index.ts';
 import { NONE } from '../raft/index.ts';
+import { ByRaftId } from './by-raft-id.ts';
 import type { Invariant } from './invariant.ts';
 
 interface Reign {
@@ -12,18 +13,17 @@ interface Reign {
   ticks: number;
   since: number;
   /** By member, the tick of its last answer. */
-  readonly answers: Map<number, number>;
+  readonly answers: ByRaftId<number>;
 }
 
 export const leadersHearAMajority: Invariant = {
   name: 'a leader hears of a majority at least every two election timeouts',
   watch(hold) {
-    /** By Raft ID. */
-    const reigns = new Map<number, Reign>();
+    const reigns = new ByRaftId<Reign>();
     return {
-      kinds: ['append-response', 'heartbeat-response'],
-      message({ from, to, term }, { raft }) {
-        const reign = reigns.get(to);
+      only: { message: ['append-response', 'heartbeat-response'], manager: ['role', 'configuration'] },
+      message({ from, term }, { raft }) {
+        const reign = reigns.get(raft.id);
         if (reign === undefined || reign.term !== term || raft.role !== 'leader') return;
         reign.answers.set(from, reign.ticks);
       },
@@ -47,15 +47,11 @@ export const leadersHearAMajority: Invariant = {
           hold(silent === undefined, () => `${host} counts the new member ${silent?.id} as silent`);
         }
       },
-      tick({ raft }, host) {
-        const { id, term, role, configuration, transferTarget, config } = raft;
-        if (role !== 'leader') {
-          reigns.delete(id);
-          return;
-        }
+      leaderTick({ raft }, host) {
+        const { id, term, configuration, transferTarget, config } = raft;
         let reign = reigns.get(id);
         if (reign?.term !== term) {
-          reign = { term, configuration, ticks: 0, since: 0, answers: new Map() };
+          reign = { term, configuration, ticks: 0, since: 0, answers: new ByRaftId() };
           reigns.set(id, reign);
         }
         reign.ticks += 1;

@@ -7,8 +7,9 @@ export const leadersPropose: Invariant = {
   name: 'a transaction is proposed by the announced leader of its term',
   watch(hold) {
     return {
+      only: { leader: ['last'] },
       manager({ host, manager, now, before }) {
-        if (now.role !== 'leader' || before === undefined || before.lastIndex >= now.lastIndex) return;
+        if (before === undefined) return;
         const { raft, leadership } = manager;
         for (let index = before.lastIndex + 1; index <= now.lastIndex; index++) {
           const entry = raft.log.entries[index - raft.log.baseIndex - 1];

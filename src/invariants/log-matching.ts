@@ -15,11 +15,11 @@ interface Known {
 export const logMatching: Invariant = {
   name: 'entries with the same index and term are the same, and so is everything before them',
   watch(hold) {
-    /** By index, then by term. */
-    const known = new Map<number, Map<number, Known>>();
+    /** By index, one for each term. */
+    const known = new Map<number, readonly Known[]>();
     return {
+      only: { manager: ['last'] },
       manager({ host, manager, now, before }) {
-        if (before?.lastIndex === now.lastIndex && before.lastTerm === now.lastTerm) return;
         const { entries, baseIndex, baseTerm } = manager.raft.log;
         // Entries above the commit index may have been replaced since the last event.
         const from = Math.max(before?.committed ?? 0, baseIndex) + 1;
@@ -34,13 +34,9 @@ export const logMatching: Invariant = {
             () =>
               `${host}, in term ${now.term}, has an entry of term ${term} after one of term ${termBefore}`,
           );
-          let terms = known.get(index);
-          if (terms === undefined) {
-            terms = new Map();
-            known.set(index, terms);
-          }
-          const other = terms.get(term);
-          if (other === undefined) terms.set(term, { entry, termBefore });
+          const rivals = known.get(index) ?? [];
+          const other = rivals.find((rival) => rival.entry.term === term);
+          if (other === undefined) known.set(index, [...rivals, { entry, termBefore }]);
           else {
             hold(
               isSameEntry(other.entry, entry),

@@ -8,6 +8,7 @@ export const membersChangeOneByOne: Invariant = {
   watch(hold, { history }) {
     let voters: readonly number[] | undefined;
     return {
+      only: { manager: ['last'] },
       committed({ index, entry }) {
         const next = history.votersAt(index) ?? [];
         if (voters !== undefined && entry?.kind === 'configuration') {
@@ -21,8 +22,7 @@ export const membersChangeOneByOne: Invariant = {
         }
         voters = next;
       },
-      manager({ host, manager, now, before }) {
-        if (before?.lastIndex === now.lastIndex && before.lastTerm === now.lastTerm) return;
+      manager({ host, manager, now }) {
         const { entries, baseIndex } = manager.raft.log;
         let changes = 0;
         for (let index = Math.max(history.last, baseIndex) + 1; index <= now.lastIndex; index++) {

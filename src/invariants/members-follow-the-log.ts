@@ -2,6 +2,7 @@
 // list of members. There are two exceptions, in which a manager knows more than it has applied, until it has applied that too. A snapshot
 // brings the configuration that its sender had when it sent it (R-R21), and a newcomer is told the members of that moment (R-R121).
 
+import { ByRaftId } from './by-raft-id.ts';
 import { isSameList } from './history.ts';
 import type { Invariant } from './invariant.ts';
 
@@ -12,23 +13,35 @@ export const membersFollowTheLog: Invariant = {
   name: 'the members a manager knows are what the entries it has applied make them',
   watch(hold, { history }) {
     /** By Raft ID, the index up to which a manager is ahead. */
-    const ahead = new Map<number, number>();
+    const ahead = new ByRaftId<number>();
+    /** The voters that a manager was last found to know. Most entries change nothing of that. */
+    const confirmed = new ByRaftId<readonly number[]>();
     return {
+      only: { manager: ['applied', 'configuration'] },
       manager({ host, manager, now, before }) {
-        if (before?.applied === now.applied && before.configuration === now.configuration) return;
         const { raft } = manager;
         if (raft.log.receivedSnapshot !== null) {
           ahead.set(raft.id, unknown);
+          confirmed.delete(raft.id);
           return;
         }
         const { voters } = now.configuration;
         const agreed = history.votersAt(now.applied);
         if (agreed === undefined) return;
+        const isUnchanged =
+          before?.configuration === now.configuration &&
+          confirmed.get(raft.id) === agreed &&
+          manager.members.size === voters.length;
+        if (isUnchanged) return;
+        confirmed.delete(raft.id);
         const isAsAgreed =
           isSameList(voters, agreed) &&
           manager.members.size === voters.length &&
           voters.every((id) => manager.members.has(id));
-        if (isAsAgreed && before !== undefined && ahead.get(raft.id) !== unknown) return;
+        if (isAsAgreed && before !== undefined && ahead.get(raft.id) !== unknown) {
+          confirmed.set(raft.id, agreed);
+          return;
+        }
         const members = [...manager.members.keys()].sort((a, b) => a - b);
         if (before === undefined || ahead.get(raft.id) === unknown) {
           const index = history.whenVoters(voters, now.applied);

@@ -18,6 +18,7 @@ export const namesAreUnique: Invariant = {
             hold(entry === undefined || !ids.has(id), () => `entry ${index} gives ${kind} ${id} an old ID`);
             ids.add(id);
           }
+          if (event.kind === 'task' || event.kind === 'node') continue;
           const [old, name] = namesOf(event);
           if (old === name) continue;
           if (old !== undefined) named.delete(`${kind} ${old}`);
@@ -32,8 +33,9 @@ export const namesAreUnique: Invariant = {
 };
 
 /** The record before and after the event; undefined where it does not exist. */
-function namesOf(event: StoreEvent): readonly [string | undefined, string | undefined] {
-  if (event.kind === 'task' || event.kind === 'node') return [undefined, undefined];
+function namesOf(
+  event: Exclude<StoreEvent, StoreEvent<'task' | 'node'>>,
+): readonly [string | undefined, string | undefined] {
   const before = event.action === 'create' ? undefined : event.before.spec.name.toLowerCase();
   return [before, event.action === 'remove' ? undefined : event.after.spec.name.toLowerCase()];
 }

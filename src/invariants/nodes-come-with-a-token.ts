@@ -8,10 +8,11 @@ export const nodesComeWithAToken: Invariant = {
   watch(hold, { history }) {
     const tokens = new Set<string>();
     return {
+      only: { called: ['swarm.join'] },
       committed({ index, events, fresh }) {
-        const [cluster] = history.state.list('cluster');
         for (const event of events) {
           if (!fresh || event.kind !== 'node' || event.action !== 'create') continue;
+          const [cluster] = history.state.list('cluster');
           const { id, role } = event.after;
           hold(!cluster?.blacklist.includes(id), () => `entry ${index} brings back node ${id}`);
           const isFirst = [...history.members.values()].some(({ nodeId }) => nodeId === id);
@@ -21,13 +22,23 @@ export const nodesComeWithAToken: Invariant = {
           );
         }
       },
-      tick({ leadership, store }, host) {
-        for (const [nodeId, { session }] of leadership?.reactors?.dispatcher.nodes ?? []) {
+      office: ({ host, state, parts: { dispatcher } }) => ({
+        settled({ nodes }) {
+          for (const id of nodes) {
+            hold(
+              dispatcher.nodes.get(id)?.session === undefined || state.get('node', id) !== undefined,
+              () => `${host} keeps a session with node ${id}, which was removed`,
+            );
+          }
+        },
+      }),
+      sessions({ leadership, store }, host) {
+        leadership?.reactors?.dispatcher.nodes.forEach(({ session }, id) => {
           hold(
-            session === undefined || store.tables.node.has(nodeId),
-            () => `${host} keeps a session with node ${nodeId}, which was removed`,
+            session === undefined || store.tables.node.has(id),
+            () => `${host} gives a session to node ${id}, which was removed`,
           );
-        }
+        });
       },
       called(call) {
         if (call.method === 'swarm.join') tokens.add(call.token);

@@ -2,7 +2,7 @@
 // for the leader of that term.
 
 import { NONE } from '../raft/index.ts';
-import type { Invariant } from './invariant.ts';
+import { fromLeaders, type Invariant } from './invariant.ts';
 
 export const oneLeaderPerTerm: Invariant = {
   name: 'a term has at most one leader',
@@ -15,7 +15,7 @@ export const oneLeaderPerTerm: Invariant = {
       else hold(other === raftId, () => `Raft members ${other} and ${raftId} both lead term ${term}`);
     };
     return {
-      kinds: ['append', 'heartbeat', 'snapshot'],
+      only: { message: fromLeaders, manager: ['term', 'role', 'leader'] },
       message({ term, from }) {
         leads(term, from);
       },

@@ -24,7 +24,7 @@ export const oneVotePerTerm: Invariant = {
       }
     };
     return {
-      kinds: ['vote', 'vote-response'],
+      only: { message: ['vote', 'vote-response'] },
       message(message) {
         const { kind, from, to, term } = message;
         if (kind === 'vote' && !message.preVote) voted(from, term, from);

@@ -4,6 +4,7 @@
 // round of a state were certainly made in it, and the answer that allows one may have come since the round before.
 
 import type { Progress } from '../raft/index.ts';
+import { ByRaftId } from './by-raft-id.ts';
 import type { Invariant } from './invariant.ts';
 
 interface Member {
@@ -13,12 +14,12 @@ interface Member {
   /** The leader has sent it entries that were certainly made in probe, and no answer since then allows another append. */
   due: boolean;
   /** The rounds in which the member's last answers came, as far as they can still allow an append. */
-  answers: number[];
+  readonly answers: number[];
 }
 
 interface Leader {
   readonly term: number;
-  readonly members: Map<number, Member>;
+  readonly members: ByRaftId<Member>;
   /** The number of events in which the leader sent it appends, and the last of these events. */
   rounds: number;
   event: number;
@@ -27,11 +28,10 @@ interface Leader {
 export const probesAreAnswered: Invariant = {
   name: 'a member in probe is sent one append with entries per answer, and none while it gets a snapshot',
   watch(hold, { world }) {
-    const leaders = new Map<number, Leader>();
+    const leaders = new ByRaftId<Leader>();
     return {
-      kinds: ['append', 'append-response', 'heartbeat-response'],
+      only: { arriving: ['append-response', 'heartbeat-response'], sent: ['append'] },
       arriving({ kind, from, to, term }) {
-        if (kind !== 'heartbeat-response' && kind !== 'append-response') return;
         const leader = leaders.get(to);
         const member = leader?.term === term ? leader.members.get(from) : undefined;
         if (member === undefined) return;
@@ -43,7 +43,7 @@ export const probesAreAnswered: Invariant = {
         const { to, term } = message;
         let leader = leaders.get(raft.id);
         if (leader?.term !== term) {
-          leader = { term, members: new Map(), rounds: 0, event: -1 };
+          leader = { term, members: new ByRaftId(), rounds: 0, event: -1 };
           leaders.set(raft.id, leader);
         }
         if (leader.event !== world.handled) {
@@ -62,10 +62,10 @@ export const probesAreAnswered: Invariant = {
         }
         const { rounds } = leader;
         const settled = rounds - member.since >= 2;
-        const answers = member.answers.filter((round) => rounds - round <= 2);
+        const { answers } = member;
+        while (rounds - (answers[0] ?? rounds) > 2) answers.shift();
         const excused = !member.due || answers.length > 0;
         if (member.due) answers.shift();
-        member.answers = answers;
         hold(
           !settled || state !== 'snapshot',
           () => `${host} sends entries to member ${to}, which gets a snapshot`,

@@ -12,7 +12,7 @@ export const progressFollowsAnswers: Invariant = {
     /** Members that are being sent a snapshot. */
     const awaiting = new Set<Progress>();
     return {
-      kinds: ['append-response', 'snapshot'],
+      only: { arriving: ['append-response'], message: ['append-response'], sent: ['snapshot'] },
       arriving(message, { raft }) {
         const isOdd = message.kind === 'append-response' && (message.rejected || message.term < raft.term);
         const member = isOdd ? findProgress(raft.progress, message.from) : undefined;
@@ -32,8 +32,8 @@ export const progressFollowsAnswers: Invariant = {
           facts,
         );
       },
-      sent({ kind, to }, { raft }) {
-        const member = kind === 'snapshot' ? findProgress(raft.progress, to) : undefined;
+      sent({ to }, { raft }) {
+        const member = findProgress(raft.progress, to);
         if (member !== undefined) awaiting.add(member);
       },
       tick({ raft, peers }, host) {

@@ -8,8 +8,8 @@ export const promisesSurviveRestarts: Invariant = {
   name: 'what a manager saved survives its restart',
   watch(hold) {
     return {
-      manager({ host, manager, now, before, savedBefore }) {
-        if (before !== undefined) return;
+      only: { manager: [] },
+      manager({ host, manager, now, savedBefore }) {
         const { term, vote, lastIndex: index, lastTerm } = savedBefore;
         hold(now.term >= term, () => `${host} saved term ${term} and came up in term ${now.term}`);
         hold(

@@ -1,12 +1,13 @@
 // A removed Raft ID never comes back: no entry makes it a member again, and no message from it has an effect (I-35; R-R11, R-R42).
 
+import { ByRaftId } from './by-raft-id.ts';
 import type { Invariant } from './invariant.ts';
 
 export const removedMembersStayOut: Invariant = {
   name: 'who was removed is never a member again, and is not listened to',
   watch(hold, { history }) {
     /** By Raft ID, the members that each manager had removed before the event. */
-    const removed = new Map<number, ReadonlySet<number>>();
+    const removed = new ByRaftId<ReadonlySet<number>>();
     return {
       committed({ index, entry }) {
         if (entry?.kind !== 'configuration') return;
@@ -19,7 +20,7 @@ export const removedMembersStayOut: Invariant = {
         const { id } = manager.raft;
         const known = before === undefined ? undefined : removed.get(id);
         hold(
-          message === undefined || known?.has(message.from) !== true,
+          message === undefined || known === undefined || known.size === 0 || !known.has(message.from),
           () =>
             `${host} took in a message of kind ${message?.kind} of member ${message?.from}, which it has removed`,
         );

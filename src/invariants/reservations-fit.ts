@@ -23,12 +23,9 @@ export const reservationsFit: Invariant = {
             changed.add(event.id);
           }
         }
-        const nodes = new Set(
-          newlyAssigned(events)
-            .filter(reserves)
-            .map(({ nodeId }) => nodeId),
-        );
-        for (const nodeId of nodes) {
+        const reserving = newlyAssigned(events).filter(reserves);
+        if (reserving.length === 0) return;
+        for (const nodeId of new Set(reserving.map((task) => task.nodeId))) {
           const offered = history.state.get('node', nodeId)?.description?.resources;
           if (offered === undefined) continue;
           const tasks = holders(history.state, nodeId);

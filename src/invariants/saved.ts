@@ -27,6 +27,11 @@ export class Disk {
     this.#round = undefined;
   }
 
+  /** Whether a round has begun or ended that waits for the disk. */
+  isBehind({ round }: ManagerState): boolean {
+    return round !== this.#round;
+  }
+
   /** After an event of the manager. */
   follow({ raft, round }: ManagerState): void {
     if (round !== this.#round) {

@@ -14,16 +14,17 @@ export const schedulerKnowsTheRecords: Invariant = {
     office: ({ host, state, parts: { scheduler } }) => ({
       settled({ nodes, tasks }) {
         const changedNodes: Node[] = [];
-        const concerned = new Set<Task>();
+        const concerned: Task[] = [];
         for (const id of nodes) {
           const node = state.get('node', id);
           if (node === undefined) continue;
           changedNodes.push(node);
-          for (const task of state.tasksOfNode(id)) concerned.add(task);
+          for (const task of state.tasksOfNode(id)) concerned.push(task);
         }
         for (const id of tasks) {
           const task = state.get('task', id);
-          if (task !== undefined) concerned.add(task);
+          if (task === undefined) continue;
+          if (!nodes.has(task.nodeId) || state.get('node', task.nodeId) === undefined) concerned.push(task);
         }
         for (const [volumeId, { uses }] of scheduler.volumes) {
           const stale = [...uses.keys()].find((id) => !scheduler.known.has(id));
@@ -32,7 +33,7 @@ export const schedulerKnowsTheRecords: Invariant = {
             () => `${host} keeps volume ${volumeId} for task ${stale}, which has ended`,
           );
         }
-        const fresh = loadRecords(changedNodes, [...concerned], new Map());
+        const fresh = loadRecords(changedNodes, concerned, new Map());
         for (const id of nodes) {
           const [known, recorded] = [scheduler.nodes.get(id), fresh.nodes.get(id)];
           hold(
@@ -42,13 +43,14 @@ export const schedulerKnowsTheRecords: Invariant = {
           );
         }
         for (const id of tasks) {
-          if (isGivenUp(state.get('task', id))) continue;
+          const task = state.get('task', id);
+          if (isGivenUp(task)) continue;
           // One that is older than the spec of its service leaves the queue, and only the next leader takes it up again (R-S38).
-          if (state.get('task', id)?.nodeId === '' && !scheduler.queue.has(id)) continue;
-          const [known, recorded] = [taskText(scheduler, id), taskText(fresh, id)];
+          if (task?.nodeId === '' && !scheduler.queue.has(id)) continue;
           hold(
-            known === recorded,
-            () => `${host} remembers of task ${id}: ${known}; by the records it is: ${recorded}`,
+            isSameTask(scheduler, fresh, id),
+            () =>
+              `${host} remembers of task ${id}: ${taskText(scheduler, id)}; by the records it is: ${taskText(fresh, id)}`,
           );
         }
       },
@@ -82,10 +84,25 @@ function nodeText(info: NodeInfo | undefined): string {
   return `${active} active tasks, ${services}, among ${listText(tasks.keys())}, free ${nanoCpus} nano-CPUs and ${memoryBytes} bytes, ports ${listText(hostPorts)}`;
 }
 
-function taskText({ queue, preassigned, known }: SchedulerState, id: string): string {
-  const task = known.get(id);
+function isSameTask(scheduler: SchedulerState, fresh: SchedulerState, id: string): boolean {
+  const known = scheduler.known.get(id);
+  const recorded = fresh.known.get(id);
   // A task that is gone stays in the queue until its turn comes (R-S33).
-  if (task === undefined) return 'nothing';
-  const place = queue.has(id) ? 'waiting' : preassigned.has(id) ? 'assigned beforehand' : 'placed';
-  return `${place}, on node "${task.nodeId}" in state ${task.state}`;
+  if (known === undefined || recorded === undefined) return known === recorded;
+  return (
+    known.nodeId === recorded.nodeId &&
+    known.state === recorded.state &&
+    placeIn(scheduler, id) === placeIn(fresh, id)
+  );
+}
+
+function placeIn({ queue, preassigned }: SchedulerState, id: string): string {
+  return queue.has(id) ? 'waiting' : preassigned.has(id) ? 'assigned beforehand' : 'placed';
+}
+
+function taskText(scheduler: SchedulerState, id: string): string {
+  const task = scheduler.known.get(id);
+  return task === undefined
+    ? 'nothing'
+    : `${placeIn(scheduler, id)}, on node "${task.nodeId}" in state ${task.state}`;
 }

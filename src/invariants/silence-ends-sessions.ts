@@ -1,9 +1,11 @@
 // The session of a node ends after three heartbeat periods of silence, no sooner and no later (I-40, I-41; R-R168, R-R169). A node that a
 // new leader waits for has six periods (R-R156). While a registration is waiting to be written, silence is not measured.
 
+import type { DispatcherState } from '../manager/dispatcher/state.ts';
 import type { ManagerState } from '../manager/state.ts';
 import { millisecond } from '../model/duration.ts';
 import { NONE } from '../raft/index.ts';
+import { ByRaftId } from './by-raft-id.ts';
 import { Clocks } from './clocks.ts';
 import type { Invariant } from './invariant.ts';
 
@@ -25,12 +27,22 @@ interface Heard {
   readonly period: number;
 }
 
+interface Leader {
+  readonly term: number;
+  /** By node. */
+  readonly heard: Map<string, Heard>;
+  /** Before this virtual time no node can have been silent for too long. */
+  due: number;
+  /** The applied index, and how many nodes the dispatcher accounted for, when that was last compared with the records. */
+  version: number;
+  accounted: number;
+}
+
 export const silenceEndsSessions: Invariant = {
   name: 'a node is taken for down after three heartbeat periods of silence, not before and not later',
   watch(hold, { world }) {
     const clocks = new Clocks();
-    /** By Raft ID, then by node, what a leader has heard in its term. */
-    const leaders = new Map<number, { readonly term: number; readonly heard: Map<string, Heard> }>();
+    const leaders = new ByRaftId<Leader>();
     /** Terms whose leader has tried to hand over. It has dropped what it wanted to write of nodes meanwhile (R-R34). */
     const handedOver = new Set<number>();
 
@@ -41,10 +53,11 @@ export const silenceEndsSessions: Invariant = {
       // A dispatcher that has only begun does not run before all nodes are written as unknown.
       const orEarlier = leader?.term !== leadership.term && dispatcher.running;
       if (leader?.term !== leadership.term) {
-        leader = { term: leadership.term, heard: new Map() };
+        leader = { term: leadership.term, heard: new Map(), due: 0, version: 0, accounted: 0 };
         leaders.set(raft.id, leader);
       }
       const { heard } = leader;
+      leader.due = 0;
       dispatcher.nodes.forEach(({ session }, nodeId) => {
         const last = heard.get(nodeId);
         if (last !== undefined && (session === undefined || last.session === session.id)) return;
@@ -53,7 +66,44 @@ export const silenceEndsSessions: Invariant = {
       });
     }
 
+    function checkReady(
+      leader: Leader,
+      { nodes, down, batch }: DispatcherState,
+      { store, self }: ManagerState,
+    ): void {
+      const accounted = nodes.size + down.size;
+      if (leader.version === store.version && leader.accounted === accounted) return;
+      const registering = [...batch.queued.registrations, ...(batch.writing?.registrations ?? [])];
+      leader.version = registering.length === 0 ? store.version : 0;
+      leader.accounted = accounted;
+      for (const { id, status } of store.tables.node.values()) {
+        hold(
+          status.state !== 'ready' ||
+            nodes.has(id) ||
+            down.has(id) ||
+            registering.some(({ nodeId }) => nodeId === id),
+          () => `${self.host} takes node ${id} for ready and neither hears nor awaits it`,
+        );
+      }
+    }
+
+    function checkSilence(leader: Leader, { nodes }: DispatcherState, host: string): void {
+      leader.due = Number.MAX_SAFE_INTEGER;
+      for (const [nodeId, { session, timer }] of nodes) {
+        const last = leader.heard.get(nodeId);
+        if (last === undefined || last.orEarlier || clocks.stoodStill(host, last.at)) continue;
+        const periods = session === undefined ? graceOfAwaited : grace;
+        const end = last.at + clocks.most(periods * (last.period + jitter)) + slack;
+        leader.due = Math.min(leader.due, end);
+        hold(
+          timer === undefined || world.now <= end,
+          () => `${host} has not heard of node ${nodeId} for ${world.now - last.at} us, and still waits`,
+        );
+      }
+    }
+
     return {
+      only: { called: ['dispatcher.heartbeat'] },
       fault(fault) {
         clocks.follow(fault, world.now);
       },
@@ -77,39 +127,22 @@ export const silenceEndsSessions: Invariant = {
         if (call.method !== 'dispatcher.heartbeat') return;
         const leader = leaders.get(manager.raft.id);
         const dispatcher = manager.leadership?.reactors?.dispatcher;
-        if (dispatcher === undefined || leader?.term !== manager.leadership?.term) return;
+        if (dispatcher === undefined || leader === undefined || leader.term !== manager.leadership?.term)
+          return;
         const { nodeId, sessionId: session } = call;
         if (dispatcher.nodes.get(nodeId)?.session?.id !== session) return;
         const { period } = dispatcher;
-        leader?.heard.set(nodeId, { session, at: world.now, orEarlier: false, period });
+        leader.heard.set(nodeId, { session, at: world.now, orEarlier: false, period });
+        leader.due = Math.min(leader.due, world.now + grace * period);
       },
-      tick(manager, host) {
+      leaderTick(manager, host) {
         const dispatcher = manager.leadership?.reactors?.dispatcher;
         const leader = leaders.get(manager.raft.id);
-        if (dispatcher === undefined || leader?.term !== manager.leadership?.term) return;
+        if (dispatcher === undefined || leader === undefined || leader.term !== manager.leadership?.term)
+          return;
         if (manager.raft.transferTarget !== NONE) handedOver.add(manager.raft.term);
-        const { queued, writing } = dispatcher.batch;
-        const registering = [...queued.registrations, ...(writing?.registrations ?? [])];
-        for (const { id, status } of manager.store.tables.node.values()) {
-          hold(
-            status.state !== 'ready' ||
-              dispatcher.nodes.has(id) ||
-              dispatcher.down.has(id) ||
-              handedOver.has(manager.raft.term) ||
-              registering.some(({ nodeId }) => nodeId === id),
-            () => `${host} takes node ${id} for ready and neither hears nor awaits it`,
-          );
-        }
-        for (const [nodeId, { session, timer }] of dispatcher.nodes) {
-          const last = leader?.heard.get(nodeId);
-          if (timer === undefined || last === undefined || last.orEarlier || clocks.stoodStill(host, last.at))
-            continue;
-          const periods = session === undefined ? graceOfAwaited : grace;
-          hold(
-            world.now - last.at <= clocks.most(periods * (last.period + jitter)) + slack,
-            () => `${host} has not heard of node ${nodeId} for ${world.now - last.at} us, and still waits`,
-          );
-        }
+        if (!handedOver.has(manager.raft.term)) checkReady(leader, dispatcher, manager);
+        if (world.now >= leader.due) checkSilence(leader, dispatcher, host);
       },
     };
   },

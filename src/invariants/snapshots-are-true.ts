@@ -10,6 +10,7 @@ export const snapshotsAreTrue: Invariant = {
     /** The snapshots already checked, because most are sent to several members. */
     const seen = new WeakSet<object>();
     return {
+      only: { message: ['snapshot'], manager: ['applied', 'baseIndex'] },
       manager({ host, manager: { raft, store }, now, before }) {
         const { newestSnapshot, receivedSnapshot } = raft.log;
         if (newestSnapshot === null) return;
@@ -26,7 +27,6 @@ export const snapshotsAreTrue: Invariant = {
           );
         }
       },
-      kinds: ['snapshot'],
       message(message) {
         if (message.kind !== 'snapshot') return;
         const { index, term, data } = message.snapshot;

@@ -7,15 +7,23 @@ import type { Invariant } from './invariant.ts';
 export const statusesComeFromAgents: Invariant = {
   name: 'a status from a report was reported by the node of its task, in a session of its own',
   watch(hold) {
-    /** By task, then by status, the nodes whose report of it was accepted. */
-    const reports = new Map<string, Map<string, Set<string>>>();
+    /** By task, the reports that were accepted. */
+    const reports = new Map<string, { readonly status: TaskStatus; readonly nodeId: string }[]>();
+
+    function isReported(taskId: string, { state, timestamp }: TaskStatus, by: string): boolean {
+      return (reports.get(taskId) ?? []).some(
+        ({ status, nodeId }) => status.state === state && status.timestamp === timestamp && nodeId === by,
+      );
+    }
+
     function taken(taskId: string, status: TaskStatus, nodeId: string): void {
-      const told = reports.get(taskId) ?? new Map<string, Set<string>>();
-      const nodes = told.get(keyOf(status)) ?? new Set<string>();
-      reports.set(taskId, told.set(keyOf(status), nodes.add(nodeId)));
+      const told = reports.get(taskId);
+      if (told === undefined) reports.set(taskId, [{ status, nodeId }]);
+      else if (!isReported(taskId, status, nodeId)) told.push({ status, nodeId });
     }
 
     return {
+      only: { called: ['dispatcher.report'], manager: [] },
       committed({ index, events, fresh }) {
         for (const event of events) {
           if (event.kind !== 'task' || event.action === 'create') continue;
@@ -27,14 +35,13 @@ export const statusesComeFromAgents: Invariant = {
           if (!fresh || status.appliedAt === undefined || status === event.before.status) continue;
           if (status.appliedAt === event.before.status.appliedAt) continue;
           hold(
-            reports.get(id)?.get(keyOf(status))?.has(nodeId) === true,
+            isReported(id, status, nodeId),
             () => `entry ${index} gives task ${id} a status that node ${nodeId} has not reported`,
           );
         }
       },
       /** Reports that a leader had accepted before the watch began are taken as true. */
-      manager({ before, manager }) {
-        if (before !== undefined) return;
+      manager({ manager }) {
         const batch = manager.leadership?.reactors?.dispatcher.batch;
         for (const updates of [batch?.queued, batch?.writing]) {
           for (const [taskId, status] of updates?.tasks ?? []) {
@@ -51,7 +58,3 @@ export const statusesComeFromAgents: Invariant = {
     };
   },
 };
-
-function keyOf({ state, timestamp }: TaskStatus): string {
-  return `${state} ${timestamp}`;
-}

@@ -41,8 +41,9 @@ export const tasksGoToOpenNodes: Invariant = {
       leads({ raft, store, leadership }) {
         const scheduler = leadership?.reactors?.scheduler;
         const { term } = raft;
-        if (scheduler?.pass === undefined) passes.delete(term);
-        else if (!passes.has(term)) {
+        if (scheduler?.pass === undefined) {
+          if (passes.size > 0) passes.delete(term);
+        } else if (!passes.has(term)) {
           const unread = scheduler.inbox.flatMap((news) =>
             news.kind === 'event' && news.event.kind === 'node' ? [news.event.id] : [],
           );

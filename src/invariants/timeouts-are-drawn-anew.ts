@@ -12,8 +12,8 @@ export const timeoutsAreDrawnAnew: Invariant = {
     const timeouts = new Map<string, number>();
     let repeats = 0;
     return {
-      manager({ host, manager, now, before }) {
-        if (now.term === before?.term) return;
+      only: { manager: ['term'] },
+      manager({ host, manager, before }) {
         const timeout = manager.raft.randomizedElectionTimeout;
         if (before !== undefined) repeats = timeout === timeouts.get(host) ? repeats + 1 : 0;
         timeouts.set(host, timeout);

@@ -3,16 +3,18 @@
 
 import type { ManagerState } from '../manager/state.ts';
 import { NONE } from '../raft/index.ts';
+import { ByRaftId } from './by-raft-id.ts';
 import type { Invariant } from './invariant.ts';
 
 export const transfersEnd: Invariant = {
   name: 'a leader that hands over appends nothing, and stops trying in time',
   watch(hold) {
     /** By Raft ID, the number of ticks for which it has been handing over to its present target. */
-    const trying = new Map<number, { readonly target: number; readonly term: number; ticks: number }>();
+    const trying = new ByRaftId<{ readonly target: number; readonly term: number; ticks: number }>();
     /** By host, the last term in which it has tried, or was not watched. */
     const mayHaveTried = new Map<string, number>();
     return {
+      only: { manager: ['transferTarget'], leader: ['term', 'last'] },
       manager({ host, manager, now, before }) {
         if (before === undefined || now.transferTarget !== NONE) mayHaveTried.set(host, now.term);
         if (now.role === 'leader' && now.lastIndex !== before?.lastIndex && removesItself(manager)) {
@@ -28,7 +30,7 @@ export const transfersEnd: Invariant = {
           () => `${host} hands over to ${now.transferTarget} and appended entry ${now.lastIndex}`,
         );
       },
-      tick({ raft }, host) {
+      leaderTick({ raft }, host) {
         const { id, term, transferTarget: target, config } = raft;
         if (target === NONE) {
           trying.delete(id);

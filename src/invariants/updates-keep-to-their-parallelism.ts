@@ -9,6 +9,7 @@ import { isTerminal, TaskState } from '../model/state.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import type { Invariant } from './invariant.ts';
+import { updated } from './places.ts';
 
 export const updatesKeepToTheirParallelism: Invariant = {
   name: 'an update replaces no more slots at a time than its parallelism allows',
@@ -54,15 +55,14 @@ function configOf(service: Service | undefined): UpdateConfig {
 /** Whether a new task replaces one of another spec that could have stayed. */
 function isOfUpdater(state: Reader, task: Task, events: readonly StoreEvent[]): boolean {
   if (task.desiredState !== TaskState.Ready) return false;
-  const stopped = events.flatMap((event) =>
-    event.kind === 'task' &&
-    event.action === 'update' &&
-    isBeside(event.after, task) &&
-    event.before.desiredState <= TaskState.Running &&
-    event.after.desiredState > TaskState.Running
-      ? [event.before]
-      : [],
-  );
+  const stopped = updated(events)
+    .filter(
+      ({ before, after }) =>
+        isBeside(after, task) &&
+        before.desiredState <= TaskState.Running &&
+        after.desiredState > TaskState.Running,
+    )
+    .map(({ before }) => before);
   // The restart supervisor, not the updater, replaces a task that has ended or whose node is lost.
   if (stopped.some((other) => !couldStay(state, other))) return false;
   if (stopped.length > 0) return stopped.some(({ specVersion }) => specVersion !== task.specVersion);

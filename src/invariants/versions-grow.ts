@@ -8,8 +8,6 @@ export const versionsGrow: Invariant = {
   watch(hold) {
     return {
       committed({ index, events }) {
-        // One transaction may write a record several times, always with the same version.
-        const written = new Set<string>();
         for (const event of events) {
           if (event.action === 'remove') continue;
           const { kind, id, after } = event;
@@ -17,12 +15,12 @@ export const versionsGrow: Invariant = {
           hold(version < index, () => `entry ${index} gives ${kind} ${id} version ${version}`);
           if (event.action === 'update' && event.before !== after) {
             const old = event.before.meta.version;
+            // One transaction may write a record several times, always with the same version.
             hold(
-              version > old || (version === old && written.has(id)),
+              version > old || (version === old && events.find((first) => first.id === id) !== event),
               () => `entry ${index} takes ${kind} ${id} from version ${old} to ${version}`,
             );
           }
-          written.add(id);
         }
       },
     };

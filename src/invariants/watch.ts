@@ -2,20 +2,22 @@
 // must cost next to nothing.
 
 import type { Swarm } from '../cluster/swarm.ts';
-import type { SwarmTypes } from '../cluster/types.ts';
-import type { RaftMessage } from '../manager/peer.ts';
+import type { NodeMemory, SwarmTypes } from '../cluster/types.ts';
 import type { ManagerState } from '../manager/state.ts';
-import type { ControlReply, ManagerReply } from '../model/calls.ts';
-import { lastIndex, lastTerm } from '../raft/index.ts';
+import type { ControlReply } from '../model/calls.ts';
+import { lastIndex } from '../raft/index.ts';
 import type { Delivery, Intervention, SimEvent } from '../sim/event.ts';
 import type { Fault } from '../sim/fault.ts';
 import type { Watcher } from '../sim/world.ts';
 import { allInvariants } from './all.ts';
+import { ByRaftId } from './by-raft-id.ts';
 import { Epoch } from './epoch.ts';
-import type { Candidacy, Course, Invariant } from './invariant.ts';
-import { Office } from './office.ts';
+import type { Invariant } from './invariant.ts';
 import { isHeartbeat, reachOf } from './reach.ts';
-import type { Disk } from './saved.ts';
+import { type Output, WatchedManager } from './watched-manager.ts';
+
+/** One in so many messages is told to `handed`. A prime, so that the samples fall on all parts of an exchange that repeats. */
+const sampleEvery = 61;
 
 /**
  * Checks `invariants` after every event of the swarm from now on. The first one that does not hold throws a `BrokenInvariant` out of
@@ -27,30 +29,22 @@ export function watchInvariants(swarm: Swarm, invariants: readonly Invariant[] =
   swarm.watch(watch);
 }
 
-/** A manager as it was after the last event. */
-interface Seen {
-  readonly manager: ManagerState;
-  readonly epoch: Epoch;
-  readonly disk: Disk;
-  course: Course;
-  office: Office | undefined;
-}
-
 class Watch implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #invariants: readonly Invariant[];
   readonly #epochs: Epoch[] = [];
-  /** By Raft ID, the cluster that a manager belongs to, for all managers that ever ran. */
-  readonly #epochOf = new Map<number, Epoch>();
+  /** The cluster that a manager belongs to, for all managers that ever ran. */
+  readonly #epochOf = new ByRaftId<Epoch>();
   /** By host. */
-  readonly #seen = new Map<string, Seen>();
+  readonly #seen = new Map<string, WatchedManager>();
   /** How clocks and links were set, also before the watch began: durations depend on it. */
   readonly #settings: Fault[] = [];
-  #candidacy: Candidacy | undefined;
+  /** The manager that is handling a Raft message. Half of all events are such. */
+  #receiving: WatchedManager | undefined;
+  #unsampled = 0;
   /** What was sent and answered while the current event was handled. */
-  #messages: RaftMessage[] = [];
-  #replies: ManagerReply[] = [];
-  #handed: SwarmTypes['body'][] = [];
+  readonly #output: Output = { messages: [], replies: [] };
+  readonly #samples: SwarmTypes['body'][] = [];
   readonly #answers: { readonly host: string; readonly reply: ControlReply }[] = [];
 
   constructor(swarm: Swarm, invariants: readonly Invariant[]) {
@@ -68,7 +62,7 @@ class Watch implements Watcher<SwarmTypes> {
     const epoch = this.#newEpoch(managers.map(([, manager]) => manager));
     for (const [host, manager] of managers) {
       this.#epochOf.set(manager.raft.id, epoch);
-      this.#followOffice(host, this.#look(host, manager, undefined), false);
+      this.#meet(host, manager).takeOffice(false);
     }
   }
 
@@ -85,9 +79,9 @@ class Watch implements Watcher<SwarmTypes> {
     for (const { name: host } of machines) {
       if (world.isPaused(host)) faults.push({ kind: 'pause', host });
       const memory = this.#swarm.memoryOf(host);
-      if (memory?.agent !== undefined) for (const check of epoch.checks.found) check(memory);
+      if (memory?.agent !== undefined) for (const check of epoch.ofMachines.found) check(memory);
     }
-    for (const fault of faults) for (const check of epoch.checks.fault) check(fault);
+    for (const fault of faults) for (const check of epoch.ofMachines.fault) check(fault);
     return epoch;
   }
 
@@ -96,64 +90,81 @@ class Watch implements Watcher<SwarmTypes> {
   }
 
   event({ body, to }: SimEvent<SwarmTypes>): void {
-    if (body.kind === 'raft') {
-      const { message } = body;
-      const seen = this.#seen.get(to);
-      if (seen?.manager.raft.id !== message.to) return;
-      for (const check of seen.epoch.checksOf(message.kind).arriving) check(message, seen.manager);
-    } else if (body.kind === 'raft.healthy' && body.purpose === 'vote') {
-      const manager = this.#swarm.managerOf(to);
-      const request = manager?.checks.get(body.check)?.message;
-      if (manager === undefined || request?.kind !== 'vote') return;
-      const { term, vote, leader, electionElapsed } = manager.raft;
-      this.#candidacy = { host: to, request, term, vote, leader, electionElapsed };
+    this.#receiving = undefined;
+    switch (body.kind) {
+      case 'raft':
+        this.#receiving = this.#seen.get(to);
+        this.#receiving?.arriving(body.message);
+        break;
+      case 'raft.healthy':
+        if (body.purpose === 'vote') this.#seen.get(to)?.judging(body.check);
     }
   }
 
   sent(_host: string, _to: string, body: SwarmTypes['body']): void {
-    if (body.kind === 'raft') this.#messages.push(body.message);
-    else if (body.kind === 'reply') this.#replies.push(body.reply);
-    if (!isHeartbeat(body)) this.#handed.push(body);
+    switch (body.kind) {
+      case 'raft':
+        this.#output.messages.push(body.message);
+        break;
+      case 'reply':
+        this.#output.replies.push(body.reply);
+    }
+    this.#unsampled += 1;
+    if (this.#unsampled < sampleEvery) return;
+    this.#unsampled = 0;
+    if (!isHeartbeat(body)) this.#samples.push(body);
   }
 
-  handled(event: SimEvent<SwarmTypes>): void {
+  handled(event: SimEvent<SwarmTypes>, state: SwarmTypes['state'] | undefined): void {
     if (event.kind === 'fault') this.#tellFault(event.body);
-    else this.#tellDelivery(event);
-    if (this.#replies.length > 0) this.#replies = [];
-    if (this.#messages.length > 0) this.#messages = [];
-    if (this.#handed.length === 0) return;
-    for (const check of this.#epochs[0]?.checks.handed ?? []) {
-      for (const body of this.#handed) check(body, event.to);
+    else if (state?.role === 'node') this.#tellDelivery(event, state);
+    // Emptied in this way, the lists keep their room for the next event.
+    const { messages, replies } = this.#output;
+    while (messages.length > 0) messages.pop();
+    while (replies.length > 0) replies.pop();
+    if (this.#samples.length === 0) return;
+    for (const body of this.#samples.splice(0)) {
+      for (const check of this.#epochs[0]?.ofMachines.handed ?? []) check(body, event.to);
     }
-    this.#handed = [];
   }
 
   #tellFault(fault: Intervention<SwarmTypes>): void {
     if (fault.kind !== 'add' && fault.kind !== 'configure') {
-      for (const { checks } of this.#epochs) for (const check of checks.fault) check(fault);
+      for (const { ofMachines } of this.#epochs) for (const check of ofMachines.fault) check(fault);
     }
     this.#noteSetting(fault);
     if (!('host' in fault)) return;
-    const office = this.#seen.get(fault.host)?.office;
-    if (office !== undefined && (fault.kind === 'clock' || fault.kind === 'pause')) office.steady = false;
+    const seen = this.#seen.get(fault.host);
+    if (seen?.office !== undefined && (fault.kind === 'clock' || fault.kind === 'pause'))
+      seen.office.steady = false;
     const manager = this.#swarm.managerOf(fault.host);
     if (manager === undefined) this.#forget(fault.host);
-    else this.#look(fault.host, manager, undefined);
+    else if (manager === seen?.manager) seen.look(undefined);
+    else this.#meet(fault.host, manager);
   }
 
-  #tellDelivery(event: Delivery<SwarmTypes>): void {
+  #tellDelivery(event: Delivery<SwarmTypes>, node: NodeMemory): void {
     const { body, to: host } = event;
+    const seen = this.#receiving;
+    if (
+      seen !== undefined &&
+      seen.manager === node.manager &&
+      !seen.manager.expelled &&
+      body.kind === 'raft'
+    ) {
+      const { message } = body;
+      seen.received(message, this.#epochOf.get(message.from) === seen.epoch, this.#output);
+      return;
+    }
     const reach = reachOf(body);
     if (reach === 'nothing') return;
-    const node = this.#swarm.memoryOf(host);
-    if (node === undefined) return;
     if (reach === 'manager' || reach === 'engine') {
       const { manager } = node;
       if (manager === undefined || manager.expelled) this.#forget(host);
-      else this.#tellManager(body, host, manager);
+      else this.#watched(body, host, manager).handled(body, this.#output);
     }
     // The same rules hold for the agents of all clusters.
-    const checks = this.#epochs[0]?.checks;
+    const checks = this.#epochs[0]?.ofMachines;
     if (reach !== 'manager' && node.agent !== undefined && checks !== undefined) {
       for (const check of reach === 'network' ? checks.network : checks.node) check(node, host, body);
     }
@@ -161,73 +172,21 @@ class Watch implements Watcher<SwarmTypes> {
     // A manager may have asked the leader of a cluster other than its own, and received an answer.
     const epoch = this.#seen.get(event.from === '' ? host : event.from)?.epoch;
     for (const { reply, host: at } of this.#answers.splice(0)) {
-      for (const check of epoch?.checks.answered ?? []) check(reply, at);
+      for (const check of epoch?.observers.of.answered ?? []) check(reply, at);
     }
   }
 
-  #tellManager(body: SwarmTypes['body'], host: string, manager: ManagerState): void {
-    const { raft } = manager;
+  /** The manager of a host, which this event may have started. */
+  #watched(body: SwarmTypes['body'], host: string, manager: ManagerState): WatchedManager {
+    const old = this.#seen.get(host);
+    if (old?.manager === manager) return old;
     // An operator has made a new cluster, perhaps by force from what was left of another one. That intentionally breaks what Raft promises:
     // entries are dropped and replaced (R-R150). From here on each of the two clusters must keep its own promises.
-    if (body.kind === 'node.init' && manager !== this.#seen.get(host)?.manager) {
-      const old = this.#seen.get(host);
-      if (old !== undefined) for (const check of old.epoch.checks.forced) check(old.course, manager);
-      this.#epochOf.set(raft.id, this.#newEpoch([manager]));
+    if (body.kind === 'node.init') {
+      if (old !== undefined) for (const check of old.epoch.observers.of.forced) check(old.course, manager);
+      this.#epochOf.set(manager.raft.id, this.#newEpoch([manager]));
     }
-    const message = body.kind === 'raft' ? body.message : undefined;
-    if (message?.to === raft.id) this.#tellMessage(message, manager);
-    const seen = this.#look(host, manager, message);
-    const { epoch, disk } = seen;
-    const { checks } = epoch;
-    for (const sent of this.#messages) {
-      if (sent.from !== raft.id) continue;
-      for (const check of epoch.checksOf(sent.kind).sent) check(sent, manager, disk.saved);
-    }
-    if (this.#candidacy !== undefined) {
-      for (const check of checks.asked) check(this.#candidacy, manager);
-      this.#candidacy = undefined;
-    }
-    this.#followOffice(host, seen, true);
-    if (this.#replies.some(({ method }) => method === 'dispatcher.session')) {
-      for (const check of checks.sessions) check(manager, host);
-    }
-    if (body.kind === 'manager.tick') {
-      if (body.life !== manager.life) return;
-      for (const check of checks.tick) check(manager, host);
-      seen.office?.tick();
-      return;
-    }
-    if (raft.role === 'leader' && !isHeartbeat(body)) for (const check of checks.leads) check(manager, host);
-    if (body.kind !== 'call') return;
-    for (const check of checks.called) check(body.call, manager, host);
-    seen.office?.serve(body.call, this.#replies);
-  }
-
-  #tellMessage(message: RaftMessage, manager: ManagerState): void {
-    const epoch = this.#epochOf.get(message.from);
-    if (epoch === undefined || (this.#epochs.length > 1 && epoch !== this.#epochOf.get(message.to))) return;
-    for (const check of epoch.checksOf(message.kind).message) check(message, manager, this.#messages);
-  }
-
-  #followOffice(host: string, seen: Seen, fresh: boolean): void {
-    const { manager, epoch } = seen;
-    const { leadership } = manager;
-    if (leadership !== seen.office?.leadership) {
-      seen.office?.end(this.#replies);
-      seen.office = undefined;
-      const parts = leadership?.reactors;
-      if (leadership === undefined || parts === undefined) return;
-      const { world } = this.#swarm;
-      const steady =
-        !world.isPaused(host) &&
-        !this.#settings.some((fault) => fault.kind === 'clock' && fault.host === host);
-      seen.office = new Office(
-        { host, manager, leadership, parts, fresh, steady, world },
-        epoch.checks.office,
-      );
-      for (const check of epoch.checks.sessions) check(manager, host);
-    }
-    seen.office?.follow();
+    return this.#meet(host, manager);
   }
 
   #forget(host: string): void {
@@ -237,34 +196,26 @@ class Watch implements Watcher<SwarmTypes> {
     seen.epoch.running.delete(seen.manager.raft.id);
   }
 
-  #look(host: string, manager: ManagerState, message: RaftMessage | undefined): Seen {
-    const known = this.#seen.get(host);
-    const seen = known?.manager === manager ? known : this.#meet(host, manager);
-    const before = seen === known ? seen.course : undefined;
-    const now = courseOf(manager, before);
-    seen.course = now;
-    const savedBefore = seen.disk.saved;
-    seen.disk.follow(manager);
-    if (now !== before) seen.epoch.tell({ host, manager, now, before, savedBefore, message });
-    return seen;
-  }
-
   /** A manager has come up. */
-  #meet(host: string, manager: ManagerState): Seen {
+  #meet(host: string, manager: ManagerState): WatchedManager {
     this.#forget(host);
+    const { id, log } = manager.raft;
     const epoch = this.#epochFor(manager);
-    const disk = epoch.disk(manager.raft.id);
-    const course = courseOf(manager, undefined);
     // A member of the old cluster erases its log when the new cluster tells it that it is removed. Members of the old cluster that do not
     // know this give it its old Raft ID back (R-R121, R-R151). It has then forgotten its promises, as it would in reality, so nothing
     // more can be asked of its cluster.
-    const forgot = course.lastIndex === 0 && disk.saved.lastIndex > 0;
-    if (forgot && epoch !== this.#epochs[this.#epochs.length - 1]) epoch.giveUp();
-    disk.boot();
-    const seen = { manager, epoch, disk, course, office: undefined };
+    const forgot = lastIndex(log) === 0 && epoch.disk(id).saved.lastIndex > 0;
+    if (forgot && epoch !== this.#epochs.at(-1)) epoch.giveUp();
+    const seen = new WatchedManager(host, manager, epoch, () => this.#isSteady(host));
     this.#seen.set(host, seen);
-    epoch.running.set(manager.raft.id, manager);
+    epoch.running.set(id, manager);
+    seen.begin();
     return seen;
+  }
+
+  #isSteady(host: string): boolean {
+    const isSet = this.#settings.some((fault) => fault.kind === 'clock' && fault.host === host);
+    return !isSet && !this.#swarm.world.isPaused(host);
   }
 
   /** A newcomer belongs to the cluster that has made it a member. In a loaded world the first manager may only now come up from its disk. */
@@ -280,42 +231,4 @@ class Watch implements Watcher<SwarmTypes> {
     known.foundLog(lastIndex(log));
     return known;
   }
-}
-
-/** The Raft state of a manager; `before` itself if nothing has changed. */
-function courseOf({ raft, store }: ManagerState, before: Course | undefined): Course {
-  const { term, vote, role, leader, transferTarget, configuration, log } = raft;
-  const { baseIndex, committed } = log;
-  const applied = store.version;
-  const index = lastIndex(log);
-  const ofTerm = lastTerm(log);
-  if (
-    before !== undefined &&
-    before.term === term &&
-    before.vote === vote &&
-    before.role === role &&
-    before.leader === leader &&
-    before.transferTarget === transferTarget &&
-    before.configuration === configuration &&
-    before.baseIndex === baseIndex &&
-    before.committed === committed &&
-    before.applied === applied &&
-    before.lastIndex === index &&
-    before.lastTerm === ofTerm
-  ) {
-    return before;
-  }
-  return {
-    term,
-    vote,
-    role,
-    leader,
-    transferTarget,
-    baseIndex,
-    applied,
-    committed,
-    lastIndex: index,
-    lastTerm: ofTerm,
-    configuration,
-  };
 }

@@ -12,12 +12,15 @@ const rows = [...page.matchAll(/^\| (?:([^|]+) \| )?([^|]+) \| `([a-z-]+\.ts)` \
 /** What all invariants share. */
 const parts = new Set([
   'all.ts',
+  'by-raft-id.ts',
   'clocks.ts',
+  'course.ts',
   'epoch.ts',
   'first-group.ts',
   'history.ts',
   'invariant.ts',
   'known.ts',
+  'observers.ts',
   'obstacles.ts',
   'office.ts',
   'placement.ts',
@@ -27,6 +30,7 @@ const parts = new Set([
   'saved.ts',
   'soundness.ts',
   'watch.ts',
+  'watched-manager.ts',
 ]);
 
 test('every number and every property has its place', () => {

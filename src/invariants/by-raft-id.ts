@@ -1,0 +1,21 @@
+// What is remembered of each manager. Checks look it up for every message. There are few managers, so a search among them is
+// quicker than a Map, which has to hash a number of 52 bits.
+
+export class ByRaftId<Value> {
+  readonly #entries: { readonly raftId: number; value: Value }[] = [];
+
+  get(raftId: number): Value | undefined {
+    return this.#entries.find((entry) => entry.raftId === raftId)?.value;
+  }
+
+  set(raftId: number, value: Value): void {
+    const known = this.#entries.find((entry) => entry.raftId === raftId);
+    if (known === undefined) this.#entries.push({ raftId, value });
+    else known.value = value;
+  }
+
+  delete(raftId: number): void {
+    const at = this.#entries.findIndex((entry) => entry.raftId === raftId);
+    if (at >= 0) this.#entries.splice(at, 1);
+  }
+}

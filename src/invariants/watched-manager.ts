@@ -1,0 +1,163 @@
+// One manager as it is watched, from its start to its end. After each of its events it finds out what has changed, and tells the checks.
+
+import type { SwarmTypes } from '../cluster/types.ts';
+import type { RaftMessage } from '../manager/peer.ts';
+import type { ManagerState } from '../manager/state.ts';
+import type { ManagerReply } from '../model/calls.ts';
+import { type Course, changedSince, courseOf } from './course.ts';
+import type { Epoch } from './epoch.ts';
+import type { Candidacy } from './invariant.ts';
+import { Office } from './office.ts';
+import type { Disk } from './saved.ts';
+
+/** What a machine has sent while it handled an event. */
+export interface Output {
+  readonly messages: RaftMessage[];
+  readonly replies: ManagerReply[];
+}
+
+export class WatchedManager {
+  readonly host: string;
+  readonly manager: ManagerState;
+  readonly epoch: Epoch;
+  /** As it was after the last event. */
+  course: Course;
+  office: Office | undefined;
+  readonly #disk: Disk;
+  readonly #isSteady: () => boolean;
+  #candidacy: Candidacy | undefined;
+
+  /** @param isSteady whether its clock is virtual time and its timers fire on time */
+  constructor(host: string, manager: ManagerState, epoch: Epoch, isSteady: () => boolean) {
+    this.host = host;
+    this.manager = manager;
+    this.epoch = epoch;
+    this.course = courseOf(manager);
+    this.#disk = epoch.disk(manager.raft.id);
+    this.#isSteady = isSteady;
+  }
+
+  /** It has come up, or the watch has begun. */
+  begin(): void {
+    const { host, manager, epoch, course: now } = this;
+    const savedBefore = this.#disk.saved;
+    this.#disk.boot();
+    this.#disk.follow(manager);
+    epoch.follow(manager);
+    const sight = { host, manager, now, before: undefined, savedBefore, message: undefined };
+    for (const check of epoch.observers.of.manager) check(sight);
+  }
+
+  /** Before it handles a Raft message. */
+  arriving(message: RaftMessage): void {
+    const { manager } = this;
+    if (message.to !== manager.raft.id) return;
+    for (const check of this.epoch.observers.ofMessage(message.kind).arriving) check(message, manager);
+  }
+
+  /** Before it judges the vote request that has waited for this health check. */
+  judging(healthCheck: number): void {
+    const request = this.manager.checks.get(healthCheck)?.message;
+    if (request?.kind !== 'vote') return;
+    const { term, vote, leader, electionElapsed } = this.manager.raft;
+    this.#candidacy = { host: this.host, request, term, vote, leader, electionElapsed };
+  }
+
+  /** After it has handled a Raft message. @param isOfItsCluster whether the sender is */
+  received(message: RaftMessage, isOfItsCluster: boolean, output: Output): void {
+    const { manager } = this;
+    const { kind } = message;
+    if (isOfItsCluster && message.to === manager.raft.id) {
+      for (const check of this.epoch.observers.ofMessage(kind).message)
+        check(message, manager, output.messages);
+    }
+    this.#follow(message, output);
+    if (kind !== 'heartbeat' && kind !== 'heartbeat-response') this.#tellLeads();
+  }
+
+  /** After it has handled any other event. */
+  handled(body: SwarmTypes['body'], output: Output): void {
+    this.#follow(undefined, output);
+    const { manager, host, epoch } = this;
+    switch (body.kind) {
+      case 'manager.tick':
+        if (body.life === manager.life) this.#tellTick();
+        return;
+      case 'call': {
+        const { call } = body;
+        const { method } = call;
+        if (method !== 'dispatcher.heartbeat') this.#tellLeads();
+        for (const check of epoch.observers.ofCall(method)) check(call, manager, host);
+        this.office?.serve(call, output.replies);
+        return;
+      }
+      default:
+        this.#tellLeads();
+    }
+  }
+
+  /** Tells how its Raft state has changed, if it has. */
+  look(message: RaftMessage | undefined): void {
+    const { host, manager, epoch, course: before } = this;
+    const savedBefore = this.#disk.saved;
+    const changed = changedSince(before, manager);
+    if (changed !== 0 || this.#disk.isBehind(manager)) this.#disk.follow(manager);
+    if (changed === 0) return;
+    const now = courseOf(manager);
+    this.course = now;
+    epoch.follow(manager);
+    const sight = { host, manager, now, before, savedBefore, message };
+    for (const check of epoch.observers.ofChange(changed, now.role === 'leader')) check(sight);
+  }
+
+  /** Begins to watch its leadership, if it has one. @param fresh whether that has begun just now */
+  takeOffice(fresh: boolean): void {
+    const { host, manager, epoch } = this;
+    const { leadership } = manager;
+    const parts = leadership?.reactors;
+    this.office = undefined;
+    if (leadership === undefined || parts === undefined) return;
+    const { world, observers } = epoch;
+    const steady = this.#isSteady();
+    this.office = new Office({ host, manager, leadership, parts, fresh, steady, world }, observers.of.office);
+    for (const check of observers.of.sessions) check(manager, host);
+  }
+
+  #follow(message: RaftMessage | undefined, { messages, replies }: Output): void {
+    this.look(message);
+    const { host, manager } = this;
+    const { observers } = this.epoch;
+    for (const sent of messages) {
+      if (sent.from !== manager.raft.id) continue;
+      for (const check of observers.ofMessage(sent.kind).sent) check(sent, manager, this.#disk.saved);
+    }
+    if (this.#candidacy !== undefined) {
+      for (const check of observers.of.asked) check(this.#candidacy, manager);
+      this.#candidacy = undefined;
+    }
+    if (manager.leadership !== this.office?.leadership) {
+      this.office?.end(replies);
+      this.takeOffice(true);
+    }
+    this.office?.follow();
+    if (replies.some(isSession)) for (const check of observers.of.sessions) check(manager, host);
+  }
+
+  #tellLeads(): void {
+    const { host, manager } = this;
+    if (manager.raft.role === 'leader')
+      for (const check of this.epoch.observers.of.leads) check(manager, host);
+  }
+
+  #tellTick(): void {
+    const { host, manager } = this;
+    const { tick, leaderTick } = this.epoch.observers.of;
+    for (const check of tick) check(manager, host);
+    if (manager.raft.role === 'leader') for (const check of leaderTick) check(manager, host);
+    this.office?.tick();
+  }
+}
+
+function isSession({ method }: ManagerReply): boolean {
+  return method === 'dispatcher.session';
+}
