@@ -4,6 +4,7 @@
 import { defaultStopGracePeriod } from '../model/defaults.ts';
 import { second } from '../model/duration.ts';
 import { resourceVariables } from '../model/generic-resources.ts';
+import { hex16 } from '../model/hex.ts';
 import { type ImageBehaviour, imageDigest } from '../model/image-behaviour.ts';
 import type { LogLine } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
@@ -200,12 +201,9 @@ export function keepContainer(container: Container): KeptContainer | undefined {
 }
 
 function drawId(context: AgentContext): string {
+  const stream = `container/${context.host}`;
   let id = '';
-  while (id.length < 64)
-    id += context
-      .random(`container/${context.host}`, 2 ** 16)
-      .toString(16)
-      .padStart(4, '0');
+  while (id.length < 64) id += hex16(context.random(stream, 2 ** 16));
   return id;
 }
 

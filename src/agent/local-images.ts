@@ -3,6 +3,7 @@
 import { hexOf } from '../model/hex.ts';
 import { familiarImage, type ImageReference, parseImage, readImage, withDefaultTag } from '../model/image.ts';
 import { imageName } from '../model/image-behaviour.ts';
+import { memoized } from '../model/memoized.ts';
 
 export interface LocalImage {
   /** Of its manifest, which the registry names. It decides the ID. */
@@ -16,9 +17,9 @@ export interface LocalImage {
 /** By ID, which is that of the image's configuration: `sha256:...`. */
 export type LocalImages = Map<string, LocalImage>;
 
-export function imageIdOf(digest: string): string {
-  return `sha256:${hexOf(digest, 64)}`;
-}
+export const imageIdOf = memoized((digest) => `sha256:${hexOf(digest, 64)}`);
+
+const storedAs = memoized((text) => storedReference(parseImage(text)));
 
 /** Whether a text can only be the full ID of an image. */
 export function isImageId(text: string): boolean {
@@ -33,7 +34,7 @@ export function isImageId(text: string): boolean {
 export function findImage(images: LocalImages, text: string): string | undefined {
   const full = /^[0-9a-f]{64}$/.test(text) ? `sha256:${text}` : text;
   if (isImageId(full)) return images.has(full) ? full : undefined;
-  const reference = storedReference(parseImage(text));
+  const reference = storedAs(text);
   for (const [id, { references }] of images) if (references.includes(reference)) return id;
   const digits = text.replace(/^sha256:/, '');
   if (!/^[0-9a-f]+$/.test(digits)) return undefined;
@@ -65,12 +66,11 @@ function shownReference(text: string): string {
  * @returns the IDs of the images that have changed
  */
 export function addPulled(images: LocalImages, pulled: string, digest: string): readonly string[] {
-  const reference = parseImage(pulled);
-  const { domain, path } = reference;
+  const { domain, path } = parseImage(pulled);
   const id = imageIdOf(digest);
   if (!images.has(id)) images.set(id, { digest, name: imageName(pulled), references: [] });
-  const references = new Set([familiarImage({ domain, path, digest }), storedReference(reference)]);
-  return [...new Set([...references].flatMap((each) => [...addReference(images, id, each), id]))];
+  const byDigest = addReference(images, id, familiarImage({ domain, path, digest }));
+  return [...new Set([...byDigest, id, ...addReference(images, id, storedAs(pulled))])];
 }
 
 /** Lets a reference mean an image. @returns the IDs of the images that have changed */

@@ -48,7 +48,7 @@ export function knownManagers(state: AgentState): readonly ManagerPeer[] {
 export function blameManager(state: AgentState, host: string): void {
   const remote = state.remotes.get(host);
   if (remote !== undefined) {
-    state.remotes.set(host, { ...remote, weight: observe(remote.weight, -observation) });
+    state.remotes.set(host, { peer: remote.peer, weight: observe(remote.weight, -observation) });
   }
 }
 

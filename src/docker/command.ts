@@ -81,9 +81,16 @@ export function between(least: number, most: number): Arity {
 
 export const noArguments: Arity = exactly(0);
 
+const sortedFlags = new WeakMap<Command, readonly Flag[]>();
+
 /** Flags in the order of help, which is that of their names. */
 export function flagsOf(command: Command): readonly Flag[] {
-  return [...(command.flags ?? [])].sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+  let flags = sortedFlags.get(command);
+  if (flags === undefined) {
+    flags = [...(command.flags ?? [])].sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+    sortedFlags.set(command, flags);
+  }
+  return flags;
 }
 
 /** The command of a group with this name or alias. */

@@ -4,21 +4,20 @@
 import { resolveName } from '../agent/network/names.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { shortImage } from '../docker/tasks.ts';
-import { managerViews } from '../manager/control/query.ts';
 import { second } from '../model/duration.ts';
-import type { Node, Service, UpdateStatus } from '../model/objects.ts';
+import type { Service, UpdateStatus } from '../model/objects.ts';
 import type { ServiceSpec } from '../model/spec.ts';
 import type { Reader } from '../store/reader.ts';
 import { text } from './check.ts';
 import { type Blocking, isConverged } from './converged.ts';
 import { ScenarioFailure } from './failure.ts';
+import { NodeViews } from './node-views.ts';
 import { type LogEntryView, raftLog } from './raft-log.ts';
 import { formatTime } from './time.ts';
 import {
   type ContainerView,
   containersOn,
   type NodeView,
-  nodeView,
   runningContainer,
   type TaskView,
   taskView,
@@ -31,6 +30,7 @@ const mostLooks = 200_000;
 export class Sight {
   readonly #swarm: Swarm;
   readonly #blocking: Blocking = new Map();
+  readonly #nodes = new NodeViews();
   /** How often somebody has looked at this same moment. */
   readonly #looked = { times: 0, handled: 0, now: 0 };
 
@@ -89,24 +89,7 @@ export class Sight {
 
   /** All nodes, sorted by name, as the most advanced manager has them. */
   nodes(): readonly NodeView[] {
-    const leader = this.leader();
-    // As the leader sees the others, which is what docker shows. Without one docker says nothing, and here is who runs.
-    const asked = leader === undefined ? undefined : this.#swarm.managerOf(leader);
-    const views = new Map(asked === undefined ? [] : managerViews(asked));
-    const isThere = ({ id, description }: Node): boolean =>
-      asked === undefined
-        ? this.#swarm
-            .managers()
-            .some(([host]) => host === description?.hostname && !this.#swarm.world.isPaused(host))
-        : views.get(id)?.reachable !== false;
-    return this.#state()
-      .list('node')
-      .map((node) => {
-        const name = node.description?.hostname;
-        const reachable = isThere(node) ? 'Reachable' : 'Unreachable';
-        return nodeView(node, node.role !== 'manager' ? '' : name === leader ? 'Leader' : reachable);
-      })
-      .sort((a, b) => (a.name < b.name ? -1 : 1));
+    return this.#nodes.of(this.#swarm, this.#state().list('node'));
   }
 
   /** All tasks of a service, old ones included, by slot or node, the newest first. */

@@ -11,6 +11,7 @@ import { reader } from '../store/store.ts';
 import type { ManagerContext } from './context.ts';
 import { memberRemoval } from './membership/join.ts';
 import { canRemove } from './membership/quorum.ts';
+import { reaches } from './peers.ts';
 import { raftEnvironment } from './raft-environment.ts';
 import type { ReactorContext } from './reactor.ts';
 import { type JobOf, type ReactorName, reactors, type TimerOf } from './reactors.ts';
@@ -47,18 +48,20 @@ const listedWeight = 10;
 export class HostLeaderContext<Name extends ReactorName>
   implements LeaderContext<TimerOf<Name>, JobOf<Name>>
 {
-  readonly store: Reader;
   readonly #context: ManagerContext;
   readonly #manager: ManagerState;
   readonly #leadership: Leadership;
   readonly #reactor: Name;
 
   constructor(context: ManagerContext, manager: ManagerState, leadership: Leadership, reactor: Name) {
-    this.store = reader(manager.store);
     this.#context = context;
     this.#manager = manager;
     this.#leadership = leadership;
     this.#reactor = reactor;
+  }
+
+  get store(): Reader {
+    return reader(this.#manager.store);
   }
 
   get nodeId(): string {
@@ -107,7 +110,7 @@ export class HostLeaderContext<Name extends ReactorName>
   }
 
   isReachable(raftId: number): boolean {
-    return raftId === this.self.raftId || this.#manager.peers.get(raftId)?.active === true;
+    return reaches(this.#manager, raftId);
   }
 
   canRemove(raftId: number): boolean {

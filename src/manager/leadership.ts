@@ -11,14 +11,16 @@ import type { ManagerContext } from './context.ts';
 import { call as callDispatcher, followMembers, stopDispatcher } from './dispatcher/dispatcher.ts';
 import { HostLeaderContext } from './leader-context.ts';
 import { raftEnvironment } from './raft-environment.ts';
-import type { JobOutcome } from './reactor.ts';
+import type { JobOutcome, Reactor } from './reactor.ts';
 import {
+  type JobOf,
   type ReactorJob,
   type ReactorName,
   type ReactorTimer,
   reactorOrder,
   reactors,
   type States,
+  type TimerOf,
 } from './reactors.ts';
 import { sendReply } from './reply.ts';
 import type { Leadership, ManagerState } from './state.ts';
@@ -81,30 +83,30 @@ export function showChanges(
 ): void {
   const { leadership } = manager;
   if (leadership === undefined || events.length === 0) return;
+  const viewers = reactorOrder.map((name) => viewerOf(context, manager, leadership, name));
   for (const event of events) {
-    for (const name of reactorOrder) showChange(context, manager, leadership, name, event);
+    for (const viewer of viewers) viewer.change(viewer.context, viewer.state, event);
   }
-  for (const name of reactorOrder) showCommit(context, manager, leadership, name);
+  for (const viewer of viewers) viewer.commit(viewer.context, viewer.state);
 }
 
-function showChange<Name extends ReactorName>(
+/** How a reactor sees changes, with what it needs for that. */
+function viewerOf<Name extends ReactorName>(
   context: ManagerContext,
   manager: ManagerState,
   leadership: Leadership,
   name: Name,
-  event: StoreEvent,
-): void {
-  const reactorContext = new HostLeaderContext(context, manager, leadership, name);
-  reactors[name].change(reactorContext, stateOf(leadership, name), event);
-}
-
-function showCommit<Name extends ReactorName>(
-  context: ManagerContext,
-  manager: ManagerState,
-  leadership: Leadership,
-  name: Name,
-): void {
-  reactors[name].commit(new HostLeaderContext(context, manager, leadership, name), stateOf(leadership, name));
+): Pick<Reactor<States[Name], TimerOf<Name>, JobOf<Name>>, 'change' | 'commit'> & {
+  readonly context: HostLeaderContext<Name>;
+  readonly state: States[Name];
+} {
+  const { change, commit } = reactors[name];
+  return {
+    change,
+    commit,
+    context: new HostLeaderContext(context, manager, leadership, name),
+    state: stateOf(leadership, name),
+  };
 }
 
 /** Shows a committed change of the members to the dispatcher. */
@@ -142,7 +144,7 @@ export function fireTimer<Name extends ReactorName>(
 export function runWriter(context: ManagerContext, manager: ManagerState): void {
   const { leadership } = manager;
   if (leadership === undefined) return;
-  while (leadership.inFlight === undefined) {
+  while (leadership.inFlight === undefined && leadership.queue.length > 0) {
     const next = takesProposals(manager) ? leadership.queue.shift() : takeAwaited(leadership);
     if (next === undefined) return;
     runJob(context, manager, leadership, next);

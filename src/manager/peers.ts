@@ -24,6 +24,11 @@ export function disconnect(manager: ManagerState, raftId: number): void {
   manager.peers.delete(raftId);
 }
 
+/** Whether a manager has reached that member lately (R-R40). */
+export function reaches({ self, peers }: ManagerState, raftId: number): boolean {
+  return raftId === self.raftId || peers.get(raftId)?.active === true;
+}
+
 export function wantsAnswer(message: RaftMessage): boolean {
   return message.kind === 'append' || message.kind === 'heartbeat' || message.kind === 'snapshot';
 }
@@ -35,8 +40,8 @@ export function sendToPeer(context: ManagerContext, manager: ManagerState, messa
     resolve(context, manager, message);
     return;
   }
-  const peer = manager.peers.get(message.to);
-  if (peer !== undefined && wantsAnswer(message)) {
+  const peer = wantsAnswer(message) ? manager.peers.get(message.to) : undefined;
+  if (peer !== undefined) {
     peer.awaitingSince ??= context.now();
     if (message.kind === 'snapshot') peer.snapshotSent = true;
   }

@@ -9,7 +9,20 @@ const memberSize = 80;
 
 const sizeOf = (data: EntryData): number => (data.kind === 'transaction' ? data.bytes : memberSize);
 
-/** Random numbers come from the manager's own stream, `election/<host>`. */
+/** Random numbers come from the manager's own stream, `election/<host>`. A class, because one is made for every event of a manager. */
+class HostEnvironment implements Environment<EntryData> {
+  readonly sizeOf = sizeOf;
+  readonly #context: ManagerContext;
+
+  constructor(context: ManagerContext) {
+    this.#context = context;
+  }
+
+  random(bound: number): number {
+    return this.#context.random(`election/${this.#context.host}`, bound);
+  }
+}
+
 export function raftEnvironment(context: ManagerContext): Environment<EntryData> {
-  return { random: (bound) => context.random(`election/${context.host}`, bound), sizeOf };
+  return new HostEnvironment(context);
 }

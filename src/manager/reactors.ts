@@ -17,7 +17,14 @@ import { volumesReactor } from './volumes/volumes.ts';
 /** A reactor, and how its jobs and timers leave it: with its name. */
 function part<Name extends string, State, Timer, Job>(name: Name, reactor: Reactor<State, Timer, Job>) {
   return {
-    ...reactor,
+    // Named one by one, so that all parts have one shape and V8 finds their functions quickly.
+    start: reactor.start,
+    change: reactor.change,
+    commit: reactor.commit,
+    timer: reactor.timer,
+    write: reactor.write,
+    written: reactor.written,
+    refused: reactor.refused,
     queued: (job: Job) => ({ reactor: name, job }),
     timed: ({ life, term }: TimerOwner, timer: Timer) =>
       ({ kind: 'manager.reactor', life, term, reactor: name, timer }) as const,
@@ -69,7 +76,8 @@ export type ReactorTimer<Of extends ReactorName = ReactorName> = {
 
 /** The table as code sees it that is the same for every reactor. */
 export const reactors: {
-  readonly [Name in ReactorName]: Reactor<States[Name], Timers[Name], Jobs[Name]> & {
+  readonly [Name in ReactorName]: Omit<Reactor<States[Name], Timers[Name], Jobs[Name]>, 'refused'> & {
+    readonly refused: Reactor<States[Name], Timers[Name], Jobs[Name]>['refused'];
     readonly queued: (job: Jobs[Name]) => ReactorJob;
     readonly timed: (owner: TimerOwner, timer: Timers[Name]) => ReactorTimer;
   };

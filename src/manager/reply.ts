@@ -10,6 +10,6 @@ export function sendReply(context: ManagerContext, route: readonly string[], rep
 
 /** Passes a reply to the next host; `left` lists the hosts that are still to pass. */
 export function passReply(context: ManagerContext, left: readonly string[], reply: ManagerReply): void {
-  const [next, ...rest] = left;
-  if (next !== undefined) context.send(next, { kind: 'reply', route: rest, reply });
+  const next = left[0];
+  if (next !== undefined) context.send(next, { kind: 'reply', route: left.slice(1), reply });
 }

@@ -33,6 +33,7 @@ export function writeMember(context: ManagerContext, member: Member): void {
 
 /** Writes the entries first and the hard state second (R-R13). A received snapshot replaces the whole log. */
 export function writeRound(context: ManagerContext, round: Ready<EntryData, SnapshotData>): void {
+  if (round.snapshot === null && round.hardState === null && round.entries.length === 0) return;
   const records: ManagerRecord[] = [];
   if (round.entries.length > 0) records.push({ kind: 'raft.entries', entries: round.entries });
   if (round.hardState !== null) records.push({ kind: 'raft.hard-state', hardState: round.hardState });

@@ -1,17 +1,25 @@
 // Hexadecimal digits that a text decides: digests of images, and IDs of what a machine has by itself.
 
+const bytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+
+/** Four digits for the low 16 bits of a number. */
+export function hex16(value: number): string {
+  return `${bytes[(value >>> 8) & 255]}${bytes[value & 255]}`;
+}
+
 /** `length` digits, a multiple of eight. */
 export function hexOf(text: string, length: number): string {
   let digits = '';
   for (let part = 0; digits.length < length; part++) {
-    digits += fnv1a(`${part}/${text}`).toString(16).padStart(8, '0');
+    const hash = fnv1a(text, fnv1a(`${part}/`, 0x811c9dc5));
+    digits += hex16(hash >>> 16) + hex16(hash);
   }
   return digits;
 }
 
-/** The 32-bit FNV-1a hash of a text's UTF-16 code units. */
-function fnv1a(text: string): number {
-  let hash = 0x811c9dc5;
+/** Continues a 32-bit FNV-1a hash with a text's UTF-16 code units. */
+function fnv1a(text: string, begun: number): number {
+  let hash = begun | 0;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return hash >>> 0;
+  return hash;
 }

@@ -50,11 +50,13 @@ export function formatUnlockKey(draw: Draw): string {
 
 /** `length` random digits, five for each draw. */
 function base36(length: number, draw: Draw): string {
-  let digits = '';
-  while (digits.length < length) {
-    digits += draw(36 ** 5)
-      .toString(36)
-      .padStart(5, '0');
-  }
-  return digits;
+  const groups: string[] = [];
+  while (5 * groups.length < length)
+    groups.push(
+      draw(36 ** 5)
+        .toString(36)
+        .padStart(5, '0'),
+    );
+  // Joined, an ID is one piece of memory. V8 keeps the result of `+` in pieces, which slows every comparison.
+  return groups.join('');
 }

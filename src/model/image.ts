@@ -1,6 +1,7 @@
 // Image references: what a user writes (`nginx`, `registry:5000/team/app:1.2@sha256:...`), and its parts.
 
 import { attempt, ParseFailure } from './failure.ts';
+import { memoized } from './memoized.ts';
 
 export interface ImageReference {
   /** The registry host, with a port if there is one; `docker.io` if the user names none. */
@@ -31,7 +32,7 @@ const longestPath = 255;
  * Parses a reference as Docker does, and fills in the host and `library/` if the user has left them out. Tag and digest stay as they are.
  * @throws ParseFailure `invalid reference format` and what Docker adds to it
  */
-export function parseImage(text: string): ImageReference {
+export const parseImage = memoized((text): ImageReference => {
   if (/^[a-f0-9]{64}$/.test(text)) {
     throw new ParseFailure(`invalid repository name (${text}), cannot specify 64-byte hexadecimal strings`);
   }
@@ -56,7 +57,7 @@ export function parseImage(text: string): ImageReference {
     throw new ParseFailure(`repository name must not be more than ${longestPath} characters`);
   }
   return { domain, path, ...(tag !== undefined && { tag }), ...(digest !== undefined && { digest }) };
-}
+});
 
 /** The same, but undefined for what is no reference. */
 export function readImage(text: string): ImageReference | undefined {

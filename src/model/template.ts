@@ -42,6 +42,10 @@ export function expandContainerSpec(
   task: TemplateTask,
   node: TemplateNode,
 ): ContainerSpec {
+  // Most specs have no placeholder, and every task asks.
+  const isPlain =
+    spec.mounts.length === 0 && ![spec.hostname, ...spec.env].some((text) => text.includes('{{'));
+  if (isPlain) return spec;
   const known = context(task, node);
   return {
     ...spec,

@@ -75,7 +75,7 @@ export function lastIndex<D, S>(log: Log<D, S>): number {
 
 /** The term of the last entry, or of the base if there is none. etcd: `raftLog.lastEntryID`. */
 export function lastTerm<D, S>(log: Log<D, S>): number {
-  const last = log.entries[log.entries.length - 1];
+  const last = log.entries.at(-1);
   return last === undefined ? log.baseTerm : last.term;
 }
 

@@ -107,7 +107,7 @@ export function servePostponedReads<D, S>(raft: RaftState<D, S>): void {
  * `readOnly.lastPendingRequestCtx`.
  */
 export function newestReadContext(reads: Reads): string {
-  return reads.pending[reads.pending.length - 1]?.context ?? '';
+  return reads.pending.at(-1)?.context ?? '';
 }
 
 /**

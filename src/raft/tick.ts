@@ -13,7 +13,7 @@ import type { Environment, RaftState } from './state.ts';
 export function tick<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
   raft.electionElapsed += 1;
   if (raft.role === 'leader') tickLeader(raft, env);
-  else if (isPromotable(raft) && raft.electionElapsed >= raft.randomizedElectionTimeout) {
+  else if (raft.electionElapsed >= raft.randomizedElectionTimeout && isPromotable(raft)) {
     raft.electionElapsed = 0;
     campaign(raft, env);
   }

@@ -60,7 +60,9 @@ function* beyondModel(
       yield* beyondModel(form.element, item, [...path, String(index)]);
   } else if (form.kind === 'struct' && typeof value === 'object' && value !== null) {
     for (const { json, schema } of form.members()) {
-      yield* beyondModel(schema, Reflect.get(value, json), [...path, json]);
+      const member: unknown = Reflect.get(value, json);
+      // What is absent, zero or empty is kept exactly.
+      if (member) yield* beyondModel(schema, member, [...path, json]);
     }
   }
 }

@@ -99,7 +99,7 @@ export class Terminals {
     while (mayGoOn()) {
       const { swarm, fibers } = this.#session;
       if (this.#system.processes.advance()) this.#stopLoops();
-      else if (await this.#tools.runNext()) continue;
+      else if (this.#tools.isWaiting) await this.#tools.runNext();
       else if ((swarm.world.nextAt ?? Number.POSITIVE_INFINITY) <= swarm.world.now) {
         fibers.step(swarm.world.now);
       } else if (!this.#read()) {

@@ -151,7 +151,9 @@ async function drive(session: Session, system: LabSystem, tools: Tools, main: Pr
       }
       if (version !== news.version) news = { version, at: now, commands: system.commands };
     }
-    if (system.processes.advance() || (await tools.runNext())) {
+    const hasAdvanced = system.processes.advance();
+    if (hasAdvanced || tools.isWaiting) {
+      if (!hasAdvanced) await tools.runNext();
       active = now;
       continue;
     }

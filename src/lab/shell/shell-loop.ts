@@ -142,8 +142,8 @@ export class Shell {
         if (turns < mostTurns && this.#wall.now() - begun < slice) continue;
         await this.#wall.pause();
         [turns, begun] = [0, this.#wall.now()];
-      } else if (await this.#tools.runNext()) {
-        // What it printed goes on.
+      } else if (this.#tools.isWaiting) {
+        await this.#tools.runNext();
       } else if (this.#keyboard.prompt !== undefined) {
         // A line is read when everything of its microsecond has happened, as those of plans are.
         if (this.#finishMoment()) continue;

@@ -64,11 +64,14 @@ export class Tools {
     };
   }
 
-  /** Runs what waits. @returns whether there was something */
-  async runNext(): Promise<boolean> {
-    const next = this.#queue.shift();
-    await next?.();
-    return next !== undefined;
+  /** Loops ask this first: to await nothing at every event would cost as much as many an event. */
+  get isWaiting(): boolean {
+    return this.#queue.length > 0;
+  }
+
+  /** Runs the tool that has waited longest. */
+  async runNext(): Promise<void> {
+    await this.#queue.shift()?.();
   }
 
   async #run(name: string, { shell, args, env }: Call, input: string): Promise<Printed> {

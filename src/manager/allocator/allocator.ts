@@ -53,8 +53,10 @@ export const allocatorReactor: Reactor<AllocatorState, never, AllocatorJob> = {
 
   /** Queues the tasks of this commit, and parked objects if they may succeed now (R-A2, R-A3). */
   commit(context, state) {
-    addWork(state, 'task', [...state.pendingTasks]);
-    state.pendingTasks.clear();
+    if (state.pendingTasks.size > 0) {
+      addWork(state, 'task', [...state.pendingTasks]);
+      state.pendingTasks.clear();
+    }
     if (state.deallocated || context.now() - state.lastRetry > retryInterval) {
       addWork(state, 'network', [...state.parkedNetworks.keys()]);
       addWork(state, 'service', [...state.parkedServices.keys()]);

@@ -6,6 +6,7 @@ import type { Kind, Records } from '../../model/objects.ts';
 import type { Reader } from '../../store/reader.ts';
 import { reader } from '../../store/store.ts';
 import type { ManagerContext } from '../context.ts';
+import { reaches } from '../peers.ts';
 import { sendReply } from '../reply.ts';
 import type { ManagerState } from '../state.ts';
 
@@ -45,14 +46,14 @@ function records(manager: ManagerState, tables: RecordTables): ControlResult {
 
 /** The managers as the answering one sees them; it always reaches itself (R-R40). */
 export function managerViews(manager: ManagerState): (readonly [nodeId: string, view: ManagerView])[] {
-  const { self, raft, peers } = manager;
+  const { raft } = manager;
   return [...manager.members.values()]
     .sort((a, b) => a.raftId - b.raftId)
     .map((member) => [
       member.nodeId,
       {
         leader: member.raftId === raft.leader,
-        reachable: member.raftId === self.raftId || peers.get(member.raftId)?.active === true,
+        reachable: reaches(manager, member.raftId),
         addr: member.addr,
       },
     ]);

@@ -177,6 +177,6 @@ function take<T>(
     const record = find(id);
     if (record !== undefined) updated.push(record);
   }
-  changed.clear();
+  if (changed.size > 0) changed.clear();
   return { updated, removed };
 }

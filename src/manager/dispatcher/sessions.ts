@@ -121,9 +121,9 @@ function beginSession(
   state: DispatcherState,
   known: KnownNode,
   node: Node,
-  session: Pick<NodeSession, 'id' | 'route' | 'call'>,
+  { id, route, call }: Pick<NodeSession, 'id' | 'route' | 'call'>,
 ): void {
-  known.session = { ...session, sequence: 0, stream: undefined };
+  known.session = { id, route, call, sequence: 0, stream: undefined };
   pushSession(context, state, known.session, node);
   resubscribe(context, state, node.id);
 }

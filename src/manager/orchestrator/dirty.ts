@@ -41,5 +41,6 @@ function pulled(task: Task): boolean {
 }
 
 function withPullOptionsOf(wanted: TaskSpec, spec: TaskSpec): TaskSpec {
+  if (spec.container.registryAuth === wanted.container.registryAuth) return spec;
   return { ...spec, container: { ...spec.container, registryAuth: wanted.container.registryAuth } };
 }

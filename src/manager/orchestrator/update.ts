@@ -211,7 +211,7 @@ export function settleUpdates(context: UpdateContext, updates: Updates): void {
     const update = updates.active.get(serviceId);
     if (update !== undefined) settle(context, updates, update);
   }
-  updates.stirred.clear();
+  if (updates.stirred.size > 0) updates.stirred.clear();
 }
 
 export function fireUpdateTimer(context: UpdateContext, updates: Updates, timer: UpdateTimer): void {
