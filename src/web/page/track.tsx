@@ -204,8 +204,9 @@ function Knob({ range, top, thick }: KnobProps): JSX.Element {
           {moment(now.value)}
         </text>
       )}
-      <path class="head" d={`M${x} ${top - 4}V${top + thick + 6}`} />
-      <circle class="knob" cx={x} cy={top - 5} r={short ? 5.5 : 6} />
+      <path class="head" d={`M${x} ${top - 2}V${top + thick + 6}`} />
+      {/* It stays clear of words: those of flags are above the bands, and a phone has the time below. */}
+      <circle class="knob" cx={x} cy={short ? top - 5 : top + thick + 3} r={short ? 5.5 : 6} />
     </>
   );
 }
