@@ -3,5 +3,10 @@
 
 /** Throws an Error that names what is broken, unless `condition` holds. */
 export function assert(condition: boolean, broken: string): asserts condition {
-  if (!condition) throw new Error(`raft: ${broken}`);
+  if (!condition) fail(broken);
+}
+
+/** For checks that are made for every entry: `assert` would have their text built each time. */
+export function fail(broken: string): never {
+  throw new Error(`raft: ${broken}`);
 }

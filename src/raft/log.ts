@@ -7,7 +7,7 @@
 // This file knows no messages and no roles. Appending an entry is O(1); entries are shared, never copied or
 // changed.
 
-import { assert } from './assert.ts';
+import { assert, fail } from './assert.ts';
 import { type Entry, encodedSize } from './entry.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -124,7 +124,7 @@ export function merge<D, S>(log: Log<D, S>, entries: readonly Entry<D>[]): void 
 
 /** etcd: `unstable.truncateAndAppend`. */
 function truncate<D, S>(log: Log<D, S>, from: number): void {
-  assert(from > log.committed, `entry ${from} conflicts with a committed entry`);
+  if (from <= log.committed) fail(`entry ${from} conflicts with a committed entry`);
   log.entries.length = from - log.baseIndex - 1;
   if (log.saving >= from) log.saving = from - 1;
 }
@@ -132,13 +132,13 @@ function truncate<D, S>(log: Log<D, S>, from: number): void {
 /** Raises the commit index; never lowers it (R-R73). etcd: `raftLog.commitTo`. */
 export function commitTo<D, S>(log: Log<D, S>, index: number): void {
   if (index <= log.committed) return;
-  assert(index <= lastIndex(log), `commit ${index} is beyond the last entry ${lastIndex(log)}: log lost?`);
+  if (index > lastIndex(log)) fail(`commit ${index} is beyond the last entry ${lastIndex(log)}: log lost?`);
   log.committed = index;
 }
 
 /** Notes that the application has applied everything up to `index`. etcd: `raftLog.appliedTo`. */
 export function appliedTo<D, S>(log: Log<D, S>, index: number): void {
-  assert(index <= log.committed, `applied ${index} is beyond the commit index ${log.committed}`);
+  if (index > log.committed) fail(`applied ${index} is beyond the commit index ${log.committed}`);
   log.applied = Math.max(log.applied, index);
   log.applying = Math.max(log.applying, log.applied);
 }
@@ -167,7 +167,7 @@ export function slice<D, S>(
   sizeOf: (data: D) => number,
 ): readonly Entry<D>[] {
   if (from > to) return NO_ENTRIES;
-  assert(from > log.baseIndex, `entry ${from} was compacted`);
+  if (from <= log.baseIndex) fail(`entry ${from} was compacted`);
   const start = from - log.baseIndex - 1;
   let end = to - log.baseIndex;
   if (maxBytes !== NO_LIMIT && end - start > 1) end = endWithin(log.entries, start, end, maxBytes, sizeOf);
