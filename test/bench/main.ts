@@ -1,6 +1,7 @@
 // npm run bench [-- SUITE ... --strict]: compiled as users get it, runs the named suites, or all, and prints what they measured. Machines
 // differ and are busy, so a missed budget fails the run only with --strict.
 
+import { fork } from 'node:child_process';
 import { benchCheck } from './check.ts';
 import type { BenchRow } from './heap.ts';
 import { benchInvariants } from './invariants.ts';
@@ -42,10 +43,21 @@ if (unknown.length > 0) {
 
 const rows: BenchRow[] = [];
 for (const [name, run] of suites) {
-  if (chosen.length === 0 || chosen.includes(name)) rows.push(...(await run()));
+  if (chosen.length === 0 || chosen.includes(name))
+    rows.push(...(await (process.send ? run() : apart(name))));
 }
-process.stdout.write(table(rows));
+if (process.send) process.send(rows);
+else process.stdout.write(table(rows));
 if (strict && rows.some((row) => !row.met)) process.exitCode = 1;
+
+/** Runs a suite in a process of its own, so that neither the memory nor the compiled code of another one counts. */
+function apart(name: string): Promise<BenchRow[]> {
+  return new Promise((resolve, reject) => {
+    fork(new URL(import.meta.url), [name])
+      .on('message', (measured: BenchRow[]) => resolve(measured))
+      .on('close', (code) => reject(new Error(`the suite ${name} has ended with status ${code}`)));
+  });
+}
 
 /** The rows in aligned columns. */
 function table(rows: readonly BenchRow[]): string {
