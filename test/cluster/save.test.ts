@@ -122,6 +122,8 @@ test('seed and journal are the whole of a run', () => {
       const swarm = stage(trial);
       perform(swarm, trial);
       const { seed, journal, now } = swarm.world;
+      // A command returns with its answer, when other events of that microsecond may be left. The replay handles them too.
+      swarm.world.runUntil(now);
       const again = World.replay(swarmProgram, seed, journal);
       again.runUntil(now);
       expect(again.digest).toBe(swarm.world.digest);
