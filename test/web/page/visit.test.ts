@@ -45,10 +45,16 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
       await page.keyboard.type('docker service create --replicas 5 nginx\n');
       await visitor.turnTo(page, 'picture');
       await headline(whole([]));
+      const allRun = Number(await page.getByRole('slider').getAttribute('aria-valuenow')) + 1;
       await look('2 five tasks');
-      const before = Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
 
+      // The slider tells rounded seconds, so a drag may be off by one step of its range, a quarter. Its aim needs room on both sides.
+      const before = Math.ceil(allRun * 1.25);
       await choose(t.speed, '10×');
+      await page.waitForFunction(
+        (least) => Number(document.querySelector('[role=slider]')?.getAttribute('aria-valuenow')) > least,
+        before * 1.25,
+      );
       await visitor.turnTo(page, 'story');
       const votes = page.getByRole('heading', { level: 1, name: /manager[23]/ });
       await Promise.all([votes.waitFor(), visitor.press(button(t.deeds.crashLeader))]);
