@@ -133,7 +133,7 @@ export function handleAgent(context: AgentContext, state: AgentState, event: Age
       tellFollowers(context, state, container);
       containerChanged(context, state, container);
       if (container.networked) break;
-      // No other node knows of this container, which spares a look at all containers for each of them.
+      // This container has no endpoints to announce, so the scan of all containers is skipped.
       closeEnded(context, state);
       sendReports(context, state);
       return;

@@ -14,7 +14,7 @@ export function numberOnBridge(state: AgentState, task: Task): number | undefine
   const bridge = bridgeOf(task);
   if (bridge === undefined) return undefined;
   const first = bridge === 'bridge' ? 2 : 3;
-  // One of so many numbers is free, so higher ones do not count.
+  // The array has more places than there are containers, so one of them stays free.
   const taken = new Uint8Array(first + state.containers.size + 1);
   for (const container of state.containers.values()) {
     const { phase, bridgeNumber } = container;

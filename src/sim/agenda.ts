@@ -16,7 +16,7 @@ export interface AgendaState<T extends WorldTypes> {
 const manyCancelled = 1024;
 
 export class Agenda<T extends WorldTypes> {
-  /** Most pending events are timers, and most handled ones are not. In a queue of their own the others need not pass them. */
+  /** Timers wait long and are many. They have their own heap, so that the heap of messages stays small. */
   readonly #timers = new EventQueue<SimEvent<T>>();
   readonly #others = new EventQueue<SimEvent<T>>();
   /** Events that waited during a pause. They are due now, in this order, before everything in the queue. */

@@ -19,7 +19,7 @@ export interface Watcher<T extends WorldTypes> {
   draw?(stream: string, bound: number, drawn: number, cause: number): void;
 }
 
-/** The watchers of a world by what they look at, so that an event passes none in vain. */
+/** The watchers of a world, listed by hook. The loop visits only those that have the hook. */
 export class Watchers<T extends WorldTypes> {
   readonly event: Watcher<T>[] = [];
   readonly handled: Watcher<T>[] = [];

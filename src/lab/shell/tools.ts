@@ -64,7 +64,7 @@ export class Tools {
     };
   }
 
-  /** Loops ask this first: to await nothing at every event would cost as much as many an event. */
+  /** Whether a tool waits to run. Loops check this first, because an `await` at every event is slow. */
   get isWaiting(): boolean {
     return this.#queue.length > 0;
   }
