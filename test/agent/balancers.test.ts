@@ -96,3 +96,12 @@ test('R-N9: aliases that an update adds are unknown until no task with the old o
   rebind(network, 'b', [], [next]);
   expect([...network.balancers.values()][0]?.aliases).toEqual(['database']);
 });
+
+test('changes among many endpoints reach the balancer, and leave the others at their places', () => {
+  const network = createNetworkState();
+  const before = [1, 2, 3, 4, 5].map((number) => endpoint(number));
+  const after = [endpoint(1), endpoint(6), endpoint(3), endpoint(4, { disabled: true }), endpoint(5)];
+  rebind(network, 'a', [], before);
+  rebind(network, 'a', before, after);
+  expect(tasksOf(network, 8001, 5)).toEqual(['task6', 'task5', 'task3', 'task1', 'task6']);
+});

@@ -15,18 +15,33 @@ export function rebind(
   before: readonly ServiceEndpoint[],
   after: readonly ServiceEndpoint[],
 ): void {
-  for (const endpoint of before) {
-    if (!after.some((each) => isSame(each, endpoint))) unbind(network, endpoint);
-  }
-  for (const endpoint of after) {
-    const known = before.find((each) => isSame(each, endpoint));
+  // Mostly one container has changed among many, so the equal ends of the lists are passed over.
+  const shorter = Math.min(before.length, after.length);
+  let head = 0;
+  while (head < shorter && isUnchanged(before[head], after[head])) head += 1;
+  let tail = 0;
+  while (head + tail < shorter && isUnchanged(before.at(-1 - tail), after.at(-1 - tail))) tail += 1;
+  const old = before.slice(head, before.length - tail);
+  const now = after.slice(head, after.length - tail);
+  const stays = among(now);
+  for (const endpoint of old) if (!stays(endpoint)) unbind(network, endpoint);
+  const isKnown = among(old);
+  for (const endpoint of now) {
     if (endpoint.disabled) disable(network, endpoint);
-    else if (known === undefined) bind(network, host, endpoint);
+    else if (!isKnown(endpoint)) bind(network, host, endpoint);
   }
 }
 
-function isSame(a: ServiceEndpoint, b: ServiceEndpoint): boolean {
-  return a.taskId === b.taskId && a.networkId === b.networkId;
+function isUnchanged(a: ServiceEndpoint | undefined, b: ServiceEndpoint | undefined): boolean {
+  return a?.taskId === b?.taskId && a?.networkId === b?.networkId && a?.disabled === b?.disabled;
+}
+
+/** Tells whether one of these endpoints is of the same task and network as another. */
+function among(endpoints: readonly ServiceEndpoint[]): (other: ServiceEndpoint) => boolean {
+  const networks = new Map<string, readonly string[]>();
+  for (const { taskId, networkId } of endpoints)
+    networks.set(taskId, [...(networks.get(taskId) ?? []), networkId]);
+  return ({ taskId, networkId }) => networks.get(taskId)?.includes(networkId) ?? false;
 }
 
 /** Services are told apart by their published ports as well. */

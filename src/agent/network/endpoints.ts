@@ -12,12 +12,21 @@ export function takesPart(state: AgentState): boolean {
   return false;
 }
 
-/** In the order in which their tasks came to the node. */
-export function ownEndpoints(state: AgentState): readonly ServiceEndpoint[] {
+/** In the order in which their tasks came to the node. @param known as they were; those of unchanged containers are used again */
+export function ownEndpoints(
+  state: AgentState,
+  known: readonly ServiceEndpoint[],
+): readonly ServiceEndpoint[] {
+  const left = known.filter(({ taskId }) => state.tasks.has(taskId));
   const endpoints: ServiceEndpoint[] = [];
+  let at = 0;
   for (const { task } of state.tasks.values()) {
+    const first = at;
+    while (left[at]?.taskId === task.id) at += 1;
     const container = state.containers.get(task.id);
-    if (container !== undefined && isBound(task, container)) endpoints.push(...endpointsOf(task, container));
+    if (container === undefined || !isBound(task, container)) continue;
+    const isKnown = at > first && left[first]?.disabled === isDisabled(container);
+    endpoints.push(...(isKnown ? left.slice(first, at) : endpointsOf(task, container)));
   }
   return endpoints;
 }

@@ -19,7 +19,7 @@ export function containersChanged(context: AgentContext, state: AgentState): voi
   closeEnded(context, state);
   const own = state.network.nodes.get(context.host);
   if (own === undefined ? !takesPart(state) : areOwn(state, own.endpoints)) return;
-  announce(context, state, ownEndpoints(state));
+  announce(context, state, ownEndpoints(state, own?.endpoints ?? []));
 }
 
 /** What managers say of this node has come: its addresses (R-A50), and the networks they are on. */
