@@ -5,6 +5,7 @@ import type { Container } from '../agent/container.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
 import { TaskState } from '../model/state.ts';
 import type { Invariant } from './invariant.ts';
+import { concerned, taskOf } from './reach.ts';
 
 export const agentsStopWhenTold: Invariant = {
   name: 'an agent stops only what it was told to stop, or what is unhealthy',
@@ -19,7 +20,7 @@ export const agentsStopWhenTold: Invariant = {
       },
       node({ agent }, host, body) {
         if (agent === undefined) return;
-        for (const container of agent.containers.values()) {
+        for (const container of concerned(agent.containers, taskOf(body))) {
           if (container.stopping === undefined || seen.has(container)) continue;
           seen.add(container);
           const { taskId, leaving, health } = container;

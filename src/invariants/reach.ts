@@ -15,8 +15,8 @@ export function reachOf(body: SwarmTypes['body']): Reach {
     case 'manager.reactor':
       return 'manager';
     case 'reply':
-      // A reply with a route is only passed on.
-      if (body.route.length > 0) return 'nothing';
+      // A reply with a route is only passed on, and that to a report only lets the next report go.
+      if (body.route.length > 0 || body.reply.method === 'dispatcher.report') return 'nothing';
       return body.reply.method === 'dispatcher.heartbeat' ? 'tasks' : 'engine';
     case 'agent.heartbeat':
     case 'agent.description':
@@ -35,6 +35,21 @@ export function reachOf(body: SwarmTypes['body']): Reach {
     default:
       return body.kind.startsWith('gossip.') ? 'network' : 'engine';
   }
+}
+
+/** The task that a timer or a command is for. Such an event changes no other task of its node. */
+export function taskOf(body: SwarmTypes['body']): string | undefined {
+  return 'taskId' in body ? body.taskId : undefined;
+}
+
+/** What a node has of this task, or of all tasks if none is named. */
+export function concerned<Item>(
+  byTask: ReadonlyMap<string, Item>,
+  taskId: string | undefined,
+): Iterable<Item> {
+  if (taskId === undefined) return byTask.values();
+  const item = byTask.get(taskId);
+  return item === undefined ? [] : [item];
 }
 
 /** Most messages of a swarm are heartbeats, of Raft or of agents, and their answers. */

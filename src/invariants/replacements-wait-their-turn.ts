@@ -4,7 +4,6 @@
 import { minute, second } from '../model/duration.ts';
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
-import type { StoreEvent } from '../store/event.ts';
 import type { Invariant } from './invariant.ts';
 import type { Write } from './office.ts';
 import { created, isWanted, placeOf, stopped, tasksAt, updated } from './places.ts';
@@ -29,6 +28,14 @@ export const replacementsWaitTheirTurn: Invariant = {
       const { state } = office;
       /** By the ID of the replacement. */
       const turns = new Map<string, Turn>();
+      /** By the ID of the old task, while that may run. */
+      const awaited = new Map<string, Turn>();
+
+      function ended(oldId: string): void {
+        const turn = awaited.get(oldId);
+        if (turn !== undefined) turn.old = undefined;
+        awaited.delete(oldId);
+      }
 
       function park(task: Task, old: Task | undefined, isOfUpdate: boolean): void {
         const others = tasksAt(state, task).filter((other) => isWanted(other) && other.id !== old?.id);
@@ -39,7 +46,9 @@ export const replacementsWaitTheirTurn: Invariant = {
         const delay =
           isOfUpdate || node?.spec.availability === 'drain' ? 0 : (old.spec.restart?.delay ?? usualDelay);
         const mayRun = !isTerminal(old.status.state) && node?.status.state !== 'down';
-        turns.set(task.id, { task, since: office.now, delay, old: mayRun ? old : undefined, isOfUpdate });
+        const turn = { task, since: office.now, delay, old: mayRun ? old : undefined, isOfUpdate };
+        turns.set(task.id, turn);
+        if (mayRun) awaited.set(old.id, turn);
       }
 
       function unpark({ task, since, delay, old }: Turn, { reactor, job }: Write): void {
@@ -74,10 +83,20 @@ export const replacementsWaitTheirTurn: Invariant = {
             park(task, replaced.get(placeOf(state, task)), job.kind !== 'tick');
         },
         applied({ actions }) {
-          for (const turn of turns.values()) {
-            const { task, old } = turn;
-            if (state.get('task', task.id)?.desiredState !== TaskState.Ready) turns.delete(task.id);
-            else if (old !== undefined && actions.some((action) => ends(action, old))) turn.old = undefined;
+          if (turns.size === 0) {
+            awaited.clear();
+            return;
+          }
+          for (const action of actions) {
+            const { id } = action;
+            const isGone = action.action === 'remove';
+            if (action.kind === 'task') {
+              if (isGone || action.after.desiredState !== TaskState.Ready) turns.delete(id);
+              // The deletion of its record does not say that a task runs no more.
+              if (!isGone && isTerminal(action.after.status.state)) ended(id);
+            } else if (action.kind === 'node' && (isGone || action.after.status.state === 'down')) {
+              for (const [oldId, { old }] of awaited) if (old?.nodeId === id) ended(oldId);
+            }
           }
         },
         idle() {
@@ -93,14 +112,3 @@ export const replacementsWaitTheirTurn: Invariant = {
     },
   }),
 };
-
-/** Whether a change says that a task runs no more. The deletion of its record does not. */
-function ends(action: StoreEvent, { id, nodeId }: Task): boolean {
-  if (action.kind === 'task')
-    return action.id === id && action.action === 'update' && isTerminal(action.after.status.state);
-  return (
-    action.kind === 'node' &&
-    action.id === nodeId &&
-    (action.action === 'remove' || action.after.status.state === 'down')
-  );
-}

@@ -7,6 +7,7 @@ import type { NodeMemory } from '../cluster/types.ts';
 import { TaskState } from '../model/state.ts';
 import type { PortRequest } from '../model/traffic.ts';
 import type { Invariant } from './invariant.ts';
+import { taskOf } from './reach.ts';
 
 export const requestsGoToThoseThatServe: Invariant = {
   name: 'requests go in turn to the containers that are healthy and not stopping',
@@ -40,9 +41,11 @@ export const requestsGoToThoseThatServe: Invariant = {
     }
 
     return {
-      node({ agent }, host) {
+      node({ agent }, host, body) {
         if (agent === undefined || agent.network.nodes.size === 0) return;
+        const only = taskOf(body);
         for (const { taskId, disabled } of agent.network.nodes.get(host)?.endpoints ?? []) {
+          if (only !== undefined && taskId !== only) continue;
           const serves =
             agent.tasks.get(taskId)?.task.status.state === TaskState.Running &&
             agent.containers.get(taskId)?.stopping === undefined;

@@ -5,17 +5,31 @@ import { equalData } from '../model/equal.ts';
 import type { Node, Task } from '../model/objects.ts';
 import type { GenericResource } from '../model/spec.ts';
 import type { Invariant } from './invariant.ts';
-import { holders, newlyAssigned } from './placement.ts';
+import { holders, holdsNode, newlyAssigned } from './placement.ts';
 
 export const reservationsFit: Invariant = {
   name: 'the tasks on a node reserve no more than it has',
   watch(hold, { history }) {
     /** Nodes that have changed what they offer meanwhile. After that, the resources given back there no longer add up (R-G7). */
     const changed = new Set<string>();
+    /** By node, what its tasks reserve. */
+    const sums = new Map<string, { nanoCpus: number; memoryBytes: number }>();
+
+    function count(task: Task, sign: 1 | -1): void {
+      if (!holdsNode(task) || !reserves(task)) return;
+      const sum = sums.get(task.nodeId) ?? { nanoCpus: 0, memoryBytes: 0 };
+      sum.nanoCpus += sign * task.spec.reservations.nanoCpus;
+      sum.memoryBytes += sign * task.spec.reservations.memoryBytes;
+      sums.set(task.nodeId, sum);
+    }
+
     return {
       committed({ index, events }) {
         for (const event of events) {
-          if (
+          if (event.kind === 'task') {
+            if (event.action !== 'create') count(event.before, -1);
+            if (event.action !== 'remove') count(event.after, 1);
+          } else if (
             event.kind === 'node' &&
             event.action === 'update' &&
             hasOtherOffers(event.before, event.after)
@@ -25,20 +39,22 @@ export const reservationsFit: Invariant = {
         }
         const reserving = newlyAssigned(events).filter(reserves);
         if (reserving.length === 0) return;
+        const kinds = kindsOf(reserving);
         for (const nodeId of new Set(reserving.map((task) => task.nodeId))) {
           const offered = history.state.get('node', nodeId)?.description?.resources;
           if (offered === undefined) continue;
-          const tasks = holders(history.state, nodeId);
-          const nanoCpus = total(tasks, ({ spec }) => spec.reservations.nanoCpus);
-          const memoryBytes = total(tasks, ({ spec }) => spec.reservations.memoryBytes);
+          const { nanoCpus = 0, memoryBytes = 0 } = sums.get(nodeId) ?? {};
           hold(
             nanoCpus <= offered.nanoCpus && memoryBytes <= offered.memoryBytes,
             () =>
               `after entry ${index} node ${nodeId} has ${nanoCpus} nano-CPUs and ${memoryBytes} bytes reserved of ${offered.nanoCpus} and ${offered.memoryBytes}`,
           );
           if (changed.has(nodeId)) continue;
-          for (const kind of kindsOf(tasks)) {
-            const reserved = total(tasks, (task) => amountReserved(task, kind));
+          for (const kind of kinds) {
+            const reserved = holders(history.state, nodeId).reduce(
+              (sum, task) => sum + amountReserved(task, kind),
+              0,
+            );
             const has = amountOffered(offered.generic, kind);
             hold(
               reserved <= has,
@@ -75,8 +91,4 @@ function amountOffered(offered: readonly GenericResource[], kind: string): numbe
   return offered
     .filter((resource) => resource.kind === kind)
     .reduce((sum, resource) => sum + ('value' in resource ? resource.value : 1), 0);
-}
-
-function total(tasks: readonly Task[], amount: (task: Task) => number): number {
-  return tasks.reduce((sum, task) => sum + amount(task), 0);
 }

@@ -30,6 +30,8 @@ export interface Rollout {
   /** How long it watches after its last slot: longer than the delay (R-O85, R-O94). */
   readonly lastWatch: number;
   readonly made: Map<string, Made>;
+  /** Those of them that were not yet seen to be up and past the delay. */
+  readonly busy: Set<Made>;
   /** Whether it has paused or rolled back. */
   hasFailed: boolean;
 }
@@ -56,7 +58,7 @@ export class Rollouts {
     const config = (isRollback ? spec.rollback : spec.update) ?? defaultUpdateConfig;
     const { monitor = usualMonitor, delay } = config;
     const lastWatch = delay >= monitor ? delay + second : monitor;
-    const rollout = {
+    const rollout: Rollout = {
       updater,
       serviceId,
       isRollback,
@@ -64,6 +66,7 @@ export class Rollouts {
       monitor,
       lastWatch,
       made: new Map(),
+      busy: new Set(),
       hasFailed: false,
     };
     this.#latest.set(serviceId, rollout);
@@ -88,8 +91,11 @@ export class Rollouts {
       if (job.kind === 'pause' || job.kind === 'roll back') rollout.hasFailed = true;
       if (job.kind === 'complete') this.#latest.delete(rollout.serviceId);
       if (job.kind === 'update slot') {
-        for (const { id } of created(actions))
-          rollout.made.set(id, { old: rollout.updater.slots[job.lane] ?? [] });
+        for (const { id } of created(actions)) {
+          const made = { old: rollout.updater.slots[job.lane] ?? [] };
+          rollout.made.set(id, made);
+          rollout.busy.add(made);
+        }
       }
     }
     if (this.#latest.size === 0) return;

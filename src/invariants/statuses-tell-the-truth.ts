@@ -4,6 +4,7 @@ import type { AgentState, LocalTask } from '../agent/state.ts';
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../model/state.ts';
 import type { Invariant } from './invariant.ts';
+import { concerned, taskOf } from './reach.ts';
 
 export const statusesTellTheTruth: Invariant = {
   name: 'the state that an agent gives a task is that of its container',
@@ -14,11 +15,11 @@ export const statusesTellTheTruth: Invariant = {
       node({ agent }, host, body) {
         if (agent === undefined || (body.kind === 'reply' && body.reply.method !== 'dispatcher.assignments'))
           return;
-        const concerned = 'taskId' in body ? body.taskId : undefined;
-        for (const local of agent.tasks.values()) {
+        const taskId = taskOf(body);
+        for (const local of concerned(agent.tasks, taskId)) {
           const { task } = local;
           const before = judged.get(local);
-          if (before === task && task.id !== concerned) continue;
+          if (before === task && taskId === undefined) continue;
           judged.set(local, task);
           const wrong = wrongState(agent, task) ?? (before && wrongStep(agent, before, task));
           hold(

@@ -18,10 +18,8 @@ const failureWindow = 5 * minute;
 /** The scheduler dates a failure when it reads of it, at most this much after its commit. */
 const unread = 30 * second;
 
-interface Failure {
-  readonly nodeId: string;
-  readonly at: number;
-}
+/** By node, when the tasks of one spec have failed there, the oldest first. */
+type Failures = Map<string, number[]>;
 
 export const tasksGoToTheBestNode: Invariant = {
   name: 'a task goes to a node that can take it, and no other is better',
@@ -29,16 +27,31 @@ export const tasksGoToTheBestNode: Invariant = {
     office(office) {
       const { state } = office;
       /** By service and version of its spec. */
-      const failures = new Map<string, readonly Failure[]>();
-      const recentOf = (task: Task): readonly Failure[] =>
-        (failures.get(specOf(task)) ?? []).filter(({ at }) => office.now - at <= failureWindow + unread);
+      const failures = new Map<string, Failures>();
+
+      function failuresOf(task: Task): Failures {
+        const byNode: Failures = failures.get(specOf(task)) ?? new Map();
+        failures.set(specOf(task), byNode);
+        return byNode;
+      }
+
+      const oldestAge = (times: readonly number[]): number => office.now - (times[0] ?? office.now);
+
+      function recent(times: number[] = []): number[] {
+        while (oldestAge(times) > failureWindow + unread) times.shift();
+        return times;
+      }
+
       return {
         applied({ actions }) {
           for (const { before, after } of updated(actions)) {
             const hasFailed =
               after.status.state === TaskState.Failed || after.status.state === TaskState.Rejected;
-            if (hasFailed && holdsNode(before))
-              failures.set(specOf(after), [...recentOf(after), { nodeId: after.nodeId, at: office.now }]);
+            if (!hasFailed || !holdsNode(before)) continue;
+            const byNode = failuresOf(after);
+            const times = recent(byNode.get(after.nodeId));
+            times.push(office.now);
+            byNode.set(after.nodeId, times);
           }
         },
         proposed(write) {
@@ -57,10 +70,10 @@ export const tasksGoToTheBestNode: Invariant = {
             );
             return;
           }
-          const recent = recentOf(task);
-          if (!office.fresh || !office.steady || recent.some(({ at }) => office.now - at >= failureWindow))
-            return;
-          const better = betterNode(state, task, chosen, recent);
+          if (!office.fresh || !office.steady) return;
+          const byNode = failuresOf(task);
+          for (const times of byNode.values()) if (oldestAge(recent(times)) >= failureWindow) return;
+          const better = betterNode(state, task, chosen, byNode);
           hold(
             better === undefined,
             () => `task ${task.id} goes to node ${chosen.id}, and node ${better?.id} is better`,
@@ -75,12 +88,31 @@ function specOf({ serviceId, specVersion }: Task): string {
   return `${serviceId}/${specVersion}`;
 }
 
-function betterNode(state: Reader, task: Task, chosen: Node, failures: readonly Failure[]): Node | undefined {
+/** How many tasks are meant to run on a node. */
+interface Load {
+  readonly all: number;
+  readonly byService: ReadonlyMap<string, number>;
+}
+
+/** The store hands out the same list until a task of the node changes. So only nodes that have changed are counted again. */
+const loads = new WeakMap<readonly Task[], Load>();
+
+function loadOf(tasksOfNode: readonly Task[]): Load {
+  const known = loads.get(tasksOfNode);
+  if (known !== undefined) return known;
+  const active = tasksOfNode.filter((task) => holdsNode(task) && isWanted(task));
+  const byService = new Map<string, number>();
+  for (const { serviceId } of active) byService.set(serviceId, (byService.get(serviceId) ?? 0) + 1);
+  const load = { all: active.length, byService };
+  loads.set(tasksOfNode, load);
+  return load;
+}
+
+function betterNode(state: Reader, task: Task, chosen: Node, failures: Failures): Node | undefined {
   const rankOf = ({ id }: Node) => {
-    const failed = failures.filter(({ nodeId }) => nodeId === id).length;
-    const active = holders(state, id).filter(isWanted);
-    const own = active.filter(({ serviceId }) => serviceId === task.serviceId);
-    return { failed: failed < manyFailures ? 0 : failed, own: own.length, all: active.length };
+    const failed = failures.get(id)?.length ?? 0;
+    const { all, byService } = loadOf(state.tasksOfNode(id));
+    return { failed: failed < manyFailures ? 0 : failed, own: byService.get(task.serviceId) ?? 0, all };
   };
   const best = rankOf(chosen);
   return state.list('node').find((node) => {

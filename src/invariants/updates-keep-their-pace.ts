@@ -18,7 +18,7 @@ export const updatesKeepTheirPace: Invariant = {
       const rollouts = new Rollouts(office);
 
       function replaces(
-        { serviceId, config, made }: Rollout,
+        { serviceId, config, busy }: Rollout,
         task: Task,
         slot: readonly Task[],
         stops: readonly Task[],
@@ -29,13 +29,12 @@ export const updatesKeepTheirPace: Invariant = {
         );
         const spared = slot.find((old) => isWanted(old) && maySpare(state, old, task));
         hold(spared === undefined, () => `task ${spared?.id} is replaced, and meets the new constraints`);
-        if (config.parallelism === 0 || !office.steady) return;
-        let busy = 0;
-        for (const { upAt } of made.values())
-          if (upAt === undefined || office.now < upAt + config.delay) busy += 1;
+        if (config.parallelism === 0 || !office.steady || busy.size < config.parallelism) return;
+        for (const made of busy)
+          if (made.upAt !== undefined && office.now >= made.upAt + config.delay) busy.delete(made);
         hold(
-          busy < config.parallelism,
-          () => `service ${serviceId} begins another slot while ${busy} come up or rest`,
+          busy.size < config.parallelism,
+          () => `service ${serviceId} begins another slot while ${busy.size} come up or rest`,
         );
       }
 

@@ -9,7 +9,7 @@ import { isTerminal, TaskState } from '../model/state.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import type { Invariant } from './invariant.ts';
-import { updated } from './places.ts';
+import { tasksAt, updated } from './places.ts';
 
 export const updatesKeepToTheirParallelism: Invariant = {
   name: 'an update replaces no more slots at a time than its parallelism allows',
@@ -67,15 +67,13 @@ function isOfUpdater(state: Reader, task: Task, events: readonly StoreEvent[]): 
   if (stopped.some((other) => !couldStay(state, other))) return false;
   if (stopped.length > 0) return stopped.some(({ specVersion }) => specVersion !== task.specVersion);
   if (configOf(state.get('service', task.serviceId)).order !== 'start-first') return false;
-  return state
-    .tasksOfService(task.serviceId)
-    .some(
-      (other) =>
-        isBeside(other, task) &&
-        other.desiredState <= TaskState.Running &&
-        other.specVersion !== task.specVersion &&
-        couldStay(state, other),
-    );
+  return tasksAt(state, task).some(
+    (other) =>
+      isBeside(other, task) &&
+      other.desiredState <= TaskState.Running &&
+      other.specVersion !== task.specVersion &&
+      couldStay(state, other),
+  );
 }
 
 function isBeside(other: Task, task: Task): boolean {
