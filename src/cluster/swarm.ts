@@ -2,7 +2,7 @@
 // no virtual time and changes nothing. Every change enters the world as an input and becomes part of its journal.
 
 import type { RegistryState } from '../agent/registry.ts';
-import type { ManagerState } from '../manager/state.ts';
+import type { Leadership, ManagerState } from '../manager/state.ts';
 import type { ControlCall, ControlResult } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import { CallFailure } from '../model/failure.ts';
@@ -21,6 +21,7 @@ import { type SavedWorld, type Watcher, World } from '../sim/world.ts';
 import type { Reader } from '../store/reader.ts';
 import { reader } from '../store/store.ts';
 import type { LoadBalancerConfig } from './load-balancer.ts';
+import { ManagerHosts } from './manager-hosts.ts';
 import { memoryForm } from './memory-form.ts';
 import { swarmProgram } from './program.ts';
 import type { RequestsNote, Stream } from './requests.ts';
@@ -64,6 +65,7 @@ type Answered = Extract<NodeCommand, { readonly command: number }>;
 export class Swarm {
   readonly world: World<SwarmTypes>;
   readonly #machines: MachineShape[] = [];
+  readonly #managerHosts: ManagerHosts;
   readonly #answers = new Map<number, NodeAnswer>();
   /** Commands whose answers are no longer needed. */
   readonly #unwanted = new Set<number>();
@@ -82,6 +84,7 @@ export class Swarm {
   private constructor(world: World<SwarmTypes>, preVote: boolean) {
     this.world = world;
     this.#preVote = preVote;
+    this.#managerHosts = new ManagerHosts(world);
     world.watch({
       note: (_host, note) => {
         if (isChange(note)) this.#changes += 1;
@@ -439,7 +442,7 @@ export class Swarm {
   /** The managers that run, by host, in the order in which their machines were added. */
   managers(): readonly (readonly [host: string, manager: ManagerState])[] {
     const found: [string, ManagerState][] = [];
-    for (const { name } of this.#machines) {
+    for (const name of this.#managerHosts.among(this.#machines)) {
       const manager = this.managerOf(name);
       if (manager !== undefined) found.push([name, manager]);
     }
@@ -450,7 +453,7 @@ export class Swarm {
   leader(): string | undefined {
     let leader: string | undefined;
     let highest = -1;
-    for (const { name } of this.#machines) {
+    for (const name of this.#managerHosts.among(this.#machines)) {
       const term = this.managerOf(name)?.leadership?.term;
       if (term === undefined || term <= highest) continue;
       leader = name;
@@ -459,11 +462,17 @@ export class Swarm {
     return leader;
   }
 
+  /** What that leader and its parts know; undefined while nobody leads. */
+  leadership(): Leadership | undefined {
+    const leader = this.leader();
+    return leader === undefined ? undefined : this.managerOf(leader)?.leadership;
+  }
+
   /** The most advanced committed state of all running managers; undefined if none runs. */
   state(): Reader | undefined {
     // This is called after every event of a wait, so it must not create lists.
     let best: ManagerState | undefined;
-    for (const { name } of this.#machines) {
+    for (const name of this.#managerHosts.among(this.#machines)) {
       const manager = this.managerOf(name);
       if (manager !== undefined && (best === undefined || manager.store.version > best.store.version)) {
         best = manager;

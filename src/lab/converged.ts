@@ -8,23 +8,42 @@ import { TaskState } from '../model/state.ts';
 import type { Reader } from '../store/reader.ts';
 import { runsOn } from './running.ts';
 
-/** The tasks that stood in the way the last time, by service. Looked at first, they spare a look at all others after every event. */
-export type Blocking = Map<string, string>;
+/** What stood in the way the last time. It is looked at first, which mostly spares a look at everything else after an event. */
+export class Blocking {
+  serviceId = '';
+  /** By service. */
+  readonly taskIds = new Map<string, string>();
+  /** The tasks of jobs that were not done. The store hands out the same list until one of them changes. */
+  readonly undone = new WeakMap<Service, readonly Task[]>();
+}
+
+export function areAllConverged(world: SwarmWorld, state: Reader, blocking: Blocking): boolean {
+  const lags = (service: Service): boolean => !isConverged(world, state, service, blocking);
+  const last = state.get('service', blocking.serviceId);
+  if (last !== undefined && lags(last)) return false;
+  blocking.serviceId = state.list('service').find(lags)?.id ?? '';
+  return blocking.serviceId === '';
+}
 
 /**
  * True when a job has completed all its tasks, or the containers of all tasks of a service run, on nodes that are ready, as many as it asks
  * for, and no update is under way. A machine that is off runs nothing, whether the managers have noticed or not.
  */
 export function isConverged(world: SwarmWorld, state: Reader, service: Service, blocking: Blocking): boolean {
-  if (service.jobStatus !== undefined) return isDone(state, service, service.jobStatus.iteration);
+  if (service.jobStatus !== undefined) {
+    const tasks = state.tasksOfService(service.id);
+    if (blocking.undone.get(service) !== tasks && isDone(service, tasks)) return true;
+    blocking.undone.set(service, tasks);
+    return false;
+  }
   const update = service.updateStatus?.state;
   if (update === 'updating' || update === 'rollback_started') return false;
-  const last = state.get('task', blocking.get(service.id) ?? '');
+  const last = state.get('task', blocking.taskIds.get(service.id) ?? '');
   if (last !== undefined && isWanted(last) && !isSettled(world, state, service, last)) return false;
   const wanted = state.tasksOfService(service.id).filter(isWanted);
   const waiting = wanted.findLast((task) => !isSettled(world, state, service, task));
   if (waiting === undefined) return wanted.length === wantedCount(state, service);
-  blocking.set(service.id, waiting.id);
+  blocking.taskIds.set(service.id, waiting.id);
   return false;
 }
 
@@ -59,8 +78,8 @@ export function seatsOf(state: Reader, { spec }: Service): readonly Node[] {
 }
 
 /** A job is done when as many tasks as it wants have completed in its iteration. */
-function isDone(state: Reader, { id, spec: { mode } }: Service, iteration: number): boolean {
-  const tasks = state.tasksOfService(id).filter(({ jobIteration }) => jobIteration === iteration);
+function isDone({ spec: { mode }, jobStatus }: Service, all: readonly Task[]): boolean {
+  const tasks = all.filter(({ jobIteration }) => jobIteration === jobStatus?.iteration);
   const complete = tasks.filter(({ status }) => status.state === TaskState.Complete).length;
   if (mode.kind === 'replicated-job') return complete >= mode.totalCompletions;
   return tasks.length > 0 && tasks.every((task) => task.status.state === TaskState.Complete);

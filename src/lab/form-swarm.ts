@@ -16,7 +16,7 @@ import { minute, second } from '../model/duration.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { readImage } from '../model/image.ts';
 import type { ApiObject, ClusterRequest, SwarmContent } from './cluster.ts';
-import { type Blocking, isConverged } from './converged.ts';
+import { areAllConverged, Blocking } from './converged.ts';
 import { ScenarioFailure } from './failure.ts';
 import { drive } from './fibers.ts';
 import { standardEpoch } from './time.ts';
@@ -39,10 +39,10 @@ export function formSwarm(swarm: Swarm, { content, nodes = {} }: ClusterRequest)
   const services = (content.services ?? []).map(readSpec);
   letJobsEnd(swarm, services);
   drive(swarm, make(clientOf(swarm), content, services));
-  const blocking: Blocking = new Map();
+  const blocking = new Blocking();
   swarm.runUntil(() => {
     const state = swarm.state();
-    return state?.list('service').every((each) => isConverged(swarm.world, state, each, blocking)) ?? false;
+    return state !== undefined && areAllConverged(swarm.world, state, blocking);
   }, patience);
 }
 

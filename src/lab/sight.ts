@@ -9,7 +9,7 @@ import type { Service, UpdateStatus } from '../model/objects.ts';
 import type { ServiceSpec } from '../model/spec.ts';
 import type { Reader } from '../store/reader.ts';
 import { text } from './check.ts';
-import { type Blocking, isConverged } from './converged.ts';
+import { areAllConverged, Blocking, isConverged } from './converged.ts';
 import { ScenarioFailure } from './failure.ts';
 import { NodeViews } from './node-views.ts';
 import { type LogEntryView, raftLog } from './raft-log.ts';
@@ -29,7 +29,7 @@ const mostLooks = 200_000;
 
 export class Sight {
   readonly #swarm: Swarm;
-  readonly #blocking: Blocking = new Map();
+  readonly #blocking = new Blocking();
   readonly #nodes = new NodeViews();
   /** How often somebody has looked at this same moment. */
   readonly #looked = { times: 0, handled: 0, now: 0 };
@@ -152,8 +152,9 @@ export class Sight {
   converged(service?: string): boolean {
     const state = this.#swarm.state();
     if (state === undefined) return false;
-    const services = service === undefined ? state.list('service') : [this.#service(service)];
-    return services.every((each) => isConverged(this.#swarm.world, state, each, this.#blocking));
+    const { world } = this.#swarm;
+    if (service === undefined) return areAllConverged(world, state, this.#blocking);
+    return isConverged(world, state, this.#service(service), this.#blocking);
   }
 
   /** Looking takes no time: who looks again and again until something changes waits for ever. @throws ScenarioFailure when somebody does */

@@ -26,6 +26,11 @@ export class History<T extends WorldTypes> {
     this.#count += 1;
   }
 
+  /** The event that is being handled, or was handled last. */
+  get last(): SimEvent<T> | undefined {
+    return this.#events[(this.#count - 1) % remembered];
+  }
+
   /** The error of `event`, with the events that led to it, as far as they are still kept. */
   explain(error: unknown, event: SimEvent<T>): WorldError {
     return new WorldError(error, this.causesOf(event));
@@ -33,7 +38,7 @@ export class History<T extends WorldTypes> {
 
   /** The event that was handled last, and the events that led to it, the newest first. */
   lastCauses(): readonly string[] {
-    const last = this.#events[(this.#count - 1) % remembered];
+    const { last } = this;
     return last === undefined ? [] : this.causesOf(last);
   }
 

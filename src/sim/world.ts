@@ -75,6 +75,12 @@ export class World<T extends WorldTypes> {
     return this.#history.lastCauses();
   }
 
+  /** The host of the latest event; undefined for a fault, and before the first event since the world was made, loaded or forked. */
+  get lastHost(): string | undefined {
+    const { last } = this.#history;
+    return last?.kind === 'fault' ? undefined : last?.to;
+  }
+
   /** How many events have been handled. */
   get handled(): number {
     return this.#handled;

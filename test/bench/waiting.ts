@@ -7,6 +7,8 @@ import type { BenchRow } from './heap.ts';
 
 const few = 1_000;
 const many = 10_000;
+const services = 100;
+const manyWorkers = 300;
 /** Many tasks cost at most so many times what few cost. */
 const growthBudget = 11;
 /** What waits in vain costs at most so many times what an idle swarm costs. */
@@ -44,7 +46,29 @@ export async function benchWaiting(): Promise<BenchRow[]> {
         lab.wait(hours);
       }),
   );
+  const large = (wait: (lab: Lab) => void) => () =>
+    timed(
+      3,
+      (lab, begin) => {
+        for (let i = 0; i < services; i++) lab.service.create(`app${i}`, { image: 'nginx', replicas: 3 });
+        lab.untilConverged();
+        lab.image('big', { pull: '2m' });
+        lab.service.create('late', { image: 'big' });
+        begin();
+        wait(lab);
+      },
+      manyWorkers,
+    );
+  const looking = compare(
+    large((lab) => lab.untilConverged()),
+    large((lab) => lab.wait('2m')),
+  );
   return [
+    row(
+      `waiting: for ${services} services on ${manyWorkers} workers, beside letting the time pass`,
+      looking,
+      vainBudget,
+    ),
     row(`waiting: until ${many} tasks run, beside ${few}`, growth, growthBudget),
     row('waiting: a docker command for two hours in vain, beside an idle swarm', vain, vainBudget),
   ];
@@ -62,12 +86,12 @@ function compare(measured: () => number, reference: () => number): number {
 }
 
 /** The processor time of a run, from where the script says that it begins. */
-function timed(managers: number, script: (lab: Lab, begin: () => void) => void): number {
+function timed(managers: number, script: (lab: Lab, begin: () => void) => void, workers = 20): number {
   let begun = process.cpuUsage();
   const begin = () => {
     begun = process.cpuUsage();
   };
-  const cluster = { managers, workers: 20 };
+  const cluster = { managers, workers };
   const limits = { time: hours, events: Number.MAX_SAFE_INTEGER };
   const { failure } = runScenario(
     { title: 'waiting', cluster, limits, script: (lab) => script(lab, begin) },
