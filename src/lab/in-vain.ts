@@ -15,21 +15,40 @@ export function atChanges<R>(swarm: Swarm, look: () => R): () => R {
   };
 }
 
+/** Whether a member runs, or is about to: a new one counts for the quorum a moment before its manager starts. */
+export function isAbleToVote(swarm: Swarm, host: string): boolean {
+  return (
+    !swarm.world.isPaused(host) && (swarm.managerOf(host) ?? swarm.memoryOf(host)?.joining) !== undefined
+  );
+}
+
 /** Why no manager will lead: too few of them run. */
 export function neverLed(swarm: Swarm): string | undefined {
   if (swarm.isExpecting) return undefined;
   const managers = swarm.managers();
   if (managers.length === 0) return 'no manager runs';
-  const { world } = swarm;
-  const able = new Set(managers.map(([host]) => host).filter((host) => !world.isPaused(host)));
   const shortages = managers.map(([, { members }]) => {
-    const there = [...members.values()].filter(({ host }) => able.has(host)).length;
+    const there = [...members.values()].filter(({ host }) => isAbleToVote(swarm, host)).length;
     const needed = Math.floor(members.size / 2) + 1;
     return there >= needed
       ? undefined
       : `${there} of ${members.size} managers ${there === 1 ? 'runs' : 'run'}, and ${needed} are needed`;
   });
   return shortages.includes(undefined) ? undefined : shortages[0];
+}
+
+/** Whether a manager may still start or end by itself: a node takes its new role some time after its record has it (R-R128, R-R134). */
+export function areRolesChanging(swarm: Swarm): boolean {
+  if (swarm.isExpecting) return true;
+  if (neverLed(swarm) !== undefined) return false;
+  const state = swarm.state();
+  return swarm.machines.some(({ name }) => {
+    const memory = swarm.memoryOf(name);
+    if (memory === undefined || memory.locked !== undefined || swarm.world.isPaused(name)) return false;
+    if (memory.joining !== undefined) return true;
+    const node = memory.identity && state?.get('node', memory.identity.nodeId);
+    return (node?.spec.role === 'manager') !== (swarm.managerOf(name) !== undefined);
+  });
 }
 
 /** Why a node will never be in a state. */
@@ -42,8 +61,11 @@ export function neverNode(swarm: Swarm, name: string, wanted: NodeState): string
 }
 
 /** Why an update will never be in a state: one that is paused goes on by a command alone. */
-export function neverBecomes(now: UpdateState | undefined, wanted: string): string | undefined {
-  const paused = now === 'paused' || now === 'rollback_paused';
+export function neverBecomes({ updateStatus, spec }: Service, wanted: string): string | undefined {
+  const now = updateStatus?.state;
+  // A rollback that was to be rolled back is paused only until its updater ends (R-O91).
+  const paused =
+    now === 'paused' || (now === 'rollback_paused' && spec.rollback?.failureAction !== 'rollback');
   return paused && now !== wanted ? `it is ${now}` : undefined;
 }
 
@@ -68,7 +90,7 @@ export function neverConverges(swarm: Swarm, name?: string): string | undefined 
 
 /** A task has ended for good: nobody serves its slot, and the leader has nothing left to do about it. */
 function neverWhole(swarm: Swarm, state: Reader, service: Service): string | undefined {
-  const leadership = swarm.managerOf(swarm.leader() ?? '')?.leadership;
+  const leadership = swarm.leadership();
   if (leadership === undefined || service.spec.mode.kind !== 'replicated') return undefined;
   const { inFlight, queue, reactors } = leadership;
   if (inFlight !== undefined || queue.length > 0) return undefined;
@@ -90,14 +112,26 @@ function neverWhole(swarm: Swarm, state: Reader, service: Service): string | und
  * @param converged whether a service has converged, by its name
  */
 export function whatIsLacking(
-  state: Reader | undefined,
+  swarm: Swarm,
   name: string | undefined,
   converged: (name: string) => boolean,
 ): string | undefined {
+  const state = swarm.state();
   const waiting = state
     ?.list('service')
     .find(({ spec }) => (name === undefined || spec.name === name) && !converged(spec.name));
-  return state && waiting && whatItLacks(state, waiting);
+  return state && waiting && (whatIsUnallocated(swarm, state, waiting) ?? whatItLacks(state, waiting));
+}
+
+/** A task without its addresses has no error. The reason is only in the leader's log (R-A3). */
+function whatIsUnallocated(swarm: Swarm, state: Reader, service: Service): string | undefined {
+  const allocator = swarm.leadership()?.reactors?.allocator;
+  if (allocator === undefined) return undefined;
+  const { parkedServices, parkedTasks } = allocator;
+  const task = state.tasksOfService(service.id).find((each) => isWanted(each) && parkedTasks.has(each.id));
+  return (
+    task && `${taskText(state, service, task)}: ${parkedServices.get(service.id) ?? parkedTasks.get(task.id)}`
+  );
 }
 
 function whatItLacks(state: Reader, service: Service): string | undefined {

@@ -198,7 +198,7 @@ export class Lab extends Sight {
     const is = () => this.converged(service);
     this.#until(`${service ?? 'every service'} to converge`, is, limit, {
       never: () => neverConverges(this.#swarm, service),
-      lacking: () => whatIsLacking(this.#swarm.state(), service, (name) => this.converged(name)),
+      lacking: () => whatIsLacking(this.#swarm, service, (name) => this.converged(name)),
     });
   }
 
@@ -213,7 +213,8 @@ export class Lab extends Sight {
   untilUpdate(service: string, state: UpdateState, limit = '10m'): void {
     checkUpdateState('the state of an update', state);
     const now = () => this.updateStatus(service)?.state;
-    const never = () => neverLed(this.#swarm) ?? neverBecomes(now(), state) ?? neverAgain(now(), state);
+    const never = () =>
+      neverLed(this.#swarm) ?? neverBecomes(this.inspect(service), state) ?? neverAgain(now(), state);
     this.#until(`the update of ${service} to be ${state}`, () => now() === state, limit, { never });
   }
 

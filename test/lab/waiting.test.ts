@@ -212,3 +212,96 @@ test('a docker command that sleeps through rounds without news tells the same, a
   expect(lines.length).toBeGreaterThan(100);
   expect(lines).toEqual(told(false));
 });
+
+test('a wait for a service goes on through an election', () => {
+  const failure = failureOf((lab) => {
+    lab.service.create('web', { image: 'nginx', replicas: 6 });
+    lab.untilConverged();
+    lab.crash(lab.untilLeader());
+    lab.untilConverged();
+    lab.expectEqual('tasks', lab.running('web').length, 6);
+  });
+  expect(failure).toBe('none');
+});
+
+test.each([1, 3])(
+  'a wait goes on while one of %i managers is joined by another, and while that leaves',
+  (managers) => {
+    const stage = new Stage(managers, 1);
+    stage.docker('node promote worker1');
+    expect(stage.lab(`wait managers ${managers + 1}`)).toMatchObject({ exitCode: 0, err: '' });
+    stage.lab('wait 10s');
+    stage.docker('node demote worker1');
+    expect(stage.lab(`wait managers ${managers}`)).toMatchObject({ exitCode: 0, err: '' });
+  },
+);
+
+test('a wait for managers goes on while one of them boots', () => {
+  const stage = new Stage(3, 0);
+  stage.lab('crash manager3');
+  stage.session.lab.boot('30s', 'manager3');
+  expect(stage.lab('wait managers 3')).toMatchObject({ exitCode: 0, err: '' });
+});
+
+test('a wait for a service goes on while the second manager joins', () => {
+  const stage = new Stage(1, 1);
+  stage.lab('image nginx --pull 1m');
+  stage.docker('service create -d --name web nginx');
+  stage.docker('node promote worker1');
+  expect(stage.lab('wait converged web')).toMatchObject({ exitCode: 0, err: '' });
+});
+
+test.each([
+  ['rollback', ''],
+  ['pause', 'it is rollback_paused\n'],
+])('R-O91: a wait for the end of a failed rollback with the action %s', (action, why) => {
+  const stage = new Stage(1, 0);
+  stage.docker(`service create --name web --rollback-failure-action ${action} app:1`);
+  stage.docker('service update --image app:2 web');
+  stage.lab('image app:1 --start-error no');
+  stage.docker('service rollback -d web');
+  expect(stage.lab('wait update web completed').err.split('in vain: ').at(-1)).toBe(why);
+});
+
+test('R-O92: a wait for an image goes on while a paused update restarts its only task with it', () => {
+  const stage = new Stage(1, 0);
+  stage.docker('service create --name web app:1');
+  stage.lab('image app:2 --start-error no');
+  stage.docker('service update -d --image app:2 web');
+  stage.lab('wait update web paused');
+  stage.lab('wait 1s');
+  stage.session.lab.image('app:2', {});
+  expect(stage.lab('wait image web app:2')).toMatchObject({ exitCode: 0, err: '' });
+});
+
+test('R-A3: a wait tells that a network is full, which no task does', () => {
+  const failure = failureOf((lab) => {
+    lab.docker('network create -d overlay --subnet 10.9.0.0/28 small');
+    lab.docker('service create -d --name web --network small --replicas 20 nginx');
+    lab.untilConverged('web', '10s');
+  });
+  expect(failure).toMatch(/in vain: web\.\d+ is new: could not find an available IP$/);
+});
+
+test('a wait for all services ends with the last of them, and one for a job with each of its runs', () => {
+  const failure = failureOf((lab) => {
+    lab.image('work', { exits: { after: '40s', code: 0 } });
+    for (const pull of ['10s', '20s', '30s']) {
+      lab.image(`app:${pull}`, { pull });
+      lab.service.create(`app${pull}`, { image: `app:${pull}` });
+    }
+    lab.untilConverged();
+    lab.expectEqual(
+      'replicas',
+      lab.service.ls().map(({ replicas }) => replicas),
+      ['1/1', '1/1', '1/1'],
+    );
+    for (const line of ['create -d --name job --mode replicated-job work', 'update -d --force job']) {
+      lab.docker(`service ${line}`);
+      const begun = lab.seconds;
+      lab.untilConverged();
+      lab.expect('the job has taken its time', lab.seconds - begun >= 40 && lab.seconds - begun < 50);
+    }
+  });
+  expect(failure).toBe('none');
+});

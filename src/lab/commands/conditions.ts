@@ -1,7 +1,15 @@
 // What `lab wait` waits for and `lab expect` demands: the same words for both.
 
 import { ScenarioFailure } from '../failure.ts';
-import { neverAgain, neverBecomes, neverConverges, neverLed, neverNode, whatIsLacking } from '../in-vain.ts';
+import {
+  areRolesChanging,
+  neverAgain,
+  neverBecomes,
+  neverConverges,
+  neverLed,
+  neverNode,
+  whatIsLacking,
+} from '../in-vain.ts';
 import type { Session } from '../session.ts';
 import { nodeStates, type TaskView, updateStates } from '../views.ts';
 import { isWhole } from './kinds.ts';
@@ -83,7 +91,7 @@ function converged([name, ...rest]: readonly string[], session: Session): Condit
     found: () => (holds() ? 'that it has' : 'that it has not'),
     ...(name !== undefined && { never: () => neverThere(name, session) }),
     stuck: () => neverConverges(swarm, name),
-    lacking: () => whatIsLacking(swarm.state(), name, (each) => lab.converged(each)),
+    lacking: () => whatIsLacking(swarm, name, (each) => lab.converged(each)),
   };
 }
 
@@ -129,7 +137,7 @@ function update([name = '', word = '', ...rest]: readonly string[], session: Ses
     what: `the update of ${name} to ${wanted === 'ended' ? 'end' : `be ${wanted}`}`,
     holds: wanted === 'ended' ? isOver : () => state() === wanted,
     found: () => state() ?? 'none',
-    never: () => neverBecomes(state(), wanted),
+    never: () => neverBecomes(session.lab.inspect(name), wanted),
     stuck: () => neverAgain(state(), wanted),
   });
 }
@@ -162,6 +170,9 @@ function image([name = '', wanted = '', ...rest]: readonly string[], session: Se
       const now = updateStatus?.state;
       const asked = spec.task.container.image;
       const isUnderWay = now === 'updating' || now === 'rollback_started';
+      const meant = lab.tasks(name).filter(({ desired }) => desired === 'ready' || desired === 'running');
+      // The tasks that an update has made before its pause still start.
+      if (meant.length > 0 && meant.every((task) => task.image === wanted)) return undefined;
       if (asked !== wanted && !isUnderWay) return `it is to run ${asked}`;
       return now === 'paused' || now === 'rollback_paused' ? `its update is ${now}` : undefined;
     },
@@ -178,15 +189,7 @@ function managers([count = '', ...rest]: readonly string[], session: Session): C
     what: `${count} managers to run`,
     holds: () => found() === count,
     found,
-    stuck: () => {
-      // Who was promoted or demoted changes its role by itself, as long as somebody leads.
-      const changing =
-        swarm
-          .state()
-          ?.list('node')
-          .some(({ role, spec }) => role !== spec.role) === true;
-      return changing && neverLed(swarm) === undefined ? undefined : `${found()} run`;
-    },
+    stuck: () => (areRolesChanging(swarm) ? undefined : `${found()} run`),
   };
 }
 

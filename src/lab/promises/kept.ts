@@ -1,11 +1,13 @@
 // What can be promised of a swarm, and how it is found out whether it is so. The truth counts, not what the managers believe.
 
+import { managersPort } from '../../cluster/ports.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
+import type { PortConfig } from '../../model/spec.ts';
 import { type Condition, conditionOf, isCondition } from '../commands/conditions.ts';
 import { ScenarioFailure } from '../failure.ts';
-import { atChanges, neverLed, whatIsLacking } from '../in-vain.ts';
+import { atChanges, isAbleToVote, neverLed, whatIsLacking } from '../in-vain.ts';
 import type { Session } from '../session.ts';
 import { allAtRest, allBack, patience, promiseExamples } from './promised.ts';
 import { whatIsWrong } from './rest.ts';
@@ -67,9 +69,13 @@ function answers(service: string, session: Session): Kept {
   const containers = new RunningContainers(swarm, service);
   let error = 'nobody has asked yet';
   function* client(): Fiber<void> {
+    let ports: readonly PortConfig[] = [];
     for (let turn = 0; ; turn++) {
       const next = swarm.world.now + second;
-      const to = addressOf(service, containers, turn, swarm);
+      // Services answer without managers, and the client still knows where.
+      const state = swarm.state();
+      if (state !== undefined) ports = state.findByName('service', service)?.endpoint?.ports ?? [];
+      const to = addressOf(ports, containers, turn, swarm);
       if (to === undefined) error = `${service} publishes no port, so nobody outside can ask it`;
       else {
         const replyTo = outside.send(to, {});
@@ -90,14 +96,13 @@ function answers(service: string, session: Session): Kept {
 
 /** Where a client finds a service: at any machine, or at one with a container of it if the port is the machine's own. */
 function addressOf(
-  service: string,
+  ports: readonly PortConfig[],
   containers: RunningContainers,
   turn: number,
   swarm: Swarm,
 ): string | undefined {
   const { machines, world } = swarm;
-  const ports = swarm.state()?.findByName('service', service)?.endpoint?.ports;
-  const port = ports?.find(({ protocol, publishedPort }) => protocol === 'tcp' && publishedPort > 0);
+  const port = ports.find(({ protocol, publishedPort }) => protocol === 'tcp' && publishedPort > 0);
   if (port === undefined) return undefined;
   const hosts =
     port.publishMode === 'host'
@@ -147,10 +152,7 @@ function keepsData(service: string, session: Session): Kept {
 }
 
 function commands({ swarm }: Session): Kept {
-  const why = atChanges(
-    swarm,
-    () => neverLed(swarm) ?? (swarm.leader() === undefined ? 'no manager leads' : undefined),
-  );
+  const why = atChanges(swarm, () => neverLed(swarm) ?? whyNoMajority(swarm));
   return {
     holds: () => why() === undefined,
     found: () => why() ?? 'a manager leads',
@@ -159,8 +161,26 @@ function commands({ swarm }: Session): Kept {
   };
 }
 
+/** A leader that is cut off or frozen commits nothing, long before it gives up. */
+function whyNoMajority(swarm: Swarm): string | undefined {
+  const { world } = swarm;
+  const leader = swarm.leader();
+  if (leader === undefined) return 'no manager leads';
+  if (world.isPaused(leader)) return `${leader} leads and is frozen`;
+  const arrives = (from: string, to: string): boolean =>
+    !world.isCut(from, to) && !world.isClosed(to, managersPort);
+  const members = [...(swarm.managerOf(leader)?.members.values() ?? [])];
+  const reached = members.filter(
+    ({ host }) =>
+      host === leader || (isAbleToVote(swarm, host) && arrives(leader, host) && arrives(host, leader)),
+  ).length;
+  const needed = Math.floor(members.length / 2) + 1;
+  if (reached >= needed) return undefined;
+  return `${leader} leads and reaches ${reached} of ${members.length} managers, and ${needed} are needed`;
+}
+
 function back({ lab, swarm }: Session): Kept {
-  const lacking = () => whatIsLacking(swarm.state(), undefined, (name) => lab.converged(name));
+  const lacking = () => whatIsLacking(swarm, undefined, (name) => lab.converged(name));
   return {
     holds: () => lab.leader() !== undefined && lab.converged(),
     found: () => lacking() ?? 'not every service has what it asks for',

@@ -57,7 +57,7 @@ function nodesWrong(swarm: Swarm): string | undefined {
 
 /** A worker knows only the managers of its last session. If all were demoted while it was away, it never finds the swarm again (R-R187). */
 function isStranded(swarm: Swarm, { description }: Node): boolean {
-  const memory = swarm.memoryOf(description?.hostname ?? '');
+  const memory = description && swarm.memoryOf(description.hostname);
   if (memory?.agent === undefined || memory.manager !== undefined) return false;
   return [...memory.agent.remotes.keys()].every((host) => swarm.managerOf(host) === undefined);
 }
@@ -96,7 +96,7 @@ function serviceWrong(swarm: Swarm, state: Reader, service: Service): string | u
 /** A task that no node can take waits without end. The allocator says what it cannot give. */
 function waitsInVain(swarm: Swarm, state: Reader, service: Service, task: Task): string | undefined {
   if (task.status.state < TaskState.Pending) {
-    const allocator = swarm.managerOf(swarm.leader() ?? '')?.leadership?.reactors?.allocator;
+    const allocator = swarm.leadership()?.reactors?.allocator;
     return allocator?.parkedTasks.has(task.id) ? undefined : `task ${task.id} is new`;
   }
   // The scheduler gives up tasks that wait and are older than the spec of their service, until the next leader (R-S38): also when a rollback
@@ -104,7 +104,7 @@ function waitsInVain(swarm: Swarm, state: Reader, service: Service, task: Task):
   const isRolledBack = service.updateStatus?.state.startsWith('rollback') === true;
   if (task.nodeId === '' && (isRolledBack || task.specVersion !== service.specVersion)) return undefined;
   // It goes by the availability that a volume had when it first saw it (R-S41).
-  const known = swarm.managerOf(swarm.leader() ?? '')?.leadership?.reactors?.scheduler.volumes.values() ?? [];
+  const known = swarm.leadership()?.reactors?.scheduler.volumes.values() ?? [];
   if (mayLoseVolume(task.spec) && [...known].some(({ volume }) => volume.spec.availability !== 'active'))
     return undefined;
   const free = judgeNodes(loadState(state), task, state, swarm.world.now).find(
@@ -153,7 +153,7 @@ function updateWrong(swarm: Swarm, state: Reader, service: Service): string | un
   const update = service.updateStatus?.state;
   if (update !== 'updating' && update !== 'rollback_started') return undefined;
   // Nodes that come later get the tasks of a global service without the updater, and its rollback stays as it is (O-E66).
-  const { active } = swarm.managerOf(swarm.leader() ?? '')?.leadership?.reactors?.global.updates ?? {};
+  const { active } = swarm.leadership()?.reactors?.global.updates ?? {};
   const neverBegan =
     update === 'rollback_started' && service.spec.mode.kind === 'global' && active?.has(service.id) === false;
   const tasks = state.tasksOfService(service.id);

@@ -95,6 +95,30 @@ test('commands are taken while a majority of the managers runs', async () => {
   expect(await run('commands are taken', [lost])).toContain('1 of 3 managers runs, and 2 are needed');
 });
 
+test.each([
+  ['isolate manager1', 'manager1 leads and reaches 1 of 3 managers, and 2 are needed'],
+  ['cut manager1 manager2,manager3', 'manager1 leads and reaches 1 of 3 managers, and 2 are needed'],
+  ['cut manager2,manager3 manager1', 'manager1 leads and reaches 1 of 3 managers, and 2 are needed'],
+  ['close-port manager1 2377', 'manager1 leads and reaches 1 of 3 managers, and 2 are needed'],
+  ['pause manager1', 'manager1 leads and is frozen'],
+])('no commands are taken from `lab %s` on, whatever the leader believes', async (fault, why) => {
+  const said = await run('commands are taken within 2s', [['10s', `lab ${fault}`]]);
+  expect(said).toMatch(/^at 00:12\./);
+  expect(said.split('is broken: ')[1]).toBe(why);
+});
+
+test('commands are taken while a follower is cut off', async () => {
+  expect(await run('commands are taken within 2s', [['10s', 'lab isolate manager3']])).toBe('');
+});
+
+test('a service answers while no manager runs', async () => {
+  const lines: readonly Line[] = [
+    ['5s', web.replace('nginx', '--constraint node.role==worker nginx')],
+    ['30s', 'lab crash manager1 manager2 manager3'],
+  ];
+  expect(await run('web answers', lines)).toBe('');
+});
+
 test('data stays behind when a task moves', async () => {
   const moved: Line = [
     '30s',
