@@ -7,25 +7,17 @@ import { ScenarioFailure } from '../../lab/failure.ts';
 import type { Picture } from '../../lab/picture.ts';
 import { complete } from '../../lab/shell/completion.ts';
 import { Photographer } from '../../lab/take-picture.ts';
-import { hour, millisecond, second } from '../../model/duration.ts';
+import { hour } from '../../model/duration.ts';
 import { assert } from '../../sim/assert.ts';
-import type {
-  Answers,
-  Branch,
-  Frame,
-  LinkPicture,
-  Question,
-  ToPage,
-  ToWorker,
-  WorldSource,
-} from '../protocol.ts';
+import type { Answers, Branch, Frame, Question, ToPage, ToWorker, WorldSource } from '../protocol.ts';
+import { Beside } from './beside.ts';
 import { compare } from './compare.ts';
 import { defectText } from './defect.ts';
-import { Flights } from './flights.ts';
 import { follow } from './followed.ts';
+import { linksOf } from './links.ts';
+import { type Look, lookAt } from './look.ts';
 import { beginOtherwise, type OtherRun, sameUntil } from './otherwise.ts';
 import { goOn } from './past.ts';
-import { Requests } from './requests.ts';
 import { Run } from './run.ts';
 import { Told } from './told.ts';
 import { type Why, whyHere } from './why.ts';
@@ -35,10 +27,6 @@ export { Explainer, whyThere } from './why.ts';
 
 /** Until something happens, virtual time: then nothing ever will. */
 const longest = hour;
-/** A latency that people notice, microseconds. */
-const slowLink = 20 * millisecond;
-/** What was sent earlier is no longer under way. */
-const longestFlight = second / 2;
 /** Between two frames, milliseconds. */
 const leastPause = 12;
 /** At which speed an election is watched. */
@@ -50,14 +38,6 @@ const mostSlowMotion = 15_000;
 const mostThings = 60_000;
 
 type Line = Extract<ToWorker, { readonly kind: 'line' }>;
-
-/** A moment of a run's past, which can go on as the run did. */
-interface Look {
-  readonly world: SwarmWorld;
-  readonly swarm: Swarm;
-  readonly flights: Flights;
-  readonly requests: Requests;
-}
 
 /** Another future, or past, that is being played while time goes on. */
 interface Imagined {
@@ -71,17 +51,6 @@ interface Imagined {
   readonly answer: (answer: Answers['what-if'] | { readonly refused: string }) => void;
 }
 
-/** Shows a moment, and nothing that comes after it. */
-function lookAt({ past, swarm }: Run, at: number): Look {
-  const world = past.at(swarm.world, Math.max(0, at - longestFlight));
-  const flights = new Flights();
-  const requests = new Requests(world);
-  world.watch(flights);
-  world.watch(requests);
-  goOn(world, swarm.world, at);
-  return { world, swarm: swarm.at(world), flights, requests };
-}
-
 export class Playground {
   readonly #post: (message: ToPage) => void;
   /** Milliseconds, and whether this turn may take longer. */
@@ -92,9 +61,7 @@ export class Playground {
   #shown = 0;
   /** The moment that is shown, if it is past. */
   #past: Look | undefined;
-  #beside: number | undefined;
-  /** The same moment there, if it is past. */
-  #pastBeside: Look | undefined;
+  #beside: Beside | undefined;
   #imagined: Imagined | undefined;
   /** Until when the piece of it lasts that is being played, by the visitor's clock. */
   #pieceEnds = 0;
@@ -180,11 +147,12 @@ export class Playground {
         this.#tellBranches();
         break;
       }
-      case 'beside':
-        this.#beside = message.branch;
-        this.#pastBeside = undefined;
+      case 'beside': {
+        const branch = message.branch === undefined ? undefined : this.#branches[message.branch];
+        this.#beside = branch && new Beside(branch.run);
         this.#told.forget();
         break;
+      }
       case 'stop-imagining':
         this.#stopImagining();
         break;
@@ -208,7 +176,7 @@ export class Playground {
     if (this.#branches.length === 0) return;
     const { heard } = this.#run;
     // Two branches that are compared go on together.
-    const waits = this.#isAheadOfBeside();
+    const waits = this.#beside?.isBehind(this.#now) ?? false;
     if (heard !== undefined) this.#run.follow(heard, () => this.#clock() - begun < most);
     if (heard !== undefined && this.#past === undefined) {
       // It is as fast as it is there.
@@ -349,16 +317,8 @@ export class Playground {
   /** The branch beside goes on as far as the one that is shown. */
   async #followBeside(most: number): Promise<void> {
     const begun = this.#clock();
-    if (this.#isAheadOfBeside())
-      await this.#besideRun?.advance(this.#now, () => this.#clock() - begun < most);
-  }
-
-  get #besideRun(): Run | undefined {
-    return this.#beside === undefined ? undefined : this.#branches[this.#beside]?.run;
-  }
-
-  #isAheadOfBeside(): boolean {
-    return (this.#besideRun?.now ?? Number.POSITIVE_INFINITY) < this.#now;
+    if (this.#beside?.isBehind(this.#now))
+      await this.#beside.run.advance(this.#now, () => this.#clock() - begun < most);
   }
 
   /** Plays a piece of another future. It has at least half of a turn. */
@@ -481,57 +441,14 @@ export class Playground {
       machineCount: machines.length,
       flights: flights.take(),
       ...(legs.length > 0 && { requests: legs }),
-      ...this.#besideNow(),
+      ...(this.#beside && { beside: this.#beside.frameAt(this.#now) }),
     };
     if (this.#told.isNew(frame)) this.#post({ kind: 'frame', frame });
     const end = this.#clock();
     this.#nextFrame = end + Math.max(leastPause, end - begun);
   }
-
-  #besideNow(): Pick<Frame, 'beside'> {
-    const other = this.#beside === undefined ? undefined : this.#branches[this.#beside];
-    if (other === undefined) return {};
-    const { run } = other;
-    const { swarm, requests } = this.#lookBeside(run) ?? run;
-    const legs = requests.take();
-    return {
-      beside: {
-        picture: new Photographer().take(swarm),
-        marks: run.chronicle.marks,
-        ...(legs.length > 0 && { requests: legs }),
-      },
-    };
-  }
-
-  /** The moment that is shown, in the branch beside; undefined if that has come no further. */
-  #lookBeside(run: Run): Look | undefined {
-    const now = this.#now;
-    const before = this.#pastBeside;
-    const passed = now - (before?.world.now ?? Number.NEGATIVE_INFINITY);
-    if (run.now <= now) {
-      // What it has sent until now was seen, or is over.
-      if (before !== undefined) run.requests.take();
-      this.#pastBeside = undefined;
-    } else if (before === undefined || passed < 0 || passed > second) this.#pastBeside = lookAt(run, now);
-    else goOn(before.world, run.swarm.world, now);
-    return this.#pastBeside;
-  }
 }
 
 function thingsIn(machines: Picture['machines'], { waiting }: Pick<Picture, 'waiting'>): number {
   return machines.reduce((sum, { tasks }) => sum + 1 + tasks.length, waiting.length);
-}
-
-/** More machines than this have too many wires to be drawn one by one. */
-const mostWired = 60;
-
-function linksOf({ machines, world }: Swarm): readonly LinkPicture[] {
-  if (machines.length > mostWired) return [];
-  return machines.flatMap(({ name: from }) =>
-    machines.flatMap(({ name: to }): readonly LinkPicture[] => {
-      if (from === to) return [];
-      if (world.isCut(from, to)) return [{ from, to, state: 'cut' }];
-      return world.latency(from, to) >= slowLink ? [{ from, to, state: 'slow' }] : [];
-    }),
-  );
 }
