@@ -78,7 +78,7 @@ class HeardInput extends Input {
   }
 
   protected *more(): Fiber<string> {
-    const text = yield* this.#input.some();
+    const text = yield* this.#input.line();
     this.heard += text;
     return text;
   }

@@ -124,7 +124,7 @@ export class LabSystem implements System {
   program = (name: string): Program | undefined => {
     const program =
       this.#programs.get(name) ?? (this.#tools.names.includes(name) ? this.#tools.program(name) : undefined);
-    return program && (this.#recorder?.program(name, program) ?? program);
+    return program && containingBugs(name, this.#recorder?.program(name, program) ?? program);
   };
 
   /** In a world with other machines, whoever was at one that is gone is at the first. */
@@ -134,6 +134,29 @@ export class LabSystem implements System {
   };
 
   filesOf = (host: string): FileTree => this.files.of(host);
+}
+
+/** Exit code of a program that hit a bug: `EX_SOFTWARE` of sysexits.h. */
+const internalError = 70;
+
+/** Errors that JavaScript and `assert` throw. Those of our own classes are control flow, or end the whole run. */
+const bugs: ReadonlySet<unknown> = new Set([Error, TypeError, ReferenceError, SyntaxError, URIError]);
+
+/** A bug in a program fails that command only. So does running out of memory at a terminal; a script is stopped for that. */
+export function containingBugs(name: string, program: Program): Program {
+  return function* (call) {
+    try {
+      return yield* program(call);
+    } catch (error) {
+      if (error instanceof RangeError && call.shell.isInteractive) {
+        call.errors.print(`${name}: out of memory: ${error.message}\n`);
+        return 1;
+      }
+      if (!(error instanceof Error && bugs.has(error.constructor))) throw error;
+      call.errors.print(`${name}: internal error, which is a bug in swarmlab: ${error.message}\n`);
+      return internalError;
+    }
+  };
 }
 
 /** When its world is exchanged for another, a program ends as if the line had gone dead. */

@@ -27,9 +27,9 @@ export class ToolFiles implements IFileSystem {
 
   /** What was printed since this was asked last. */
   takePrinted(): string {
-    const bytes = Buffer.concat(this.#printed);
+    const text = this.#printed.map(textOfBytes).join('');
     this.#printed = [];
-    return textOfBytes(bytes);
+    return text;
   }
 
   #do<R>(what: string, path: string, act: () => R): R {
@@ -177,7 +177,8 @@ function described(node: Node) {
 function bytesOf(content: FileContent, encoding: Encoding): Uint8Array {
   if (typeof content !== 'string') return content;
   const name = typeof encoding === 'string' ? encoding : encoding?.encoding;
-  return name === 'binary' || name === 'latin1' ? Buffer.from(content, 'latin1') : bytesOfText(content);
+  if (name !== 'binary' && name !== 'latin1') return bytesOfText(content);
+  return Uint8Array.from(content, (character) => character.charCodeAt(0));
 }
 
 function textOf(content: FileContent, encoding: Encoding): string {

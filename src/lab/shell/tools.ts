@@ -15,6 +15,9 @@ const own: ReadonlySet<string> = new Set(
   true unalias which whoami xargs`.split(/\s+/),
 );
 
+/** These need Node.js, so the playground could not run them; `sqlite3` also reads the host's clock. */
+const unportable: ReadonlySet<string> = new Set('gunzip gzip sqlite3 tar xan yq zcat'.split(' '));
+
 const endless = Number.POSITIVE_INFINITY;
 const executionLimits = {
   maxLoopIterations: 100_000_000,
@@ -32,15 +35,15 @@ interface Printed {
   readonly status: number;
 }
 
-const nothing: Printed = { output: '', errors: '', status: 0 };
-
 interface Tool {
   readonly bash: Bash;
   readonly files: ToolFiles;
 }
 
 export class Tools {
-  readonly names: readonly string[] = getCommandNames().filter((name) => !own.has(name));
+  readonly names: readonly string[] = getCommandNames().filter(
+    (name) => !own.has(name) && !unportable.has(name),
+  );
   #tool: Tool | undefined;
   /** What is to be run, in that order. */
   readonly #queue: (() => Promise<void>)[] = [];
@@ -52,12 +55,14 @@ export class Tools {
       if (name === 'grep' && isPerl(call.args)) return yield* perlGrep(call);
       const input = readsInput(name, call) ? yield* call.input.all() : '';
       const args = argumentsFor(name, call.args);
-      const ended: Printed[] = [];
+      const ended: PromiseSettledResult<Printed>[] = [];
       queue.push(async () => {
-        ended.push(await run({ ...call, args }, input));
+        ended.push(...(await Promise.allSettled([run({ ...call, args }, input)])));
       });
       yield until(() => ended.length > 0);
-      const [{ output, errors, status } = nothing] = ended;
+      const [end] = ended;
+      if (end?.status !== 'fulfilled') throw end?.reason;
+      const { output, errors, status } = end.value;
       yield* call.errors.write(errors);
       yield* call.output.write(output);
       return status;
@@ -84,7 +89,7 @@ export class Tools {
         cwd: shell.cwd,
         env: Object.fromEntries(env),
         replaceEnv: true,
-        stdin: Buffer.from(bytesOfText(input)).toString('latin1'),
+        stdin: Array.from(bytesOfText(input), (byte) => String.fromCharCode(byte)).join(''),
         stdinKind: 'bytes',
       }),
     );

@@ -45,9 +45,23 @@ async function allKept(db: IDBDatabase): Promise<readonly Kept[]> {
   return [...all].sort((a, b) => b.at - a.at);
 }
 
+/** Set in the tab's storage when the next load of the page must not restore a world. */
+const freshKey = 'swarmlab.fresh';
+
+/** Reloads the page with a new swarm. The stored world is replaced once the new one is saved. */
+export function restartFresh(): void {
+  try {
+    sessionStorage.setItem(freshKey, 'true');
+  } catch {
+    // Without storage there is no stored world either.
+  }
+  location.reload();
+}
+
 /** The text of the world that this tab had, or that any had last; undefined if there is none, or nothing may be kept. */
 export async function lastWorld(): Promise<string | undefined> {
   try {
+    if (sessionStorage.getItem(freshKey) !== null) return undefined;
     const all = await allKept(await opened());
     return (all.find((each) => each.tab === tab()) ?? all[0])?.text;
   } catch {
@@ -61,6 +75,7 @@ async function keep(text: string): Promise<void> {
   const worlds = db.transaction(store, 'readwrite').objectStore(store);
   for (const each of old) worlds.delete(each.tab);
   await done(worlds.put({ tab: tab(), at: Date.now(), text } satisfies Kept));
+  sessionStorage.removeItem(freshKey);
 }
 
 /** Keeps the world from now on: soon after a change, and when the page is left. */

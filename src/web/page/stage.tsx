@@ -7,6 +7,7 @@ import { phone } from './choices.ts';
 import { CompareHeadline, Futures } from './compare.tsx';
 import { headline } from './headline-text.ts';
 import { Heat } from './heat.tsx';
+import { restartFresh } from './keeping.ts';
 import { Log, LogNote, Quorum } from './log.tsx';
 import { Cards } from './machines.tsx';
 import { OneToTry } from './phone.tsx';
@@ -74,7 +75,7 @@ export function Stage(): JSX.Element {
   return (
     <Root class="stage" id="stage">
       <Headline />
-      {swarm.value === undefined && <p class="opening">{texts.value.opening}</p>}
+      {swarm.value === undefined && <Opening />}
       {count <= mostPlates && <Managers small={count > mostCards} />}
       {count > mostCards && <Where />}
       {count <= mostCards && <Services />}
@@ -82,6 +83,19 @@ export function Stage(): JSX.Element {
       {phone.value && <OneToTry />}
       {count <= mostPlates && <Requests />}
     </Root>
+  );
+}
+
+/** Shown until there is a world. Restoring one may fail or never end, so a fresh start does not rely on the worker. */
+function Opening(): JSX.Element {
+  const t = texts.value;
+  return (
+    <div class="opening">
+      <p>{t.opening}</p>
+      <button type="button" class="button second" onClick={restartFresh}>
+        {t.beginAnew}
+      </button>
+    </div>
   );
 }
 

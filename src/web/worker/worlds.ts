@@ -60,9 +60,10 @@ export async function openWorld(
     }
   } catch (error) {
     if (error instanceof NewerLink) return { notice: { what: 'newer', release: error.release } };
-    if (!(error instanceof ScenarioFailure)) throw error;
+    if (!(error instanceof Error)) throw error;
     const place = source.kind === 'file' ? `${source.name}: ` : '';
-    return { notice: { what: 'damaged', reason: place + error.message } };
+    const bug = error instanceof ScenarioFailure ? '' : 'replaying it failed with an internal error: ';
+    return { notice: { what: 'damaged', reason: place + bug + error.message } };
   }
 }
 
@@ -93,6 +94,7 @@ async function openPlan(plan: Plan, print: Print): Promise<Opened> {
 }
 
 async function openPage({ branches, shown }: SavedPage, print: Print): Promise<Opened> {
+  if (branches[shown] === undefined) throw new ScenarioFailure('the stored world has no branch to show.');
   const opened: PageBranch[] = [];
   for (const { base, lines, end, ...branch } of branches) {
     const run = new Run(base, print);

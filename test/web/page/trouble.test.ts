@@ -29,6 +29,46 @@ describePage('when something is wrong', 'vite.web.config.ts', (open) => {
     expect(await whole.isVisible()).toBe(true);
   });
 
+  /** Reloads the page with this text as the world that its tab has stored. */
+  async function reloadWith(page: Page, text: string): Promise<void> {
+    await page.evaluate(async (stored) => {
+      const request = indexedDB.open('swarmlab');
+      await new Promise((resolve) => request.addEventListener('success', resolve));
+      const transaction = request.result.transaction('worlds', 'readwrite');
+      sessionStorage.setItem('swarmlab.tab', 'stored');
+      transaction.objectStore('worlds').put({ tab: 'stored', at: 1, text: stored });
+      await new Promise((resolve) => transaction.addEventListener('complete', resolve));
+      // The page would store its own world when it is left.
+      IDBObjectStore.prototype.put = () => {
+        throw new Error('read-only');
+      };
+    }, text);
+    await page.reload();
+  }
+
+  const storedPage = (branch: object) =>
+    JSON.stringify({ swarmlab: 'page', version: 1, shown: 0, branches: [{ name: 'main', ...branch }] });
+
+  test('a stored world whose replay throws is replaced by a new swarm', async () => {
+    const page = await open('');
+    await ready(page);
+    await reloadWith(page, storedPage({ base: null }));
+    await said(page, 'replaying it failed with an internal error');
+    await ready(page);
+  });
+
+  test('a stored world whose replay does not end offers a fresh start', async () => {
+    const page = await open('');
+    await ready(page);
+    const beginning = { seed: '1', cluster: { managers: 3, workers: 1 }, fresh: false };
+    await reloadWith(page, storedPage({ base: { kind: 'cluster', beginning }, lines: [], end: 1e15 }));
+    const button = page.getByRole('button', { name: 'Begin anew' });
+    await button.waitFor();
+    await button.click();
+    await ready(page);
+    expect(await page.getByRole('article').count()).toBe(6);
+  });
+
   test('a file that is too large is not read', async () => {
     const page = await open('');
     await ready(page);

@@ -119,12 +119,12 @@ function atTerminal(
 function readsInput(args: readonly string[]): boolean {
   return (
     args.some((arg) => /(?:^|[=@]|^-c)-$|^\/dev\/stdin$|^--password-stdin$|^@\/dev\/stdin$/.test(arg)) ||
-    /\b(?:prune|unlock|login|network rm)\b/.test(args.slice(0, 4).join(' '))
+    /\b(?:unlock|login)\b/.test(args.slice(0, 4).join(' '))
   );
 }
 
 function terminalOf(
-  { input: typed, output, errors, env, shell }: Call,
+  { args, input: typed, output, errors, env, shell }: Call,
   input: string,
   interrupted: () => boolean,
 ): Terminal {
@@ -133,7 +133,8 @@ function terminalOf(
     err: (text) => errors.print(text),
     ...(output.screen && { screen: output.screen }),
     stdin: () => input,
-    ...(typed.isTerminal && { ask: () => typed.line() }),
+    // A question reads one line, so that `yes | docker ...` ends.
+    ...((typed.isTerminal || !readsInput(args)) && { ask: () => typed.line() }),
     readFile: (path) => {
       if (path === '/dev/stdin') return input;
       return inGo(path, (place) => shell.files.read(place), shell);
