@@ -1,12 +1,12 @@
-// What an engine can do, by its own word: which versions of the API it speaks, and what it is part of.
+// Daemon features as reported by `/_ping`: API version, experimental mode, swarm status and OS.
 
-/** Decides how requests are made, and which commands and flags help lists. */
+/** Determines the API version of requests, and which commands and flags appear in help. */
 export interface Abilities {
   readonly version: string;
   readonly experimental: boolean;
-  /** The `Swarm` header of its ping; undefined if there is none. */
+  /** The `Swarm` header of the ping response; undefined if missing. */
   readonly swarm: string | undefined;
-  /** `linux`; undefined if unknown. */
+  /** The daemon's OS type, such as `linux`; undefined if unknown. */
   readonly system: string | undefined;
 }
 

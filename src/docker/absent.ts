@@ -1,28 +1,28 @@
-// Commands that docker has and a swarm in a lab has no use for: they are listed in help, and say that they are absent.
+// Docker commands that are not simulated. They are listed in help, and fail with a message when run.
 
 import type { Command } from './command.ts';
 import { CommandFailure } from './failure.ts';
 import { immediate } from './immediate.ts';
 
-const refuse = immediate(({ path }) => {
+const failUnsupported = immediate(({ path }) => {
   throw new CommandFailure(`${path}: the lab has no such command`);
 });
 
-/** A command that takes any words, and does nothing but say that it is not there. */
-export function absent(name: string, short: string, more: Partial<Command> = {}): Command {
-  return { name, short, takesAll: true, run: refuse, ...more };
+/** A command that accepts any arguments and always fails as unsupported. */
+export function absent(name: string, short: string, overrides: Partial<Command> = {}): Command {
+  return { name, short, takesAll: true, run: failUnsupported, ...overrides };
 }
 
 function group(
   name: string,
   short: string,
   commands: readonly Command[],
-  more: Partial<Command> = {},
+  overrides: Partial<Command> = {},
 ): Command {
-  return { name, short, section: 'management', commands, ...more };
+  return { name, short, section: 'management', commands, ...overrides };
 }
 
-/** What `docker` and `docker container` both have. */
+/** Unsupported subcommands of both `docker` and `docker container`. */
 export const ofContainersAbsent: readonly Command[] = [
   absent('attach', 'Attach local standard input, output, and error streams to a running container'),
   absent('commit', "Create a new image from a container's changes"),
@@ -39,7 +39,7 @@ export const ofContainersAbsent: readonly Command[] = [
   absent('update', 'Update configuration of one or more containers'),
 ];
 
-/** What `docker` and `docker image` both have. */
+/** Unsupported subcommands of both `docker` and `docker image`. */
 export const ofImagesAbsent: readonly Command[] = [
   absent('history', 'Show the history of an image'),
   absent('import', 'Import the contents from a tarball to create a filesystem image'),
@@ -52,7 +52,7 @@ const exec = absent('exec', 'Execute a command in a running container');
 const build = absent('build', 'Build an image from a Dockerfile');
 const push = absent('push', 'Upload an image to a registry');
 
-/** The first of the common ones, in the order of help. */
+/** Unsupported commands of the "Common Commands" section, in help order. */
 export const absentCommon = {
   run: { ...run, section: 'common' },
   exec: { ...exec, section: 'common' },

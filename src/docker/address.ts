@@ -1,4 +1,5 @@
-// Which engine a command talks to: `-H`, `--context`, DOCKER_HOST, DOCKER_CONTEXT, the context in use, in this order; else the machine's own.
+// Resolves the engine that a command connects to. In order of precedence: `-H`, `--context`, DOCKER_HOST,
+// DOCKER_CONTEXT, the current context, the local engine.
 
 import type { Endpoint } from '../engine/http.ts';
 import { quote } from '../model/quote.ts';
@@ -7,27 +8,30 @@ import type { Flags } from './flags.ts';
 import type { DockerHost } from './process.ts';
 import { sha256 } from './sha256.ts';
 
-/** Where docker looks when nobody says otherwise. */
+/** The address used when no flag, variable or context selects another. */
 export const defaultAddress = 'unix:///var/run/docker.sock';
 
 export interface Address {
   readonly address: string;
-  /** Undefined: nothing listens there. */
+  /** Undefined if nothing listens at the address. */
   readonly endpoint: Endpoint | undefined;
-  /** Why no engine can be asked at all; told when one is. */
+  /** Why the address could not be resolved. Reported once a command needs the engine. */
   readonly failure: string | undefined;
 }
 
-/** @param flags the global ones @throws CommandFailure for flags that contradict one another */
+/**
+ * @param flags the global flags
+ * @throws CommandFailure for conflicting flags
+ */
 export function addressOf(flags: Flags, host: DockerHost): Address {
   const hosts = flags.list('host');
   if (hosts.length > 0 && flags.changed('context')) {
     throw new CommandFailure('conflicting options: cannot specify both --host and --context');
   }
-  const unreachable = (why: string): Address => ({
+  const unreachable = (reason: string): Address => ({
     address: '',
     endpoint: undefined,
-    failure: `Failed to initialize: unable to resolve docker endpoint: ${why}`,
+    failure: `Failed to initialize: unable to resolve docker endpoint: ${reason}`,
   });
   if (hosts.length > 1) return unreachable('Specify only one -H');
   if (flags.on('tls') || flags.on('tlsverify')) {
@@ -46,22 +50,25 @@ export function addressOf(flags: Flags, host: DockerHost): Address {
   return { address, endpoint: host.connect(address), failure: undefined };
 }
 
-/** The context that is always there: what DOCKER_HOST says, or the machine's own engine. */
+/** The built-in context: DOCKER_HOST if set, otherwise the local engine. */
 export const defaultContext = 'default';
 
-/** The name of the context that commands use. @param asked what `--context` says; empty if it was not given */
-export function currentContext(asked: string, host: DockerHost): string {
-  if (asked !== '') return asked;
+/**
+ * The name of the context that commands use.
+ * @param requested the value of `--context`; empty if not given
+ */
+export function currentContext(requested: string, host: DockerHost): string {
+  if (requested !== '') return requested;
   if ((host.env.get('DOCKER_HOST') ?? '') !== '') return defaultContext;
   return host.env.get('DOCKER_CONTEXT') || host.config.currentContext || defaultContext;
 }
 
-/** Where the client keeps its configuration. */
+/** The client's configuration directory. */
 export function configFolder(env: DockerHost['env']): string {
   return env.get('DOCKER_CONFIG') || `${env.get('HOME') ?? '/root'}/.docker`;
 }
 
-/** What docker says of a context that is not there: it looks for a file. */
+/** Docker's error for an unknown context, which names the missing metadata file. */
 export function contextNotFound(name: string, { env }: DockerHost): string {
   const file = `${configFolder(env)}/contexts/meta/${sha256(name)}/meta.json`;
   return `context ${quote(name)}: context not found: open ${file}: no such file or directory`;

@@ -1,54 +1,59 @@
-// For commands that ask the same again and again until something has come: what cannot be answered otherwise is not asked for anew.
+// Polling helpers for commands that wait. They skip a request when its response cannot have changed.
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { DockerHost } from './process.ts';
 
-/** A question that may be asked often. While nothing changes its answer is the one before, and takes as long. */
-export function repeated<R>({ changes, now, sleep }: DockerHost, ask: () => Fiber<R>): () => Fiber<R> {
-  let last: { readonly changes: number; readonly answer: R; readonly took: number } | undefined;
+/**
+ * Wraps a request that is polled. While the swarm is unchanged, the wrapper returns the cached response after
+ * the same delay as the last real request.
+ */
+export function repeated<R>({ changes, now, sleep }: DockerHost, request: () => Fiber<R>): () => Fiber<R> {
+  let last: { readonly changes: number; readonly response: R; readonly elapsed: number } | undefined;
   return function* () {
     const count = changes?.();
     if (last !== undefined && last.changes === count) {
-      yield* sleep(last.took);
-      return last.answer;
+      yield* sleep(last.elapsed);
+      return last.response;
     }
-    const begun = now();
-    const answer = yield* ask();
-    last = count === undefined ? undefined : { changes: count, answer, took: now() - begun };
-    return answer;
+    const start = now();
+    const response = yield* request();
+    last = count === undefined ? undefined : { changes: count, response, elapsed: now() - start };
+    return response;
   };
 }
 
-/** Tells whether something has changed since it was made, or Ctrl-C has come. */
+/** Returns a predicate that is true once the swarm has changed since this call, or Ctrl-C was pressed. */
 export function newsFor({ changes, interrupted }: DockerHost): () => boolean {
   const before = changes?.();
   return () => changes?.() !== before || interrupted();
 }
 
-/** Sleeps, and where somebody knows of changes on until there is one. Ctrl-C ends it too. */
+/** Sleeps for `pause` microseconds and then, if the host tracks changes, until the next change or Ctrl-C. */
 export function* sleepUntilChange(host: DockerHost, pause: number): Fiber<void> {
-  const isNews = newsFor(host);
+  const hasChanged = newsFor(host);
   yield* host.sleep(pause);
-  if (host.changes !== undefined) yield* host.sleep(Number.POSITIVE_INFINITY, isNews);
+  if (host.changes !== undefined) yield* host.sleep(Number.POSITIVE_INFINITY, hasChanged);
 }
 
 /**
- * Sleeps between two rounds of questions. Until there is news, every round would be as the last one: it asks nothing and only takes as long.
- * @param took how long the last round took
- * @param tell tells what the last round told
+ * Sleeps between two polls. Until the swarm changes, every poll would repeat the last one, so no request is
+ * sent and only its time passes.
+ * @param pause the polling interval, in microseconds
+ * @param elapsed the duration of the last poll, in microseconds
+ * @param onSkip called for each skipped poll, to print the output of the last one again
  */
 export function* sleepThroughRounds(
   { now, sleep }: DockerHost,
-  isNews: () => boolean,
+  hasChanged: () => boolean,
   pause: number,
-  took: number,
-  tell: () => void,
+  elapsed: number,
+  onSkip: () => void,
 ): Fiber<void> {
   for (;;) {
-    const begun = now();
-    yield* sleep(pause + took, isNews);
-    const slept = now() - begun;
-    if (slept < pause + took) return yield* sleep(Math.max(0, pause - slept));
-    tell();
+    const start = now();
+    yield* sleep(pause + elapsed, hasChanged);
+    const slept = now() - start;
+    if (slept < pause + elapsed) return yield* sleep(Math.max(0, pause - slept));
+    onSkip();
   }
 }

@@ -1,4 +1,4 @@
-// What this client says of itself: it behaves as docker 28.2.2 does.
+// The version that this client reports. It behaves like docker 28.2.2.
 
 export const clientVersion = {
   Version: '28.2.2',

@@ -1,4 +1,4 @@
-// The client of one engine: it negotiates the version of the API, sends requests, and turns answers that are errors into DaemonErrors.
+// Engine API client: negotiates the API version, sends requests and turns error responses into DaemonErrors.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
@@ -8,20 +8,20 @@ import { type Abilities, isOlder } from './abilities.ts';
 import type { Address } from './address.ts';
 import { Absent, CommandFailure, DaemonError } from './failure.ts';
 
-/** The version of the API that this client was written for; it speaks none that is newer. */
+/** The highest API version that this client supports. */
 export const clientApiVersion = '1.50';
-/** What an engine speaks that names no version. */
-const unnamedVersion = '1.24';
+/** The API version assumed for an engine that reports none. */
+const fallbackVersion = '1.24';
 
 export interface Client {
   /** As in `tcp://127.0.0.1:2375`. */
   readonly address: string;
   readonly endpoint: Endpoint | undefined;
-  /** Why no engine can be asked at all. */
+  /** Why the engine's address could not be resolved; every request fails with it. */
   readonly failure: string | undefined;
-  /** The version that is not negotiated but demanded. */
+  /** An API version that overrides negotiation. */
   readonly demanded: string | undefined;
-  /** What the engine said of itself; asked for once. */
+  /** The cached result of the first ping. */
   abilities: Abilities | undefined;
 }
 
@@ -39,12 +39,15 @@ export interface ApiRequest {
   readonly headers?: ReadonlyMap<string, string>;
 }
 
-/** @param demanded what `DOCKER_API_VERSION` says */
-export function createClient({ address, endpoint, failure }: Address, demanded: string | undefined): Client {
-  return { address, endpoint, failure, demanded, abilities: undefined };
+/** @param pinnedVersion the value of `DOCKER_API_VERSION` */
+export function createClient(
+  { address, endpoint, failure }: Address,
+  pinnedVersion: string | undefined,
+): Client {
+  return { address, endpoint, failure, demanded: pinnedVersion, abilities: undefined };
 }
 
-/** Asks the engine, once, for its versions; one that cannot be reached is taken for the newest. */
+/** Pings the engine once and caches the result. An unreachable engine is assumed to have the newest API. */
 export function* abilitiesOf(client: Client): Fiber<Abilities> {
   client.abilities ??= yield* ping(client);
   return client.abilities;
@@ -52,7 +55,7 @@ export function* abilitiesOf(client: Client): Fiber<Abilities> {
 
 function* ping(client: Client): Fiber<Abilities> {
   const newest = client.demanded ?? clientApiVersion;
-  // What cannot be asked may have experiments; what has no address has none.
+  // An unreachable engine counts as experimental, unless its address could not even be resolved.
   const experimental = client.failure === undefined;
   const unknown: Abilities = { version: newest, experimental, swarm: undefined, system: undefined };
   try {
@@ -61,8 +64,8 @@ function* ping(client: Client): Fiber<Abilities> {
       response = yield* transmit(client, 'GET', '/_ping');
     const { headers, status } = response;
     const offered = headers.get('api-version');
-    const spoken = offered ?? (status === 200 ? unnamedVersion : newest);
-    const version = client.demanded ?? (isOlder(spoken, newest) ? spoken : newest);
+    const serverVersion = offered ?? (status === 200 ? fallbackVersion : newest);
+    const version = client.demanded ?? (isOlder(serverVersion, newest) ? serverVersion : newest);
     if (status !== 200) return { ...unknown, version };
     return {
       version,
@@ -77,54 +80,54 @@ function* ping(client: Client): Fiber<Abilities> {
 }
 
 /**
- * Sends a request and gives the answer.
- * @throws DaemonError for an answer that is an error, CommandFailure when there is none
+ * Sends a request and returns the response.
+ * @throws DaemonError for an error response, CommandFailure if there is no response
  */
 export function* call(client: Client, { method, path, query, body, headers }: ApiRequest): Fiber<Response> {
   const { version } = yield* abilitiesOf(client);
   const target = `/v${version}${encodePath(path)}${encodeQuery(query)}`;
   const response = yield* transmit(client, method, target, body, headers);
   if (response.status >= 200 && response.status < 400) return response;
-  const text = refusal(client, target, response, yield* textOf(response));
+  const text = errorMessage(client, target, response, yield* textOf(response));
   throw response.status === 404 ? new Absent(text) : new DaemonError(text);
 }
 
-/** The answer's JSON. Its shape is the engine's word, as `src/engine/api.ts` writes it down. */
+/** GETs a JSON response. Its shape is not validated; `src/engine/api.ts` declares the types. */
 export function* fetchJson<T>(client: Client, path: string, query?: Query): Fiber<T> {
   return parseAnswer(yield* fetchText(client, path, query));
 }
 
-/** The same for a list; Go writes one without members as `null`. */
+/** GETs a JSON list. Go encodes a nil slice as `null`, which becomes an empty list. */
 export function* fetchList<T>(client: Client, path: string, query?: Query): Fiber<T[]> {
   return (yield* fetchJson<T[] | null>(client, path, query)) ?? [];
 }
 
-/** The answer's own bytes. */
+/** GETs a response body as unparsed text. */
 export function* fetchText(client: Client, path: string, query?: Query): Fiber<string> {
-  const asked = query === undefined ? {} : { query };
-  return yield* textOf(yield* call(client, { method: 'GET', path, ...asked }));
+  const optionalQuery = query === undefined ? {} : { query };
+  return yield* textOf(yield* call(client, { method: 'GET', path, ...optionalQuery }));
 }
 
 export function* postJson<T>(client: Client, path: string, body: unknown, query: Query = {}): Fiber<T> {
   return parseAnswer(yield* textOf(yield* call(client, { method: 'POST', path, query, body })));
 }
 
-/** A request whose answer has nothing in it. */
+/** Sends a request and ignores the response body. */
 export function* send(client: Client, request: ApiRequest): Fiber<void> {
   yield* call(client, request);
 }
 
-/** @throws CommandFailure for what is no JSON */
+/** @throws CommandFailure for invalid JSON */
 export function parseAnswer<T>(text: string): T {
   try {
-    // The shape is the engine's word.
+    // The engine is trusted to send the declared shape.
     return readJson(text) as T;
   } catch {
     throw new CommandFailure(jsonFailure(text));
   }
 }
 
-/** Go's words for text that is no JSON, for the cases that occur. */
+/** Go's error message for invalid JSON, for the cases that occur in practice. */
 function jsonFailure(text: string): string {
   const trimmed = text.trim();
   if (trimmed === '') return 'EOF';
@@ -138,19 +141,19 @@ function jsonFailure(text: string): string {
   return 'unexpected EOF';
 }
 
-/** All of a body, also of one that comes in pieces. */
+/** Reads a whole response body, including a streamed one. */
 export function* textOf({ body }: Response): Fiber<string> {
   if (typeof body === 'string') return body;
   const decoder = new TextDecoder();
   let text = '';
   for (;;) {
-    const piece = yield* nextPiece(body);
-    if (piece === undefined) return text + decoder.decode();
-    text += decoder.decode(piece, { stream: true });
+    const chunk = yield* nextPiece(body);
+    if (chunk === undefined) return text + decoder.decode();
+    text += decoder.decode(chunk, { stream: true });
   }
 }
 
-/** @throws CommandFailure when the engine is lost */
+/** @throws CommandFailure if the connection is lost */
 export function* nextPiece(stream: Stream): Fiber<Uint8Array | undefined> {
   try {
     return yield* stream.next();
@@ -165,10 +168,10 @@ function* transmit(
   method: string,
   target: string,
   body?: unknown,
-  more: ReadonlyMap<string, string> = new Map(),
+  extraHeaders: ReadonlyMap<string, string> = new Map(),
 ): Fiber<Response> {
   if (failure !== undefined) throw new CommandFailure(failure);
-  const headers = new Map([['user-agent', 'Docker-Client/28.2.2 (linux)'], ...more]);
+  const headers = new Map([['user-agent', 'Docker-Client/28.2.2 (linux)'], ...extraHeaders]);
   if (body !== undefined) headers.set('content-type', 'application/json');
   const request: Request = { method, target, headers, body: body === undefined ? '' : encodeJson(body) };
   try {
@@ -181,22 +184,22 @@ function* transmit(
   );
 }
 
-/** What an answer that is an error says. */
-function refusal(client: Client, target: string, { status, headers }: Response, body: string): string {
-  const words = statusWords.get(status) ?? '';
+/** The message for an error response. */
+function errorMessage(client: Client, target: string, { status, headers }: Response, body: string): string {
+  const statusText = statusTexts.get(status) ?? '';
   if (body === '') {
     const url = `${urlOf(client.address)}${target}`;
-    return `request returned ${status} ${words} for API route and version ${url}, check if the server supports the requested API version`;
+    return `request returned ${status} ${statusText} for API route and version ${url}, check if the server supports the requested API version`;
   }
   const prefix = 'Error response from daemon: ';
-  // A content type with parameters is not known for JSON (D-E1).
+  // Docker does not recognize a content type with parameters as JSON (D-E1).
   if (headers.get('content-type') !== 'application/json') return prefix + body.trim();
-  const { message } = parseRefusal(body);
+  const { message } = parseErrorBody(body);
   if (typeof message === 'string' && message !== '') return prefix + message.trim();
-  return `${prefix}API returned a ${status} (${words}) but provided no error-message`;
+  return `${prefix}API returned a ${status} (${statusText}) but provided no error-message`;
 }
 
-function parseRefusal(body: string): { readonly message?: unknown } {
+function parseErrorBody(body: string): { readonly message?: unknown } {
   try {
     return JSON.parse(body);
   } catch {
@@ -204,7 +207,7 @@ function parseRefusal(body: string): { readonly message?: unknown } {
   }
 }
 
-const statusWords: ReadonlyMap<number, string> = new Map([
+const statusTexts: ReadonlyMap<number, string> = new Map([
   [400, 'Bad Request'],
   [401, 'Unauthorized'],
   [403, 'Forbidden'],
@@ -231,7 +234,7 @@ function encodePath(path: string): string {
     .replace(/%(?:2F|24|26|2B|2C|3A|3B|3D|40)/g, decodeURIComponent);
 }
 
-/** Keys in ascending order; those without a value are left out. */
+/** Sorts by key and omits undefined values. */
 function encodeQuery(query: Query = {}): string {
   const pairs = Object.entries(query)
     .flatMap(([name, value]) => (value === undefined ? [] : [`${escapeQuery(name)}=${escapeQuery(value)}`]))

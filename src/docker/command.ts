@@ -1,4 +1,5 @@
-// Commands as data: a tree of names, arguments and flags, with what each does. Parsing (parse.ts) and help (help.ts) read the same tables.
+// The command tree as data: names, arguments, flags and handlers. Parsing (parse.ts) and help (help.ts) read
+// the same definitions.
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { Client } from './client.ts';
@@ -8,34 +9,33 @@ import type { DockerHost } from './process.ts';
 
 export interface Command {
   readonly name: string;
-  /** Other names, as typed. */
   readonly aliases?: readonly string[];
   /** What follows the command's path in its usage line: `[OPTIONS] NODE [NODE...]`. */
   readonly usage?: string;
-  /** One line, for lists of commands; also what its own help says unless there is `long`. */
+  /** One-line summary for command lists. Also used in the command's own help unless `long` is set. */
   readonly short: string;
   readonly long?: string;
-  /** Full command lines that mean the same, as help lists them: `docker node ls, docker node list`. */
+  /** The "Aliases" line of help: `docker node ls, docker node list`. */
   readonly spellings?: string;
   readonly examples?: string;
-  /** How many arguments it takes; any number when absent. */
+  /** The allowed number of arguments. Default: any number. */
   readonly arity?: Arity;
   readonly flags?: readonly Flag[];
-  /** False: everything after the first argument is an argument, whatever it looks like. */
+  /** If false, flag parsing stops at the first argument. */
   readonly interspersed?: false;
-  /** Every word after its name is an argument. */
+  /** Disables flag parsing: everything after the command name is an argument. */
   readonly takesAll?: true;
   readonly commands?: readonly Command[];
   /** Absent for groups, which print their help. */
   readonly run?: (invocation: Invocation) => Fiber<number>;
-  /** The part of the root's help that lists it; `management` is for groups, and `swarm` for those of a swarm. */
+  /** The section of the root help that lists it: `management` for groups, `swarm` for Swarm groups. */
   readonly section?: 'common' | 'management' | 'swarm';
   readonly hidden?: true;
-  /** Ctrl-C ends all commands but these, which end by themselves when it was pressed. */
+  /** The command handles Ctrl-C itself. Other commands are aborted by it. */
   readonly handlesInterrupt?: true;
-  /** The first API version that knows it. */
+  /** The minimum API version. */
   readonly version?: string;
-  /** Listed in help by engines in a swarm only, or by managers only. */
+  /** Listed in help only if the engine is in a swarm (`active`) or is a manager (`manager`). */
   readonly swarm?: 'active' | 'manager';
   readonly experimental?: true;
 }
@@ -48,18 +48,18 @@ export interface Invocation {
   readonly args: readonly string[];
   readonly flags: Flags;
   readonly client: Client;
-  /** What `--context` says; empty if it was not given. */
+  /** The value of `--context`; empty if not given. */
   readonly context: string;
   /** `--debug` was given. */
   readonly debug: boolean;
   readonly host: DockerHost;
 }
 
-/** The least and the greatest number of arguments. */
+/** The minimum and maximum number of arguments. */
 export interface Arity {
   readonly least: number;
   readonly most: number;
-  /** Refused in few words, without the usage. */
+  /** Report a violation with cobra's short message, without the usage. */
   readonly terse?: true;
 }
 
@@ -83,7 +83,7 @@ export const noArguments: Arity = exactly(0);
 
 const sortedFlags = new WeakMap<Command, readonly Flag[]>();
 
-/** Flags in the order of help, which is that of their names. */
+/** A command's flags in help order, which is by name. */
 export function flagsOf(command: Command): readonly Flag[] {
   let flags = sortedFlags.get(command);
   if (flags === undefined) {
@@ -93,7 +93,7 @@ export function flagsOf(command: Command): readonly Flag[] {
   return flags;
 }
 
-/** The command of a group with this name or alias. */
+/** Finds a subcommand by name or alias. */
 export function subcommand(group: Command, word: string): Command | undefined {
   return group.commands?.find(({ name, aliases = [] }) => name === word || aliases.includes(word));
 }

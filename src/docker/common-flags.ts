@@ -9,7 +9,7 @@ export const filterFlag: Flag = {
   usage: 'Filter output based on conditions provided',
 };
 
-/** `--format` of commands that list things. */
+/** `--format` of list commands. */
 export const listFormatFlag: Flag = {
   name: 'format',
   kind: string,
@@ -21,7 +21,7 @@ export const listFormatFlag: Flag = {
 Refer to https://docs.docker.com/go/formatting/ for more information about formatting output with templates`,
 };
 
-/** `--format` of commands that show one thing after the other. */
+/** `--format` of commands that print a stream of objects. */
 export const eventFormatFlag: Flag = {
   name: 'format',
   kind: string,
@@ -38,10 +38,10 @@ export const quietIdsFlag: Flag = {
   usage: 'Only display IDs',
 };
 
-/** `--format` of commands that inspect one thing. */
+/** `--format` of inspect commands. */
 export const inspectFormatFlag: Flag = { ...eventFormatFlag, shorthand: 'f' };
 
-/** `--signal` of commands that end containers. */
+/** `--signal` of commands that stop containers. */
 export const signalFlag: Flag = {
   name: 'signal',
   shorthand: 's',

@@ -1,15 +1,15 @@
-// Questions that docker asks before it removes things.
+// Confirmation prompts of commands that remove objects.
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { DockerHost } from './process.ts';
 
-/** Only `y` is a yes. */
+/** Prompts the user. Only `y` or `Y` confirms. */
 export function* confirm(question: string, host: DockerHost): Fiber<boolean> {
   host.out(`${question}\nAre you sure you want to continue? [y/N] `);
   return (yield* answerOf(host)).trim().toLowerCase() === 'y';
 }
 
-/** The first line of standard input, once it is typed. */
+/** Reads one line of standard input, waiting for the user on a terminal. */
 export function* answerOf({ ask, stdin }: DockerHost): Fiber<string> {
   const [line = ''] = (ask === undefined ? stdin() : yield* ask()).split('\n');
   return line;

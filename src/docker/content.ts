@@ -3,7 +3,10 @@
 import { CommandFailure, failureText } from './failure.ts';
 import type { DockerHost } from './process.ts';
 
-/** @param file a path, or `-` for standard input @throws CommandFailure */
+/**
+ * @param file a path, or `-` for standard input
+ * @throws CommandFailure if the content is unreadable or empty
+ */
 export function readContent(file: string, host: DockerHost): string {
   const from = file === '-' ? 'STDIN' : file;
   try {

@@ -1,11 +1,11 @@
-// Decimals of binary fractions as Go rounds them: to the nearest, and of two that are equally near to the even one.
+// Fixed-point formatting of floats with Go's rounding: to nearest, ties to even.
 
-/** The most decimals that JavaScript writes out, exactly. */
-const exact = 100;
+/** The maximum precision of `toFixed`. */
+const maxPrecision = 100;
 
-/** `value` with so many decimals. */
+/** Formats `value` with `decimals` digits after the point. */
 export function fixed(value: number, decimals: number): string {
-  const [whole = '', fraction = ''] = Math.abs(value).toFixed(exact).split('.');
+  const [whole = '', fraction = ''] = Math.abs(value).toFixed(maxPrecision).split('.');
   const digits = whole + fraction.slice(0, decimals);
   const rest = fraction.slice(decimals);
   const half = `5${'0'.repeat(Math.max(0, rest.length - 1))}`;

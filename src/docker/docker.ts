@@ -1,4 +1,5 @@
-// The docker command: one command line against one engine, as the real client behaves, to the bytes it prints and its exit code.
+// Entry point of the docker CLI: runs one command line against one engine, with the same output and exit code
+// as the real client.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { assert } from '../sim/assert.ts';
@@ -14,13 +15,17 @@ import { allArguments, findCommand, type Parsed, parseWords } from './parse.ts';
 import type { DockerHost } from './process.ts';
 import { rootCommand } from './root.ts';
 
-/** Said of `-h`: by commands on standard output, by docker itself on standard error. */
+/** The deprecation notice for `-h`. Subcommands print it to stdout, the root command to stderr. */
 const shortHelpNote = 'Flag shorthand -h has been deprecated, use --help\n';
 
-/** The exit code for flags that cannot be read. */
-const badFlags = 125;
+/** The exit code for invalid flags. */
+const badFlagsExitCode = 125;
 
-/** Runs one docker command. @param args what follows the word `docker` @returns its exit code */
+/**
+ * Runs one docker command.
+ * @param args the arguments after `docker`
+ * @returns the exit code
+ */
 export function* docker(args: readonly string[], host: DockerHost): Fiber<number> {
   try {
     return yield* run(args, host);
@@ -52,22 +57,22 @@ function* run(args: readonly string[], host: DockerHost): Fiber<number> {
   return 0;
 }
 
-/** `docker help` is no command among others: help does not list it. */
+/** `docker help` is outside the command tree, so help does not list it. */
 const helpCommand: Command = { name: 'help', usage: '[command]', short: 'Help about the command' };
 
 function isCommand(root: Command, word = ''): boolean {
   return word === helpCommand.name || subcommand(root, word) !== undefined;
 }
 
-/** Docker's own flags, and the words that are not. */
-interface Global {
+/** The global flags and the remaining arguments. */
+interface GlobalArgs {
   readonly flags: Flags;
   readonly words: readonly string[];
   readonly help: Parsed['help'];
 }
 
-/** @throws CommandFailure for flags that cannot be read */
-function readGlobal(args: readonly string[], root: Command, host: DockerHost): Global {
+/** @throws CommandFailure for invalid flags */
+function readGlobal(args: readonly string[], root: Command, host: DockerHost): GlobalArgs {
   const known = flagsOf(root);
   const front = parseWords(args, known, false, host);
   const level = readFlags(known, front.given).text('log-level');
@@ -77,32 +82,32 @@ function readGlobal(args: readonly string[], root: Command, host: DockerHost): G
   if (isCommand(root, front.args[0])) {
     return { flags: readFlags(known, front.given), words: front.args, help: front.help };
   }
-  // Without a command, docker looks for flags of its own in all that is left.
+  // Without a command, docker also parses the remaining arguments for global flags.
   const rest = parseWords(front.args, known, true, host);
   if (rest.failure !== undefined) throw flagFailure('docker', root, rest.failure);
   host.out(shortHelpNote.repeat(rest.shortHelps));
-  const flags = readFlags(known, joined(front.given, rest.given));
+  const flags = readFlags(known, mergeFlagValues(front.given, rest.given));
   return { flags, words: rest.args, help: front.help || rest.help };
 }
 
 function* findAndRun(
   root: Command,
-  { flags, words: all, help }: Global,
+  { flags, words: all, help }: GlobalArgs,
   client: Client,
   host: DockerHost,
 ): Fiber<number> {
   const { chain, between, words } = findCommand(root, all);
-  const { failure, help: asked, shortHelps } = parseWords(between, [], true, host);
-  // Cobra does not word what is wrong between the names of commands.
+  const { failure, help: helpRequested, shortHelps } = parseWords(between, [], true, host);
+  // Cobra reports a bad flag between command names without the usage text.
   if (failure !== undefined) throw new CommandFailure(failure);
-  // These are read three times.
+  // Docker parses these flags three times, and prints the notice each time.
   host.out(shortHelpNote.repeat(3 * shortHelps));
-  const asks = asked || help ? ['--help'] : [];
-  return yield* runCommand(chain, [...asks, ...words], client, host, flags);
+  const helpArgs = helpRequested || help ? ['--help'] : [];
+  return yield* runCommand(chain, [...helpArgs, ...words], client, host, flags);
 }
 
-/** The values of flags that were given in two places. */
-function joined(first: Parsed['given'], second: Parsed['given']): Parsed['given'] {
+/** Merges the flag values of two parses, keeping their order. */
+function mergeFlagValues(first: Parsed['given'], second: Parsed['given']): Parsed['given'] {
   const names = new Set([...first.keys(), ...second.keys()]);
   return new Map([...names].map((name) => [name, [...(first.get(name) ?? []), ...(second.get(name) ?? [])]]));
 }
@@ -155,10 +160,10 @@ function* runCommand(
       host.out(`Flag --${flag.name} has been deprecated, ${flag.deprecated}\n`);
     }
   }
-  // The commands of contexts need no engine.
+  // `docker context` commands need no engine.
   if (client.failure !== undefined && chain[0]?.name !== 'context') throw new CommandFailure(client.failure);
-  const wrong = argumentFailure(path, command, parsed.args.length);
-  if (wrong !== undefined) throw wrong;
+  const arityError = argumentFailure(path, command, parsed.args.length);
+  if (arityError !== undefined) throw arityError;
   const invocation: Invocation = {
     path,
     command,
@@ -173,7 +178,10 @@ function* runCommand(
   return yield* command.handlesInterrupt === true ? running : untilInterrupted(running, host);
 }
 
-/** What of the command and the flags that were given the engine's API is too old for, in words; undefined when nothing. */
+/**
+ * The error message if the engine's API version or lack of experimental mode rules out the command or a given
+ * flag; otherwise undefined.
+ */
 function* unsupported(
   chain: readonly Command[],
   given: ReadonlyMap<string, readonly string[]>,
@@ -185,14 +193,14 @@ function* unsupported(
   if (flags.length === 0 && chain.every(({ version, experimental }) => !version && !experimental)) {
     return undefined;
   }
-  const { version: spoken, experimental } = yield* abilitiesOf(client);
+  const { version: apiVersion, experimental } = yield* abilitiesOf(client);
   if (!experimental && chain.some((part) => part.experimental)) {
     return `${pathOf(chain)} is only supported on a Docker daemon with experimental features enabled`;
   }
   const isTooNew = ({ version }: { readonly version?: string }): boolean =>
-    version !== undefined && isOlder(spoken, version);
+    version !== undefined && isOlder(apiVersion, version);
   const needs = (what: string, version: string | undefined): string =>
-    `${what} requires API version ${version}, but the Docker daemon API version is ${spoken}`;
+    `${what} requires API version ${version}, but the Docker daemon API version is ${apiVersion}`;
   const tooNew = chain.findLast(isTooNew);
   if (tooNew !== undefined) return needs(pathOf(chain), tooNew.version);
   const failures = flags.filter(isTooNew).map(({ name, version }) => needs(`"--${name}"`, version));
@@ -225,7 +233,7 @@ function* helpTopic(
 }
 
 function flagFailure(path: string, command: Command, text: string): CommandFailure {
-  return usageFailure(path, command, text, badFlags);
+  return usageFailure(path, command, text, badFlagsExitCode);
 }
 
 /** A failure whose text ends with the command's usage. */
@@ -237,15 +245,15 @@ function usageFailure(path: string, command: Command, text: string, exitCode = 1
 function argumentFailure(path: string, command: Command, count: number): CommandFailure | undefined {
   const { arity } = command;
   if (arity === undefined || (count >= arity.least && count <= arity.most)) return undefined;
-  if (arity.terse === true) return new CommandFailure(terseWords(arity, count));
-  const [rule, hint] = arityWords(arity);
+  if (arity.terse === true) return new CommandFailure(terseArityMessage(arity, count));
+  const [rule, hint] = arityMessage(arity);
   const usage = `Usage:  ${usageLine(path, command)}`;
   const more = `${hint} '${path} --help' for more information`;
   return new CommandFailure(`docker: '${path}' ${rule}\n\n${usage}\n\n${more}`);
 }
 
-/** The rule in words, and how the pointer to the help begins: docker 28.2.2 words it in three ways (0.3). */
-function arityWords({ least, most }: Arity): readonly [rule: string, hint: string] {
+/** The arity message and the first word of the help hint, which docker 28.2.2 spells in three ways (0.3). */
+function arityMessage({ least, most }: Arity): readonly [rule: string, hint: string] {
   if (most === 0) return ['accepts no arguments', 'Run'];
   if (least === most) return [`requires ${least} ${argumentWord(least)}`, 'Run'];
   if (most === Number.POSITIVE_INFINITY) return [`requires at least ${least} ${argumentWord(least)}`, 'See'];
@@ -253,8 +261,8 @@ function arityWords({ least, most }: Arity): readonly [rule: string, hint: strin
   return [`requires at least ${least} and at most ${most} ${argumentWord(most)}`, 'Run'];
 }
 
-/** Cobra's own words, which some commands leave as they are. */
-function terseWords({ least, most }: Arity, count: number): string {
+/** Cobra's default arity messages, which some commands use unchanged. */
+function terseArityMessage({ least, most }: Arity, count: number): string {
   if (least === most) return `accepts ${least} arg(s), received ${count}`;
   return count < least
     ? `requires at least ${least} arg(s), only received ${count}`

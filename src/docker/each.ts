@@ -1,15 +1,21 @@
-// Commands that do one thing to each of their arguments go on after a failure (R-D1).
+// Helpers for commands that process each argument in turn and continue after a failure (R-D1).
 
 import type { Fiber } from '../engine/fiber.ts';
 import { CommandFailure, failureText } from './failure.ts';
 import type { DockerHost } from './process.ts';
 
-/** Does something for each, also after a failure. @returns what has failed */
-export function* failuresOf<T>(all: Iterable<T>, act: (one: T) => Fiber<void>): Fiber<readonly string[]> {
+/**
+ * Runs `action` for every item, continuing after failures.
+ * @returns the failure messages
+ */
+export function* failuresOf<T>(
+  items: Iterable<T>,
+  action: (item: T) => Fiber<void>,
+): Fiber<readonly string[]> {
   const failures: string[] = [];
-  for (const one of all) {
+  for (const item of items) {
     try {
-      yield* act(one);
+      yield* action(item);
     } catch (error) {
       failures.push(failureText(error));
     }
@@ -17,20 +23,26 @@ export function* failuresOf<T>(all: Iterable<T>, act: (one: T) => Fiber<void>): 
   return failures;
 }
 
-/** The exit code of a command that went on after failures. @throws CommandFailure with all of them, if there were any */
+/**
+ * Returns exit code 0 if there were no failures.
+ * @throws CommandFailure with all messages otherwise
+ */
 export function concluded(failures: readonly string[]): number {
   if (failures.length > 0) throw new CommandFailure(failures.join('\n'));
   return 0;
 }
 
-/** Prints each argument that succeeds. @throws CommandFailure at the end, with the failures of all others */
+/**
+ * Runs `action` for every argument and prints each one that succeeds.
+ * @throws CommandFailure at the end, with all failure messages
+ */
 export function* forEach(
   references: readonly string[],
   host: DockerHost,
-  act: (reference: string) => Fiber<void>,
+  action: (reference: string) => Fiber<void>,
 ): Fiber<number> {
   const failures = yield* failuresOf(references, function* (reference) {
-    yield* act(reference);
+    yield* action(reference);
     host.out(`${reference}\n`);
   });
   return concluded(failures);

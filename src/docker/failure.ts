@@ -1,11 +1,11 @@
-// How a command ends other than well. Whatever else is thrown is a defect of ours.
+// The errors that a command can fail with. Any other exception is a bug in swarmlab.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { FileError } from './process.ts';
 import { TemplateError } from './template/parse.ts';
 
-/** The command ends with this text on standard error, unless it is empty, and this exit code. */
+/** Ends the command with this exit code, and prints the message to stderr unless it is empty. */
 export class CommandFailure extends Error {
   override readonly name = 'CommandFailure';
   readonly exitCode: number;
@@ -16,13 +16,13 @@ export class CommandFailure extends Error {
   }
 }
 
-/** An engine did not do what it was asked. */
+/** The engine returned an error response. */
 export class DaemonError extends CommandFailure {}
 
-/** An engine has no such object: it answered with status 404. */
+/** The engine returned status 404. */
 export class Absent extends DaemonError {}
 
-/** The text a failure prints; other errors are thrown on. */
+/** The message to print for an expected error. Rethrows any other error. */
 export function failureText(error: unknown): string {
   if (error instanceof TemplateError) return `template parsing error: ${error.message}`;
   const isFailure =
@@ -31,11 +31,14 @@ export function failureText(error: unknown): string {
   return error.message;
 }
 
-/** @throws CommandFailure whose text says first what failed */
-export function* explaining<R>(what: string, fiber: Fiber<R>): Fiber<R> {
+/**
+ * Runs a fiber.
+ * @throws CommandFailure with `prefix` before the message, if the fiber fails
+ */
+export function* explaining<R>(prefix: string, fiber: Fiber<R>): Fiber<R> {
   try {
     return yield* fiber;
   } catch (error) {
-    throw new CommandFailure(`${what}: ${failureText(error)}`);
+    throw new CommandFailure(`${prefix}: ${failureText(error)}`);
   }
 }

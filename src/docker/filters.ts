@@ -1,4 +1,4 @@
-// What `--filter` means on the wire: a map from keys to the values that match.
+// Parsing of `--filter` and its API encoding: a map from keys to the values that match.
 
 import { compareText } from './human.ts';
 
@@ -6,7 +6,7 @@ import { compareText } from './human.ts';
 export type Filters = ReadonlyMap<string, ReadonlySet<string>>;
 export type MutableFilters = Map<string, Set<string>>;
 
-/** @param given texts that the filter kind accepts: `label=a=b`; keys are lower-cased, both sides trimmed */
+/** @param given validated flag values such as `label=a=b`; keys are lower-cased, both sides trimmed */
 export function readFilters(given: readonly string[]): MutableFilters {
   const filters: MutableFilters = new Map();
   for (const text of given) {
@@ -35,7 +35,7 @@ export function encodeFilters(filters: Filters): string | undefined {
   return `{${object.join(',')}}`;
 }
 
-/** Go's JSON escapes what HTML gives a meaning to. */
+/** Like Go's JSON encoder, escapes `<`, `>` and `&`. */
 function encode(text: string): string {
   return JSON.stringify(text).replace(
     /[<>&]/g,

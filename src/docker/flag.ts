@@ -1,5 +1,5 @@
-// A flag as data: its name, the kind of its values, the words `--help` shows. Kinds check a text when it is parsed; commands read it again
-// when they need it, so that what was given stays text and nothing else has to be kept.
+// Flag definitions: name, value type and help text. A value is validated during parsing but stored as a
+// string, and commands convert it when they read it.
 
 import { parseBool } from '../engine/query.ts';
 import { parseDuration } from '../model/duration.ts';
@@ -10,13 +10,16 @@ import type { DockerHost } from './process.ts';
 import { readFields } from './record.ts';
 
 export interface Kind {
-  /** The name of the value in help; empty for switches. */
+  /** The type name shown in help; empty for boolean flags. */
   readonly name: string;
-  /** The value of a flag without one; flags of such a kind take a value with `=` only. */
+  /** The value used if none is given (pflag's NoOptDefVal). Such a flag takes a value only with `=`. */
   readonly bare?: string;
   /** Defaults are quoted in help. */
   readonly quoted?: true;
-  /** @throws ParseFailure, or FileError for kinds that name a file */
+  /**
+   * Validates a value.
+   * @throws ParseFailure, or FileError for values that name a file
+   */
   readonly check: (text: string, host: DockerHost) => void;
 }
 
@@ -24,37 +27,37 @@ export interface Flag {
   readonly name: string;
   readonly shorthand?: string;
   readonly kind: Kind;
-  /** The words of help, in lines as docker writes them, wrapped only when shown. */
+  /** The help text, with docker's own line breaks. It is wrapped when printed. */
   readonly usage: string;
-  /** The value when the flag is not given, shown in help. What help does not show is the empty text. */
+  /** The default value, shown in help. If absent, the default is the empty string. */
   readonly initial?: string;
   /** Not in help. */
   readonly hidden?: true;
   /** Printed when the flag is used: `Flag --x has been deprecated, <this>`. */
   readonly deprecated?: string;
-  /** The first API version that knows it. */
+  /** The minimum API version. */
   readonly version?: string;
-  /** Shown by engines in a swarm only, or by managers only. */
+  /** Listed in help only if the engine is in a swarm (`active`) or is a manager (`manager`). */
   readonly swarm?: 'active' | 'manager';
   /** Shown by daemons with experimental features only. */
   readonly experimental?: true;
 }
 
-function anything(): void {}
+function acceptAny(): void {}
 
-/** Any text, whatever help calls it. */
+/** Accepts any string. `name` is the type name shown in help. */
 export function text(name: string): Kind {
-  return { name, check: anything };
+  return { name, check: acceptAny };
 }
 
-export const string: Kind = { name: 'string', quoted: true, check: anything };
+export const string: Kind = { name: 'string', quoted: true, check: acceptAny };
 export const strings: Kind = { name: 'strings', check: readFields };
 export const list: Kind = text('list');
 
-/** `key=value`, or a key alone, each once more for another pair. */
+/** `key=value` or a bare key. Repeat the flag for more pairs. */
 export const map: Kind = text('map');
 
-/** The same for labels, whose keys hold no blanks. */
+/** Like `map`, but a key must not be empty or contain whitespace. */
 export const labels: Kind = {
   name: 'list',
   check: (text) => {
@@ -64,7 +67,7 @@ export const labels: Kind = {
   },
 };
 
-/** The same as pflag has it: pairs with `=`, each once more or with commas for others. */
+/** pflag's map type: `key=value` pairs, comma-separated or from a repeated flag. */
 export const stringToString: Kind = {
   name: 'stringToString',
   check: (given) => {
@@ -96,7 +99,7 @@ function unsigned(name: string, bits: bigint): Kind {
   return { name, check: (given) => readInteger(given, 'ParseUint', 0n, 2n ** bits) };
 }
 
-/** `name=value`, the name in lower case; an empty text is no condition at all. */
+/** `name=value`. The name is lower-cased, and an empty string means no filter. */
 export const filter: Kind = {
   name: 'filter',
   check: (given) => {
@@ -107,19 +110,20 @@ export const filter: Kind = {
 };
 
 /**
- * Reads an integer as Go does with base 0: decimal, `0x`, `0o`, `0b`, a leading zero for octal, `_` between digits.
- * @param least the least allowed value
- * @param limit the first value that is too large
- * @throws ParseFailure in Go's words
+ * Parses an integer as Go does with base 0: decimal, `0x`, `0o`, `0b`, a leading zero for octal, `_` between
+ * digits.
+ * @param min inclusive lower bound
+ * @param limit exclusive upper bound
+ * @throws ParseFailure with Go's message
  */
 export function readInteger(
   given: string,
   reader: 'ParseInt' | 'ParseUint',
-  least: bigint,
+  min: bigint,
   limit: bigint,
 ): Integer {
-  const fail = (why: string): ParseFailure =>
-    new ParseFailure(`strconv.${reader}: parsing ${quote(given)}: ${why}`);
+  const fail = (reason: string): ParseFailure =>
+    new ParseFailure(`strconv.${reader}: parsing ${quote(given)}: ${reason}`);
   const signed = reader === 'ParseInt' && /^[+-]/.test(given);
   const digits = signed ? given.slice(1) : given;
   const valid =
@@ -128,6 +132,6 @@ export function readInteger(
   const plain = digits.replaceAll('_', '').replace(/^0(?=[0-7])/, '0o');
   const size = BigInt(plain);
   const value = signed && given.startsWith('-') ? -size : size;
-  if (value < least || value >= limit) throw fail('value out of range');
+  if (value < min || value >= limit) throw fail('value out of range');
   return integerOf(value);
 }

@@ -1,4 +1,4 @@
-// The flags of one command line: what was given, read as what it is.
+// Typed access to the flag values of one command line.
 
 import type { Nanoseconds } from '../engine/api.ts';
 import { parseBool } from '../engine/query.ts';
@@ -8,26 +8,26 @@ import { assert } from '../sim/assert.ts';
 import { type Flag, readInteger } from './flag.ts';
 import { readFields } from './record.ts';
 
-/** Readers take the name of a flag of the command; any other name is a defect. */
+/** Each accessor takes the name of one of the command's flags. Any other name is a bug. */
 export interface Flags {
-  /** The flag was given, with whatever value. */
+  /** Whether the flag was given, with any value. */
   readonly changed: (name: string) => boolean;
-  /** What a reader makes of the flag; undefined if it was not given: `ifGiven('role', flags.text) ?? role`. */
+  /** The result of `read`, or undefined if the flag was not given: `ifGiven('role', flags.text) ?? role`. */
   readonly ifGiven: <R>(name: string, read: (name: string) => R) => R | undefined;
-  /** The last value given, else the flag's initial one, else the empty text. */
+  /** The last value given, else the default, else the empty string. */
   readonly text: (name: string) => string;
   readonly on: (name: string) => boolean;
   /** An integer of up to 64 bits; 0 if there is none. */
   readonly integer: (name: string) => Integer;
   /** A small integer or a decimal number; 0 if there is none. */
   readonly number: (name: string) => number;
-  /** Integer microseconds; 0 if there is none. */
+  /** In whole microseconds; 0 if there is no value. */
   readonly duration: (name: string) => number;
-  /** The same in the API's unit. */
+  /** In nanoseconds, the API's unit; 0 if there is no value. */
   readonly nanoseconds: (name: string) => Nanoseconds;
   /** All values, in the order given. */
   readonly list: (name: string) => readonly string[];
-  /** All values, each of them a list with commas of its own (a slice of pflag's). */
+  /** All values, each split at commas like a pflag slice. */
   readonly slice: (name: string) => readonly string[];
   /** The names of the flags that were given. */
   readonly given: readonly string[];

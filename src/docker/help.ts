@@ -1,4 +1,5 @@
-// The text of `--help`, made from the tables alone, byte for byte as docker prints it on something that is no terminal: 80 columns.
+// Generates `--help` from the command definitions, byte for byte as docker prints it when stdout is not a
+// terminal (80 columns).
 
 import { quote } from '../model/quote.ts';
 import { type Abilities, isOlder } from './abilities.ts';
@@ -6,20 +7,23 @@ import { type Command, flagsOf } from './command.ts';
 import type { Flag } from './flag.ts';
 
 const columns = 79;
-/** The narrowest column that text is wrapped in; below it the text moves to the next line. */
-const narrowest = 24;
-/** A line may be longer by this much when the rest of the text then fits on it. */
+/** The minimum width of wrapped text. With less room, the text starts on the next line. */
+const minWidth = 24;
+/** Extra columns that a line may use if the rest of the text then fits on it. */
 const slack = 5;
 
-/** The names of flags that were given beside `--help`. */
-type Given = ReadonlySet<string>;
+/** The names of the flags that were given together with `--help`. */
+type GivenFlags = ReadonlySet<string>;
 
-/** The whole help of a command. @param path as in `docker node ls` */
+/**
+ * The full help text of a command.
+ * @param path as in `docker node ls`
+ */
 export function helpText(
   path: string,
   command: Command,
   abilities: Abilities,
-  given: Given = new Set(),
+  given: GivenFlags = new Set(),
 ): string {
   return isRoot(path) ? rootHelp(command, abilities, given) : commandHelp(path, command, abilities, given);
 }
@@ -33,7 +37,7 @@ function isRoot(path: string): boolean {
   return !path.includes(' ');
 }
 
-function commandHelp(path: string, command: Command, abilities: Abilities, given: Given): string {
+function commandHelp(path: string, command: Command, abilities: Abilities, given: GivenFlags): string {
   const groups = command.commands !== undefined;
   const options = visibleFlags(command, abilities);
   const usage = groups
@@ -48,7 +52,7 @@ function commandHelp(path: string, command: Command, abilities: Abilities, given
   return `${blocks.join('\n\n')}\n`;
 }
 
-function rootHelp(root: Command, abilities: Abilities, given: Given): string {
+function rootHelp(root: Command, abilities: Abilities, given: GivenFlags): string {
   const blocks = [
     'Usage:  docker [OPTIONS] COMMAND',
     root.short,
@@ -60,7 +64,7 @@ function rootHelp(root: Command, abilities: Abilities, given: Given): string {
   return `${blocks.join('\n\n')}\n`;
 }
 
-/** Lists of commands under their titles. */
+/** The titled sections that list subcommands. */
 function commandBlocks(group: Command, abilities: Abilities): string[] {
   const all = group.commands ?? [];
   const width = Math.max(11, ...all.map(({ name }) => name.length)) + 1;
@@ -71,7 +75,7 @@ function commandBlocks(group: Command, abilities: Abilities): string[] {
       ? []
       : [`${title}:\n${commands.map(({ name, short }) => `  ${name.padEnd(width)}${short}`).join('\n')}`];
   return [
-    // The common ones come in the order of the table.
+    // Common commands keep their definition order.
     ...block(
       'Common Commands',
       shown.filter(({ section }) => section === 'common'),
@@ -107,7 +111,7 @@ function isShown(
   return swarm !== 'active' || abilities.swarm !== 'inactive';
 }
 
-function flagUsages(flags: readonly Flag[], given: Given): string {
+function flagUsages(flags: readonly Flag[], given: GivenFlags): string {
   const heads = flags.map(flagHead);
   const width = Math.max(...heads.map((head) => head.length)) + 3;
   return flags
@@ -123,23 +127,24 @@ function flagHead({ name, shorthand, kind }: Flag): string {
   return kind.name === '' ? names : `${names} ${kind.name}${bare}`;
 }
 
-function flagUsage({ name, usage, initial, kind, deprecated }: Flag, given: Given): string {
-  // Of a kind that pflag does not know, a flag that was given is taken for one with a default, which is nothing.
-  const nothing = numberKinds.includes(kind.name) ? '0' : '';
-  const value = initial ?? (given.has(name) && !pflagKinds.includes(kind.name) ? nothing : undefined);
+function flagUsage({ name, usage, initial, kind, deprecated }: Flag, given: GivenFlags): string {
+  // For a custom value type, pflag treats a flag that was given as having a default, and prints the zero
+  // value.
+  const zeroValue = numberKinds.includes(kind.name) ? '0' : '';
+  const value = initial ?? (given.has(name) && !pflagKinds.includes(kind.name) ? zeroValue : undefined);
   const shown = value === undefined ? '' : ` (default ${kind.quoted ? quote(value) : value})`;
   return `${usage}${shown}${deprecated === undefined ? '' : ` (DEPRECATED: ${deprecated})`}`;
 }
 
-/** Kinds of values by their names in help: those that are pflag's own, and of the others those that are numbers. */
+/** Type names in help: pflag's built-in types, and the custom types that are numeric. */
 const pflagKinds: readonly string[] = ['', 'string', 'strings', 'int', 'uint', 'uint32', 'float', 'duration'];
 const numberKinds: readonly string[] = ['bytes', 'decimal'];
 
-/** Text in the columns right of `indent`, which the first line already has. */
+/** Wraps text to the right of column `indent`. The caller has already indented the first line. */
 function wrap(indent: number, text: string): string {
   let margin = indent;
   let wrapped = '';
-  if (columns - margin < narrowest) {
+  if (columns - margin < minWidth) {
     margin = 16;
     wrapped = `\n${' '.repeat(margin)}`;
   }
@@ -154,7 +159,7 @@ function wrap(indent: number, text: string): string {
   return wrapped;
 }
 
-/** The text of one line and what is left, cut at a blank. */
+/** Splits off one line at whitespace. */
 function takeLine(width: number, text: string): readonly [line: string, rest: string] {
   if (width + slack > text.length) return [text, ''];
   const room = text.slice(0, width);

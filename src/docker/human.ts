@@ -1,4 +1,4 @@
-// Values as people read them: sizes, cut identifiers, image names, and the order of names with numbers in them.
+// Human-readable formatting: sizes, truncated IDs and strings, and natural sort order.
 
 import { fixed } from './decimal.ts';
 
@@ -7,7 +7,7 @@ export function decimalSize(bytes: number): string {
   return sizeIn(bytes, 1000, ['B', 'kB', 'MB', 'GB', 'TB', 'PB'], 3);
 }
 
-/** The same with four digits. */
+/** Like `decimalSize`, with four significant digits. */
 export function preciseSize(bytes: number): string {
   return sizeIn(bytes, 1000, ['B', 'kB', 'MB', 'GB', 'TB', 'PB'], 4);
 }
@@ -27,7 +27,7 @@ function sizeIn(bytes: number, base: number, units: readonly string[], digits: n
   return `${significant(size, digits)}${units[unit]}`;
 }
 
-/** Go's `%.Ng`: without trailing zeros, in powers of ten when there are more digits before the point than asked for. */
+/** Go's `%.Ng`: no trailing zeros, and exponent notation if the exponent is below -4 or at least `digits`. */
 export function significant(value: number, digits: number): string {
   const [mantissa = '', power = ''] = value.toExponential(digits - 1).split('e');
   const exponent = Number(power);
@@ -35,23 +35,23 @@ export function significant(value: number, digits: number): string {
   return `${Number(mantissa)}e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
 }
 
-/** The first twelve characters of an identifier, without the name of its digest. */
+/** The first 12 characters of an ID, without an algorithm prefix such as `sha256:`. */
 export function shortId(id: string): string {
   return id.slice(id.indexOf(':') + 1).slice(0, 12);
 }
 
-/** The first letter upper, all others lower. */
+/** Upper-cases the first letter and lower-cases the rest. */
 export function capitalise(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1).toLowerCase();
 }
 
-/** At most `length` columns, the last of them `…` when something was cut. */
+/** Truncates to `length` code points, ending in `…` if anything was cut. */
 export function ellipsis(text: string, length: number): string {
   const runes = [...text];
   return runes.length <= length ? text : `${runes.slice(0, length - 1).join('')}…`;
 }
 
-/** Compares names so that `web2` comes before `web10`; digits come before all else. Negative, zero or positive. */
+/** Natural sort comparator: `web2` sorts before `web10`, and digits before other characters. */
 export function compareNatural(a: string, b: string): number {
   let i = 0;
   let j = 0;
@@ -61,17 +61,17 @@ export function compareNatural(a: string, b: string): number {
     if (digitsA === undefined || digitsB === undefined) {
       if (digitsA !== undefined) return -1;
       if (digitsB !== undefined) return 1;
-      const unlike = compareText(a.charAt(i), b.charAt(j));
-      if (unlike !== 0) return unlike;
+      const order = compareText(a.charAt(i), b.charAt(j));
+      if (order !== 0) return order;
       i++;
       j++;
       continue;
     }
     const numberA = digitsA.replace(/^0+/, '');
     const numberB = digitsB.replace(/^0+/, '');
-    const unlike =
+    const order =
       numberA.length - numberB.length || compareText(numberA, numberB) || digitsA.length - digitsB.length;
-    if (unlike !== 0) return unlike;
+    if (order !== 0) return order;
     i += digitsA.length;
     j += digitsB.length;
   }

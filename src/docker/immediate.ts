@@ -1,14 +1,14 @@
-// Commands that wait for nothing.
+// Adapter that turns a synchronous command handler into a fiber.
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { Invocation } from './command.ts';
 
-/** @param act gives the exit code */
+/** @param handler returns the exit code */
 export function immediate(
-  act: (invocation: Invocation) => number,
+  handler: (invocation: Invocation) => number,
 ): (invocation: Invocation) => Fiber<number> {
   return function* (invocation) {
     yield* [];
-    return act(invocation);
+    return handler(invocation);
   };
 }

@@ -1,33 +1,33 @@
-// Lays JSON out in lines, four blanks a level, without touching anything in it: order, numbers and texts stay as they were written.
+// Re-indents JSON by four spaces per level. Key order, numbers and strings stay exactly as written.
 
 /** @param json valid JSON */
 export function indentJson(json: string): string {
   const tokens = tokensOf(json);
-  let laid = '';
+  let output = '';
   let depth = 0;
   const newline = (): string => `\n${'    '.repeat(depth)}`;
   tokens.forEach((token, index) => {
     const before = tokens[index - 1];
     if (token === '}' || token === ']') {
       depth--;
-      laid += before === '{' || before === '[' ? token : newline() + token;
+      output += before === '{' || before === '[' ? token : newline() + token;
       return;
     }
-    if (before === '{' || before === '[') laid += newline();
-    if (token === ':') laid += ': ';
-    else if (token === ',') laid += `,${newline()}`;
-    else laid += token;
+    if (before === '{' || before === '[') output += newline();
+    if (token === ':') output += ': ';
+    else if (token === ',') output += `,${newline()}`;
+    else output += token;
     if (token === '{' || token === '[') depth++;
   });
-  return laid;
+  return output;
 }
 
-/** The same on one line, without any blanks. */
+/** Removes all whitespace between JSON tokens. */
 export function compactJson(json: string): string {
   return tokensOf(json).join('');
 }
 
-/** The tokens of JSON, without the blanks between them. */
+/** Splits JSON into tokens, dropping whitespace. */
 export function tokensOf(json: string): readonly string[] {
   return json.match(/"(?:[^"\\]|\\.)*"|[[\]{},:]|[^\s[\]{},:"]+/gs) ?? [];
 }

@@ -1,4 +1,4 @@
-// What the inspect commands print: each object by a template, or all of them as one array of JSON (R-D3).
+// Output of the inspect commands: each object through a template, or all objects as one JSON array (R-D3).
 
 import type { Fiber } from '../engine/fiber.ts';
 import { attempt } from '../model/failure.ts';
@@ -13,18 +13,18 @@ import { parseTemplate, type Template, TemplateError } from './template/parse.ts
 import { readRawJson } from './template/raw-json.ts';
 import type { GoValue } from './template/value.ts';
 
-/** The exit code of some commands for a template that cannot be parsed; others end with 1 (D-E69). */
+/** The exit code of some commands for an unparsable template; the others exit with 1 (D-E69). */
 export const badTemplate = 64;
 
-/** What was found for one argument. */
+/** The object found for one argument. */
 export interface Inspected {
   readonly value: GoValue;
-  /** The engine's own bytes, shown instead of the value when no template asks for fields; some commands have none. */
+  /** The raw response body, printed instead of `value` if there is no template. Not all commands keep it. */
   readonly raw: string | undefined;
 }
 
 /**
- * Inspects one thing after the other and prints what was found.
+ * Inspects each reference in turn and prints the objects found.
  * @param badTemplateCode the exit code for a template that cannot be parsed
  * @throws CommandFailure at the end, with the failures of all arguments
  */
@@ -57,7 +57,7 @@ export function parseFormat(format: string, exitCode: number, name = ''): Templa
   }
 }
 
-/** A template looks at the value first, and at the engine's own JSON when that has no such field. */
+/** Executes the template on the typed value, and falls back to the raw JSON if that fails. */
 function show(template: Template, { value, raw }: Inspected): string {
   if (raw === undefined) return execute(template, value);
   return (
@@ -74,7 +74,7 @@ function showAll(found: readonly Inspected[], compact: boolean): string {
   return `${compact ? compactJson(array) : indentJson(array)}\n`;
 }
 
-/** Prints things in a form of their own; nothing at all when one of them is not found. */
+/** Prints objects in the `--pretty` format. Prints nothing if any of them is not found. */
 export function* prettyAll(
   references: readonly string[],
   host: DockerHost,

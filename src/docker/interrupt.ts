@@ -1,16 +1,19 @@
-// Ctrl-C for commands that do not see to it themselves.
+// Default Ctrl-C handling, for commands that do not handle it themselves.
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { DockerHost } from './process.ts';
 
-/** Ctrl-C was pressed. Commands let it pass; what they hold they give back on the way. */
+/** Thrown into a command on Ctrl-C. Commands let it propagate and release resources in `finally` blocks. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted';
-  /** What a shell says of a command that Ctrl-C has ended. */
+  /** 128 + SIGINT, as a shell reports it. */
   readonly exitCode = 130;
 }
 
-/** Goes on with a fiber until it ends or Ctrl-C is pressed. @throws Interrupted when it is, through the fiber */
+/**
+ * Runs a fiber until it ends or Ctrl-C is pressed.
+ * @throws Interrupted on Ctrl-C, after throwing it into the fiber
+ */
 export function* untilInterrupted<R>(fiber: Fiber<R>, { interrupted }: DockerHost): Fiber<R> {
   let step = fiber.next();
   while (step.done !== true) {

@@ -1,4 +1,4 @@
-// The address management that `network create` asks for: which ranges, gateways and reserved addresses go with which subnet.
+// IPAM options of `network create`: matches IP ranges, gateways and auxiliary addresses to subnets.
 
 import type { IpamConfig } from '../engine/api.ts';
 import { cidrContains, parseCidr, parseIp } from '../model/ip.ts';
@@ -8,11 +8,11 @@ export interface IpamRequest {
   readonly subnets: readonly string[];
   readonly ranges: readonly string[];
   readonly gateways: readonly string[];
-  /** Names of hosts and their addresses. */
+  /** Auxiliary addresses by host name. */
   readonly reserved: ReadonlyMap<string, string>;
 }
 
-/** @throws CommandFailure for what belongs to no subnet, or to one that has it already */
+/** @throws CommandFailure if an address matches no subnet, or a subnet gets two ranges or gateways */
 export function readIpam({ subnets, ranges, gateways, reserved }: IpamRequest): IpamConfig[] {
   if (subnets.length < ranges.length || subnets.length < gateways.length) {
     throw new CommandFailure('every ip-range or gateway must have a corresponding subnet');
@@ -66,7 +66,10 @@ export function readIpam({ subnets, ranges, gateways, reserved }: IpamRequest): 
   }));
 }
 
-/** @param other an address, or a subnet that stands for its first one @throws CommandFailure for a subnet that is none */
+/**
+ * @param other an address, or a subnet in CIDR notation, of which only the address counts
+ * @throws CommandFailure if `subnet` is invalid
+ */
 function contains(subnet: string, other: string): boolean {
   const outer = parseCidr(subnet);
   if (outer === undefined) throw new CommandFailure(`invalid subnet: invalid CIDR address: ${subnet}`);

@@ -1,28 +1,28 @@
-// Bodies that hold one message a line, as they arrive.
+// Reader for newline-delimited response bodies.
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { Response } from '../engine/http.ts';
 import { nextPiece } from './client.ts';
 
-/** Acts on every line that is not empty, until the body ends. */
-export function* eachLine({ body }: Response, act: (line: string) => void): Fiber<void> {
-  const take = (line: string): void => {
-    if (line.trim() !== '') act(line);
+/** Calls `onLine` for each non-blank line as it arrives, until the body ends. */
+export function* eachLine({ body }: Response, onLine: (line: string) => void): Fiber<void> {
+  const emit = (line: string): void => {
+    if (line.trim() !== '') onLine(line);
   };
   if (typeof body === 'string') {
-    body.split('\n').forEach(take);
+    body.split('\n').forEach(emit);
     return;
   }
   const decoder = new TextDecoder();
   let rest = '';
   try {
-    for (let piece = yield* nextPiece(body); piece !== undefined; piece = yield* nextPiece(body)) {
-      const lines = (rest + decoder.decode(piece, { stream: true })).split('\n');
+    for (let chunk = yield* nextPiece(body); chunk !== undefined; chunk = yield* nextPiece(body)) {
+      const lines = (rest + decoder.decode(chunk, { stream: true })).split('\n');
       rest = lines.pop() ?? '';
-      lines.forEach(take);
+      lines.forEach(emit);
     }
   } finally {
     body.close();
   }
-  take(rest);
+  emit(rest);
 }

@@ -1,4 +1,4 @@
-// Lists as docker prints them: a table, or each row by a template (R-D2).
+// Output of the list commands: a table, or each row through a template (R-D2).
 
 import type { StringMap } from '../engine/api.ts';
 import { CommandFailure } from './failure.ts';
@@ -11,13 +11,13 @@ import { headerFunctions, isFunction } from './template/functions.ts';
 import { parseTemplate, type Template, TemplateError } from './template/parse.ts';
 import { bool, type GoMethod, type GoValue, getter, map, rowValue, string } from './template/value.ts';
 
-/** What a row can show, and how it is shown unless the user says otherwise. */
+/** The fields and default templates of one kind of list. */
 export interface Listing<Row> {
-  /** Go's name for the type of a row; errors tell it. */
+  /** The Go type name of a row, which appears in template errors. */
   readonly type: string;
-  /** Name in templates, title in a table's head, value. */
+  /** Each field's template name, column header and getter. */
   readonly fields: readonly Field<Row>[];
-  /** Further names that take an argument: `.Label "key"`. */
+  /** Methods that take an argument: `.Label "key"`. */
   readonly lookups?: readonly Lookup<Row>[];
   /** The template of `table`. */
   readonly table: string;
@@ -27,7 +27,7 @@ export interface Listing<Row> {
   readonly raw?: string;
 }
 
-/** What a field has no value for, it shows as Go shows a nil pointer. */
+/** An undefined value prints as a Go nil pointer. */
 export type Field<Row> = readonly [
   name: string,
   title: string,
@@ -42,7 +42,7 @@ export interface Format {
   readonly quiet: boolean;
 }
 
-/** What `--format` and `-q` say, else the user's configuration under `key`, else `table`. */
+/** The format from `--format` and `-q`, else from the user's configuration under `key`, else `table`. */
 export function listFormat(flags: Flags, { config }: DockerHost, key: string): Format {
   const quiet = flags.on('quiet');
   const given = flags.text('format');
@@ -50,24 +50,30 @@ export function listFormat(flags: Flags, { config }: DockerHost, key: string): F
 }
 
 /**
- * What a list prints.
- * @throws TemplateError for a template that cannot be parsed or names what rows do not have
+ * Renders a list.
+ * @throws TemplateError if the template cannot be parsed or uses an unknown field
  */
 export function printRows<Row>(listing: Listing<Row>, format: Format, rows: readonly Row[]): string {
   const written = finalFormat(listing, format);
   const isTable = written.startsWith('table');
   const source = isTable ? written.slice('table'.length) : written === 'json' ? '{{json .}}' : written;
-  const template = parseTemplate(withBlanks(source.replace(/^ +| +$/g, '')), isFunction);
+  const template = parseTemplate(expandEscapes(source.replace(/^ +| +$/g, '')), isFunction);
   const lines = rows.map((row) => `${execute(template, rowOf(listing, row))}\n`);
   if (!isTable) return lines.join('');
   const titles = new Map(listing.fields.map(([name, title]) => [name, string(title)]));
-  const head = headOf(template, { ...map('formatter.SubHeaderContext', titles), methods: headMethods });
-  return alignColumns(`${head}\n${lines.join('')}`, listStyle);
+  const header = renderHeader(template, {
+    ...map('formatter.SubHeaderContext', titles),
+    methods: headerMethods,
+  });
+  return alignColumns(`${header}\n${lines.join('')}`, listStyle);
 }
 
-/** Makes sure that a format can be parsed and names only what rows have. @throws CommandFailure */
+/**
+ * Validates a format by executing it on a sample row.
+ * @throws CommandFailure
+ */
 export function tryFormat<Row>(listing: Listing<Row>, format: string, row: Row): void {
-  const trial = (what: string, error: unknown): unknown =>
+  const wrapError = (what: string, error: unknown): unknown =>
     error instanceof TemplateError
       ? new CommandFailure(`failed to ${what} template: ${error.message}`)
       : error;
@@ -75,17 +81,17 @@ export function tryFormat<Row>(listing: Listing<Row>, format: string, row: Row):
   try {
     template = parseTemplate(format, isFunction);
   } catch (error) {
-    throw trial('parse', error);
+    throw wrapError('parse', error);
   }
   try {
     execute(template, rowOf(listing, row));
   } catch (error) {
-    throw trial('execute', error);
+    throw wrapError('execute', error);
   }
 }
 
-/** Titles of columns that show one label: `com.example.some-key` is `some key`. */
-const headMethods: ReadonlyMap<string, GoMethod> = new Map([
+/** The header of a label column: `com.example.some-key` becomes `some key`. */
+const headerMethods: ReadonlyMap<string, GoMethod> = new Map([
   [
     'Label',
     {
@@ -96,8 +102,8 @@ const headMethods: ReadonlyMap<string, GoMethod> = new Map([
   ],
 ]);
 
-/** The head of a table. A template that fails over titles makes a head that ends where it failed. */
-function headOf(template: Template, titles: GoValue): string {
+/** Renders the table header. If the template fails on the headers, the output so far is used. */
+function renderHeader(template: Template, titles: GoValue): string {
   try {
     return execute(template, titles, { functions: headerFunctions });
   } catch (error) {
@@ -106,15 +112,15 @@ function headOf(template: Template, titles: GoValue): string {
   }
 }
 
-/** The format with the words `table` and `raw` replaced by what they stand for here. */
+/** Expands the formats `table` and `raw` to this listing's templates. */
 function finalFormat<Row>({ table, quiet, raw }: Listing<Row>, format: Format): string {
   if (format.text === 'table') return format.quiet ? quiet : `table ${table}`;
   if (format.text === 'raw' && raw !== undefined) return format.quiet ? (raw.split('\n')[0] ?? '') : raw;
   return format.text;
 }
 
-/** On a command line, tabs and newlines are written as in Go. */
-function withBlanks(template: string): string {
+/** Turns the escapes `\t` and `\n` of a command line into tabs and newlines. */
+function expandEscapes(template: string): string {
   return template.replaceAll('\\t', '\t').replaceAll('\\n', '\n');
 }
 
@@ -145,7 +151,7 @@ export function labelOf(labels: StringMap | null | undefined, key: string): stri
   return new Map(entriesOf(labels)).get(key) ?? '';
 }
 
-/** Labels in one cell: `a=1,b=2`, by their keys. */
+/** Labels in one cell, sorted by key: `a=1,b=2`. */
 export function labelText(labels: StringMap | null | undefined): string {
   return entriesOf(labels)
     .map(([key, value]) => `${key}=${value}`)

@@ -1,4 +1,4 @@
-// Maps of texts as the API writes them: JSON objects with their keys in ascending order.
+// String maps as the API encodes them: JSON objects with sorted keys.
 
 import type { StringMap } from '../engine/api.ts';
 import { compareText } from './human.ts';
@@ -7,20 +7,20 @@ export function sortedMap(pairs: Iterable<readonly [key: string, value: string]>
   return Object.fromEntries([...new Map(pairs)].sort(([a], [b]) => compareText(a, b)));
 }
 
-/** The entries of a map that may not be there, in ascending order of their keys. */
+/** The entries of an optional map, sorted by key. */
 export function entriesOf(
   map: StringMap | null | undefined,
 ): readonly (readonly [key: string, value: string])[] {
   return Object.entries(map ?? {}).sort(([a], [b]) => compareText(a, b));
 }
 
-/** The two sides of `key=value`; a text without `=` is a key with an empty value. */
+/** Splits `key=value` at the first `=`. Without one, the value is empty. */
 export function splitPair(text: string): readonly [key: string, value: string] {
   const at = text.indexOf('=');
   return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
 }
 
-/** What texts `key=value` say; of two with one key the later wins. */
+/** Parses `key=value` strings. For a duplicate key, the last value wins. */
 export function pairsOf(texts: readonly string[]): Map<string, string> {
   return new Map(texts.map(splitPair));
 }

@@ -1,4 +1,4 @@
-// What commands of nodes share: how a node is found and changed.
+// Node lookup and update, shared by the node commands.
 
 import type { Info, Node, NodeSpec } from '../engine/api.ts';
 import type { Fiber } from '../engine/fiber.ts';
@@ -7,12 +7,15 @@ import { CommandFailure } from './failure.ts';
 import { entriesOf, sortedMap } from './maps.ts';
 import { objectPath } from './object-path.ts';
 
-/** `self` is the node whose engine is asked. @throws CommandFailure */
+/**
+ * Resolves `self` to the ID of the connected engine's node.
+ * @throws CommandFailure
+ */
 export function* nodeReference(client: Client, reference: string): Fiber<string> {
   if (reference !== 'self') return reference;
   const info = yield* fetchJson<Info>(client, '/info');
   if (info.Swarm.NodeID !== '') return info.Swarm.NodeID;
-  // The list of nodes says better what is wrong.
+  // Listing nodes fails with a more helpful error.
   yield* fetchList<Node>(client, '/nodes');
   throw new CommandFailure('node ID not found in /info');
 }
@@ -24,15 +27,15 @@ export function* activeNodes(client: Client): Fiber<ReadonlySet<string>> {
 }
 
 /**
- * Changes nodes one after the other, up to the first that fails.
- * @param change gives the spec to store, or undefined for a node that stays as it is
- * @param done is told of each node that was changed, by the reference it was given with
+ * Updates nodes in order and stops at the first failure.
+ * @param change returns the new spec, or undefined to skip the node
+ * @param onUpdated called with the reference of each updated node
  */
 export function* updateNodes(
   client: Client,
   references: readonly string[],
   change: (node: Node) => NodeSpec | undefined,
-  done: (reference: string) => void,
+  onUpdated: (reference: string) => void,
 ): Fiber<void> {
   for (const reference of references) {
     const node = yield* fetchJson<Node>(client, objectPath('node', reference));
@@ -40,11 +43,11 @@ export function* updateNodes(
     if (spec === undefined) continue;
     const query = { version: String(node.Version.Index ?? 0) };
     yield* send(client, { method: 'POST', path: `/nodes/${node.ID}/update`, query, body: specInOrder(spec) });
-    done(reference);
+    onUpdated(reference);
   }
 }
 
-/** With the fields in the order in which Go writes them. */
+/** Orders the fields as Go encodes them. */
 function specInOrder({ Name, Labels, Role, Availability }: NodeSpec): NodeSpec {
   return {
     Name: Name || undefined,

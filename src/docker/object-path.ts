@@ -1,11 +1,14 @@
-// Paths of the API, of things that users call by name or identifier.
+// API paths of objects that users refer to by name or ID.
 
 import { CommandFailure } from './failure.ts';
 
-type Noun = 'config' | 'container' | 'network' | 'node' | 'secret' | 'service' | 'volume';
+type ObjectType = 'config' | 'container' | 'network' | 'node' | 'secret' | 'service' | 'volume';
 
-/** @param called what a failure calls the thing @throws CommandFailure for an empty reference */
-export function objectPath(noun: Noun, reference: string, called: string = noun): string {
-  if (reference.trim() === '') throw new CommandFailure(`invalid ${called} name or ID: value is empty`);
-  return `/${noun}s/${reference}`;
+/**
+ * @param label the name of the object type in the error message
+ * @throws CommandFailure for an empty reference
+ */
+export function objectPath(objectType: ObjectType, reference: string, label: string = objectType): string {
+  if (reference.trim() === '') throw new CommandFailure(`invalid ${label} name or ID: value is empty`);
+  return `/${objectType}s/${reference}`;
 }

@@ -1,4 +1,4 @@
-// Reads the words of a command line as pflag and cobra do: which command is meant, its flags, its arguments.
+// Command-line parser that follows pflag and cobra: finds the command, its flags and its arguments.
 
 import { parseBool } from '../engine/query.ts';
 import { ParseFailure } from '../model/failure.ts';
@@ -8,20 +8,20 @@ import { subcommand } from './command.ts';
 import type { Flag } from './flag.ts';
 import { type DockerHost, FileError } from './process.ts';
 
-/** What a set of flags made of some words. */
+/** The result of parsing arguments against a set of flags. */
 export interface Parsed {
-  /** The values of each flag that was given, in the order of the words. */
+  /** The values of each given flag, in command-line order. */
   readonly given: ReadonlyMap<string, readonly string[]>;
   readonly args: readonly string[];
-  /** `--help` or `-h` was among them. */
+  /** Whether `--help` or `-h` was given. */
   readonly help: boolean;
-  /** How often `-h` was, which docker says something about. */
+  /** How many times `-h` was given. Docker prints a deprecation notice for each. */
   readonly shortHelps: number;
-  /** What is wrong with the words; nothing after it was looked at. */
+  /** The first parse error. Parsing stops there. */
   readonly failure: string | undefined;
 }
 
-/** Flags that every command has. */
+/** The flag that every command has. */
 const help: Flag = { name: 'help', kind: { name: '', bare: 'true', check: () => {} }, usage: 'Print usage' };
 
 /** @param interspersed false: everything after the first argument is an argument */
@@ -33,13 +33,13 @@ export function parseWords(
 ): Parsed {
   const given = new Map<string, string[]>();
   const args: string[] = [];
-  let asksHelp = false;
+  let helpRequested = false;
   let shortHelps = 0;
   const rest = [...words];
 
   const set = (flag: Flag, value: string): void => {
     if (flag === help) {
-      if (parseBool(value) !== false) asksHelp = true;
+      if (parseBool(value) !== false) helpRequested = true;
       return;
     }
     try {
@@ -71,7 +71,7 @@ export function parseWords(
       const after = letters.slice(1);
       const flag = flags.find(({ shorthand }) => shorthand === letter);
       if (flag === undefined && letter === 'h') {
-        asksHelp = true;
+        helpRequested = true;
         shortHelps++;
         letters = after;
         continue;
@@ -111,33 +111,33 @@ export function parseWords(
     }
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
-    return { given, args, help: asksHelp, shortHelps, failure: error.message };
+    return { given, args, help: helpRequested, shortHelps, failure: error.message };
   }
-  return { given, args, help: asksHelp, shortHelps, failure: undefined };
+  return { given, args, help: helpRequested, shortHelps, failure: undefined };
 }
 
-/** Words of a command that takes them as they are. */
+/** The parse result for a command with flag parsing disabled. */
 export function allArguments(words: readonly string[]): Parsed {
   return { given: new Map(), args: words, help: false, shortHelps: 0, failure: undefined };
 }
 
-/** The command that words name, and what is left of them. */
+/** The command that a command line names, and the remaining arguments. */
 export interface Found {
-  /** From the root's first command to the one that was found; empty for the root itself. */
+  /** The commands from the top level down to the match; empty for the root itself. */
   readonly chain: readonly Command[];
-  /** The flags that stood between the names; they are those of `--help` alone. */
+  /** Flags between the command names. Only `--help` is valid there. */
   readonly between: readonly string[];
   readonly words: readonly string[];
 }
 
-/** Walks down the tree as far as words name commands. */
+/** Descends the command tree for as long as the arguments name subcommands. */
 export function findCommand(root: Command, words: readonly string[]): Found {
   const chain: Command[] = [];
   const between: string[] = [];
   let group = root;
   let left = words;
   for (;;) {
-    const at = left.findIndex((word) => !standsAlone(word));
+    const at = left.findIndex((word) => !isStandaloneFlag(word));
     const next = subcommand(group, left[at] ?? '');
     if (next === undefined) return { chain, between, words: left };
     chain.push(next);
@@ -147,8 +147,8 @@ export function findCommand(root: Command, words: readonly string[]): Found {
   }
 }
 
-/** A flag that takes no value from the next word, as far as its looks tell. */
-function standsAlone(word: string): boolean {
+/** Whether the argument is a flag that, judging by its syntax, does not consume the next argument. */
+function isStandaloneFlag(word: string): boolean {
   if (word === '--help' || word === '-h') return true;
   if (!word.startsWith('-') || word === '-' || word === '--') return false;
   return word.includes('=') || (!word.startsWith('--') && word.length > 2);

@@ -1,12 +1,12 @@
-// Paths of files on the client's machine, as text.
+// String operations on file paths of the client's machine.
 
 /** The absolute form of a path, without `.` and `..`. @param cwd an absolute path */
 export function absolutePath(path: string, cwd: string): string {
   const whole = path.startsWith('/') ? path : `${cwd}/${path}`;
-  const steps: string[] = [];
-  for (const step of whole.split('/')) {
-    if (step === '..') steps.pop();
-    else if (step !== '' && step !== '.') steps.push(step);
+  const segments: string[] = [];
+  for (const segment of whole.split('/')) {
+    if (segment === '..') segments.pop();
+    else if (segment !== '' && segment !== '.') segments.push(segment);
   }
-  return `/${steps.join('/')}`;
+  return `/${segments.join('/')}`;
 }

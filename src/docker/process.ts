@@ -1,36 +1,39 @@
-// What a docker process has besides its arguments: an engine, a clock, files, an environment, two streams. The caller gives it; a command
-// reaches nothing else.
+// The host interface of a docker process: engine, clock, files, environment and standard streams. The caller
+// provides it, and commands have no other access to the outside.
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { Endpoint } from '../engine/http.ts';
 
 export interface DockerHost {
-  /** The engine that is asked when neither a flag, the environment nor a context names another. */
+  /** The default engine, used unless a flag, the environment or a context selects another. */
   readonly endpoint: Endpoint;
   /** The engine at an address such as `tcp://127.0.0.1:2375`; undefined when nothing listens there. */
   readonly connect: (address: string) => Endpoint | undefined;
   /** The client's clock: microseconds since 1970. */
   readonly now: () => number;
-  /** @param until ends it early as soon as it holds */
+  /** @param until ends the sleep early as soon as it returns true */
   readonly sleep: (microseconds: number, until?: () => boolean) => Fiber<void>;
-  /** Stays the same as long as engines give the same answers about the swarm. Absent where nobody knows. */
+  /**
+   * A counter that is constant while the engines' responses about the swarm cannot change. Absent if the host
+   * does not track changes.
+   */
   readonly changes?: () => number;
   /** All of standard input, as text. */
   readonly stdin: () => string;
-  /** The next line that somebody types; absent when standard input is no terminal. */
+  /** Waits for the user to type a line. Absent if stdin is not a terminal. */
   readonly ask?: () => Fiber<string>;
-  /** @throws FileError in Go's words: `open x: no such file or directory` */
+  /** @throws FileError with Go's message: `open x: no such file or directory` */
   readonly readFile: (path: string) => string;
   readonly env: ReadonlyMap<string, string>;
   /** An absolute path. */
   readonly cwd: string;
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  /** How wide the terminal is that standard output is; absent when it is none. */
+  /** The terminal width. Absent if stdout is not a terminal. */
   readonly columns?: () => number;
-  /** Ctrl-C was pressed since the command began. */
+  /** Whether Ctrl-C was pressed since the command started. */
   readonly interrupted: () => boolean;
-  /** What `~/.docker` holds; the caller keeps it between commands. */
+  /** The contents of `~/.docker`. The caller keeps them between commands. */
   readonly config: DockerConfig;
 }
 

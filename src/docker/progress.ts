@@ -1,15 +1,18 @@
-// What commands tell while they wait, as docker shows it: in place on a terminal, line by line on anything else.
+// Progress output as docker renders it: updated in place on a terminal, line by line elsewhere.
 
-/** One thing that is told. */
+/** One progress message. */
 export interface Told {
-  /** What it is about, such as `1/3`: on a terminal it has one line, which is drawn anew. Without it the text is told once. */
+  /**
+   * The subject, such as `1/3`. On a terminal each ID has one line that is redrawn. A message without an ID
+   * is printed once.
+   */
   readonly id?: string;
   readonly text: string;
-  /** How far it is, of a total that is more than nothing: for terminals alone. */
+  /** A progress bar, shown only on a terminal. `total` must be positive. */
   readonly bar?: { readonly done: number; readonly total: number };
 }
 
-/** For what is no terminal. */
+/** Renders a message for output that is not a terminal. */
 export function plainText({ id, text, bar }: Told): string {
   if (bar !== undefined) return '';
   return id === undefined ? `${text}\n` : `${id}: ${text}\n`;
@@ -17,23 +20,23 @@ export function plainText({ id, text, bar }: Told): string {
 
 const barWidth = 50;
 /** Narrower terminals get no bars. */
-const leastColumns = 111;
-const control = '\u001b[';
+const minColumnsForBar = 111;
+const csi = '\u001b[';
 
-/** The part of a terminal that is drawn anew as things go on. The cursor stands below it. */
+/** The terminal lines that are redrawn as progress is made. The cursor stays below them. */
 export class Drawing {
   readonly #columns: () => number;
-  /** The line of each thing, from the top. */
+  /** The line of each ID, counted from the top. */
   readonly #lines = new Map<string, number>();
 
   constructor(columns: () => number) {
     this.#columns = columns;
   }
 
-  /** The characters that draw it. */
+  /** Returns the text and escape sequences that draw a message. */
   draw({ id, text, bar }: Told): string {
     if (id === undefined) {
-      // What was drawn above is out of reach now.
+      // The lines above can no longer be redrawn.
       this.#lines.clear();
       return `${text}\n`;
     }
@@ -42,11 +45,11 @@ export class Drawing {
     this.#lines.set(id, line);
     const up = this.#lines.size - line;
     const room = known === undefined ? '\n' : '';
-    return `${room}${control}${up}A${control}2K\r${id}: ${text} ${this.#barText(bar)}\r${control}${up}B`;
+    return `${room}${csi}${up}A${csi}2K\r${id}: ${text} ${this.#barText(bar)}\r${csi}${up}B`;
   }
 
   #barText(bar: Told['bar']): string {
-    if (bar === undefined || this.#columns() < leastColumns) return '';
+    if (bar === undefined || this.#columns() < minColumnsForBar) return '';
     const full = Math.min(barWidth, Math.trunc(Math.trunc((bar.done / bar.total) * 100) / 2));
     return `[${'='.repeat(full)}>${' '.repeat(barWidth - full)}] `;
   }

@@ -1,4 +1,4 @@
-// What the prune commands do and say; `docker system prune` does it all.
+// Requests and output of the prune commands. `docker system prune` combines them.
 
 import type {
   BuildCachePruneReport,
@@ -24,7 +24,7 @@ export function pruneFlags(example: string, version = '1.25'): readonly Flag[] {
 }
 
 export interface Pruned {
-  /** What was removed; empty when nothing was. */
+  /** The report of removed objects; empty if there were none. */
   readonly text: string;
   /** Bytes. */
   readonly reclaimed: number;
@@ -50,9 +50,9 @@ export function* pruneVolumes(client: Client, filters: Filters): Fiber<Pruned> {
 }
 
 export function* pruneImages(client: Client, filters: Filters, all: boolean): Fiber<Pruned> {
-  const asked = new Map([...filters].map(([key, values]) => [key, new Set(values)] as const));
-  addFilter(asked, 'dangling', String(!all));
-  const { ImagesDeleted, SpaceReclaimed } = yield* post<ImagesPruneReport>(client, 'images', asked);
+  const imageFilters = new Map([...filters].map(([key, values]) => [key, new Set(values)] as const));
+  addFilter(imageFilters, 'dangling', String(!all));
+  const { ImagesDeleted, SpaceReclaimed } = yield* post<ImagesPruneReport>(client, 'images', imageFilters);
   const lines = (ImagesDeleted ?? []).map(({ Untagged, Deleted }) =>
     Untagged ? `untagged: ${Untagged}` : `deleted: ${Deleted}`,
   );
@@ -70,11 +70,13 @@ export function* pruneBuilds(client: Client, filters: Filters, all: boolean): Fi
   return { text: deletedText('Deleted build cache objects', CachesDeleted), reclaimed: SpaceReclaimed };
 }
 
-function* post<Report>(client: Client, what: string, filters: Filters): Fiber<Report> {
-  return yield* postJson<Report>(client, `/${what}/prune`, undefined, { filters: encodeFilters(filters) });
+function* post<Report>(client: Client, resource: string, filters: Filters): Fiber<Report> {
+  return yield* postJson<Report>(client, `/${resource}/prune`, undefined, {
+    filters: encodeFilters(filters),
+  });
 }
 
-/** A title over the names of what was removed; nothing when nothing was. */
+/** A heading and the names of the removed objects; empty if there were none. */
 function deletedText(title: string, names: readonly string[] | null): string {
   if (names === null || names.length === 0) return '';
   return `${title}:\n${names.map((name) => `${name}\n`).join('')}\n`;
@@ -85,8 +87,8 @@ export function reclaimedText(bytes: number): string {
 }
 
 /**
- * A command that asks, removes and says how much room that has made.
- * @param warning what it asks; throws for flags that exclude each other
+ * Builds a prune command that asks for confirmation, prunes and prints the reclaimed space.
+ * @param warning returns the prompt; throws for conflicting flags
  */
 export function pruneCommand(
   command: Pick<Command, 'short' | 'flags'>,

@@ -1,10 +1,11 @@
-// One record of comma-separated values, as flags such as `--mount` take it, read as strictly as Go's encoding/csv reads it.
+// CSV parser for the values of flags such as `--mount`, as strict as Go's encoding/csv.
 
 import { ParseFailure } from '../model/failure.ts';
 
 /**
- * Reads the first record of a text. Fields in double quotes may hold commas and newlines; two double quotes in them mean one.
- * @throws ParseFailure `EOF` for a text without a record; `parse error on line 1, column 8: bare " in non-quoted-field`
+ * Parses the first CSV record. A quoted field may contain commas and newlines, and `""` for a quote.
+ * @throws ParseFailure `EOF` if there is no record, or a message such as `parse error on line 1, column 8:
+ * bare " in non-quoted-field`
  */
 export function readRecord(text: string): string[] {
   const start = /^(?:\r?\n)*/.exec(text)?.[0].length ?? 0;
@@ -30,7 +31,7 @@ export function readRecord(text: string): string[] {
   }
 }
 
-/** The same for flags of which an empty text is a list without members. */
+/** Like `readCsvRecord`, but an empty string is an empty list. */
 export function readFields(text: string): string[] {
   return text === '' ? [] : readRecord(text);
 }
@@ -44,11 +45,11 @@ function misquoted(text: string, at: number, start: number): ParseFailure {
 }
 
 /** Lines count from 1, columns are bytes and count from 1. */
-function malformed(text: string, at: number, start: number, why: string): ParseFailure {
+function malformed(text: string, at: number, start: number, reason: string): ParseFailure {
   const before = text.slice(0, at);
   const line = before.split('\n').length;
   const column = new TextEncoder().encode(before.slice(before.lastIndexOf('\n') + 1)).length + 1;
   const first = text.slice(0, start).split('\n').length;
   const record = first === line ? '' : `record on line ${first}; `;
-  return new ParseFailure(`${record}parse error on line ${line}, column ${column}: ${why}`);
+  return new ParseFailure(`${record}parse error on line ${line}, column ${column}: ${reason}`);
 }

@@ -24,7 +24,7 @@ import { version } from './commands/version.ts';
 import { volume } from './commands/volume.ts';
 import { bool, list, string } from './flag.ts';
 
-/** @param folder where the client keeps its configuration; help tells it */
+/** @param folder the client's configuration directory, shown in help */
 export function rootCommand(folder: string): Command {
   return {
     name: 'docker',
@@ -105,5 +105,5 @@ export function rootCommand(folder: string): Command {
   };
 }
 
-/** The tree for those who look at names and flags alone. */
+/** The command tree for callers that only need names and flags. */
 export const root: Command = rootCommand('/root/.docker');

@@ -1,4 +1,4 @@
-// SHA-256 of a text's UTF-8 bytes, for digests that docker shows. Not for secrets.
+// SHA-256 of a string's UTF-8 bytes, for digests that docker shows. Not for security purposes.
 
 const primes: readonly number[] = firstPrimes(64);
 const roundConstants: readonly number[] = primes.map((prime) => fractionBits(prime, 3n));
@@ -59,7 +59,7 @@ function firstPrimes(count: number): number[] {
   return found;
 }
 
-/** The first 32 bits of the fraction of a prime's root, in whole numbers. */
+/** The first 32 fractional bits of a prime's square or cube root, computed with integers. */
 function fractionBits(prime: number, root: bigint): number {
   const scaled = BigInt(prime) << (32n * root);
   let low = 0n;

@@ -1,74 +1,76 @@
-// Requests that docker sends all at once, for commands that do one thing to several containers.
+// Concurrent requests, for commands that act on several containers at once.
 
 import type { Fiber, Wait } from '../engine/fiber.ts';
 import { concluded } from './each.ts';
 import { failureText } from './failure.ts';
 import type { DockerHost } from './process.ts';
 
-/** How one of them has ended: with nothing, or with what it has thrown. */
+/** A fiber's outcome: `failure` is what it threw, if anything. */
 export type Ended = { readonly failure?: unknown };
 
-interface Running {
+interface RunningFiber {
   readonly fiber: Fiber<void>;
   wait: Wait | undefined;
-  ended: Ended | undefined;
+  outcome: Ended | undefined;
 }
 
-/** Goes on with all fibers, each as soon as it can, until every one has ended. */
+/** Runs fibers concurrently, resuming each as soon as it is ready, until all have ended. */
 export function* sideBySide(fibers: readonly Fiber<void>[]): Fiber<readonly Ended[]> {
-  const all = fibers.map((fiber): Running => ({ fiber, wait: undefined, ended: undefined }));
+  const all = fibers.map((fiber): RunningFiber => ({ fiber, wait: undefined, outcome: undefined }));
   try {
-    for (const each of all) advance(each);
+    for (const entry of all) advance(entry);
     for (;;) {
-      const waiting = all.filter(({ ended }) => ended === undefined);
-      if (waiting.length === 0) return all.map(({ ended }) => ended ?? {});
+      const waiting = all.filter(({ outcome }) => outcome === undefined);
+      if (waiting.length === 0) return all.map(({ outcome }) => outcome ?? {});
       const deadline = waiting.reduce(
         (first, { wait }) => Math.min(first, wait?.deadline ?? first),
         Number.POSITIVE_INFINITY,
       );
-      yield { until: () => waiting.some(isOver), deadline };
-      const over = waiting.filter(isOver);
-      // When none is over, it is the first deadline.
-      for (const each of over.length > 0 ? over : waiting.filter(({ wait }) => wait?.deadline === deadline)) {
-        advance(each);
+      yield { until: () => waiting.some(isReady), deadline };
+      const ready = waiting.filter(isReady);
+      // If no condition holds, the earliest deadline has passed.
+      for (const entry of ready.length > 0
+        ? ready
+        : waiting.filter(({ wait }) => wait?.deadline === deadline)) {
+        advance(entry);
       }
     }
   } finally {
-    // Ctrl-C: what they hold they give back.
+    // On Ctrl-C, let the fibers release their resources.
     for (const { fiber } of all) fiber.return();
   }
 }
 
-function isOver({ wait }: Running): boolean {
+function isReady({ wait }: RunningFiber): boolean {
   return wait?.until() === true;
 }
 
-function advance(running: Running): void {
+function advance(running: RunningFiber): void {
   try {
     const step = running.fiber.next();
-    if (step.done === true) running.ended = {};
+    if (step.done === true) running.outcome = {};
     else running.wait = step.value;
   } catch (failure) {
-    running.ended = { failure };
+    running.outcome = { failure };
   }
 }
 
 /**
- * Does something to every argument at once, and prints those it succeeds for, in their order.
- * @param forgive whether a failure is only told, and not one of the command
- * @throws CommandFailure at the end, with the failures of all others
+ * Runs `action` for all arguments concurrently, then prints those that succeeded, in argument order.
+ * @param isWarning whether a failure is only printed and does not fail the command
+ * @throws CommandFailure at the end, with all other failures
  */
 export function* forAllAtOnce(
   references: readonly string[],
   host: DockerHost,
-  act: (reference: string) => Fiber<void>,
-  forgive: (failure: unknown) => boolean = () => false,
+  action: (reference: string) => Fiber<void>,
+  isWarning: (failure: unknown) => boolean = () => false,
 ): Fiber<number> {
-  const ends = yield* sideBySide(references.map(act));
+  const outcomes = yield* sideBySide(references.map(action));
   const failures: string[] = [];
-  for (const [i, { failure }] of ends.entries()) {
+  for (const [i, { failure }] of outcomes.entries()) {
     if (failure === undefined) host.out(`${references[i]}\n`);
-    else if (forgive(failure)) host.err(`${failureText(failure)}\n`);
+    else if (isWarning(failure)) host.err(`${failureText(failure)}\n`);
     else failures.push(failureText(failure));
   }
   return concluded(failures);

@@ -1,5 +1,5 @@
-// The files that a swarm keeps for its services: what `docker config` and `docker secret` do alike. Each of the two says in a table of its own
-// what it does otherwise.
+// The shared implementation of `docker config` and `docker secret`. Each passes its differences as a
+// `FileKind`.
 
 import type { Schema } from '../engine/api/schema.ts';
 import type { IdResponse, Secret, SecretSpec, StringMap } from '../engine/api.ts';
@@ -18,7 +18,7 @@ import { age } from './moments.ts';
 import { objectPath } from './object-path.ts';
 import { typed } from './template/typed.ts';
 
-/** A config is a secret that has no driver and shows what it holds. */
+/** A config has the shape of a secret, without a driver and with visible data. */
 export type SwarmFile = Secret;
 
 export interface FileRow {
@@ -28,18 +28,18 @@ export interface FileRow {
 
 export interface FileKind {
   readonly noun: 'config' | 'secret';
-  /** The first API version that knows them. */
+  /** The minimum API version. */
   readonly version: string;
   readonly create: Command;
-  /** What `inspect` calls one whose name is empty. */
+  /** The object type named in the error of `inspect` for an empty name. */
   readonly inspected: string;
-  /** Columns between the name and the moments. */
+  /** Extra columns between NAME and CREATED. */
   readonly columns: readonly Field<FileRow>[];
   readonly type: Schema<SwarmFile>;
   readonly pretty: (file: SwarmFile) => string;
 }
 
-/** The command with all that can be done to files of one kind. */
+/** Builds the `docker config` or `docker secret` command group. */
 export function fileCommand(kind: FileKind): Command {
   const { noun, version, create } = kind;
   return {
@@ -52,7 +52,10 @@ export function fileCommand(kind: FileKind): Command {
   };
 }
 
-/** Flags of `create`. @param version the first API version that knows files of this kind */
+/**
+ * Flags of `create`.
+ * @param version the minimum API version for this kind of object
+ */
 export function creationFlags(noun: FileKind['noun'], version: string): readonly Flag[] {
   return [
     { name: 'label', shorthand: 'l', kind: labels, usage: `${capitalise(noun)} labels`, version },
@@ -60,7 +63,7 @@ export function creationFlags(noun: FileKind['noun'], version: string): readonly
   ];
 }
 
-/** @param content what the file holds, or who knows it */
+/** @param content the data, or the driver that provides it */
 export function* createFile(
   noun: FileKind['noun'],
   { args: [name], flags, client, host }: Invocation,
@@ -77,12 +80,12 @@ export function* createFile(
   return 0;
 }
 
-/** None for an empty name. */
+/** Undefined for an empty name. */
 export function driverNamed(name: string): SecretSpec['Driver'] {
   return name === '' ? undefined : { Name: name };
 }
 
-/** The part of a pretty form that tells labels. */
+/** The labels section of `--pretty` output. */
 export function labelLines(map: StringMap | null | undefined): readonly string[] {
   const lines = entriesOf(map).map(([key, value]) => ` - ${key}${value && `=${value}`}`);
   return lines.length === 0 ? [] : ['Labels:', ...lines];

@@ -1,4 +1,4 @@
-// The kinds of flags that commands of the swarm itself have: addresses, certificates, pools, external authorities.
+// Flag types of the `docker swarm` commands: addresses, certificates, address pools and external CAs.
 
 import type { ExternalCa } from '../engine/api.ts';
 import { ParseFailure } from '../model/failure.ts';
@@ -12,7 +12,10 @@ const defaultListenAddress = '0.0.0.0:2377';
 
 export const nodeAddress: Kind = { name: 'node-addr', check: readListenAddress };
 
-/** An address with the default host and port where it has none. @throws ParseFailure */
+/**
+ * Parses a listen address, filling in the default host and port.
+ * @throws ParseFailure
+ */
 export function readListenAddress(given: string): string {
   const address = given.replace(/^tcp:\/\//, '');
   if (address === '') return defaultListenAddress;
@@ -94,13 +97,16 @@ export const addressPools: Kind = {
   },
 };
 
-/** Networks in CIDR form, each with the host's part cut away; quotes do not count, nor do empty lines before them. @throws ParseFailure */
+/**
+ * Parses CIDR networks and clears their host bits. Ignores quotes and leading empty lines.
+ * @throws ParseFailure
+ */
 export function readPools(given: readonly string[]): string[] {
   const plain = given.map((text) => text.replace(/["'`]/g, '').replace(/^(?:\r?\n)+/, ''));
   return plain.flatMap(readFields).map((pool) => readPool(pool.trim()));
 }
 
-/** What IPv4 addresses begin with among the others. */
+/** The prefix of IPv4-mapped IPv6 addresses. */
 const mappedPrefix: readonly number[] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255];
 
 function readPool(pool: string): string {
@@ -113,7 +119,7 @@ function readPool(pool: string): string {
   return `${writeIpv6(groups)}/${cidr.prefix}`;
 }
 
-/** With the longest run of zeros left out, the first of those that are equally long. */
+/** Compresses the longest run of zeros to `::`, or the first such run on a tie. */
 function writeIpv6(groups: readonly number[]): string {
   let best = { at: 0, length: 1 };
   for (let at = 0; at < groups.length; at++) {

@@ -1,4 +1,4 @@
-// The spec of a swarm with what the flags of `swarm init`, `swarm update` and `swarm ca` change.
+// Applies the flags of `swarm init`, `swarm update` and `swarm ca` to a swarm spec.
 
 import type { ExternalCa, SwarmSpec } from '../engine/api.ts';
 import type { Fiber } from '../engine/fiber.ts';
@@ -8,7 +8,7 @@ import type { Flags } from './flags.ts';
 import type { DockerHost } from './process.ts';
 import { readExternalCa } from './swarm-flags.ts';
 
-/** @param trustRoot what external authorities without a certificate of their own are given */
+/** @param trustRoot the default certificate of external CAs */
 export function mergeSpec(spec: SwarmSpec, flags: Flags, host: DockerHost, trustRoot: string): SwarmSpec {
   const { Orchestration, Raft, Dispatcher, EncryptionConfig } = spec;
   return {
@@ -50,7 +50,10 @@ export function mergeAuthority(
   };
 }
 
-/** The external authorities that flags name. @param certificate what those without one of their own are given */
+/**
+ * The CAs given with `--external-ca`.
+ * @param certificate the default for CAs without `cacert`
+ */
 export function externalCas(flags: Flags, host: DockerHost, certificate: string): ExternalCa[] {
   return flags.list('external-ca').map((given) => {
     const authority = readExternalCa(given, host);
@@ -58,7 +61,7 @@ export function externalCas(flags: Flags, host: DockerHost, certificate: string)
   });
 }
 
-/** What an update of the swarm rotates beside its spec. */
+/** The tokens and keys that a swarm update rotates. */
 export interface Rotation {
   readonly workerToken?: boolean;
   readonly managerToken?: boolean;

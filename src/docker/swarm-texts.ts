@@ -1,4 +1,4 @@
-// What several commands of the swarm print: how to join, how to unlock.
+// Join and unlock instructions, printed by several `docker swarm` commands.
 
 import type { Info, Node, Swarm, UnlockKey } from '../engine/api.ts';
 import type { Fiber } from '../engine/fiber.ts';
@@ -6,7 +6,7 @@ import { type Client, fetchJson } from './client.ts';
 import { explaining } from './failure.ts';
 import type { DockerHost } from './process.ts';
 
-/** How to join, for one role. Nothing for a node that is no manager. */
+/** Prints the join command for a role. Prints nothing if the node is not a manager. */
 export function* printJoinCommand(
   client: Client,
   host: DockerHost,
@@ -23,7 +23,7 @@ export function* printJoinCommand(
   );
 }
 
-/** The id of the node whose engine was asked. */
+/** The node ID of the connected engine. */
 export function* ownNodeId(client: Client): Fiber<string> {
   const info = yield* fetchJson<Info>(client, '/info');
   return info.Swarm.NodeID;
@@ -35,7 +35,7 @@ export function* fetchUnlockKey(client: Client): Fiber<string> {
   return (yield* explaining('could not fetch unlock key', key)).UnlockKey;
 }
 
-/** Nothing for a swarm without a key. */
+/** Empty if the swarm has no unlock key. */
 export function unlockText(key: string): string {
   if (key === '') return '';
   return `To unlock a swarm manager after it restarts, run the \`docker swarm unlock\`

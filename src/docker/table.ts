@@ -1,17 +1,17 @@
-// Columns of text in the way of Go's tabwriter: a cell ends at a tab, the last cell of a line belongs to no column, and a column is as wide
-// as the widest of its cells in lines that follow one another.
+// Column alignment like Go's tabwriter: a cell ends at a tab, the last cell of a line belongs to no column,
+// and a column is as wide as its widest cell in a run of consecutive lines.
 
 export interface TableStyle {
-  /** The least width of a column. */
+  /** The minimum column width. */
   readonly least: number;
-  /** Blanks after the widest cell. */
+  /** Spaces after the widest cell. */
   readonly padding: number;
 }
 
 /** What `docker ... ls` uses. */
 export const listStyle: TableStyle = { least: 10, padding: 3 };
 
-/** Replaces the tabs of a text by blanks. */
+/** Replaces tabs with the spaces that align the columns. */
 export function alignColumns(text: string, { least, padding }: TableStyle): string {
   const lines = text.split('\n').map((line) => line.split('\t'));
   const widths = lines.map(() => [] as number[]);
@@ -39,7 +39,7 @@ export function alignColumns(text: string, { least, padding }: TableStyle): stri
     .join('\n');
 }
 
-/** Wide characters of East Asia take two columns. */
+/** East Asian wide characters and emoji take two columns. */
 const wide =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\u33ff\u3400-\u4dbf\u4e00-\u9fff\ua000-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1f64f}\u{1f900}-\u{1f9ff}\u{20000}-\u{3fffd}]/u;
 

@@ -19,7 +19,7 @@ export const taskFormatFlag: Flag = {
   usage: 'Pretty-print tasks using a Go template',
 };
 
-/** What all of them take beside `--filter` and `--format`. */
+/** Flags shared by the three commands, apart from `--filter` and `--format`. */
 export const taskFlags: readonly Flag[] = [
   { name: 'no-resolve', kind: bool, usage: 'Do not map IDs to Names' },
   { name: 'no-trunc', kind: bool, usage: 'Do not truncate output' },
@@ -30,18 +30,18 @@ interface Row {
   readonly task: Task;
   readonly name: string;
   readonly node: string;
-  /** Identifiers and errors in full, images with their digests. */
-  readonly whole: boolean;
+  /** Show full IDs and errors, and images with their digests. */
+  readonly noTrunc: boolean;
   readonly now: number;
 }
 
-/** An error is cut at this many characters. */
-const longestError = 30;
+/** Longer errors are truncated to this many characters. */
+const maxErrorLength = 30;
 
 const listing: Listing<Row> = {
   type: '*task.taskContext',
   fields: [
-    ['ID', 'ID', ({ task, whole }) => (whole ? task.ID : shortId(task.ID))],
+    ['ID', 'ID', ({ task, noTrunc }) => (noTrunc ? task.ID : shortId(task.ID))],
     ['Name', 'NAME', ({ name }) => name],
     ['Image', 'IMAGE', image],
     ['Node', 'NODE', ({ node }) => node],
@@ -65,14 +65,14 @@ ports: {{.Ports}}
 };
 
 /**
- * The tasks of one slot follow one another, the newest first; in tables the others are marked as its past.
- * @param whole nothing is cut
+ * Prints tasks grouped by slot, newest first. Tables indent the older tasks of a slot as its history.
+ * @param noTrunc do not truncate output
  * @throws CommandFailure
  */
 export function* printTasks(
   tasks: readonly Task[],
   { flags, client, host }: Invocation,
-  whole = flags.on('no-trunc'),
+  noTrunc = flags.on('no-trunc'),
 ): Fiber<void> {
   const format = listFormat(flags, host, 'tasksFormat');
   const names = createNames(client, !flags.on('no-resolve'));
@@ -82,7 +82,7 @@ export function* printTasks(
     named.push({ task, name: `${service}.${task.Slot || (task.NodeID ?? '')}` });
   }
   named.sort((a, b) => compareNatural(a.name, b.name) || compareText(createdKey(b.task), createdKey(a.task)));
-  // By identifier: a task that is listed twice shows twice what it was given last.
+  // Keyed by task ID, so a task that is listed twice shows its last name in both rows.
   const shown = new Map<string, string>();
   const mark = format.text.startsWith('table') ? ' \\_ ' : '';
   let previous = '';
@@ -93,7 +93,7 @@ export function* printTasks(
   const rows: Omit<Row, 'now'>[] = [];
   for (const { task } of named) {
     const node = yield* names.node(task.NodeID ?? '');
-    rows.push({ task, name: shown.get(task.ID) ?? '', node, whole });
+    rows.push({ task, name: shown.get(task.ID) ?? '', node, noTrunc });
   }
   const now = host.now();
   host.out(
@@ -105,24 +105,27 @@ export function* printTasks(
   );
 }
 
-/** Moments that compare as text. */
+/** The creation time as a sortable string. */
 function createdKey({ CreatedAt: created }: Task): string {
   return String(parseInstant(created) ?? 0).padStart(20, '0');
 }
 
 export interface Names {
-  /** The name of a service, or its identifier when it has none any more. */
+  /** The name of a service, or its ID if the lookup fails. */
   readonly service: (id: string) => Fiber<string>;
   readonly node: (id: string) => Fiber<string>;
 }
 
-/** Looks names up, each once. @param resolve false: all have their identifiers for names */
+/**
+ * Creates a caching resolver from IDs to names.
+ * @param resolve if false, IDs are returned unchanged
+ */
 export function createNames(client: Client, resolve: boolean): Names {
-  const known = new Map<string, string>();
-  function* lookUp(key: string, id: string, ask: () => Fiber<string>): Fiber<string> {
+  const cache = new Map<string, string>();
+  function* lookUp(key: string, id: string, fetchName: () => Fiber<string>): Fiber<string> {
     if (!resolve || id === '') return id;
-    const name = known.get(key) ?? (yield* attemptFiber(DaemonError, ask())) ?? id;
-    known.set(key, name);
+    const name = cache.get(key) ?? (yield* attemptFiber(DaemonError, fetchName())) ?? id;
+    cache.set(key, name);
     return name;
   }
   return {
@@ -139,15 +142,15 @@ export function createNames(client: Client, resolve: boolean): Names {
   };
 }
 
-function image({ task, whole }: Row): string {
-  const written = task.Spec.ContainerSpec?.Image ?? '';
-  return whole ? written : shortImage(written);
+function image({ task, noTrunc }: Row): string {
+  const reference = task.Spec.ContainerSpec?.Image ?? '';
+  return noTrunc ? reference : shortImage(reference);
 }
 
-/** An image's familiar name without the digest, if there is a tag to know it by. */
-export function shortImage(written: string): string {
-  const image = readImage(written);
-  if (image?.tag === undefined) return written;
+/** An image's familiar name without the digest. An image without a tag is returned unchanged. */
+export function shortImage(reference: string): string {
+  const image = readImage(reference);
+  if (image?.tag === undefined) return reference;
   const { domain, path, tag } = image;
   return familiarImage({ domain, path, tag });
 }
@@ -157,11 +160,11 @@ function currentState({ task: { Status: status }, now }: Row): string {
   return `${capitalise(status.State ?? '')} ${age} ago`;
 }
 
-function errorText({ task: { Status: status }, whole }: Row): string {
+function errorText({ task: { Status: status }, noTrunc }: Row): string {
   const error = status.Err ?? '';
   if (error === '') return '';
-  // In quotes, and not quoted: quotes in it stay as they are.
-  return `"${!whole && error.length > longestError ? `${error.slice(0, longestError - 1)}…` : error}"`;
+  // Wrapped in quotes without escaping the quotes inside.
+  return `"${!noTrunc && error.length > maxErrorLength ? `${error.slice(0, maxErrorLength - 1)}…` : error}"`;
 }
 
 function ports({ task: { Status: status } }: Row): string {

@@ -1,11 +1,14 @@
-// The moments that `--since` and `--until` name.
+// Parsing of the `--since` and `--until` flags.
 
 import { readTimestamp } from '../engine/timestamp.ts';
 import { quote } from '../model/quote.ts';
 import { CommandFailure, failureText } from './failure.ts';
 import type { Flags } from './flags.ts';
 
-/** What a flag says, if it is given. @throws CommandFailure that names the flag */
+/**
+ * The flag's timestamp, or undefined if not given.
+ * @throws CommandFailure that names the flag
+ */
 export function flagTimestamp(flags: Flags, name: string, now: number): string | undefined {
   const text = flags.text(name);
   if (text === '') return undefined;

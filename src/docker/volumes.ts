@@ -1,8 +1,8 @@
-// What commands of volumes share.
+// Flags shared by the volume commands.
 
 import { type Flag, string } from './flag.ts';
 
-/** Of the commands that make and change a volume of the swarm. */
+/** `--availability` of the commands that create and update cluster volumes. */
 export const availabilityFlag: Flag = {
   name: 'availability',
   kind: string,

@@ -25,7 +25,7 @@ export const config = fileCommand({
       return createFile('config', invocation, { Data: encodeBase64(readConfig(path, invocation.host)) });
     },
   },
-  // So docker 28.2.2 writes it.
+  // The typo is in docker 28.2.2.
   inspected: 'contig',
   columns: [],
   type: configType,

@@ -47,15 +47,15 @@ function* run({ args: [reference = ''], flags, client, host }: Invocation): Fibe
     readonly Id: string;
     readonly Config: { readonly Tty: boolean };
   }>(client, `${objectPath('container', reference)}/json`);
-  const isOn = (name: string): string | undefined => (flags.on(name) ? '1' : undefined);
+  const queryFlag = (name: string): string | undefined => (flags.on(name) ? '1' : undefined);
   const query = {
     stdout: '1',
     stderr: '1',
     since: flagTimestamp(flags, 'since', host.now()),
     until: flagTimestamp(flags, 'until', host.now()),
-    timestamps: isOn('timestamps'),
-    details: isOn('details'),
-    follow: isOn('follow'),
+    timestamps: queryFlag('timestamps'),
+    details: queryFlag('details'),
+    follow: queryFlag('follow'),
     tail: flags.text('tail'),
   };
   const response = yield* call(client, { method: 'GET', path: `/containers/${Id}/logs`, query });

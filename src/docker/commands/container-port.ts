@@ -20,16 +20,16 @@ export const containerPort: Command = {
 
 function* run({ args: [container = '', port = ''], client, host }: Invocation): Fiber<number> {
   const details = yield* fetchJson<ContainerDetails>(client, `${objectPath('container', container)}/json`);
-  const published = Object.entries(details.NetworkSettings?.Ports ?? {}).flatMap(([inside, bindings]) =>
+  const published = Object.entries(details.NetworkSettings?.Ports ?? {}).flatMap(([privatePort, bindings]) =>
     (bindings ?? []).map(({ HostIp, HostPort }) => {
       const address = `${HostIp.includes(':') ? `[${HostIp}]` : HostIp}:${HostPort}`;
-      return { inside, address };
+      return { privatePort, address };
     }),
   );
   const wanted = port === '' ? '' : readPort(port);
-  const lines = published.flatMap(({ inside, address }) => {
-    if (port === '') return [`${inside} -> ${address}`];
-    return inside === wanted ? [address] : [];
+  const lines = published.flatMap(({ privatePort, address }) => {
+    if (port === '') return [`${privatePort} -> ${address}`];
+    return privatePort === wanted ? [address] : [];
   });
   if (port !== '' && lines.length === 0) {
     throw new CommandFailure(`Error: No public port '${port}' published for ${container}`);
@@ -38,14 +38,17 @@ function* run({ args: [container = '', port = ''], client, host }: Invocation): 
   return 0;
 }
 
-/** `80` stands for `80/tcp`. @throws CommandFailure */
+/**
+ * The protocol defaults to tcp: `80` means `80/tcp`.
+ * @throws CommandFailure
+ */
 function readPort(text: string): string {
   const [number = '', ...rest] = text.split('/');
   const isNumber = /^[0-9]+$/.test(number);
   if (!isNumber || BigInt(number) >= 2n ** 16n) {
-    const why = isNumber ? 'value out of range' : 'invalid syntax';
+    const reason = isNumber ? 'value out of range' : 'invalid syntax';
     throw new CommandFailure(
-      `Error: invalid port (${number}): strconv.ParseUint: parsing ${quote(number)}: ${why}`,
+      `Error: invalid port (${number}): strconv.ParseUint: parsing ${quote(number)}: ${reason}`,
     );
   }
   return `${number}/${rest.join('/') || 'tcp'}`;

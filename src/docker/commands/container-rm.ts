@@ -34,10 +34,10 @@ export const containerRm: Command = {
 };
 
 function* run({ args, flags, client, host }: Invocation): Fiber<number> {
-  const isOn = (name: string): string | undefined => (flags.on(name) ? '1' : undefined);
-  const query = { force: isOn('force'), link: isOn('link'), v: isOn('volumes') };
-  // By force, what is not there is as it should be.
-  const forgive = (failure: unknown): boolean => flags.on('force') && failure instanceof Absent;
+  const queryFlag = (name: string): string | undefined => (flags.on(name) ? '1' : undefined);
+  const query = { force: queryFlag('force'), link: queryFlag('link'), v: queryFlag('volumes') };
+  // With `--force`, a missing container is not an error.
+  const isWarning = (failure: unknown): boolean => flags.on('force') && failure instanceof Absent;
   return yield* forAllAtOnce(
     args,
     host,
@@ -46,6 +46,6 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
       if (name === '') throw new CommandFailure('container name cannot be empty');
       yield* send(client, { method: 'DELETE', path: objectPath('container', name), query });
     },
-    forgive,
+    isWarning,
   );
 }

@@ -1,4 +1,4 @@
-// docker stop, docker restart, and the same of docker container
+// docker stop, docker restart, docker container stop, docker container restart
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { type Query, send } from '../client.ts';
@@ -32,7 +32,7 @@ export const containerStop: Command = {
   *run(invocation) {
     const query = queryOf(invocation);
     return yield* forAllAtOnce(invocation.args, invocation.host, (container) =>
-      order(invocation, container, 'stop', query),
+      sendAction(invocation, container, 'stop', query),
     );
   },
 };
@@ -47,12 +47,12 @@ export const containerRestart: Command = {
   *run(invocation) {
     const query = queryOf(invocation);
     return yield* forEach(invocation.args, invocation.host, (container) =>
-      order(invocation, container, 'restart', query),
+      sendAction(invocation, container, 'restart', query),
     );
   },
 };
 
-/** @throws CommandFailure for a time by both of its names */
+/** @throws CommandFailure if both `--timeout` and `--time` are given */
 function queryOf({ flags }: Invocation): Query {
   const given = ['timeout', 'time'].filter((name) => flags.changed(name));
   if (given.length > 1) {
@@ -65,11 +65,11 @@ function queryOf({ flags }: Invocation): Query {
   };
 }
 
-function* order(
+function* sendAction(
   { client }: Invocation,
   container: string,
-  act: 'stop' | 'restart',
+  action: 'stop' | 'restart',
   query: Query,
 ): Fiber<void> {
-  yield* send(client, { method: 'POST', path: `${objectPath('container', container)}/${act}`, query });
+  yield* send(client, { method: 'POST', path: `${objectPath('container', container)}/${action}`, query });
 }

@@ -15,7 +15,7 @@ export const containerWait: Command = {
   run,
 };
 
-/** One after the other: a code is printed as soon as it and all before it are known. */
+/** Waits for the containers in order, so exit codes are printed in argument order. */
 function* run({ args, client, host }: Invocation): Fiber<number> {
   const failures = yield* failuresOf(args, function* (container) {
     const path = `${objectPath('container', container)}/wait`;

@@ -1,4 +1,4 @@
-// docker container, and what of it docker has itself
+// docker container, and its top-level shortcuts
 
 import { absentInContainer, ofContainersAbsent } from '../absent.ts';
 import type { Command } from '../command.ts';
@@ -22,7 +22,7 @@ const shared: readonly Command[] = [
   ...ofContainersAbsent,
 ];
 
-/** `docker kill`, `docker logs` ...; `docker rm` has no other name there. */
+/** The top-level shortcuts: `docker kill`, `docker logs` and so on. `docker rm` has no aliases. */
 export const containerCommands: readonly Command[] = [...shared, { ...containerRm, aliases: [] }];
 
 const containerPrune = pruneCommand(

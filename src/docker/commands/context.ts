@@ -31,7 +31,7 @@ const endpointFlags = [
   { name: 'docker', kind: stringToString, usage: 'set the docker endpoint', initial: '[]' },
 ];
 
-/** What the flag `docker` means, for help. */
+/** The long help, which documents the `--docker` flag. */
 function longHelp(verb: string, short: string): string {
   return `${short}
 
@@ -88,7 +88,7 @@ function checkName(name: string): void {
   );
 }
 
-/** @throws CommandFailure for one that is not there */
+/** @throws CommandFailure for an unknown context */
 function recordOf(name: string, host: DockerHost): ContextRecord {
   if (name === defaultContext) {
     return { description: defaultDescription, host: host.env.get('DOCKER_HOST') || defaultAddress };
@@ -258,14 +258,14 @@ function runInspect({ args, flags, host, context }: Invocation): ReturnType<type
       yield* [];
       const record = recordOf(name, host);
       const isDefault = name === defaultContext;
-      const place = (kind: string): string =>
+      const storagePath = (kind: string): string =>
         isDefault ? '<IN MEMORY>' : `${configFolder(host.env)}/contexts/${kind}/${sha256(name)}`;
       const value = typed(contextListing, {
         Name: name,
         Metadata: isDefault || record.description === '' ? {} : { Description: record.description },
         Endpoints: { docker: { Host: record.host, SkipTLSVerify: false } },
         TLSMaterial: {},
-        Storage: { MetadataPath: place('meta'), TLSPath: place('tls') },
+        Storage: { MetadataPath: storagePath('meta'), TLSPath: storagePath('tls') },
       });
       return { value, raw: undefined };
     },

@@ -32,7 +32,7 @@ export const systemDf: Command = {
   run,
 };
 
-/** What the things of one kind take. */
+/** Disk usage of one object type, with sizes in bytes. */
 interface Row {
   readonly type: string;
   readonly total: number;
@@ -69,20 +69,20 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
   const usage = yield* fetchJson<DiskUsage>(client, '/system/df');
   const text = flags.text('format') || 'table';
   if (!flags.on('verbose')) host.out(printRows(listing, { text, quiet: false }, rowsOf(usage)));
-  else if (text === 'table') host.out(inTables(usage, host.now()));
-  else host.out(byTemplate(usage, text, host.now()));
+  else if (text === 'table') host.out(renderTables(usage, host.now()));
+  else host.out(renderTemplate(usage, text, host.now()));
   return 0;
 }
 
 function rowsOf({ LayersSize, Images, Containers, Volumes }: DiskUsage): readonly Row[] {
   const images = Images ?? [];
-  const containers: readonly Sized[] = Containers ?? [];
+  const containers: readonly SizedContainer[] = Containers ?? [];
   const volumes = (Volumes ?? []).map(({ UsageData }) => UsageData ?? { RefCount: 0, Size: -1 });
   const inUse = images.filter(({ Containers: users }) => users !== 0);
   const idle = containers.filter(({ State }) => !['running', 'paused', 'restarting'].includes(State));
   const free = volumes.filter(({ RefCount }) => RefCount === 0);
-  const own = ({ SizeRw = 0 }: Sized): number => SizeRw;
-  const known = ({ Size }: VolumeUsage): number => Math.max(Number(Size), 0);
+  const writableSize = ({ SizeRw = 0 }: SizedContainer): number => SizeRw;
+  const volumeSize = ({ Size }: VolumeUsage): number => Math.max(Number(Size), 0);
   return [
     {
       type: 'Images',
@@ -95,15 +95,15 @@ function rowsOf({ LayersSize, Images, Containers, Volumes }: DiskUsage): readonl
       type: 'Containers',
       total: containers.length,
       active: containers.length - idle.length,
-      size: sum(containers, own),
-      unused: sum(idle, own),
+      size: sum(containers, writableSize),
+      unused: sum(idle, writableSize),
     },
     {
       type: 'Local Volumes',
       total: volumes.length,
       active: volumes.length - free.length,
-      size: sum(volumes, known),
-      unused: sum(free, known),
+      size: sum(volumes, volumeSize),
+      unused: sum(free, volumeSize),
     },
     { type: 'Build Cache', total: 0, active: 0, size: 0, unused: 0 },
   ];
@@ -111,7 +111,7 @@ function rowsOf({ LayersSize, Images, Containers, Volumes }: DiskUsage): readonl
 
 type VolumeUsage = NonNullable<Volume['UsageData']>;
 
-interface Sized extends ContainerSummary {
+interface SizedContainer extends ContainerSummary {
   readonly SizeRw?: number;
 }
 
@@ -136,7 +136,7 @@ const containerTable =
   'table {{.ID}}\t{{.Image}}\t{{.Command}}\t{{.LocalVolumes}}\t{{.Size}}\t{{.RunningFor}}\t{{.Status}}\t{{.Names}}';
 const volumeTable = 'table {{.Name}}\t{{.Links}}\t{{.Size}}';
 
-/** Builds leave nothing here: their table is a head alone. */
+/** The build cache is always empty, so its table has only a header. */
 const buildListing: Listing<never> = {
   type: '*formatter.buildCacheContext',
   fields: [
@@ -154,7 +154,7 @@ const buildListing: Listing<never> = {
 const buildTable =
   'table {{.ID}}\t{{.CacheType}}\t{{.Size}}\t{{.CreatedSince}}\t{{.LastUsedSince}}\t{{.UsageCount}}\t{{.Shared}}';
 
-function inTables({ Images, Containers, Volumes }: DiskUsage, now: number): string {
+function renderTables({ Images, Containers, Volumes }: DiskUsage, now: number): string {
   const images = (Images ?? []).map((image) => imageRow(image, false, now));
   const containers = (Containers ?? []).map((container): ContainerRow => ({ container, whole: false, now }));
   const print = <T>(rows: readonly T[], of: Listing<T>, text: string): string =>
@@ -196,8 +196,8 @@ driver: {{.Driver}}
 {{end -}}
 {{range .BuildCache}}{{end -}}`;
 
-/** One template shows all: `{{range .Volumes}}`. */
-function byTemplate({ Images, Containers, Volumes }: DiskUsage, format: string, now: number): string {
+/** Renders the verbose report through one template, such as `{{range .Volumes}}`. */
+function renderTemplate({ Images, Containers, Volumes }: DiskUsage, format: string, now: number): string {
   const isTable = format.startsWith('table');
   const source = isTable ? format.slice('table'.length) : format === 'json' ? '{{json .}}' : format;
   const text = source.trim().replaceAll('\\t', '\t').replaceAll('\\n', '\n');

@@ -51,7 +51,10 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
   return 0;
 }
 
-/** Undefined for the form that docker prints of itself. @throws CommandFailure, also for fields that no event has */
+/**
+ * Undefined for the default format.
+ * @throws CommandFailure for an invalid template, including one that uses an unknown field
+ */
 function readTemplate(format: string): Template | undefined {
   if (format === '') return undefined;
   try {
@@ -76,9 +79,9 @@ function show(template: Template, line: string): string {
 /** `2026-11-23T08:57:22.525000000Z service create <id> (name=web)` */
 function eventLine(line: string): string {
   const { Type, Action, Actor, time = 0, timeNano } = parseAnswer<Event>(line);
-  // Engines of a lab know microseconds.
-  const moment = timeNano ? Number(BigInt(timeNano) / 1_000n) : Number(time) * 1_000_000;
+  // Simulated engines have microsecond resolution.
+  const micros = timeNano ? Number(BigInt(timeNano) / 1_000n) : Number(time) * 1_000_000;
   const attributes = entriesOf(Actor.Attributes).map(([key, value]) => `${key}=${value}`);
   const details = attributes.length === 0 ? '' : ` (${attributes.join(', ')})`;
-  return `${formatInstantPadded(moment)} ${Type} ${Action} ${Actor.ID}${details}`;
+  return `${formatInstantPadded(micros)} ${Type} ${Action} ${Actor.ID}${details}`;
 }

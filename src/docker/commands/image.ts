@@ -1,4 +1,4 @@
-// docker image, and what of it docker has itself
+// docker image, and its top-level shortcuts
 
 import type { ImageDeleteResponse } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
@@ -36,7 +36,7 @@ const imageRm: Command = {
   run: remove,
 };
 
-/** All are tried. By force, what is not there is only told. */
+/** Tries every image. With `--force`, a missing image is reported but does not fail the command. */
 function* remove({ args, flags, client, host }: Invocation): Fiber<number> {
   const force = flags.on('force');
   const query = { force: force ? '1' : undefined, noprune: flags.on('no-prune') ? '1' : undefined };
@@ -151,7 +151,7 @@ export const image: Command = {
   ],
 };
 
-/** `docker tag`, `docker rmi` and what is absent of both. */
+/** The top-level shortcuts: `docker tag`, `docker rmi` and the unsupported image commands. */
 export const imageCommands: readonly Command[] = [
   imageTag,
   { ...imageRm, name: 'rmi', aliases: [] },

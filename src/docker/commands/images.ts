@@ -119,25 +119,31 @@ function* run({ args: [reference], flags, client, host }: Invocation): Fiber<num
 
 type Name = Pick<ImageRow, 'repository' | 'tag' | 'digest'>;
 
-/** A row for each tag of an image, then one for each repository that knows it by its digest alone. */
+/** One row per tag of an image, then rows for repositories that reference it only by digest. */
 function namesOf({ RepoTags, RepoDigests }: ImageSummary, digests: boolean, withDigests: boolean): Name[] {
   const tags = group(RepoTags, ({ tag }) => tag);
-  const known = group(RepoDigests, ({ digest }) => digest);
+  const digestsByRepository = group(RepoDigests, ({ digest }) => digest);
   const names: Name[] = [];
-  for (const [repository, ownTags] of tags) {
-    const own = withDigests ? (known.get(repository) ?? []) : [];
-    known.delete(repository);
-    for (const tag of ownTags) {
-      names.push(...(own.length === 0 ? [none] : own).map((digest) => ({ repository, tag, digest })));
+  for (const [repository, repositoryTags] of tags) {
+    const repositoryDigests = withDigests ? (digestsByRepository.get(repository) ?? []) : [];
+    digestsByRepository.delete(repository);
+    for (const tag of repositoryTags) {
+      names.push(
+        ...(repositoryDigests.length === 0 ? [none] : repositoryDigests).map((digest) => ({
+          repository,
+          tag,
+          digest,
+        })),
+      );
     }
   }
-  for (const [repository, own] of known) {
-    names.push(...(digests ? own : ['']).map((digest) => ({ repository, tag: none, digest })));
+  for (const [repository, repositoryDigests] of digestsByRepository) {
+    names.push(...(digests ? repositoryDigests : ['']).map((digest) => ({ repository, tag: none, digest })));
   }
   return names.length === 0 ? [{ repository: none, tag: none, digest: none }] : names;
 }
 
-/** What references say, by their familiar names. */
+/** Groups the tags or digests of references by familiar repository name. */
 function group(
   references: readonly string[],
   part: (image: ImageReference) => string | undefined,

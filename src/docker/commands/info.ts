@@ -67,7 +67,7 @@ Server:
   throw new CommandFailure(failure);
 }
 
-/** What the engine says, or why it says nothing. */
+/** The engine's info, or the error message if the request fails. */
 function* fetchInfo(client: Client): Fiber<{ readonly found: Info | undefined; readonly failure: string }> {
   try {
     return { found: yield* fetchJson<Info>(client, '/info'), failure: '' };
@@ -76,7 +76,7 @@ function* fetchInfo(client: Client): Fiber<{ readonly found: Info | undefined; r
   }
 }
 
-/** A template that looks at the client alone is shown without asking anybody. */
+/** A template that uses only client fields is rendered without contacting the engine. */
 function needsEngine(format: string, ClientInfo: object): boolean {
   if (!/\.[a-zA-Z]/.test(format)) return true;
   try {
@@ -103,9 +103,9 @@ function show(format: string, value: GoValue, host: DockerHost): void {
   }
 }
 
-/** @param user who is logged in to the engine's registry; empty for nobody */
+/** @param user the user logged in to the engine's registry; empty if none */
 function serverLines(found: Info, debug: boolean, user: string): string[] {
-  const filled = (title: string, value: string | undefined): string[] =>
+  const optionalLine = (title: string, value: string | undefined): string[] =>
     value ? [` ${title}: ${value}`] : [];
   return [
     ` Containers: ${found.Containers}`,
@@ -113,52 +113,52 @@ function serverLines(found: Info, debug: boolean, user: string): string[] {
     `  Paused: ${found.ContainersPaused}`,
     `  Stopped: ${found.ContainersStopped}`,
     ` Images: ${found.Images}`,
-    ...filled('Server Version', found.ServerVersion),
-    ...filled('Storage Driver', found.Driver),
+    ...optionalLine('Server Version', found.ServerVersion),
+    ...optionalLine('Storage Driver', found.Driver),
     ...(found.DriverStatus ?? []).map(([key, value]) => `  ${key}: ${value}`),
-    ...filled('Logging Driver', found.LoggingDriver),
-    ...filled('Cgroup Driver', found.CgroupDriver),
-    ...filled('Cgroup Version', found.CgroupVersion),
+    ...optionalLine('Logging Driver', found.LoggingDriver),
+    ...optionalLine('Cgroup Driver', found.CgroupDriver),
+    ...optionalLine('Cgroup Version', found.CgroupVersion),
     ' Plugins:',
-    `  Volume: ${words(found.Plugins.Volume)}`,
-    `  Network: ${words(found.Plugins.Network)}`,
+    `  Volume: ${joinNames(found.Plugins.Volume)}`,
+    `  Network: ${joinNames(found.Plugins.Network)}`,
     ...((found.Plugins.Authorization ?? []).length > 0
-      ? [`  Authorization: ${words(found.Plugins.Authorization)}`]
+      ? [`  Authorization: ${joinNames(found.Plugins.Authorization)}`]
       : []),
-    `  Log: ${words(found.Plugins.Log)}`,
-    ...listed(' CDI spec directories:', found.CDISpecDirs),
+    `  Log: ${joinNames(found.Plugins.Log)}`,
+    ...section(' CDI spec directories:', found.CDISpecDirs),
     ` Swarm: ${found.Swarm.LocalNodeState}`,
     ...swarmLines(found.Swarm),
     ...runtimeLines(found),
     ...(found.OSType === 'linux' ? linuxLines(found) : []),
     ...(found.OSType === 'windows' ? [` Default Isolation: ${found.Isolation}`] : []),
-    ...filled('Kernel Version', found.KernelVersion),
-    ...filled('Operating System', found.OperatingSystem),
-    ...filled('OSType', found.OSType),
-    ...filled('Architecture', found.Architecture),
+    ...optionalLine('Kernel Version', found.KernelVersion),
+    ...optionalLine('Operating System', found.OperatingSystem),
+    ...optionalLine('OSType', found.OSType),
+    ...optionalLine('Architecture', found.Architecture),
     ` CPUs: ${found.NCPU}`,
     ` Total Memory: ${binarySize(Number(found.MemTotal))}`,
-    ...filled('Name', found.Name),
-    ...filled('ID', found.ID),
+    ...optionalLine('Name', found.Name),
+    ...optionalLine('ID', found.ID),
     ` Docker Root Dir: ${found.DockerRootDir}`,
     ` Debug Mode: ${found.Debug}`,
     ...(found.Debug || debug ? debugLines(found) : []),
-    ...filled('HTTP Proxy', found.HttpProxy),
-    ...filled('HTTPS Proxy', found.HttpsProxy),
-    ...filled('No Proxy', found.NoProxy),
-    ...filled('Username', user),
-    ...listed(' Labels:', found.Labels),
+    ...optionalLine('HTTP Proxy', found.HttpProxy),
+    ...optionalLine('HTTPS Proxy', found.HttpsProxy),
+    ...optionalLine('No Proxy', found.NoProxy),
+    ...optionalLine('Username', user),
+    ...section(' Labels:', found.Labels),
     ` Experimental: ${found.ExperimentalBuild}`,
     ...registryLines(found),
     ` Live Restore Enabled: ${found.LiveRestoreEnabled}`,
   ];
 }
 
-function words(names: readonly string[] | null): string {
+function joinNames(names: readonly string[] | null): string {
   return (names ?? []).join(' ');
 }
 
-function listed(title: string, lines: readonly string[] | null): string[] {
+function section(title: string, lines: readonly string[] | null): string[] {
   return lines === null || lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
 }
 
@@ -203,7 +203,7 @@ function registryLines({ RegistryConfig: registries }: Info): string[] {
   const titled = indexes.length > 0 || ranges.length > 0;
   return [
     ...(titled ? [' Insecure Registries:', ...all.map((registry) => `  ${registry}`)] : []),
-    ...listed(' Registry Mirrors:', registries.Mirrors),
+    ...section(' Registry Mirrors:', registries.Mirrors),
   ];
 }
 

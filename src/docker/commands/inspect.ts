@@ -37,21 +37,21 @@ export const inspect: Command = {
   run,
 };
 
-/** One of the kinds of objects that a name may be of. */
-interface Kind {
+/** An object type that a reference may resolve to. */
+interface ObjectKind {
   readonly name: string;
   readonly path: (reference: string) => string;
   readonly query?: Query;
-  /** Undefined for those whose JSON is shown as it comes. */
+  /** Undefined for types whose JSON is used untyped. */
   readonly schema?: Schema<unknown>;
-  /** Only managers are asked. */
-  readonly ofSwarm?: true;
-  /** The client decodes it and writes it again. */
+  /** Looked up only on managers, unless `--type` selects it. */
+  readonly managerOnly?: true;
+  /** The client decodes and re-encodes the response. */
   readonly typed?: true;
 }
 
-/** In the order in which docker looks. */
-const kinds: readonly Kind[] = [
+/** In docker's lookup order. */
+const kinds: readonly ObjectKind[] = [
   { name: 'container', path: (reference) => `/containers/${reference}/json`, schema: container },
   { name: 'image', path: (reference) => `/images/${reference}/json` },
   { name: 'network', path: (reference) => `/networks/${reference}`, schema: network },
@@ -61,28 +61,28 @@ const kinds: readonly Kind[] = [
     path: (reference) => `/services/${reference}`,
     query: { insertDefaults: 'true' },
     schema: service,
-    ofSwarm: true,
+    managerOnly: true,
   },
-  { name: 'task', path: (reference) => `/tasks/${reference}`, schema: task, ofSwarm: true },
-  { name: 'node', path: (reference) => `/nodes/${reference}`, schema: node, ofSwarm: true },
+  { name: 'task', path: (reference) => `/tasks/${reference}`, schema: task, managerOnly: true },
+  { name: 'node', path: (reference) => `/nodes/${reference}`, schema: node, managerOnly: true },
   { name: 'plugin', path: (reference) => `/plugins/${reference}/json` },
-  { name: 'secret', path: (reference) => `/secrets/${reference}`, schema: secret, ofSwarm: true },
-  { name: 'config', path: (reference) => `/configs/${reference}`, schema: config, ofSwarm: true },
+  { name: 'secret', path: (reference) => `/secrets/${reference}`, schema: secret, managerOnly: true },
+  { name: 'config', path: (reference) => `/configs/${reference}`, schema: config, managerOnly: true },
 ];
 
 function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   const type = flags.text('type');
   if (flags.changed('type') && !kinds.some(({ name }) => name === type)) {
     const names = kinds.map(({ name }) => JSON.stringify(name)).sort((a, b) => (a < b ? -1 : 1));
-    const why = type === '' ? 'type is empty' : `unknown type: ${JSON.stringify(type)}`;
-    throw new CommandFailure(`${why}: must be one of ${names.join(', ')}`);
+    const reason = type === '' ? 'type is empty' : `unknown type: ${JSON.stringify(type)}`;
+    throw new CommandFailure(`${reason}: must be one of ${names.join(', ')}`);
   }
-  const asked = type === '' ? kinds : kinds.filter(({ name }) => name === type);
+  const candidates = type === '' ? kinds : kinds.filter(({ name }) => name === type);
   const size = flags.on('size') ? '1' : undefined;
   function* find(reference: string): Fiber<Inspected> {
     let isManager: boolean | undefined;
-    for (const kind of asked) {
-      if (kind.ofSwarm && type === '') {
+    for (const kind of candidates) {
+      if (kind.managerOnly && type === '') {
         isManager ??= yield* controlsSwarm(client);
         if (!isManager) continue;
       }
@@ -99,16 +99,16 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   return yield* inspectAll(args, flags.text('format'), host, find, badTemplate);
 }
 
-/** @param alone no other kind will be looked for */
+/** @param isOnlyKind no other type will be tried, so a 404 is an error */
 function* fetchKind(
   client: Client,
-  { path, schema }: Kind,
+  { path, schema }: ObjectKind,
   reference: string,
   query: Query | undefined,
-  alone: boolean,
+  isOnlyKind: boolean,
 ): Fiber<Inspected | undefined> {
-  const answer = fetchText(client, path(reference), query);
-  const raw = alone ? yield* answer : yield* attemptFiber(Absent, answer);
+  const request = fetchText(client, path(reference), query);
+  const raw = isOnlyKind ? yield* request : yield* attemptFiber(Absent, request);
   if (raw === undefined) return undefined;
   const json = parseAnswer<unknown>(raw);
   return { value: schema === undefined ? fromJson(json) : typed(schema, json), raw };

@@ -57,7 +57,7 @@ export const logout: Command = {
   }),
 };
 
-/** What the credentials of a registry are kept under. */
+/** The key under which a registry's credentials are stored. */
 function registryOf(server = ''): string {
   return ['', 'docker.io', hub].includes(server) ? hub : hostnameOf(server);
 }
@@ -98,14 +98,14 @@ function* runLogin(invocation: Invocation): Fiber<number> {
   };
   const { Status: status } = yield* postJson<AuthResponse>(client, '/auth', request);
   host.config.credentials.set(registry, credential);
-  // What is there already is not written again.
-  const isKept = credential.username === stored?.username && credential.password === stored?.password;
-  if (!isKept) warnOfStorage(host);
+  // Unchanged credentials are not saved again, so docker prints no warning.
+  const isUnchanged = credential.username === stored?.username && credential.password === stored?.password;
+  if (!isUnchanged) warnUnencryptedStorage(host);
   if (status !== '') host.out(`${status}\n`);
   return 0;
 }
 
-/** @throws CommandFailure when something would have to be asked for, which takes a terminal */
+/** @throws CommandFailure if the username or password is missing, because prompting needs a terminal */
 function readCredential({ flags, host }: Invocation): Credential {
   const username = flags.text('username');
   const password = flags.on('password-stdin') ? host.stdin().replace(/\r?\n$/, '') : flags.text('password');
@@ -113,7 +113,7 @@ function readCredential({ flags, host }: Invocation): Credential {
   throw new CommandFailure('Error: Cannot perform an interactive login from a non TTY device');
 }
 
-function warnOfStorage({ err, env }: DockerHost): void {
+function warnUnencryptedStorage({ err, env }: DockerHost): void {
   err(`
 WARNING! Your credentials are stored unencrypted in '${configFolder(env)}/config.json'.
 Configure a credential helper to remove this warning. See

@@ -32,13 +32,13 @@ export const networkRm: Command = {
 const ingressWarning =
   'WARNING! Before removing the routing-mesh network, make sure all the nodes in your swarm run the same docker engine version. Otherwise, removal may not be effective and functionality of newly create ingress networks will be impaired.';
 
-/** Failures are printed one by one; the command ends with a text of its own. */
+/** Prints each failure as it occurs, then fails with `exit status 1`. */
 function* remove({ args, flags, client, host }: Invocation): Fiber<number> {
   let failed = false;
   for (const reference of args) {
-    // What cannot be found is left to its removal to complain about.
-    const special = yield* attemptFiber(CommandFailure, isIngress(client, reference));
-    if (special && !(yield* confirm(ingressWarning, host))) continue;
+    // Ignore a failed lookup: the DELETE request reports the error.
+    const ingress = yield* attemptFiber(CommandFailure, isIngress(client, reference));
+    if (ingress && !(yield* confirm(ingressWarning, host))) continue;
     try {
       yield* send(client, { method: 'DELETE', path: objectPath('network', reference) });
       host.out(`${reference}\n`);
@@ -66,7 +66,7 @@ export const networkPrune: Command = {
   run: prune,
 };
 
-/** Networks take no room, so that nothing is said of it. */
+/** Networks use no disk space, so no reclaimed total is printed. */
 function* prune({ flags, client, host }: Invocation): Fiber<number> {
   const warning = 'WARNING! This will remove all custom networks not used by at least one container.';
   if (!flags.on('force') && !(yield* confirm(warning, host))) return 0;

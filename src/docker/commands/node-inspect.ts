@@ -27,16 +27,16 @@ export const nodeInspect: Command = {
 };
 
 function* run({ args, flags, client, host }: Invocation): Fiber<number> {
-  function* inspected(reference: string): Fiber<string> {
+  function* fetchNode(reference: string): Fiber<string> {
     return yield* fetchText(client, objectPath('node', yield* nodeReference(client, reference)));
   }
   if (flags.on('pretty') || flags.text('format') === 'pretty') {
     return yield* prettyAll(args, host, function* (reference) {
-      return prettyNode(parseAnswer<Node>(yield* inspected(reference)));
+      return prettyNode(parseAnswer<Node>(yield* fetchNode(reference)));
     });
   }
   return yield* inspectAll(args, flags.text('format'), host, function* (reference) {
-    const text = yield* inspected(reference);
+    const text = yield* fetchNode(reference);
     return { value: typed(nodeType, parseAnswer(text)), raw: undefined };
   });
 }
@@ -79,7 +79,7 @@ function labelLines(title: string, labels: Readonly<Record<string, string>>): st
   return [title, ...sorted.map(([key, value]) => ` - ${key}${value === '' ? '' : `=${value}`}`)];
 }
 
-/** Plugins by their kind. */
+/** Plugins grouped by type. */
 function pluginLines(plugins: NonNullable<Node['Description']['Engine']['Plugins']>): string[] {
   const byType = new Map<string, string[]>();
   for (const { Type = '', Name = '' } of plugins) {

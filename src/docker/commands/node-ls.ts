@@ -20,7 +20,7 @@ export const nodeLs: Command = {
   run,
 };
 
-/** A node, and what the engine that was asked knows of itself. */
+/** A node, and the `/info` of the connected engine. */
 interface Row {
   readonly node: Node;
   readonly info: Info | undefined;
@@ -65,7 +65,7 @@ function isSelf({ node, info }: Row): boolean {
   return node.ID === info?.Swarm.NodeID;
 }
 
-/** The words of the column (R-R218). */
+/** The MANAGER STATUS column (R-R218). */
 export function managerStatus({ node: { ManagerStatus: status } }: Pick<Row, 'node'>): string {
   if (status === undefined) return '';
   return status.Leader ? 'Leader' : capitalise(status.Reachability ?? '');
@@ -73,12 +73,12 @@ export function managerStatus({ node: { ManagerStatus: status } }: Pick<Row, 'no
 
 function tlsStatus({ node, info }: Row): string {
   const cluster = info?.Swarm.Cluster?.TLSInfo ?? {};
-  const own = node.Description.TLSInfo;
-  if (isEmpty(cluster) || isEmpty(own)) return 'Unknown';
+  const nodeTls = node.Description.TLSInfo;
+  if (isEmpty(cluster) || isEmpty(nodeTls)) return 'Unknown';
   const same =
-    cluster.TrustRoot === own.TrustRoot &&
-    cluster.CertIssuerSubject === own.CertIssuerSubject &&
-    cluster.CertIssuerPublicKey === own.CertIssuerPublicKey;
+    cluster.TrustRoot === nodeTls.TrustRoot &&
+    cluster.CertIssuerSubject === nodeTls.CertIssuerSubject &&
+    cluster.CertIssuerPublicKey === nodeTls.CertIssuerPublicKey;
   return same ? 'Ready' : 'Needs Rotation';
 }
 

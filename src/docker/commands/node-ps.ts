@@ -22,7 +22,7 @@ export const nodePs: Command = {
 function* run(invocation: Invocation): Fiber<number> {
   const { args, flags, client } = invocation;
   const tasks: Task[] = [];
-  // One filter for all nodes: each request names all nodes so far, and their tasks come again (D-E9).
+  // The filter accumulates: each request names all nodes so far, so their tasks are listed again (D-E9).
   const filters = readFilters(flags.list('filter'));
   const failures = yield* failuresOf(args.length === 0 ? ['self'] : args, function* (reference) {
     const path = objectPath('node', yield* nodeReference(client, reference));

@@ -59,7 +59,10 @@ function* update({ args, flags, client, host }: Invocation): Fiber<number> {
   return 0;
 }
 
-/** Labels are added before others are removed. @throws CommandFailure for one that is to be removed and is not there */
+/**
+ * Adds labels first, then removes labels.
+ * @throws CommandFailure if a label to remove does not exist
+ */
 function changedLabels({ Labels: before }: NodeSpec, flags: Flags): NodeSpec['Labels'] {
   const labels = new Map(Object.entries(before ?? {}));
   for (const [key, value] of pairsOf(flags.list('label-add'))) labels.set(key, value);
@@ -72,13 +75,13 @@ function changedLabels({ Labels: before }: NodeSpec, flags: Flags): NodeSpec['La
 function* setRole(
   { args, client, host }: Invocation,
   role: 'worker' | 'manager',
-  done: (reference: string) => string,
+  successMessage: (reference: string) => string,
 ): Fiber<number> {
   const change = ({ ID, Spec: spec }: Node): NodeSpec | undefined => {
     if (spec.Role !== role) return { ...spec, Role: role };
     host.out(`Node ${ID} is already a ${role}.\n`);
     return undefined;
   };
-  yield* updateNodes(client, args, change, (reference) => host.out(`${done(reference)}\n`));
+  yield* updateNodes(client, args, change, (reference) => host.out(`${successMessage(reference)}\n`));
   return 0;
 }

@@ -69,7 +69,7 @@ export interface ContainerRow {
   readonly now: number;
 }
 
-/** Sizes are told of containers when they were asked for. */
+/** The engine includes sizes only on request. */
 interface Container extends ContainerSummary {
   readonly SizeRw?: number;
   readonly SizeRootFs?: number;
@@ -142,16 +142,19 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
   return 0;
 }
 
-/** A template is tried before the engine is asked. @throws CommandFailure */
+/**
+ * Validates the template before the engine is contacted.
+ * @throws CommandFailure
+ */
 function readFormat(flags: Flags, host: DockerHost): Format {
   const given = flags.text('format');
-  if (given !== '') tryFormat(containerListing, given, { container: nothing, whole: false, now: 0 });
+  if (given !== '') tryFormat(containerListing, given, { container: emptyContainer, whole: false, now: 0 });
   if (given === '' || !flags.on('quiet')) return listFormat(flags, host, 'psFormat');
   host.err('WARNING: Ignoring custom format, because both --format and --quiet are set.\n');
   return { text: given === 'raw' ? 'raw' : 'table', quiet: true };
 }
 
-const nothing: Container = {
+const emptyContainer: Container = {
   Id: '',
   Names: [],
   Image: '',
@@ -167,7 +170,7 @@ const nothing: Container = {
   Mounts: [],
 };
 
-/** The first name of its own; names with another container's in them are those of links. */
+/** The container's own name, or all names with `--no-trunc`. Names that contain a slash belong to links. */
 function names({ container, whole }: ContainerRow): string {
   const own = container.Names.map((name) => name.replace(/^\//, ''));
   return whole ? own.join(',') : (own.find((name) => !name.includes('/')) ?? '');
@@ -195,7 +198,10 @@ function mounts({ container, whole }: ContainerRow): string {
   }).join(',');
 }
 
-/** Ports in order; those that follow one another are one range, published under other numbers each for itself, at the end. */
+/**
+ * Sorts ports and merges consecutive ones into ranges. Ports published under a different number are listed
+ * individually at the end.
+ */
 function ports(all: readonly ContainerPort[]): string {
   const sorted = [...all].sort(
     (a, b) =>

@@ -63,13 +63,13 @@ function* run({ args: [name = ''], flags, client, host }: Invocation): Fiber<num
   return 0;
 }
 
-/** What is in progress says more on a terminal than elsewhere, where it is left out. */
+/** A pull message. Transfer progress, which docker shows only on a terminal, is omitted. */
 interface Progress extends PullProgress {
   readonly progress?: string;
   readonly progressDetail?: { readonly current?: number; readonly total?: number };
 }
 
-/** @throws CommandFailure for what went wrong */
+/** @throws CommandFailure if the message reports an error */
 function printProgress(message: Progress, out: (text: string) => void): void {
   const { status = '', id, errorDetail, error, progressDetail } = message;
   const failure = errorDetail?.message ?? error;

@@ -38,7 +38,7 @@ export const secret = fileCommand({
   pretty,
 });
 
-/** A driver knows the content of its secrets, so that there is a driver or a file. */
+/** Requires either a driver, which provides the content, or a file. */
 function create(invocation: Invocation): Fiber<number> {
   const { args, flags, host } = invocation;
   const [, path = ''] = args;

@@ -40,7 +40,7 @@ function* run(invocation: Invocation): Fiber<number> {
   });
 }
 
-/** All services or none: the first that is not there ends it. */
+/** Prints nothing if any service is missing. */
 function* inspectPretty({ args, client, host }: Invocation): Fiber<number> {
   let text = '';
   for (const ref of args) {

@@ -42,7 +42,7 @@ export const serviceLogs: Command = {
   run,
 };
 
-/** What is asked for logs. */
+/** The service or task whose logs are requested. */
 interface Source {
   readonly path: string;
   readonly isTerminal: boolean;
@@ -86,7 +86,10 @@ function* printLines(
   }
 }
 
-/** A service of this name, else a task with this identifier. @throws CommandFailure when there is neither */
+/**
+ * Looks for a service first, then for a task with this ID.
+ * @throws CommandFailure if neither exists
+ */
 function* findSource(client: Client, ref: string): Fiber<Source> {
   const service = yield* attemptFiber(Absent, findService(client, ref));
   if (service !== undefined) {
@@ -105,16 +108,16 @@ function* findSource(client: Client, ref: string): Fiber<Source> {
   return { path, isTerminal: Spec.ContainerSpec?.TTY === true, slotDigits: String(Slot).length };
 }
 
-/** Details are asked for whenever lines are to say where they come from. */
+/** Details are always requested without `--raw`, because the line prefix is built from them. */
 function logQuery({ flags, host }: Invocation): Record<string, string | undefined> {
-  const isOn = (on: boolean): string | undefined => (on ? '1' : undefined);
+  const queryFlag = (on: boolean): string | undefined => (on ? '1' : undefined);
   return {
     stdout: '1',
     stderr: '1',
     since: flagTimestamp(flags, 'since', host.now()),
-    timestamps: isOn(flags.on('timestamps')),
-    details: isOn(flags.on('details') || !flags.on('raw')),
-    follow: isOn(flags.on('follow')),
+    timestamps: queryFlag(flags.on('timestamps')),
+    details: queryFlag(flags.on('details') || !flags.on('raw')),
+    follow: queryFlag(flags.on('follow')),
     tail: flags.text('tail'),
   };
 }

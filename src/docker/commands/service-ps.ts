@@ -22,20 +22,23 @@ export const servicePs: Command = {
 function* run(invocation: Invocation): Fiber<number> {
   const { args, flags, client } = invocation;
   const { tasks, missing } = yield* tasksOf(client, args, readFilters(flags.list('filter')));
-  // Unlike those of other lists, identifiers alone are whole (D-E6).
+  // Unlike in other lists, `--quiet` prints full IDs (D-E6).
   yield* printTasks(tasks, invocation, flags.on('no-trunc') || flags.on('quiet'));
   if (missing.length > 0) throw new CommandFailure(missing.join('\n'));
   return 0;
 }
 
-/** The tasks of services, old ones included, and what to say of services that are not there. @throws CommandFailure when none is */
+/**
+ * The tasks of the services, including history, and an error message for each missing service.
+ * @throws CommandFailure if no service is found
+ */
 export function* tasksOf(
   client: Client,
   services: readonly string[],
-  more: Filters = new Map(),
+  extraFilters: Filters = new Map(),
 ): Fiber<{ readonly tasks: readonly Task[]; readonly missing: readonly string[] }> {
   const { ids, missing } = yield* findServices(client, services);
-  const given = yield* withNodeReferences(client, more);
+  const given = yield* withNodeReferences(client, extraFilters);
   const filters = encodeFilters(
     new Map([...given, ['service', new Set([...(given.get('service') ?? []), ...ids])]]),
   );
@@ -43,35 +46,35 @@ export function* tasksOf(
 }
 
 /**
- * Services by whole identifier, whole name, or the beginning of an identifier.
- * @returns what was found, and what to say of what was not
- * @throws CommandFailure when nothing was, and for a beginning that several have
+ * Finds services by full ID, full name or ID prefix.
+ * @returns the IDs found, and an error message for each missing service
+ * @throws CommandFailure if no service is found or a prefix is ambiguous
  */
 function* findServices(
   client: Client,
   refs: readonly string[],
 ): Fiber<{ readonly ids: readonly string[]; readonly missing: readonly string[] }> {
-  const asked = new Set(refs);
+  const uniqueRefs = new Set(refs);
   const find = (key: string): Fiber<readonly Service[]> =>
-    fetchJson(client, '/services', { filters: encodeFilters(new Map([[key, asked]])) });
+    fetchJson(client, '/services', { filters: encodeFilters(new Map([[key, uniqueRefs]])) });
   const byId = yield* find('id');
   const byName = yield* find('name');
   const ids: string[] = [];
   const missing: string[] = [];
   for (const ref of refs) {
-    const whole = byId.find(({ ID }) => ID === ref) ?? byName.find(({ Spec }) => Spec.Name === ref);
-    const begun = whole === undefined ? byId.filter(({ ID }) => ID.startsWith(ref)) : [whole];
-    if (begun.length > 1) {
+    const exact = byId.find(({ ID }) => ID === ref) ?? byName.find(({ Spec }) => Spec.Name === ref);
+    const matches = exact === undefined ? byId.filter(({ ID }) => ID.startsWith(ref)) : [exact];
+    if (matches.length > 1) {
       throw new CommandFailure(`multiple services found with provided prefix: ${ref}`);
     }
-    if (begun.length === 0) missing.push(`no such service: ${ref}`);
-    ids.push(...begun.map(({ ID }) => ID));
+    if (matches.length === 0) missing.push(`no such service: ${ref}`);
+    ids.push(...matches.map(({ ID }) => ID));
   }
   if (ids.length === 0) throw new CommandFailure(missing.join('\n'));
   return { ids, missing };
 }
 
-/** The filters with `node=self` put as the identifier of the engine's node. */
+/** Resolves `node=self` to the node ID of the connected engine. */
 function* withNodeReferences(client: Client, filters: Filters): Fiber<Filters> {
   const nodes = filters.get('node');
   if (nodes === undefined) return filters;

@@ -26,7 +26,7 @@ function* run(invocation: Invocation): Fiber<number> {
   const [ref = ''] = invocation.args;
   const service = yield* findService(client, ref);
   const { ID: id, Version, Spec } = service;
-  // The spec is sent because one must be; the engine goes back to the one before it.
+  // The API requires a spec, but the engine ignores it and restores the previous one.
   const options = { auth: undefined, query: false, rollback: 'previous' };
   const warnings = yield* updateService(client, { id, version: Version.Index ?? 0 }, specForm(Spec), options);
   return yield* concludeChange(invocation, ref, warnings);

@@ -27,29 +27,31 @@ export const serviceScale: Command = {
 
 const replicasLimit = 2n ** 64n;
 
-/** All are scaled first, and then waited for one after the other; one that cannot be scaled keeps no other from it. */
+/** Scales all services first, then waits for each in turn. One failure does not stop the others. */
 function* run({ path, args, flags, client, host, command }: Invocation): Fiber<number> {
-  const wrong = args.find((arg) => !/^[^=]+=./s.test(arg));
-  if (wrong !== undefined) {
+  const invalid = args.find((arg) => !/^[^=]+=./s.test(arg));
+  if (invalid !== undefined) {
     throw new CommandFailure(
-      `invalid scale specifier '${wrong}'.\nSee '${path} --help'.\n\nUsage:  ${path} ${command.usage}\n\n${command.short}`,
+      `invalid scale specifier '${invalid}'.\nSee '${path} --help'.\n\nUsage:  ${path} ${command.usage}\n\n${command.short}`,
     );
   }
   const scaled: string[] = [];
-  const unscaled = yield* failuresOf(args, function* (arg) {
+  const scaleFailures = yield* failuresOf(args, function* (arg) {
     const [ref, replicas] = splitPair(arg);
     yield* explaining(ref, scale(client, ref, replicas, host));
     scaled.push(ref);
   });
-  const unsettled = yield* failuresOf(flags.on('detach') ? [] : scaled, (ref) =>
+  const waitFailures = yield* failuresOf(flags.on('detach') ? [] : scaled, (ref) =>
     explaining(ref, waitOnService(client, ref, false, host)),
   );
-  return concluded([...unscaled, ...unsettled]);
+  return concluded([...scaleFailures, ...waitFailures]);
 }
 
 function readReplicas(text: string): number {
-  const fail = (why: string): CommandFailure =>
-    new CommandFailure(`invalid replicas value ${text}: strconv.ParseUint: parsing ${quote(text)}: ${why}`);
+  const fail = (reason: string): CommandFailure =>
+    new CommandFailure(
+      `invalid replicas value ${text}: strconv.ParseUint: parsing ${quote(text)}: ${reason}`,
+    );
   if (!/^[0-9]+$/.test(text)) throw fail('invalid syntax');
   if (BigInt(text) >= replicasLimit) throw fail('value out of range');
   return Number(text);
@@ -65,7 +67,7 @@ function* scale(client: Client, ref: string, count: string, host: DockerHost): F
   host.out(`${ref} scaled to ${replicas}\n`);
 }
 
-/** How many times a job is to complete, for a job. */
+/** For a replicated job, sets the total number of completions. */
 function withReplicas({ Replicated, ReplicatedJob }: ServiceMode, replicas: number): ServiceMode {
   if (Replicated !== undefined) return { Replicated: { Replicas: replicas } };
   if (ReplicatedJob !== undefined) return { ReplicatedJob: { ...ReplicatedJob, TotalCompletions: replicas } };

@@ -106,7 +106,7 @@ export const serviceUpdate: Command = {
   run,
 };
 
-/** Flags that go with a rollback. */
+/** The only flags allowed with `--rollback`. */
 const rollbackFlags: readonly string[] = ['rollback', 'detach', 'quiet'];
 
 function* run(invocation: Invocation): Fiber<number> {

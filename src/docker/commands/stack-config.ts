@@ -26,7 +26,7 @@ export const stackConfig: Command = {
 };
 
 function* run({ flags, client, host }: Invocation): Fiber<number> {
-  // Asked for as before every command; what comes of it does not matter, nor whether there is an engine at all (D-E68).
+  // Docker pings before every command. The result is ignored, even if the engine is unreachable (D-E68).
   yield* abilitiesOf(client);
   const files = readComposeFiles(flags.slice('compose-file'), host);
   host.out(printConfig(loadConfig(files, host, flags.on('skip-interpolation'), warner(host))));

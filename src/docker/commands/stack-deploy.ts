@@ -78,18 +78,18 @@ export const stackDeploy: Command = {
   run,
 };
 
-/** Before it, digests are not looked up. */
+/** Older API versions do not resolve image digests. */
 const firstWithDigests = '1.30';
 const firstWithSecrets = '1.25';
-/** Before it, a service has its networks beside its tasks' spec, not in it. */
+/** Older API versions keep networks in the service spec instead of the task spec. */
 const firstWithTaskNetworks = '1.29';
-/** Before it, an engine was told to let no two networks have one name. */
+/** Older API versions need `CheckDuplicate` to reject duplicate network names. */
 const firstWithUniqueNetworks = '1.44';
 
-/** One deployment under way. */
+/** A deployment in progress. */
 interface Deployment {
   readonly stack: string;
-  /** Of the API. */
+  /** The negotiated API version. */
   readonly version: string;
   readonly config: Config;
   readonly client: Client;
@@ -162,7 +162,7 @@ function* checkManager(client: Client): Fiber<void> {
   );
 }
 
-/** What fails here is told and stops nothing. */
+/** Removes services that are no longer in the stack file. Failures are printed and do not stop the deploy. */
 function* prune({ stack, config, client, host }: Deployment): Fiber<void> {
   let services: readonly Service[] = [];
   try {
@@ -171,17 +171,17 @@ function* prune({ stack, config, client, host }: Deployment): Fiber<void> {
     host.err(`Failed to list services: ${failureText(error)}\n`);
   }
   const prefix = `${stack}_`;
-  const gone = services
+  const obsolete = services
     .map(named)
     .filter(({ name }) => !config.services.has(name.startsWith(prefix) ? name.slice(prefix.length) : name));
-  yield* removeAll('service', gone, client, host);
+  yield* removeAll('service', obsolete, client, host);
 }
 
 function* stackServices(client: Client, stack: string): Fiber<readonly Service[]> {
   return yield* fetchJson(client, '/services', { filters: encodeFilters(stackFilters(stack)) });
 }
 
-/** Networks that are there stay as they are. */
+/** Existing networks are left unchanged. */
 function* createNetworks({ stack, version, config, client, host }: Deployment): Fiber<void> {
   const { own, external } = convertNetworks(stack, config);
   for (const name of external) {
@@ -222,7 +222,7 @@ function* storeConfigs(deployment: Deployment): Fiber<void> {
   for (const spec of convertConfigs(stack, config.configs, host)) yield* store('config', spec, deployment);
 }
 
-/** One that is there is updated: its labels may have changed. */
+/** Creates the object, or updates an existing one because its labels may have changed. */
 function* store(
   kind: 'secret' | 'config',
   spec: Annotations,
@@ -247,7 +247,7 @@ function* store(
   yield* explaining(`failed to update ${kind} ${name}`, update);
 }
 
-/** @returns identifiers */
+/** @returns the service IDs */
 function* deployServices(
   deployment: Deployment,
   resolve: string,
@@ -257,7 +257,7 @@ function* deployServices(
   const specs: ServiceSpec[] = [];
   for (const key of config.services.keys()) {
     const spec = yield* explaining(`service ${key}`, specOf(deployment, key));
-    specs.push(isOlder(version, firstWithTaskNetworks) ? withNetworksBeside(spec) : spec);
+    specs.push(isOlder(version, firstWithTaskNetworks) ? withLegacyNetworks(spec) : spec);
   }
   const existing = yield* stackServices(client, stack);
   const ids: string[] = [];
@@ -273,16 +273,16 @@ function* deployServices(
       continue;
     }
     host.out(`Updating service ${name} (id: ${service.ID})\n`);
-    // An image that has not changed keeps what a registry once said of it, or its tasks would be started anew.
+    // An unchanged image keeps its resolved digest, or the service's tasks would be restarted.
     const same = service.Spec.Labels?.[imageLabel] === image;
-    const known = service.Spec.TaskTemplate.ContainerSpec?.Image;
+    const currentImage = service.Spec.TaskTemplate.ContainerSpec?.Image;
     const task = spec.TaskTemplate;
-    const keep = resolve !== 'always' && same && known !== undefined;
+    const keep = resolve !== 'always' && same && currentImage !== undefined;
     const sent = {
       ...spec,
       TaskTemplate: {
         ...task,
-        ContainerSpec: { ...task.ContainerSpec, ...(keep && { Image: known }) },
+        ContainerSpec: { ...task.ContainerSpec, ...(keep && { Image: currentImage }) },
         ForceUpdate: service.Spec.TaskTemplate.ForceUpdate,
       },
     };
@@ -303,27 +303,27 @@ function* specOf({ stack, config, client }: Deployment, key: string): Fiber<Serv
     fileRequests('secret', stack, partsAt(service, 'secrets'), config.secrets),
   );
   const requests = fileRequests('config', stack, partsAt(service, 'configs'), config.configs);
-  // A config that only the runtime reads.
+  // The config of a credential spec is read by the runtime and not mounted as a file.
   const credential = textAt(partAt(service, 'credential_spec') ?? new Map(), 'config');
   const runtime =
     credential === '' ? [] : [{ name: objectName('config', stack, credential, config.configs) }];
   const configs = yield* resolveConfigs(client, [...requests, ...runtime]);
   return convertService(stack, key, config, {
-    secrets: bySortedName(secrets, ({ SecretName }) => SecretName),
-    configs: bySortedName(configs, ({ ConfigName }) => ConfigName),
+    secrets: sortByName(secrets, ({ SecretName }) => SecretName),
+    configs: sortByName(configs, ({ ConfigName }) => ConfigName),
   });
 }
 
-function withNetworksBeside(spec: ServiceSpec): ServiceSpec {
+function withLegacyNetworks(spec: ServiceSpec): ServiceSpec {
   const { Networks, ...task } = spec.TaskTemplate;
   return { ...spec, TaskTemplate: task, Networks };
 }
 
-function bySortedName<T>(references: readonly T[], nameOf: (reference: T) => string): readonly T[] {
+function sortByName<T>(references: readonly T[], nameOf: (reference: T) => string): readonly T[] {
   return [...references].sort((a, b) => compareText(nameOf(a), nameOf(b)));
 }
 
-/** One after the other; what fails is told at the end. */
+/** Waits for each service in turn and reports failures at the end. */
 function* waitOnServices(
   ids: readonly string[],
   quiet: boolean,
@@ -331,7 +331,7 @@ function* waitOnServices(
   host: DockerHost,
 ): Fiber<void> {
   const failures = yield* failuresOf(ids, function* (id) {
-    // Ctrl-C ends the waiting for all.
+    // Ctrl-C also skips the remaining services.
     if (!host.interrupted()) yield* explaining(id, waitOnService(client, id, quiet, host));
   });
   concluded(failures);

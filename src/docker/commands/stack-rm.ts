@@ -54,7 +54,7 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
       continue;
     }
     const removed = [
-      yield* removeAll('service', inOrder(services.map(named)), client, host),
+      yield* removeAll('service', sortByName(services.map(named)), client, host),
       yield* removeAll('secret', secrets.map(named), client, host),
       yield* removeAll('config', configs.map(named), client, host),
       yield* removeAll(
@@ -86,32 +86,35 @@ export function named({
   return { id: ID, name: Spec.Name ?? '' };
 }
 
-function inOrder(objects: readonly Named[]): readonly Named[] {
+function sortByName(objects: readonly Named[]): readonly Named[] {
   return [...objects].sort((a, b) => compareText(a.name, b.name));
 }
 
-/** Goes on after a failure. @returns whether there was none */
+/**
+ * Removes the objects, continuing after failures.
+ * @returns whether all were removed
+ */
 export function* removeAll(
   kind: 'service' | 'secret' | 'config' | 'network',
   objects: readonly Named[],
   client: Client,
   host: DockerHost,
 ): Fiber<boolean> {
-  let all = true;
+  let succeeded = true;
   for (const { id, name } of objects) {
     host.out(`Removing ${kind} ${name}\n`);
     try {
       yield* send(client, { method: 'DELETE', path: `/${kind}s/${id}` });
     } catch (error) {
-      all = false;
+      succeeded = false;
       host.err(`Failed to remove ${kind} ${id}: ${failureText(error)}`);
     }
   }
-  return all;
+  return succeeded;
 }
 
-/** The states in which a task has come to its end. */
-const ended: ReadonlySet<string> = new Set([
+/** Terminal task states. */
+const terminalStates: ReadonlySet<string> = new Set([
   'complete',
   'shutdown',
   'failed',
@@ -120,23 +123,24 @@ const ended: ReadonlySet<string> = new Set([
   'orphaned',
 ]);
 
-/** What a command ends with that Ctrl-C ends: 128 and the number of the signal. */
+/** The exit code after Ctrl-C: 128 + SIGINT. */
 const interruptedCode = 130;
-/** docker asks again at once; that takes as long as an answer does. */
-const pause = millisecond;
+/** Docker polls without a delay, so its interval is about one round trip. */
+const pollInterval = millisecond;
 
 /**
- * Asks again and again, until all tasks have come to their end or are gone. docker 28.2.2 means to do the same, and counts the answers with a
- * task that has ended until there are as many as tasks: it goes too early when some still run, and never when tasks go one by one.
- * @returns what went wrong
+ * Polls until all tasks are terminal or deleted. This deliberately differs from docker 28.2.2, which counts
+ * responses that contain a terminal task until the count equals the number of tasks: it returns too early if
+ * some still run, and never if tasks are deleted one by one.
+ * @returns the failure messages
  */
 function* waitForTasks(name: string, client: Client, host: DockerHost): Fiber<readonly string[]> {
   const filters = encodeFilters(stackFilters(name));
   try {
     for (;;) {
       const tasks = yield* fetchJson<readonly Task[]>(client, '/tasks', { filters });
-      if (tasks.every(({ Status }) => ended.has(Status.State ?? ''))) return [];
-      yield* sleepUntilChange(host, pause);
+      if (tasks.every(({ Status }) => terminalStates.has(Status.State ?? ''))) return [];
+      yield* sleepUntilChange(host, pollInterval);
       if (host.interrupted()) return [];
     }
   } catch (error) {

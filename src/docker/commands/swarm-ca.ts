@@ -67,21 +67,21 @@ export const swarmCa: Command = {
   run,
 };
 
-/** Flags that mean nothing without `--rotate`, in the order in which docker complains. */
+/** Flags that require `--rotate`, in the order in which docker checks them. */
 const rotationFlags = ['ca-cert', 'ca-key', 'cert-expiry', 'external-ca'] as const;
 const pollPeriod = 200 * millisecond;
 
 function* run({ flags, client, host }: Invocation): Fiber<number> {
   const swarm = yield* fetchJson<Swarm>(client, '/swarm');
   if (!flags.on('rotate')) {
-    const alone = rotationFlags.find((name) => flags.changed(name));
-    if (alone !== undefined) {
-      throw new CommandFailure(`\`--${alone}\` flag requires the \`--rotate\` flag to update the CA`);
+    const invalidFlag = rotationFlags.find((name) => flags.changed(name));
+    if (invalidFlag !== undefined) {
+      throw new CommandFailure(`\`--${invalidFlag}\` flag requires the \`--rotate\` flag to update the CA`);
     }
     host.out(trustRootText(swarm));
     return 0;
   }
-  const spec: SwarmSpec = { ...swarm.Spec, CAConfig: rotatedAuthority(swarm.Spec, flags, host) };
+  const spec: SwarmSpec = { ...swarm.Spec, CAConfig: rotatedCaConfig(swarm.Spec, flags, host) };
   yield* updateSwarm(client, swarm.Version.Index, spec);
   if (flags.on('detach')) return 0;
   yield* waitForRotation(client, host, flags.on('quiet') ? () => {} : host.out);
@@ -97,7 +97,7 @@ function trustRootText({ TLSInfo: info }: Swarm): string {
 }
 
 /** @throws CommandFailure */
-function rotatedAuthority(spec: SwarmSpec, flags: Flags, host: DockerHost): SwarmSpec['CAConfig'] {
+function rotatedCaConfig(spec: SwarmSpec, flags: Flags, host: DockerHost): SwarmSpec['CAConfig'] {
   const certificate = flags.changed('ca-cert') ? host.readFile(flags.text('ca-cert')) : '';
   const key = flags.changed('ca-key') ? host.readFile(flags.text('ca-key')) : '';
   if (flags.changed('external-ca') && certificate === '') {
@@ -115,7 +115,7 @@ function rotatedAuthority(spec: SwarmSpec, flags: Flags, host: DockerHost): Swar
   return { ...merged, SigningCACert: certificate || undefined, SigningCAKey: key || undefined };
 }
 
-/** Until every node has a certificate of the new authority, and trusts it alone. */
+/** Polls until every node has a certificate from the new CA and trusts only that CA. */
 function* waitForRotation(client: Client, host: DockerHost, print: (text: string) => void): Fiber<void> {
   print('desired root digest: \n  rotated TLS certificates: \n  rotated CA certificates:  \n');
   let done = false;
@@ -128,7 +128,7 @@ function* waitForRotation(client: Client, host: DockerHost, print: (text: string
     print(`desired root digest: sha256:${sha256(swarm.TLSInfo.TrustRoot ?? '')}\n`);
     done =
       !swarm.RootRotationInProgress &&
-      nodes.every(({ Description: { TLSInfo: info } }) => isOf(info, swarm.TLSInfo));
+      nodes.every(({ Description: { TLSInfo: info } }) => matchesTlsInfo(info, swarm.TLSInfo));
     yield* host.sleep(pollPeriod);
     if (!host.interrupted()) continue;
     if (!done) {
@@ -140,7 +140,7 @@ function* waitForRotation(client: Client, host: DockerHost, print: (text: string
   }
 }
 
-function isOf(info: TlsInfo, desired: TlsInfo): boolean {
+function matchesTlsInfo(info: TlsInfo, desired: TlsInfo): boolean {
   return (
     info.CertIssuerPublicKey === desired.CertIssuerPublicKey &&
     info.CertIssuerSubject === desired.CertIssuerSubject &&

@@ -1,4 +1,4 @@
-// docker swarm init. What it prints when all went well is R-R216, as of its neighbours.
+// docker swarm init. R-R216 specifies the success output of this and the other swarm commands.
 
 import { swarmSpec } from '../../engine/api/swarm.ts';
 import type { SwarmInitRequest } from '../../engine/api.ts';
@@ -59,7 +59,7 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
     DataPathAddr: flags.text('data-path-addr'),
     DataPathPort: flags.number('data-path-port'),
     ForceNewCluster: flags.on('force-new-cluster'),
-    // The engine has defaults for what is zero.
+    // The engine replaces zero values with defaults.
     Spec: mergeSpec(swarmSpec.zero(), flags, host, ''),
     AutoLockManagers: autolock,
     Availability: flags.changed('availability') ? readAvailability(flags.text('availability')) : '',

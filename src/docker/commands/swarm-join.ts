@@ -8,7 +8,7 @@ import { CommandFailure } from '../failure.ts';
 import { type Flag, string } from '../flag.ts';
 import { nodeAddress, readListenAddress } from '../swarm-flags.ts';
 
-/** How a node shows itself to the others. */
+/** Address and availability flags shared by `swarm init` and `swarm join`. */
 export const advertiseFlags: readonly Flag[] = [
   {
     name: 'advertise-addr',

@@ -18,8 +18,8 @@ import { TemplateError } from '../template/parse.ts';
 import { typed } from '../template/typed.ts';
 import { versionInfo } from '../types/info.ts';
 
-/** What engines of any age answer. */
-type Answer = Omit<VersionResponse, 'Platform'> & Partial<Pick<VersionResponse, 'Platform'>>;
+/** The version response of any engine. Old engines omit `Platform`. */
+type ServerVersion = Omit<VersionResponse, 'Platform'> & Partial<Pick<VersionResponse, 'Platform'>>;
 
 type ClientVersion = typeof clientVersion & { readonly ApiVersion: string; readonly Context: string };
 
@@ -37,10 +37,10 @@ function* run({ flags, client, host, context }: Invocation): Fiber<number> {
   const format = flags.text('format');
   const template =
     format === '' || format === 'json' ? undefined : parseFormat(format, badTemplate, 'version');
-  const { version: spoken } = yield* abilitiesOf(client);
-  const ours = {
+  const { version: apiVersion } = yield* abilitiesOf(client);
+  const clientInfo = {
     ...clientVersion,
-    ApiVersion: spoken,
+    ApiVersion: apiVersion,
     DefaultAPIVersion: clientApiVersion,
     Context: currentContext(context, host),
   };
@@ -51,9 +51,9 @@ function* run({ flags, client, host, context }: Invocation): Fiber<number> {
   } catch (error) {
     failure = failureText(error);
   }
-  if (format === '') host.out(clientText(ours) + (server === undefined ? '' : serverText(server)));
+  if (format === '') host.out(clientText(clientInfo) + (server === undefined ? '' : serverText(server)));
   else {
-    const value = typed(versionInfo, { Client: ours, Server: server });
+    const value = typed(versionInfo, { Client: clientInfo, Server: server });
     if (template === undefined) host.out(`${encodeJson(value)}\n`);
     else {
       try {
@@ -69,12 +69,12 @@ function* run({ flags, client, host, context }: Invocation): Fiber<number> {
   return 0;
 }
 
-/** An engine that does not list itself among its parts is made one of what it says. */
+/** Builds the `Engine` component from the top-level fields if the response has none. */
 function withEngine(response: VersionResponse): VersionResponse {
-  const parts = response.Components ?? [];
-  const engine = parts.find(({ Name }) => Name === 'Engine');
-  if (engine !== undefined) return { ...response, Components: parts.map(withBuildTime) };
-  const made: VersionComponent = {
+  const components = response.Components ?? [];
+  const engine = components.find(({ Name }) => Name === 'Engine');
+  if (engine !== undefined) return { ...response, Components: components.map(withBuildTime) };
+  const fallback: VersionComponent = {
     Name: 'Engine',
     Version: response.Version,
     Details: {
@@ -88,7 +88,7 @@ function withEngine(response: VersionResponse): VersionResponse {
       Experimental: String(response.Experimental ?? false),
     },
   };
-  return { ...response, Components: [...parts, withBuildTime(made)] };
+  return { ...response, Components: [...components, withBuildTime(fallback)] };
 }
 
 function withBuildTime(component: VersionComponent): VersionComponent {
@@ -102,25 +102,26 @@ function align(lines: readonly string[]): string {
   return `${alignColumns(lines.join('\n'), { least: 20, padding: 1 })}\n`;
 }
 
-function clientText(ours: ClientVersion): string {
-  const downgraded = ours.ApiVersion === clientApiVersion ? '' : ` (downgraded from ${clientApiVersion})`;
+function clientText(clientInfo: ClientVersion): string {
+  const downgraded =
+    clientInfo.ApiVersion === clientApiVersion ? '' : ` (downgraded from ${clientApiVersion})`;
   return align([
     'Client:',
-    ` Version:\t${ours.Version}`,
-    ` API version:\t${ours.ApiVersion}${downgraded}`,
-    ` Go version:\t${ours.GoVersion}`,
-    ` Git commit:\t${ours.GitCommit}`,
-    ` Built:\t${ours.BuildTime}`,
-    ` OS/Arch:\t${ours.Os}/${ours.Arch}`,
-    ` Context:\t${ours.Context}`,
+    ` Version:\t${clientInfo.Version}`,
+    ` API version:\t${clientInfo.ApiVersion}${downgraded}`,
+    ` Go version:\t${clientInfo.GoVersion}`,
+    ` Git commit:\t${clientInfo.GitCommit}`,
+    ` Built:\t${clientInfo.BuildTime}`,
+    ` OS/Arch:\t${clientInfo.Os}/${clientInfo.Arch}`,
+    ` Context:\t${clientInfo.Context}`,
   ]);
 }
 
-/** Old engines say neither what they are called nor what they are made of. */
-function serverText({ Platform: platform, Components: parts = [] }: Answer): string {
+/** Old engines report neither a platform name nor components. */
+function serverText({ Platform: platform, Components: components = [] }: ServerVersion): string {
   const name = platform?.Name ?? '';
   const lines = ['', `Server:${name === '' ? '' : ` ${name}`}`];
-  for (const { Name, Version, Details = {} } of parts) {
+  for (const { Name, Version, Details = {} } of components) {
     lines.push(` ${Name}:`, `  Version:\t${Version}`);
     if (Name === 'Engine') {
       const detail = (name: string): string => Details[name] ?? '';

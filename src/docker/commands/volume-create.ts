@@ -12,62 +12,62 @@ import { readBytes } from '../service/flag-values.ts';
 import { bytes } from '../service/kinds.ts';
 import { availabilityFlag } from '../volumes.ts';
 
-/** Volumes of the whole swarm have a version and a place in help of their own. */
-const ofSwarm = { version: '1.42', swarm: 'manager' } as const;
+/** Cluster volume flags need API 1.42 and appear in help only on managers. */
+const clusterOnly = { version: '1.42', swarm: 'manager' } as const;
 
 const clusterFlags: readonly Flag[] = [
   availabilityFlag,
-  { name: 'group', kind: string, usage: 'Cluster Volume group (cluster volumes)', ...ofSwarm },
+  { name: 'group', kind: string, usage: 'Cluster Volume group (cluster volumes)', ...clusterOnly },
   {
     name: 'limit-bytes',
     kind: bytes,
     usage: 'Minimum size of the Cluster Volume in bytes',
-    ...ofSwarm,
+    ...clusterOnly,
   },
   {
     name: 'required-bytes',
     kind: bytes,
     usage: 'Maximum size of the Cluster Volume in bytes',
-    ...ofSwarm,
+    ...clusterOnly,
   },
   {
     name: 'scope',
     kind: string,
     usage: 'Cluster Volume access scope ("single", "multi")',
     initial: 'single',
-    ...ofSwarm,
+    ...clusterOnly,
   },
-  { name: 'secret', kind: map, usage: 'Cluster Volume secrets', initial: 'map[]', ...ofSwarm },
+  { name: 'secret', kind: map, usage: 'Cluster Volume secrets', initial: 'map[]', ...clusterOnly },
   {
     name: 'sharing',
     kind: string,
     usage: 'Cluster Volume access sharing ("none", "readonly", "onewriter", "all")',
     initial: 'none',
-    ...ofSwarm,
+    ...clusterOnly,
   },
   {
     name: 'topology-preferred',
     kind: list,
     usage: 'A topology that the Cluster Volume would be preferred in',
-    ...ofSwarm,
+    ...clusterOnly,
   },
   {
     name: 'topology-required',
     kind: list,
     usage: 'A topology that the Cluster Volume must be accessible from',
-    ...ofSwarm,
+    ...clusterOnly,
   },
   {
     name: 'type',
     kind: string,
     usage: 'Cluster Volume access type ("mount", "block")',
     initial: 'block',
-    ...ofSwarm,
+    ...clusterOnly,
   },
 ];
 
-/** Flags that do not by themselves make a volume one of the swarm. */
-const details: readonly string[] = ['secret', 'topology-preferred', 'topology-required'];
+/** Cluster flags that do not make the volume a cluster volume on their own. */
+const secondaryFlags: readonly string[] = ['secret', 'topology-preferred', 'topology-required'];
 
 export const volumeCreate: Command = {
   name: 'create',
@@ -103,13 +103,15 @@ function* run({ args: [argument], flags, client, host }: Invocation): Fiber<numb
     );
   }
   const options = pairsOf(flags.list('opt'));
-  const own = pairsOf(flags.list('label'));
-  const isClusterVolume = clusterFlags.some(({ name }) => flags.changed(name) && !details.includes(name));
+  const volumeLabels = pairsOf(flags.list('label'));
+  const isClusterVolume = clusterFlags.some(
+    ({ name }) => flags.changed(name) && !secondaryFlags.includes(name),
+  );
   const request: VolumeCreateRequest = {
     ClusterVolumeSpec: isClusterVolume ? clusterSpec(flags) : undefined,
     Driver: flags.text('driver') || undefined,
     DriverOpts: options.size === 0 ? undefined : sortedMap(options),
-    Labels: own.size === 0 ? undefined : sortedMap(own),
+    Labels: volumeLabels.size === 0 ? undefined : sortedMap(volumeLabels),
     Name: (argument ?? flags.text('name')) || undefined,
   };
   const volume = yield* postJson<Volume>(client, '/volumes/create', request);

@@ -10,7 +10,7 @@ import { bool, filter } from '../flag.ts';
 import { compareNatural, decimalSize } from '../human.ts';
 import { type Listing, labelOf, labelText, listFormat, printRows } from '../listing.ts';
 
-/** What is not known of a volume, or does not apply. */
+/** Shown for a value that is unknown or does not apply. */
 const none = 'N/A';
 
 export const volumeListing: Listing<Volume> = {
@@ -27,13 +27,21 @@ export const volumeListing: Listing<Volume> = {
       'SIZE',
       ({ UsageData: usage }) => (usage === undefined ? none : decimalSize(Number(usage.Size))),
     ],
-    ['Group', 'GROUP', ({ ClusterVolume: own }) => (own === undefined ? none : (own.Spec.Group ?? ''))],
+    [
+      'Group',
+      'GROUP',
+      ({ ClusterVolume: cluster }) => (cluster === undefined ? none : (cluster.Spec.Group ?? '')),
+    ],
     [
       'Availability',
       'AVAILABILITY',
-      ({ ClusterVolume: own }) => (own === undefined ? none : (own.Spec.Availability ?? '')),
+      ({ ClusterVolume: cluster }) => (cluster === undefined ? none : (cluster.Spec.Availability ?? '')),
     ],
-    ['Status', 'STATUS', ({ ClusterVolume: own }) => (own === undefined ? none : statusText(own))],
+    [
+      'Status',
+      'STATUS',
+      ({ ClusterVolume: cluster }) => (cluster === undefined ? none : statusText(cluster)),
+    ],
   ],
   lookups: [['Label', ({ Labels }, key) => labelOf(Labels, key)]],
   table: '{{.Driver}}\t{{.Name}}',
@@ -84,7 +92,7 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
   const volumes = (found ?? []).filter((volume) => !onlyCluster || volume.ClusterVolume !== undefined);
   volumes.sort((a, b) => compareNatural(a.Name, b.Name));
   const format = listFormat(flags, host, 'volumesFormat');
-  const asked = onlyCluster && !format.quiet ? { ...format, text: clusterTable } : format;
-  host.out(printRows(volumeListing, asked, volumes));
+  const effectiveFormat = onlyCluster && !format.quiet ? { ...format, text: clusterTable } : format;
+  host.out(printRows(volumeListing, effectiveFormat, volumes));
   return 0;
 }

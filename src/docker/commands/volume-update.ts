@@ -16,12 +16,12 @@ export const volumeUpdate: Command = {
   swarm: 'manager',
   flags: [availabilityFlag],
   *run({ args: [name = ''], flags, client }) {
-    const { ClusterVolume: own } = yield* fetchJson<Volume>(client, objectPath('volume', name));
-    if (own === undefined) throw new CommandFailure('can only update cluster volumes');
-    const availability = flags.ifGiven('availability', flags.text) ?? own.Spec.Availability;
-    const body: VolumeUpdateRequest = { Spec: { ...own.Spec, Availability: availability } };
-    const query = { version: String(own.Version.Index ?? 0) };
-    yield* send(client, { method: 'PUT', path: `/volumes/${own.ID}`, query, body });
+    const { ClusterVolume: cluster } = yield* fetchJson<Volume>(client, objectPath('volume', name));
+    if (cluster === undefined) throw new CommandFailure('can only update cluster volumes');
+    const availability = flags.ifGiven('availability', flags.text) ?? cluster.Spec.Availability;
+    const body: VolumeUpdateRequest = { Spec: { ...cluster.Spec, Availability: availability } };
+    const query = { version: String(cluster.Version.Index ?? 0) };
+    yield* send(client, { method: 'PUT', path: `/volumes/${cluster.ID}`, query, body });
     return 0;
   },
 };

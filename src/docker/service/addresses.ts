@@ -1,36 +1,42 @@
-// IP addresses and names as the flags `--dns`, `--dns-search` and `--host` take them.
+// Parsers for the IP addresses and names of `--dns`, `--dns-search` and `--host`.
 
 import { ParseFailure } from '../../model/failure.ts';
 import { formatIpv4, type Ip, parseIp } from '../../model/ip.ts';
 import { quote } from '../../model/quote.ts';
 
-const longestDomain = 255;
+const domainLengthLimit = 255;
 /** The address that stands for the node itself. */
 const hostGateway = 'host-gateway';
 
-/** @throws ParseFailure for what is no address @returns the address as Go writes it */
+/**
+ * @returns the address as Go formats it
+ * @throws ParseFailure for an invalid address
+ */
 export function parseNameServer(text: string): string {
   const ip = parseIp(text.trim());
   if (ip === undefined) throw new ParseFailure(`IP address is not correctly formatted: ${text}`);
   return formatIp(ip);
 }
 
-/** @throws ParseFailure for what is no domain @returns the domain without its last dot */
+/**
+ * @returns the domain without a trailing dot
+ * @throws ParseFailure for an invalid domain
+ */
 export function parseSearchDomain(text: string): string {
   const domain = text.trim();
   if (domain === '.') return domain;
   const label = ':?(?:[a-zA-Z0-9]|:?[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])';
   const [, name] = new RegExp(`^(:?${label}(?::?\\.${label})*)\\.?$`).exec(domain) ?? [];
-  if (name === undefined || !/[a-zA-Z]/.test(domain) || name.length >= longestDomain) {
+  if (name === undefined || !/[a-zA-Z]/.test(domain) || name.length >= domainLengthLimit) {
     throw new ParseFailure(`${domain} is not a valid domain`);
   }
   return name;
 }
 
 /**
- * Reads `name:ip` or `name=ip`; `host-gateway` stands for an address, and brackets around one are dropped.
- * @returns a line of a hosts file: `ip name`
- * @throws ParseFailure for what is neither
+ * Parses `name:ip` or `name=ip`. Accepts `host-gateway` as the address, and strips brackets around it.
+ * @returns a hosts file line: `ip name`
+ * @throws ParseFailure for any other format
  */
 export function parseExtraHost(text: string): string {
   const { name, address } = splitHost(text);
@@ -41,7 +47,7 @@ export function parseExtraHost(text: string): string {
   if (bare !== hostGateway && parseIp(bare) === undefined) {
     throw new ParseFailure(`invalid IP address in add-host: ${quote(address)}`);
   }
-  // The pair is split again at its first colon, which may be one of a name with `=`.
+  // Docker splits the pair again at its first colon, which `splitHost` does not allow in a name.
   return `${bare} ${name}`;
 }
 
@@ -49,11 +55,14 @@ function splitHost(text: string): { readonly name: string; readonly address: str
   const at = text.includes('=') ? text.indexOf('=') : text.indexOf(':');
   if (at < 0) return { name: text, address: undefined };
   const name = text.slice(0, at);
-  // A name with a colon is no name, whatever follows.
+  // A name that contains a colon is invalid.
   return { name: name.includes(':') ? '' : name, address: text.slice(at + 1) };
 }
 
-/** Dotted decimal for IPv4, also when mapped; else groups in hexadecimal, the first longest run of two or more zeros cut to `::`. */
+/**
+ * Dotted decimal for IPv4, including mapped addresses. Otherwise hexadecimal groups, with the first longest
+ * run of two or more zeros compressed to `::`.
+ */
 function formatIp(ip: Ip): string {
   const mapped = ip.slice(0, 12).every((byte, index) => byte === (index < 10 ? 0 : 255));
   if (mapped) return formatIpv4(ip.slice(12).reduce((number, byte) => number * 256 + byte, 0));

@@ -6,10 +6,13 @@ import { readInteger } from '../flag.ts';
 import { sortedMap, splitPair } from '../maps.ts';
 import { readRecord } from '../record.ts';
 
-/** Keys that containers alone have a use for; services take them and drop them. */
-const unused: readonly string[] = ['ip', 'ip6', 'mac-address', 'link-local-ip'];
+/** Keys that apply only to containers. Services accept and ignore them. */
+const ignoredKeys: readonly string[] = ['ip', 'ip6', 'mac-address', 'link-local-ip'];
 
-/** @returns the attachment, its target as typed @throws ParseFailure in docker's words */
+/**
+ * @returns the attachment, with its target as given
+ * @throws ParseFailure with docker's message
+ */
 export function parseAttachment(text: string): NetworkAttachmentConfig {
   if (!/\w=\w/.test(text)) return { Target: text };
   let target = '';
@@ -32,7 +35,7 @@ export function parseAttachment(text: string): NetworkAttachmentConfig {
       }
       options.set(option.trim(), setting.trim());
     } else if (key === 'gw-priority') checkPriority(value);
-    else if (!unused.includes(key)) throw new ParseFailure(`invalid field key ${key}`);
+    else if (!ignoredKeys.includes(key)) throw new ParseFailure(`invalid field key ${key}`);
   }
   if (target === '') throw new ParseFailure('network name/id is not specified');
   return {
@@ -47,7 +50,7 @@ function checkPriority(text: string): void {
     readInteger(text, 'ParseInt', -(2n ** 63n), 2n ** 63n);
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
-    const why = error.message.endsWith('out of range') ? 'value out of range' : 'invalid syntax';
-    throw new ParseFailure(`invalid gw-priority (${text}): ${why}`);
+    const reason = error.message.endsWith('out of range') ? 'value out of range' : 'invalid syntax';
+    throw new ParseFailure(`invalid gw-priority (${text}): ${reason}`);
   }
 }

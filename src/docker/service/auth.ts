@@ -6,16 +6,22 @@ import { parseImage } from '../../model/image.ts';
 import type { Invocation } from '../command.ts';
 import type { DockerConfig } from '../process.ts';
 
-/** The name of Docker Hub among credentials. */
+/** The key of Docker Hub's credentials. */
 const hubCredentials = 'https://index.docker.io/v1/';
 
-/** What a service's image needs, if it is to be sent. @throws ParseFailure for what is no image */
+/**
+ * The auth header for a service's image; undefined without `--with-registry-auth`.
+ * @throws ParseFailure for an invalid image reference
+ */
 export function authOf({ TaskTemplate }: ServiceSpec, { flags, host }: Invocation): string | undefined {
   if (!flags.on('with-registry-auth')) return undefined;
   return registryAuth(TaskTemplate.ContainerSpec?.Image ?? '', host.config);
 }
 
-/** The value of `X-Registry-Auth`: URL-safe base64 of JSON, `{}` without credentials. @throws ParseFailure for what is no image */
+/**
+ * The value of `X-Registry-Auth`: URL-safe base64 of JSON, `{}` without credentials.
+ * @throws ParseFailure for an invalid image reference
+ */
 export function registryAuth(image: string, { credentials }: DockerConfig): string {
   const registry = registryOf(image);
   const credential = credentials.get(registry);
@@ -26,7 +32,10 @@ export function registryAuth(image: string, { credentials }: DockerConfig): stri
   return encodeBase64(JSON.stringify(sent)).replaceAll('+', '-').replaceAll('/', '_');
 }
 
-/** Where an image comes from, as credentials name it. @throws ParseFailure for what is no image */
+/**
+ * The credentials key of an image's registry.
+ * @throws ParseFailure for an invalid image reference
+ */
 export function registryOf(image: string): string {
   const { domain } = parseImage(image);
   return domain === 'docker.io' ? hubCredentials : domain;

@@ -7,30 +7,30 @@ export interface Capabilities {
   readonly drop: readonly string[];
 }
 
-/** Every capability there is. */
+/** Stands for every capability. */
 const all = 'ALL';
-/** Forgets what was added or dropped before. */
+/** Clears the capabilities that were added or dropped before. */
 const reset = 'RESET';
 
-/** What a new service asks for: adding beats dropping, of a list with `ALL` nothing else is left. */
+/** The capabilities of a new service. Add wins over drop, and `ALL` replaces the rest of its list. */
 export function newCapabilities(added: readonly string[], dropped: readonly string[]): Capabilities {
-  const add = listed(named(added));
-  return { add, drop: listed(named(dropped)).filter((name) => !add.includes(name)) };
+  const add = toSortedList(normaliseAll(added));
+  return { add, drop: toSortedList(normaliseAll(dropped)).filter((name) => !add.includes(name)) };
 }
 
 /**
- * What a service asks for after an update. A capability that was dropped is not dropped any more when it is added, and must be added again
- * to be added; the other way round likewise. Adding beats dropping.
+ * The capabilities after an update. Adding a dropped capability only removes it from the drop list, and a
+ * second update is needed to add it. Dropping works the same way. Add wins over drop.
  */
 export function updatedCapabilities(
   current: Capabilities,
   added: readonly string[],
   dropped: readonly string[],
 ): Capabilities {
-  const toAdd = named(added);
-  const toDrop = named(dropped);
-  const add = toAdd.delete(reset) ? new Set<string>() : named(current.add);
-  const drop = toDrop.delete(reset) ? new Set<string>() : named(current.drop);
+  const toAdd = normaliseAll(added);
+  const toDrop = normaliseAll(dropped);
+  const add = toAdd.delete(reset) ? new Set<string>() : normaliseAll(current.add);
+  const drop = toDrop.delete(reset) ? new Set<string>() : normaliseAll(current.drop);
   for (const capability of toDrop) {
     if (toAdd.has(capability)) continue;
     if (!add.delete(capability)) drop.add(capability);
@@ -38,10 +38,10 @@ export function updatedCapabilities(
   for (const capability of toAdd) {
     if (!drop.delete(capability)) add.add(capability);
   }
-  return { add: listed(add), drop: listed(drop) };
+  return { add: toSortedList(add), drop: toSortedList(drop) };
 }
 
-function named(texts: readonly string[]): Set<string> {
+function normaliseAll(texts: readonly string[]): Set<string> {
   return new Set(texts.map(normalise));
 }
 
@@ -50,7 +50,7 @@ function normalise(text: string): string {
   return name === all || name === reset || name.startsWith('CAP_') ? name : `CAP_${name}`;
 }
 
-function listed(names: ReadonlySet<string>): readonly string[] {
+function toSortedList(names: ReadonlySet<string>): readonly string[] {
   if (names.has(all)) return [all];
   return [...names].filter((name) => name !== reset).sort(compareText);
 }

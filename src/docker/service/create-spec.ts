@@ -1,4 +1,4 @@
-// The spec that the flags of `docker service create` ask for.
+// Builds a service spec from the flags of `docker service create`.
 
 import type {
   ConfigReference,
@@ -34,8 +34,8 @@ import { parseUlimit, sortUlimits } from './ulimits.ts';
 import { splitWords } from './words.ts';
 
 /**
- * @returns the spec, names of networks, secrets and configs replaced by identifiers
- * @throws CommandFailure for flags that contradict each other; DaemonError for networks that are not there
+ * @returns the spec, with the names of networks, secrets and configs resolved to IDs
+ * @throws CommandFailure for conflicting flags; DaemonError for unknown networks
  */
 export function* createSpec({ flags, args, client, host }: Invocation): Fiber<ServiceSpec> {
   const env = readEnvironment(flags.list('env-file'), flags.list('env'), host);
@@ -88,17 +88,17 @@ export function* createSpec({ flags, args, client, host }: Invocation): Fiber<Se
   };
 }
 
-/** Spread over the values of what follows `spread=`. */
+/** Converts `spread=DESCRIPTOR` values to placement preferences. */
 export function preferences(texts: readonly string[]): readonly { Spread: { SpreadDescriptor: string } }[] {
   return texts.map((text) => ({ Spread: { SpreadDescriptor: text.slice('spread='.length) } }));
 }
 
-/** What stands beside a credential spec. */
+/** The `Privileges` object that holds a credential spec. */
 export function privileges(credential: CredentialSpec): Privileges {
   return { CredentialSpec: credential, SELinuxContext: null, NoNewPrivileges: false };
 }
 
-/** All that needs nothing but the command line. */
+/** The container fields that depend only on the command line. */
 function container(flags: Flags, [image, ...args]: readonly string[], { cwd }: DockerHost): ContainerSpec {
   const capabilities = newCapabilities(flags.list('cap-add'), flags.list('cap-drop'));
   return {
@@ -139,26 +139,26 @@ function serviceMode(flags: Flags): ServiceMode {
   const mode = flags.text('mode');
   switch (mode) {
     case 'global':
-      refuse('replicas', replicas !== undefined, replicated);
-      refuse('replicas-max-per-node', isLimited, replicated);
-      refuse('max-concurrent', concurrent !== undefined, 'replicated-job');
+      rejectFlag('replicas', replicas !== undefined, replicated);
+      rejectFlag('replicas-max-per-node', isLimited, replicated);
+      rejectFlag('max-concurrent', concurrent !== undefined, 'replicated-job');
       return { Global: {} };
     case 'replicated':
-      refuse('max-concurrent', concurrent !== undefined, 'replicated-job');
+      rejectFlag('max-concurrent', concurrent !== undefined, 'replicated-job');
       return { Replicated: { Replicas: replicas } };
     case 'replicated-job':
       return { ReplicatedJob: { MaxConcurrent: concurrent ?? replicas, TotalCompletions: replicas } };
     case 'global-job':
-      refuse('replicas-max-per-node', isLimited, replicated);
-      refuse('max-concurrent', concurrent !== undefined, 'replicated-job');
-      refuse('replicas', replicas !== undefined, replicated);
+      rejectFlag('replicas-max-per-node', isLimited, replicated);
+      rejectFlag('max-concurrent', concurrent !== undefined, 'replicated-job');
+      rejectFlag('replicas', replicas !== undefined, replicated);
       return { GlobalJob: {} };
     default:
       throw new CommandFailure(`Unknown mode: ${mode}, only replicated and global supported`);
   }
 }
 
-function refuse(flag: string, isGiven: boolean, modes: string): void {
+function rejectFlag(flag: string, isGiven: boolean, modes: string): void {
   if (isGiven) throw new CommandFailure(`${flag} can only be used with ${modes} mode`);
 }
 
@@ -186,7 +186,7 @@ function resources(flags: Flags): ResourceRequirements {
   };
 }
 
-/** Those that files are made of, and the one that a credential spec is in. */
+/** The configs mounted as files, and the config that holds the credential spec. */
 function* configReferences(
   flags: Flags,
   client: Client,

@@ -2,7 +2,7 @@
 
 import type { ConfigReference, CredentialSpec } from '../../engine/api.ts';
 
-/** `config://name`, `file://path` or `registry://key`; undefined for the empty text. */
+/** Parses `config://name`, `file://path` or `registry://key`; undefined for an empty string. */
 export function readCredentialSpec(text: string): CredentialSpec | undefined {
   const [, source, value = ''] = /^(config|file|registry):\/\/(.*)$/s.exec(text) ?? [];
   if (source === undefined) return undefined;
@@ -13,7 +13,7 @@ export function readCredentialSpec(text: string): CredentialSpec | undefined {
   };
 }
 
-/** Names of configs are for people; the engine takes identifiers. */
+/** Replaces the config's name with its ID, which the engine expects. */
 export function withConfigId(
   credential: CredentialSpec,
   configs: readonly ConfigReference[],

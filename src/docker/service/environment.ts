@@ -11,13 +11,16 @@ export function checkVariable(text: string): void {
   if (text === '' || text.startsWith('=')) throw new ParseFailure(`invalid environment variable: ${text}`);
 }
 
-/** `K` stands for the client's own `K=value`, and for itself when the client has none. */
+/** Expands a bare `K` to `K=value` from the client's environment, or leaves it if `K` is not set. */
 export function withOwnValue(text: string, env: DockerHost['env']): string {
   const value = text.includes('=') ? undefined : env.get(text);
   return value === undefined ? text : `${text}=${value}`;
 }
 
-/** The variables of files and then those of flags; of two with one name the later wins. @throws CommandFailure for files that cannot be read */
+/**
+ * The variables from files, then from flags. For a duplicate name, the last value wins.
+ * @throws CommandFailure for unreadable files
+ */
 export function readEnvironment(
   files: readonly string[],
   given: readonly string[],
@@ -30,7 +33,7 @@ export function readEnvironment(
   let kept: string[] = [];
   for (const variable of variables) {
     const [name] = splitPair(variable);
-    // A variable without a value is replaced by none, and one that is said again stays.
+    // An earlier entry stays if it has no value or is identical to this one.
     kept = kept.filter((other) => other === variable || !other.startsWith(`${name}=`));
     kept.push(variable);
   }
@@ -55,7 +58,7 @@ function linesOf(path: string, host: DockerHost): readonly string[] {
   const lines = contentOf(path, host).split('\n');
   for (const [i, line] of lines.entries()) {
     const bytes = bytesOfText(line.replace(/\r$/, ''));
-    if (bytes.length >= longestLine) throw unreadable(path, 'bufio.Scanner: token too long');
+    if (bytes.length >= lineLengthLimit) throw unreadable(path, 'bufio.Scanner: token too long');
     if (strayByte.test(line)) {
       throw unreadable(path, `invalid utf8 bytes at line ${i + 1}: [${bytes.join(' ')}]`);
     }
@@ -63,19 +66,19 @@ function linesOf(path: string, host: DockerHost): readonly string[] {
   return lines.map((line, i) => (i === 0 ? line.replace(/^\ufeff/, '') : line).replace(/\r$/, ''));
 }
 
-/** Bytes of a line from which on Go's scanner gives up. */
-const longestLine = 65_536;
+/** The line length in bytes at which Go's bufio.Scanner fails. */
+const lineLengthLimit = 65_536;
 
 function contentOf(path: string, host: DockerHost): string {
   try {
     return host.readFile(path);
   } catch (error) {
-    // What opens and cannot be read is a folder.
-    const why = failureText(error);
-    throw why.startsWith('open ') ? error : unreadable(path, why);
+    // A path that opens but cannot be read is a directory.
+    const reason = failureText(error);
+    throw reason.startsWith('open ') ? error : unreadable(path, reason);
   }
 }
 
-function unreadable(path: string, why: string): CommandFailure {
-  return new CommandFailure(`invalid env file (${path}): ${why}`);
+function unreadable(path: string, reason: string): CommandFailure {
+  return new CommandFailure(`invalid env file (${path}): ${reason}`);
 }

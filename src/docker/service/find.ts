@@ -1,11 +1,14 @@
-// How commands reach a service by what the user calls it: its name, its identifier, or the beginning of one.
+// Service lookup by name, ID or ID prefix.
 
 import type { Service } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { type Client, fetchJson } from '../client.ts';
 import { objectPath } from '../object-path.ts';
 
-/** Blanks around a reference do not count. @throws CommandFailure for an empty reference */
+/**
+ * Ignores whitespace around the reference.
+ * @throws CommandFailure for an empty reference
+ */
 export function servicePath(ref: string): string {
   return objectPath('service', ref.trim());
 }

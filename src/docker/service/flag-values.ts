@@ -1,4 +1,4 @@
-// Values of flags that the common readers do not know.
+// Readers for CPU and byte flags, which `Flags` has no accessors for.
 
 import { type Integer, integerOf } from '../../model/integer.ts';
 import { parseBytes } from '../../model/size.ts';

@@ -1,4 +1,5 @@
-// A spec as docker sends it: Go's order of fields, and nothing that is empty where Go leaves it out, whatever the engine that it came from wrote.
+// Normalizes a service spec to the form docker sends: Go's field order and `omitempty` rules, regardless of
+// how the engine encoded it.
 
 import { serviceSpec } from '../../engine/api/service.ts';
 import type { ServiceSpec } from '../../engine/api.ts';

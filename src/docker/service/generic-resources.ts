@@ -1,4 +1,4 @@
-// `--generic-resource`: amounts of what docker knows by name alone, `gpu=2`.
+// `--generic-resource`: quantities of user-defined resources, such as `gpu=2`.
 
 import type { GenericResource } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
@@ -7,14 +7,17 @@ import { CommandFailure } from '../failure.ts';
 import { compareText } from '../human.ts';
 import { splitPair } from '../maps.ts';
 
-/** @throws ParseFailure for a text that cannot be a resource */
+/** @throws ParseFailure unless the value has the form `name=value` */
 export function checkGenericResource(text: string): void {
   if (!text.includes('=')) {
     throw new ParseFailure(`invalid generic-resource format \`${text}\` expected \`name=value\``);
   }
 }
 
-/** In the order of their first mention. @throws CommandFailure for members of a set, which a service cannot ask for, and for nonsense */
+/**
+ * Parses resources, in order of first appearance.
+ * @throws CommandFailure for named resources, which a service cannot request, and for malformed input
+ */
 export function readGenericResources(texts: readonly string[]): readonly GenericResource[] {
   const values = new Map<string, string[]>();
   for (const text of texts) {
@@ -36,7 +39,7 @@ export function discrete(kind: string, amount: Integer): GenericResource {
   return { DiscreteResourceSpec: { Kind: kind || undefined, Value: amount || undefined } };
 }
 
-/** In the order of their kinds; of two of one kind the later wins. */
+/** Sorts by kind. For a duplicate kind, the last resource wins. */
 export function mergeGenericResources(resources: readonly GenericResource[]): readonly GenericResource[] {
   const byKind = new Map(resources.map((resource) => [kindOf(resource), resource]));
   return [...byKind].sort(([a], [b]) => compareText(a, b)).map(([, resource]) => resource);
@@ -51,7 +54,7 @@ function readKind(
   values: readonly string[],
 ): { readonly kind: string; readonly amount: Integer; readonly names: readonly string[] } {
   const [first = ''] = values;
-  const isAmount = (value: string): boolean => /^[+-]?[0-9]+$/.test(value) && fits(value);
+  const isAmount = (value: string): boolean => /^[+-]?[0-9]+$/.test(value) && fitsInt64(value);
   if (values.length > 1) {
     if (!values.some(isAmount)) return { kind, amount: 0, names: values };
     throw malformed(`mixed discrete and named resources in expression '${kind}=[${values.join(' ')}]'`);
@@ -62,14 +65,14 @@ function readKind(
   return { kind, amount, names: [] };
 }
 
-/** Whether digits are an integer of 64 bits; those that are none are a name. */
-function fits(digits: string): boolean {
+/** Whether the digits fit an int64. A larger number counts as a name. */
+function fitsInt64(digits: string): boolean {
   const value = BigInt(digits.replace('+', ''));
   return value === BigInt.asIntN(64, value);
 }
 
-function malformed(why: string): CommandFailure {
+function malformed(reason: string): CommandFailure {
   return new CommandFailure(
-    `invalid generic resource specification: could not parse GenericResource: ${why}`,
+    `invalid generic resource specification: could not parse GenericResource: ${reason}`,
   );
 }

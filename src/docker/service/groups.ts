@@ -1,4 +1,4 @@
-// Groups of flags that stand for one part of a spec: once any of them is given the part is sent whole.
+// Flag groups that map to one section of a spec. If any flag of a group is given, the whole section is sent.
 
 import type { Driver, RestartPolicy, UpdateConfig } from '../../engine/api.ts';
 import type { Flags } from '../flags.ts';
@@ -21,7 +21,7 @@ export function changedAny(flags: Flags, names: readonly string[]): boolean {
   return names.some(flags.changed);
 }
 
-/** The `--restart-*` flags over what there was; the defaults if there was nothing. */
+/** Applies the `--restart-*` flags to the current policy, or to the defaults if there is none. */
 export function restartPolicy(flags: Flags, current: RestartPolicy | undefined): RestartPolicy | undefined {
   const names = ['restart-condition', 'restart-delay', 'restart-max-attempts', 'restart-window'];
   if (!changedAny(flags, names)) return current;
@@ -34,7 +34,7 @@ export function restartPolicy(flags: Flags, current: RestartPolicy | undefined):
   };
 }
 
-/** The `--update-*` or `--rollback-*` flags over what there was; the defaults if there was nothing. */
+/** Applies the `--update-*` or `--rollback-*` flags to the current config, or else to the defaults. */
 export function updateConfig(
   flags: Flags,
   group: 'update' | 'rollback',
@@ -55,7 +55,7 @@ export function updateConfig(
   };
 }
 
-/** Options count only with a driver. Undefined without one. */
+/** Undefined without `--log-driver`, in which case `--log-opt` is ignored. */
 export function logDriver(flags: Flags, { env }: DockerHost): Driver | undefined {
   const driver = flags.text('log-driver');
   if (driver === '') return undefined;

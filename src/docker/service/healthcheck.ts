@@ -5,10 +5,13 @@ import { CommandFailure } from '../failure.ts';
 import type { Flags } from '../flags.ts';
 import { changedAny } from './groups.ts';
 
-/** Switches off what the image brings. */
+/** Disables the image's health check. */
 const none: HealthConfig = { Test: ['NONE'] };
 
-/** Undefined: what the image brings. @throws CommandFailure for a check that is set and switched off */
+/**
+ * Returns undefined to inherit the image's health check.
+ * @throws CommandFailure if the check is both configured and disabled
+ */
 export function newHealthcheck(flags: Flags): HealthConfig | undefined {
   const test = flags.text('health-cmd');
   const retries = flags.integer('health-retries');
@@ -29,7 +32,10 @@ export function newHealthcheck(flags: Flags): HealthConfig | undefined {
   };
 }
 
-/** `--health-start-interval` is taken and changes nothing, as in docker. @throws CommandFailure for a check that is set and switched off */
+/**
+ * `--health-start-interval` is accepted and ignored, as in docker.
+ * @throws CommandFailure if the check is both configured and disabled
+ */
 export function updateHealthcheck(flags: Flags, current: HealthConfig | undefined): HealthConfig | undefined {
   const settings = ['cmd', 'interval', 'retries', 'timeout', 'start-period'].map((name) => `health-${name}`);
   const isSet = changedAny(flags, settings);

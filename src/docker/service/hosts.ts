@@ -1,8 +1,8 @@
 // Lines of a hosts file, `ip name alias...`, as `--host-add` and `--host-rm` change them.
 
 /**
- * Names are removed from the lines they are in, from those of one address alone if it is given (`name:ip`); a line without names goes. New
- * lines come last, and no line comes twice.
+ * Removes names from their lines, or only from the lines of one address for `name:ip`. Lines left without
+ * names are dropped. New lines are appended, and duplicate lines are removed.
  */
 export function updateHosts(
   current: readonly string[],
@@ -11,13 +11,13 @@ export function updateHosts(
 ): readonly string[] {
   const kept = current.flatMap((line) => {
     const [ip = '', ...names] = line.split(/\s+/).filter((word) => word !== '');
-    const left = names.filter((name) => !removed.some((entry) => isMeant(entry, name, ip)));
+    const left = names.filter((name) => !removed.some((entry) => matchesEntry(entry, name, ip)));
     return left.length === 0 ? [] : [[ip, ...left].join(' ')];
   });
   return [...new Set([...kept, ...added])];
 }
 
-function isMeant(entry: string, name: string, ip: string): boolean {
+function matchesEntry(entry: string, name: string, ip: string): boolean {
   const at = entry.indexOf(':');
   const host = at < 0 ? entry : entry.slice(0, at);
   const address = at < 0 ? '' : entry.slice(at + 1);

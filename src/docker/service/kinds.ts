@@ -1,4 +1,4 @@
-// The kinds of values that flags of services take, beyond the common ones.
+// Flag value types that are specific to the service commands.
 
 import { parseNanoseconds } from '../../model/duration.ts';
 import { ParseFailure } from '../../model/failure.ts';
@@ -53,7 +53,7 @@ export const preference: Kind = {
   },
 };
 
-/** Where the credentials of a managed service account come from; nothing for none. */
+/** The source of a managed service account's credentials; empty for none. */
 export const credentialSpec: Kind = {
   name: 'credential-spec',
   check: (text) => {

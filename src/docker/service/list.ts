@@ -33,8 +33,8 @@ ports: {{.Ports}}
 };
 
 /**
- * Services in the order of their names.
- * @param withStatus how many of their tasks run
+ * Lists services, sorted by name.
+ * @param withStatus include the running and desired task counts
  */
 export function* listServices(
   client: Client,
@@ -47,7 +47,7 @@ export function* listServices(
   return withStatus ? yield* countTasks(client, services) : services;
 }
 
-/** Engines of old do not say how many tasks run; their tasks are counted then. */
+/** Old engines do not report `ServiceStatus`, so the client counts the tasks itself. */
 function* countTasks(client: Client, services: readonly Service[]): Fiber<readonly Service[]> {
   const uncounted = services.filter(
     ({ ServiceStatus: status, Spec }) =>
@@ -59,21 +59,23 @@ function* countTasks(client: Client, services: readonly Service[]): Fiber<readon
   if (tasks.length === 0) {
     return services.map((service) =>
       uncounted.includes(service)
-        ? { ...service, ServiceStatus: counted(0, service.Spec.Mode.Replicated?.Replicas ?? 0) }
+        ? { ...service, ServiceStatus: serviceStatus(0, service.Spec.Mode.Replicated?.Replicas ?? 0) }
         : service,
     );
   }
   const active = yield* activeNodes(client);
   return services.map((service) => {
     if (!uncounted.includes(service)) return service;
-    const own = tasks.filter(({ ServiceID }) => ServiceID === service.ID);
-    const running = own.filter(({ NodeID = '', Status }) => active.has(NodeID) && Status.State === 'running');
-    const desired = own.filter(({ DesiredState }) => DesiredState !== 'shutdown');
-    return { ...service, ServiceStatus: counted(running.length, desired.length) };
+    const serviceTasks = tasks.filter(({ ServiceID }) => ServiceID === service.ID);
+    const running = serviceTasks.filter(
+      ({ NodeID = '', Status }) => active.has(NodeID) && Status.State === 'running',
+    );
+    const desired = serviceTasks.filter(({ DesiredState }) => DesiredState !== 'shutdown');
+    return { ...service, ServiceStatus: serviceStatus(running.length, desired.length) };
   });
 }
 
-function counted(running: number, desired: Integer): ServiceStatus {
+function serviceStatus(running: number, desired: Integer): ServiceStatus {
   return { RunningTasks: running, DesiredTasks: desired, CompletedTasks: 0 };
 }
 
@@ -85,8 +87,8 @@ export function modeText({ Spec: { Mode } }: Service): string {
   return Mode.GlobalJob === undefined ? '' : 'global job';
 }
 
-/** `2/3`; `2/3 (max 1 per node)`; of jobs `0/2 (3/5 completed)`. */
-export function replicasText({ Spec, ServiceStatus: status = counted(0, 0) }: Service): string {
+/** `2/3`, `2/3 (max 1 per node)`, or for jobs `0/2 (3/5 completed)`. */
+export function replicasText({ Spec, ServiceStatus: status = serviceStatus(0, 0) }: Service): string {
   const { RunningTasks, DesiredTasks, CompletedTasks } = status;
   const { Mode, TaskTemplate } = Spec;
   const running = `${RunningTasks}/${DesiredTasks}`;
@@ -96,6 +98,8 @@ export function replicasText({ Spec, ServiceStatus: status = counted(0, 0) }: Se
   if (Mode.GlobalJob !== undefined) {
     return `${running} (${CompletedTasks}/${Number(DesiredTasks) + Number(CompletedTasks)} completed)`;
   }
-  const most = TaskTemplate.Placement?.MaxReplicas ?? 0;
-  return Mode.Replicated !== undefined && most > 0 ? `${running} (max ${most} per node)` : running;
+  const maxPerNode = TaskTemplate.Placement?.MaxReplicas ?? 0;
+  return Mode.Replicated !== undefined && maxPerNode > 0
+    ? `${running} (max ${maxPerNode} per node)`
+    : running;
 }

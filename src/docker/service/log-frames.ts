@@ -1,4 +1,4 @@
-// Frames of a log stream: one line each, with the stream it was written to (R-D7).
+// Demultiplexes a log stream into frames: one line each, tagged stdout or stderr (R-D7).
 
 import type { Fiber } from '../../engine/fiber.ts';
 import type { Response, Stream } from '../../engine/http.ts';
@@ -11,28 +11,27 @@ export interface Frame {
   readonly text: string;
 }
 
-/** Reads a body piece by piece; undefined at its end. */
+/** Returns the next chunk of a body, or undefined at its end. */
 export type PieceReader = () => Fiber<Uint8Array | undefined>;
 
 const headerLength = 8;
 const systemError = 3;
 
-/** A reader of a body that comes in pieces. */
 export function readPieces(stream: Stream): PieceReader {
   return () => nextPiece(stream);
 }
 
 /**
- * A reader of frames; what is left at the end and is no whole frame is dropped. Reading throws CommandFailure when the engine says in the
- * stream what went wrong, and for what is no frame.
+ * Creates a frame reader. An incomplete last frame is dropped. The reader throws CommandFailure for an error
+ * frame from the engine and for an invalid header.
  */
 export function readFrames(nextBytes: PieceReader): () => Fiber<Frame | undefined> {
   let bytes: Uint8Array = new Uint8Array();
   return function* () {
     while (frameLength(bytes) > bytes.length) {
-      const piece = yield* nextBytes();
-      if (piece === undefined) return undefined;
-      bytes = joined(bytes, piece);
+      const chunk = yield* nextBytes();
+      if (chunk === undefined) return undefined;
+      bytes = concatBytes(bytes, chunk);
     }
     const length = frameLength(bytes);
     const frame = readFrame(bytes.subarray(0, length));
@@ -41,15 +40,15 @@ export function readFrames(nextBytes: PieceReader): () => Fiber<Frame | undefine
   };
 }
 
-/** Prints all of a terminal's logs: they are no frames, for there is one stream only. */
+/** Prints the logs of a TTY container, which are a single stream without frames. */
 export function* copyPieces(nextPiece: PieceReader, host: DockerHost): Fiber<void> {
   const decoder = new TextDecoder();
-  for (let piece = yield* nextPiece(); piece !== undefined; piece = yield* nextPiece()) {
-    host.out(decoder.decode(piece, { stream: true }));
+  for (let chunk = yield* nextPiece(); chunk !== undefined; chunk = yield* nextPiece()) {
+    host.out(decoder.decode(chunk, { stream: true }));
   }
 }
 
-/** Prints all frames as they are, each on its stream. */
+/** Prints each frame unchanged to stdout or stderr. */
 export function* copyFrames(nextPiece: PieceReader, host: DockerHost): Fiber<void> {
   const nextFrame = readFrames(nextPiece);
   for (let frame = yield* nextFrame(); frame !== undefined; frame = yield* nextFrame()) {
@@ -58,13 +57,16 @@ export function* copyFrames(nextPiece: PieceReader, host: DockerHost): Fiber<voi
   }
 }
 
-/** The stream of an answer. @throws CommandFailure for an answer that was whole from the start */
+/**
+ * The body stream of a response.
+ * @throws CommandFailure if the body is not streamed
+ */
 export function streamOf({ body }: Response): Stream {
   if (typeof body === 'string') throw new CommandFailure('unexpected EOF');
   return body;
 }
 
-/** Infinity as long as the header is not whole. */
+/** Infinity until the header is complete. */
 function frameLength(bytes: Uint8Array): number {
   if (bytes.length < headerLength) return Number.POSITIVE_INFINITY;
   return headerLength + bytes.subarray(4, headerLength).reduce((length, byte) => length * 256 + byte, 0);
@@ -78,7 +80,7 @@ function readFrame(bytes: Uint8Array): Frame {
   return { stream: kind === 2 ? 'stderr' : 'stdout', text };
 }
 
-function joined(a: Uint8Array, b: Uint8Array): Uint8Array {
+function concatBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
   const both = new Uint8Array(a.length + b.length);
   both.set(a);
   both.set(b, a.length);

@@ -1,4 +1,4 @@
-// Lines of logs as `docker service logs` prints them: who wrote them, and what.
+// Formats the lines of `docker service logs`: a prefix that names the task and node, then the message.
 
 import type { Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
@@ -14,34 +14,37 @@ export interface LineOptions {
   readonly resolve: boolean;
   readonly taskIds: boolean;
   readonly wholeIds: boolean;
-  /** Digits of the greatest slot: shorter ones are padded. */
+  /** The number of digits in the highest slot. Shorter prefixes are padded. */
   readonly slotDigits: number;
 }
 
-/** What an engine says of each line, under these names, when it is asked for details. */
+/** The detail keys under which the engine reports the origin of each line. */
 const origin = {
   node: 'com.docker.swarm.node.id',
   service: 'com.docker.swarm.service.id',
   task: 'com.docker.swarm.task.id',
 } as const;
 
-/** Makes a line of a frame's text: `[<timestamp> ]<details> <message>`. @throws CommandFailure for what has no origin */
+/**
+ * Creates a formatter for frames of the form `[<timestamp> ]<details> <message>`. The formatter throws
+ * CommandFailure if the origin is missing.
+ */
 export function createLineWriter(client: Client, options: LineOptions): (text: string) => Fiber<string> {
   const names = createNames(client, options.resolve);
-  const writers = new Map<string, string>();
+  const prefixes = new Map<string, string>();
 
-  function* writerOf(node: string, service: string, task: string): Fiber<string> {
+  function* prefixOf(node: string, service: string, task: string): Fiber<string> {
     const key = [node, service, task].join(' ');
-    const known = writers.get(key);
+    const known = prefixes.get(key);
     if (known !== undefined) return known;
     const nodeName = yield* names.node(node);
     const serviceName = yield* names.service(service);
     const { ID, Slot = 0 } = yield* fetchJson<Task>(client, `/tasks/${task}`);
     const id = options.taskIds ? `.${options.wholeIds ? ID : shortId(ID)}` : '';
     const padding = ' '.repeat(Math.max(0, options.slotDigits - String(Slot).length));
-    const writer = `${serviceName}.${Slot}${id}@${nodeName}${padding}`;
-    writers.set(key, writer);
-    return writer;
+    const prefix = `${serviceName}.${Slot}${id}@${nodeName}${padding}`;
+    prefixes.set(key, prefix);
+    return prefix;
   }
 
   return function* (text) {
@@ -54,22 +57,22 @@ export function createLineWriter(client: Client, options: LineOptions): (text: s
     const node = takeOrigin(details, 'node');
     const service = takeOrigin(details, 'service');
     const task = takeOrigin(details, 'task');
-    const writer = yield* writerOf(node, service, task);
-    const told = options.details ? `${shownDetails(details, '=', ',')} ` : '';
-    return `${options.timestamps ? `${timestamp} ` : ''}${writer}    | ${told}${message}`;
+    const prefix = yield* prefixOf(node, service, task);
+    const detailsText = options.details ? `${formatDetails(details, '=', ',')} ` : '';
+    return `${options.timestamps ? `${timestamp} ` : ''}${prefix}    | ${detailsText}${message}`;
   };
 }
 
 function takeOrigin(details: Map<string, string>, what: keyof typeof origin): string {
   const id = details.get(origin[what]);
   if (id === undefined) {
-    throw new CommandFailure(`missing ${what} id in details: map[${shownDetails(details, ':', ' ')}]`);
+    throw new CommandFailure(`missing ${what} id in details: map[${formatDetails(details, ':', ' ')}]`);
   }
   details.delete(origin[what]);
   return id;
 }
 
-/** `k=v` pairs between commas, escaped as in URLs. */
+/** Parses comma-separated, URL-escaped `k=v` pairs. */
 function readDetails(text: string): Map<string, string> {
   return new Map(
     text.split(',').map((pair) => {
@@ -81,14 +84,14 @@ function readDetails(text: string): Map<string, string> {
 }
 
 function decodeDetail(text: string): string {
-  const [wrong] = /%(?![0-9a-fA-F]{2}).{0,2}/s.exec(text) ?? [];
-  if (wrong !== undefined) throw new CommandFailure(`invalid URL escape ${quote(wrong)}`);
+  const [badEscape] = /%(?![0-9a-fA-F]{2}).{0,2}/s.exec(text) ?? [];
+  if (badEscape !== undefined) throw new CommandFailure(`invalid URL escape ${quote(badEscape)}`);
   return decodeURIComponent(text.replaceAll('+', ' '));
 }
 
-function shownDetails(details: ReadonlyMap<string, string>, is: string, and: string): string {
+function formatDetails(details: ReadonlyMap<string, string>, assignment: string, separator: string): string {
   return [...details]
     .sort(([a], [b]) => compareText(a, b))
-    .map(([key, value]) => `${key}${is}${value}`)
-    .join(and);
+    .map(([key, value]) => `${key}${assignment}${value}`)
+    .join(separator);
 }

@@ -10,10 +10,10 @@ import { readRecord } from '../record.ts';
 import { readDigits } from './numbers.ts';
 
 const modeLimit = 2 ** 32;
-/** Keys that stand for true on their own. */
+/** Boolean keys, which mean true if given without a value. */
 const switches: readonly string[] = ['readonly', 'ro', 'volume-nocopy', 'bind-nonrecursive'];
 
-/** What was read so far. The options of a type of mount are there from the first of them on. */
+/** The fields parsed so far. The options of a mount type are created when the first of them is parsed. */
 interface Draft {
   type: string;
   source: string;
@@ -41,7 +41,10 @@ interface BindDraft {
   readOnlyForceRecursive: boolean;
 }
 
-/** @param cwd where a source that begins with a dot starts @throws ParseFailure in docker's words */
+/**
+ * @param cwd the base directory for a source that starts with a dot
+ * @throws ParseFailure with docker's message
+ */
 export function parseMount(text: string, cwd: string): Mount {
   const draft: Draft = { type: 'volume', source: '', target: '', readOnly: false, consistency: '' };
   for (const field of readRecord(text)) readField(draft, field, cwd);
@@ -168,9 +171,9 @@ function finish({ type, source, target, readOnly, consistency, volume, image, bi
     BindOptions: bind && bindOptions(bind),
     VolumeOptions: volume && {
       NoCopy: volume.noCopy || undefined,
-      Labels: mapOrNothing(volume.labels),
+      Labels: mapOrUndefined(volume.labels),
       Subpath: volume.subpath || undefined,
-      DriverConfig: { Name: volume.driver || undefined, Options: mapOrNothing(volume.options) },
+      DriverConfig: { Name: volume.driver || undefined, Options: mapOrUndefined(volume.options) },
     },
     ImageOptions: image && { Subpath: image.subpath || undefined },
     TmpfsOptions: tmpfs && tmpfsOptions(tmpfs),
@@ -210,7 +213,7 @@ function tmpfsOf(draft: Draft): NonNullable<Draft['tmpfs']> {
   return draft.tmpfs;
 }
 
-function mapOrNothing(map: ReadonlyMap<string, string>): StringMap | undefined {
+function mapOrUndefined(map: ReadonlyMap<string, string>): StringMap | undefined {
   return map.size === 0 ? undefined : sortedMap(map);
 }
 

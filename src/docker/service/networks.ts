@@ -1,4 +1,4 @@
-// The networks of a service, by the identifiers that the engine has for their names.
+// Resolves and sorts the network attachments of a service.
 
 import type { Network, NetworkAttachmentConfig } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
@@ -11,7 +11,7 @@ export function* networkId(client: Client, name: string): Fiber<string> {
   return (yield* fetchJson<Network>(client, objectPath('network', name.trim()), { scope: 'swarm' })).Id;
 }
 
-/** In the order of identifiers, so that the same networks are the same spec. */
+/** Sorts by network ID, so that the same networks give the same spec. */
 export function sortAttachments(
   attachments: readonly NetworkAttachmentConfig[],
 ): readonly NetworkAttachmentConfig[] {

@@ -1,11 +1,11 @@
-// Numbers as the flags of services take them: parts of a CPU, ratios, sizes of lists of digits in a fixed base.
+// Number parsers for service flags: fractional CPUs, ratios and unsigned integers in a fixed base.
 
 import { ParseFailure } from '../../model/failure.ts';
 import { floatFailure, parseFloat64 } from '../../model/float.ts';
 import { type Integer, integerOf } from '../../model/integer.ts';
 
 const nano = 10n ** 9n;
-/** Exponents beyond this are refused before they are computed. */
+/** Larger exponents are rejected before the power is computed. */
 const largestExponent = 1_000_000;
 
 /**
@@ -42,9 +42,9 @@ function parseRational(text: string): readonly [numerator: bigint, denominator: 
 }
 
 /**
- * Reads a 32-bit float.
- * @returns the number with the fewest digits that stands for it, so that it is written as Go writes it
- * @throws ParseFailure in the words of Go's strconv
+ * Parses a 32-bit float.
+ * @returns the shortest decimal that maps to the same float32, so that it is encoded as in Go
+ * @throws ParseFailure with the message of Go's strconv
  */
 export function parseRatio(text: string): number {
   const single = Math.fround(parseFloat64(text));
@@ -57,9 +57,9 @@ export function parseRatio(text: string): number {
 }
 
 /**
- * Reads a number without a sign, digits of one base alone.
- * @param limit the first value that is too large
- * @returns the value, or Go's words for why there is none: `invalid syntax`, `value out of range`
+ * Parses an unsigned integer in a fixed base.
+ * @param limit exclusive upper bound
+ * @returns the value, or Go's error text: `invalid syntax` or `value out of range`
  */
 export function readDigits(text: string, base: 8 | 10, limit: number): number | string {
   const digits = base === 8 ? /^[0-7]+$/ : /^[0-9]+$/;

@@ -14,7 +14,10 @@ interface Range {
   readonly last: number;
 }
 
-/** Ports of the ingress network alone, and of those the published, in the order of protocol and published port, neighbours in one group. */
+/**
+ * Shows only published ingress ports, sorted by protocol and published port, with consecutive ports merged
+ * into ranges.
+ */
 export function portsColumn(ports: readonly PortConfig[]): string {
   const groups: Group[] = [];
   const sorted = ports
@@ -47,13 +50,13 @@ export function portsColumn(ports: readonly PortConfig[]): string {
     .join(', ');
 }
 
-/** Both sides go on where the group ends, or stay there; a group of several targets must not stay. */
+/** Each side must repeat or increment the group's last port. A range of targets must increment. */
 function extendsGroup(group: Group, published: number, target: number): boolean {
-  const goesOn = (last: number, next: number): boolean => next === last || next === last + 1;
+  const continues = (last: number, next: number): boolean => next === last || next === last + 1;
   const isRange = group.target.last !== group.target.first;
   return (
-    goesOn(group.published.last, published) &&
-    goesOn(group.target.last, target) &&
+    continues(group.published.last, published) &&
+    continues(group.target.last, target) &&
     !(isRange && target <= group.target.last)
   );
 }

@@ -1,4 +1,4 @@
-// A service as `docker service inspect --pretty` tells it. The blanks and tabs are docker's.
+// Output of `docker service inspect --pretty`. The spaces and tabs match docker's exactly.
 
 import type {
   ContainerSpec,
@@ -46,17 +46,21 @@ export function prettyService(service: Service, networks: readonly string[], now
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** A title with what stands under it; nothing when that is nothing. */
+/** A heading followed by its lines; empty if there are no lines. */
 function titled(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [title, ...lines];
 }
 
-/** Of a pair without a value the key alone. */
-function pairLines(pairs: StringMap | null | undefined, indent: string, is: string): readonly string[] {
-  return entriesOf(pairs).map(([key, value]) => `${indent}${key}${value === '' ? '' : is + value}`);
+/** A pair with an empty value prints only its key. */
+function pairLines(
+  pairs: StringMap | null | undefined,
+  indent: string,
+  separator: string,
+): readonly string[] {
+  return entriesOf(pairs).map(([key, value]) => `${indent}${key}${value === '' ? '' : separator + value}`);
 }
 
-/** Of jobs nothing is told. */
+/** Docker prints no mode for jobs. */
 function modeLines({ Spec: { Mode } }: Service): readonly string[] {
   if (Mode.Global) return ['Service Mode:\tGlobal'];
   if (!Mode.Replicated) return ['Service Mode:'];
@@ -180,9 +184,9 @@ function amountLines({
   ];
 }
 
-/** The last line of a list ends with a blank. */
+/** Docker ends the last line of the list with a space. */
 function portLines(ports: readonly PortConfig[]): readonly string[] {
-  return endWithBlank(
+  return endWithSpace(
     ports.flatMap(({ PublishedPort = 0, Protocol = '', TargetPort = 0, PublishMode = '' }) => [
       ` PublishedPort = ${PublishedPort}`,
       `  Protocol = ${Protocol}`,
@@ -201,10 +205,10 @@ function healthcheckLines({ Healthcheck }: ContainerSpec): readonly string[] {
     `  Retries = ${Retries}`,
     `  StartPeriod =\t${formatNanoseconds(StartPeriod)}`,
     `  Timeout =\t${formatNanoseconds(Timeout)}`,
-    ...titled('  Tests:', endWithBlank(Test.map((word) => `\t Test = ${word}`))),
+    ...titled('  Tests:', endWithSpace(Test.map((word) => `\t Test = ${word}`))),
   ];
 }
 
-function endWithBlank(lines: readonly string[]): readonly string[] {
+function endWithSpace(lines: readonly string[]): readonly string[] {
   return lines.map((line, index) => (index === lines.length - 1 ? `${line} ` : line));
 }

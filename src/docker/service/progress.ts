@@ -1,5 +1,5 @@
-// Waits until a service has become what was asked for, and tells how far it is: what `docker service create`, `update`, `rollback` and `scale`,
-// and `docker stack deploy --detach=false`, do at their end.
+// Waits for a service to converge and prints progress. This is the last step of `docker service create`,
+// `update`, `rollback` and `scale`, and of `docker stack deploy --detach=false`.
 
 import type { Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
@@ -16,13 +16,14 @@ import { Drawing, plainText, type Told } from '../progress.ts';
 import { newWatch, type Round, seeService, seeTasks } from './convergence.ts';
 import { findService } from './find.ts';
 
-const pause = 200 * millisecond;
-/** Engines that are older do not tell how an update goes. */
+const pollInterval = 200 * millisecond;
+/** Older API versions do not report update progress. */
 const firstWithProgress = '1.29';
 
 /**
- * Ends a command that has changed a service: prints what the engine warns of and what the service is called, and waits unless `--detach`.
- * @param ref what the command calls the service
+ * Finishes a command that changed a service: prints the engine's warnings and `ref`, then waits unless
+ * `--detach` is set.
+ * @param ref the service name or ID to print
  */
 export function* concludeChange(
   { flags, client, host }: Invocation,
@@ -36,47 +37,49 @@ export function* concludeChange(
 }
 
 /**
- * Looks every 200 ms. Ctrl-C ends the waiting, not the service.
- * @param ref what the user calls the service
- * @param quiet tell nothing
- * @throws CommandFailure when an update or rollback is paused; DaemonError when the service is gone
+ * Polls every 200 ms until the service converges. Ctrl-C stops the wait but not the update.
+ * @param ref the service name or ID as the user gave it
+ * @param quiet suppress progress output
+ * @throws CommandFailure if an update or rollback is paused; DaemonError if the service is gone
  */
 export function* waitOnService(client: Client, ref: string, quiet: boolean, host: DockerHost): Fiber<void> {
   if (isOlder((yield* abilitiesOf(client)).version, firstWithProgress)) return;
   const { columns } = host;
-  const drawing = columns && new Drawing(columns);
-  const tell = (all: readonly Told[]): void => {
-    if (!quiet) for (const told of all) host.out(drawing?.draw(told) ?? plainText(told));
+  const display = columns && new Drawing(columns);
+  const print = (messages: readonly Told[]): void => {
+    if (!quiet) for (const message of messages) host.out(display?.draw(message) ?? plainText(message));
   };
-  const isOver = ({ told, end }: Round): boolean => {
-    tell(told);
+  const isFinished = ({ told, end }: Round): boolean => {
+    print(told);
     if (end !== undefined && end !== 'done') throw new CommandFailure(end.failure);
     return end === 'done';
   };
   let watch = newWatch;
-  let last: { readonly service: Service; readonly sight: Seen } | undefined;
+  let last: { readonly service: Service; readonly snapshot: TaskListing } | undefined;
   let id = '';
   const nextService = repeated(host, () => findService(client, ref));
-  const nextSight = repeated(host, () => seen(client, id));
+  const nextSnapshot = repeated(host, () => fetchTasks(client, id));
   for (;;) {
-    const begun = host.now();
-    const isNews = newsFor(host);
+    const start = host.now();
+    const hasChanged = newsFor(host);
     const service = yield* nextService();
     id = service.ID;
     const first = seeService(watch, service, ref, host.now());
-    if (isOver(first)) return;
-    const sight = yield* nextSight();
-    const second = seeTasks(first.watch, service, sight, host.now());
-    if (isOver(second)) return;
+    if (isFinished(first)) return;
+    const snapshot = yield* nextSnapshot();
+    const second = seeTasks(first.watch, service, snapshot, host.now());
+    if (isFinished(second)) return;
     watch = second.watch;
-    // The first look at something may tell more than those that follow, and what has converged is told with the time that is left.
-    const isSame = service === last?.service && sight === last.sight && !watch.converged;
-    last = { service, sight };
-    if (isSame) yield* sleepThroughRounds(host, isNews, pause, host.now() - begun, () => tell(second.told));
-    else yield* host.sleep(pause);
+    // Skip polls only after two identical ones, since the first may print more than later ones. Never skip
+    // while converged, because the output counts down.
+    const isSame = service === last?.service && snapshot === last.snapshot && !watch.converged;
+    last = { service, snapshot };
+    if (isSame)
+      yield* sleepThroughRounds(host, hasChanged, pollInterval, host.now() - start, () => print(second.told));
+    else yield* host.sleep(pollInterval);
     if (host.interrupted()) {
       if (!watch.converged) {
-        tell([
+        print([
           { text: 'Operation continuing in background.' },
           { text: `Use \`docker service ps ${ref}\` to check progress.` },
         ]);
@@ -86,13 +89,13 @@ export function* waitOnService(client: Client, ref: string, quiet: boolean, host
   }
 }
 
-interface Seen {
+interface TaskListing {
   readonly tasks: readonly Task[];
   /** Nodes that are not down. */
   readonly activeNodes: ReadonlySet<string>;
 }
 
-function* seen(client: Client, service: string): Fiber<Seen> {
+function* fetchTasks(client: Client, service: string): Fiber<TaskListing> {
   const filters = encodeFilters(
     new Map([
       ['service', new Set([service])],

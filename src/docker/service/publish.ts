@@ -9,7 +9,10 @@ import { readDigits } from './numbers.ts';
 const protocols: readonly string[] = ['tcp', 'udp', 'sctp'];
 const portLimit = 65_536;
 
-/** @returns the ports, one for each published port, in ascending order @throws ParseFailure in docker's words */
+/**
+ * @returns one entry per published port, in ascending order
+ * @throws ParseFailure with docker's message
+ */
 export function parsePublish(text: string): readonly PortConfig[] {
   return /\w=\w/.test(text) ? [parseLong(text)] : parseShort(text);
 }
@@ -46,7 +49,7 @@ function readPort(which: 'target' | 'published', text: string): number {
   throw new ParseFailure(`invalid ${which} port (${text}): value must be an integer: ${port}`);
 }
 
-/** `[ip:][published:]target[/protocol]`; an address is understood, to be refused. */
+/** `[ip:][published:]target[/protocol]`. An IP address is parsed and then rejected. */
 function parseShort(text: string): readonly PortConfig[] {
   const parts = text.split(':');
   const [container = '', rawProtocol] = parts.at(-1)?.split('/') ?? [];
@@ -86,7 +89,10 @@ function bareAddress(address: string): string {
   throw new ParseFailure(`invalid IP address ${address}: address ${address}:: ${missing} in address`);
 }
 
-/** `80` or `80-82`; undefined for what is no port and for ranges that go down. What follows a second dash is not looked at. */
+/**
+ * Parses `80` or `80-82`; undefined for an invalid port or a descending range. Anything after a second dash
+ * is ignored.
+ */
 function readRange(text: string): { readonly first: number; readonly size: number } | undefined {
   const [from = '', to = from] = text.split('-');
   const first = readDigits(from, 10, portLimit);

@@ -1,4 +1,4 @@
-// `--secret` and `--config`: files that a service's containers see.
+// `--secret` and `--config`: references to files that are mounted into a service's containers.
 
 import type { Config, ConfigReference, Secret, SecretReference } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
@@ -11,7 +11,7 @@ import { readRecord } from '../record.ts';
 
 type Kind = 'secret' | 'config';
 
-/** A file that is asked for by the name of a secret or config. */
+/** A request to mount a secret or config, by name. */
 export interface FileRequest {
   readonly name: string;
   readonly target: string;
@@ -20,7 +20,7 @@ export interface FileRequest {
   readonly mode: number;
 }
 
-/** A config that no file is made of: the runtime reads it, as a credential spec. */
+/** A config that is not mounted: the runtime reads it as a credential spec. */
 export interface RuntimeRequest {
   readonly name: string;
 }
@@ -28,7 +28,10 @@ export interface RuntimeRequest {
 /** Readable by all, writable by none: 0444. */
 const defaultMode = 0o444;
 
-/** A name, or `source=s,target=t,uid=0,gid=0,mode=0440`. @throws ParseFailure in docker's words */
+/**
+ * Parses a name, or `source=s,target=t,uid=0,gid=0,mode=0440`.
+ * @throws ParseFailure with docker's message
+ */
 export function parseFileRequest(kind: Kind, text: string): FileRequest {
   const fields = readRecord(text);
   const [only = ''] = fields;
@@ -69,7 +72,10 @@ function readMode(text: string): number {
   }
 }
 
-/** Asks the engine for the secrets' identifiers. @throws CommandFailure for names that are not there and targets that are there twice */
+/**
+ * Resolves secret names to IDs.
+ * @throws CommandFailure for unknown names and duplicate targets
+ */
 export function* resolveSecrets(client: Client, requests: readonly FileRequest[]): Fiber<SecretReference[]> {
   const ids = yield* lookUp<Secret>(client, 'secret', requests, requests);
   return requests.map((request) => ({
@@ -79,7 +85,7 @@ export function* resolveSecrets(client: Client, requests: readonly FileRequest[]
   }));
 }
 
-/** The same for configs. */
+/** Like `resolveSecrets`, for configs. */
 export function* resolveConfigs(
   client: Client,
   requests: readonly (FileRequest | RuntimeRequest)[],

@@ -1,4 +1,5 @@
-// The two requests that change a service. Before they are sent its image gets a tag, and what a registry knows of it: digest and platforms.
+// The service create and update requests. Before sending, the image gets a default tag, and its digest and
+// platforms are resolved from the registry.
 
 import type {
   Distribution,
@@ -15,11 +16,11 @@ import { abilitiesOf, type Client, call, parseAnswer, type Query, textOf } from 
 import { CommandFailure } from '../failure.ts';
 import { specForm } from './form.ts';
 
-/** The first API version that can be asked for an image's digest. */
+/** The first API version that can resolve image digests. */
 const firstWithDigests = '1.30';
 
 export interface SendOptions {
-  /** What `--with-registry-auth` makes of the client's credentials; the header is left out when it is undefined. */
+  /** The `X-Registry-Auth` header from `--with-registry-auth`; omitted if undefined. */
   readonly auth: string | undefined;
   /** Ask a registry for the image's digest. */
   readonly query: boolean;
@@ -37,7 +38,10 @@ export function* createService(client: Client, spec: ServiceSpec, options: SendO
   return { id: ID, warnings: [...(Warnings ?? []), ...warning] };
 }
 
-/** @param service its whole identifier, and the version that was read @returns warnings */
+/**
+ * Updates a service, given its full ID and the version that was read.
+ * @returns the warnings
+ */
 export function* updateService(
   client: Client,
   { id, version }: { readonly id: string; readonly version: Integer },
@@ -84,7 +88,7 @@ function* resolveImage(
   return { sent: withImage(spec, pinned, platformsOf(found)), warning: [] };
 }
 
-/** Undefined when the registry does not say, for whatever reason: the service is made without a digest then (D-E31). */
+/** Undefined if the lookup fails for any reason. The service is then sent without a digest (D-E31). */
 function* inspectDistribution(
   client: Client,
   image: string,
@@ -117,13 +121,16 @@ function withImage(
   });
 }
 
-/** An image that has a digest keeps it: with two it would be none. */
+/** An image that already has a digest keeps it, since a second digest would make the reference invalid. */
 function withDigest(image: string, digest: string): string {
   const pinned = readImage(`${image}@${digest}`);
   return pinned === undefined ? image : familiarImage(pinned);
 }
 
-/** Undefined when the registry names none. ARM comes in variants that nodes do not tell apart, so it is not asked for. */
+/**
+ * Undefined if the registry lists no platforms. Omits the `arm` architecture, whose variants nodes do not
+ * distinguish.
+ */
 function platformsOf({ Platforms }: Distribution): readonly Platform[] | undefined {
   const platforms = (Platforms ?? []).map(({ architecture, os }) => ({
     Architecture: architecture.toLowerCase() === 'arm' ? undefined : architecture,

@@ -1,19 +1,22 @@
-// The flags that `docker service create` and `docker service update` share. What is not given is left to the engine at creation and left
-// alone at an update, so no flag has a value of its own; help tells what the engine would choose.
+// Flags shared by `docker service create` and `docker service update`. They have no client-side defaults: an
+// omitted flag leaves the value to the engine on create, and unchanged on update. Help shows the engine's
+// defaults.
 
 import { bool, duration, type Flag, int, list, string, uint } from '../flag.ts';
 import { bytes, command, credentialSpec, decimal, period, ratio, variables } from './kinds.ts';
 import { detachFlag, quietFlag } from './wait-flags.ts';
 
 interface SharedFlag extends Flag {
-  /** What a new service gets without the flag. */
-  readonly created?: string;
+  /** The engine's default for a new service. */
+  readonly createDefault?: string;
 }
 
-/** @param creating help tells what a new service gets */
+/** @param creating whether help shows the defaults of a new service */
 export function sharedFlags(creating: boolean): readonly Flag[] {
-  return shared.map(({ created, ...flag }) =>
-    creating && created !== undefined ? { ...flag, usage: `${flag.usage} (default ${created})` } : flag,
+  return shared.map(({ createDefault, ...flag }) =>
+    creating && createDefault !== undefined
+      ? { ...flag, usage: `${flag.usage} (default ${createDefault})` }
+      : flag,
   );
 }
 
@@ -27,7 +30,7 @@ const shared: readonly SharedFlag[] = [
     version: '1.29',
   },
   detachFlag,
-  { name: 'endpoint-mode', kind: string, usage: 'Endpoint mode (vip or dnsrr)', created: '"vip"' },
+  { name: 'endpoint-mode', kind: string, usage: 'Endpoint mode (vip or dnsrr)', createDefault: '"vip"' },
   { name: 'entrypoint', kind: command, usage: 'Overwrite the default ENTRYPOINT of the image' },
   { name: 'health-cmd', kind: string, usage: 'Command to run to check health', version: '1.25' },
   {
@@ -122,13 +125,13 @@ const shared: readonly SharedFlag[] = [
     name: 'restart-condition',
     kind: string,
     usage: 'Restart when condition is met ("none", "on-failure", "any")',
-    created: '"any"',
+    createDefault: '"any"',
   },
   {
     name: 'restart-delay',
     kind: duration,
     usage: 'Delay between restart attempts (ns|us|ms|s|m|h)',
-    created: '5s',
+    createDefault: '5s',
   },
   { name: 'restart-max-attempts', kind: uint, usage: 'Maximum number of restarts before giving up' },
   {
@@ -140,85 +143,90 @@ const shared: readonly SharedFlag[] = [
     name: 'rollback-delay',
     kind: duration,
     usage: 'Delay between task rollbacks (ns|us|ms|s|m|h)',
-    created: '0s',
+    createDefault: '0s',
     version: '1.28',
   },
   {
     name: 'rollback-failure-action',
     kind: string,
     usage: 'Action on rollback failure ("pause", "continue")',
-    created: '"pause"',
+    createDefault: '"pause"',
     version: '1.28',
   },
   {
     name: 'rollback-max-failure-ratio',
     kind: ratio,
     usage: 'Failure rate to tolerate during a rollback',
-    created: '0',
+    createDefault: '0',
     version: '1.28',
   },
   {
     name: 'rollback-monitor',
     kind: duration,
     usage: 'Duration after each task rollback to monitor for failure (ns|us|ms|s|m|h)',
-    created: '5s',
+    createDefault: '5s',
     version: '1.28',
   },
   {
     name: 'rollback-order',
     kind: string,
     usage: 'Rollback order ("start-first", "stop-first")',
-    created: '"stop-first"',
+    createDefault: '"stop-first"',
     version: '1.29',
   },
   {
     name: 'rollback-parallelism',
     kind: uint,
     usage: 'Maximum number of tasks rolled back simultaneously (0 to roll back all at once)',
-    created: '1',
+    createDefault: '1',
     version: '1.28',
   },
   {
     name: 'stop-grace-period',
     kind: duration,
     usage: 'Time to wait before force killing a container (ns|us|ms|s|m|h)',
-    created: '10s',
+    createDefault: '10s',
   },
   { name: 'stop-signal', kind: string, usage: 'Signal to stop the container', version: '1.28' },
   { name: 'tty', shorthand: 't', kind: bool, usage: 'Allocate a pseudo-TTY', version: '1.25' },
-  { name: 'update-delay', kind: duration, usage: 'Delay between updates (ns|us|ms|s|m|h)', created: '0s' },
+  {
+    name: 'update-delay',
+    kind: duration,
+    usage: 'Delay between updates (ns|us|ms|s|m|h)',
+    createDefault: '0s',
+  },
   {
     name: 'update-failure-action',
     kind: string,
     usage: 'Action on update failure ("pause", "continue", "rollback")',
-    created: '"pause"',
+    createDefault: '"pause"',
   },
   {
     name: 'update-max-failure-ratio',
     kind: ratio,
     usage: 'Failure rate to tolerate during an update',
-    created: '0',
+    createDefault: '0',
     version: '1.25',
   },
   {
     name: 'update-monitor',
     kind: duration,
     usage: 'Duration after each task update to monitor for failure (ns|us|ms|s|m|h)',
-    created: '5s',
+    createDefault: '5s',
     version: '1.25',
   },
   {
     name: 'update-order',
     kind: string,
     usage: 'Update order ("start-first", "stop-first")',
-    created: '"stop-first"',
+    createDefault: '"stop-first"',
     version: '1.29',
   },
   {
     name: 'update-parallelism',
     kind: uint,
     usage: 'Maximum number of tasks updated simultaneously (0 to update all at once)',
-    created: '1',
+    createDefault: '1',
   },
   { name: 'user', shorthand: 'u', kind: string, usage: 'Username or UID (format: <name|uid>[:<group|gid>])' },
   { name: 'with-registry-auth', kind: bool, usage: 'Send registry authentication details to swarm agents' },

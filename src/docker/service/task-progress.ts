@@ -1,5 +1,5 @@
-// How far a service is: what one look at its tasks says, as docker's progress tells it. Pure: what was seen before is data that each look
-// takes and gives.
+// Computes docker's progress messages from one poll of a service's tasks. Pure: each call takes the state of
+// earlier polls and returns the new state.
 
 import type { Service, Task } from '../../engine/api.ts';
 import { assert } from '../../sim/assert.ts';
@@ -7,15 +7,15 @@ import { CommandFailure } from '../failure.ts';
 import { compareText, shortId } from '../human.ts';
 import type { Told } from '../progress.ts';
 
-/** What the looks so far have left behind. */
+/** The state carried over from earlier polls. */
 export interface TaskProgress {
-  /** The first look at tasks was had. */
+  /** Whether the initial progress lines were printed. */
   readonly started: boolean;
-  /** All tasks ran at the last look; progress is not told again until one does not. */
+  /** All tasks were running at the last poll. No progress is printed until one stops running. */
   readonly done: boolean;
   /** Slots in the order in which they were first seen: the first is shown as 1. */
   readonly slots: readonly number[];
-  /** Of a global job: the nodes it runs on, as its first tasks had it. */
+  /** For a global job: the nodes of its first tasks. */
   readonly nodes: readonly string[];
 }
 
@@ -25,18 +25,18 @@ export interface Look {
   readonly converged: boolean;
 }
 
-/** Everything a look sees besides the service. */
+/** The inputs of one poll, apart from the service itself. */
 export interface Sight {
   readonly tasks: readonly Task[];
   /** Nodes that are not down. */
   readonly activeNodes: ReadonlySet<string>;
-  /** The service is going back to the spec it had. */
+  /** The service is rolling back to its previous spec. */
   readonly rollingBack: boolean;
 }
 
 export const noProgress: TaskProgress = { started: false, done: false, slots: [], nodes: [] };
 
-/** The states that are told, in their order; tasks in other states are not looked at. */
+/** The reported task states, in order. Tasks in other states are ignored. */
 const states: readonly string[] = [
   'new',
   'allocated',
@@ -56,63 +56,63 @@ const running = states.indexOf('running');
 const complete = states.indexOf('complete');
 /** The longest name of a state that is drawn with a bar. */
 const stateWidth = 'allocated'.length;
-/** Services with more tasks are told in one line. */
-const mostLines = 20;
-const longestError = 75;
+/** Services with more tasks get only the overall progress line. */
+const maxTaskLines = 20;
+const maxErrorLength = 75;
 
-/** Progress can be told of the service. */
+/** Whether progress can be computed for the service's mode. */
 export function hasKnownMode({ Spec: { Mode } }: Service): boolean {
   const { Replicated, Global, ReplicatedJob, GlobalJob } = Mode;
   return Replicated?.Replicas !== undefined || (Global ?? ReplicatedJob ?? GlobalJob) !== undefined;
 }
 
 /**
- * @param first the service as it was at the first look, which says what kind it is and, of a job, how much of it is wanted
- * @throws CommandFailure for a service that is not of that kind any more
+ * @param first the service at the first poll, which determines the mode and a job's target counts
+ * @throws CommandFailure if a replicated service no longer has a replica count
  */
-export function lookAt(progress: TaskProgress, first: Service, service: Service, sight: Sight): Look {
-  assert(hasKnownMode(first), 'progress is told of services of known modes');
+export function lookAt(progress: TaskProgress, first: Service, service: Service, snapshot: Sight): Look {
+  assert(hasKnownMode(first), 'progress requires a known service mode');
   const { Global, ReplicatedJob, GlobalJob } = first.Spec.Mode;
-  if (GlobalJob !== undefined) return lookAtGlobalJob(progress, service, sight);
-  if (Global !== undefined) return lookAtGlobal(progress, sight);
+  if (GlobalJob !== undefined) return globalJobProgress(progress, service, snapshot);
+  if (Global !== undefined) return globalProgress(progress, snapshot);
   if (ReplicatedJob !== undefined) {
-    return lookAtReplicatedJob(
+    return replicatedJobProgress(
       progress,
       {
         concurrent: Number(ReplicatedJob.MaxConcurrent ?? 0),
         total: Number(ReplicatedJob.TotalCompletions ?? 0),
       },
-      iterationTasks(sight.tasks, first),
+      iterationTasks(snapshot.tasks, first),
     );
   }
   const { Replicas: replicas } = service.Spec.Mode.Replicated ?? {};
   if (replicas === undefined) throw new CommandFailure('no replica count');
-  return lookAtReplicated(progress, Number(replicas), sight);
+  return replicatedProgress(progress, Number(replicas), snapshot);
 }
 
-function lookAtReplicated(progress: TaskProgress, replicas: number, sight: Sight): Look {
+function replicatedProgress(progress: TaskProgress, replicas: number, snapshot: Sight): Look {
   const told: Told[] = [];
   if (!progress.started) {
-    told.push(overall(0, replicas, sight));
-    if (replicas <= mostLines) {
+    told.push(overall(0, replicas, snapshot));
+    if (replicas <= maxTaskLines) {
       for (let slot = 1; slot <= replicas; slot++) told.push({ id: `${slot}/${replicas}`, text: ' ' });
     }
   }
-  const current = currentTasks(sight.tasks, ({ Slot = 0 }) => Number(Slot), sight.activeNodes);
+  const current = currentTasks(snapshot.tasks, ({ Slot = 0 }) => Number(Slot), snapshot.activeNodes);
   const bySlot = [...current].sort(([a], [b]) => a - b);
   const wasDone = progress.done && bySlot.every(([, task]) => task.Status.State === 'running');
   const slots = [
     ...progress.slots,
     ...bySlot.map(([slot]) => slot).filter((s) => !progress.slots.includes(s)),
   ];
-  if (!wasDone && replicas <= mostLines) {
+  if (!wasDone && replicas <= maxTaskLines) {
     for (const [slot, task] of bySlot) {
       const shown = slots.indexOf(slot) + 1;
       if (shown <= replicas) told.push(...serviceTask(`${shown}/${replicas}`, task));
     }
   }
   const count = bySlot.filter(([, task]) => isRunning(task)).length;
-  if (!wasDone) told.push(overall(count, replicas, sight));
+  if (!wasDone) told.push(overall(count, replicas, snapshot));
   const converged = count === replicas;
   return {
     progress: { ...progress, started: true, done: wasDone || converged, slots },
@@ -121,28 +121,28 @@ function lookAtReplicated(progress: TaskProgress, replicas: number, sight: Sight
   };
 }
 
-/** The nodes of a global service are those its tasks are on: all its tasks are made at once. */
-function lookAtGlobal(progress: TaskProgress, sight: Sight): Look {
-  const byNode = [...currentTasks(sight.tasks, ({ NodeID = '' }) => NodeID)].sort(([a], [b]) =>
+/** The nodes of a global service are derived from its tasks, which are all created at once. */
+function globalProgress(progress: TaskProgress, snapshot: Sight): Look {
+  const byNode = [...currentTasks(snapshot.tasks, ({ NodeID = '' }) => NodeID)].sort(([a], [b]) =>
     compareText(a, b),
   );
   const total = byNode.length;
   if (!progress.started && total === 0) {
     return { progress, told: [{ id: 'overall progress', text: 'waiting for new tasks' }], converged: false };
   }
-  const told = progress.started ? [] : [overall(0, total, sight)];
+  const told = progress.started ? [] : [overall(0, total, snapshot)];
   const wasDone = progress.done && byNode.every(([, task]) => task.Status.State === 'running');
-  const onActive = byNode.filter(([node]) => sight.activeNodes.has(node));
-  if (!wasDone && total <= mostLines) {
+  const onActive = byNode.filter(([node]) => snapshot.activeNodes.has(node));
+  if (!wasDone && total <= maxTaskLines) {
     for (const [node, task] of onActive) told.push(...serviceTask(shortId(node), task));
   }
   const count = onActive.filter(([, task]) => isRunning(task)).length;
-  if (!wasDone) told.push(overall(count, total, sight));
+  if (!wasDone) told.push(overall(count, total, snapshot));
   const converged = count === total;
   return { progress: { ...progress, started: true, done: wasDone || converged }, told, converged };
 }
 
-function lookAtReplicatedJob(
+function replicatedJobProgress(
   progress: TaskProgress,
   { concurrent, total }: { readonly concurrent: number; readonly total: number },
   tasks: readonly Task[],
@@ -161,15 +161,16 @@ function lookAtReplicatedJob(
   const told: Told[] = [];
   if (!progress.started) {
     told.push(...overallOf(0, 0));
-    if (total <= mostLines) for (let i = 1; i <= total; i++) told.push({ id: `${i}/${total}`, text: ' ' });
+    if (total <= maxTaskLines) for (let i = 1; i <= total; i++) told.push({ id: `${i}/${total}`, text: ' ' });
   }
   const bySlot = leastAdvanced(tasks, ({ Slot = 0 }) => Number(Slot));
   let activeTasks = 0;
   let completeTasks = 0;
-  // Slots are looked for from 0 on, as many as there are tasks; a slot without a task is slot 0 in no state, which counts as active.
+  // Like docker, iterate over slots 0 to size - 1. A missing slot counts as an active task in slot 0 with no
+  // state.
   for (let slot = 0; slot < bySlot.size; slot++) {
     const task = bySlot.get(slot);
-    if (total <= mostLines) told.push(jobTask(`${task === undefined ? 1 : slot + 1}/${total}`, task));
+    if (total <= maxTaskLines) told.push(jobTask(`${task === undefined ? 1 : slot + 1}/${total}`, task));
     if (task === undefined || rank(task.Status.State) <= running) activeTasks++;
     if (task?.Status.State === 'complete') completeTasks++;
   }
@@ -177,28 +178,32 @@ function lookAtReplicatedJob(
   return { progress: { ...progress, started: true }, told, converged: completeTasks === total };
 }
 
-function lookAtGlobalJob(progress: TaskProgress, service: Service, { tasks, activeNodes }: Sight): Look {
+function globalJobProgress(progress: TaskProgress, service: Service, { tasks, activeNodes }: Sight): Look {
   if (!progress.started && tasks.length === 0 && activeNodes.size > 0) {
     return { progress, told: [{ id: 'job progress', text: 'waiting for tasks' }], converged: false };
   }
-  const own = iterationTasks(tasks, service);
-  const nodes = progress.started ? progress.nodes : [...new Set(own.map(({ NodeID = '' }) => NodeID))];
+  const jobTasks = iterationTasks(tasks, service);
+  const nodes = progress.started ? progress.nodes : [...new Set(jobTasks.map(({ NodeID = '' }) => NodeID))];
   const byNode = leastAdvanced(
-    own.filter(({ NodeID = '' }) => nodes.includes(NodeID)),
+    jobTasks.filter(({ NodeID = '' }) => nodes.includes(NodeID)),
     ({ NodeID = '' }) => NodeID,
   );
   const total = nodes.length;
   const shown = [...byNode].sort(([a], [b]) => compareText(a, b));
-  const tasksTold = total > mostLines ? [] : shown.map(([node, task]) => jobTask(node, task));
+  const taskMessages = total > maxTaskLines ? [] : shown.map(([node, task]) => jobTask(node, task));
   const completed = shown.filter(([, task]) => task.Status.State === 'complete').length;
   return {
     progress: { ...progress, started: true, nodes },
-    told: [...(progress.started ? [] : [jobOverall(0, total)]), ...tasksTold, jobOverall(completed, total)],
+    told: [
+      ...(progress.started ? [] : [jobOverall(0, total)]),
+      ...taskMessages,
+      jobOverall(completed, total),
+    ],
     converged: completed === total,
   };
 }
 
-/** Tasks of the iteration a job is in; earlier ones are over. */
+/** The tasks of a job's current iteration. */
 function iterationTasks(tasks: readonly Task[], { JobStatus }: Service): readonly Task[] {
   const current = JobStatus?.JobIteration.Index ?? 0;
   return tasks.filter(
@@ -207,41 +212,39 @@ function iterationTasks(tasks: readonly Task[], { JobStatus }: Service): readonl
 }
 
 /**
- * One task of each place: that with the lowest desired state, as a task that restarts has it, and of two such the one that came less far,
- * as it is while an update starts tasks first. With `activeNodes`, a task elsewhere takes no place.
+ * Picks one task per slot or node: the one with the lowest desired state (the replacement during a restart),
+ * and on a tie the lowest observed state (the new task of a start-first update). With `activeNodes`, tasks on
+ * other nodes are ignored.
  */
-function currentTasks<Place>(
+function currentTasks<Key>(
   tasks: readonly Task[],
-  placeOf: (task: Task) => Place,
+  keyOf: (task: Task) => Key,
   activeNodes?: ReadonlySet<string>,
-): ReadonlyMap<Place, Task> {
-  const current = new Map<Place, Task>();
+): ReadonlyMap<Key, Task> {
+  const current = new Map<Key, Task>();
   for (const task of tasks) {
     const desired = rank(task.DesiredState);
     const observed = rank(task.Status.State);
     if (desired < 0 || observed < 0) continue;
-    const other = current.get(placeOf(task));
+    const other = current.get(keyOf(task));
     if (other !== undefined) {
       const ahead = desired - rank(other.DesiredState) || observed - rank(other.Status.State);
       if (ahead >= 0) continue;
     }
     if (activeNodes !== undefined && task.NodeID && !activeNodes.has(task.NodeID)) continue;
-    current.set(placeOf(task), task);
+    current.set(keyOf(task), task);
   }
   return current;
 }
 
-/** One task of each place: that which came least far. */
-function leastAdvanced<Place>(
-  tasks: readonly Task[],
-  placeOf: (task: Task) => Place,
-): ReadonlyMap<Place, Task> {
-  const least = new Map<Place, Task>();
+/** Picks the task with the lowest observed state per slot or node. */
+function leastAdvanced<Key>(tasks: readonly Task[], keyOf: (task: Task) => Key): ReadonlyMap<Key, Task> {
+  const least = new Map<Key, Task>();
   for (const task of tasks) {
     const observed = rank(task.Status.State);
     if (observed < 0 || rank(task.DesiredState) < 0) continue;
-    const other = least.get(placeOf(task));
-    if (other === undefined || rank(other.Status.State) > observed) least.set(placeOf(task), task);
+    const other = least.get(keyOf(task));
+    if (other === undefined || rank(other.Status.State) > observed) least.set(keyOf(task), task);
   }
   return least;
 }
@@ -264,7 +267,7 @@ function jobOverall(completed: number, total: number): Told {
   return { id: 'job progress', text, ...(total > 0 && { bar: { done: completed, total } }) };
 }
 
-/** What went wrong with a task, or how far it is; nothing of one that is over. */
+/** A task's error or progress bar. A terminal task without an error has no message. */
 function serviceTask(id: string, task: Task): readonly Told[] {
   const problem = errorOf(task);
   if (problem !== undefined) return [{ id, text: problem }];
@@ -273,7 +276,7 @@ function serviceTask(id: string, task: Task): readonly Told[] {
   return [{ id, text: stateText(task), bar: { done: state + 1, total: running + 1 } }];
 }
 
-/** The same of a job's task, which is to come further; of none it tells an empty state. */
+/** Like `serviceTask`, but the bar ends at `complete`. A missing task has an empty state. */
 function jobTask(id: string, task: Task | undefined): Told {
   const problem = task && errorOf(task);
   if (problem !== undefined) return { id, text: problem };
@@ -291,5 +294,5 @@ function stateText(task: Task | undefined): string {
 function errorOf({ Status: { Err: error = '' } }: Task): string | undefined {
   if (error === '') return undefined;
   const line = error.replaceAll('\n', ' ');
-  return line.length > longestError ? `${line.slice(0, longestError - 1)}…` : line;
+  return line.length > maxErrorLength ? `${line.slice(0, maxErrorLength - 1)}…` : line;
 }

@@ -26,7 +26,10 @@ const names: readonly string[] = [
 const limit = 2n ** 63n;
 const unlimited = -1;
 
-/** The hard limit is the soft one when it is not given; -1 is no limit. @throws ParseFailure in docker's words */
+/**
+ * The hard limit defaults to the soft limit, and -1 means unlimited.
+ * @throws ParseFailure with docker's message
+ */
 export function parseUlimit(text: string): Ulimit {
   const at = text.indexOf('=');
   if (at < 0) throw new ParseFailure(`invalid ulimit argument: ${text}`);
@@ -41,26 +44,26 @@ export function parseUlimit(text: string): Ulimit {
   }
   const soft = readLimit(first);
   const hard = second === undefined ? soft : readLimit(second);
-  if (hard !== unlimited && soft === unlimited) throw tooSoft(`soft: -1 (unlimited), hard: ${hard}`);
-  if (hard !== unlimited && soft > hard) throw tooSoft(`${soft} > ${hard}`);
+  if (hard !== unlimited && soft === unlimited) throw softExceedsHard(`soft: -1 (unlimited), hard: ${hard}`);
+  if (hard !== unlimited && soft > hard) throw softExceedsHard(`${soft} > ${hard}`);
   return { Name: name, Hard: hard, Soft: soft };
 }
 
-/** In the order of their names; of two with one name the later wins. */
+/** Sorts by name. For a duplicate name, the last ulimit wins. */
 export function sortUlimits(ulimits: readonly Ulimit[]): readonly Ulimit[] {
   const byName = new Map(ulimits.map((ulimit) => [ulimit.Name, ulimit]));
   return [...byName.values()].sort((a, b) => compareText(a.Name, b.Name));
 }
 
 function readLimit(text: string): Integer {
-  const fail = (why: string): ParseFailure =>
-    new ParseFailure(`strconv.ParseInt: parsing ${quote(text)}: ${why}`);
+  const fail = (reason: string): ParseFailure =>
+    new ParseFailure(`strconv.ParseInt: parsing ${quote(text)}: ${reason}`);
   if (!/^[+-]?[0-9]+$/.test(text)) throw fail('invalid syntax');
   const value = BigInt(text.replace('+', ''));
   if (value < -limit || value >= limit) throw fail('value out of range');
   return integerOf(value);
 }
 
-function tooSoft(how: string): ParseFailure {
-  return new ParseFailure(`ulimit soft limit must be less than or equal to hard limit: ${how}`);
+function softExceedsHard(detail: string): ParseFailure {
+  return new ParseFailure(`ulimit soft limit must be less than or equal to hard limit: ${detail}`);
 }

@@ -1,4 +1,4 @@
-// What the flags of `docker service update` make of a service's container, as far as no engine has to be asked.
+// Applies the flags of `docker service update` to a container spec, for fields that need no engine lookup.
 
 import type { ContainerSpec, Mount } from '../../engine/api.ts';
 import { CommandFailure } from '../failure.ts';
@@ -16,7 +16,10 @@ import { parseUlimit, sortUlimits } from './ulimits.ts';
 import { updateMap, updateSorted, updateVariables } from './update-lists.ts';
 import { splitWords } from './words.ts';
 
-/** All but the health check. @throws CommandFailure for two mounts at one place */
+/**
+ * Does not update the health check.
+ * @throws CommandFailure for two mounts with the same target
+ */
 export function updateContainer(flags: Flags, container: ContainerSpec, host: DockerHost): ContainerSpec {
   return {
     ...container,
@@ -38,7 +41,7 @@ export function updateContainer(flags: Flags, container: ContainerSpec, host: Do
   };
 }
 
-/** Single values, each replaced by what was given for it. */
+/** Fields that a flag replaces as a whole. */
 function textFields(flags: Flags, container: ContainerSpec): ContainerSpec {
   const { ifGiven, text, on } = flags;
   const words = (flag: string): readonly string[] => splitWords(text(flag));
@@ -59,7 +62,7 @@ function textFields(flags: Flags, container: ContainerSpec): ContainerSpec {
   };
 }
 
-/** Lists that are put in order when, and only when, a flag names them. */
+/** Lists that are rewritten, and thereby reordered, only if one of their flags is given. */
 function listFields(flags: Flags, container: ContainerSpec): ContainerSpec {
   let changed: ContainerSpec = {};
   if (changedAny(flags, ['group-add', 'group-rm'])) {
@@ -97,7 +100,10 @@ function updateDns(flags: Flags, { DNSConfig: dns }: ContainerSpec): ContainerSp
   };
 }
 
-/** A mount replaces the one at its target. In the order of source and target, so that the same mounts are the same spec. */
+/**
+ * A new mount replaces the one with the same target. Sorted by source and target, so that the same mounts
+ * give the same spec.
+ */
 function updateMounts(flags: Flags, current: readonly Mount[], { cwd }: DockerHost): readonly Mount[] {
   const byTarget = new Map<string | undefined, Mount>();
   for (const mount of flags.list('mount-add').map((text) => parseMount(text, cwd))) {

@@ -1,10 +1,10 @@
-// How `--x-add` and `--x-rm` change lists and maps of texts.
+// Applies `--x-add` and `--x-rm` flags to string lists and maps.
 
 import type { StringMap } from '../../engine/api.ts';
 import { compareText } from '../human.ts';
 import { entriesOf, sortedMap, splitPair } from '../maps.ts';
 
-/** What was there and what is added, without what is removed, in ascending order. */
+/** The current and added values minus the removed ones, sorted. */
 export function updateSorted(
   current: readonly string[] | undefined,
   added: readonly string[],
@@ -13,7 +13,7 @@ export function updateSorted(
   return [...(current ?? []), ...added].filter((text) => !removed.includes(text)).sort(compareText);
 }
 
-/** Keys are removed first, so that one that is removed and added is there. */
+/** Removes keys first, so a key that is both removed and added is kept. */
 export function updateMap(
   current: StringMap | null | undefined,
   added: readonly string[],
@@ -23,7 +23,7 @@ export function updateMap(
   return sortedMap([...kept, ...added.map(splitPair)]);
 }
 
-/** Variables keep their places; new ones come last. */
+/** Existing variables keep their position, and new ones are appended. */
 export function updateVariables(
   current: readonly string[] | undefined,
   added: readonly string[],

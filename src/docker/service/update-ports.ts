@@ -3,7 +3,10 @@
 import type { PortConfig } from '../../engine/api.ts';
 import { compareText } from '../human.ts';
 
-/** A port is removed by its target, protocol and mode; one that is there already is not added again, even if it is removed too. */
+/**
+ * Ports are removed by target, protocol and mode. An existing port is not added again, even if the same
+ * update removes it.
+ */
 export function updatePorts(
   current: readonly PortConfig[],
   added: readonly PortConfig[],

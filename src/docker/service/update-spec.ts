@@ -1,4 +1,4 @@
-// What the flags of `docker service update` make of the spec that a service has. A flag that is not given leaves its part as it is.
+// Applies the flags of `docker service update` to a service's spec. Fields without a flag stay unchanged.
 
 import type {
   ConfigReference,
@@ -30,10 +30,13 @@ import { updateContainer } from './update-container.ts';
 import { updateMap, updateSorted } from './update-lists.ts';
 import { updatePorts } from './update-ports.ts';
 
-/** Flags that move networks from their old place in a spec to the new one. */
+/** Flags that migrate the deprecated `Spec.Networks` to `TaskTemplate.Networks`. */
 const networkFlags: readonly string[] = ['network-add', 'network-rm'];
 
-/** @throws CommandFailure for flags that contradict the spec or each other; DaemonError for networks that are not there */
+/**
+ * @throws CommandFailure for flags that conflict with the spec or each other; DaemonError for unknown
+ * networks
+ */
 export function* updateSpec({ flags, client, host }: Invocation, spec: ServiceSpec): Fiber<ServiceSpec> {
   const { TaskTemplate: task } = spec;
   const container = updateContainer(flags, task.ContainerSpec ?? {}, host);
@@ -70,7 +73,7 @@ export function* updateSpec({ flags, client, host }: Invocation, spec: ServiceSp
   };
 }
 
-/** A spec without labels keeps being one until a label is added. */
+/** Null labels stay null until a label is added. */
 function updateLabels(flags: Flags, { Labels: current = null }: ServiceSpec): ServiceSpec['Labels'] {
   const added = flags.list('label-add');
   if (current === null && added.length === 0) return null;
@@ -198,7 +201,7 @@ function* updateSecrets(
   return [...kept, ...(yield* resolveSecrets(client, added))];
 }
 
-/** A config that a credential spec is in stays as long as the credential spec does, whatever is removed. */
+/** The config of a credential spec is kept as long as the credential spec is, despite `--config-rm`. */
 function* updateConfigs(
   flags: Flags,
   client: Client,

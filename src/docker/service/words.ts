@@ -1,11 +1,11 @@
-// A command written as one text, split into words as a shell would: `--entrypoint`, `--args`.
+// Shell-style word splitting for `--entrypoint` and `--args`.
 
 import { ParseFailure } from '../../model/failure.ts';
 
 /**
- * Blanks part words. Single quotes keep everything, double quotes everything but a backslash, which keeps the character after it; a `#`
- * where a word could begin starts a comment, to the end of the line.
- * @throws ParseFailure for a quote that is not closed and a backslash at the end
+ * Splits at whitespace. Single quotes are literal. Elsewhere, including inside double quotes, a backslash
+ * escapes the next character. A `#` at the start of a word begins a comment that runs to the end of the line.
+ * @throws ParseFailure for an unclosed quote or a trailing backslash
  */
 export function splitWords(text: string): string[] {
   const words: string[] = [];

@@ -1,4 +1,4 @@
-// Executes a parsed template over a value, as Go's text/template does, with its error texts.
+// Executes a parsed template on a value like Go's text/template, with the same error messages.
 
 import { FunctionFailure, functions, type TemplateFunction } from './functions.ts';
 import {
@@ -25,12 +25,12 @@ import {
   typeOf,
 } from './value.ts';
 
-/** Templates cannot include one another deeper than this. */
-const deepest = 1000;
+/** The maximum nesting depth of `{{template}}` calls. */
+const maxDepth = 1000;
 
 type TemplateCall = Extract<Statement, { readonly kind: 'template' }>;
 
-type Ending = 'break' | 'continue' | undefined;
+type LoopControl = 'break' | 'continue' | undefined;
 
 interface Variable {
   readonly name: string;
@@ -38,47 +38,50 @@ interface Variable {
 }
 
 export interface Options {
-  /** Functions beside, or instead of, the built-in ones. */
+  /** Functions that extend or override the built-in ones. */
   readonly functions?: ReadonlyMap<string, TemplateFunction>;
   /** A missing key of a map is an error. */
   readonly strict?: boolean;
 }
 
-/** What the template makes of a value. @throws TemplateError */
+/**
+ * Renders a template.
+ * @throws TemplateError
+ */
 export function execute(
   template: Template,
   data: GoValue,
-  { functions: own, strict = false }: Options = {},
+  { functions: overrides, strict = false }: Options = {},
 ): string {
-  const known = own === undefined ? functions : new Map([...functions, ...own]);
+  const known = overrides === undefined ? functions : new Map([...functions, ...overrides]);
   let printed = '';
   let templateName = template.name;
   let depth = 0;
   let variables: Variable[] = [{ name: '$', value: data }];
-  /** Where execution is, for errors. */
-  let place: { readonly at: number; readonly shown: string } = { at: 0, shown: '' };
+  /** The node being executed, for error messages. */
+  let location: { readonly at: number; readonly shown: string } = { at: 0, shown: '' };
 
   const fail = (message: string): TemplateError => {
-    const before = template.text.slice(0, place.at);
+    const before = template.text.slice(0, location.at);
     const line = before.split('\n').length;
     const column = before.length - (before.lastIndexOf('\n') + 1);
     const executing = JSON.stringify(templateName);
-    const where = `template: ${template.name}:${line}:${column}: executing ${executing} at <${place.shown}>`;
+    const where = `template: ${template.name}:${line}:${column}: executing ${executing} at <${location.shown}>`;
     return new TemplateError(`${where}: ${message}`, printed);
   };
   const at = (operand: Operand): void => {
-    place = { at: operand.at, shown: describe(operand) };
+    location = { at: operand.at, shown: describe(operand) };
   };
 
-  const walk = (dot: GoValue, body: Body): Ending => {
+  const walk = (dot: GoValue, body: Body): LoopControl => {
     for (const statement of body) {
-      const ending = step(dot, statement);
-      if (ending !== undefined) return ending;
+      const control = step(dot, statement);
+      if (control !== undefined) return control;
     }
     return undefined;
   };
 
-  const step = (dot: GoValue, statement: Statement): Ending => {
+  const step = (dot: GoValue, statement: Statement): LoopControl => {
     switch (statement.kind) {
       case 'text':
         printed += statement.text;
@@ -90,12 +93,12 @@ export function execute(
       }
       case 'if':
       case 'with': {
-        const held = variables.length;
+        const scopeStart = variables.length;
         const value = evaluatePipe(dot, statement.pipe);
         const inner = statement.kind === 'with' ? value : dot;
-        const ending = isTrue(value) ? walk(inner, statement.body) : walk(dot, statement.otherwise ?? []);
-        variables = variables.slice(0, held);
-        return ending;
+        const control = isTrue(value) ? walk(inner, statement.body) : walk(dot, statement.otherwise ?? []);
+        variables = variables.slice(0, scopeStart);
+        return control;
       }
       case 'range':
         return walkRange(dot, statement.pipe, statement.body, statement.otherwise);
@@ -108,8 +111,8 @@ export function execute(
     }
   };
 
-  const walkRange = (dot: GoValue, pipe: Pipe, body: Body, otherwise: Body | undefined): Ending => {
-    const held = variables.length;
+  const walkRange = (dot: GoValue, pipe: Pipe, body: Body, otherwise: Body | undefined): LoopControl => {
+    const scopeStart = variables.length;
     const over = indirect(evaluatePipe(dot, pipe));
     const inner = variables.length;
     const items = itemsOf(over);
@@ -119,24 +122,24 @@ export function execute(
     if (items === undefined) {
       throw fail(`range can't iterate over ${printValue(over)}`);
     }
-    let ending: Ending;
+    let control: LoopControl;
     for (const [key, value] of items) {
       const [first, second] = pipe.declared;
-      if (first !== undefined) assign(first, second === undefined ? value : key, pipe.assigns, held);
-      if (second !== undefined) assign(second, value, pipe.assigns, held);
-      ending = walk(value, body);
+      if (first !== undefined) assign(first, second === undefined ? value : key, pipe.assigns, scopeStart);
+      if (second !== undefined) assign(second, value, pipe.assigns, scopeStart);
+      control = walk(value, body);
       variables = variables.slice(0, inner);
-      if (ending === 'break') break;
+      if (control === 'break') break;
     }
-    if (items.length === 0 && otherwise !== undefined) ending = walk(dot, otherwise);
-    variables = variables.slice(0, held);
-    return items.length === 0 ? ending : undefined;
+    if (items.length === 0 && otherwise !== undefined) control = walk(dot, otherwise);
+    variables = variables.slice(0, scopeStart);
+    return items.length === 0 ? control : undefined;
   };
 
-  /** Sets the variable that the pipe of a range declared after `held` others, or one that was there before. */
-  const assign = (name: string, value: GoValue, assigns: boolean, held: number): void => {
-    const own = assigns ? variables : variables.slice(held);
-    const variable = own.findLast((candidate) => candidate.name === name);
+  /** Sets a range variable: an existing one for `=`, or for `:=` one declared at or after `scopeStart`. */
+  const assign = (name: string, value: GoValue, assigns: boolean, scopeStart: number): void => {
+    const scope = assigns ? variables : variables.slice(scopeStart);
+    const variable = scope.findLast((candidate) => candidate.name === name);
     if (variable !== undefined) variable.value = value;
   };
 
@@ -144,9 +147,9 @@ export function execute(
     const { name, pipe } = call;
     const body = template.named.get(name);
     const argument = pipe === undefined ? '' : ` ${describe(pipe)}`;
-    place = { at: call.at, shown: `{{template ${JSON.stringify(name)}${argument}}}` };
+    location = { at: call.at, shown: `{{template ${JSON.stringify(name)}${argument}}}` };
     if (body === undefined) throw fail(`template ${JSON.stringify(name)} not defined`);
-    if (depth === deepest) throw fail(`exceeded maximum template depth (${deepest})`);
+    if (depth === maxDepth) throw fail(`exceeded maximum template depth (${maxDepth})`);
     const outer = { variables, templateName };
     const value = pipe === undefined ? invalid : evaluatePipe(dot, pipe);
     variables = [{ name: '$', value }];
@@ -240,15 +243,15 @@ export function execute(
     let value = base;
     let container: GoValue | undefined;
     for (const [index, name] of names.entries()) {
-      place = { at: operand.at, shown: describe(operand) };
+      location = { at: operand.at, shown: describe(operand) };
       const outer = index === 0 ? undefined : container;
       container = indirect(value);
-      // What a map of anything holds has the type of anything.
-      const held = outer?.kind === 'map' && outer.type.endsWith(']interface {}');
+      // Values of a `map[...]interface {}` are reported with the type `interface {}`.
+      const isInterface = outer?.kind === 'map' && outer.type.endsWith(']interface {}');
       value =
         index === last
-          ? evaluateField(dot, value, name, args, final, held)
-          : evaluateField(dot, value, name, [], undefined, held);
+          ? evaluateField(dot, value, name, args, final, isInterface)
+          : evaluateField(dot, value, name, [], undefined, isInterface);
     }
     if (names.length === 0 && (args.length > 0 || final !== undefined)) {
       throw fail(`can't give argument to non-function ${describe(operand)}`);
@@ -262,14 +265,14 @@ export function execute(
     name: string,
     args: readonly Operand[],
     final: GoValue | undefined,
-    held: boolean,
+    isInterface: boolean,
   ): GoValue => {
     const hasArguments = args.length > 0 || final !== undefined;
     if (receiver.kind === 'invalid') {
       if (strict) throw fail(`nil data; no entry for key ${JSON.stringify(name)}`);
       return invalid;
     }
-    const type = held ? 'interface {}' : typeOf(receiver);
+    const type = isInterface ? 'interface {}' : typeOf(receiver);
     if (receiver.kind === 'interface') throw fail(`nil pointer evaluating ${type}.${name}`);
     const target = indirect(receiver);
     if (target.kind === 'struct' || target.kind === 'map' || target.kind === 'time') {
@@ -314,9 +317,9 @@ export function execute(
     final: GoValue | undefined,
   ): GoValue => {
     const words = call.words.slice(1);
-    const own = known.get(name);
-    if (own === undefined) throw fail(`${JSON.stringify(name)} is not a defined function`);
-    const { parameters, variadic } = own;
+    const callee = known.get(name);
+    if (callee === undefined) throw fail(`${JSON.stringify(name)} is not a defined function`);
+    const { parameters, variadic } = callee;
     const count = words.length + (final === undefined ? 0 : 1);
     const fixed = parameters.length - (variadic ? 1 : 0);
     if (variadic ? count < fixed : count !== fixed) {
@@ -325,7 +328,7 @@ export function execute(
     }
     const typeAt = (index: number): string => parameters[Math.min(index, parameters.length - 1)] ?? 'any';
     if (name === 'and' || name === 'or') {
-      // They stop at the first operand that decides.
+      // `and` and `or` short-circuit.
       let value: GoValue = invalid;
       for (const word of words) {
         value = evaluateArgument(dot, word, 'any');
@@ -336,15 +339,15 @@ export function execute(
     const args = words.map((word, index) => evaluateArgument(dot, word, typeAt(index)));
     const all = final === undefined ? args : [...args, checkType(final, typeAt(words.length))];
     try {
-      return own.call(all);
+      return callee.call(all);
     } catch (error) {
       if (!(error instanceof FunctionFailure)) throw error;
-      place = { at: call.at, shown: describeCommand(call) };
+      location = { at: call.at, shown: describeCommand(call) };
       throw fail(`error calling ${name}: ${error.message}`);
     }
   };
 
-  /** An argument, checked against the type of its parameter; `any` takes all. */
+  /** Evaluates an argument and checks it against its parameter type. `any` accepts every value. */
   const evaluateArgument = (dot: GoValue, word: Operand, type: string): GoValue => {
     at(word);
     if (word.kind === 'nil' && type !== 'any') throw fail(`cannot assign nil to ${type}`);

@@ -1,19 +1,19 @@
-// The functions of templates: those that Go has, and those that docker adds.
+// Template functions: Go's built-ins and docker's additions.
 
 import type { Integer } from '../../model/integer.ts';
 import { encodeJson } from './json.ts';
 import { plain, print, printf, println } from './print.ts';
 import { bool, type GoValue, integer, invalid, isTrue, slice, string, typeOf } from './value.ts';
 
-/** What a function says that fails; the evaluator adds which and where. */
+/** An error from a template function. The evaluator adds the function name and position. */
 export class FunctionFailure extends Error {
   override readonly name = 'FunctionFailure';
 }
 
 export interface TemplateFunction {
-  /** Names of types; `any` takes every value. */
+  /** Go type names. `any` accepts every value. */
   readonly parameters: readonly string[];
-  /** The last parameter may be given any number of times, also none. */
+  /** The last parameter may occur zero or more times. */
   readonly variadic: boolean;
   /** @throws FunctionFailure */
   readonly call: (args: readonly GoValue[]) => GoValue;
@@ -49,7 +49,7 @@ export const functions: ReadonlyMap<string, TemplateFunction> = new Map([
   ['not', define(['any'], ([value = invalid]) => bool(!isTrue(value)))],
   ['len', define(['any'], ([value = invalid]) => integer(length(value)))],
   ['index', variadic(['any', 'any'], ([value = invalid, ...keys]) => keys.reduce(index, value))],
-  ['slice', variadic(['any', 'any'], ([value = invalid, ...bounds]) => cut(value, bounds))],
+  ['slice', variadic(['any', 'any'], ([value = invalid, ...bounds]) => sliceValue(value, bounds))],
   ['print', variadic(['any'], (values) => string(print(values)))],
   ['printf', variadic(['string', 'any'], ([format, ...values]) => string(printf(textOf(format), values)))],
   ['println', variadic(['any'], (values) => string(println(values)))],
@@ -71,7 +71,7 @@ export const functions: ReadonlyMap<string, TemplateFunction> = new Map([
   ['ge', define(['any', 'any'], ([a = invalid, b = invalid]) => bool(compare(a, b) >= 0))],
 ]);
 
-/** In the head of a table the names of columns pass through functions unchanged. */
+/** In a table header, these functions return the column name unchanged. */
 export const headerFunctions: ReadonlyMap<string, TemplateFunction> = new Map([
   ['json', define(['string'], ([text = invalid]) => text)],
   ['split', define(['string', 'string'], ([text = invalid]) => text)],
@@ -105,7 +105,7 @@ function textsOf(value: GoValue | undefined): string[] {
   return value?.kind === 'slice' ? (value.items ?? []).map(textOf) : [];
 }
 
-/** Go's strings.Title: the first letter of each word upper. */
+/** Go's strings.Title: upper-cases the first letter of each word. */
 function title(text: string): string {
   return text.replace(/(?<![\p{L}\p{Nd}_])\p{L}/gu, (letter) => letter.toUpperCase());
 }
@@ -163,14 +163,14 @@ function index(given: GoValue, key: GoValue): GoValue {
   }
 }
 
-/** What a map gives for a key it has not. */
+/** The zero value that a map returns for a missing key. */
 function zeroOf(type: string): GoValue {
   if (type.endsWith(']string')) return string('');
   if (type.endsWith(']bool')) return bool(false);
   return invalid;
 }
 
-function cut(given: GoValue, bounds: readonly GoValue[]): GoValue {
+function sliceValue(given: GoValue, bounds: readonly GoValue[]): GoValue {
   const value = target(given);
   if (value.kind !== 'string' && value.kind !== 'slice') {
     throw new FunctionFailure(`can't slice item of type ${typeOf(value)}`);
@@ -218,7 +218,7 @@ function escapeQuery(text: string): string {
 
 type Basic = { readonly kind: 'string' | 'bool' | 'number'; readonly value: string | boolean | Integer };
 
-/** @throws FunctionFailure for what cannot be compared */
+/** The comparable form of a string, boolean or number; undefined for other values. */
 function basic(given: GoValue): Basic | undefined {
   const value = given;
   switch (value.kind) {
@@ -249,9 +249,9 @@ function equals(a: GoValue, b: GoValue): boolean {
     }
     return one.value === other.value;
   }
-  const unfit = [a, b].find(({ kind }) => kind === 'slice' || kind === 'map');
-  if (unfit !== undefined && one === undefined && other === undefined) {
-    throw new FunctionFailure(`non-comparable type ${plain(unfit)}: ${typeOf(unfit)}`);
+  const nonComparable = [a, b].find(({ kind }) => kind === 'slice' || kind === 'map');
+  if (nonComparable !== undefined && one === undefined && other === undefined) {
+    throw new FunctionFailure(`non-comparable type ${plain(nonComparable)}: ${typeOf(nonComparable)}`);
   }
   if (one === undefined && other === undefined) {
     const isNil = (value: GoValue): boolean =>

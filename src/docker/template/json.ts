@@ -1,8 +1,11 @@
-// Values as Go's package encoding/json writes them: fields in their order, `omitempty`, keys of maps sorted.
+// JSON encoder that follows Go's encoding/json: fields in declaration order, `omitempty`, sorted map keys.
 
 import type { GoField, GoStruct, GoValue } from './value.ts';
 
-/** A value as one line of JSON. @param html escape what HTML gives a meaning to */
+/**
+ * Encodes a value on one line.
+ * @param html escape `<`, `>` and `&`
+ */
 export function encodeJson(value: GoValue, html = false): string {
   switch (value.kind) {
     case 'invalid':
@@ -29,7 +32,7 @@ export function encodeJson(value: GoValue, html = false): string {
       return encodeObject(entries, html);
     }
     case 'struct':
-      // A row of a list writes itself, and Go then escapes what HTML gives a meaning to (0.5).
+      // A list row has its own MarshalJSON, whose output always has HTML escapes (0.5).
       return value.methods.size > 0 ? encodeMethods(value) : encodeObject(members(value), html);
     case 'pointer':
       return value.to === undefined ? 'null' : encodeJson(value.to, html);
@@ -40,7 +43,7 @@ function encodeObject(entries: ReadonlyArray<readonly [key: string, value: GoVal
   return `{${entries.map(([key, value]) => `${encodeText(key, html)}:${encodeJson(value, html)}`).join(',')}}`;
 }
 
-/** Whatever methods without parameters give, in the order of their names. */
+/** Encodes the results of all methods without parameters, sorted by name. */
 function encodeMethods({ methods }: GoStruct): string {
   const entries = [...methods]
     .filter(([, { parameters }]) => parameters.length === 0)
@@ -57,7 +60,7 @@ function members({ fields }: GoStruct): ReadonlyArray<readonly [key: string, val
   });
 }
 
-/** What `omitempty` leaves out; structs and times never are. */
+/** Whether `omitempty` omits the field. Structs and times are never empty. */
 function isEmpty({ value }: GoField): boolean {
   switch (value.kind) {
     case 'string':
@@ -93,7 +96,7 @@ function plainNumber(value: number): string {
   return text.includes('e') ? value.toFixed(20).replace(/\.?0+$/, '') : text;
 }
 
-/** Text as Go quotes it in JSON. */
+/** Quotes a string as Go's JSON encoder does. */
 export function encodeText(text: string, html = false): string {
   const json = JSON.stringify(text).replace(/[\u2028\u2029]/g, unicode);
   return html ? json.replace(/[<>&]/g, unicode) : json;

@@ -1,4 +1,4 @@
-// Cuts a template into tokens, as Go's text/template does. The texts of its errors are Go's.
+// Template lexer that follows Go's text/template, with the same error messages.
 
 import { quote } from '../../model/quote.ts';
 
@@ -29,11 +29,11 @@ export type TokenKind =
 
 export interface Token {
   readonly kind: TokenKind;
-  /** For an error, what is wrong. */
+  /** For an error token, the message. */
   readonly text: string;
-  /** Where it begins. */
+  /** The start offset in the template. */
   readonly at: number;
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
 }
 
@@ -50,7 +50,7 @@ const keywords: readonly string[] = [
   'with',
 ];
 
-/** How a token is told in an error. */
+/** Formats a token for an error message. */
 export function describeToken({ kind, text }: Token): string {
   if (kind === 'end of file') return 'EOF';
   if (kind === 'error') return text;
@@ -73,7 +73,7 @@ export function lex(input: string): Token[] {
     tokens.push({ kind: 'error', text, at: from, line: lineAt(at) });
     return false;
   };
-  /** A right delimiter here, with its trim mark if it has one. */
+  /** The right delimiter at `position`, including any trim marker. */
   const rightAt = (position: number): string | undefined =>
     /^(?:[ \t\r\n]-\}\}|\}\})/.exec(input.slice(position, position + 4))?.[0];
   const atTerminator = (position: number): boolean =>
@@ -86,7 +86,7 @@ export function lex(input: string): Token[] {
     return fail(`bad character ${describeRune(rune)}`);
   };
 
-  /** A comment after a left delimiter. */
+  /** Skips a comment that follows a left delimiter. Returns false on error. */
   const skipComment = (): boolean => {
     const end = input.indexOf('*/', at);
     if (end < 0) return fail('unclosed comment');
@@ -101,7 +101,7 @@ export function lex(input: string): Token[] {
     at += /^[ \t\r\n]*/.exec(input.slice(at))?.[0].length ?? 0;
   };
 
-  /** Everything up to the right delimiter. False at an error. */
+  /** Lexes up to the right delimiter. Returns false on error. */
   const lexAction = (): boolean => {
     for (;;) {
       const right = rightAt(at);
@@ -121,7 +121,7 @@ export function lex(input: string): Token[] {
     const rest = input.slice(at);
     const [space] = /^[ \t\r\n]+/.exec(rest) ?? [];
     if (space !== undefined) {
-      // The last blank may belong to a trim mark.
+      // The last whitespace character may belong to a trim marker.
       const length = /^-\}\}/.test(rest.slice(space.length)) ? space.length - 1 : space.length;
       if (length > 0) emit('space', length);
       return true;
@@ -172,7 +172,7 @@ export function lex(input: string): Token[] {
     if (/^[\p{L}\p{Nd}_]/u.test(rest.slice(whole.length)) || whole === '') {
       return fail(`bad number syntax: ${quote(rest.slice(0, whole.length + 1))}`);
     }
-    // A number with another right behind it would be a complex one.
+    // A number directly followed by a signed number would be a complex literal.
     const [second] = /^[+-][0-9a-zA-Z_.]*/.exec(rest.slice(whole.length)) ?? [];
     if (second !== undefined && !/^[+-]$/.test(whole))
       return fail(`bad number syntax: ${quote(whole + second)}`);

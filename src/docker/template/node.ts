@@ -1,4 +1,4 @@
-// The parts of a parsed template.
+// The syntax tree of a parsed template.
 
 import type { Integer } from '../../model/integer.ts';
 
@@ -26,7 +26,7 @@ export interface Pipe {
   readonly commands: readonly TemplateCommand[];
 }
 
-/** The words between two `|`. */
+/** One stage of a pipeline. */
 export interface TemplateCommand {
   readonly at: number;
   readonly words: readonly Operand[];

@@ -1,4 +1,4 @@
-// Parses templates as Go's text/template does, with its error texts.
+// Template parser that follows Go's text/template, with the same error messages.
 
 import { type Integer, integerOf } from '../../model/integer.ts';
 import { quote } from '../../model/quote.ts';
@@ -16,7 +16,7 @@ import { unquote } from './unquote.ts';
 /** A template that cannot be parsed, or whose execution failed; the message begins with `template: `. */
 export class TemplateError extends Error {
   override readonly name = 'TemplateError';
-  /** What execution had made until then. */
+  /** The output produced before the error. */
   readonly printed: string;
 
   constructor(message: string, printed = '') {
@@ -26,21 +26,21 @@ export class TemplateError extends Error {
 }
 
 export interface Template {
-  /** Told in errors; mostly empty. */
+  /** Appears in error messages; usually empty. */
   readonly name: string;
   readonly text: string;
   readonly body: Body;
-  /** What `define` and `block` made. */
+  /** The templates declared with `define` and `block`. */
   readonly named: ReadonlyMap<string, Body>;
 }
 
 /** What ended a list of statements. */
-type Ending = Stop | { readonly kind: 'end of file' };
+type ListEnd = Stop | { readonly kind: 'end of file' };
 
 type Stop = { readonly kind: 'end' } | { readonly kind: 'else' };
 
 /**
- * @param isFunction tells the names of functions
+ * @param isFunction whether a name is a defined function
  * @throws TemplateError
  */
 export function parseTemplate(text: string, isFunction: (name: string) => boolean, name = ''): Template {
@@ -61,11 +61,11 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
   const skipSpace = (): void => {
     while (peek().kind === 'space') position++;
   };
-  const nextSolid = (): Token => {
+  const nextNonSpace = (): Token => {
     skipSpace();
     return next();
   };
-  const peekSolid = (): Token => {
+  const peekNonSpace = (): Token => {
     skipSpace();
     return peek();
   };
@@ -82,19 +82,19 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
     );
   };
   const expect = (kind: TokenKind, context: string): Token => {
-    const found = nextSolid();
+    const found = nextNonSpace();
     if (found.kind !== kind) throw unexpected(found, context);
     return found;
   };
 
   const parsePipe = (context: string, end: TokenKind): Pipe => {
-    const { at } = peekSolid();
+    const { at } = peekNonSpace();
     const declared: string[] = [];
     let assigns = false;
-    while (peekSolid().kind === 'variable') {
+    while (peekNonSpace().kind === 'variable') {
       const before = position;
       const variable = next();
-      const after = peekSolid();
+      const after = peekNonSpace();
       if (after.kind === 'assign' || after.kind === 'declare') {
         next();
         assigns = after.kind === 'assign';
@@ -107,7 +107,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
         declared.push(variable.text);
         variables.push(variable.text);
         if (context !== 'range' || declared.length >= 2) throw fail(`too many declarations in ${context}`);
-        const kind = peekSolid().kind;
+        const kind = peekNonSpace().kind;
         if (kind === 'variable') continue;
         if (kind !== 'right' && kind !== 'rightParen') throw fail('range can only initialize variables');
         break;
@@ -117,7 +117,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
     }
     const commands: TemplateCommand[] = [];
     for (;;) {
-      const found = nextSolid();
+      const found = nextNonSpace();
       if (found.kind === end) break;
       if (!operandKinds.has(found.kind)) throw unexpected(found, context);
       position--;
@@ -137,7 +137,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
   };
 
   const parseCommand = (): TemplateCommand => {
-    const { at } = peekSolid();
+    const { at } = peekNonSpace();
     const words: Operand[] = [];
     for (;;) {
       skipSpace();
@@ -169,7 +169,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
   };
 
   const parseTerm = (): Operand | undefined => {
-    const found = nextSolid();
+    const found = nextNonSpace();
     const { at } = found;
     switch (found.kind) {
       case 'identifier':
@@ -192,7 +192,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
       }
       case 'number': {
         const float = /^[^xX]*[.eE]/.test(found.text);
-        const value = float ? Number(found.text.replaceAll('_', '')) : readWhole(found.text);
+        const value = float ? Number(found.text.replaceAll('_', '')) : parseInteger(found.text);
         if (value === undefined || Number.isNaN(value)) {
           throw fail(`illegal number syntax: ${quote(found.text)}`);
         }
@@ -216,10 +216,10 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
   };
 
   /** The statements up to `end`, `else` or the end of the file. */
-  const parseList = (atTop: boolean): { readonly body: Body; readonly ending: Ending } => {
+  const parseList = (atTop: boolean): { readonly body: Body; readonly ending: ListEnd } => {
     const body: Statement[] = [];
     for (;;) {
-      const found = peekSolid();
+      const found = peekNonSpace();
       if (found.kind === 'end of file') {
         if (!atTop) throw fail('unexpected EOF');
         return { body, ending: { kind: 'end of file' } };
@@ -239,7 +239,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
 
   const parseAction = (atTop: boolean): Statement | Stop | undefined => {
     actionLine = token(position - 1).line;
-    const found = peekSolid();
+    const found = peekNonSpace();
     const { at } = found;
     if (found.kind === 'keyword') {
       next();
@@ -252,7 +252,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
           expect('right', 'end');
           return { kind: 'end' };
         case 'else': {
-          const after = peekSolid();
+          const after = peekNonSpace();
           if (after.kind === 'keyword' && (after.text === 'if' || after.text === 'with'))
             return { kind: 'else' };
           expect('right', 'else');
@@ -277,14 +277,14 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
   };
 
   const parseControl = (kind: 'if' | 'with' | 'range', at: number): Statement => {
-    const known = variables.length;
+    const scopeStart = variables.length;
     const pipe = parsePipe(kind, 'right');
     if (kind === 'range') loops++;
     const { body, ending } = parseList(false);
     if (kind === 'range') loops--;
     let otherwise: Body | undefined;
     if (ending.kind === 'else') {
-      const after = peekSolid();
+      const after = peekNonSpace();
       if (after.kind === 'keyword' && after.text === kind && kind !== 'range') {
         next();
         otherwise = [parseControl(kind, after.at)];
@@ -296,20 +296,20 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
         otherwise = rest.body;
       }
     }
-    variables = variables.slice(0, known);
+    variables = variables.slice(0, scopeStart);
     return { kind, at, pipe, body, otherwise };
   };
 
   const parseName = (context: string): string => {
-    const found = nextSolid();
+    const found = nextNonSpace();
     const name = found.kind === 'string' || found.kind === 'rawString' ? unquote(found.text) : undefined;
     if (name === undefined) throw unexpected(found, context);
     return name;
   };
   const parseTemplateCall = (): Statement => {
-    const { at } = peekSolid();
+    const { at } = peekNonSpace();
     const name = parseName('template clause');
-    if (peekSolid().kind === 'right') {
+    if (peekNonSpace().kind === 'right') {
       next();
       return { kind: 'template', at, name, pipe: undefined };
     }
@@ -324,7 +324,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
     named.set(name, body);
   };
   const parseBlock = (): Statement => {
-    const { at } = peekSolid();
+    const { at } = peekNonSpace();
     const name = parseName('block clause');
     const pipe = parsePipe('block clause', 'right');
     parseNamed(name, 'block clause');
@@ -341,7 +341,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
   return { name, text, body, named };
 }
 
-/** What a command may begin with. */
+/** The tokens that can start a command. */
 const operandKinds: ReadonlySet<TokenKind> = new Set([
   'bool',
   'charConstant',
@@ -356,8 +356,8 @@ const operandKinds: ReadonlySet<TokenKind> = new Set([
   'leftParen',
 ]);
 
-/** An integer with or without a sign, in any of Go's bases; undefined for what is none. */
-function readWhole(text: string): Integer | undefined {
+/** Parses an optionally signed integer in any Go base; undefined if invalid. */
+function parseInteger(text: string): Integer | undefined {
   const [, sign = '', digits = ''] = /^([+-]?)(.*)$/.exec(text.replaceAll('_', '')) ?? [];
   if (!/^(?:[0-9]+|0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+)$/.test(digits)) return undefined;
   if (/^0[0-9]*[89]/.test(digits)) return undefined;

@@ -1,4 +1,4 @@
-// Values in the way of Go's package fmt: what `{{.}}` prints, and the verbs of printf.
+// Value formatting that follows Go's fmt package: the output of `{{.}}` and the printf verbs.
 
 import { zeroInstant } from '../../engine/time.ts';
 import { decodeBase64 } from '../../model/base64.ts';
@@ -45,7 +45,7 @@ export function plain(value: GoValue, named = false): string {
   }
 }
 
-/** Some integers print themselves. */
+/** Some integer types have a `String` method. */
 function integerText({ type, value }: GoInteger): string {
   if (type === 'time.Duration') return formatNanoseconds(value);
   return type === 'fs.FileMode' ? formatFileMode(Number(value)) : String(value);
@@ -57,7 +57,7 @@ function formatFileMode(mode: number): string {
   return `-${[...bits].map((bit, index) => (bit === '1' ? ('rwx'[index % 3] ?? '') : '-')).join('')}`;
 }
 
-/** Where a pointer within a value points to: Go prints an address, which is another one each time. */
+/** A fixed stand-in for the address of a nested pointer, which in Go differs on every run. */
 const address = '0xc000012345';
 
 function nested(value: GoValue, named: boolean): string {
@@ -65,7 +65,7 @@ function nested(value: GoValue, named: boolean): string {
 }
 
 function structText({ type, fields }: GoStruct, named: boolean): string {
-  // Some structs print themselves.
+  // This struct has a `String` method.
   if (type === 'swarm.Version') return fields.map(({ value }) => plain(value)).join('');
   const texts = fields.map(({ name, value }) => (named ? `${name}:` : '') + nested(value, named));
   return `{${texts.join(' ')}}`;
@@ -76,7 +76,7 @@ export function printTime(text: string = zeroInstant): string {
   return `${withoutZeros(text).replace('T', ' ').replace(/Z$/, '')} +0000 UTC`;
 }
 
-/** A moment as Go writes it: no zeros at the end of its fraction. */
+/** Trims trailing zeros from a timestamp's fractional seconds, as Go does. */
 export function withoutZeros(instant: string): string {
   return instant.replace(/\.([0-9]*?)0+(Z|[+-])/, (_whole, digits: string, zone: string) =>
     digits === '' ? zone : `.${digits}${zone}`,
@@ -92,18 +92,18 @@ export function formatFloat(value: number): string {
   return exponential(value.toExponential());
 }
 
-/** JavaScript's `1e+6` with the two digits that Go's exponents have at least. */
+/** Pads the exponent to two digits as Go does: `1e+6` becomes `1e+06`. */
 function exponential(text: string): string {
   return text.replace(/e([+-])([0-9])$/, 'e$10$2');
 }
 
-/** `print`: blanks between operands neither of which is text. */
+/** `print`: adds a space between two operands if neither is a string. */
 export function print(values: readonly GoValue[]): string {
   return values
     .map((value, index) => {
       const before = values[index - 1];
-      const apart = before !== undefined && before.kind !== 'string' && value.kind !== 'string';
-      return (apart ? ' ' : '') + plain(value);
+      const needsSpace = before !== undefined && before.kind !== 'string' && value.kind !== 'string';
+      return (needsSpace ? ' ' : '') + plain(value);
     })
     .join('');
 }
@@ -144,7 +144,7 @@ export function printf(format: string, values: readonly GoValue[]): string {
       const value = values[used++];
       return value === undefined
         ? `%!${verb}(MISSING)`
-        : pad(directive, formatVerb(directive, value) ?? misfit(directive, value), value);
+        : pad(directive, formatVerb(directive, value) ?? badVerb(directive, value), value);
     },
   );
   const extra = values.slice(used);
@@ -153,7 +153,7 @@ export function printf(format: string, values: readonly GoValue[]): string {
 }
 
 /** What Go prints where a verb does not fit a value. */
-function misfit({ verb }: Directive, value: GoValue): string {
+function badVerb({ verb }: Directive, value: GoValue): string {
   return `%!${verb}(${typeOf(value)}=${plain(value)})`;
 }
 
@@ -166,7 +166,7 @@ function pad({ flags, width }: Directive, text: string, value: GoValue): string 
   return sign + digits.padStart(width - sign.length, '0');
 }
 
-/** The value by its verb, without padding; undefined when the verb does not fit the value. */
+/** Formats a value without padding; undefined if the verb does not apply to its type. */
 function formatVerb(directive: Directive, value: GoValue): string | undefined {
   const { flags, precision, verb } = directive;
   if (verb === 'T') return typeOf(value);

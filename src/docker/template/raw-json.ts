@@ -1,4 +1,4 @@
-// JSON as Go decodes it when it knows no type: numbers keep the digits they were written with.
+// Decodes JSON as Go does into `interface {}` with `UseNumber`: numbers keep their original digits.
 
 import { tokensOf } from '../indent.ts';
 import { bool, type GoValue, map, slice, string } from './value.ts';

@@ -1,15 +1,15 @@
-// How values are looked into: pointers, fields, methods, what can be ranged over.
+// Reflection on Go values: pointers, fields, methods and iteration.
 
 import { parseInstant } from '../../engine/time.ts';
 import { printValue } from './print.ts';
 import { type GoField, type GoMethod, type GoStruct, type GoValue, integer, string } from './value.ts';
 
-/** What a pointer points to; a nil pointer is itself. */
+/** Dereferences pointers. A nil pointer is returned unchanged. */
 export function indirect(value: GoValue): GoValue {
   return value.kind === 'pointer' && value.to !== undefined ? indirect(value.to) : value;
 }
 
-/** A field by its name, its own or one of an embedded struct. */
+/** Finds a field by name, including in embedded structs. */
 export function findField({ fields }: GoStruct, name: string): GoField | undefined {
   const own = fields.find((field) => field.name === name);
   if (own !== undefined) return own;
@@ -39,7 +39,7 @@ function timeMethods(text: string): ReadonlyMap<string, GoMethod> {
   ]);
 }
 
-/** Keys and values to range over; undefined for what cannot be. */
+/** The keys and values that `range` yields; undefined if the value is not iterable. */
 export function itemsOf(value: GoValue): ReadonlyArray<readonly [key: GoValue, value: GoValue]> | undefined {
   switch (value.kind) {
     case 'invalid':

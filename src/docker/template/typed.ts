@@ -1,5 +1,5 @@
-// Values as Go's types say: JSON decoded by a table of the API, with zero values for what is missing, so that templates can show it and JSON can be written
-// again in the order of the fields.
+// Decodes JSON into typed Go values using an API schema, with zero values for missing fields. Templates can
+// then read the result, and it encodes back to JSON in field order.
 
 import type { NamedField, Schema } from '../../engine/api/schema.ts';
 import { zeroInstant } from '../../engine/time.ts';
@@ -8,7 +8,7 @@ import { bytesOfText } from '../../model/bytes.ts';
 import { withoutZeros } from './print.ts';
 import { fromJson, type GoField, type GoValue } from './value.ts';
 
-/** @param json as `parseAnswer` read it; undefined for a missing member */
+/** @param json the result of `parseResponse`; undefined for a missing field */
 export function typed({ type, form }: Schema<unknown>, json: unknown): GoValue {
   switch (form.kind) {
     case 'text':

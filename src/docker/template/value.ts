@@ -1,4 +1,5 @@
-// Values of Go's as templates see them: plain data with the names of their Go types, which errors tell and JSON needs.
+// Go values as templates see them: plain data tagged with Go type names, which error messages and JSON
+// encoding need.
 
 import type { Integer } from '../../model/integer.ts';
 
@@ -56,11 +57,11 @@ export interface GoSlice {
   readonly type: string;
   /** Undefined for a nil slice. */
   readonly items: readonly GoValue[] | undefined;
-  /** Of bytes, which JSON holds in base 64. */
+  /** Set for a byte slice, which JSON encodes as base64. */
   readonly base64?: string;
 }
 
-/** Keys are text. */
+/** Keys are strings. */
 export interface GoMap {
   readonly kind: 'map';
   readonly type: string;
@@ -78,10 +79,10 @@ export interface GoStruct {
 
 export interface GoField {
   readonly name: string;
-  /** Its name in JSON; undefined for one that JSON does not show. */
+  /** The JSON key; undefined for a field that is not encoded. */
   readonly json: string | undefined;
   readonly omitEmpty: boolean;
-  /** A struct whose fields count as those of the struct around it. */
+  /** An embedded struct, whose fields are promoted to the outer struct. */
   readonly embedded: boolean;
   readonly value: GoValue;
 }
@@ -92,7 +93,7 @@ export interface GoPointer {
   readonly to: GoValue | undefined;
 }
 
-/** A nil interface; one that holds something is what it holds. */
+/** A nil interface. A non-nil interface is represented by its concrete value. */
 export interface GoInterface {
   readonly kind: 'interface';
   readonly type: string;
@@ -130,7 +131,7 @@ export function map(type: string, entries: ReadonlyMap<string, GoValue>): GoMap 
   return { kind: 'map', type, entries };
 }
 
-/** A struct that shows itself through methods alone, behind a pointer: what docker lists. */
+/** A pointer to a struct that has only methods, which is how docker represents a list row. */
 export function rowValue(type: string, methods: ReadonlyMap<string, GoMethod>): GoPointer {
   return { kind: 'pointer', type, to: { kind: 'struct', type: type.slice(1), fields: [], methods } };
 }
@@ -156,7 +157,7 @@ export function typeOf(value: GoValue): string {
   return value.kind === 'invalid' ? '<nil>' : value.type;
 }
 
-/** What `if` takes for true. */
+/** Go template truthiness, as used by `if`. */
 export function isTrue(value: GoValue): boolean {
   switch (value.kind) {
     case 'invalid':

@@ -1,4 +1,4 @@
-// Go's type of a context, as `docker context inspect` shows it.
+// The Go type of a context, as `docker context inspect` shows it.
 
 import { any, map, struct, text } from '../../engine/api/schema.ts';
 

@@ -1,4 +1,4 @@
-// What `docker info` and `docker version` show: Go's types of the client around those of the engine.
+// The Go types behind `docker info` and `docker version`: client structs that wrap the engine's responses.
 
 import { info, versionResponse } from '../../engine/api/info.ts';
 import { any, bool, embedded, optional, pointer, slice, struct, text } from '../../engine/api/schema.ts';
@@ -25,10 +25,10 @@ const clientInfo = struct('system.clientInfo', {
   Warnings: slice(text),
 });
 
-/** What `docker info` knows of itself. */
+/** The client-only part of `docker info`. */
 export const ownInfo = struct('system.sparseInfo', { ClientInfo: pointer(clientInfo) });
 
-/** What `docker info` knows: of the engine, and of itself. */
+/** The full `docker info`: engine and client. */
 export const dockerInfo = struct('system.dockerInfo', {
   Info: embedded(info),
   ServerErrors: optional(slice(text)),
