@@ -23,7 +23,7 @@ export function addFilter(filters: MutableFilters, key: string, value: string): 
   filters.set(key, values.add(value));
 }
 
-/** The value of a query's `filters`; undefined when there are none. Keys and values are in ascending order. */
+/** The `filters` query parameter, with sorted keys and values; undefined if there are no filters. */
 export function encodeFilters(filters: Filters): string | undefined {
   if (filters.size === 0) return undefined;
   const object = [...filters]

@@ -1,4 +1,4 @@
-// What an engine of three nodes has in it: the objects that canned answers show.
+// Fixtures for canned responses: the API objects of a three-node swarm.
 
 const tls = {
   TrustRoot: '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n',
@@ -208,7 +208,7 @@ export const version = {
   BuildTime: '2025-05-30T12:07:10.000000000+00:00',
 };
 
-/** Whatever JSON can be, for templates to look at. */
+/** One value of each JSON type, for template tests. */
 export const values = {
   ID: 'c',
   Spec: { Name: 'n' },
@@ -386,21 +386,21 @@ export const containers = [
   },
 ];
 
-const ofImage = { Containers: -1, Labels: null, ParentId: '', SharedSize: -1 };
+const imageDefaults = { Containers: -1, Labels: null, ParentId: '', SharedSize: -1 };
 export const images = [
   {
-    ...ofImage,
+    ...imageDefaults,
     ...{ Created: 1_767_500_000, Id: `sha256:${'a'.repeat(64)}`, Size: 187_000_000 },
     RepoDigests: [`nginx@sha256:${'d'.repeat(64)}`],
     RepoTags: ['nginx:1.25', 'nginx:latest'],
   },
   {
-    ...ofImage,
+    ...imageDefaults,
     ...{ Created: 1_767_400_000, Id: `sha256:${'b'.repeat(64)}`, Size: 999_900_000 },
     ...{ RepoDigests: [], RepoTags: [] },
   },
   {
-    ...ofImage,
+    ...imageDefaults,
     ...{ Created: 1_767_300_000, Id: `sha256:${'9'.repeat(64)}`, Size: 5 },
     ...{ RepoDigests: [`redis@sha256:${'e'.repeat(64)}`], RepoTags: [] },
   },

@@ -1,4 +1,4 @@
-// The tree of commands as data, and the words of command lines.
+// The command tree, and command-line parsing.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -10,12 +10,12 @@ import { type Parsed, parseWords } from '../../src/docker/parse.ts';
 import { root } from '../../src/docker/root.ts';
 import { runDocker } from './process.ts';
 
-interface Placed {
+interface CommandWithPath {
   readonly path: string;
   readonly command: Command;
 }
 
-function all(path: string, command: Command): Placed[] {
+function all(path: string, command: Command): CommandWithPath[] {
   const inner = (command.commands ?? []).flatMap((each) => all(`${path} ${each.name}`, each));
   return [{ path, command }, ...inner];
 }
@@ -23,8 +23,8 @@ function all(path: string, command: Command): Placed[] {
 const commands = all('docker', root);
 const abilities = { version: '1.50', experimental: true, swarm: undefined, system: 'linux' };
 
-describe('the tree', () => {
-  test('is all of docker', () => {
+describe('the command tree', () => {
+  test('has more than 180 commands', () => {
     expect(commands.length).toBeGreaterThan(180);
   });
 
@@ -35,13 +35,13 @@ describe('the tree', () => {
     expect(new Set(flags.map(({ name }) => name)).size).toBe(flags.length);
     const letters = flags.flatMap(({ shorthand }) => (shorthand === undefined ? [] : [shorthand]));
     expect(new Set(letters).size).toBe(letters.length);
-    // A group has commands, all else does something.
+    // A command is either a group with subcommands or has a handler.
     expect(path === 'docker' || (command.run === undefined) === (command.commands !== undefined)).toBe(true);
     const help = helpText(path, command, abilities);
     expect(help).toMatch(/^Usage: {2}docker/);
     expect(help.endsWith('\n') && !help.endsWith('\n\n')).toBe(true);
     for (const { name, kind, initial } of flags) {
-      // What help shows as a default can be given.
+      // The default shown in help is a valid value.
       if (initial !== undefined && !['map', 'ipNetSlice', 'stringToString'].includes(kind.name)) {
         expect(() => readFlags(flags, new Map([[name, [initial]]])).text(name)).not.toThrow();
       }
@@ -60,7 +60,7 @@ function parse(words: readonly string[], interspersed = true): Parsed {
   return parseWords(words, flags, interspersed, host);
 }
 
-/** A host that no flag here asks anything. */
+/** A stub host; none of these flags uses it. */
 function hostOf(): { readonly host: Parameters<typeof parseWords>[3] } {
   const never = (): never => {
     throw new Error('nobody needs this');
@@ -77,8 +77,8 @@ function hostOf(): { readonly host: Parameters<typeof parseWords>[3] } {
 
 const value = fc.string({ unit: fc.constantFrom('a', '=', ',', ' ', 'é'), maxLength: 5 });
 
-describe('words', () => {
-  test('a value is the same in every way to write it', () => {
+describe('command-line parsing', () => {
+  test('every flag syntax gives the same value', () => {
     fc.assert(
       fc.property(value, (given) => {
         const ways = [
@@ -89,7 +89,7 @@ describe('words', () => {
           [`-an=${given}`],
         ];
         for (const way of ways) {
-          // `-n=` without more is the value `=`.
+          // A bare `-n=` has the value `=`.
           if (given === '' && way.length === 1 && !way[0]?.startsWith('--')) continue;
           expect(readFlags(flags, parse(way).given).text('name')).toBe(given);
         }
@@ -113,14 +113,14 @@ describe('words', () => {
     );
   });
 
-  test('where flags may not be mixed with arguments, the first argument ends them', () => {
+  test('without interspersed flags, the first argument ends flag parsing', () => {
     expect(parse(['-a', 'image', '-n', 'x', '--', '-z'], false)).toMatchObject({
       args: ['image', '-n', 'x', '--', '-z'],
       failure: undefined,
     });
   });
 
-  test('whatever the words, the command ends with an exit code', () => {
+  test('any command line ends with an exit code', () => {
     const word = fc.constantFrom(
       ...[
         'node',

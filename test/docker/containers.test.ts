@@ -1,4 +1,5 @@
-// docker kill, stop, rm, wait, logs and their like against an engine of the lab; test/conformance has the real client beside them.
+// Container commands (kill, stop, rm, wait, logs) against a simulated engine. test/conformance compares them
+// with the real client.
 
 import { describe, expect, test } from 'vitest';
 import { docker } from '../../src/docker/docker.ts';
@@ -16,14 +17,14 @@ interface Printed {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
-  /** Virtual time it took. */
+  /** Elapsed virtual time. */
   readonly seconds: number;
 }
 
 class Machine {
   readonly session = new Session({ seed: '1', cluster: { managers: 1, workers: 0 }, fresh: false });
 
-  /** A service of one task, and the ID of its container. */
+  /** Creates a service with one task and returns the ID of its container. */
   serve(name: string, behaviour: ImageBehaviour): string {
     this.session.swarm.scriptImage(`${name}:1`, behaviour);
     this.run(`service create -d --name ${name} ${name}:1`);
@@ -59,14 +60,18 @@ class Machine {
   }
 }
 
-const deaf: ImageBehaviour = { stop: { kind: 'ignore' } };
+const ignoresStop: ImageBehaviour = { stop: { kind: 'ignore' } };
 const slow: ImageBehaviour = { stop: { kind: 'exit', after: 3 * second, code: 0 } };
 const quick: ImageBehaviour = { stop: { kind: 'exit', after: second, code: 2 } };
 
 describe('several containers', () => {
-  test('are stopped at once, and printed in the order in which they were given', () => {
+  test('are stopped concurrently and printed in argument order', () => {
     const machine = new Machine();
-    const ids = [machine.serve('deaf', deaf), machine.serve('slow', slow), machine.serve('quick', quick)];
+    const ids = [
+      machine.serve('deaf', ignoresStop),
+      machine.serve('slow', slow),
+      machine.serve('quick', quick),
+    ];
     expect(machine.run(`stop ${ids.join(' ')}`)).toEqual({
       stdout: `${ids.join('\n')}\n`,
       stderr: '',
@@ -86,12 +91,12 @@ describe('several containers', () => {
       expect(stderr).toMatch(
         /^Error response from daemon: (?:cannot kill container: nope: )?No such container: nope\n$/,
       );
-      // What is to be gone by force is gone.
+      // With `--force`, a missing container is not an error.
       expect(exitCode).toBe(/rm/.test(command) ? 0 : 1);
     },
   );
 
-  test('are waited for one after the other', () => {
+  test('are waited for in order', () => {
     const machine = new Machine();
     const ends = (after: number, code: number): ImageBehaviour => ({
       run: { kind: 'exit', after: after * second, code },
@@ -109,7 +114,7 @@ describe('several containers', () => {
 });
 
 describe('a container', () => {
-  test('that runs is removed by force alone, and its service goes on', () => {
+  test('that is running is removed only with --force, and its service replaces it', () => {
     const machine = new Machine();
     const id = machine.serve('slow', slow);
     const refused = machine.run(`rm ${id}`);
@@ -125,13 +130,13 @@ describe('a container', () => {
     expect(machine.run('service ps slow --format {{.DesiredState}}').stdout).toBe('Running\nShutdown\n');
   });
 
-  test('is stopped in the time that is given, by either name of it', () => {
+  test('is stopped within the timeout given by --timeout or --time', () => {
     for (const flag of ['-t 4', '--timeout 4', '--timeout=4']) {
       const machine = new Machine();
-      expect(machine.run(`stop ${flag} ${machine.serve('deaf', deaf)}`).seconds).toBe(4);
+      expect(machine.run(`stop ${flag} ${machine.serve('deaf', ignoresStop)}`).seconds).toBe(4);
     }
     const machine = new Machine();
-    const id = machine.serve('deaf', deaf);
+    const id = machine.serve('deaf', ignoresStop);
     expect(machine.run(`stop --time 1 -t 4 ${id}`).stderr).toBe(
       'conflicting options: cannot specify both --timeout and --time\n',
     );
@@ -141,16 +146,16 @@ describe('a container', () => {
     });
   });
 
-  test('is stopped though nobody waits for it any more', () => {
+  test('is stopped even if the client stops waiting', () => {
     const machine = new Machine();
-    const id = machine.serve('deaf', deaf);
+    const id = machine.serve('deaf', ignoresStop);
     expect(machine.run(`stop -t 5 ${id}`, 2)).toMatchObject({ exitCode: 130, stdout: '' });
     expect(machine.state(id)).toBe('running/0');
     machine.session.swarm.advance(4 * second);
     expect(machine.state(id)).toBe('exited/137');
   });
 
-  test('is not started again by hand, and that is said', () => {
+  test('cannot be restarted manually, and the error says so', () => {
     const machine = new Machine();
     const id = machine.serve('slow', slow);
     expect(machine.run(`restart ${id}`)).toMatchObject({
@@ -187,7 +192,7 @@ describe('docker logs', () => {
     run: { kind: 'exit', after: 50 * second, code: 0 },
   };
 
-  test('has both streams, and follows them to the end of the container', () => {
+  test('prints both streams and follows them until the container exits', () => {
     const machine = new Machine();
     const id = machine.serve('talking', talking);
     expect(machine.run(`logs ${id}`)).toMatchObject({
@@ -215,7 +220,7 @@ describe('docker logs', () => {
     expect(machine.run(`logs -f ${id}`, 12)).toMatchObject({ stdout: 'first\n', exitCode: 130 });
   });
 
-  test('names the flag whose moment is none', () => {
+  test('names the flag that has an invalid timestamp', () => {
     const machine = new Machine();
     const id = machine.serve('talking', talking);
     for (const flag of ['since', 'until']) {
@@ -226,10 +231,10 @@ describe('docker logs', () => {
   });
 });
 
-describe('fibers side by side', () => {
+describe('concurrent fibers', () => {
   const { swarm } = new Session({ seed: '1', cluster: { managers: 1, workers: 0 }, fresh: true });
 
-  test('end each in its time, with its failure', () => {
+  test('each end at their own time, with their own failure', () => {
     const from = swarm.world.now;
     const ends: string[] = [];
     const sleeper = function* (name: string, ...seconds: number[]): Fiber<void> {
@@ -246,7 +251,7 @@ describe('fibers side by side', () => {
     expect(drive(swarm, sideBySide([]))).toEqual([]);
   });
 
-  test('give back what they hold when they are broken off', () => {
+  test('release their resources when interrupted', () => {
     let held = 0;
     const holder = function* (): Fiber<void> {
       held += 1;
@@ -264,7 +269,7 @@ describe('fibers side by side', () => {
   });
 });
 
-test('docker system prune removes nothing before it was told to', () => {
+test('docker system prune removes nothing without confirmation', () => {
   const machine = new Machine();
   machine.run('volume create spare');
   const { stdout } = machine.run('system prune --volumes');

@@ -1,4 +1,5 @@
-// The edge cases of docs/rules/docker.md that a client alone decides. Those of services, stacks and logs are beside their commands.
+// The client-side edge cases of docs/rules/docker.md. Those of services, stacks and logs are tested with
+// their commands.
 
 import { describe, expect, test } from 'vitest';
 import { emptyConfig } from '../../src/docker/process.ts';
@@ -6,22 +7,22 @@ import { info, leaderId, swarm } from './canned-objects.ts';
 import { type Answer, refusal } from './fake-engine.ts';
 import { type Options, runDocker } from './process.ts';
 
-/** The ordinary engine with other answers to some requests. */
-function withAnswers(bodies: Readonly<Record<string, unknown>>): Options {
+/** The default engine with some responses overridden. */
+function withResponses(bodies: Readonly<Record<string, unknown>>): Options {
   const answers = Object.entries(bodies).map(([request, body]): [string, Answer] => [request, { body }]);
   return { engine: { answers: Object.fromEntries(answers) } };
 }
 
 function withSwarm(part: object): Options {
-  return withAnswers({ 'GET /info': { ...info, Swarm: { ...info.Swarm, ...part } } });
+  return withResponses({ 'GET /info': { ...info, Swarm: { ...info.Swarm, ...part } } });
 }
 
-function refusing(request: string, status: number, message: string): Options {
+function withError(request: string, status: number, message: string): Options {
   return { engine: { answers: { [request]: refusal(status, message) } } };
 }
 
 describe('versions', () => {
-  test('D-E3 an engine that names no version is spoken to in 1.24', () => {
+  test('D-E3 an engine that reports no version gets API 1.24', () => {
     const { requests } = runDocker(['node', 'ls', '-q'], { engine: { headers: { 'Api-Version': null } } });
     expect(requests).toEqual(['GET /v1.24/nodes']);
   });
@@ -29,23 +30,23 @@ describe('versions', () => {
   test.each([
     ['1.52', '1.50'],
     ['1.41', '1.41'],
-  ])('an engine of API %s is spoken to in %s', (offered, spoken) => {
+  ])('an engine with API %s negotiates %s', (offered, negotiated) => {
     const { requests } = runDocker(['node', 'ls', '-q'], { engine: { headers: { 'Api-Version': offered } } });
-    expect(requests).toEqual([`GET /v${spoken}/nodes`]);
+    expect(requests).toEqual([`GET /v${negotiated}/nodes`]);
   });
 
-  test('D-E4 a version that is demanded is not negotiated', () => {
+  test('D-E4 a pinned version is not negotiated', () => {
     const { requests, pings } = runDocker(['node', 'ls', '-q'], { env: { DOCKER_API_VERSION: '9.99' } });
     expect(requests).toEqual(['GET /v9.99/nodes']);
     expect(pings).toEqual(['HEAD /_ping']);
   });
 
-  test('D-E5 an engine is asked who it is once, before all else, and without a body', () => {
+  test('D-E5 the engine is pinged once, first, and without a body', () => {
     expect(runDocker(['swarm', 'init']).pings).toEqual(['HEAD /_ping']);
     expect(runDocker(['node', 'ls', 'too', 'many']).pings).toEqual(['HEAD /_ping']);
   });
 
-  test('commands and flags that an engine is too old for are refused', () => {
+  test('commands and flags that need a newer API are rejected', () => {
     const old = { engine: { headers: { 'Api-Version': '1.24' } } };
     expect(runDocker(['swarm', 'ca'], old).stderr).toBe(
       'docker swarm ca requires API version 1.30, but the Docker daemon API version is 1.24\n',
@@ -66,22 +67,22 @@ describe('versions', () => {
   });
 });
 
-describe('answers that are errors', () => {
+describe('error responses', () => {
   test.each([
     ['D-E1 a content type with a charset: the JSON is shown as it is', 'charset', '{"message":"m"}'],
     ['D-E2 no message', 'nomessage', 'API returned a 404 (Not Found) but provided no error-message'],
     ['D-E2 an empty message', 'emptymessage', 'API returned a 409 (Conflict) but provided no error-message'],
     ['plain text', 'bare', 'plain words'],
-  ])('%s', (_, node, said) => {
+  ])('%s', (_, node, message) => {
     const { stdout, stderr, exitCode } = runDocker(['node', 'inspect', node]);
     expect({ stdout, stderr, exitCode }).toEqual({
       stdout: '[]\n',
-      stderr: `Error response from daemon: ${said}\n`,
+      stderr: `Error response from daemon: ${message}\n`,
       exitCode: 1,
     });
   });
 
-  test('nobody answers', () => {
+  test('an unreachable engine', () => {
     const { stderr, exitCode } = runDocker(['-H', 'tcp://10.0.0.1:2375', 'node', 'ls']);
     expect(stderr).toBe(
       'Cannot connect to the Docker daemon at tcp://10.0.0.1:2375. Is the docker daemon running?\n',
@@ -91,7 +92,7 @@ describe('answers that are errors', () => {
 });
 
 describe('lists', () => {
-  test('D-E6 identifiers alone are whole or cut, as it happens', () => {
+  test('D-E6 quiet output has full or truncated IDs, depending on the command', () => {
     const lengths = (...args: string[]): Set<number> =>
       new Set(
         runDocker([...args, '-q'])
@@ -106,26 +107,26 @@ describe('lists', () => {
     expect(lengths('node', 'ps', 'node10')).toEqual(new Set([12]));
   });
 
-  test('D-E7 a list of nothing is the head of a table', () => {
-    expect(runDocker(['node', 'ls'], withAnswers({ 'GET /nodes': [] })).stdout).toBe(
+  test('D-E7 an empty list prints only the table header', () => {
+    expect(runDocker(['node', 'ls'], withResponses({ 'GET /nodes': [] })).stdout).toBe(
       'ID        HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS   ENGINE VERSION\n',
     );
-    expect(runDocker(['secret', 'ls'], withAnswers({ 'GET /secrets': null })).stdout).toBe(
+    expect(runDocker(['secret', 'ls'], withResponses({ 'GET /secrets': null })).stdout).toBe(
       'ID        NAME      DRIVER    CREATED   UPDATED\n',
     );
   });
 
-  test('D-E8 the own node has a star, the others a blank in its place', () => {
+  test('D-E8 the current node is marked with an asterisk, the others with a space', () => {
     const [, ...rows] = runDocker(['node', 'ls']).stdout.trimEnd().split('\n');
     expect(rows.map((row) => row.slice(25, 30))).toEqual(['     ', '     ', ' *   ']);
   });
 
-  test('D-E66 JSON is an object a line, and Self is a truth value', () => {
+  test('D-E66 JSON has one object per line, and Self is a boolean', () => {
     const lines = runDocker(['node', 'ls', '--format', 'json']).stdout.trimEnd().split('\n');
     expect(lines.map((line) => JSON.parse(line).Self)).toEqual([false, false, true]);
   });
 
-  test('D-E55 what is yet to come happened just now', () => {
+  test('D-E55 a future timestamp shows as less than a second ago', () => {
     const { stdout } = runDocker(['config', 'ls'], { now: 0 });
     expect(stdout).toContain('Less than a second ago');
   });
@@ -157,29 +158,29 @@ describe('tasks', () => {
     ]);
   });
 
-  test('D-E10 tasks that are equally old keep the order of the engine', () => {
+  test("D-E10 tasks of equal age keep the engine's order", () => {
     const created = '2026-01-05T10:00:00Z';
     const tasks = ['c', 'a', 'b'].map((id) => ({
       ...{ ID: id, Version: {}, CreatedAt: created, UpdatedAt: created, Spec: { ForceUpdate: 0 } },
       ...{ ServiceID: 'gone', Slot: 1, Status: { Timestamp: created, PortStatus: {} }, Volumes: null },
     }));
-    expect(names(withAnswers({ 'GET /tasks': tasks }), 'node10')).toEqual([
+    expect(names(withResponses({ 'GET /tasks': tasks }), 'node10')).toEqual([
       'gone.1|c',
       ' \\_ gone.1|a',
       ' \\_ gone.1|b',
     ]);
   });
 
-  test('D-E35 ports of the host are told with the task', () => {
+  test('D-E35 host-mode ports are shown with the task', () => {
     const { stdout } = runDocker(['node', 'ps', '--format', '{{.Name}} {{.Ports}}', 'node10']);
     expect(stdout).toContain('web.10 *:32768->80/tcp,*:53->53/udp\n');
   });
 });
 
 describe('objects', () => {
-  test('D-E39 configs are shown in the bytes of the engine', () => {
+  test('D-E39 configs are printed from the raw response', () => {
     const config = '{"Zed":1, "ID":"c","Spec":{"Name":"<n>"}, "N":1.50}';
-    const { stdout } = runDocker(['config', 'inspect', 'c'], withAnswers({ 'GET /configs/c': config }));
+    const { stdout } = runDocker(['config', 'inspect', 'c'], withResponses({ 'GET /configs/c': config }));
     expect(stdout).toBe(`[
     {
         "Zed": 1,
@@ -193,12 +194,12 @@ describe('objects', () => {
 `);
   });
 
-  test('nodes are shown as the client knows them', () => {
+  test("nodes are re-encoded from the client's types", () => {
     const node =
       '{"Extra":1,"Spec":{"Zed":1,"Labels":{"b":"2","a":"1"}},"ID":"n","CreatedAt":"2026-01-01T00:00:00.120Z"}';
     const { stdout } = runDocker(
       ['node', 'inspect', '-f', '{{json .}}', 'n'],
-      withAnswers({ 'GET /nodes/n': node }),
+      withResponses({ 'GET /nodes/n': node }),
     );
     expect(stdout).toMatch(
       /^\{"ID":"n","Version":\{\},"CreatedAt":"2026-01-01T00:00:00.12Z","UpdatedAt":"0001-/,
@@ -207,17 +208,17 @@ describe('objects', () => {
     expect(stdout).not.toMatch(/Extra|Zed/);
   });
 
-  test('D-E40 secrets tell nothing of their data', () => {
+  test('D-E40 secrets do not show their data', () => {
     expect(runDocker(['secret', 'inspect', 'sec10']).stdout).not.toContain('Data');
     expect(runDocker(['config', 'inspect', '-f', '{{json .Spec.Data}}', 'cfg10']).stdout).toBe(
       '"aGVsbG8Kd29ybGQ="\n',
     );
   });
 
-  test('D-E41 a network that is in use stays, and the client says one thing more', () => {
+  test('D-E41 removing a network in use fails, and the client adds "exit status 1"', () => {
     const { stdout, stderr, exitCode } = runDocker(
       ['network', 'rm', 'net10', 'net2'],
-      refusing('DELETE /networks/net10', 400, 'network net10 is in use'),
+      withError('DELETE /networks/net10', 400, 'network net10 is in use'),
     );
     expect(stdout).toBe('net2\n');
     expect(stderr).toBe('Error response from daemon: network net10 is in use\nexit status 1\n');
@@ -237,7 +238,7 @@ describe('objects', () => {
     expect(requests).toEqual(['GET /v1.50/nodes/node10']);
   });
 
-  test('of several arguments each is tried, and what failed is told at the end', () => {
+  test('every argument is tried, and failures are reported at the end', () => {
     const { stdout, stderr, exitCode } = runDocker(['config', 'rm', 'nope', 'cfg10', '', 'cfg2']);
     expect(stdout).toBe('cfg10\ncfg2\n');
     expect(stderr).toBe(
@@ -248,15 +249,15 @@ describe('objects', () => {
 });
 
 describe('the swarm', () => {
-  test('D-E56 the answer to init is a JSON text', () => {
-    const { stderr, exitCode } = runDocker(['swarm', 'init'], withAnswers({ 'POST /swarm/init': 'abc' }));
+  test('D-E56 the response to init is a JSON string', () => {
+    const { stderr, exitCode } = runDocker(['swarm', 'init'], withResponses({ 'POST /swarm/init': 'abc' }));
     expect(stderr).toBe("invalid character 'a' looking for beginning of value\n");
     expect(exitCode).toBe(1);
   });
 
-  test('D-E57 a node that is no manager yet has no address to join at', () => {
+  test('D-E57 a node that is not yet a manager has no join address', () => {
     const node = { ID: leaderId, Spec: {}, Description: {}, Status: {} };
-    const options = withAnswers({ [`GET /nodes/${leaderId}`]: node });
+    const options = withResponses({ [`GET /nodes/${leaderId}`]: node });
     expect(runDocker(['swarm', 'init'], options).stdout).toBe(
       `Swarm initialized: current node (${leaderId}) is now a manager.
 
@@ -265,13 +266,13 @@ To add a manager to this swarm, run 'docker swarm join-token manager' and follow
     );
   });
 
-  test('an address that cannot be chosen is asked for', () => {
-    const said = 'could not choose an IP address to advertise since this system has multiple addresses';
-    const { stderr } = runDocker(['swarm', 'init'], refusing('POST /swarm/init', 400, said));
-    expect(stderr).toBe(`Error response from daemon: ${said} - specify one with --advertise-addr\n`);
+  test('an ambiguous address adds a hint about --advertise-addr', () => {
+    const message = 'could not choose an IP address to advertise since this system has multiple addresses';
+    const { stderr } = runDocker(['swarm', 'init'], withError('POST /swarm/init', 400, message));
+    expect(stderr).toBe(`Error response from daemon: ${message} - specify one with --advertise-addr\n`);
   });
 
-  test('D-E58 a rotation is waited for until all nodes have it; Ctrl-C ends the wait alone', () => {
+  test('D-E58 CA rotation waits for all nodes; Ctrl-C ends only the wait', () => {
     let looks = 0;
     const waiting = runDocker(['swarm', 'ca', '--rotate'], { interrupted: () => ++looks > 3 });
     const digest =
@@ -281,7 +282,7 @@ To add a manager to this swarm, run 'docker swarm join-token manager' and follow
     expect(waiting.exitCode).toBe(0);
 
     const nodes = [{ Description: { TLSInfo: swarm.TLSInfo } }];
-    const done = runDocker(['swarm', 'ca', '--rotate'], withAnswers({ 'GET /nodes': nodes }));
+    const done = runDocker(['swarm', 'ca', '--rotate'], withResponses({ 'GET /nodes': nodes }));
     expect(done.stdout).toBe(`desired root digest: ${''}
   rotated TLS certificates: ${''}
   rotated CA certificates:  ${''}
@@ -294,7 +295,7 @@ ${swarm.TLSInfo.TrustRoot.trim()}
     ['inactive', 'Error: This node is not part of a swarm\n', 1],
     ['active', 'Error: swarm is not locked\n', 1],
     ['locked', '', 0],
-  ])('D-E59 swarm unlock looks whether the node is locked: %s', (state, stderr, exitCode) => {
+  ])('D-E59 swarm unlock checks whether the node is locked: %s', (state, stderr, exitCode) => {
     const options = { ...withSwarm({ LocalNodeState: state }), stdin: 'SWMKEY-1-x\nmore\n' };
     const ended = runDocker(['swarm', 'unlock'], options);
     expect(ended).toMatchObject({ stderr, exitCode });
@@ -302,14 +303,14 @@ ${swarm.TLSInfo.TrustRoot.trim()}
     expect(ended.requests.slice(1)).toEqual(state === 'locked' ? unlocked : []);
   });
 
-  test('D-E60 the advice of an engine is trimmed, and force is sent', () => {
+  test("D-E60 the engine's error message is trimmed, and force is sent", () => {
     const advice = 'Use `--force` to ignore this message. ';
-    const { stderr } = runDocker(['swarm', 'leave'], refusing('POST /swarm/leave', 503, advice));
+    const { stderr } = runDocker(['swarm', 'leave'], withError('POST /swarm/leave', 503, advice));
     expect(stderr).toBe('Error response from daemon: Use `--force` to ignore this message.\n');
     expect(runDocker(['swarm', 'leave', '-f']).requests).toEqual(['POST /v1.50/swarm/leave?force=1']);
   });
 
-  test('D-E65 workers tell nothing of the cluster; warnings are no failure', () => {
+  test('D-E65 workers show no cluster details; warnings do not fail the command', () => {
     const worker = runDocker(['info'], withSwarm({ ControlAvailable: false, Cluster: undefined }));
     expect(worker.stdout).toContain('  Is Manager: false\n  Node Address: 10.0.0.11\n');
     expect(worker.stdout).not.toContain('ClusterID');
@@ -339,13 +340,13 @@ describe('D-E69 exit codes', () => {
     expect(runDocker(args).exitCode).toBe(exitCode);
   });
 
-  test('130: events that Ctrl-C ended', () => {
+  test('130: events interrupted by Ctrl-C', () => {
     expect(runDocker(['events'], { interrupted: () => true }).exitCode).toBe(130);
   });
 });
 
-describe('what the lab has not', () => {
-  test('is listed in help and says that it is not there', () => {
+describe('an unsupported command', () => {
+  test('is listed in help and fails with a message', () => {
     expect(runDocker(['--help']).stdout).toContain(
       '  run         Create and run a new container from an image\n',
     );
@@ -363,8 +364,8 @@ describe('what the lab has not', () => {
   });
 });
 
-describe('the configuration', () => {
-  test('formats of its own are used, but not for identifiers alone or where another is given', () => {
+describe('the client configuration', () => {
+  test('sets default formats, which --quiet and --format override', () => {
     const config = emptyConfig();
     config.formats.set('nodesFormat', '{{.Hostname}}');
     expect(runDocker(['node', 'ls'], { config }).stdout).toBe('node2\nnode3\nnode10\n');

@@ -1,10 +1,10 @@
-// Engines that are not as the ordinary one: of other ages, in other states of the swarm, with other things to tell.
+// Variants of the default engine: other API versions, other swarm states and other responses.
 
 import { info, leaderId, swarm } from './canned-objects.ts';
 import { refusal } from './fake-engine.ts';
 import type { Variant } from './ordinary.ts';
 
-function told(part: object, more: object = {}): Variant {
+function withInfo(part: object, more: object = {}): Variant {
   return { answers: { 'GET /info': { body: { ...info, ...more, Swarm: { ...info.Swarm, ...part } } } } };
 }
 
@@ -47,33 +47,33 @@ export const engines: ReadonlyMap<string, Variant> = new Map<string, Variant>([
     'in no swarm',
     {
       answers: {
-        ...told(inactive).answers,
+        ...withInfo(inactive).answers,
         'GET /nodes': refusal(503, noManager),
         'GET /swarm': refusal(503, 'not a manager '),
         'POST /swarm/leave': refusal(503, 'This node is not part of a swarm'),
       },
     },
   ],
-  ['locked', told({ ...inactive, LocalNodeState: 'locked' })],
+  ['locked', withInfo({ ...inactive, LocalNodeState: 'locked' })],
   [
     'locked with another key',
     {
       answers: {
-        ...told({ ...inactive, LocalNodeState: 'locked' }).answers,
+        ...withInfo({ ...inactive, LocalNodeState: 'locked' }).answers,
         'POST /swarm/unlock': refusal(401, 'invalid key string'),
       },
     },
   ],
   [
     'of a worker',
-    told({ ControlAvailable: false, Cluster: undefined, Nodes: undefined, Managers: undefined }),
+    withInfo({ ControlAvailable: false, Cluster: undefined, Nodes: undefined, Managers: undefined }),
   ],
-  ['that is joining', told({ LocalNodeState: 'pending' })],
-  ['in error', told({ LocalNodeState: 'error', Error: 'rpc error' })],
-  ['that says what is wrong', told({ Error: 'rpc error: x' })],
+  ['that is joining', withInfo({ LocalNodeState: 'pending' })],
+  ['in error', withInfo({ LocalNodeState: 'error', Error: 'rpc error' })],
+  ['that says what is wrong', withInfo({ Error: 'rpc error: x' })],
   [
     'with odd things to tell',
-    told(
+    withInfo(
       {},
       {
         ...{ Debug: true, HttpProxy: 'http://p', NoProxy: 'a,b', Labels: null, ExperimentalBuild: true },
@@ -89,7 +89,7 @@ export const engines: ReadonlyMap<string, Variant> = new Map<string, Variant>([
   ],
   [
     'with an authority of its own',
-    told({
+    withInfo({
       Cluster: {
         ...cluster,
         Spec: {

@@ -1,5 +1,6 @@
-// The engine in tests of the docker command. It keeps the objects that it is given, answers what it is asked, runs nothing, and writes down every
-// request. What a test tells it to answer comes first. The real client was recorded against the same answers.
+// Fake engine for tests of the docker client. It stores objects, responds to requests, runs nothing and
+// records every request. Canned responses take precedence. The real client was recorded against the same
+// responses.
 
 import type { Fiber } from '../../src/engine/fiber.ts';
 import type { Endpoint, Request, Response, Stream } from '../../src/engine/http.ts';
@@ -8,30 +9,30 @@ import { atOnce } from './run-process.ts';
 export interface Answer {
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Text is sent as it is, all else as JSON. */
+  /** A string is sent unchanged, anything else as JSON. */
   readonly body?: unknown;
-  /** A body of bytes, in base 64. */
+  /** A binary body, in base64. */
   readonly bytes?: string;
-  /** A stream that goes on, with nothing more to come. */
+  /** Keep the stream open after the body. */
   readonly isOpen?: boolean;
 }
 
-/** By method and path without its version, `GET /nodes`, whatever the query. */
+/** Keyed by method and path, without API version or query: `GET /nodes`. */
 export type Answers = Readonly<Record<string, Answer>>;
 
-/** What an engine keeps, by the first word of the path. */
+/** The stored objects, keyed by the first path segment. */
 export interface Contents {
   readonly services?: readonly object[];
   readonly secrets?: readonly object[];
   readonly configs?: readonly object[];
   readonly networks?: readonly object[];
   readonly nodes?: readonly object[];
-  /** The answers to `GET /tasks`, one after the other; the last is given again and again. */
+  /** Successive responses to `GET /tasks`. The last one repeats. */
   readonly tasks?: readonly (readonly object[])[];
 }
 
 export interface Setting {
-  /** Headers of pings; one that is null is left out. */
+  /** Headers of ping responses. Null omits a header. */
   readonly headers?: Readonly<Record<string, string | null>>;
   /** The status of `HEAD /_ping`, and of the `GET` that may follow it. */
   readonly head?: number;
@@ -41,8 +42,8 @@ export interface Setting {
   readonly contents?: Contents;
 }
 
-/** What an engine of today answers with everything. */
-const ordinaryHeaders = {
+/** The headers that a current engine sends with every response. */
+const defaultHeaders = {
   'api-version': '1.50',
   ostype: 'linux',
   server: 'Docker/28.2.2 (linux)',
@@ -61,22 +62,23 @@ export function refusal(status: number, message: string): Answer {
 
 export class FakeEngine implements Endpoint {
   readonly pings: string[] = [];
-  /** All but the pings. */
+  /** All requests except pings. */
   readonly requests: Request[] = [];
-  /** How many streams a client has let go of. */
+  /** How many streams the client has closed. */
   closed = 0;
   readonly #setting: Setting;
-  readonly #objects: Map<string, Held[]> | undefined;
-  #looksAtTasks = 0;
+  readonly #objects: Map<string, StoredObject[]> | undefined;
+  #taskPolls = 0;
 
   constructor(setting: Setting = {}) {
     this.#setting = setting;
     const { tasks: _, ...objects } = setting.contents ?? {};
     this.#objects =
-      setting.contents && new Map(Object.entries(objects).map(([kind, all]) => [kind, all.map(keep)]));
+      setting.contents &&
+      new Map(Object.entries(objects).map(([kind, all]) => [kind, all.map(withDefaults)]));
   }
 
-  /** Requests as text, without the version of the API. */
+  /** Requests as text, without the API version. */
   get calls(): readonly string[] {
     return this.requests.map((request) => lineOf(request).replace(/ \/v[\d.]+/, ' '));
   }
@@ -88,32 +90,32 @@ export class FakeEngine implements Endpoint {
     return { status, headers, body: streams ? this.#stream(body, isOpen) : body.toString('utf8') };
   }
 
-  /** The answer to a request, as it goes over the wire. */
+  /** The encoded response to a request. */
   answer(request: Request) {
     const { method, target } = request;
     if (target.endsWith('/_ping')) {
       this.pings.push(`${method} ${target}`);
       const { headers, head = 200, get = 200 } = this.#setting;
-      return onWire(method === 'HEAD' ? { status: head } : { status: get, body: 'OK' }, headers);
+      return encodeResponse(method === 'HEAD' ? { status: head } : { status: get, body: 'OK' }, headers);
     }
     this.requests.push(request);
     const [encoded = '', query] = target.replace(/^\/v[\d.]+/, '').split('?');
     const path = decodeURIComponent(encoded);
     const filters: Filters = JSON.parse(new URLSearchParams(query).get('filters') || '{}');
-    return onWire(
-      this.#told(`${method} ${path}`, request) ??
-        this.#look(method, path, request.body, filters) ??
+    return encodeResponse(
+      this.#cannedResponse(`${method} ${path}`, request) ??
+        this.#storedResponse(method, path, request.body, filters) ??
         refusal(404, 'page not found'),
     );
   }
 
-  #told(call: string, request: Request): Answer | undefined {
+  #cannedResponse(call: string, request: Request): Answer | undefined {
     const { answers = {} } = this.#setting;
     return typeof answers === 'function' ? answers(call, request) : answers[call];
   }
 
-  /** What its objects say. */
-  #look(method: string, path: string, body: string, filters: Filters): Answer | undefined {
+  /** Responds from the stored objects. */
+  #storedResponse(method: string, path: string, body: string, filters: Filters): Answer | undefined {
     if (this.#objects === undefined) return undefined;
     const [, kind = '', ref = '', action] = /^\/([^/]+)(?:\/([^/]+)(?:\/(.*))?)?$/.exec(path) ?? [];
     if (kind === 'info') return { body: { Swarm: { NodeID: 'n1', ControlAvailable: true } } };
@@ -121,11 +123,11 @@ export class FakeEngine implements Endpoint {
     if (kind === 'tasks') return this.#tasks(ref);
     const objects = this.#objects.get(kind) ?? [];
     this.#objects.set(kind, objects);
-    if (ref === '') return { body: objects.filter((object) => passes(object, filters)) };
+    if (ref === '') return { body: objects.filter((object) => matchesFilters(object, filters)) };
     if (ref === 'create') {
-      const made = make(kind, JSON.parse(body));
-      objects.push(made);
-      return { status: 201, body: { ID: made.ID, Id: made.Id, Warnings: null } };
+      const stored = make(kind, JSON.parse(body));
+      objects.push(stored);
+      return { status: 201, body: { ID: stored.ID, Id: stored.Id, Warnings: null } };
     }
     const at = objects.findIndex((object) => identifies(object, ref));
     if (at < 0) return refusal(404, `${kind.slice(0, -1)} ${ref} not found`);
@@ -136,20 +138,20 @@ export class FakeEngine implements Endpoint {
 
   #tasks(ref: string): Answer {
     const rounds = this.#setting.contents?.tasks ?? [[]];
-    const tasks = rounds[Math.min(this.#looksAtTasks, rounds.length - 1)] ?? [];
-    if (ref === '') this.#looksAtTasks += 1;
+    const tasks = rounds[Math.min(this.#taskPolls, rounds.length - 1)] ?? [];
+    if (ref === '') this.#taskPolls += 1;
     return { body: ref === '' ? tasks : tasks.find((task) => identifies(task, ref)) };
   }
 
-  /** In pieces that know nothing of lines, as the network may part them anywhere. */
+  /** Streams in 100-byte chunks that ignore line boundaries, as a network may. */
   #stream(bytes: Buffer, isOpen: boolean): Stream {
     let at = 0;
     return {
       *next() {
         yield { until: () => at < bytes.length || !isOpen, deadline: Number.POSITIVE_INFINITY };
-        const piece = bytes.subarray(at, at + 100);
+        const chunk = bytes.subarray(at, at + 100);
         at += 100;
-        return piece.length > 0 ? piece : undefined;
+        return chunk.length > 0 ? chunk : undefined;
       },
       close: () => {
         this.closed += 1;
@@ -158,13 +160,13 @@ export class FakeEngine implements Endpoint {
   }
 }
 
-function onWire(
+function encodeResponse(
   { status = 200, headers = {}, body = '', bytes, isOpen = false }: Answer,
   more: Setting['headers'] = {},
 ) {
   const sent = new Map<string, string>();
   for (const [name, value] of Object.entries({
-    ...ordinaryHeaders,
+    ...defaultHeaders,
     ...lowerCase(headers),
     ...lowerCase(more),
   })) {
@@ -185,13 +187,13 @@ function lowerCase(
   return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
 }
 
-/** An object of any kind: networks have their name and labels beside their ID, the others in their spec. */
-interface Held {
+/** A stored object. Networks have their name and labels at the top level, other objects in their spec. */
+interface StoredObject {
   readonly ID?: string;
   readonly Id?: string;
   readonly Name?: string;
   readonly Labels?: Readonly<Record<string, string>>;
-  readonly Spec?: Pick<Held, 'Name' | 'Labels'>;
+  readonly Spec?: Pick<StoredObject, 'Name' | 'Labels'>;
   readonly Description?: { readonly Hostname?: string };
 }
 
@@ -200,19 +202,19 @@ interface Filters {
   readonly name?: Readonly<Record<string, true>>;
 }
 
-function nameOf({ Name, Spec, Description }: Held): string {
+function nameOf({ Name, Spec, Description }: StoredObject): string {
   return Name ?? Spec?.Name ?? Description?.Hostname ?? '';
 }
 
-function identifies(object: Held, ref: string): boolean {
+function identifies(object: StoredObject, ref: string): boolean {
   return [object.ID, object.Id, nameOf(object)].includes(ref);
 }
 
-function passes(object: Held, { label = {}, name = {} }: Filters): boolean {
+function matchesFilters(object: StoredObject, { label = {}, name = {} }: Filters): boolean {
   const labels = object.Spec?.Labels ?? object.Labels ?? {};
   const names = Object.keys(name);
   return (
-    (names.length === 0 || names.some((beginning) => nameOf(object).startsWith(beginning))) &&
+    (names.length === 0 || names.some((prefix) => nameOf(object).startsWith(prefix))) &&
     Object.keys(label).every((wanted) => {
       const [key = '', value] = wanted.split('=');
       return labels[key] !== undefined && (value === undefined || labels[key] === value);
@@ -220,12 +222,12 @@ function passes(object: Held, { label = {}, name = {} }: Filters): boolean {
   );
 }
 
-/** What a test leaves out of an object is filled in. */
-function keep(object: Held): Held {
+/** Fills in the fields that a test omits. */
+function withDefaults(object: StoredObject): StoredObject {
   return { ...make(object.Spec === undefined ? 'networks' : '', object.Spec ?? object), ...object };
 }
 
-function make(kind: string, spec: Held): Held {
+function make(kind: string, spec: StoredObject): StoredObject {
   const id = idOf(nameOf(spec));
   if (kind === 'networks') return { Labels: {}, ...spec, Id: id, ...{ Scope: 'swarm' } };
   const created = '2026-01-05T10:00:00.1Z';
@@ -240,12 +242,12 @@ function distribution(path: string): object {
   return { Descriptor: descriptor, Platforms: [{ architecture: 'amd64', os: 'linux' }] };
 }
 
-/** The same for the same name, so that the order of creation does not matter. */
+/** Derived from the name, so that creation order does not matter. */
 export function idOf(name: string): string {
   return `id${hash(name).padStart(8, '0')}`.padEnd(25, '0');
 }
 
-/** Eight hexadecimal digits at most: FNV-1a. */
+/** 32-bit FNV-1a, in hexadecimal. */
 function hash(text: string): string {
   let value = 0x811c9dc5;
   for (const character of text) value = Math.imul(value ^ (character.codePointAt(0) ?? 0), 0x01000193) >>> 0;

@@ -1,4 +1,4 @@
-// Values as docker shows them to people.
+// Human-readable formatting, compared with docker's.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -53,18 +53,18 @@ describe('sizes', () => {
   });
 });
 
-test('identifiers are cut behind the name of their digest', () => {
+test('IDs are truncated after the digest algorithm', () => {
   expect(shortId(`sha256:${'a'.repeat(64)}`)).toBe('a'.repeat(12));
   expect(shortId('short')).toBe('short');
 });
 
-test('all letters but the first are small', () => {
+test('all letters but the first are lower-cased', () => {
   expect(capitalise('rEADY')).toBe('Ready');
   expect(ellipsis('abcdef', 6)).toBe('abcdef');
   expect(ellipsis('abcdefg', 6)).toBe('abcde…');
 });
 
-test('D-E11 names are ordered by their numbers', () => {
+test('D-E11 names sort in natural order', () => {
   const names = ['web.10', 'web.2', 'a10', 'a2', 'b', 'web.02', '10', 'A', 'web', 'web.'];
   expect(names.sort(compareNatural)).toEqual([
     '10',
@@ -82,7 +82,7 @@ test('D-E11 names are ordered by their numbers', () => {
 
 const name = fc.string({ unit: fc.constantFrom('a', 'b', '0', '1', '9', '.'), maxLength: 6 });
 
-test('the order of names is one', () => {
+test('natural order is a total order', () => {
   fc.assert(
     fc.property(name, name, name, (a, b, c) => {
       expect(Math.sign(compareNatural(a, b))).toBe(-Math.sign(compareNatural(b, a)) + 0);
@@ -93,14 +93,14 @@ test('the order of names is one', () => {
   );
 });
 
-test('digests are those of SHA-256', () => {
+test('sha256 computes SHA-256 digests', () => {
   expect(sha256('')).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
   expect(sha256('abc')).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad');
   expect(sha256('a'.repeat(119))).toBe('31eba51c313a5c08226adf18d4a359cfdfd8d2e816b13f4af952f7ea6584dcfb');
   expect(sha256('é'.repeat(60))).not.toBe(sha256('e'.repeat(60)));
 });
 
-test('D-E54 moments before now are told by the clock of the client', () => {
+test("D-E54 relative times use the client's clock", () => {
   const now = 1_795_424_242_500_000;
   expect(readTimestamp('5m', now)).toBe('1795423942');
   expect(readTimestamp('1795424242', now)).toBe('1795424242');

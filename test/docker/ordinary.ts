@@ -1,4 +1,4 @@
-// The ordinary engine of the recordings: it always says the same.
+// The default engine of the recordings. Its responses are fixed.
 
 import {
   config,
@@ -27,7 +27,7 @@ import {
 } from './canned-objects.ts';
 import { type Answer, type Answers, FakeEngine, refusal, type Setting } from './fake-engine.ts';
 
-/** An object by its names, and what is done to it. */
+/** The responses to reading and changing an object, under each of its names. */
 function object(
   kind: string,
   names: readonly string[],
@@ -89,7 +89,7 @@ const ordinary: Answers = Object.fromEntries<Answer>([
   ...missing('networks', 'network nope not found'),
   ...missing('volumes', 'get nope: no such volume'),
   ['GET /configs/values', { body: values }],
-  // Answers that are wrong in one way or another.
+  // Malformed responses.
   ['GET /nodes/bare', { status: 503, headers: { 'Content-Type': 'text/plain' }, body: 'plain words\n' }],
   [
     'GET /nodes/charset',
@@ -103,7 +103,7 @@ const ordinary: Answers = Object.fromEntries<Answer>([
   ['GET /nodes/cut', { body: '{"ID":"x"' }],
 ]);
 
-/** What of an engine is other than ordinary. */
+/** How an engine differs from the default one. */
 export interface Variant extends Setting {
   readonly answers?: Answers;
 }

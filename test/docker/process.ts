@@ -1,4 +1,4 @@
-// A docker process of ours on the ordinary engine.
+// Runs swarmlab's docker client against the default engine.
 
 import { lineOf } from './fake-engine.ts';
 import { ordinaryEngine, type Variant } from './ordinary.ts';
@@ -15,10 +15,10 @@ export interface Answered extends Printed {
   readonly pings: readonly string[];
 }
 
-/** The address of the ordinary engine; nothing listens anywhere else. */
+/** The address of the default engine. Nothing listens on any other. */
 export const engineAddress = 'tcp://127.0.0.1:23751';
 
-/** Runs one command line, given as its words. */
+/** Runs one command line, given as an argument list. */
 export function runDocker(args: readonly string[], options: Options = {}): Answered {
   const endpoint = ordinaryEngine(options.engine);
   const printed = runProcess(args, {

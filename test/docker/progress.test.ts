@@ -1,9 +1,9 @@
-// Progress as docker draws it. What is expected was recorded from docker 28.2.2 at terminals of 120 and 80 columns.
+// Progress rendering. The expected output was recorded from docker 28.2.2 on terminals of 120 and 80 columns.
 
 import { describe, expect, test } from 'vitest';
 import { Drawing, plainText, type Told } from '../../src/docker/progress.ts';
 
-const told: readonly Told[] = [
+const messages: readonly Told[] = [
   { id: 'overall progress', text: '0 out of 1 tasks' },
   { id: '1/1', text: ' ' },
   { id: '1/1', text: 'pending  ', bar: { done: 3, total: 9 } },
@@ -19,9 +19,9 @@ describe.each([
   [120, bar],
   [80, () => ''],
 ])('at %i columns', (columns, shown) => {
-  test('it is drawn in place', () => {
+  test('progress is redrawn in place', () => {
     const drawing = new Drawing(() => columns);
-    expect(told.map((each) => drawing.draw(each))).toEqual([
+    expect(messages.map((each) => drawing.draw(each))).toEqual([
       '\n\u001b[1A\u001b[2K\roverall progress: 0 out of 1 tasks \r\u001b[1B',
       '\n\u001b[1A\u001b[2K\r1/1:   \r\u001b[1B',
       `\u001b[1A\u001b[2K\r1/1: pending   ${shown(16)}\r\u001b[1B`,
@@ -33,15 +33,15 @@ describe.each([
   });
 });
 
-test('what is told once ends what is drawn in place', () => {
+test('a message without an ID ends the redrawn block', () => {
   const drawing = new Drawing(() => 80);
   drawing.draw({ id: 'job progress', text: '1 out of 1 complete' });
   expect(drawing.draw({ text: 'job complete' })).toBe('job complete\n');
   expect(drawing.draw({ id: 'job progress', text: 'again' })).toMatch(/^\n/);
 });
 
-test('through a pipe there are lines, and no bars', () => {
-  expect(told.map(plainText).join('')).toBe(
+test('piped output has plain lines and no bars', () => {
+  expect(messages.map(plainText).join('')).toBe(
     'overall progress: 0 out of 1 tasks\n1/1:  \noverall progress: 0 out of 1 tasks\noverall progress: 1 out of 1 tasks\nverify: Service w converged\n',
   );
 });

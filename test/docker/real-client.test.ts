@@ -1,5 +1,6 @@
-// A sample of the recordings once more, with the real docker client where there is one of the version they were made with. Left out are those that tell
-// the time, since the real client has no clock but the machine's, and those that tell where its configuration lies.
+// Replays a sample of the recordings with the real docker client, if the recorded version is installed. Skips
+// recordings that depend on the time, since the real client uses the system clock, and those that print the
+// configuration directory.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,7 +19,7 @@ const found = spawnSync('docker', ['--version'], { encoding: 'utf8' }).stdout ??
 const missing = !found.startsWith(`Docker version ${recordedWith}`);
 
 const title = missing
-  ? `SKIPPED, for want of docker ${recordedWith} on PATH: the real client still behaves as it was recorded`
+  ? `SKIPPED, docker ${recordedWith} is not on PATH: the real client still behaves as it was recorded`
   : 'the real client still behaves as it was recorded';
 
 describe.skipIf(missing)(title, () => {
@@ -51,7 +52,7 @@ describe.skipIf(missing)(title, () => {
     rmSync(folder, { recursive: true });
   });
 
-  /** The engine listens on a port of its own, with as many digits, for the sake of tables. */
+  /** The engine listens on another port with the same number of digits, so that tables keep their widths. */
   const withAddress = (text: string): string => text.replaceAll(engineAddress, address);
   const withoutAddress = (text: string): string =>
     text
@@ -91,7 +92,7 @@ describe.skipIf(missing)(title, () => {
       engine = ordinaryEngine(engines.get(recording.engine ?? ''));
       const again = await run(recording);
       const { stdout = '', stderr = '', exitCode = 0, requests = [], now } = recording;
-      if (now !== undefined || tellsPlace(stdout + stderr)) continue;
+      if (now !== undefined || mentionsConfigDir(stdout + stderr)) continue;
       const before = { stdout, stderr, exitCode, requests };
       const same = JSON.stringify({ ...before }) === JSON.stringify(pick(again));
       if (!same) wrong.push({ args: recording.args, before, again: pick(again) });
@@ -100,14 +101,14 @@ describe.skipIf(missing)(title, () => {
   });
 });
 
-/** Every fourth command line, and all of those that go on where another ended. */
+/** Every fourth command line, or all of them if any depends on the configuration left by another. */
 function sample(recordings: readonly Recording[]): readonly Recording[] {
   const isChain = recordings.some(({ continues }) => continues === true);
   return isChain ? recordings : recordings.filter((_, index) => index % 4 === 0);
 }
 
-/** Texts that tell where the client's configuration lies, also cut to the width of a column. */
-function tellsPlace(text: string): boolean {
+/** Whether the text contains the client's configuration directory, possibly truncated to a column. */
+function mentionsConfigDir(text: string): boolean {
   return text.includes(home) || text.includes('open /hom…');
 }
 

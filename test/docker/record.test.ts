@@ -1,4 +1,4 @@
-// Flags that take several values at once, and what docker 28.2.2 says of those that are no comma-separated values.
+// Flags that take CSV values, and the errors of docker 28.2.2 for malformed CSV.
 
 import { expect, test } from 'vitest';
 import { runDocker } from './process.ts';
@@ -13,13 +13,13 @@ test.each([
   ['swarm init --external-ca', 'a"b', bare],
   ['swarm init --external-ca', '', 'EOF'],
   ['swarm init --default-addr-pool', 'a"b', 'invalid string being converted to CIDR: ab'],
-])('%s %s is refused', (line, given, why) => {
+])('%s %s is rejected', (line, given, why) => {
   const { stderr, exitCode } = runDocker([...line.split(' '), given]);
   expect(stderr).toContain(`flag: ${why}\n`);
   expect(exitCode).toBe(125);
 });
 
-test('quotes around a pool do not count', () => {
+test('quotes around an address pool are ignored', () => {
   const { requests } = runDocker(['swarm', 'init', '--default-addr-pool', '`10.1.2.3/8`']);
   expect(requests.join()).toContain('"DefaultAddrPool":["10.0.0.0/8"]');
 });

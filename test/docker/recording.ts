@@ -1,18 +1,18 @@
-// The recordings of docker 28.2.2, as data.
+// Types and loader for the recordings of docker 28.2.2.
 
 import { readFileSync } from 'node:fs';
 import { engineAddress } from './process.ts';
 
 export interface Recording {
   readonly args: readonly string[];
-  /** The client's configuration is what the command line before it left. */
+  /** Start from the client configuration that the previous command line left. */
   readonly continues?: true;
-  /** Beside HOME; without it the engine's address alone. */
+  /** Variables in addition to HOME. Default: only the engine's address. */
   readonly env: Readonly<Record<string, string>>;
   readonly stdin?: string;
-  /** The name of a variant of the engine; the ordinary one when it is not said. */
+  /** The name of an engine variant. Default: the default engine. */
   readonly engine?: string;
-  /** When it was run, microseconds since 1970; kept where ages are printed or moments sent. */
+  /** When it was run, in microseconds since 1970. Recorded if ages are printed or timestamps are sent. */
   readonly now?: number;
   readonly stdout?: string;
   readonly stderr?: string;
@@ -22,14 +22,17 @@ export interface Recording {
 
 export const home = '/home/ada';
 
-/** What lies in the folder where the commands run. */
+/** The files in the working directory. */
 export const files = {
   'f.txt': 'hello\n',
   'empty.txt': '',
   'ca.pem': '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n',
 };
 
-/** What is in each part, and how many command lines it has at least: a list that lost them would prove nothing. */
+/**
+ * Each recording file, its description and its minimum number of command lines, so that an emptied file
+ * cannot pass.
+ */
 export const parts = [
   ['help', 'the help of every command, on old engines too', 118],
   ['flags', 'ways to write flags and arguments, right and wrong; engines that are not there', 75],

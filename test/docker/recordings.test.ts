@@ -1,5 +1,6 @@
-// Command lines and what docker 28.2.2 made of them on an engine with canned answers: what it printed, its exit code, and its requests.
-// They are kept in recordings/, one command line a line. Where the real client is at hand, real-client.test.ts asks it again.
+// Compares the client with recordings of docker 28.2.2 against canned responses: output, exit code and
+// requests. recordings/ holds one command line per line. real-client.test.ts checks them against the real
+// client if it is installed.
 
 import { describe, expect, test } from 'vitest';
 import { emptyConfig } from '../../src/docker/process.ts';
@@ -8,9 +9,9 @@ import { runDocker } from './process.ts';
 import { files, home, parts, type Recording, readRecordings } from './recording.ts';
 
 describe('docker prints what docker 28.2.2 prints for', () => {
-  test.each(parts)('%s: %s', (part, _, least) => {
+  test.each(parts)('%s: %s', (part, _, minCount) => {
     const recordings = readRecordings(part);
-    expect(recordings.length).toBeGreaterThanOrEqual(least);
+    expect(recordings.length).toBeGreaterThanOrEqual(minCount);
     let config = emptyConfig();
     const wrong = recordings.flatMap((recording) => {
       if (recording.continues !== true) config = emptyConfig();

@@ -1,4 +1,5 @@
-// A docker process of ours with what a test gives it, run to its end. Time is virtual: it passes in pauses, and while the command waits.
+// Runs swarmlab's docker client to completion in a test environment. Time is virtual: it advances during
+// sleeps and while the command waits.
 
 import { docker } from '../../src/docker/docker.ts';
 import { type DockerConfig, emptyConfig, FileError } from '../../src/docker/process.ts';
@@ -7,19 +8,22 @@ import type { Endpoint } from '../../src/engine/http.ts';
 
 export interface Surroundings {
   readonly endpoint: Endpoint;
-  /** Where engines listen; the one engine everywhere when it is not said. */
+  /** Resolves an address to an engine. Default: `endpoint` for every address. */
   readonly connect?: (address: string) => Endpoint | undefined;
-  /** The home directory included. */
+  /** Includes HOME. */
   readonly env: Readonly<Record<string, string>>;
-  /** Where the command runs: an absolute path. */
+  /** The working directory, as an absolute path. */
   readonly folder: string;
-  /** By name, in that folder; no others are there. */
+  /** The only files that exist, by name within the working directory. */
   readonly files?: Readonly<Record<string, string>> | undefined;
   readonly stdin?: string | undefined;
-  /** When the command begins, microseconds since 1970. */
+  /** The start time, in microseconds since 1970. */
   readonly now?: number | undefined;
   readonly config?: DockerConfig | undefined;
-  /** Ctrl-C was pressed. @param passed microseconds since the command began */
+  /**
+   * Whether Ctrl-C was pressed.
+   * @param passed microseconds since the command started
+   */
   readonly interrupted?: ((passed: number) => boolean) | undefined;
 }
 
@@ -30,12 +34,12 @@ export interface Printed {
 }
 
 const second = 1_000_000;
-const longestRun = 3_600 * second;
+const maxDuration = 3_600 * second;
 
-/** Runs one command line, given as its words. */
-export function runProcess(args: readonly string[], surroundings: Surroundings): Printed {
-  const { endpoint, connect, env, folder, files = {}, stdin = '', interrupted } = surroundings;
-  const { now: start = 0, config = emptyConfig() } = surroundings;
+/** Runs one command line, given as an argument list. */
+export function runProcess(args: readonly string[], options: Surroundings): Printed {
+  const { endpoint, connect, env, folder, files = {}, stdin = '', interrupted } = options;
+  const { now: start = 0, config = emptyConfig() } = options;
   let now = start;
   let stdout = '';
   let stderr = '';
@@ -68,23 +72,26 @@ export function runProcess(args: readonly string[], surroundings: Surroundings):
   });
   const exitCode = finish(fiber, () => {
     now += second;
-    return now - start < longestRun;
+    return now - start < maxDuration;
   });
   return { stdout, stderr, exitCode };
 }
 
-/** Something that takes a while, and is there at once. */
+/** Yields once and resumes immediately, to stand in for an asynchronous operation. */
 export function* atOnce(): Fiber<void> {
   yield { until: () => true, deadline: Number.POSITIVE_INFINITY };
 }
 
-/** Whatever it waits for has happened already, or happens while time passes. @param pass lets time pass; false when it is too long */
-function finish<R>(fiber: Fiber<R>, pass: () => boolean): R {
+/**
+ * Runs a fiber to completion, advancing time while it waits.
+ * @param advanceTime returns false once the time limit is exceeded
+ */
+function finish<R>(fiber: Fiber<R>, advanceTime: () => boolean): R {
   for (;;) {
     const step = fiber.next();
     if (step.done === true) return step.value;
     while (!step.value.until()) {
-      if (!pass()) throw new Error('the command waits for what will not happen');
+      if (!advanceTime()) throw new Error('the command is still waiting at the time limit');
     }
   }
 }

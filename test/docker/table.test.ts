@@ -1,15 +1,15 @@
-// Columns of text, as Go's tabwriter makes them.
+// Column alignment, compared with Go's tabwriter.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { alignColumns, displayWidth, listStyle } from '../../src/docker/table.ts';
 
-test('a column is as wide as its widest cell and three blanks, and at least ten', () => {
+test('a column is as wide as its widest cell plus three spaces, and at least ten', () => {
   expect(alignColumns('ID\tNAME\nabcdefghijk\tx\n', listStyle)).toBe('ID            NAME\nabcdefghijk   x\n');
   expect(alignColumns('ID\tNAME\na\tx\n', listStyle)).toBe('ID        NAME\na         x\n');
 });
 
-test('D-E7 an empty last cell leaves the blanks of the one before it', () => {
+test('D-E7 an empty last cell leaves the padding of the previous cell', () => {
   expect(alignColumns('NAME\tPORTS\nweb\t\n', listStyle)).toBe('NAME      PORTS\nweb       \n');
 });
 
@@ -25,7 +25,7 @@ test('wide characters take two columns', () => {
 
 const cell = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '-'), maxLength: 15 });
 
-test('every row of a table has its columns at the same places', () => {
+test('every row of a table has its columns at the same offsets', () => {
   fc.assert(
     fc.property(
       fc

@@ -1,4 +1,4 @@
-// What `--since` and `--until` take: texts and what docker 28.2.2 sends for them, or says.
+// Values of `--since` and `--until`, with the timestamp that docker 28.2.2 sends or the error it prints.
 
 import { expect, test } from 'vitest';
 import { runDocker } from './process.ts';

@@ -66,9 +66,9 @@ export function seeService(before: Watch, service: Service, ref: string, now: nu
 
 function checkUpdateStatus(watch: Watch, { UpdateStatus }: Service): Round {
   const { State: state, Message: message = '' } = UpdateStatus ?? {};
-  const keepPolling = (change: Partial<Watch>, told: readonly Told[] = []): Round => ({
+  const keepPolling = (change: Partial<Watch>, output: readonly Told[] = []): Round => ({
     watch: { ...watch, ...change },
-    told,
+    told: output,
     end: undefined,
   });
   switch (state) {
@@ -104,22 +104,22 @@ export function seeTasks(
 ): Round {
   const { rollingBack, monitor } = before;
   const report = lookAt(before.progress, before.first ?? service, service, { ...snapshot, rollingBack });
-  const { progress, told, converged } = report;
+  const { progress, told: output, converged } = report;
   const watch: Watch = { ...before, progress, converged };
   if (!converged) {
     const lost = before.convergedAt === undefined ? [] : [{ id: 'verify', text: 'Detected task failure' }];
-    return { watch: { ...watch, convergedAt: undefined }, told: [...told, ...lost], end: undefined };
+    return { watch: { ...watch, convergedAt: undefined }, told: [...output, ...lost], end: undefined };
   }
   // A completed job needs no monitoring period.
   if (service.JobStatus !== undefined)
-    return { watch, told: [...told, { text: 'job complete' }], end: 'done' };
+    return { watch, told: [...output, { text: 'job complete' }], end: 'done' };
   const convergedAt = before.convergedAt ?? now;
   const left = monitor - (now - convergedAt);
   // Docker rounds down and adds one. On a real clock some time has always passed, so that equals rounding up.
   const text = `Waiting ${Math.ceil(left / second)} seconds to verify that tasks are stable...`;
   return {
     watch: { ...watch, convergedAt },
-    told: left > 0 ? [...told, { id: 'verify', text }] : told,
+    told: left > 0 ? [...output, { id: 'verify', text }] : output,
     end: undefined,
   };
 }

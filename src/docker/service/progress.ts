@@ -49,8 +49,8 @@ export function* waitOnService(client: Client, ref: string, quiet: boolean, host
   const print = (messages: readonly Told[]): void => {
     if (!quiet) for (const message of messages) host.out(display?.draw(message) ?? plainText(message));
   };
-  const isFinished = ({ told, end }: Round): boolean => {
-    print(told);
+  const isFinished = ({ told: output, end }: Round): boolean => {
+    print(output);
     if (end !== undefined && end !== 'done') throw new CommandFailure(end.failure);
     return end === 'done';
   };

@@ -91,11 +91,11 @@ export function lookAt(progress: TaskProgress, first: Service, service: Service,
 }
 
 function replicatedProgress(progress: TaskProgress, replicas: number, snapshot: Sight): Look {
-  const told: Told[] = [];
+  const output: Told[] = [];
   if (!progress.started) {
-    told.push(overall(0, replicas, snapshot));
+    output.push(overall(0, replicas, snapshot));
     if (replicas <= maxTaskLines) {
-      for (let slot = 1; slot <= replicas; slot++) told.push({ id: `${slot}/${replicas}`, text: ' ' });
+      for (let slot = 1; slot <= replicas; slot++) output.push({ id: `${slot}/${replicas}`, text: ' ' });
     }
   }
   const current = currentTasks(snapshot.tasks, ({ Slot = 0 }) => Number(Slot), snapshot.activeNodes);
@@ -108,15 +108,15 @@ function replicatedProgress(progress: TaskProgress, replicas: number, snapshot: 
   if (!wasDone && replicas <= maxTaskLines) {
     for (const [slot, task] of bySlot) {
       const shown = slots.indexOf(slot) + 1;
-      if (shown <= replicas) told.push(...serviceTask(`${shown}/${replicas}`, task));
+      if (shown <= replicas) output.push(...serviceTask(`${shown}/${replicas}`, task));
     }
   }
   const count = bySlot.filter(([, task]) => isRunning(task)).length;
-  if (!wasDone) told.push(overall(count, replicas, snapshot));
+  if (!wasDone) output.push(overall(count, replicas, snapshot));
   const converged = count === replicas;
   return {
     progress: { ...progress, started: true, done: wasDone || converged, slots },
-    told,
+    told: output,
     converged,
   };
 }
@@ -130,16 +130,16 @@ function globalProgress(progress: TaskProgress, snapshot: Sight): Look {
   if (!progress.started && total === 0) {
     return { progress, told: [{ id: 'overall progress', text: 'waiting for new tasks' }], converged: false };
   }
-  const told = progress.started ? [] : [overall(0, total, snapshot)];
+  const output = progress.started ? [] : [overall(0, total, snapshot)];
   const wasDone = progress.done && byNode.every(([, task]) => task.Status.State === 'running');
   const onActive = byNode.filter(([node]) => snapshot.activeNodes.has(node));
   if (!wasDone && total <= maxTaskLines) {
-    for (const [node, task] of onActive) told.push(...serviceTask(shortId(node), task));
+    for (const [node, task] of onActive) output.push(...serviceTask(shortId(node), task));
   }
   const count = onActive.filter(([, task]) => isRunning(task)).length;
-  if (!wasDone) told.push(overall(count, total, snapshot));
+  if (!wasDone) output.push(overall(count, total, snapshot));
   const converged = count === total;
-  return { progress: { ...progress, started: true, done: wasDone || converged }, told, converged };
+  return { progress: { ...progress, started: true, done: wasDone || converged }, told: output, converged };
 }
 
 function replicatedJobProgress(
@@ -158,10 +158,11 @@ function replicatedJobProgress(
       },
     ];
   };
-  const told: Told[] = [];
+  const output: Told[] = [];
   if (!progress.started) {
-    told.push(...overallOf(0, 0));
-    if (total <= maxTaskLines) for (let i = 1; i <= total; i++) told.push({ id: `${i}/${total}`, text: ' ' });
+    output.push(...overallOf(0, 0));
+    if (total <= maxTaskLines)
+      for (let i = 1; i <= total; i++) output.push({ id: `${i}/${total}`, text: ' ' });
   }
   const bySlot = leastAdvanced(tasks, ({ Slot = 0 }) => Number(Slot));
   let activeTasks = 0;
@@ -170,12 +171,12 @@ function replicatedJobProgress(
   // state.
   for (let slot = 0; slot < bySlot.size; slot++) {
     const task = bySlot.get(slot);
-    if (total <= maxTaskLines) told.push(jobTask(`${task === undefined ? 1 : slot + 1}/${total}`, task));
+    if (total <= maxTaskLines) output.push(jobTask(`${task === undefined ? 1 : slot + 1}/${total}`, task));
     if (task === undefined || rank(task.Status.State) <= running) activeTasks++;
     if (task?.Status.State === 'complete') completeTasks++;
   }
-  told.push(...overallOf(activeTasks, completeTasks));
-  return { progress: { ...progress, started: true }, told, converged: completeTasks === total };
+  output.push(...overallOf(activeTasks, completeTasks));
+  return { progress: { ...progress, started: true }, told: output, converged: completeTasks === total };
 }
 
 function globalJobProgress(progress: TaskProgress, service: Service, { tasks, activeNodes }: Sight): Look {

@@ -1,4 +1,4 @@
-// The edge cases of docs/rules/docker.md that a client alone decides.
+// The client-side edge cases of docs/rules/docker.md for `docker service`.
 
 import { describe, expect, test } from 'vitest';
 import type { Service, Task } from '../../../src/engine/api.ts';
@@ -9,22 +9,22 @@ import { node, service, task } from './objects.ts';
 /** 2026-01-01T00:00:00Z, in microseconds since 1970. */
 const newYear = 1_767_225_600_000_000;
 const minute = 60_000_000;
-/** Of a service that is created without a name. */
+/** The ID of a service that is created without a name. */
 const createdId = idOf('');
 
-interface Given extends Omit<Contents, 'tasks'> {
+interface Setup extends Omit<Contents, 'tasks'> {
   readonly tasks?: readonly Task[];
   readonly answers?: Setting['answers'];
 }
 
-interface Ran extends Printed, Pick<FakeEngine, 'requests' | 'closed'> {}
+interface RunResult extends Printed, Pick<FakeEngine, 'requests' | 'closed'> {}
 
 /** @param interruptedAfter seconds until Ctrl-C */
 function run(
   line: readonly string[],
-  { answers = {}, tasks = [], ...contents }: Given,
+  { answers = {}, tasks = [], ...contents }: Setup,
   { interruptedAfter = Number.POSITIVE_INFINITY } = {},
-): Ran {
+): RunResult {
   const engine = new FakeEngine({
     headers: { swarm: 'active/manager' },
     answers,
@@ -40,11 +40,14 @@ function run(
   return { ...printed, requests: engine.requests, closed: engine.closed };
 }
 
-function posted({ requests }: Ran): Service['Spec'] {
+function posted({ requests }: RunResult): Service['Spec'] {
   return JSON.parse(requests.find(({ method }) => method === 'POST')?.body ?? '');
 }
 
-/** What is created is looked at as `service`, and its tasks round by round as the lists say; the last list stays. */
+/**
+ * Creates a service and waits for it. Polls return `service` and the successive task lists; the last list
+ * repeats.
+ */
 function converge(
   created: Service,
   rounds: readonly (readonly Task[])[],
@@ -52,7 +55,7 @@ function converge(
     readonly interruptedAfter?: number;
     readonly nodes?: Contents['nodes'];
   } = {},
-): Ran {
+): RunResult {
   let round = 0;
   const answers: Setting['answers'] = (call) => {
     if (call === `GET /services/${createdId}`) return { body: created };
@@ -64,19 +67,19 @@ function converge(
 
 const web = service('web');
 
-describe('docker service, at its edges', () => {
-  test('D-E6: ls -q cuts identifiers, ps -q does not', () => {
+describe('docker service edge cases', () => {
+  test('D-E6: ls -q truncates IDs, ps -q does not', () => {
     const contents = { services: [web], tasks: [task('t1', web)] };
     expect(run(['ls', '-q'], contents).stdout).toBe('web000000000\n');
     expect(run(['ps', '-q', 'web'], contents).stdout).toBe('t100000000000000000000000\n');
   });
 
-  test('D-E7: an empty last cell leaves blanks, an empty list its head', () => {
+  test('D-E7: an empty last cell leaves trailing spaces, and an empty list prints its header', () => {
     expect(run(['ls'], { services: [web] }).stdout.split('\n')[1]).toMatch(/nginx:1\.25 {3}$/);
     expect(run(['ls'], {}).stdout).toBe('ID        NAME      MODE      REPLICAS   IMAGE     PORTS\n');
   });
 
-  test('D-E10: of one slot the newest task comes first, the others are marked, and equal ones keep their order', () => {
+  test('D-E10: the newest task of a slot comes first, older ones are indented, and ties keep their order', () => {
     const later = { CreatedAt: '2026-01-01T00:00:01Z' };
     const tasks = [task('old', web), task('old2', web), task('new', web, later)];
     const lines = run(['ps', 'web'], { services: [web], tasks }).stdout.split('\n');
@@ -87,7 +90,7 @@ describe('docker service, at its edges', () => {
     ]);
   });
 
-  test('D-E11: numbers in names count as numbers', () => {
+  test('D-E11: names sort in natural order', () => {
     const services = [service('a10'), service('a2')];
     expect(run(['ls', '--format', '{{.Name}}'], { services }).stdout).toBe('a2\na10\n');
     const tasks = [10, 9].map((Slot) => task(`t${Slot}`, web, { Slot }));
@@ -102,7 +105,7 @@ describe('docker service, at its edges', () => {
     expect(stdout).toBe(`glob.${node('n1').ID}\n`);
   });
 
-  test('D-E13: a job whose slots begin at 1 is waited for in vain', () => {
+  test('D-E13: a job whose slots start at 1 never converges', () => {
     const job = service('job', {
       spec: { Mode: { ReplicatedJob: { MaxConcurrent: 2, TotalCompletions: 2 } } },
       JobStatus: { JobIteration: {}, LastExecution: '2026-01-01T00:00:00Z' },
@@ -114,7 +117,7 @@ describe('docker service, at its edges', () => {
     expect(waiting.stdout).toContain('Operation continuing in background.');
   });
 
-  test('D-E14: an update that is completed at the first look ends the wait without a word', () => {
+  test('D-E14: an update that is completed at the first poll ends the wait silently', () => {
     const updated = service('web', { UpdateStatus: { State: 'completed', Message: 'update completed' } });
     expect(converge(updated, [[task('t1', updated)]])).toMatchObject({
       stdout: `${createdId}\n`,
@@ -122,7 +125,7 @@ describe('docker service, at its edges', () => {
     });
   });
 
-  test('O-E116: a rollback goes with no other flag', () => {
+  test('O-E116: --rollback cannot be combined with other flags', () => {
     const { stderr, exitCode, requests } = run(['update', '--rollback', '--image', 'x', 'web'], {
       services: [web],
     });
@@ -133,7 +136,7 @@ describe('docker service, at its edges', () => {
     expect(requests.filter(({ method }) => method === 'POST')).toEqual([]);
   });
 
-  test('O-E116, D-E16: a paused update fails at the next look', () => {
+  test('O-E116, D-E16: a paused update fails at the next poll', () => {
     const paused = service('web', { UpdateStatus: { State: 'paused', Message: 'because' } });
     let looks = 0;
     const answers: Setting['answers'] = (call) =>
@@ -146,7 +149,7 @@ describe('docker service, at its edges', () => {
     });
   });
 
-  test('D-E17: a rollback after a failure is told, counted, verified, and ends well', () => {
+  test('D-E17: a rollback after a failure is reported, counted and verified, and exits with 0', () => {
     const started = service('web', { UpdateStatus: { State: 'rollback_started', Message: 'rolled back' } });
     const ended = service('web', {
       UpdateStatus: { State: 'rollback_completed', Message: 'rollback completed' },
@@ -177,7 +180,7 @@ describe('docker service, at its edges', () => {
     expect(converge(web, [[lost]], { nodes: [node('n2')] }).stdout).toContain('converged');
   });
 
-  test('D-E20: nothing to run is there at once', () => {
+  test('D-E20: a service with no tasks to run converges immediately', () => {
     const none = service('none', { spec: { Mode: { Replicated: { Replicas: 0 } } } });
     const [, first, second, third] = converge(none, [[]]).stdout.split('\n');
     expect([first, second]).toEqual(Array(2).fill('overall progress: 0 out of 0 tasks'));
@@ -187,13 +190,13 @@ describe('docker service, at its edges', () => {
   test.each([
     [20, 20],
     [21, 0],
-  ])('D-E21: %i replicas have %i lines of their own', (replicas, lines) => {
+  ])('D-E21: %i replicas have %i per-task lines', (replicas, lines) => {
     const many = service('many', { spec: { Mode: { Replicated: { Replicas: replicas } } } });
     const { stdout } = converge(many, [[]], { interruptedAfter: 1 });
     expect(stdout.match(/^[0-9]+\/[0-9]+: {2}$/gm) ?? []).toHaveLength(lines);
   });
 
-  test('D-E22: a global service without a node is waited for until Ctrl-C, which is no failure', () => {
+  test('D-E22: a global service without a node waits until Ctrl-C, which is not a failure', () => {
     const glob = service('glob', { spec: { Mode: { Global: {} } } });
     const { stdout, exitCode } = converge(glob, [[]], { interruptedAfter: 2 });
     const lines = stdout.trimEnd().split('\n');
@@ -205,7 +208,7 @@ describe('docker service, at its edges', () => {
     expect(exitCode).toBe(0);
   });
 
-  test('D-E23, D-E26: an update without flags and a rollback send the spec that is there', () => {
+  test('D-E23, D-E26: an update without flags and a rollback send the current spec', () => {
     for (const line of [
       ['update', '-d', 'web'],
       ['update', '-d', '--rollback', 'web'],
@@ -225,11 +228,11 @@ describe('docker service, at its edges', () => {
   });
 
   const digest = `sha256:${'0123456789abcdef'.repeat(4)}`;
-  const registry = (answer: Answer): Given => ({
+  const registry = (answer: Answer): Setup => ({
     answers: (call) => (call.startsWith('GET /distribution/') ? answer : undefined),
   });
 
-  test('D-E31: a registry that does not answer is a warning; an image with a digest keeps it and gets platforms', () => {
+  test('D-E31: an unreachable registry is a warning; an image with a digest keeps it and gets platforms', () => {
     for (const status of [401, 403, 404, 500]) {
       const ran = run(['create', '-d', 'private/img:1'], registry(refusal(status, 'no')));
       expect(ran).toMatchObject({ stdout: `${createdId}\n`, exitCode: 0 });
@@ -249,7 +252,7 @@ describe('docker service, at its edges', () => {
     expect(sent.TaskTemplate.Placement?.Platforms).toEqual([{ Architecture: 'amd64', OS: 'linux' }]);
   });
 
-  test('D-E32: of ARM the architecture is dropped', () => {
+  test('D-E32: the arm architecture is dropped', () => {
     const known = {
       body: {
         Descriptor: { digest },
@@ -269,12 +272,12 @@ describe('docker service, at its edges', () => {
   const ingress = (PublishedPort: number, TargetPort: number, Protocol = 'tcp') =>
     ({ Protocol, TargetPort, PublishedPort, PublishMode: 'ingress' }) as const;
 
-  test('D-E33: a port without a published one leaves the choice to the engine', () => {
+  test('D-E33: without a published port, the engine chooses one', () => {
     const sent = posted(run(['create', '-d', '--no-resolve-image', '-p', '80', 'nginx'], {}));
     expect(sent.EndpointSpec?.Ports).toEqual([{ Protocol: 'tcp', TargetPort: 80, PublishMode: 'ingress' }]);
   });
 
-  test('D-E34: several ports to one, and the two protocols of one port', () => {
+  test('D-E34: several published ports for one target, and one port with two protocols', () => {
     const sent = posted(run(['create', '-d', '--no-resolve-image', '-p', '80-81:80', 'nginx'], {}));
     expect(sent.EndpointSpec?.Ports).toEqual([ingress(80, 80), ingress(81, 80)]);
     const Ports = [ingress(80, 80), ingress(81, 80), ingress(81, 80, 'udp')];
@@ -293,7 +296,7 @@ describe('docker service, at its edges', () => {
     expect(stdout).toBe('*:32768->80/tcp\n');
   });
 
-  test('D-E36: --publish-rm goes by target, protocol and mode', () => {
+  test('D-E36: --publish-rm matches by target, protocol and mode', () => {
     const Ports = [
       ingress(8080, 80),
       ingress(80, 81),
@@ -302,7 +305,7 @@ describe('docker service, at its edges', () => {
     ];
     const services = [service('web', { spec: { EndpointSpec: { Mode: 'vip', Ports } } })];
     const sent = posted(run(['update', '-d', '--publish-rm', '80', 'web'], { services }));
-    // In the order of their texts.
+    // Sorted as strings.
     expect(sent.EndpointSpec?.Ports).toEqual([
       ingress(8080, 80, 'udp'),
       ingress(80, 81),
@@ -310,7 +313,7 @@ describe('docker service, at its edges', () => {
     ]);
   });
 
-  test('D-E38: the beginning of a name names no service', () => {
+  test('D-E38: a name prefix does not match a service', () => {
     const ran = run(['ps', 'we'], { services: [service('web', { ID: 'q'.repeat(25) })] });
     expect(ran).toMatchObject({ stdout: '', stderr: 'no such service: we\n', exitCode: 1 });
   });
@@ -323,14 +326,14 @@ describe('docker service, at its edges', () => {
     header.writeUInt32BE(payload.length, 4);
     return Buffer.concat([header, payload]);
   };
-  const logs = (...frames: readonly Buffer[]): Ran => {
+  const logs = (...frames: readonly Buffer[]): RunResult => {
     const bytes = Buffer.concat(frames).toString('base64');
     const answers: Setting['answers'] = (call) =>
       call.endsWith('/logs') ? { status: 200, headers: {}, bytes } : undefined;
     return run(['logs', 'web'], { services: [web], tasks: [task('t1', web)], nodes: [node('n1')], answers });
   };
 
-  test('D-E52: frames without an origin, of two lines, with an error of the engine, without an end', () => {
+  test('D-E52: log frames without an origin, with two lines, with an engine error, without a newline', () => {
     expect(logs(frame(1, 'nothing\n'))).toMatchObject({
       stderr: 'invalid context in log message: nothing\n\n',
       exitCode: 1,
@@ -344,7 +347,7 @@ describe('docker service, at its edges', () => {
     expect(logs(frame(1, `${origin} no newline`)).stdout).toBe('web.1.t10000000000@n1    | no newline');
   });
 
-  test('logs that are followed end with Ctrl-C, and let the stream go', () => {
+  test('Ctrl-C ends logs --follow and closes the stream', () => {
     const bytes = frame(1, `${origin} a\n`).toString('base64');
     const answers: Setting['answers'] = (call) =>
       call.endsWith('/logs') ? { status: 200, headers: {}, bytes, isOpen: true } : undefined;
@@ -367,7 +370,7 @@ describe('docker service, at its edges', () => {
     ]);
   });
 
-  test('D-E54, D-E55: moments and ages go by the clock of the client', () => {
+  test("D-E54, D-E55: timestamps and ages use the client's clock", () => {
     const contents = { services: [web], tasks: [task('t1', web)] };
     const { requests } = run(['logs', '--since', '5m', 'web'], contents);
     const asked = requests.find(({ target }) => target.includes('/logs'))?.target ?? '';

@@ -1,10 +1,10 @@
-// Services, tasks and nodes as an engine tells of them, with as much said as a test needs.
+// Builders for minimal service, task and node API objects.
 
 import type { Node, Service, Task } from '../../../src/engine/api.ts';
 
 const meta = { Version: { Index: 7 }, CreatedAt: '2026-01-01T00:00:00Z', UpdatedAt: '2026-01-01T00:00:00Z' };
 
-/** The identifier is the name, filled up. */
+/** The ID is the name, padded. */
 export function service(
   name: string,
   change: Partial<Service> & { readonly spec?: Partial<Service['Spec']> } = {},

@@ -1,4 +1,4 @@
-// When docker is content with a service: whatever its tasks do, the rules hold.
+// Property tests of service convergence, for arbitrary task states.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import { lookAt, noProgress, type Sight } from '../../../src/docker/service/task
 import type { Task } from '../../../src/engine/api.ts';
 import { node, service, task } from './objects.ts';
 
-const pause = 200_000;
+const pollInterval = 200_000;
 const states = [
   'new',
   'pending',
@@ -31,15 +31,15 @@ const anyTask = fc
   })
   .map((change) => task('t', two, change));
 
-function sightOf(tasks: readonly Task[]): Sight {
+function snapshotOf(tasks: readonly Task[]): Sight {
   return { tasks, activeNodes: active, rollingBack: false };
 }
 
-describe('one look', () => {
-  test('is content when as many slots run as are wanted, and says how many do', () => {
+describe('one poll', () => {
+  test('converges when the desired number of slots is running, and reports the count', () => {
     fc.assert(
       fc.property(fc.array(anyTask, { maxLength: 8 }), (tasks) => {
-        const { converged, told } = lookAt(noProgress, two, two, sightOf(tasks));
+        const { converged, told } = lookAt(noProgress, two, two, snapshotOf(tasks));
         const [, count = ''] = /^([0-9]+) out of 2 tasks$/.exec(told.at(-1)?.text ?? '') ?? [];
         expect(converged).toBe(count === '2');
         const eligible = tasks.filter(
@@ -53,38 +53,38 @@ describe('one look', () => {
     );
   });
 
-  test('says nothing the second time that all is well', () => {
-    const running = sightOf([1, 2].map((Slot) => task(`t${Slot}`, two, { Slot })));
+  test('prints nothing the second time that all tasks are running', () => {
+    const running = snapshotOf([1, 2].map((Slot) => task(`t${Slot}`, two, { Slot })));
     const { progress } = lookAt(noProgress, two, two, running);
     expect(lookAt(progress, two, two, running)).toEqual({ progress, told: [], converged: true });
   });
 
-  test('of two equal tasks in a slot sees the first', () => {
+  test('uses the first of two equal tasks in a slot', () => {
     const [first, second] = ['first', 'second'].map((error) => task(error, two, { state: 'pending', error }));
-    const { told } = lookAt(noProgress, two, two, sightOf(first && second ? [first, second] : []));
+    const { told } = lookAt(noProgress, two, two, snapshotOf(first && second ? [first, second] : []));
     expect(told).toContainEqual({ id: '1/2', text: 'first' });
     expect(told).not.toContainEqual({ id: '1/2', text: 'second' });
   });
 });
 
-describe('a wait', () => {
-  test('ends when all tasks have run for as long as they are watched, and not before', () => {
+describe('waiting', () => {
+  test('ends when all tasks have run for the monitoring period, and not before', () => {
     fc.assert(
       fc.property(
         fc.array(fc.boolean(), { maxLength: 40 }),
         fc.integer({ min: 1, max: 10 }),
         (rounds, watched) => {
-          const Monitor = watched * pause * 1_000;
+          const Monitor = watched * pollInterval * 1_000;
           const web = service('web', {
             spec: { UpdateConfig: { Parallelism: 1, Monitor, MaxFailureRatio: 0, Order: 'stop-first' } },
           });
           let watch = newWatch;
           let ended: number | undefined;
           for (let round = 0; ended === undefined && round < rounds.length; round++) {
-            const seen = seeService(watch, web, 'web', round * pause);
+            const seen = seeService(watch, web, 'web', round * pollInterval);
             if (seen.end === 'done') ended = round;
             const tasks = rounds[round] ? [task('t', web)] : [];
-            watch = seeTasks(seen.watch, web, { tasks, activeNodes: active }, round * pause).watch;
+            watch = seeTasks(seen.watch, web, { tasks, activeNodes: active }, round * pollInterval).watch;
           }
           const content = (round: number): boolean =>
             round >= watched && rounds.slice(round - watched, round).every((isRunning) => isRunning);

@@ -1,6 +1,6 @@
-// Command lines and what docker 28.2.2 did with them: the real client ran each against an engine with canned answers. recordings/ keeps what
-// it printed, how it ended, what it asked for and in which order, and the answers. Left out are command lines for which the real client's
-// requests differ from run to run, as it goes through its maps in random order.
+// Compares `docker service` with recordings of docker 28.2.2 against canned responses. recordings/ holds the
+// output, the exit code, the requests in order and the responses. Command lines are omitted if the real
+// client's requests vary between runs because of Go's random map order.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -15,7 +15,7 @@ interface Recording {
   readonly config?: Readonly<Record<string, unknown>>;
   /** Seconds until Ctrl-C. */
   readonly interruptedAfter?: number;
-  /** Method and target, `X-Registry-Auth`, body, and the name of the answer. The ping is apart. */
+  /** Method and target, `X-Registry-Auth`, body, and the name of the response. Excludes the ping. */
   readonly exchanges: readonly (readonly [request: string, auth: string, body: string, answer: string])[];
   readonly ping?: string;
   readonly stdout: string;
@@ -23,15 +23,18 @@ interface Recording {
   readonly exitCode: number;
 }
 
-/** The answers by their names, the commands that got them, and when all this was. */
-interface Tape {
+/** One recording file: the responses by name, the recorded commands and the time of recording. */
+interface RecordingFile {
   readonly now: number;
   readonly answers: ReadonlyMap<string, Answer>;
   readonly recordings: readonly Recording[];
 }
 
-/** What is in each tape, and how many command lines it has at least: a tape that lost them would prove nothing. */
-const tapes = [
+/**
+ * Each recording file, its description and its minimum number of command lines, so that an emptied file
+ * cannot pass.
+ */
+const recordingFiles = [
   ['create', 'every flag of service create, right and wrong', 340],
   ['values', 'ports and mounts in all their forms', 159],
   ['edges', 'texts that nearly are values, registries, old engines', 158],
@@ -52,9 +55,9 @@ const files = {
 };
 
 describe('docker service does what docker 28.2.2 does', () => {
-  test.each(tapes)('%s: %s', (name, _, least) => {
-    const tape = readTape(name);
-    expect(tape.recordings.length).toBeGreaterThanOrEqual(least);
+  test.each(recordingFiles)('%s: %s', (name, _, minCount) => {
+    const tape = readRecordingFile(name);
+    expect(tape.recordings.length).toBeGreaterThanOrEqual(minCount);
     const wrong = tape.recordings.flatMap((recording) => {
       const real = expected(recording);
       const ours = replay(recording, tape);
@@ -64,8 +67,8 @@ describe('docker service does what docker 28.2.2 does', () => {
   });
 });
 
-/** What our client prints and asks for where the real one's engine gives the same answers. */
-function replay(recording: Recording, { answers, now }: Tape): unknown {
+/** The output and requests of swarmlab's client, given the recorded responses. */
+function replay(recording: Recording, { answers, now }: RecordingFile): unknown {
   const { args, env, interruptedAfter = Number.POSITIVE_INFINITY } = recording;
   const left = [...recording.exchanges];
   const ping = answers.get(recording.ping ?? '');
@@ -86,7 +89,7 @@ function replay(recording: Recording, { answers, now }: Tape): unknown {
   const requests = engine.requests.map(({ method, target, headers, body }) => [
     `${method} ${target}`,
     headers.get('x-registry-auth') ?? '',
-    plain(body),
+    normalizeJson(body),
   ]);
   return { stdout, stderr, exitCode, requests };
 }
@@ -105,16 +108,16 @@ function credentialOf(value: unknown): Credential {
 }
 
 function expected({ exchanges, stdout, stderr, exitCode }: Recording): unknown {
-  const requests = exchanges.map(([request, auth, body]) => [request, auth, plain(body)]);
+  const requests = exchanges.map(([request, auth, body]) => [request, auth, normalizeJson(body)]);
   return { stdout, stderr, exitCode, requests };
 }
 
-/** JSON in its own order of members, without escapes that need not be. */
-function plain(body: string): string {
+/** Normalizes JSON: keeps the key order and drops unnecessary escapes. */
+function normalizeJson(body: string): string {
   return body === '' ? '' : JSON.stringify(JSON.parse(body));
 }
 
-function readTape(name: string): Tape {
+function readRecordingFile(name: string): RecordingFile {
   const text = readFileSync(new URL(`recordings/${name}.jsonl`, import.meta.url), 'utf8');
   const [head = '', ...lines] = text.split('\n').filter((line) => line !== '');
   const { now }: { now: number } = JSON.parse(head);

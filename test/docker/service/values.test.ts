@@ -1,4 +1,4 @@
-// The values of flags, and what lists become when flags change them: what must hold for all of them. Single forms are in recordings/.
+// Property tests of flag values and list updates. Individual examples are in recordings/.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -25,8 +25,8 @@ const portConfig: fc.Arbitrary<PortConfig> = fc.record({
   PublishMode: fc.constantFrom('ingress', 'host'),
 });
 
-describe('texts of flags', () => {
-  test('a record of quoted fields is read back', () => {
+describe('flag values', () => {
+  test('a CSV record of quoted fields round-trips', () => {
     const field = fc.string({ unit: fc.constantFrom('a', ',', '"', '=', ' ', '\n', 'é') });
     fc.assert(
       fc.property(fc.array(field, { minLength: 1 }), (fields) => {
@@ -36,7 +36,7 @@ describe('texts of flags', () => {
     );
   });
 
-  test('words in single quotes are read back', () => {
+  test('single-quoted words round-trip', () => {
     const word = fc.string({ unit: fc.constantFrom('a', '\\', '"', '#', ' ', '\t', 'é', '$') });
     fc.assert(
       fc.property(fc.array(word), (words) => {
@@ -45,7 +45,7 @@ describe('texts of flags', () => {
     );
   });
 
-  test('any text is words, or a failure that says so', () => {
+  test('any string splits into words or fails with a parse error', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         try {
@@ -67,7 +67,7 @@ describe('texts of flags', () => {
     );
   });
 
-  test('a ratio is the shortest number that stands for its 32-bit float', () => {
+  test('a ratio is the shortest decimal for its 32-bit float', () => {
     fc.assert(
       fc.property(fc.float({ noNaN: true, noDefaultInfinity: true }), (single) => {
         const ratio = parseRatio(String(single));
@@ -77,7 +77,7 @@ describe('texts of flags', () => {
     );
   });
 
-  test('an absolute path has no dots and stays what it is', () => {
+  test('absolutePath removes dot segments and is idempotent', () => {
     const step = fc.constantFrom('a', 'b', '.', '..', '');
     fc.assert(
       fc.property(fc.array(step), fc.boolean(), (steps, isAbsolute) => {
@@ -90,7 +90,7 @@ describe('texts of flags', () => {
 });
 
 describe('ports', () => {
-  test('a range of ports is one port each, in ascending order', () => {
+  test('a port range expands to one entry per port, in ascending order', () => {
     fc.assert(
       fc.property(port, port, fc.nat({ max: 50 }), protocol, (published, target, more, name) => {
         fc.pre(published + more <= 65_535 && target + more <= 65_535);
@@ -107,7 +107,7 @@ describe('ports', () => {
     );
   });
 
-  test('the long form says the same as the short one', () => {
+  test('the long syntax is equivalent to the short syntax', () => {
     fc.assert(
       fc.property(port, port, protocol, (published, target, name) => {
         const long = `target=${target},published=${published},protocol=${name}`;
@@ -134,7 +134,7 @@ describe('ports', () => {
     );
   });
 
-  test('what is added is there and comes once; what is removed is not, unless it was added', () => {
+  test('added ports appear once; removed ports are gone unless they were also added', () => {
     const ports = fc.array(portConfig, { maxLength: 6 });
     fc.assert(
       fc.property(ports, ports, ports, (current, added, removed) => {
@@ -156,7 +156,7 @@ describe('ports', () => {
   });
 });
 
-describe('lists of a container', () => {
+describe('container lists', () => {
   const names = fc.array(fc.constantFrom('kill', 'chown', 'CAP_SYS_TIME', 'all', 'reset'), { maxLength: 4 });
 
   test('no capability is both added and dropped', () => {
@@ -172,20 +172,20 @@ describe('lists of a container', () => {
     );
   });
 
-  test('of all capabilities none is told apart, and what is added is not dropped', () => {
+  test('ALL replaces individual capabilities, and add wins over drop', () => {
     const all = newCapabilities(['all', 'Cap_Kill'], ['kill', 'reset']);
     expect(all).toEqual({ add: ['ALL'], drop: ['CAP_KILL'] });
     expect(newCapabilities(['ALL'], ['ALL', 'kill'])).toEqual({ add: ['ALL'], drop: [] });
   });
 
-  test('adding what was dropped takes it back, and adds it the second time', () => {
+  test('adding a dropped capability first undoes the drop, then adds it', () => {
     const dropped = newCapabilities([], ['kill']);
     const once = updatedCapabilities(dropped, ['kill'], []);
     expect(once).toEqual({ add: [], drop: [] });
     expect(updatedCapabilities(once, ['kill'], [])).toEqual({ add: ['CAP_KILL'], drop: [] });
   });
 
-  test('no line of hosts comes twice, none is without a name, and a name that is removed is gone', () => {
+  test('hosts have no duplicate lines, no lines without a name and no removed names', () => {
     const name = fc.constantFrom('a', 'b', 'c');
     const ip = fc.constantFrom('10.0.0.1', '10.0.0.2');
     const line = fc

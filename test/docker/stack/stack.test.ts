@@ -1,4 +1,4 @@
-// docker stack against a fake engine: what is sent, what is printed, how it ends. Expected texts are those of docker 28.2.2.
+// docker stack against a fake engine: requests, output and exit codes. Expected output is from docker 28.2.2.
 
 import { describe, expect, test } from 'vitest';
 import { type Printed, runDocker } from '../compose/process.ts';
@@ -33,13 +33,13 @@ function service(
   };
 }
 
-/** What an engine keeps, and what else it is told. */
-interface Given extends Contents {
+/** The engine's stored objects, canned responses and ping headers. */
+interface Setup extends Contents {
   readonly answers?: NonNullable<Setting['answers']>;
   readonly headers?: NonNullable<Setting['headers']>;
 }
 
-function engineWith({ answers = {}, headers = {}, ...contents }: Given): FakeEngine {
+function engineWith({ answers = {}, headers = {}, ...contents }: Setup): FakeEngine {
   const nodes = [{ ID: 'n1', Spec: {}, Description: { Hostname: 'node1' }, Status: { State: 'ready' } }];
   return new FakeEngine({ answers, headers, contents: { nodes, ...contents } });
 }
@@ -50,7 +50,7 @@ interface Outcome extends Printed {
 
 function run(
   line: string,
-  given: Given = {},
+  given: Setup = {},
   files: Readonly<Record<string, string>> = { 'a.yml': plain },
 ): Outcome {
   return runOn(engineWith(given), line, files);
@@ -73,12 +73,12 @@ function specSent({ requests }: Outcome): {
   return JSON.parse(sent.slice(sent.indexOf('{')));
 }
 
-function specOf(yaml: string, given?: Given): ReturnType<typeof specSent> {
+function specOf(yaml: string, given?: Setup): ReturnType<typeof specSent> {
   return specSent(run('deploy -c a.yml st', given, { 'a.yml': yaml }));
 }
 
 describe('docker stack deploy', () => {
-  test('asks and creates in one order', () => {
+  test('sends its requests in a fixed order', () => {
     const { out, err, code, requests } = run('deploy -c a.yml st');
     expect({ out, err, code }).toEqual({
       out: 'Creating network st_default\nCreating service st_web\n',
@@ -95,8 +95,9 @@ describe('docker stack deploy', () => {
     ]);
   });
 
-  // cli/compose/loader/merge.go sorts what several files have; docker then creates it in any order, and the lab in this one.
-  test('creates the services of several files by name, as those of one', () => {
+  // cli/compose/loader/merge.go sorts the services of merged files. Docker then creates them in random order,
+  // and swarmlab in sorted order.
+  test('creates the services of several files in name order, as for one file', () => {
     const services = (...names: string[]) =>
       `services: {${names.map((name) => `${name}: {image: "nginx:1.25"}`).join(', ')}}\n`;
     const files = { 'a.yml': services('mid', 'beta'), 'b.yml': services('zeta', 'alpha', 'mid') };
@@ -104,7 +105,7 @@ describe('docker stack deploy', () => {
     expect(out.match(/(?<=service st_)\w+/g)).toEqual(['alpha', 'beta', 'mid', 'zeta']);
   });
 
-  test('D-E42: a second time, secrets and configs are updated in silence, with the same data', () => {
+  test('D-E42: a redeploy silently updates secrets and configs with the same data', () => {
     const files = {
       'a.yml': 'services: {web: {image: x, secrets: [s]}}\nsecrets: {s: {file: s.txt}}\n',
       's.txt': 'hidden\n',
@@ -119,7 +120,7 @@ describe('docker stack deploy', () => {
     );
   });
 
-  test('D-E42: data that has changed is refused, and nothing more is done', () => {
+  test('D-E42: changed data is rejected, and the deploy stops', () => {
     const { err, code, requests } = run(
       'deploy -d -c a.yml st',
       {
@@ -140,7 +141,7 @@ describe('docker stack deploy', () => {
     expect(requests.some((request) => request.startsWith('POST /services'))).toBe(false);
   });
 
-  test('D-E43: networks are named, not identified', () => {
+  test('D-E43: networks are referenced by name, not by ID', () => {
     const { TaskTemplate } = specOf(
       'services: {web: {image: x, networks: {front: {aliases: [www]}, back: }}}\nnetworks: {front: , back: {name: b}}\n',
     );
@@ -150,11 +151,11 @@ describe('docker stack deploy', () => {
     ]);
   });
 
-  test('D-E44: without a number of replicas a scaled service falls back to one', () => {
+  test('D-E44: without a replica count a scaled service falls back to one', () => {
     expect(specOf(plain, { services: [service('st_web')] }).Mode).toEqual({ Replicated: {} });
   });
 
-  test('D-E45: pruning removes services alone, by what follows the name of the stack', () => {
+  test('D-E45: --prune removes only services, matched by the name after the stack prefix', () => {
     const { out, requests } = run('deploy --prune -d -c a.yml st', {
       ...everything,
       services: [service('st_web'), service('st_gone'), service('other', label)],
@@ -168,7 +169,7 @@ describe('docker stack deploy', () => {
     ]);
   });
 
-  test('a service that cannot be pruned stops nothing', () => {
+  test('a service that cannot be pruned does not stop the deploy', () => {
     const { out, err, code } = run('deploy --prune -d -c a.yml st', {
       services: [service('st_gone')],
       networks: [{ Name: 'st_default', Labels: label }],
@@ -181,7 +182,7 @@ describe('docker stack deploy', () => {
     });
   });
 
-  test('D-E50: `restart` is said to be ignored, and is not', () => {
+  test('D-E50: `restart` is reported as ignored, but is applied', () => {
     const outcome = run(
       'deploy -d -c a.yml st',
       {},
@@ -224,17 +225,17 @@ describe('docker stack deploy', () => {
       expect(imageOf(`deploy --resolve-image ${when} -c a.yml st`, yaml)).toMatchObject({ Image: image });
     });
 
-    test('takes no other word', () => {
+    test('rejects other values', () => {
       const { err, code } = run('deploy --resolve-image foo -c a.yml st');
       expect({ err, code }).toEqual({ err: 'Invalid option foo for flag --resolve-image\n', code: 1 });
     });
   });
 
-  test('an update keeps the count of forced updates', () => {
+  test('an update keeps the ForceUpdate counter', () => {
     expect(specOf(plain, { services: [service('st_web')] }).TaskTemplate.ForceUpdate).toBe(3);
   });
 
-  test('an image without a digest is told of when a service is updated, not when it is created', () => {
+  test('an unresolved digest is a warning on update, but not on create', () => {
     const answers = { 'GET /distribution/nginx:1.25/json': refusal(404, 'manifest unknown') };
     const first = run('deploy -d -c a.yml st', { answers });
     expect(first.err).toBe('');
@@ -256,7 +257,7 @@ describe('docker stack deploy', () => {
       'network "n" is declared as external, but could not be found. You need to create a swarm-scoped network before the stack is deployed',
     ],
     [
-      'a network of one node',
+      'a local network',
       { networks: [{ Name: 'n', Scope: 'local' }] },
       'services: {web: {image: x, networks: [n]}}\nnetworks: {n: {external: true}}\n',
       'network "n" is declared as external, but it is not in the right scope: "local" instead of "swarm"',
@@ -310,7 +311,7 @@ describe('docker stack deploy', () => {
       'invalid image reference for service web: invalid reference format: repository name (library/A) must be lowercase',
     ],
     [
-      'keys from another age',
+      'Compose v2 keys',
       {},
       'services: {web: {image: x, mem_limit: 5, extends: y}}\n',
       'Compose file contains unsupported options:\n\nextends: Support for `extends` is not implemented yet.\n\nmem_limit: Set resource limits using deploy.resources\n',
@@ -329,7 +330,7 @@ describe('docker stack deploy', () => {
     expect({ err, code, requests }).toEqual({ err: `${text}\n`, code: 1, requests: [] });
   });
 
-  test('--detach=false waits for one service after the other', () => {
+  test('--detach=false waits for each service in turn', () => {
     const task = {
       ID: 't',
       Slot: 1,
@@ -359,7 +360,7 @@ describe('docker stack rm', () => {
     ).toEqual(['GET /services', 'GET /networks', 'GET /secrets', 'GET /configs']);
   });
 
-  test('goes on after a failure, and fails at the end', () => {
+  test('continues after a failure, and fails at the end', () => {
     const { out, err, code } = run('rm st other', {
       ...everything,
       answers: { [`DELETE /networks/${idOf('st_default')}`]: refusal(400, 'network st_default is in use') },
@@ -373,7 +374,7 @@ describe('docker stack rm', () => {
     });
   });
 
-  test('D-E46: --detach=false asks until every task has ended', () => {
+  test('D-E46: --detach=false polls until every task is terminal', () => {
     const task = (State: string): object => ({ Status: { State, PortStatus: {} } });
     const { code, requests } = run('rm --detach=false st', {
       ...everything,
@@ -384,8 +385,8 @@ describe('docker stack rm', () => {
   });
 });
 
-describe('an engine of old', () => {
-  test('has the networks of a service beside its tasks, and is told to keep names of networks apart', () => {
+describe('an old engine', () => {
+  test('gets networks in the service spec, and CheckDuplicate for new networks', () => {
     const outcome = run('deploy -d -c a.yml st', { headers: { 'api-version': '1.28' } });
     expect(
       outcome.requests.some((request) =>
@@ -396,7 +397,7 @@ describe('an engine of old', () => {
     expect(specSent(outcome).TaskTemplate.Networks).toBeUndefined();
   });
 
-  test('is asked for no digest, and for no configs', () => {
+  test('is not asked for digests or configs', () => {
     const { requests } = run('deploy -d -c a.yml st', { headers: { 'api-version': '1.29' } });
     expect(requests.some((request) => request.includes('/distribution/'))).toBe(false);
     expect(
@@ -430,14 +431,14 @@ describe('Ctrl-C', () => {
     DesiredState: 'running',
     Spec: {},
   };
-  const interrupt = (line: string, given: Given): Printed =>
+  const interrupt = (line: string, given: Setup): Printed =>
     runDocker(['stack', ...line.split(' ')], {
       files: { 'a.yml': 'services: {a: {image: x, deploy: {replicas: 1}}, b: {image: x}}\n' },
       endpoint: engineWith({ ...given, tasks: [[running]] }),
       interruptedAt: 700_000,
     });
 
-  test('ends a deployment’s waiting for all services, not the deployment', () => {
+  test("ends a deploy's wait for all services, not the deploy itself", () => {
     const { out, err, code } = interrupt('deploy --detach=false -c a.yml st', {});
     expect({ err, code }).toEqual({ err: '', code: 0 });
     expect(out.split('\n').slice(-3)).toEqual([
@@ -477,7 +478,7 @@ describe('lists', () => {
     ]);
   });
 
-  test('D-E48: what belongs to a stack is told by a label, of tasks too', () => {
+  test('D-E48: stack membership is determined by a label, also for tasks', () => {
     const filters = '?filters={"label":{"com.docker.stack.namespace=st":true}}';
     expect(run('services st', everything).requests[0]).toBe(`GET /services${filters}&status=true`);
     expect(run('ps st', { tasks: [[task]] }).requests[0]).toBe(`GET /tasks${filters}`);
@@ -486,13 +487,13 @@ describe('lists', () => {
     ]);
   });
 
-  test('a user’s own filters come with it', () => {
+  test('user filters are sent with the stack filter', () => {
     expect(run('ps -f node=self -f label=a st', { tasks: [[task]] }).requests[0]).toBe(
       'GET /tasks?filters={"label":{"a":true,"com.docker.stack.namespace=st":true},"node":{"self":true}}',
     );
   });
 
-  test('D-E6: `stack ps -q` cuts identifiers', () => {
+  test('D-E6: `stack ps -q` truncates IDs', () => {
     expect(run('ps -q st', { ...everything, tasks: [[task]] }).out).toBe('bidg6kwnjvlu\n');
   });
 
@@ -503,7 +504,7 @@ describe('lists', () => {
     );
   });
 
-  test('a column that is not there', () => {
+  test('an unknown column', () => {
     const { err, code } = run('ls --format {{.Foo}}', everything);
     expect({ err, code }).toEqual({
       err: 'template parsing error: template: :1:2: executing "" at <.Foo>: can\'t evaluate field Foo in type *formatter.stackContext\n',
@@ -538,7 +539,7 @@ describe('docker stack config', () => {
     expect({ err, code }).toEqual({ err: `${text}\n`, code: 1 });
   });
 
-  test('warns of what is deprecated, in a line of a log', () => {
+  test('warns about deprecated options in a log line', () => {
     const { err } = run('config -c a.yml', {}, { 'a.yml': 'networks: {n: {external: {name: m}}}\n' });
     expect(err).toBe(
       'time="1970-01-01T00:00:00Z" level=warning msg="network n: network.external.name is deprecated in favor of network.name"\n',

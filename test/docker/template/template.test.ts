@@ -1,4 +1,4 @@
-// Templates by themselves: what docker's recordings do not reach, and what holds for all of them.
+// Template unit and property tests, for cases that the docker recordings do not cover.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -33,7 +33,7 @@ function failure(text: string): string {
   return 'no failure';
 }
 
-describe('what Go prints', () => {
+describe('output matches Go', () => {
   test.each([
     ['plain', 'plain'],
     ['{{.Name}}-{{.Count}}', 'web-3'],
@@ -83,7 +83,7 @@ describe('what Go prints', () => {
   });
 });
 
-describe('what Go says is wrong', () => {
+describe('errors match Go', () => {
   test.each([
     ['{{.Name', 'template: :1: unclosed action'],
     ['{{\n.Name\n', 'template: :3: unclosed action started at :1'],
@@ -130,8 +130,8 @@ test('text without actions is printed as it is', () => {
   );
 });
 
-/** Texts that look like templates, right and wrong. */
-const scraps = fc.array(
+/** Valid and invalid template-like strings. */
+const templateFragments = fc.array(
   fc.constantFrom(
     ...[
       '{{',
@@ -175,9 +175,9 @@ const scraps = fc.array(
   { maxLength: 14 },
 );
 
-test('whatever a template looks like, it prints or fails as a template does', () => {
+test('any template either renders or fails with a TemplateError', () => {
   fc.assert(
-    fc.property(scraps, (parts) => {
+    fc.property(templateFragments, (parts) => {
       try {
         expect(typeof show(`{{${parts.join('')}}}`)).toBe('string');
       } catch (error) {
