@@ -7,7 +7,7 @@ import type { Plan } from '../lab/plan/plan.ts';
 import { isPlan, readPlan } from '../lab/plan/read.ts';
 import { kindOf } from '../lab/script-file.ts';
 import { Session } from '../lab/session.ts';
-import { promising, troubled } from './begun.ts';
+import { promising, withFaults } from './begun.ts';
 import { drawPlan } from './draw.ts';
 import { rehearse } from './rehearsal.ts';
 import { tryPlan } from './try.ts';
@@ -28,7 +28,7 @@ export async function plansOf(
   if (file === undefined) return (seed) => promising(drawPlan(seed), [...promises, 'all at rest']);
   const before = await planOf(file, say);
   const isPromising = promises.length > 0 || before.lines.some(({ type }) => isPromise(type));
-  return (seed) => promising(troubled(before, seed), isPromising ? promises : ['in the end all back']);
+  return (seed) => promising(withFaults(before, seed), isPromising ? promises : ['in the end all back']);
 }
 
 function isPromise(line: string): boolean {

@@ -1,39 +1,57 @@
-// The plan of a seed: what somebody has done before, then trouble that the seed draws.
+// The plan of one seed of a campaign: the user's own lines, then faults that the seed picks.
 
 import type { Plan } from '../lab/plan/plan.ts';
 import { quoted } from '../lab/words.ts';
 import { formatDuration, parseDuration } from '../model/duration.ts';
-import { Streams } from '../sim/random.ts';
-import { type Trouble, troubleKinds, troubleLines } from './trouble.ts';
+import { type Stream, Streams } from '../sim/random.ts';
+import {
+  defaultMaxMachines,
+  faultLines,
+  type PlannedFault,
+  type Targets,
+  targetsOf,
+  troubleKinds,
+} from './trouble.ts';
 
-const mostRounds = 3;
-const mostAtOnce = 5;
-const longest = 20;
+const maxRounds = 3;
+/** The time after a fault is less than this, in seconds. */
+const maxGap = 20;
 
-/** @param before what the run begins with, with its own seed */
-export function troubled(before: Plan, seed: string): Plan {
-  const dice = new Streams(seed, () => {}).stream('trouble');
-  const drawn = Array.from({ length: 1 + dice.draw(mostRounds) }, () =>
-    Array.from(
-      { length: 1 + dice.draw(mostAtOnce) },
-      (): Trouble => ({
-        kind: troubleKinds[dice.draw(troubleKinds.length)] ?? 'crash',
-        machine: dice.draw(1_000),
-        after: dice.draw(longest),
-      }),
-    ),
-  );
-  const { until, ...plan } = before;
+/** The setup, run with this seed in place of its own, and then at least one fault. */
+export function withFaults(setup: Plan, seed: string): Plan {
+  const random = new Streams(seed, () => {}).stream('trouble');
+  const targets = targetsOf(setup.cluster);
+  let faults: readonly string[] = [];
+  // In a small swarm every pick may be a manager that the quorum needs.
+  while (faults.length === 0 && targets.managers.length + targets.workers.length > 0) {
+    const rounds = Array.from({ length: 1 + random.draw(maxRounds) }, () => randomRound(targets, random));
+    faults = faultLines(setup.cluster, rounds);
+  }
+  const { until, ...plan } = setup;
   const last = Math.max(0, ...plan.lines.map(({ at }) => parseDuration(at)));
   const at = until ?? formatDuration(last);
-  return {
-    ...plan,
-    seed,
-    lines: [...plan.lines, ...troubleLines(plan.cluster, drawn).map((type) => ({ at, type }))],
-  };
+  return { ...plan, seed, lines: [...plan.lines, ...faults.map((type) => ({ at, type }))] };
 }
 
-/** The plan with promises, which are made before anything else is typed, and again in a world that was loaded: it knows of none. */
+/** A pick that the limits do not allow is skipped. A change to the order or range of the draws changes the run of every seed. */
+function randomRound(targets: Targets, random: Stream): readonly PlannedFault[] {
+  const { managers, workers, maxMachines, maxManagers } = targets;
+  const machines = [...workers, ...managers];
+  const round: PlannedFault[] = [];
+  for (let picks = 1 + random.draw(defaultMaxMachines); picks > 0; picks--) {
+    const kind = troubleKinds[random.draw(troubleKinds.length)] ?? 'crash';
+    const machine = machines[random.draw(Math.max(1_000, machines.length)) % machines.length] ?? '';
+    const after = random.draw(maxGap);
+    const hit = round.map((fault) => fault.machine);
+    if (hit.includes(machine) || hit.length >= maxMachines) continue;
+    if (managers.includes(machine) && hit.filter((name) => managers.includes(name)).length >= maxManagers)
+      continue;
+    round.push({ kind, machine, after });
+  }
+  return round;
+}
+
+/** Declares the properties before the plan's first line, and again after `lab load-world`, which forgets them. */
 export function promising(plan: Plan, promises: readonly string[]): Plan {
   const made = promises.map((line) => `lab promise ${quoted(line)}`);
   const lines = plan.lines.map((line) =>

@@ -6,6 +6,7 @@ import { exitCodes } from '../lab/exit-codes.ts';
 import { Progress, painter, print } from '../lab/output.ts';
 import type { Plan } from '../lab/plan/plan.ts';
 import { formatTime } from '../lab/time.ts';
+import { noFaults } from './fault-counts.ts';
 import { marks } from './marks.ts';
 import { findings, junitText, type SeedOutcome } from './outcome.ts';
 import { reportOf } from './report.ts';
@@ -75,7 +76,7 @@ async function told({ seed, broken, plan, ...run }: SeedOutcome, isHurried: () =
     progress.tell(share, `looks for the shortest script that breaks ${JSON.stringify(broken.promise)}`);
     return share < 1 && !isHurried();
   };
-  const shortest = await shorten({ ...run, plan, broken }, tryShorter, mayGoOn);
+  const shortest = await shorten({ faults: noFaults, ...run, plan, broken }, tryShorter, mayGoOn);
   progress.end();
   const text = await reportOf(shortest.plan, broken.promise, 'swarmlab run');
   return `seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}`;

@@ -5,6 +5,7 @@ import { ScenarioFailure } from '../lab/failure.ts';
 import type { Plan } from '../lab/plan/plan.ts';
 import { checkPlan } from '../lab/plan/read.ts';
 import type { BrokenPromise } from '../lab/promises/promises.ts';
+import type { FaultCounts } from './fault-counts.ts';
 import { suiteText } from './junit.ts';
 import type { Mark } from './marks.ts';
 import type { Result } from './result.ts';
@@ -17,19 +18,25 @@ export interface SeedOutcome {
   readonly events: number;
   readonly digest: string;
   readonly marks: readonly Mark[];
+  /** Absent in the files of release 0.1.0. */
+  readonly faults?: FaultCounts;
   /** Both for seeds that have not passed: what was broken, and the plan that breaks it. */
   readonly broken?: BrokenPromise;
   readonly plan?: Plan;
 }
 
-export function outcomeOf(seed: string, { broken, plan, time, events, digest, marks }: Result): SeedOutcome {
+export function outcomeOf(
+  seed: string,
+  { broken, plan, time, events, digest, marks, faults }: Result,
+): SeedOutcome {
   return {
     seed,
     passed: broken === undefined,
     time,
     events,
     digest,
-    marks: marks,
+    marks,
+    faults,
     ...(broken && { broken, plan }),
   };
 }

@@ -2,6 +2,7 @@
 
 import type { Plan } from '../lab/plan/plan.ts';
 import type { BrokenPromise } from '../lab/promises/promises.ts';
+import type { FaultCounts } from './fault-counts.ts';
 import type { Mark } from './marks.ts';
 
 /** What somebody promised in TypeScript. What lines can say is typed by the plan itself. */
@@ -25,6 +26,8 @@ export interface Result {
   readonly time: number;
   readonly events: number;
   readonly digest: string;
+  /** The faults that reached the world. */
+  readonly faults: FaultCounts;
   /** The rare moments that it came to. */
   readonly marks: readonly Mark[];
   /** When it first came to one of the rarest, microseconds. */

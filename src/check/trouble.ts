@@ -1,10 +1,10 @@
-// What befalls the machines of a swarm, as lines: trouble comes to a few of them, then everything is mended and comes to rest.
+// Rounds of faults as command lines. A round hits some machines, then repairs everything and waits until the services have converged.
 
 import { type ClusterRequest, namesOf } from '../lab/cluster.ts';
 import type { NodeRole } from '../model/state.ts';
 
-/** How each kind is typed. */
-const begins = {
+/** The command line that injects each kind of fault. */
+const commands = {
   crash: (machine: string) => `lab crash ${machine}`,
   restart: (machine: string) => `lab crash ${machine}; lab restart ${machine}`,
   cut: (machine: string) => `lab isolate ${machine}`,
@@ -13,64 +13,83 @@ const begins = {
   drain: (machine: string) => `docker node update --availability drain ${machine}`,
 } as const;
 
-export type TroubleKind = keyof typeof begins;
+export type TroubleKind = keyof typeof commands;
 
 export const troubleKinds: readonly TroubleKind[] = ['crash', 'restart', 'cut', 'pause', 'clock', 'drain'];
 
-export interface Trouble {
+export interface PlannedFault {
   readonly kind: TroubleKind;
-  /** Counts the machines, workers first, around and around. */
-  readonly machine: number;
-  /** Seconds until the next, or until everything is mended. */
+  readonly machine: string;
+  /** Seconds until the next fault, or until the repair. */
   readonly after: number;
 }
 
-/**
- * A line for each round of trouble.
- * @param atOnce how many machines may be in trouble at the same time; default: a minority of the managers, and of all machines
- */
-export function troubleLines(
-  cluster: ClusterRequest,
-  rounds: readonly (readonly Trouble[])[],
-  atOnce = minorityOf(cluster.managers + (cluster.workers ?? 0)),
-): readonly string[] {
-  const { managers } = cluster;
-  const named = (role: NodeRole) => namesOf(cluster).flatMap((each) => (each.role === role ? each.name : []));
-  const machines = [...named('worker'), ...named('manager')];
-  const isManager = (machine: string) => named('manager').includes(machine);
-  return rounds.flatMap((round) => {
-    const hit = new Map<string, Trouble>();
-    for (const trouble of round) {
-      const victim = machines[trouble.machine % machines.length] ?? '';
-      const others = [...hit.keys()].filter(isManager).length;
-      if (hit.has(victim) || hit.size >= atOnce) continue;
-      if (isManager(victim) && others >= minorityOf(managers)) continue;
-      hit.set(victim, trouble);
-    }
-    if (hit.size === 0) return [];
-    // Drains come first: a command at a machine that is frozen never ends.
-    const rank = ({ kind }: Trouble): number => (kind === 'drain' ? 0 : 1);
-    const ordered = [...hit].sort(([, one], [, other]) => rank(one) - rank(other));
-    const typed = ordered.flatMap(([victim, { kind, after }]) => [
-      begins[kind](victim),
-      ...(after === 0 ? [] : [`sleep ${after}`]),
-    ]);
-    const drained = [...hit].filter(([, { kind }]) => kind === 'drain').map(([victim]) => victim);
-    return [typed.join('; '), restLine(drained)];
-  });
+/** The machines that faults can hit, and how many of them one round may hit. */
+export interface Targets {
+  readonly managers: readonly string[];
+  readonly workers: readonly string[];
+  readonly maxMachines: number;
+  readonly maxManagers: number;
 }
 
-/** Everything is mended, and the services have what they ask for. */
-function restLine(drained: readonly string[]): string {
-  return [
-    'lab mend',
-    // The manager where this is typed may have been off.
-    ...(drained.length > 0 ? ["lab wait until 'docker node ls'"] : []),
-    ...drained.map((machine) => `docker node update --availability active ${machine}`),
-    'lab wait converged',
-  ].join('; ');
+/** The most machines in one round, unless the user asks for more. */
+export const defaultMaxMachines = 5;
+
+/**
+ * @param concurrent how many machines a round may hit, whatever their role. Default: a minority of the machines, but at least one, and a
+ * minority of the managers, so that the swarm keeps its quorum. One or two managers have no minority: they are hit only if there is no worker.
+ */
+export function targetsOf(cluster: ClusterRequest, concurrent?: number): Targets {
+  const running = namesOf(cluster).filter(({ name }) => cluster.nodes?.[name]?.off !== true);
+  const named = (role: NodeRole) => running.flatMap((each) => (each.role === role ? each.name : []));
+  const [managers, workers] = [named('manager'), named('worker')];
+  if (concurrent !== undefined)
+    return { managers, workers, maxMachines: concurrent, maxManagers: concurrent };
+  const managersOff = cluster.managers - managers.length;
+  return {
+    managers,
+    workers,
+    maxMachines: Math.max(1, Math.min(minorityOf(running.length), defaultMaxMachines)),
+    maxManagers: Math.max(workers.length === 0 ? 1 : 0, minorityOf(cluster.managers) - managersOff),
+  };
 }
 
 function minorityOf(count: number): number {
   return Math.floor((count - 1) / 2);
+}
+
+/** Two lines for each round that has faults: one injects them, the other repairs them. A round hits a machine at most once. */
+export function faultLines(
+  cluster: ClusterRequest,
+  rounds: readonly (readonly PlannedFault[])[],
+): readonly string[] {
+  return rounds.flatMap((round) => {
+    if (round.length === 0) return [];
+    // Drains come first: a docker command on a paused machine never ends.
+    const drains = round.filter(({ kind }) => kind === 'drain');
+    const injection = [...drains, ...round.filter(({ kind }) => kind !== 'drain')].flatMap(
+      ({ kind, machine, after }) => [commands[kind](machine), ...(after === 0 ? [] : [`sleep ${after}`])],
+    );
+    return [injection.join('; '), repairLine(cluster, round)];
+  });
+}
+
+function repairLine(cluster: ClusterRequest, round: readonly PlannedFault[]): string {
+  const drained = round.filter(({ kind }) => kind === 'drain').map(({ machine }) => machine);
+  const availability = (machine: string) => cluster.nodes?.[machine]?.availability ?? 'active';
+  return [
+    'lab mend',
+    // Managers that return with a higher term first depose the old leader, and docker commands fail until the next election.
+    ...(mayLoseQuorum(cluster, round) ? ['sleep 5', 'lab wait leader'] : []),
+    // The manager that runs this line may have been off.
+    ...(drained.length > 0 ? ["lab wait until 'docker node ls'"] : []),
+    ...drained.map((machine) => `docker node update --availability ${availability(machine)} ${machine}`),
+    'lab wait converged',
+  ].join('; ');
+}
+
+function mayLoseQuorum(cluster: ClusterRequest, round: readonly PlannedFault[]): boolean {
+  const { managers } = targetsOf(cluster);
+  const hit = round.filter(({ kind, machine }) => kind !== 'drain' && managers.includes(machine));
+  return hit.length > minorityOf(managers.length);
 }

@@ -9,6 +9,7 @@ import { play } from '../lab/plan/run.ts';
 import { Terminals } from '../lab/plan/terminals.ts';
 import type { BrokenPromise } from '../lab/promises/promises.ts';
 import { Session } from '../lab/session.ts';
+import { FaultCounter, noFaults } from './fault-counts.ts';
 import { Marks } from './marks.ts';
 import type { OwnPromise, Result } from './result.ts';
 
@@ -32,10 +33,12 @@ export async function tryPlan(plan: Plan, options: TryOptions = {}): Promise<Res
   } catch (error) {
     if (error instanceof ScenarioFailure) throw error;
     // The swarm has not even formed.
-    return { plan, broken: brokenBy(error, 0), time: 0, events: 0, digest: '', marks: [] };
+    return { plan, broken: brokenBy(error, 0), time: 0, events: 0, digest: '', faults: noFaults, marks: [] };
   }
   const marks = new Marks(session.swarm);
   session.onWorld(() => marks.enter(session.swarm));
+  const faults = new FaultCounter(session.swarm);
+  session.onWorld(() => faults.enter(session.swarm));
   if (mostEvents !== undefined) stopAfter(session, mostEvents);
   for (const promise of promises) promiseTo(session, promise);
   const terminals = new Terminals({ session, print: () => {} });
@@ -55,6 +58,7 @@ export async function tryPlan(plan: Plan, options: TryOptions = {}): Promise<Res
     time,
     events,
     digest,
+    faults: faults.counts,
     marks: [...marks.reached],
     ...(rarest !== undefined && { rarest }),
   };
