@@ -1,5 +1,5 @@
-// What a manager may touch of its host: clock, network, disk, random streams. The world's own context
-// implements it.
+// The host facilities that a manager may use: clock, network, disk and random streams. The world's host
+// context implements this interface.
 
 import type { ManagerCall, ManagerReply } from '../model/calls.ts';
 import type { CallMessage, ReplyMessage } from '../model/messages.ts';
@@ -7,15 +7,15 @@ import type { StoreEvent } from '../store/event.ts';
 import type { ManagerRecord, ManagerTimer, PeerMessage } from './peer.ts';
 import type { ReactorTimer } from './reactors.ts';
 
-/** What a manager tells observers. */
+/** The events that a manager reports to observers. */
 export type ManagerNote =
   | { readonly kind: 'raft.campaign'; readonly term: number; readonly preVote: boolean }
   | { readonly kind: 'raft.elected'; readonly term: number }
-  /** Everything inherited is applied: from now on the manager acts as leader (R-R22). */
+  /** All entries of earlier terms are applied: from now on the manager acts as leader (R-R22). */
   | { readonly kind: 'raft.announced'; readonly term: number }
   | { readonly kind: 'raft.deposed'; readonly term: number }
   | { readonly kind: 'raft.member'; readonly change: 'added' | 'removed'; readonly host: string }
-  /** What an applied entry has changed; only the leader tells it. */
+  /** The changes of an applied entry; only the leader reports them. */
   | { readonly kind: 'store.changed'; readonly index: number; readonly events: readonly StoreEvent[] };
 
 export type ManagerBody = ManagerTimer | ReactorTimer;

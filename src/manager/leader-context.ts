@@ -1,5 +1,6 @@
-// What a reactor of the leading manager may touch: what every reactor has (reactor.ts), and what the dispatcher, the control API and the role
-// manager need besides, namely the members and the way to answer calls. A context holds no state; one is made for each call of a reactor.
+// The context of a reactor on the leader: the ReactorContext (reactor.ts), plus what the dispatcher, the
+// control API and the role manager need, namely the Raft members and a way to respond to calls. A context
+// holds no state; one is created for each call of a reactor.
 
 import type { ManagerReply, Member } from '../model/calls.ts';
 import { formatId } from '../model/ids.ts';
@@ -18,7 +19,7 @@ import { type JobOf, type ReactorName, reactors, type TimerOf } from './reactors
 import { sendReply } from './reply.ts';
 import type { ClusterSeed, Leadership, ManagerState } from './state.ts';
 
-/** What every reactor may touch, and besides it the members and the answers to calls. */
+/** A ReactorContext with access to the Raft members and to responses. */
 export interface LeaderContext<Timer, Job> extends ReactorContext<Timer, Job> {
   readonly self: Member;
   /** The settings that a new swarm starts with. */
@@ -27,18 +28,18 @@ export interface LeaderContext<Timer, Job> extends ReactorContext<Timer, Job> {
   members(): readonly Member[];
   /** Whether a change that makes this node a member is proposed and not applied yet. */
   isJoining(nodeId: string): boolean;
-  /** Whether this manager has reached that member lately (R-R40). */
+  /** Whether that member is currently reachable from this manager (R-R40). */
   isReachable(raftId: number): boolean;
   /** Whether the other members keep a majority without this one (R-R131). */
   canRemove(raftId: number): boolean;
   /** Proposes to remove a member. Only the member list shows when that has happened. */
   removeMember(raftId: number): void;
-  /** Starts to hand leadership to an active peer (R-R33); false when there is none. */
+  /** Starts a leadership transfer to an active peer (R-R33); false when there is none. */
   handOver(): boolean;
-  /** The managers as agents are told of them (R-R163). */
+  /** The list of managers that is sent to agents (R-R163). */
   managers(): readonly ManagerPeer[];
   advertisedBy(nodeId: string): string | undefined;
-  /** Sends an answer back along the route of its call. */
+  /** Sends a response back along the route of its call. */
   reply(route: readonly string[], reply: ManagerReply): void;
 }
 
@@ -152,7 +153,7 @@ export class HostLeaderContext<Name extends ReactorName>
   }
 }
 
-/** Of `ip:port`. */
+/** The IP address of `ip:port`. */
 function ipOf(address: string): string {
   return address.replace(/:\d+$/, '');
 }

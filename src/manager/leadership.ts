@@ -1,5 +1,6 @@
-// The reactors of an announced leader: how they start, see changes and timers, and write. There is one writer: it takes jobs first come,
-// first served, and has one transaction in flight until its entry is applied here (R-R200).
+// Runs the leader components (reactors) during a leadership term: starts them, delivers changes and timers,
+// and runs their write jobs. There is one writer: it takes jobs in FIFO order, and has one transaction in
+// flight until its entry is applied on this manager (R-R200).
 
 import { CallFailure } from '../model/failure.ts';
 import type { DispatcherCall } from '../model/messages.ts';
@@ -56,7 +57,10 @@ export function startLeadership(context: ManagerContext, manager: ManagerState):
   };
 }
 
-/** Ends the leadership with its reactors and timers. Callers that wait for a write are told that its outcome is unknown (R-R25, R-R26). */
+/**
+ * Ends the leadership with its reactors and timers. Callers that wait for a write get an error that leaves
+ * its outcome unknown (R-R25, R-R26).
+ */
 export function endLeadership(context: ManagerContext, manager: ManagerState): void {
   const { leadership } = manager;
   if (leadership === undefined) return;
@@ -75,7 +79,9 @@ export function endLeadership(context: ManagerContext, manager: ManagerState): v
   }
 }
 
-/** Shows the committed changes of one transaction to every reactor, then the end of the commit (R-R203). */
+/**
+ * Delivers the committed changes of one transaction to every reactor, then the end of the commit (R-R203).
+ */
 export function showChanges(
   context: ManagerContext,
   manager: ManagerState,
@@ -83,15 +89,15 @@ export function showChanges(
 ): void {
   const { leadership } = manager;
   if (leadership === undefined || events.length === 0) return;
-  const viewers = reactorOrder.map((name) => viewerOf(context, manager, leadership, name));
+  const listeners = reactorOrder.map((name) => listenerOf(context, manager, leadership, name));
   for (const event of events) {
-    for (const viewer of viewers) viewer.change(viewer.context, viewer.state, event);
+    for (const listener of listeners) listener.change(listener.context, listener.state, event);
   }
-  for (const viewer of viewers) viewer.commit(viewer.context, viewer.state);
+  for (const listener of listeners) listener.commit(listener.context, listener.state);
 }
 
-/** How a reactor sees changes, with what it needs for that. */
-function viewerOf<Name extends ReactorName>(
+/** A reactor's change handlers, with the context and state to call them with. */
+function listenerOf<Name extends ReactorName>(
   context: ManagerContext,
   manager: ManagerState,
   leadership: Leadership,
@@ -109,7 +115,7 @@ function viewerOf<Name extends ReactorName>(
   };
 }
 
-/** Shows a committed change of the members to the dispatcher. */
+/** Notifies the dispatcher of a committed membership change. */
 export function showMembers(context: ManagerContext, manager: ManagerState): void {
   const { leadership } = manager;
   if (leadership === undefined) return;
@@ -120,7 +126,7 @@ export function showMembers(context: ManagerContext, manager: ManagerState): voi
 }
 
 function stateOf<Name extends ReactorName>(leadership: Leadership, name: Name): States[Name] {
-  assert(leadership.reactors !== undefined, 'reactors are started before anything is shown to them');
+  assert(leadership.reactors !== undefined, 'reactors are started before they receive events');
   return leadership.reactors[name];
 }
 
@@ -137,26 +143,26 @@ export function fireTimer<Name extends ReactorName>(
 }
 
 /**
- * Runs the queued jobs until one is in flight or none is left. While leadership is being handed over, Raft takes no proposals: jobs that
- * somebody outside waits for are refused (R-R34). The others wait, because nobody would request them again if leadership stays here after
- * all.
+ * Runs the queued jobs until one is in flight or none is left. During a leadership transfer Raft accepts no
+ * proposals: jobs that a user or an agent waits for are rejected (R-R34). The others stay queued, because
+ * nothing would request them again if the transfer fails.
  */
 export function runWriter(context: ManagerContext, manager: ManagerState): void {
   const { leadership } = manager;
   if (leadership === undefined) return;
   while (leadership.inFlight === undefined && leadership.queue.length > 0) {
-    const next = takesProposals(manager) ? leadership.queue.shift() : takeAwaited(leadership);
+    const next = acceptsProposals(manager) ? leadership.queue.shift() : takeExternalJob(leadership);
     if (next === undefined) return;
     runJob(context, manager, leadership, next);
   }
 }
 
-function takesProposals({ raft }: ManagerState): boolean {
+function acceptsProposals({ raft }: ManagerState): boolean {
   return raft.transferTarget === NONE && findProgress(raft.progress, raft.id) !== undefined;
 }
 
 /** Takes the first job that is a user's change or holds registrations of agents. */
-function takeAwaited(leadership: Leadership): ReactorJob | undefined {
+function takeExternalJob(leadership: Leadership): ReactorJob | undefined {
   const at = leadership.queue.findIndex(
     ({ reactor, job }) =>
       (reactor === 'control' && job.kind === 'change') || (reactor === 'dispatcher' && job.kind === 'batch'),
@@ -176,14 +182,14 @@ function runJob(
     again = writeJob(context, manager, leadership, entry, tx);
   } catch (error) {
     if (!(error instanceof CallFailure)) throw error;
-    refuseJob(context, manager, leadership, entry, error);
+    rejectJob(context, manager, leadership, entry, error);
     return;
   }
   if (tx.size > maxTransactionSize) {
-    // A user gets an error (R-R8); a part of the leader ends the job, as after a failed commit.
+    // A user gets an error (R-R8); any other reactor ends the job, as after a failed commit.
     if (reactors[entry.reactor].refused === undefined) {
       finishJob(context, manager, leadership, entry, 'dropped');
-    } else refuseJob(context, manager, leadership, entry, tooLarge());
+    } else rejectJob(context, manager, leadership, entry, tooLarge());
     return;
   }
   const actions = tx.actions();
@@ -216,7 +222,7 @@ function writeJob<Name extends ReactorName>(
   return reactors[reactor].write(reactorContext, stateOf(leadership, reactor), job, tx) === 'again';
 }
 
-function refuseJob<Name extends ReactorName>(
+function rejectJob<Name extends ReactorName>(
   context: ManagerContext,
   manager: ManagerState,
   leadership: Leadership,
@@ -233,7 +239,7 @@ function refuseJob<Name extends ReactorName>(
   );
 }
 
-/** Drops a job of which nothing was written. Only reactors that answer users need to know. */
+/** Drops a job that has written nothing. Only reactors that respond to users are notified. */
 function dropJob<Name extends ReactorName>(
   context: ManagerContext,
   manager: ManagerState,
@@ -256,7 +262,10 @@ function finishJob<Name extends ReactorName>(
   reactors[reactor].written(reactorContext, stateOf(leadership, reactor), job, outcome);
 }
 
-/** Ends the job whose transaction has been applied and shown, or queues it again if it is not finished (R-R202). */
+/**
+ * Ends the job whose transaction has been applied and delivered, or queues it again if it is not finished
+ * (R-R202).
+ */
 export function transactionApplied(context: ManagerContext, manager: ManagerState, request: number): void {
   const { leadership } = manager;
   if (leadership?.inFlight?.request !== request) return;

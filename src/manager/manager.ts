@@ -1,5 +1,5 @@
-// A manager, as the folders above use it. It is created by init, by joining or from its disk, and then handles events. Each event ends with
-// as many of Raft's rounds as can run now.
+// The entry points of a manager for higher layers. A manager is created by init, by joining or from its disk,
+// and then handles events. After each event it runs all the Raft rounds that are ready.
 
 import type { ManagerCall, Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
@@ -26,10 +26,13 @@ import { type StoredManager, writeIdentity } from './storage.ts';
 
 /** One Raft tick (R-R1). */
 const tickInterval = second;
-/** How long the sender of a vote request may take to answer a health check (R-R43). */
-const voteCheckLimit = 2 * second;
+/** How long the sender of a vote request may take to respond to a health check (R-R43). */
+const voteCheckTimeout = 2 * second;
 
-/** Starts the first manager of a new cluster. Its log begins with the committed entry that makes it a member (R-R101, R-R112). */
+/**
+ * Starts the first manager of a new cluster. Its log begins with the committed entry that makes it a member
+ * (R-R101, R-R112).
+ */
 export function initManager(
   context: ManagerContext,
   identity: Omit<Member, 'raftId'>,
@@ -46,7 +49,10 @@ export function initManager(
   return start(context, { member, snapshot: null, hardState, entries }, options);
 }
 
-/** Starts a manager that has just become a member: with an empty log, its new Raft ID and the peers it was told (R-R122). */
+/**
+ * Starts a manager that has just become a member: with an empty log, its new Raft ID and the peers from the
+ * join response (R-R122).
+ */
 export function joinManager(
   context: ManagerContext,
   self: Member,
@@ -69,9 +75,9 @@ export function restartManager(
 }
 
 /**
- * A manager that replaces an earlier one while the machine stays up.
- * @param ticks the time until the earlier one would have asked for votes. All other managers are replaced at the same moment, so the leader
- * becomes leader again.
+ * Starts a manager that replaces an earlier one while the machine stays up.
+ * @param ticks the ticks until the earlier one would have started an election. All other managers are
+ * replaced at the same moment, so the leader becomes leader again.
  */
 export function replaceManager(
   context: ManagerContext,
@@ -86,8 +92,9 @@ export function replaceManager(
 }
 
 /**
- * Force-new-cluster (R-R150): discards what is not committed, removes every other member by an entry that counts as committed, and restarts
- * the manager alone. If its own membership is not committed yet, it is added in the same way. Services, nodes, tokens and tasks are kept.
+ * Force-new-cluster (R-R150): discards what is not committed, removes every other member by an entry that
+ * counts as committed, and restarts the manager alone. If its own membership is not committed yet, it is
+ * added in the same way. Services, nodes, tokens and tasks are kept.
  */
 export function restartAlone(
   context: ManagerContext,
@@ -117,8 +124,8 @@ export function restartAlone(
 }
 
 /**
- * The Raft IDs of all members, ascending, as they will be once everything committed is applied. The members that a joining manager was told
- * do not count.
+ * The Raft IDs of all members, ascending, as they will be once everything committed is applied. Members known
+ * only from the join response do not count.
  */
 function committedMembers({ raft, store }: ManagerState): number[] {
   const raftIds = new Set(raft.configuration.voters);
@@ -253,7 +260,7 @@ function onTick(context: ManagerContext, manager: ManagerState): void {
   for (const [check, { deadline }] of manager.checks) if (now >= deadline) manager.checks.delete(check);
 }
 
-/** Hands a message to Raft if it may come from outside (R-R41, R-R42, R-R43). */
+/** Filters a message from the network and passes it to Raft (R-R41, R-R42, R-R43). */
 function receive(context: ManagerContext, manager: ManagerState, message: RaftMessage, from: string): void {
   const { raft } = manager;
   if (manager.removed.has(message.from)) {
@@ -261,7 +268,8 @@ function receive(context: ManagerContext, manager: ManagerState, message: RaftMe
     return;
   }
   if (message.to !== manager.self.raftId) {
-    // A manager that was rebuilt at its old address answers for its ghost, which therefore counts as reachable (R-N16).
+    // A manager that was rebuilt at its old address responds for its former Raft ID, which therefore counts
+    // as reachable (R-N16).
     if (wantsAnswer(message)) context.send(from, { kind: 'raft.delivered', raftId: message.to });
     return;
   }
@@ -275,11 +283,11 @@ function receive(context: ManagerContext, manager: ManagerState, message: RaftMe
   if (candidate === undefined) return;
   const check = manager.nextCheck;
   manager.nextCheck += 1;
-  manager.checks.set(check, { message, deadline: context.now() + voteCheckLimit });
+  manager.checks.set(check, { message, deadline: context.now() + voteCheckTimeout });
   context.send(candidate.host, { kind: 'raft.check', purpose: 'vote', check });
 }
 
-/** Hands Raft the vote request of a sender that has answered its health check. */
+/** Passes a held vote request to Raft once its sender has responded to the health check. */
 function candidateHealthy(context: ManagerContext, manager: ManagerState, check: number): void {
   const held = manager.checks.get(check);
   if (held === undefined) return;

@@ -1,16 +1,22 @@
-// What managers send each other, what a Raft entry and a snapshot of the swarm contain, and what a manager writes to its disk. Plain data
-// only.
+// The wire and disk formats of a manager: messages between managers, the payloads of Raft entries and
+// snapshots, and disk records. Plain data only.
 
 import type { Member } from '../model/calls.ts';
 import type { Entry, HardState, Message, Snapshot } from '../raft/index.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { StoreSnapshot } from '../store/store.ts';
 
-/** The payload of an entry: a store transaction, or, as the context of a configuration change, the member that it adds or changes. */
+/**
+ * The payload of an entry: a store transaction, or, as the context of a configuration change, the member that
+ * it adds or changes.
+ */
 export type EntryData =
   | {
       readonly kind: 'transaction';
-      /** The proposer's Raft ID and its own number for the request. By them it recognises its entry when that is applied (R-R19). */
+      /**
+       * The proposer's Raft ID and its request number, by which it recognises its entry when that is applied
+       * (R-R19).
+       */
       readonly by: number;
       readonly request: number;
       readonly actions: readonly StoreEvent[];
@@ -31,14 +37,19 @@ export type RaftMessage = Message<EntryData, SnapshotData>;
 /** The messages between managers. */
 export type PeerMessage =
   | { readonly kind: 'raft'; readonly message: RaftMessage }
-  /** The answer to a message from a removed member (R-R42). */
+  /** The response to a message from a removed member (R-R42). */
   | { readonly kind: 'raft.removed'; readonly raftId: number }
-  /** A message has come to a manager that has another ID: the machine at that address is another member by now. */
+  /**
+   * A message reached a manager with another Raft ID: the machine at that address is now a different member.
+   */
   | { readonly kind: 'raft.delivered'; readonly raftId: number }
-  /** Asks a peer where the receiver of a message is, which the sender does not know yet (R-R45); and the answer. */
+  /**
+   * Asks a peer for the host of a message's recipient, which the sender does not know yet (R-R45); and the
+   * response.
+   */
   | { readonly kind: 'raft.resolve'; readonly message: RaftMessage }
   | { readonly kind: 'raft.resolved'; readonly message: RaftMessage; readonly host: string }
-  /** A health check of a node that asks for a vote or to join (R-R43, R-R121), and its answer. */
+  /** A health check of a node that requests a vote or wants to join (R-R43, R-R121), and its response. */
   | { readonly kind: 'raft.check'; readonly purpose: 'vote' | 'join'; readonly check: number }
   | { readonly kind: 'raft.healthy'; readonly purpose: 'vote' | 'join'; readonly check: number };
 

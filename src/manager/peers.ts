@@ -1,5 +1,5 @@
-// Connections between managers: how messages are sent, and what a missing answer means (R-R37, R-R38). A message that expects an answer
-// starts a limit of 2 s for its peer; any message from the peer ends it.
+// The Raft transport between managers: sending messages, and detecting unreachable peers (R-R37, R-R38). A
+// message that expects a response starts a timeout of 2 s for its peer; any message from the peer cancels it.
 
 import type { Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
@@ -8,10 +8,10 @@ import type { ManagerContext } from './context.ts';
 import type { RaftMessage } from './peer.ts';
 import type { ManagerState } from './state.ts';
 
-/** How long a peer may take to answer (R-R38). */
-const silenceLimit = 2 * second;
+/** How long a peer may take to respond (R-R38). */
+const responseTimeout = 2 * second;
 
-/** A new peer counts as active until it fails to answer. */
+/** Adds a member. A new peer counts as active until it fails to respond. */
 export function connect(manager: ManagerState, member: Member): void {
   manager.members.set(member.raftId, member);
   if (member.raftId !== manager.self.raftId && !manager.peers.has(member.raftId)) {
@@ -24,7 +24,7 @@ export function disconnect(manager: ManagerState, raftId: number): void {
   manager.peers.delete(raftId);
 }
 
-/** Whether a manager has reached that member lately (R-R40). */
+/** Whether that member is currently reachable from this manager (R-R40). */
 export function reaches({ self, peers }: ManagerState, raftId: number): boolean {
   return raftId === self.raftId || peers.get(raftId)?.active === true;
 }
@@ -49,8 +49,8 @@ export function sendToPeer(context: ManagerContext, manager: ManagerState, messa
 }
 
 /**
- * Asks any active peer where the receiver is (R-R33, R-R45). A manager that restarts may know less than its log holds: the leader may have
- * joined since, and commits nothing here before it is answered.
+ * Asks a random active peer for the recipient's host (R-R33, R-R45). A restarted manager may not have applied
+ * the entry that added the current leader, and that leader commits nothing here until it gets a response.
  */
 function resolve(
   context: ManagerContext,
@@ -66,9 +66,9 @@ function resolve(
 }
 
 /**
- * Notes a message from a peer: everything sent to it before counts as delivered, a snapshot too (R-R38). Raft must be told, because the
- * answer to a snapshot that is older than the log by now does not end Raft's wait. If the snapshot was lost after all, the next probe shows
- * it.
+ * Records a message from a peer: everything sent to it before counts as delivered, a snapshot too (R-R38).
+ * Raft must be notified, because the response to a snapshot that is by now older than the log does not end
+ * Raft's wait. If the snapshot was lost after all, the next probe shows it.
  */
 export function heardFrom({ raft, peers }: ManagerState, raftId: number): void {
   const peer = peers.get(raftId);
@@ -79,11 +79,11 @@ export function heardFrom({ raft, peers }: ManagerState, raftId: number): void {
   peer.snapshotSent = false;
 }
 
-/** At every tick, marks peers that have been silent for too long as inactive and tells Raft (R-R38). */
+/** At every tick, marks peers whose response has timed out as inactive and reports them to Raft (R-R38). */
 export function watchSilence(context: ManagerContext, manager: ManagerState): void {
   const now = context.now();
   for (const [raftId, peer] of manager.peers) {
-    if (peer.awaitingSince === undefined || now - peer.awaitingSince < silenceLimit) continue;
+    if (peer.awaitingSince === undefined || now - peer.awaitingSince < responseTimeout) continue;
     peer.active = false;
     peer.awaitingSince = undefined;
     peer.snapshotSent = false;

@@ -1,4 +1,4 @@
-// What Raft needs besides data: random numbers for its election timeout, and the size of an entry.
+// A manager's Raft `Environment`: random numbers for the election timeout, and the size of an entry.
 
 import type { Environment } from '../raft/index.ts';
 import type { ManagerContext } from './context.ts';
@@ -9,7 +9,10 @@ const memberSize = 80;
 
 const sizeOf = (data: EntryData): number => (data.kind === 'transaction' ? data.bytes : memberSize);
 
-/** Random numbers come from the manager's own stream, `election/<host>`. A class, because one is made for every event of a manager. */
+/**
+ * Random numbers come from the manager's own stream, `election/<host>`. A class, because one is made for
+ * every event of a manager.
+ */
 class HostEnvironment implements Environment<EntryData> {
   readonly sizeOf = sizeOf;
   readonly #context: ManagerContext;

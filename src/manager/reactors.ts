@@ -1,4 +1,5 @@
-// The parts of a leader in one table, which gives their types, and the order in which they start and see changes (R-R24).
+// The registry of leader components: one table that gives their types, and the order in which they start and
+// receive changes (R-R24).
 
 import { allocatorReactor } from './allocator/allocator.ts';
 import { controlReactor } from './control/control.ts';
@@ -14,10 +15,10 @@ import { schedulerReactor } from './scheduler/scheduler.ts';
 import { volumeEnforcerReactor } from './volumes/enforcer.ts';
 import { volumesReactor } from './volumes/volumes.ts';
 
-/** A reactor, and how its jobs and timers leave it: with its name. */
-function part<Name extends string, State, Timer, Job>(name: Name, reactor: Reactor<State, Timer, Job>) {
+/** A reactor with functions that tag its jobs and timers with its name. */
+function register<Name extends string, State, Timer, Job>(name: Name, reactor: Reactor<State, Timer, Job>) {
   return {
-    // Named one by one, so that all parts have one shape and V8 finds their functions quickly.
+    // Listed one by one, so that all entries have the same hidden class and V8 finds their functions quickly.
     start: reactor.start,
     change: reactor.change,
     commit: reactor.commit,
@@ -32,18 +33,18 @@ function part<Name extends string, State, Timer, Job>(name: Name, reactor: React
 }
 
 const table = {
-  control: part('control', controlReactor),
-  dispatcher: part('dispatcher', dispatcherReactor),
-  allocator: part('allocator', allocatorReactor),
-  scheduler: part('scheduler', schedulerReactor),
-  enforcer: part('enforcer', enforcerReactor),
-  volumeEnforcer: part('volumeEnforcer', volumeEnforcerReactor),
-  reaper: part('reaper', reaperReactor),
-  replicated: part('replicated', replicatedReactor),
-  global: part('global', globalReactor),
-  jobs: part('jobs', jobsReactor),
-  roles: part('roles', rolesReactor),
-  volumes: part('volumes', volumesReactor),
+  control: register('control', controlReactor),
+  dispatcher: register('dispatcher', dispatcherReactor),
+  allocator: register('allocator', allocatorReactor),
+  scheduler: register('scheduler', schedulerReactor),
+  enforcer: register('enforcer', enforcerReactor),
+  volumeEnforcer: register('volumeEnforcer', volumeEnforcerReactor),
+  reaper: register('reaper', reaperReactor),
+  replicated: register('replicated', replicatedReactor),
+  global: register('global', globalReactor),
+  jobs: register('jobs', jobsReactor),
+  roles: register('roles', rolesReactor),
+  volumes: register('volumes', volumesReactor),
 };
 
 type Table = typeof table;
@@ -74,7 +75,7 @@ export type ReactorTimer<Of extends ReactorName = ReactorName> = {
   };
 }[Of];
 
-/** The table as code sees it that is the same for every reactor. */
+/** The table, typed for code that is generic over the reactor's name. */
 export const reactors: {
   readonly [Name in ReactorName]: Omit<Reactor<States[Name], Timers[Name], Jobs[Name]>, 'refused'> & {
     readonly refused: Reactor<States[Name], Timers[Name], Jobs[Name]>['refused'];

@@ -1,4 +1,4 @@
-// How answers travel back: from host to host, along the route that the call took.
+// Routing of replies: they travel back from host to host, along the route that the call took.
 
 import type { ManagerReply } from '../model/calls.ts';
 import type { ManagerContext } from './context.ts';
@@ -8,8 +8,8 @@ export function sendReply(context: ManagerContext, route: readonly string[], rep
   passReply(context, route.toReversed(), reply);
 }
 
-/** Passes a reply to the next host; `left` lists the hosts that are still to pass. */
-export function passReply(context: ManagerContext, left: readonly string[], reply: ManagerReply): void {
-  const next = left[0];
-  if (next !== undefined) context.send(next, { kind: 'reply', route: left.slice(1), reply });
+/** Passes a reply to the next host; `remaining` lists the hosts that it has still to pass. */
+export function passReply(context: ManagerContext, remaining: readonly string[], reply: ManagerReply): void {
+  const next = remaining[0];
+  if (next !== undefined) context.send(next, { kind: 'reply', route: remaining.slice(1), reply });
 }

@@ -1,5 +1,6 @@
-// The main loop of a manager: Raft's rounds, each processed in SwarmKit's order (R-R17): save, send, restore, lose leadership, apply,
-// snapshot, announce, report done. A round that must be durable waits for the disk, while Raft steps further messages.
+// The main loop of a manager. It processes each Raft round (`Ready`) in SwarmKit's order (R-R17): save, send,
+// restore, lose leadership, apply, snapshot, announce, advance. A round that must be durable waits for the
+// disk, while Raft steps further messages.
 
 import {
   advance,
@@ -37,7 +38,9 @@ import { writeRound, writeSnapshot } from './storage.ts';
 const defaultSnapshotInterval = 10_000;
 const defaultKeptEntries = 500;
 
-/** Runs everything that can run now: the writer's jobs, and rounds up to the first that waits for the disk. */
+/**
+ * Runs everything that can run now: the writer's jobs, and rounds up to the first that waits for the disk.
+ */
 export function runRounds(context: ManagerContext, manager: ManagerState): void {
   for (;;) {
     runWriter(context, manager);
@@ -56,7 +59,7 @@ export function runRounds(context: ManagerContext, manager: ManagerState): void 
 
 /** Finishes the round that waited for the disk. */
 export function roundSaved(context: ManagerContext, manager: ManagerState): void {
-  assert(manager.round !== undefined, 'only a round under way is saved');
+  assert(manager.round !== undefined, 'only a round in progress is saved');
   finishRound(context, manager, manager.round);
 }
 
@@ -69,8 +72,8 @@ function finishRound(
   for (const message of round.messages)
     sendToPeer(context, manager, withCurrentConfiguration(manager, message));
   if (round.snapshot !== null) installSnapshot(context, manager, round.snapshot);
-  if (round.softState !== null) noticeRole(context, manager);
-  noticeCampaign(context, manager, round);
+  if (round.softState !== null) handleRoleChange(context, manager);
+  reportCampaign(context, manager, round);
   for (const entry of round.committedEntries) {
     applyEntry(context, manager, entry);
     if (manager.expelled) return;
@@ -81,7 +84,10 @@ function finishRound(
   maybeAnnounce(context, manager);
 }
 
-/** A snapshot message contains the sender's current configuration, not the one at the snapshot's index (R-R21). */
+/**
+ * A snapshot message contains the sender's current configuration, not the one at the snapshot's index
+ * (R-R21).
+ */
 function withCurrentConfiguration(
   { raft }: ManagerState,
   message: Ready<EntryData, SnapshotData>['messages'][number],
@@ -91,10 +97,10 @@ function withCurrentConfiguration(
 }
 
 /**
- * Ends a lost leadership before the round's entries are applied. An entry that was proposed here and is committed now is then applied like
- * any other (R-R18).
+ * Ends a lost leadership before the round's entries are applied. An entry that was proposed here and is
+ * committed now is then applied like any other (R-R18).
  */
-function noticeRole(context: ManagerContext, manager: ManagerState): void {
+function handleRoleChange(context: ManagerContext, manager: ManagerState): void {
   const { raft } = manager;
   if (raft.role === 'leader') {
     if (!manager.elected) context.note({ kind: 'raft.elected', term: raft.term });
@@ -107,10 +113,10 @@ function noticeRole(context: ManagerContext, manager: ManagerState): void {
 }
 
 /**
- * Tells observers of a campaign. A node that campaigns again keeps its role, so its vote requests show it; a node that has nobody to ask
- * shows it by its new role.
+ * Reports a campaign to observers. A node that campaigns again keeps its role, so the campaign is detected by
+ * its vote requests; on a node without peers it is detected by the new role.
  */
-function noticeCampaign(
+function reportCampaign(
   context: ManagerContext,
   { raft }: ManagerState,
   { softState, messages }: Ready<EntryData, SnapshotData>,
@@ -131,7 +137,7 @@ function applyEntry(context: ManagerContext, manager: ManagerState, entry: Entry
     manager.store.version = entry.index;
     return;
   }
-  assert(data.kind === 'transaction', 'a member travels in a configuration change');
+  assert(data.kind === 'transaction', 'member data appears only in a configuration change');
   const events = apply(manager.store, data.actions, { version: entry.index });
   context.mix(hashStore(manager.store));
   if (manager.leadership === undefined) return;
@@ -149,21 +155,21 @@ function applyMemberChange(
   const { raft } = manager;
   manager.store.version = entry.index;
   applyConfigurationChange(raft, raftEnvironment(context), entry.change);
-  const about = entry.change?.context;
+  const payload = entry.change?.context;
   for (const { type, id } of entry.change?.operations ?? []) {
     if (type === 'remove') {
       const member = manager.members.get(id);
       manager.removed.add(id);
-      // If it was the leader, an election would be refused until this entry counts as applied (R-R127).
+      // If it was the leader, an election would be rejected until this entry counts as applied (R-R127).
       disconnect(manager, id);
       if (member !== undefined && manager.leadership !== undefined) {
         context.note({ kind: 'raft.member', change: 'removed', host: member.host });
       }
       if (id === manager.self.raftId) expel(context, manager);
-    } else if (about?.kind === 'member' && !manager.removed.has(id)) {
-      connect(manager, about.member);
+    } else if (payload?.kind === 'member' && !manager.removed.has(id)) {
+      connect(manager, payload.member);
       if (type !== 'update' && manager.leadership !== undefined) {
-        context.note({ kind: 'raft.member', change: 'added', host: about.member.host });
+        context.note({ kind: 'raft.member', change: 'added', host: payload.member.host });
       }
     }
     memberChanged(context, manager, id);
@@ -171,7 +177,7 @@ function applyMemberChange(
   showMembers(context, manager);
 }
 
-/** Stops the manager part for good, because this manager is no longer a member (R-R44). */
+/** Stops the manager permanently, because it is no longer a member (R-R44). */
 export function expel(context: ManagerContext, manager: ManagerState): void {
   manager.expelled = true;
   endLeadership(context, manager);
@@ -192,14 +198,18 @@ function installSnapshot(
   manager.snapshotIndex = data.store.version;
 }
 
-/** Takes a snapshot after a number of applied entries and shortens the log; some entries are kept for slow followers (R-R6, R-R20). */
+/**
+ * Takes a snapshot after a number of applied entries and compacts the log; some entries are kept for slow
+ * followers (R-R6, R-R20).
+ */
 function maybeSnapshot(context: ManagerContext, manager: ManagerState): void {
   const { raft, store } = manager;
   const cluster = store.tables.cluster.values().next().value;
   const interval = cluster?.spec.snapshotInterval ?? defaultSnapshotInterval;
   const { applied } = raft.log;
   if (interval === 0 || applied - manager.snapshotIndex < interval) return;
-  // A snapshot that arrived while the round was being saved has replaced the log already and will replace the store.
+  // A snapshot that arrived while the round was being saved has replaced the log already and will replace the
+  // store.
   if (raft.log.receivedSnapshot !== null) return;
   const at = raft.log.entries[applied - raft.log.baseIndex - 1];
   assert(at !== undefined, 'an applied entry is still in the log when a snapshot is taken');
@@ -219,11 +229,14 @@ function maybeSnapshot(context: ManagerContext, manager: ManagerState): void {
   writeSnapshot(context, snapshot, saved, { term, vote, commit });
   manager.snapshotIndex = applied;
   const kept = cluster?.spec.logEntriesForSlowFollowers ?? defaultKeptEntries;
-  // After a restart the log begins behind its snapshot, where more may be gone than would be now.
+  // After a restart the log begins at its snapshot, so it may already be compacted beyond this index.
   if (applied - kept > raft.log.baseIndex) compact(raft, applied - kept);
 }
 
-/** Starts the leadership once everything inherited and the leader's own empty entry are applied (R-R22). */
+/**
+ * Starts the leadership once all entries of earlier terms and the leader's own empty entry are applied
+ * (R-R22).
+ */
 function maybeAnnounce(context: ManagerContext, manager: ManagerState): void {
   const { raft } = manager;
   if (raft.role !== 'leader' || manager.leadership !== undefined) return;

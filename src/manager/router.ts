@@ -1,5 +1,5 @@
-// Where a call is handled: here if this manager leads; else it is forwarded once to the leader; while no leader is known it is held (R-R29
-// to R-R31).
+// Call routing: the leader serves a call; any other manager forwards it once to the leader, or holds it while
+// no leader is known (R-R29 to R-R31).
 
 import type {
   CloseLogsCall,
@@ -23,8 +23,8 @@ import { lostLeadership } from './texts.ts';
 
 /** The pause before held calls are tried again. */
 const retryInterval = second;
-/** The daemon's limit on every request that needs a manager (R-R207). */
-const callLimit = 20 * second;
+/** The daemon's timeout for every request that needs a manager (R-R207). */
+const callTimeout = 20 * second;
 /** After more consecutive ticks than this without a leader, calls fail at once (R-R29). */
 const leaderlessTicks = 10;
 
@@ -40,10 +40,10 @@ export function takeCall(
 ): void {
   if (tryCall(context, manager, message)) return;
   if (manager.leaderless > leaderlessTicks) {
-    refuse(context, message, { code: 'Unknown', message: noLeader });
+    reject(context, message, { code: 'Unknown', message: noLeader });
     return;
   }
-  manager.waiting.push({ message, deadline: context.now() + callLimit });
+  manager.waiting.push({ message, deadline: context.now() + callTimeout });
   scheduleRetry(context, manager);
 }
 
@@ -54,7 +54,7 @@ export function retryCalls(context: ManagerContext, manager: ManagerState): void
   for (const call of waiting) {
     if (tryCall(context, manager, call.message)) continue;
     if (context.now() >= call.deadline) {
-      refuse(context, call.message, { code: 'DeadlineExceeded', message: 'context deadline exceeded' });
+      reject(context, call.message, { code: 'DeadlineExceeded', message: 'context deadline exceeded' });
     } else manager.waiting.push(call);
   }
   scheduleRetry(context, manager);
@@ -66,7 +66,7 @@ function scheduleRetry(context: ManagerContext, manager: ManagerState): void {
   context.later(retryInterval, { kind: 'manager.retry', life: manager.life });
 }
 
-/** The leader that a manager knows, and believes to reach; undefined for a leader itself. */
+/** The leader that a manager knows and considers reachable; undefined on the leader itself. */
 export function leaderWithinReach({ raft, members, peers }: ManagerState): Member | undefined {
   return peers.get(raft.leader)?.active === true ? members.get(raft.leader) : undefined;
 }
@@ -81,7 +81,7 @@ function tryCall(context: ManagerContext, manager: ManagerState, message: CallMe
   if (leader === undefined) return false;
   if (message.forwarded) {
     const error = `more than one redirect to leader from: ${message.route.join(', ')}`;
-    refuse(context, message, { code: 'ResourceExhausted', message: error });
+    reject(context, message, { code: 'ResourceExhausted', message: error });
     return true;
   }
   const route = message.route.at(-1) === context.host ? message.route : [...message.route, context.host];
@@ -94,7 +94,7 @@ function serve(context: ManagerContext, manager: ManagerState, message: CallMess
   const { call, route } = message;
   if (isOwnCall(call) && isBlacklisted(manager, call.nodeId)) {
     const error = `node ${call.nodeId} was removed from swarm`;
-    refuse(context, message, { code: 'PermissionDenied', message: error });
+    reject(context, message, { code: 'PermissionDenied', message: error });
     return;
   }
   switch (call.method) {
@@ -106,9 +106,9 @@ function serve(context: ManagerContext, manager: ManagerState, message: CallMess
     case 'swarm.join':
     case 'swarm.renew':
       if (manager.leadership === undefined) {
-        refuse(context, message, { code: 'Aborted', message: 'CA signer is stopped' });
+        reject(context, message, { code: 'Aborted', message: 'CA signer is stopped' });
       } else if (call.method === 'swarm.root') answerQuery(context, manager, call, route);
-      else change(manager.leadership, call, route);
+      else queueChange(manager.leadership, call, route);
       return;
     case 'raft.join':
       requestJoin(context, manager, call, route);
@@ -119,21 +119,21 @@ function serve(context: ManagerContext, manager: ManagerState, message: CallMess
     case 'dispatcher.report':
     case 'dispatcher.publish':
       if (!dispatch(context, manager, call, route)) {
-        refuse(context, message, { code: 'Aborted', message: 'dispatcher is stopped' });
+        reject(context, message, { code: 'Aborted', message: 'dispatcher is stopped' });
       }
       return;
     case 'logs':
     case 'logs.close':
-      askLogs(context, manager, message, call);
+      handleLogsCall(context, manager, message, call);
       return;
     default:
       if (manager.leadership === undefined) {
-        refuse(context, message, { code: 'Unknown', message: lostLeadership });
-      } else change(manager.leadership, call, route);
+        reject(context, message, { code: 'Unknown', message: lostLeadership });
+      } else queueChange(manager.leadership, call, route);
   }
 }
 
-function askLogs(
+function handleLogsCall(
   context: ManagerContext,
   manager: ManagerState,
   message: CallMessage<ManagerCall>,
@@ -141,7 +141,7 @@ function askLogs(
 ): void {
   const { leadership } = manager;
   if (leadership?.reactors === undefined) {
-    refuse(context, message, { code: 'Unknown', message: 'broker is not running' });
+    reject(context, message, { code: 'Unknown', message: 'broker is not running' });
     return;
   }
   const reactorContext = new HostLeaderContext(context, manager, leadership, 'dispatcher');
@@ -151,7 +151,7 @@ function askLogs(
 }
 
 /** Queues a change for the writer. */
-function change(leadership: Leadership, call: ControlChange, route: readonly string[]): void {
+function queueChange(leadership: Leadership, call: ControlChange, route: readonly string[]): void {
   leadership.queue.push({ reactor: 'control', job: { kind: 'change', call, route } });
 }
 
@@ -160,13 +160,16 @@ function isOwnCall(call: ManagerCall): call is ManagerCall & { readonly nodeId: 
   return 'nodeId' in call && call.method !== 'node.update' && call.method !== 'node.remove';
 }
 
-/** Whether a node was removed: its certificate is never accepted again. Commands about the node are not its own calls (R-R141). */
+/**
+ * Whether a node was removed: its certificate is never accepted again. Commands about the node are not its
+ * own calls (R-R141).
+ */
 function isBlacklisted(manager: ManagerState, nodeId: string): boolean {
   const cluster = manager.store.tables.cluster.values().next().value;
   return cluster?.blacklist.includes(nodeId) === true;
 }
 
-function refuse(context: ManagerContext, { call, route }: CallMessage<ManagerCall>, error: CallError): void {
+function reject(context: ManagerContext, { call, route }: CallMessage<ManagerCall>, error: CallError): void {
   const reply: ManagerReply = call.method.startsWith('dispatcher.')
     ? { method: 'dispatcher.error', id: call.id, error }
     : { method: 'control.failed', id: call.id, error };

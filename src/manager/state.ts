@@ -1,4 +1,5 @@
-// Everything a running manager remembers, as plain data. Lost when its host crashes; what must survive is on the disk (storage.ts).
+// The volatile state of a running manager, as plain data. Lost when its host crashes; the durable state is on
+// the disk (storage.ts).
 
 import type { ManagerCall, Member } from '../model/calls.ts';
 import type { CallMessage } from '../model/messages.ts';
@@ -18,8 +19,8 @@ export interface Peer {
 }
 
 /**
- * A job whose transaction is proposed and not applied yet. It ends when the entry is applied or leadership is lost, never after a time
- * (R-R9).
+ * A job whose transaction is proposed and not applied yet. It ends when the entry is applied or leadership is
+ * lost; there is no timeout (R-R9).
  */
 export interface InFlight {
   readonly job: ReactorJob;
@@ -37,13 +38,13 @@ export interface Join {
   readonly addr: string;
   readonly callId: number;
   readonly route: readonly string[];
-  /** `checking`: the health check is under way; `changing`: the configuration change is. */
+  /** `checking`: the health check is in progress; `changing`: the configuration change is. */
   phase: 'waiting' | 'checking' | 'changing';
   /** The Raft ID in the proposed change. */
   raftId?: number;
 }
 
-/** What an announced leader remembers besides the store (R-R24). */
+/** The state of one leadership term, from when the leader is announced (R-R24). */
 export interface Leadership {
   readonly term: number;
   /** Undefined until the first transaction of a new leader is committed. */
@@ -73,7 +74,10 @@ export interface ClusterSeed {
 export interface ManagerOptions {
   /** Whether it uses pre-votes (thesis 9.6). SwarmKit does not (R-R4). */
   readonly preVote: boolean;
-  /** A number that earlier managers on this host did not have: events that were meant for them do not reach this one. */
+  /**
+   * The incarnation number, unique on this host: events that were meant for an earlier manager do not reach
+   * this one.
+   */
   readonly life: number;
   /** Only the first leader of a new swarm reads it. */
   readonly seed?: ClusterSeed;
@@ -86,10 +90,13 @@ export interface ManagerState {
   readonly raft: RaftState<EntryData, SnapshotData>;
   readonly store: Store;
   readonly members: Map<number, Member>;
-  /** Raft IDs that never come back (R-R11). */
+  /** The Raft IDs of removed members, which are never reused (R-R11). */
   readonly removed: Set<number>;
   readonly peers: Map<number, Peer>;
-  /** By check number, the vote requests that are held until their sender has answered a health check (R-R43). */
+  /**
+   * By check number, the vote requests that are held until their sender has responded to a health check
+   * (R-R43).
+   */
   readonly checks: Map<number, { readonly message: RaftMessage; readonly deadline: number }>;
   nextCheck: number;
   nextRequest: number;
@@ -103,6 +110,6 @@ export interface ManagerState {
   readonly waiting: WaitingCall[];
   retrying: boolean;
   snapshotIndex: number;
-  /** Whether it has learned that it was removed from the group; its manager part has stopped then (R-R44). */
+  /** Whether it has learned that it was removed from the Raft group; the manager has stopped then (R-R44). */
   expelled: boolean;
 }

@@ -1,6 +1,6 @@
-// A manager's durable state on its disk (R-R12 to R-R15): its identity, and a log that begins with the newest snapshot, followed by entries
-// and hard states. One file holds the whole log, so that a snapshot and its following entries change together (R-R14). This file only
-// writes; round.ts decides when to sync.
+// A manager's durable state on its disk (R-R12 to R-R15): its identity, and a log that begins with the newest
+// snapshot, followed by entries and hard states. One file holds the whole log, so that a snapshot and its
+// following entries change together (R-R14). This file only writes; round.ts decides when to sync.
 
 import type { Member } from '../model/calls.ts';
 import type { Entry, HardState, Ready, Snapshot } from '../raft/index.ts';
@@ -44,7 +44,10 @@ export function writeRound(context: ManagerContext, round: Ready<EntryData, Snap
   }
 }
 
-/** Writes a snapshot of the manager itself, in place of the entries it covers; `rest` are the saved entries after it (R-R20). */
+/**
+ * Writes a snapshot of the manager itself, in place of the entries it covers; `rest` are the saved entries
+ * after it (R-R20).
+ */
 export function writeSnapshot(
   context: ManagerContext,
   snapshot: Snapshot<SnapshotData>,
@@ -59,8 +62,9 @@ export function writeSnapshot(
 }
 
 /**
- * Reads the disk at a start (R-R15): a later entry replaces an earlier one with its index and everything after that; the last hard state
- * counts. A torn tail is not among the records. Undefined when no manager has ever written to this disk.
+ * Reads the disk at a start (R-R15): a later entry replaces an earlier one with its index and everything
+ * after that; the last hard state counts. A torn tail is not among the records. Undefined when no manager has
+ * ever written to this disk.
  */
 export function readStorage(read: (file: string) => readonly ManagerRecord[]): StoredManager | undefined {
   const identity = read(identityFile)[0];
@@ -73,9 +77,9 @@ export function readStorage(read: (file: string) => readonly ManagerRecord[]): S
     else if (record.kind === 'raft.hard-state') hardState = record.hardState;
     else if (record.kind === 'raft.entries') {
       for (const entry of record.entries) {
-        const place = entry.index - (snapshot?.index ?? 0) - 1;
-        assert(place >= 0 && place <= entries.length, `the log does not go on at index ${entry.index}`);
-        entries.length = place;
+        const position = entry.index - (snapshot?.index ?? 0) - 1;
+        assert(position >= 0 && position <= entries.length, `the log does not go on at index ${entry.index}`);
+        entries.length = position;
         entries.push(entry);
       }
     }

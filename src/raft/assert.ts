@@ -1,12 +1,13 @@
-// A broken assertion means a bug in the caller or in this library, or damaged storage: the node must stop
-// (R-R109). This folder has its own copy, so that it imports nothing from outside.
+// Assertions for the Raft library. A failed assertion means a bug in the caller or in this library, or
+// damaged storage: the node must stop (R-R109). This folder has its own copy, so that it imports nothing from
+// outside.
 
-/** Throws an Error that names what is broken, unless `condition` holds. */
-export function assert(condition: boolean, broken: string): asserts condition {
-  if (!condition) fail(broken);
+/** Throws an Error with `message` unless `condition` holds. */
+export function assert(condition: boolean, message: string): asserts condition {
+  if (!condition) fail(message);
 }
 
-/** For checks that are made for every entry: `assert` would have their text built each time. */
-export function fail(broken: string): never {
-  throw new Error(`raft: ${broken}`);
+/** Throws unconditionally. For checks on hot paths, where `assert` would build its message on every call. */
+export function fail(message: string): never {
+  throw new Error(`raft: ${message}`);
 }

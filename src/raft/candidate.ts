@@ -1,5 +1,4 @@
-// What a candidate or pre-candidate does with messages (§5.2): it counts votes, and follows a leader of its
-// term.
+// Message handling on a candidate or pre-candidate (§5.2): it counts votes, and follows a leader of its term.
 
 import { countVote } from './election.ts';
 import { followLeader } from './follower.ts';

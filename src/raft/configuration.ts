@@ -33,7 +33,9 @@ export function votersOnly(ids: readonly number[]): Configuration {
   return { ...NO_MEMBERS, voters: [...ids].sort((a, b) => a - b) };
 }
 
-/** Whether the configuration is joint, so that decisions need a majority of both halves (§6). etcd: `joint`. */
+/**
+ * Whether the configuration is joint, so that decisions need a majority of both halves (§6). etcd: `joint`.
+ */
 export function isJoint(configuration: Configuration): boolean {
   return configuration.outgoing.length > 0;
 }
@@ -53,7 +55,9 @@ export function allMembers(configuration: Configuration): number[] {
   return configuration.learners.reduce(withId, allVoters(configuration));
 }
 
-/** Whether a change does nothing but leave a joint configuration (R-R227). etcd: `ConfChangeV2.LeaveJoint`. */
+/**
+ * Whether a change does nothing but leave a joint configuration (R-R227). etcd: `ConfChangeV2.LeaveJoint`.
+ */
 export function leavesJoint<D>(change: ConfigurationChange<D> | null): boolean {
   return change === null || (change.operations.length === 0 && change.transition === 'auto');
 }
@@ -74,7 +78,8 @@ export function changeConfiguration<D>(
   from: Configuration,
   change: ConfigurationChange<D> | null,
 ): ChangedConfiguration {
-  if (change === null || leavesJoint(change)) return { configuration: left(from), forgotten: [] };
+  if (change === null || leavesJoint(change))
+    return { configuration: leaveJointConfiguration(from), forgotten: [] };
   assert(!isJoint(from), 'a joint configuration can only be left');
   const joint = change.operations.length > 1 || change.transition !== 'auto';
   assert(!joint || from.voters.length > 0, 'a joint configuration needs a voter to start from');
@@ -87,7 +92,7 @@ export function changeConfiguration<D>(
   return changed;
 }
 
-function left(from: Configuration): Configuration {
+function leaveJointConfiguration(from: Configuration): Configuration {
   assert(isJoint(from), 'only a joint configuration can be left');
   const learners = from.learnersNext.reduce(withId, from.learners);
   return { ...NO_MEMBERS, voters: from.voters, learners };

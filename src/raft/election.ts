@@ -24,15 +24,15 @@ export function isPromotable<D, S>(raft: RaftState<D, S>): boolean {
  * `raft.hup`.
  */
 export function campaign<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
-  if (mayCampaign(raft)) ask(raft, env, raft.config.preVote, false);
+  if (mayCampaign(raft)) requestVotes(raft, env, raft.config.preVote, false);
 }
 
 /**
- * Starts an election that the old leader ordered: without a pre-vote, and other nodes answer in spite of
+ * Starts an election that the old leader requested: there is no pre-vote, and other nodes vote despite
  * their lease (R-R55, R-R94). etcd: `raft.hup` with `campaignTransfer`.
  */
 export function campaignForTransfer<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
-  if (mayCampaign(raft)) ask(raft, env, false, true);
+  if (mayCampaign(raft)) requestVotes(raft, env, false, true);
 }
 
 function mayCampaign<D, S>(raft: RaftState<D, S>): boolean {
@@ -43,7 +43,12 @@ function mayCampaign<D, S>(raft: RaftState<D, S>): boolean {
  * Asks every voter for its vote, itself included, in ascending order of ids (R-R55, R-R56). etcd:
  * `raft.campaign`.
  */
-function ask<D, S>(raft: RaftState<D, S>, env: Environment<D>, preVote: boolean, transfer: boolean): void {
+function requestVotes<D, S>(
+  raft: RaftState<D, S>,
+  env: Environment<D>,
+  preVote: boolean,
+  transfer: boolean,
+): void {
   if (preVote) becomePreCandidate(raft);
   else becomeCandidate(raft, env);
   const term = preVote ? raft.term + 1 : raft.term;
@@ -97,7 +102,7 @@ export function countVote<D, S>(raft: RaftState<D, S>, env: Environment<D>, resp
   }
   const result = countVotes(raft.progress, (id) => raft.votes.find((vote) => vote.from === id)?.granted);
   if (result === 'lost') becomeFollower(raft, env, raft.term, NONE);
-  else if (result === 'won' && preVote) ask(raft, env, false, false);
+  else if (result === 'won' && preVote) requestVotes(raft, env, false, false);
   else if (result === 'won') lead(raft, env);
 }
 

@@ -1,6 +1,6 @@
-// What the replicated log is made of (paper §5.3): entries, the two kinds of proposals that become entries,
-// and the size of an entry in etcd's encoding. An entry never changes once it is in a log: logs, messages and
-// rounds share it by reference.
+// Entries of the replicated log (paper §5.3), the two kinds of proposals that become entries, and the size of
+// an entry in etcd's encoding. An entry never changes once it is in a log: logs, messages and rounds share it
+// by reference.
 
 /** What one operation does to a member. `update` changes nothing inside Raft (R-R98). */
 export type OperationType = 'add-voter' | 'add-learner' | 'remove' | 'update';
@@ -18,13 +18,13 @@ export interface Operation {
  */
 export type Transition = 'auto' | 'implicit' | 'explicit';
 
-/** A proposed change of the members (paper §6, thesis chapter 4). */
+/** A proposed membership change (paper §6, thesis chapter 4). */
 export interface ConfigurationChange<D> {
   /** `single` is the older wire form: exactly one operation and always simple. `list` is the newer one. */
   readonly form: 'single' | 'list';
   readonly transition: Transition;
   readonly operations: readonly Operation[];
-  /** Data that the application finds beside the change when it applies it. */
+  /** Application data, handed back with the change when it is applied. */
   readonly context: D | null;
 }
 
@@ -57,7 +57,7 @@ export function leaveJoint<D>(): ConfigurationChange<D> {
   return { form: 'list', transition: 'auto', operations: [], context: null };
 }
 
-/** Gives a proposal its place in the log. */
+/** Turns a proposal into the entry at `term` and `index`. */
 export function toEntry<D>(proposal: Proposal<D>, term: number, index: number): Entry<D> {
   return proposal.kind === 'normal'
     ? { kind: 'normal', term, index, data: proposal.data }

@@ -1,5 +1,5 @@
-// What a follower does with the messages of its leader (§5.2, §5.3, §7), and with requests that it forwards
-// to the leader.
+// Message handling on a follower: the messages of its leader (§5.2, §5.3, §7), and the requests that it
+// forwards to the leader.
 
 import { campaignForTransfer } from './election.ts';
 import { commitTo, findConflict, lastIndex, merge, restoreSnapshot, termAt, UNKNOWN_TERM } from './log.ts';
@@ -42,7 +42,9 @@ export function stepFollower<D, S>(
   }
 }
 
-/** Handles a message that only the leader of this term sends, which shows that the leader is alive (R-R69). */
+/**
+ * Handles a message that only the leader of this term sends, which shows that the leader is alive (R-R69).
+ */
 export function followLeader<D, S>(
   raft: RaftState<D, S>,
   message: Append<D> | Heartbeat | InstallSnapshot<S>,

@@ -1,4 +1,4 @@
-// The leader's heartbeats (§5.2). replication.ts handles the answers.
+// The leader's heartbeats (§5.2). replication.ts handles the responses.
 
 import { send } from './outbox.ts';
 import type { RaftState } from './state.ts';

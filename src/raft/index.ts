@@ -1,9 +1,10 @@
-// swarmlab/raft: the Raft consensus algorithm as a pure step machine.
+// swarmlab/raft: the Raft consensus algorithm as a deterministic state machine.
 //
 // A node is plain data, `RaftState`. Functions change it in place and return data. They use no clock, network
-// or disk, and no randomness but what they are given. Comments cite the paper ("In Search of an Understandable
-// Consensus Algorithm") as § and Ongaro's thesis as thesis. A node behaves as one of etcd's Raft library v3.6,
-// the one SwarmKit uses, message for message; `etcd:` in a comment names the Go function that does the same.
+// or disk, and only the random source that the caller passes in. Comments cite the paper ("In Search of an
+// Understandable Consensus Algorithm") as § and Ongaro's thesis as thesis. A node behaves like a node of
+// etcd's Raft library v3.6, which SwarmKit uses, message for message; `etcd:` in a comment names the
+// equivalent Go function.
 //
 //   const env = { random: (bound) => random.below(bound), sizeOf: (text) => text.length };
 //   const snapshot = { index: 1, term: 1, configuration: votersOnly([1, 2, 3]), data: '' };

@@ -1,4 +1,4 @@
-// What a leader does with messages: the answers of its members, and the requests that followers forward.
+// Message handling on a leader: responses from the members, and requests that followers forward.
 
 import type { Message } from './message.ts';
 import { findProgress } from './progress.ts';

@@ -11,10 +11,10 @@ import { assert, fail } from './assert.ts';
 import { type Entry, encodedSize } from './entry.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** A limit that nothing exceeds. Not Infinity, which JSON cannot hold. */
+/** Disables a size limit. Not Infinity, which JSON cannot represent. */
 export const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 
-/** What {@link termAt} answers for an index outside of the log. */
+/** Returned by {@link termAt} for an index outside of the log. */
 export const UNKNOWN_TERM = -1;
 
 /** The log of one node. */
@@ -136,7 +136,7 @@ export function commitTo<D, S>(log: Log<D, S>, index: number): void {
   log.committed = index;
 }
 
-/** Notes that the application has applied everything up to `index`. etcd: `raftLog.appliedTo`. */
+/** Records that the application has applied everything up to `index`. etcd: `raftLog.appliedTo`. */
 export function appliedTo<D, S>(log: Log<D, S>, index: number): void {
   if (index > log.committed) fail(`applied ${index} is beyond the commit index ${log.committed}`);
   log.applied = Math.max(log.applied, index);
@@ -213,7 +213,9 @@ export function restoreSnapshot<D, S>(log: Log<D, S>, snapshot: Snapshot<S>): vo
   log.receivedSnapshotSaving = false;
 }
 
-/** Drops the entries up to and including `index`, which a snapshot must cover. etcd: `MemoryStorage.Compact`. */
+/**
+ * Drops the entries up to and including `index`, which a snapshot must cover. etcd: `MemoryStorage.Compact`.
+ */
 export function compactLog<D, S>(log: Log<D, S>, index: number): void {
   assert(index >= log.baseIndex, `entries up to ${log.baseIndex} are compacted already, asked for ${index}`);
   assert(index <= log.applied, `cannot compact up to ${index}: only ${log.applied} is applied`);

@@ -1,11 +1,11 @@
-// The messages between nodes. Their fields mean what they mean in the paper's RPCs (figure 2, figure 13) and
-// R-R224. Messages are plain data and never change. What etcd's library models as messages of a node to
-// itself (tick, campaign, report ...) are functions here.
+// The messages between nodes. Their fields match those of the paper's RPCs (figure 2, figure 13) and R-R224.
+// Messages are immutable plain data. The local messages of etcd's library (tick, campaign, report ...) are
+// functions here.
 
 import type { Entry, Proposal } from './entry.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** No node: the leader is unknown, the vote not given, no transfer under way. */
+/** No node: the leader is unknown, no vote was cast, or no transfer is in progress. */
 export const NONE = 0;
 
 interface Envelope {
@@ -15,17 +15,17 @@ interface Envelope {
   readonly term: number;
 }
 
-/** RequestVote (§5.2), and its pre-vote twin (thesis 9.6). */
+/** RequestVote (§5.2), or its pre-vote variant (thesis 9.6). */
 export interface VoteRequest extends Envelope {
   readonly kind: 'vote';
   readonly preVote: boolean;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** The old leader ordered this campaign, so its lease does not protect it (R-R58). */
+  /** The old leader requested this campaign, so voters ignore their lease (R-R58). */
   readonly transfer: boolean;
 }
 
-/** The answer to a {@link VoteRequest}. */
+/** The response to a {@link VoteRequest}. */
 export interface VoteResponse extends Envelope {
   readonly kind: 'vote-response';
   readonly preVote: boolean;
@@ -41,7 +41,7 @@ export interface Append<D> extends Envelope {
   readonly commit: number;
 }
 
-/** The answer to an {@link Append} or a {@link InstallSnapshot}. */
+/** The response to an {@link Append} or an {@link InstallSnapshot}. */
 export interface AppendResponse extends Envelope {
   readonly kind: 'append-response';
   /** Accepted: the last index known to match. Rejected: the previous index that did not. */
@@ -60,7 +60,7 @@ export interface Heartbeat extends Envelope {
   readonly context: string;
 }
 
-/** The answer to a {@link Heartbeat}, with its context. */
+/** The response to a {@link Heartbeat}, which echoes its context. */
 export interface HeartbeatResponse extends Envelope {
   readonly kind: 'heartbeat-response';
   readonly context: string;
@@ -94,7 +94,7 @@ export interface ReadIndex extends Envelope {
   readonly context: string;
 }
 
-/** The leader's answer: the read may be served once `index` is applied. */
+/** The leader's response: the read may be served once `index` is applied. */
 export interface ReadIndexResponse extends Envelope {
   readonly kind: 'read-index-response';
   readonly index: number;

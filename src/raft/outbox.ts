@@ -6,24 +6,24 @@ import type { Message } from './message.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * Queues any message but a response to an append or a vote request. It promises nothing that must be durable;
- * still it leaves with the next round. etcd: `raft.send`.
+ * Queues any message except a response to an append or a vote request. Such a message does not depend on
+ * durable state, but it is still sent with the next round. etcd: `raft.send`.
  */
 export function send<D, S>(raft: RaftState<D, S>, message: Message<D, S>): void {
-  assert(message.to !== raft.id, 'only responses are addressed to oneself');
+  assert(message.to !== raft.id, 'only responses may be addressed to the node itself');
   raft.immediate.push(message);
 }
 
 /**
- * Queues a response to an append or a vote request. Everything it promises must be durable before it leaves,
- * or before it counts here if the node answers itself (R-R105, R-R106). etcd: `raft.send`.
+ * Queues a response to an append or a vote request. The state that it acknowledges must be durable before it
+ * is sent, or before it is counted if it is addressed to the node itself (R-R105, R-R106). etcd: `raft.send`.
  */
 export function sendAfterSave<D, S>(raft: RaftState<D, S>, message: Message<D, S>): void {
   if (message.to === raft.id) raft.ownResponses.push(message);
   else raft.afterSave.push(message);
 }
 
-/** Queues the answer to a vote request; `to` may be the node itself. */
+/** Queues the response to a vote request; `to` may be the node itself. */
 export function answerVote<D, S>(
   raft: RaftState<D, S>,
   to: number,

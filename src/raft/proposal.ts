@@ -1,4 +1,4 @@
-// Proposals: what a client wants in the log (§5.3, §8), and what may not go in (§6).
+// Proposals: client requests to append to the log (§5.3, §8), and the checks on configuration changes (§6).
 
 import { assert } from './assert.ts';
 import { isJoint } from './configuration.ts';
@@ -11,9 +11,9 @@ import { appendProposal } from './replication.ts';
 import type { Environment, RaftState } from './state.ts';
 
 /**
- * `ok`: taken, which promises nothing more, for the proposal can still be lost. `proposal dropped`: not
- * taken, and it never will be. `peer not found`: a response was refused because its sender is not a member
- * (R-R60).
+ * - `ok`: accepted. This does not guarantee a commit: the proposal can still be lost.
+ * - `proposal dropped`: rejected, and it will never be committed.
+ * - `peer not found`: a response was rejected because its sender is not a member (R-R60).
  */
 export type Outcome = 'ok' | 'proposal dropped' | 'peer not found';
 
@@ -28,7 +28,7 @@ export function propose<D, S>(raft: RaftState<D, S>, env: Environment<D>, data: 
 
 /**
  * Proposes a configuration change, like {@link propose}. A change that could not be applied safely becomes an
- * empty normal entry, and its proposer is not told (R-R96). etcd: `RawNode.ProposeConfChange`.
+ * empty normal entry, and the proposer is not notified (R-R96). etcd: `RawNode.ProposeConfChange`.
  */
 export function proposeConfigurationChange<D, S>(
   raft: RaftState<D, S>,

@@ -7,15 +7,15 @@ import type { Progress } from './progress.ts';
 export type VoteResult = 'won' | 'lost' | 'pending';
 
 /**
- * Counts votes (R-R65). `answer` gives a voter's vote, undefined while it has not answered. In a joint
- * configuration both halves must win, and one lost half loses. etcd: `JointConfig.VoteResult`.
+ * Counts votes (R-R65). `voteOf` returns a voter's vote, or undefined while it has not responded. In a joint
+ * configuration the vote is won if both halves win, and lost if either loses. etcd: `JointConfig.VoteResult`.
  */
 export function countVotes(
   members: readonly Progress[],
-  answer: (id: number) => boolean | undefined,
+  voteOf: (id: number) => boolean | undefined,
 ): VoteResult {
-  const incoming = countHalf(members, answer, false);
-  const outgoing = countHalf(members, answer, true);
+  const incoming = countHalf(members, voteOf, false);
+  const outgoing = countHalf(members, voteOf, true);
   if (incoming === 'lost' || outgoing === 'lost') return 'lost';
   return incoming === 'won' && outgoing === 'won' ? 'won' : 'pending';
 }
@@ -23,7 +23,7 @@ export function countVotes(
 /** etcd: `MajorityConfig.VoteResult`. */
 function countHalf(
   members: readonly Progress[],
-  answer: (id: number) => boolean | undefined,
+  voteOf: (id: number) => boolean | undefined,
   outgoing: boolean,
 ): VoteResult {
   let voters = 0;
@@ -32,7 +32,7 @@ function countHalf(
   for (const member of members) {
     if (!votesIn(member, outgoing)) continue;
     voters += 1;
-    const vote = answer(member.id);
+    const vote = voteOf(member.id);
     if (vote === true) granted += 1;
     else if (vote === false) refused += 1;
   }

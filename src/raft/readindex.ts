@@ -1,6 +1,6 @@
-// Reads without log entries (thesis 6.4): the leader notes its commit index and makes sure that it still
-// leads; the reader waits until that index is applied. Pending reads are kept by their context, as in v3.6.0
-// (R-R95).
+// ReadIndex: linearizable reads without log entries (thesis 6.4). The leader records its commit index and
+// confirms that it is still the leader; the reader waits until that index is applied. Pending reads are keyed
+// by their context, as in v3.6.0 (R-R95).
 
 import { assert } from './assert.ts';
 import { isJoint } from './configuration.ts';
@@ -25,7 +25,7 @@ export interface ReadRequest {
 
 /** A read that waits until a quorum has echoed a heartbeat. */
 export interface PendingRead extends ReadRequest {
-  /** The commit index when it was asked. */
+  /** The commit index at the time of the request. */
   readonly index: number;
   readonly acknowledgedBy: number[];
 }
@@ -46,9 +46,9 @@ export function newReads(): Reads {
 }
 
 /**
- * Asks for a read. The answer is an item in `readStates` of a later round with the same context, which must
- * not be empty and should be unique. It may never come: ask again. The request is dropped when no leader is
- * known (R-R229). etcd: `RawNode.ReadIndex`.
+ * Requests a read. The result is an item with the same context in `readStates` of a later round; the context
+ * must not be empty and should be unique. The result may never arrive, so the caller must retry. The request
+ * is dropped when no leader is known (R-R229). etcd: `RawNode.ReadIndex`.
  */
 export function readIndex<D, S>(raft: RaftState<D, S>, context: string): void {
   assert(context !== '', 'a read needs a context');
@@ -69,17 +69,17 @@ export function handleReadIndex<D, S>(raft: RaftState<D, S>, request: ReadReques
 
 function handleOnLeader<D, S>(raft: RaftState<D, S>, request: ReadRequest): void {
   const { configuration, log, reads } = raft;
-  if (configuration.voters.length === 1 && !isJoint(configuration)) answer(raft, request, log.committed);
-  else if (termAt(log, log.committed) === raft.term) confirmOrAsk(raft, request);
+  if (configuration.voters.length === 1 && !isJoint(configuration)) respond(raft, request, log.committed);
+  else if (termAt(log, log.committed) === raft.term) confirmRead(raft, request);
   // Before its first commit in this term its commit index may lag behind what earlier leaders committed (§8).
   else reads.postponed.push(request);
 }
 
 /** etcd: `sendMsgReadIndexResponse`. */
-function confirmOrAsk<D, S>(raft: RaftState<D, S>, request: ReadRequest): void {
+function confirmRead<D, S>(raft: RaftState<D, S>, request: ReadRequest): void {
   const { log, reads } = raft;
   if (raft.config.readOnly === 'lease-based') {
-    answer(raft, request, log.committed);
+    respond(raft, request, log.committed);
     return;
   }
   // A repeated context keeps the older index.
@@ -91,15 +91,14 @@ function confirmOrAsk<D, S>(raft: RaftState<D, S>, request: ReadRequest): void {
 }
 
 /**
- * Goes on with the reads that waited for the first commit of this term. etcd:
- * `releasePendingReadIndexMessages`.
+ * Resumes the reads that waited for the first commit of this term. etcd: `releasePendingReadIndexMessages`.
  */
 export function servePostponedReads<D, S>(raft: RaftState<D, S>): void {
   const { reads } = raft;
   if (reads.postponed.length === 0) return;
   const postponed = reads.postponed;
   reads.postponed = [];
-  for (const request of postponed) confirmOrAsk(raft, request);
+  for (const request of postponed) confirmRead(raft, request);
 }
 
 /**
@@ -124,11 +123,11 @@ export function confirmReads<D, S>(raft: RaftState<D, S>, from: number, context:
   if (!acknowledgedBy.includes(from)) acknowledgedBy.push(from);
   const result = countVotes(raft.progress, (id) => (acknowledgedBy.includes(id) ? true : undefined));
   if (result !== 'won') return;
-  for (const confirmed of reads.pending.splice(0, position + 1)) answer(raft, confirmed, confirmed.index);
+  for (const confirmed of reads.pending.splice(0, position + 1)) respond(raft, confirmed, confirmed.index);
 }
 
 /** etcd: `raft.responseToReadIndexReq`. */
-function answer<D, S>(raft: RaftState<D, S>, request: ReadRequest, index: number): void {
+function respond<D, S>(raft: RaftState<D, S>, request: ReadRequest, index: number): void {
   const { from, context } = request;
   if (from === raft.id) raft.reads.confirmed.push({ index, context });
   else send(raft, { kind: 'read-index-response', from: raft.id, to: from, term: raft.term, index, context });

@@ -1,5 +1,6 @@
-// Rounds: what a node wants saved, sent and applied, and the report that it is done (R-R219, R-R220, R-R225).
-// While a slow disk keeps a round open, the node goes on stepping messages.
+// The Ready/Advance cycle. One round hands the application what to save, send and apply, and ends when the
+// application reports it done (R-R219, R-R220, R-R225). While a slow disk keeps a round open, the node
+// continues to step messages.
 
 import { assert } from './assert.ts';
 import type { Entry } from './entry.ts';

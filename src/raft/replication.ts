@@ -1,5 +1,5 @@
-// The leader's side of log replication: what it sends to each member, what the answers mean, what is
-// committed (§5.3, §5.4.2; flow control: R-R76 to R-R86).
+// The leader's side of log replication: sending entries to each member, handling the responses, and advancing
+// the commit index (§5.3, §5.4.2; flow control: R-R76 to R-R86).
 
 import { assert } from './assert.ts';
 import type { Proposal } from './entry.ts';
@@ -122,8 +122,8 @@ export function advanceCommit<D, S>(raft: RaftState<D, S>): boolean {
 }
 
 /**
- * Handles the answer to an append or a snapshot, the leader's own included (R-R77). etcd: `stepLeader`, case
- * `MsgAppResp`.
+ * Handles the response to an append or a snapshot, the leader's own included (R-R77). etcd: `stepLeader`,
+ * case `MsgAppResp`.
  */
 export function handleAppendResponse<D, S>(
   raft: RaftState<D, S>,
@@ -165,8 +165,8 @@ export function sendTimeoutNow<D, S>(raft: RaftState<D, S>): void {
 }
 
 /**
- * Handles the answer to a heartbeat: the member is alive, and is sent entries again if earlier messages were
- * lost (R-R79). etcd: `stepLeader`, case `MsgHeartbeatResp`.
+ * Handles the response to a heartbeat: the member is alive, and is sent entries again if earlier messages
+ * were lost (R-R79). etcd: `stepLeader`, case `MsgHeartbeatResp`.
  */
 export function handleHeartbeatResponse<D, S>(
   raft: RaftState<D, S>,

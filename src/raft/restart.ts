@@ -1,4 +1,4 @@
-// How a node starts: from what its disk holds, which may be nothing (R-R107).
+// Starting a node from its durable state, which may be empty (R-R107), and snapshot and compaction calls.
 
 import { assert } from './assert.ts';
 import { NO_MEMBERS } from './configuration.ts';

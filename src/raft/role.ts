@@ -7,7 +7,10 @@ import { NONE } from './message.ts';
 import { resetProgress } from './progress.ts';
 import type { Environment, RaftState } from './state.ts';
 
-/** Resets what does not outlast a change of role; only a pre-candidate keeps it (R-R49). etcd: `raft.reset`. */
+/**
+ * Resets the state that a change of role discards, except on becoming pre-candidate (R-R49). etcd:
+ * `raft.reset`.
+ */
 function reset<D, S>(raft: RaftState<D, S>, env: Environment<D>, term: number): void {
   assert(term >= raft.term, `term ${raft.term} cannot go down to ${term}`);
   if (term !== raft.term) {
@@ -27,7 +30,7 @@ function reset<D, S>(raft: RaftState<D, S>, env: Environment<D>, term: number): 
 }
 
 /**
- * ET to 2 ET - 1 ticks, so that split votes resolve (§5.2, R-R3). etcd:
+ * A random timeout of ET to 2 ET - 1 ticks, so that split votes resolve (§5.2, R-R3). etcd:
  * `raft.resetRandomizedElectionTimeout`.
  */
 function drawElectionTimeout<D, S>(raft: RaftState<D, S>, env: Environment<D>): number {

@@ -22,14 +22,14 @@ export interface Config {
   readonly checkQuorum: boolean;
   /** How reads are confirmed (thesis 6.4). `lease-based` needs `checkQuorum`. */
   readonly readOnly: 'safe' | 'lease-based';
-  /** Most bytes of entries in one append; a single larger entry still goes alone. NO_LIMIT for no limit. */
+  /** Maximum bytes of entries in one append; a single larger entry is sent alone. NO_LIMIT for no limit. */
   readonly maxAppendBytes: number;
-  /** Most bytes of committed entries in one round; a single larger entry still goes alone. */
+  /** Maximum bytes of committed entries in one round; a single larger entry is handed out alone. */
   readonly maxCommittedBytes: number;
-  /** Most unanswered appends per member. At least 1. */
+  /** Maximum number of unacknowledged appends per member. At least 1. */
   readonly maxInflight: number;
   /**
-   * Let any configuration change into the log. If the caller lets a wrong one in, applying it is fatal
+   * Accept any configuration change into the log. If the caller proposes an invalid one, applying it is fatal
    * (R-R96).
    */
   readonly disableChangeValidation: boolean;
@@ -66,7 +66,7 @@ export interface HardState {
   readonly commit: number;
 }
 
-/** What the last round told the application, so that the next one tells only changes (R-R220). */
+/** The state that the last round reported, so that the next one reports only changes (R-R220). */
 export interface HandedOut {
   leader: number;
   role: Role;
@@ -110,14 +110,14 @@ export interface RaftState<D, S> {
   configuration: Configuration;
   /** One for each member, sorted by id; meaningful on a leader. */
   progress: readonly Progress[];
-  /** Answers to the running election. */
+  /** Votes received in the current election. */
   votes: Vote[];
 
-  /** Ticks since the node heard the leader, gave a vote or made the last quorum check. */
+  /** Ticks since the node last received a message from the leader, cast a vote or checked the quorum. */
   electionElapsed: number;
   /** Ticks since the last heartbeat was sent. */
   heartbeatElapsed: number;
-  /** Drawn anew at every change of role (R-R3). */
+  /** Randomized again at every change of role (R-R3). */
   randomizedElectionTimeout: number;
 
   /** The target of a running leadership transfer, or NONE (thesis 3.10). */

@@ -1,5 +1,5 @@
-// Where messages enter: first their term is compared (§5.1), then vote requests are answered in every role,
-// then the role's own function handles the rest.
+// The entry point for messages: first their term is compared (§5.1), then vote requests are handled in every
+// role, then the step function of the current role handles the rest.
 
 import { stepCandidate } from './candidate.ts';
 import { judgeCandidate } from './election.ts';
@@ -12,7 +12,7 @@ import type { Outcome } from './proposal.ts';
 import { becomeFollower } from './role.ts';
 import type { Environment, RaftState } from './state.ts';
 
-/** Hands a node a message from another one. etcd: `RawNode.Step`. */
+/** Delivers a message from another node. etcd: `RawNode.Step`. */
 export function step<D, S>(raft: RaftState<D, S>, env: Environment<D>, message: Message<D, S>): Outcome {
   if (isResponse(message) && findProgress(raft.progress, message.from) === undefined) {
     return 'peer not found';
@@ -29,7 +29,7 @@ export function receive<D, S>(raft: RaftState<D, S>, env: Environment<D>, messag
     if (isUnderLease(raft, message)) return 'ok';
     adoptTerm(raft, env, message);
   } else if (message.term < raft.term && message.term !== 0) {
-    answerLowerTerm(raft, message);
+    handleLowerTerm(raft, message);
     return 'ok';
   }
   if (message.kind === 'vote') {
@@ -42,9 +42,9 @@ export function receive<D, S>(raft: RaftState<D, S>, env: Environment<D>, messag
 }
 
 /**
- * Whether a live leader protects this node from a candidate (§6 end, thesis 4.2.3): the request is dropped
- * unless that leader itself ordered the campaign (R-R58). A request of the node's own term is refused instead
- * (R-R89).
+ * Whether the lease of a live leader makes this node ignore a vote request (§6 end, thesis 4.2.3). The
+ * request is dropped unless that leader itself requested the campaign (R-R58). A request of the node's own
+ * term is rejected instead (R-R89).
  */
 function isUnderLease<D, S>(raft: RaftState<D, S>, message: Message<D, S>): boolean {
   return (
@@ -56,7 +56,7 @@ function isUnderLease<D, S>(raft: RaftState<D, S>, message: Message<D, S>): bool
   );
 }
 
-/** Takes over a higher term, except from a pre-vote, which only asks about it (R-R58). */
+/** Adopts a higher term, except from a pre-vote, whose term is only tentative (R-R58). */
 function adoptTerm<D, S>(raft: RaftState<D, S>, env: Environment<D>, message: Message<D, S>): void {
   const { kind, term, from } = message;
   if (kind === 'vote' && message.preVote) return;
@@ -69,7 +69,7 @@ function adoptTerm<D, S>(raft: RaftState<D, S>, env: Environment<D>, message: Me
  * Ignores a message of an earlier term, except where silence could leave its sender stuck (R-R59): with
  * leases or pre-votes the sender cannot learn the higher term from this node's campaigns.
  */
-function answerLowerTerm<D, S>(raft: RaftState<D, S>, message: Message<D, S>): void {
+function handleLowerTerm<D, S>(raft: RaftState<D, S>, message: Message<D, S>): void {
   const { config } = raft;
   if (message.kind === 'append' || message.kind === 'heartbeat') {
     if (config.checkQuorum || config.preVote) acceptAppend(raft, message.from, 0);

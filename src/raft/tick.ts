@@ -1,4 +1,4 @@
-// Time is a count of ticks in Raft (§5.2, R-R51 to R-R53).
+// The logical clock: election and heartbeat timeouts, counted in ticks (§5.2, R-R51 to R-R53).
 
 import { campaign, checkQuorum, isPromotable } from './election.ts';
 import { broadcastHeartbeat } from './heartbeat.ts';
@@ -19,18 +19,20 @@ export function tick<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
   }
 }
 
-/** The number of ticks until the node asks for votes if it hears of no leader; 0 for a leader. */
+/** Ticks until the node starts an election unless a leader contacts it; 0 on a leader. */
 export function ticksToElection<D, S>(raft: RaftState<D, S>): number {
   return raft.role === 'leader' ? 0 : raft.randomizedElectionTimeout - raft.electionElapsed;
 }
 
-/** Makes a node that has just restarted ask for votes after this number of ticks, 0 for now, instead of a random time. */
+/** Makes a node that has just restarted campaign after `ticks` ticks (0: now) instead of a random timeout. */
 export function awaitElection<D, S>(raft: RaftState<D, S>, env: Environment<D>, ticks: number): void {
   if (ticks === 0) campaign(raft, env);
   else raft.randomizedElectionTimeout = raft.electionElapsed + ticks;
 }
 
-/** In this order: the quorum check, the end of a transfer, the heartbeat (R-R53). etcd: `raft.tickHeartbeat`. */
+/**
+ * In this order: the quorum check, the end of a transfer, the heartbeat (R-R53). etcd: `raft.tickHeartbeat`.
+ */
 function tickLeader<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
   raft.heartbeatElapsed += 1;
   if (raft.electionElapsed >= raft.config.electionTimeout) {

@@ -9,20 +9,20 @@ import { sendAppend, sendTimeoutNow } from './replication.ts';
 import type { Environment, RaftState } from './state.ts';
 
 /**
- * Asks for leadership to move to `target`. A follower forwards the request to its leader; when no leader is
- * known, it is dropped. The caller is not told how the transfer ends; it is given up after an election
- * timeout (R-R91 to R-R94). etcd: `RawNode.TransferLeader`.
+ * Requests a transfer of leadership to `target`. A follower forwards the request to its leader; when no
+ * leader is known, it is dropped. The caller is not notified of the outcome; the transfer is aborted after an
+ * election timeout (R-R91 to R-R94). etcd: `RawNode.TransferLeader`.
  */
 export function transferLeadership<D, S>(raft: RaftState<D, S>, env: Environment<D>, target: number): void {
   if (raft.role === 'leader') startTransfer(raft, env, target);
   else if (raft.role === 'follower' && raft.leader !== NONE) {
-    // The target stands in for the sender (R-R94).
+    // `from` carries the target, not the sender (R-R94).
     send(raft, { kind: 'transfer-leader', from: target, to: raft.leader, term: raft.term });
   }
 }
 
 /**
- * R-R91. A transfer to the leader itself cancels the one under way. etcd: `stepLeader`, case
+ * R-R91. A transfer to the leader itself cancels the one in progress. etcd: `stepLeader`, case
  * `MsgTransferLeader`.
  */
 function startTransfer<D, S>(raft: RaftState<D, S>, env: Environment<D>, target: number): void {

@@ -8,10 +8,10 @@ import { nameOf } from './shelf.ts';
 import { conclude, replace, type Store, shelf } from './tables.ts';
 
 /**
- * Applies a committed entry as one transaction. Records are stored by reference, with the version and times that the writer gave them
- * (R-R198).
- * @returns one event for each action; none when an action failed, because then the whole entry is dropped, while the applied index still
- * advances (R-R19)
+ * Applies a committed entry as one transaction. Records are stored by reference, with the version and times
+ * that the writer gave them (R-R198).
+ * @returns one event for each action; none when an action failed, because then the whole entry is dropped,
+ * while the applied index still advances (R-R19)
  */
 export function apply(
   store: Store,
@@ -21,7 +21,7 @@ export function apply(
   assert(version >= store.version, 'entries are applied in index order');
   store.version = version;
   const events: StoreEvent[] = [];
-  let isAsWritten = true;
+  let eventsEqualActions = true;
   for (const action of actions) {
     const event = applyAction(store, action);
     if (event === undefined) {
@@ -29,25 +29,25 @@ export function apply(
       return [];
     }
     events.push(event);
-    isAsWritten &&= event === action;
+    eventsEqualActions &&= event === action;
   }
-  conclude(store, isAsWritten ? actions : events);
+  conclude(store, eventsEqualActions ? actions : events);
   return events;
 }
 
-/** Undefined when the action does not fit the state; nothing has changed then. */
+/** Returns undefined, and changes nothing, when the action conflicts with the current state. */
 function applyAction<K extends Kind>(store: Store, action: StoreEvent<K>): StoreEvent<K> | undefined {
   const { kind, id } = action;
   const before = store.tables[kind].get(id);
   if ((action.action === 'create') !== (before === undefined)) return undefined;
   if (action.action !== 'remove' && nameTaken(store, kind, action.after)) return undefined;
-  const event = before === undefined ? action : from(before, action);
+  const event = before === undefined ? action : withBefore(before, action);
   replace(store, event);
   return event;
 }
 
 /** The action with `before` as the old record. That is nearly always the record that the writer saw. */
-function from<K extends Kind>(before: Records[K], action: StoreEvent<K>): StoreEvent<K> {
+function withBefore<K extends Kind>(before: Records[K], action: StoreEvent<K>): StoreEvent<K> {
   if (action.action === 'create' || action.before === before) return action;
   const { kind, id } = action;
   return action.action === 'remove'

@@ -1,9 +1,9 @@
-// Buckets hold records sorted by ID. A bucket hands out its array itself and copies it before the next change, so that reading costs
-// nothing and a list that was read never changes.
+// Buckets: copy-on-write lists of records, sorted by ID. A bucket returns its own array and copies it before
+// the next change, so that reading is free and a list that was read never changes.
 
 export interface Bucket<R> {
   records: R[];
-  /** Whether somebody outside may hold the array. */
+  /** Whether a caller may hold a reference to the array. */
   lent: boolean;
 }
 
@@ -18,7 +18,9 @@ export function lend<R>(bucket: Bucket<R> | undefined): readonly R[] {
   return bucket.records;
 }
 
-/** Puts `record` into the bucket, in place of the one with this ID; removes that one if `record` is undefined. */
+/**
+ * Puts `record` into the bucket, in place of the one with this ID; removes that one if `record` is undefined.
+ */
 export function place<R extends { readonly id: string }>(
   bucket: Bucket<R>,
   id: string,

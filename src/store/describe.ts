@@ -1,5 +1,5 @@
-// A store action in words, for log entries and explanations: `service web: replicas 3 -> 5`. The text is for people; nothing in the program
-// depends on it.
+// Describes a store action for log entries and explanations: `service web: replicas 3 -> 5`. The text is for
+// display only; no code depends on it.
 
 import { formatDuration } from '../model/duration.ts';
 import { equalData } from '../model/equal.ts';
@@ -19,7 +19,7 @@ export function describeAction<K extends Kind>(action: StoreEvent<K>): string {
   return `${subject}: ${changes.length === 0 ? 'updated' : changes.join(', ')}`;
 }
 
-/** The name of a record for users. */
+/** The display name of a record. */
 const names: { readonly [K in Kind]: (record: Records[K]) => string } = {
   cluster: ({ spec }) => spec.name,
   config: ({ spec }) => spec.name,
@@ -34,7 +34,7 @@ const names: { readonly [K in Kind]: (record: Records[K]) => string } = {
 };
 
 /** Fields that follow from the rest of a change and would only repeat it. */
-const silent: ReadonlySet<string> = new Set([
+const omittedFields: ReadonlySet<string> = new Set([
   'timestamp',
   'appliedAt',
   'appliedBy',
@@ -43,7 +43,7 @@ const silent: ReadonlySet<string> = new Set([
   'previousSpec',
   'previousSpecVersion',
 ]);
-const durations: ReadonlySet<string> = new Set([
+const durationFields: ReadonlySet<string> = new Set([
   'delay',
   'monitor',
   'window',
@@ -59,20 +59,22 @@ const taskStates: ReadonlyMap<unknown, TaskState> = new Map(
   Object.values(TaskState).map((state) => [state, state]),
 );
 
-/** An object that is added or removed is described by its parts if it has at most this many. */
-const mostParts = 3;
+/** An added or removed object is described field by field if that takes at most this many items. */
+const maxListedFields = 3;
 
-/** The changed leaves of the value called `key`, old and new. A list counts as one leaf: the text only says that it has changed. */
+/**
+ * The changed leaves of the value called `key`, old and new. A list is one leaf, reported only as "changed".
+ */
 function describeChange(key: string, before: unknown, after: unknown): string[] {
-  if (silent.has(key) || equalData(before, after)) return [];
+  if (omittedFields.has(key) || equalData(before, after)) return [];
   if (Array.isArray(before) || Array.isArray(after)) return [`${key} changed`];
   if (isObject(before) || isObject(after)) {
     const old = new Map(isObject(before) ? Object.entries(before) : []);
     const fresh = new Map(isObject(after) ? Object.entries(after) : []);
-    const steps = new Set([...old.keys(), ...fresh.keys()]);
-    const changes = [...steps].flatMap((step) => describeChange(step, old.get(step), fresh.get(step)));
+    const fields = new Set([...old.keys(), ...fresh.keys()]);
+    const changes = [...fields].flatMap((field) => describeChange(field, old.get(field), fresh.get(field)));
     if (isObject(before) && isObject(after)) return changes;
-    return changes.length <= mostParts ? changes : [`${key} ${isObject(after) ? 'added' : 'removed'}`];
+    return changes.length <= maxListedFields ? changes : [`${key} ${isObject(after) ? 'added' : 'removed'}`];
   }
   return [`${key} ${describeValue(key, before)} -> ${describeValue(key, after)}`];
 }
@@ -86,7 +88,7 @@ function describeValue(key: string, value: unknown): string {
   if (typeof value === 'number') {
     const state = key === 'state' || key === 'desiredState' ? taskStates.get(value) : undefined;
     if (state !== undefined) return taskStateName(state);
-    if (durations.has(key)) return formatDuration(value);
+    if (durationFields.has(key)) return formatDuration(value);
     if (key === 'memoryBytes') return formatBytes(value);
   }
   const text = String(value);

@@ -1,4 +1,4 @@
-// The errors with which the store refuses a change (R-R197). Users see the texts.
+// The errors with which the store rejects a change (R-R197). Users see the messages.
 
 export type StoreErrorText =
   | 'object already exists'

@@ -1,6 +1,7 @@
-// One change of one record. It is a store action in a Raft entry, and the event that watchers see when the entry is committed, one for each
-// action, in order (R-R203). Plain data. Records are frozen and shared by reference, so including the old record costs nothing, and a log
-// entry can show what it changes.
+// Store events. An event is one change of one record. The same object is the store action in a Raft entry and
+// the event that watchers receive when the entry is committed, one for each action, in order (R-R203). Plain
+// data. Records are frozen and shared by reference, so including the old record is free, and a log entry can
+// show what it changes.
 
 import type { Kind, Records } from '../model/objects.ts';
 

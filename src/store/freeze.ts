@@ -1,7 +1,7 @@
-// Stored records are frozen with everything in them. Immer freezes what it creates; this function freezes records that were created without
-// a draft.
+// Deep freezing of stored records. Immer freezes what it creates; this function freezes records that were
+// created without a draft.
 
-/** Freezes plain data and everything in it. An object that is frozen counts as completely frozen. */
+/** Deep-freezes plain data. An object that is already frozen is assumed to be deeply frozen. */
 export function freezeAll<Data extends object>(data: Data): void {
   Object.freeze(data);
   for (const key in data) {

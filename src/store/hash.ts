@@ -1,15 +1,18 @@
-// Hashes of records and tables: they make it cheap to check after every applied entry that equal indexes have equal states. A hash is an
-// integer below 2^52, so that the sum of two is exact. It does not withstand an adversary.
+// Hashes of records and tables: they make it cheap to check after every applied entry that equal indexes have
+// equal states. A hash is an integer below 2^52, so that the sum of two is exact. It is not cryptographic.
 
 import { assert } from '../sim/assert.ts';
 
 const modulus = 2 ** 52;
 const laneSize = 2 ** 32;
 
-/** Hashes by object. Records and their parts are frozen and shared between replicas, so each is hashed once. */
-const remembered = new WeakMap<object, number>();
+/** Cached hashes. Records and their parts are frozen and shared between replicas, so each is hashed once. */
+const hashCache = new WeakMap<object, number>();
 
-/** A name of a field, with the content that it had last and the hash of both. Records that are written together agree in most fields. */
+/**
+ * A one-entry cache for a field name: its last content, and the hash of name and content. Records that are
+ * written together have mostly equal fields.
+ */
 interface Field {
   readonly name: number;
   content: unknown;
@@ -19,28 +22,33 @@ interface Field {
 /** There are few names, and each occurs often. */
 const fields = new Map<string, Field>();
 
-/** Hashes a record. The order of an object's keys does not count; a key whose value is undefined is ignored. */
+/**
+ * Hashes a record. The order of an object's keys does not count; a key whose value is undefined is ignored.
+ */
 export function hashRecord(record: object): number {
-  const known = remembered.get(record);
-  if (known !== undefined) return known;
+  const cached = hashCache.get(record);
+  if (cached !== undefined) return cached;
   const hash = hashObject(record, true);
-  remembered.set(record, hash);
+  hashCache.set(record, hash);
   return hash;
 }
 
-/** The same for a record that leaves its table. Logs keep it alive, and each remembered hash slows the collection of garbage. */
+/**
+ * Hashes a record that leaves its table, and evicts it from the cache: Raft logs keep the record alive, and
+ * every cached hash slows garbage collection.
+ */
 export function hashOldRecord(record: object): number {
   const hash = hashRecord(record);
-  remembered.delete(record);
+  hashCache.delete(record);
   return hash;
 }
 
-/** The share of one field in the hash of an object. */
+/** The contribution of one field to the hash of an object. */
 export function hashField(key: string, content: unknown): number {
   return mix(fieldOf(key).name, hashValue(content));
 }
 
-/** The hash of an object, from the sum of its fields' shares. */
+/** The hash of an object, from the sum of its fields' contributions. */
 export function hashOfFields(sum: number): number {
   return mix(2, sum);
 }
@@ -58,21 +66,21 @@ function hashObject<Data extends object>(value: Data, isRecord: boolean): number
   return hashOfFields(sum);
 }
 
-/** @param lasts whether the content mostly stays the same object from one version of its record to the next */
-function hashContent(field: Field, content: unknown, lasts: boolean): void {
+/** @param isStable whether the content usually stays the same object across versions of its record */
+function hashContent(field: Field, content: unknown, isStable: boolean): void {
   const isObject = typeof content === 'object' && content !== null;
-  const part = isObject && lasts ? hashPart(content) : undefined;
+  const part = isObject && isStable ? hashPart(content) : undefined;
   field.hash = mix(field.name, part ?? hashValue(content));
   field.content = isObject && part === undefined ? undefined : content;
 }
 
-/** Undefined for a part that may still change, or that is not worth remembering. */
+/** Returns undefined for a part that may still change, or that is not worth caching. */
 function hashPart(part: object): number | undefined {
   if (Array.isArray(part) && part.length === 0) return undefined;
-  let hash = remembered.get(part);
+  let hash = hashCache.get(part);
   if (hash === undefined && Object.isFrozen(part)) {
     hash = hashData(part);
-    remembered.set(part, hash);
+    hashCache.set(part, hash);
   }
   return hash;
 }
@@ -85,7 +93,7 @@ function hashData(value: object): number {
   return hash;
 }
 
-/** A table's hash is the sum of its records' hashes, so it can follow each change and does not depend on the order. */
+/** A table's hash is the sum of its records' hashes, so it is incremental and independent of their order. */
 export function addHash(table: number, record: number): number {
   const sum = table + record;
   return sum < modulus ? sum : sum - modulus;

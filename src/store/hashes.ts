@@ -1,4 +1,4 @@
-// The hash of a whole store, and how it follows the store's changes.
+// The hash of a whole store, and its incremental update after each transaction.
 
 import type { Kind, Records } from '../model/objects.ts';
 import { kinds } from '../model/objects.ts';
@@ -6,15 +6,20 @@ import type { StoreEvent } from './event.ts';
 import { addHash, hashField, hashOfFields, hashOldRecord, hashRecord, subtractHash } from './hash.ts';
 
 export interface Hashes {
-  /** For each table, in the order of `kinds`, the sum of its records' hashes. So the order in which records came does not count. */
+  /**
+   * For each table, in the order of `kinds`, the sum of its records' hashes. Insertion order does not matter.
+   */
   readonly tables: readonly number[];
   /** The sum over the tables, each hashed with its name. */
   readonly fields: number;
   readonly whole: number;
 }
 
-/** All managers make the same changes to the same content, so the first one computes for the others. */
-const steps = new WeakMap<readonly StoreEvent[], { readonly from: number; readonly to: Hashes }>();
+/**
+ * Cached results by transaction. All managers apply the same changes to the same state, so only the first one
+ * computes the hashes.
+ */
+const transitionCache = new WeakMap<readonly StoreEvent[], { readonly from: number; readonly to: Hashes }>();
 
 export function hashesOf(content: { readonly [K in Kind]: ReadonlyMap<string, Records[K]> }): Hashes {
   let fields = 0;
@@ -28,8 +33,8 @@ export function hashesOf(content: { readonly [K in Kind]: ReadonlyMap<string, Re
 }
 
 export function hashesAfter(before: Hashes, events: readonly StoreEvent[]): Hashes {
-  const known = steps.get(events);
-  if (known?.from === before.whole) return known.to;
+  const cached = transitionCache.get(events);
+  if (cached?.from === before.whole) return cached.to;
   let { fields } = before;
   const tables = before.tables.slice();
   for (const event of events) {
@@ -44,6 +49,6 @@ export function hashesAfter(before: Hashes, events: readonly StoreEvent[]): Hash
     fields = addHash(subtractHash(fields, hashField(kind, before.tables[at])), hashField(kind, tables[at]));
   }
   const to = { tables, fields, whole: hashOfFields(fields) };
-  steps.set(events, { from: before.whole, to });
+  transitionCache.set(events, { from: before.whole, to });
   return to;
 }

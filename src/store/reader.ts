@@ -1,13 +1,13 @@
-// How cluster state is read: the same interface for the committed store and for a transaction, which sees its own writes. Lists are always
-// in ascending ID order, which is also SwarmKit's order of iteration. A list never changes after it was read, but it is derived data: copy
-// it before you keep it in saved state.
+// The read interface to cluster state, implemented by the committed store and by a transaction, which sees
+// its own writes. Lists are always in ascending ID order, which is also SwarmKit's order of iteration. A list
+// never changes after it was read, but it is derived data: copy it before you keep it in saved state.
 
 import type { Kind, Records, Task } from '../model/objects.ts';
 
 export interface Reader {
   get<K extends Kind>(kind: K, id: string): Records[K] | undefined;
   list<K extends Kind>(kind: K): readonly Records[K][];
-  /** By the name in the spec, compared without regard to case (R-R196). Tasks and nodes have no unique name. */
+  /** Looks up the name in the spec, case-insensitively (R-R196). Tasks and nodes have no unique name. */
   findByName<K extends Exclude<Kind, 'task' | 'node'>>(kind: K, name: string): Records[K] | undefined;
   tasksOfService(serviceId: string): readonly Task[];
   tasksOfNode(nodeId: string): readonly Task[];

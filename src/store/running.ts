@@ -1,5 +1,6 @@
-// The transaction of a leader: its writes are laid over the committed state, which stays unchanged, and become store actions. It lives
-// within one call of the writer and is never saved.
+// The implementation of a transaction on the leader. Its writes go to an overlay on the committed state,
+// which stays unchanged, and become store actions. It exists only within one call of the writer and is never
+// saved.
 
 import { enablePatches, isDraft, produceWithPatches } from 'immer';
 import type { Kind, Meta, Records } from '../model/objects.ts';
@@ -16,9 +17,12 @@ import type { Transaction } from './transaction.ts';
 
 enablePatches();
 
-/** The most bytes, estimated, that a proposal may have; a larger one is refused (R-R8). */
+/** The maximum estimated size of a proposal in bytes; a larger one is rejected (R-R8). */
 export const maxTransactionSize = 1_572_864;
-/** A batch ends after this many changes or estimated bytes; the latter is three quarters of the maximum (R-R202). */
+/**
+ * A batch ends after this many changes or estimated bytes; the latter is three quarters of the maximum
+ * (R-R202).
+ */
 const batchChanges = 200;
 const batchSize = 1_179_648;
 /** Estimated bytes of an action besides its record: tag, ID and framing. */
@@ -29,8 +33,8 @@ export interface RunningTransaction extends Transaction {
   /** Estimated bytes written so far; to be compared with `maxTransactionSize` before proposing. */
   readonly size: number;
   /**
-   * The writes in order. Each create, update and remove is an action of its own, even if several concern the same record (E-107). Empty
-   * when nothing has changed; nothing is proposed then (R-R200).
+   * The writes in order. Each create, update and remove is an action of its own, even if several concern the
+   * same record (E-107). Empty when nothing has changed; nothing is proposed then (R-R200).
    */
   actions(): readonly StoreEvent[];
 }
@@ -40,30 +44,33 @@ interface Overlay<R> {
   /** The newest state of each written record, and the IDs of removed ones. */
   readonly records: Map<string, R>;
   readonly removed: Set<string>;
-  /** The record that was last read or written: a record is mostly read just before it is written. */
+  /** The record that was last read or written: a record is usually read just before it is written. */
   latest: R | undefined;
   readonly log: Change<R>[];
-  /** The changes of each bucket, computed from the log when they are first read. The scheduler never reads them. */
-  shelf: Shelf<Changed<R>> | undefined;
-  /** How many entries of the log the shelf contains. */
-  filed: number;
+  /**
+   * The changes of each bucket, computed from the log when they are first read. The scheduler never reads
+   * them.
+   */
+  index: Shelf<BucketChanges<R>> | undefined;
+  /** How many entries of the log the index contains. */
+  indexed: number;
 }
 
 /** What a transaction has changed in one bucket. */
-interface Changed<R> {
+interface BucketChanges<R> {
   /** In order; undefined where a record leaves the bucket. */
   readonly changes: { readonly id: string; readonly record: R | undefined }[];
   /** The committed content with the changes applied, once it has been read. */
   merged: Bucket<R> | undefined;
 }
 
-function unchanged<R>(): Changed<R> {
+function noChanges<R>(): BucketChanges<R> {
   return { changes: [], merged: undefined };
 }
 
-function changedBinder<R extends { readonly id: string }>(): Binder<R, Changed<R>> {
+function changeBucketOps<R extends { readonly id: string }>(): Binder<R, BucketChanges<R>> {
   return {
-    make: unchanged,
+    make: noChanges,
     put(changed, id, record) {
       changed.changes.push({ id, record });
       if (changed.merged !== undefined) place(changed.merged, id, record);
@@ -73,8 +80,8 @@ function changedBinder<R extends { readonly id: string }>(): Binder<R, Changed<R
   };
 }
 
-/** An action on a record of one kind as an action on any kind. The compiler can check this only kind by kind. */
-const general: { readonly [K in Kind]: (action: StoreEvent<K>) => StoreEvent } = {
+/** Widens an action on one kind to an action on any kind. The compiler can check this only kind by kind. */
+const widenAction: { readonly [K in Kind]: (action: StoreEvent<K>) => StoreEvent } = {
   cluster: (action) => action,
   config: (action) => action,
   network: (action) => action,
@@ -86,8 +93,9 @@ const general: { readonly [K in Kind]: (action: StoreEvent<K>) => StoreEvent } =
 };
 
 /**
- * Starts a transaction on the committed state. `version` is the current commit index and becomes the version of everything written
- * (R-R198). The store must not change while the transaction runs: there is only one writer (R-R200).
+ * Starts a transaction on the committed state. `version` is the current commit index and becomes the version
+ * of everything written (R-R198). The store must not change while the transaction runs: there is only one
+ * writer (R-R200).
  */
 export function begin(
   store: Store,
@@ -97,7 +105,10 @@ export function begin(
   const overlays: { [K in Kind]?: Overlay<Records[K]> } = {};
   let latestMeta: Meta | undefined;
 
-  /** The `meta` of an assignment. Tasks that were created together share one object, because there are many of them. */
+  /**
+   * The `meta` for `assign`. Tasks that were created together share one object, because there are many of
+   * them.
+   */
   function metaAfter({ createdAt }: Meta): Meta {
     if (latestMeta?.createdAt !== createdAt)
       latestMeta = Object.freeze({ version, createdAt, updatedAt: now });
@@ -117,17 +128,17 @@ export function begin(
   }
 
   /** The changes of each bucket of a kind; undefined when nothing of that kind was written. */
-  function changesOf<K extends Kind>(kind: K): Shelf<Changed<Records[K]>> | undefined {
+  function changesOf<K extends Kind>(kind: K): Shelf<BucketChanges<Records[K]>> | undefined {
     const overlay = overlays[kind];
     if (overlay === undefined) return undefined;
     const { log } = overlay;
-    const changes = overlay.shelf ?? emptyShelf<Changed<Records[K]>>(unchanged);
-    overlay.shelf = changes;
-    if (overlay.filed < log.length) {
-      const binder = changedBinder<Records[K]>();
-      for (; overlay.filed < log.length; overlay.filed++) {
-        const change = log[overlay.filed];
-        if (change !== undefined) refile(kind, changes, binder, change.id, change.before, change.after);
+    const changes = overlay.index ?? emptyShelf<BucketChanges<Records[K]>>(noChanges);
+    overlay.index = changes;
+    if (overlay.indexed < log.length) {
+      const ops = changeBucketOps<Records[K]>();
+      for (; overlay.indexed < log.length; overlay.indexed++) {
+        const change = log[overlay.indexed];
+        if (change !== undefined) refile(kind, changes, ops, change.id, change.before, change.after);
       }
     }
     return changes;
@@ -154,8 +165,8 @@ export function begin(
       removed: new Set(),
       latest: undefined,
       log: [],
-      shelf: undefined,
-      filed: 0,
+      index: undefined,
+      indexed: 0,
     };
     const { records, removed, log } = overlays[kind];
     const after = action.action === 'remove' ? undefined : action.after;
@@ -168,7 +179,7 @@ export function begin(
       if (removed.size > 0) removed.delete(id);
     }
     log.push(action);
-    actions.push(general[kind](action));
+    actions.push(widenAction[kind](action));
     tx.size += actionOverhead + (after === undefined ? 0 : estimateSize[kind](after));
     tx.full = actions.length >= batchChanges || tx.size >= batchSize;
   }
@@ -192,7 +203,7 @@ export function begin(
       ),
 
     create(kind, rest) {
-      assert(!isDraft(rest), 'nothing made from a draft leaves its recipe');
+      assert(!isDraft(rest), 'a draft must not be used outside its recipe');
       if (find(kind, rest.id) !== undefined) throw new StoreError('object already exists');
       const record = complete[kind](rest, { version, createdAt: now, updatedAt: now });
       freezeAll(record);
@@ -207,7 +218,7 @@ export function begin(
       const [edited, patches] = produceWithPatches(before, recipe);
       // There are also no patches when the recipe has undone its own changes.
       if (patches.length === 0) return before;
-      assert(edited.id === id && edited.meta === before.meta, 'a recipe leaves id and meta alone');
+      assert(edited.id === id && edited.meta === before.meta, 'a recipe must not change id or meta');
       const meta = Object.freeze({ version, createdAt: before.meta.createdAt, updatedAt: now });
       const record = complete[kind](edited, meta);
       // Immer has frozen the parts that it created.
@@ -220,7 +231,7 @@ export function begin(
     assign(kind, id, fields) {
       const before = find(kind, id);
       if (before === undefined) throw new StoreError('object does not exist');
-      if (!changes(before, fields)) return before;
+      if (!changesAnyField(before, fields)) return before;
       const record = Object.assign(complete[kind](before, metaAfter(before.meta)), fields);
       Object.freeze(record);
       checkName(kind, record);
@@ -242,7 +253,7 @@ export function begin(
 /** The records of a bucket as the transaction sees them. */
 function merge<R extends { readonly id: string }>(
   committed: Bucket<R> | undefined,
-  changed: Changed<R> | undefined,
+  changed: BucketChanges<R> | undefined,
 ): readonly R[] {
   if (changed === undefined || changed.changes.length === 0) return lend(committed);
   if (changed.merged === undefined) {
@@ -253,7 +264,7 @@ function merge<R extends { readonly id: string }>(
 }
 
 /** Whether an assignment changes anything. Freezes the new values. */
-function changes<R extends object>(before: R, fields: Partial<R>): boolean {
+function changesAnyField<R extends object>(before: R, fields: Partial<R>): boolean {
   let changed = false;
   for (const key in fields) {
     const value: unknown = fields[key];

@@ -1,5 +1,6 @@
-// An index of the records of one kind: all of them, the tasks of one service, node or slot, and the holder of a name. Its buckets differ by
-// user: those of a store contain records, those of a transaction contain changes. Derived, never saved.
+// Secondary indexes over the records of one kind: all records, the tasks of one service, node or slot, and
+// the record with a name. The bucket type is generic: a store's buckets contain records, a transaction's
+// contain changes. Derived, never saved.
 
 import type { Kind, Records } from '../model/objects.ts';
 
@@ -12,7 +13,7 @@ export interface Shelf<B> {
   readonly bySlot: Map<string, Map<number, B>>;
 }
 
-/** How one type of bucket is created and changed. */
+/** The operations on one type of bucket. */
 export interface Binder<R, B> {
   make(): B;
   /** Puts `record` in place of the one with this ID; removes that one if `record` is undefined. */
@@ -20,7 +21,7 @@ export interface Binder<R, B> {
   isEmpty(bucket: B): boolean;
 }
 
-/** Names are compared without regard to case (R-R196). */
+/** Case-folds a name: names are compared case-insensitively (R-R196). */
 export function foldName(name: string): string {
   return name.toLowerCase();
 }
@@ -29,7 +30,9 @@ type Named = Exclude<Kind, 'task' | 'node'>;
 const nameOfNamed = (record: Records[Named]): string => foldName(record.spec.name);
 const noName = () => undefined;
 
-/** The folded name, which no other record of the kind may have. Nodes and tasks have no unique name (R-R196). */
+/**
+ * The folded name, which no other record of the kind may have. Nodes and tasks have no unique name (R-R196).
+ */
 export const nameOf: { readonly [K in Kind]: (record: Records[K]) => string | undefined } = {
   cluster: nameOfNamed,
   config: nameOfNamed,
@@ -48,79 +51,88 @@ export function emptyShelf<B>(make: () => B): Shelf<B> {
 /** Moves a record from the buckets of its old state to those of its new one. Empty buckets are removed. */
 export function refile<K extends Kind, B>(
   kind: K,
-  shelf: Shelf<B>,
-  binder: Binder<Records[K], B>,
+  index: Shelf<B>,
+  ops: Binder<Records[K], B>,
   id: string,
   before: Records[K] | undefined,
   after: Records[K] | undefined,
 ): void {
-  binder.put(shelf.all, id, after);
-  refilers[kind](shelf, binder, id, before, after);
+  ops.put(index.all, id, after);
+  reindexers[kind](index, ops, id, before, after);
 }
 
-type Refiler<R> = <B>(
-  shelf: Shelf<B>,
-  binder: Binder<R, B>,
+type Reindexer<R> = <B>(
+  index: Shelf<B>,
+  ops: Binder<R, B>,
   id: string,
   before: R | undefined,
   after: R | undefined,
 ) => void;
 
-const refileNamed: Refiler<Records[Named]> = ({ byName }, binder, id, before, after) =>
-  move(byName, binder, id, before && nameOfNamed(before), after && nameOfNamed(after), after);
+const reindexNamed: Reindexer<Records[Named]> = ({ byName }, ops, id, before, after) =>
+  move(byName, ops, id, before && nameOfNamed(before), after && nameOfNamed(after), after);
 
-const refilers: { readonly [K in Kind]: Refiler<Records[K]> } = {
-  cluster: refileNamed,
-  config: refileNamed,
-  network: refileNamed,
+const reindexers: { readonly [K in Kind]: Reindexer<Records[K]> } = {
+  cluster: reindexNamed,
+  config: reindexNamed,
+  network: reindexNamed,
   node: () => {},
-  secret: refileNamed,
-  service: refileNamed,
-  task: ({ byService, byNode, bySlot }, binder, id, before, after) => {
-    move(byService, binder, id, before?.serviceId, after?.serviceId, after);
-    // Tasks without a node have no bucket: there can be very many, and each will leave.
-    move(byNode, binder, id, before?.nodeId || undefined, after?.nodeId || undefined, after);
-    const stays = before?.serviceId === after?.serviceId;
-    if (before !== undefined && !stays) {
+  secret: reindexNamed,
+  service: reindexNamed,
+  task: ({ byService, byNode, bySlot }, ops, id, before, after) => {
+    move(byService, ops, id, before?.serviceId, after?.serviceId, after);
+    // Tasks without a node are not indexed by node: there can be very many, and each would soon be moved.
+    move(byNode, ops, id, before?.nodeId || undefined, after?.nodeId || undefined, after);
+    const sameService = before?.serviceId === after?.serviceId;
+    if (before !== undefined && !sameService) {
       const slots = slotsAt(bySlot, before.serviceId);
-      move(slots, binder, id, before.slot, undefined, undefined);
+      move(slots, ops, id, before.slot, undefined, undefined);
       if (slots.size === 0) bySlot.delete(before.serviceId);
     }
     if (after === undefined) return;
-    move(slotsAt(bySlot, after.serviceId), binder, id, stays ? before?.slot : undefined, after.slot, after);
+    move(
+      slotsAt(bySlot, after.serviceId),
+      ops,
+      id,
+      sameService ? before?.slot : undefined,
+      after.slot,
+      after,
+    );
   },
-  volume: refileNamed,
+  volume: reindexNamed,
 };
 
-/** Moves a record from one bucket to another, or changes it in its bucket. An undefined key means no bucket. */
+/**
+ * Moves a record from one bucket to another, or changes it in its bucket. An undefined key means no bucket.
+ */
 function move<Key, R, B>(
   buckets: Map<Key, B>,
-  binder: Binder<R, B>,
+  ops: Binder<R, B>,
   id: string,
   from: Key | undefined,
   to: Key | undefined,
   record: R | undefined,
 ): void {
   if (from !== undefined && from !== to) {
-    const left = bucketAt(buckets, binder, from);
-    binder.put(left, id, undefined);
-    if (binder.isEmpty(left)) buckets.delete(from);
+    const source = bucketAt(buckets, ops, from);
+    ops.put(source, id, undefined);
+    if (ops.isEmpty(source)) buckets.delete(from);
   }
-  if (to !== undefined) binder.put(bucketAt(buckets, binder, to), id, record);
+  if (to !== undefined) ops.put(bucketAt(buckets, ops, to), id, record);
 }
 
-function bucketAt<Key, R, B>(buckets: Map<Key, B>, binder: Binder<R, B>, key: Key): B {
-  const known = buckets.get(key);
-  if (known !== undefined) return known;
-  const made = binder.make();
-  buckets.set(key, made);
-  return made;
+function bucketAt<Key, R, B>(buckets: Map<Key, B>, ops: Binder<R, B>, key: Key): B {
+  const existing = buckets.get(key);
+  if (existing !== undefined) return existing;
+  const created = ops.make();
+  buckets.set(key, created);
+  return created;
 }
 
 function slotsAt<B>(bySlot: Map<string, Map<number, B>>, serviceId: string): Map<number, B> {
-  const known = bySlot.get(serviceId);
-  if (known !== undefined) return known;
-  const made = new Map<number, B>();
-  bySlot.set(serviceId, made);
-  return made;
+  const existing = bySlot.get(serviceId);
+  if (existing !== undefined) return existing;
+  const created = new Map<number, B>();
+  bySlot.set(serviceId, created);
+  return created;
 }

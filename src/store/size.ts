@@ -1,5 +1,6 @@
-// Estimates how many bytes a record takes in SwarmKit's encoding (protobuf), which its batches and its limit count (R-R8, R-R202). Every
-// field has a one-byte tag, numbers are varints, and zero values, empty texts and empty lists take no space.
+// Estimates the size of a record in SwarmKit's protobuf encoding, which its batch and proposal limits count
+// (R-R8, R-R202). Every field has a one-byte tag, numbers are varints, and zero values, empty strings and
+// empty lists take no space.
 
 import type { Endpoint, Kind, Records, Task } from '../model/objects.ts';
 import { assert } from '../sim/assert.ts';
@@ -16,7 +17,10 @@ export const estimateSize: { readonly [K in Kind]: (record: Records[K]) => numbe
   volume: sizeOfRecord,
 };
 
-/** Specs, and the descriptions of nodes, are the largest part of a record. They stay the same frozen objects while the rest changes. */
+/**
+ * Cached sizes of specs and node descriptions, the largest parts of a record. They stay the same frozen
+ * objects while the rest changes.
+ */
 const specSizes = new WeakMap<object, number>();
 
 function sizeOfRecord<R extends object>(record: R): number {
@@ -31,8 +35,8 @@ function sizeOfRecord<R extends object>(record: R): number {
 }
 
 function sizeOfSpec(spec: object): number {
-  const known = specSizes.get(spec);
-  if (known !== undefined) return known;
+  const cached = specSizes.get(spec);
+  if (cached !== undefined) return cached;
   const size = sizeOfField(spec);
   specSizes.set(spec, size);
   return size;
@@ -48,7 +52,7 @@ function noPart(): Part {
   return { content: undefined, size: 0 };
 }
 
-/** Tasks that are written together share many parts. Remembering their sizes only saves time. */
+/** Tasks that are written together share many parts. Caching their sizes is only an optimization. */
 const shared = {
   meta: noPart(),
   name: noPart(),
@@ -119,7 +123,7 @@ function sizeOfFields<Data extends object>(value: Data): number {
 function sizeOfField(value: unknown): number {
   switch (typeof value) {
     case 'string':
-      return sizeOfText(value);
+      return sizeOfString(value);
     case 'number':
       return sizeOfNumber(value);
     case 'boolean':
@@ -152,7 +156,7 @@ function sizeOfNumber(value: number): number {
   return 1 + (Number.isSafeInteger(value) && value > 0 ? sizeOfVarint(value) : 10);
 }
 
-/** Seven bits to a byte. */
+/** Seven bits per byte. */
 function sizeOfVarint(value: number): number {
   if (value < 128) return 1;
   let size = 1;
@@ -160,11 +164,11 @@ function sizeOfVarint(value: number): number {
   return size;
 }
 
-function sizeOfText(text: string): number {
+function sizeOfString(text: string): number {
   return text === '' ? 0 : sizeOfBlock(bytesOf(text));
 }
 
-/** Bytes of UTF-8. */
+/** The length in UTF-8 bytes. */
 function bytesOf(text: string): number {
   let size = text.length;
   for (let i = 0; i < text.length; i++) {

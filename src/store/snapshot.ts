@@ -1,19 +1,22 @@
-// The whole state at once: it is taken for a Raft snapshot, and replaces a manager's store when the manager receives one.
+// Store snapshots: the whole state, taken for a Raft snapshot, and restored on a manager that receives one.
 
 import { type Kind, kinds, type Records } from '../model/objects.ts';
 import { lend } from './buckets.ts';
 import type { StoreEvent } from './event.ts';
 import { conclude, reader, replace, type Store, shelf } from './tables.ts';
 
-/** The whole state at one applied index, with records in ascending ID order. Plain data; the store shares the records. */
+/**
+ * The whole state at one applied index, with records in ascending ID order. Plain data; the store shares the
+ * records.
+ */
 export interface StoreSnapshot {
   readonly version: number;
   readonly tables: { readonly [K in Kind]: readonly Records[K][] };
 }
 
 /**
- * Copies the list of each table. The store's own lists are derived data and must not be saved: two snapshots would share one list here, but
- * not in a world that was loaded in between.
+ * Copies the list of each table. The store's own lists are derived data and must not be saved: two snapshots
+ * would share one list here, but not in a world that was loaded in between.
  */
 export function snapshot(store: Store): StoreSnapshot {
   const { list } = reader(store);
@@ -33,8 +36,9 @@ export function snapshot(store: Store): StoreSnapshot {
 }
 
 /**
- * Replaces the content of the store by the snapshot, as one transaction: kind by kind in alphabetical order, and in each kind first
- * updates, then creations, then removals (R-R205). A record that is equal in both counts as updated.
+ * Replaces the content of the store by the snapshot, as one transaction: kind by kind in alphabetical order,
+ * and in each kind first updates, then creations, then removals (R-R205). A record that is equal in both
+ * counts as updated.
  */
 export function restore(store: Store, saved: StoreSnapshot): StoreEvent[] {
   const events = kinds.flatMap((kind) => restoreTable(store, kind, saved));

@@ -1,5 +1,5 @@
-// The part of the replicated store that the folders above may use. Records are read through a Reader and written through a Transaction, and
-// change only when committed actions are applied.
+// The interface of the replicated store for higher layers. Records are read through a Reader and written
+// through a Transaction, and change only when committed actions are applied.
 
 export { apply } from './apply.ts';
 export { StoreError } from './errors.ts';

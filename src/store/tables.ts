@@ -1,5 +1,6 @@
-// The committed cluster state of one manager: tables of records and the index of the last applied entry. Plain data that can be saved at
-// any moment. Everything else is derived (derived.ts, hashes.ts) and recomputed when it is missing.
+// The committed cluster state of one manager: tables of records and the index of the last applied entry.
+// Plain data that can be saved at any moment. Everything else is derived (derived.ts, hashes.ts) and
+// recomputed when it is missing.
 
 import type { Kind, Records } from '../model/objects.ts';
 import { type Bucket, lend } from './buckets.ts';
@@ -19,14 +20,14 @@ export interface Store {
 type DerivedTables = { readonly [K in Kind]: Derived<Records[K]> };
 
 /** The derived data of a store. */
-interface Ledger {
+interface DerivedState {
   readonly tables: DerivedTables;
   /** Undefined until they are first read. */
   hashes: Hashes | undefined;
 }
 
 /** Only for stores that have been read; new and loaded ones have no entry. */
-const ledgers = new WeakMap<Store, Ledger>();
+const derivedStates = new WeakMap<Store, DerivedState>();
 
 export function createStore(): Store {
   return {
@@ -44,17 +45,17 @@ export function createStore(): Store {
   };
 }
 
-/** A reader only refers to its store, so each store needs one. */
+/** One cached reader per store: a reader has no state of its own. */
 const readers = new WeakMap<Store, Reader>();
 
-/** Reads the committed state. The reader follows the store; lists that it has returned do not change. */
+/** Reads the committed state. The reader is a live view; lists that it has returned do not change. */
 export function reader(store: Store): Reader {
-  let known = readers.get(store);
-  if (known === undefined) {
-    known = makeReader(store);
-    readers.set(store, known);
+  let cached = readers.get(store);
+  if (cached === undefined) {
+    cached = makeReader(store);
+    readers.set(store, cached);
   }
-  return known;
+  return cached;
 }
 
 function makeReader(store: Store): Reader {
@@ -70,19 +71,19 @@ function makeReader(store: Store): Reader {
 
 /** One hash of the whole content: equal applied indexes must have equal hashes. */
 export function hashStore(store: Store): number {
-  const ledger = ledgerOf(store);
-  ledger.hashes ??= hashesOf(store.tables);
-  return ledger.hashes.whole;
+  const derived = derivedStateOf(store);
+  derived.hashes ??= hashesOf(store.tables);
+  return derived.hashes.whole;
 }
 
-/** The current buckets of a kind. */
+/** The up-to-date index of a kind. */
 export function shelf<K extends Kind>(store: Store, kind: K): Shelf<Bucket<Records[K]>> {
-  return shelfOf<K>(kind, store.tables[kind], ledgerOf(store).tables[kind]);
+  return shelfOf<K>(kind, store.tables[kind], derivedStateOf(store).tables[kind]);
 }
 
-function ledgerOf(store: Store): Ledger {
-  let known = ledgers.get(store);
-  if (known === undefined) {
+function derivedStateOf(store: Store): DerivedState {
+  let cached = derivedStates.get(store);
+  if (cached === undefined) {
     const tables = {
       cluster: nothingDerived<Records['cluster']>(),
       config: nothingDerived<Records['config']>(),
@@ -93,10 +94,10 @@ function ledgerOf(store: Store): Ledger {
       task: nothingDerived<Records['task']>(),
       volume: nothingDerived<Records['volume']>(),
     };
-    known = { tables, hashes: undefined };
-    ledgers.set(store, known);
+    cached = { tables, hashes: undefined };
+    derivedStates.set(store, cached);
   }
-  return known;
+  return cached;
 }
 
 /** Applies an event to its table. No other function changes a table. */
@@ -105,12 +106,12 @@ export function replace<K extends Kind>(store: Store, event: StoreEvent<K>): voi
   const table = store.tables[kind];
   if (event.action === 'remove') table.delete(id);
   else table.set(id, event.after);
-  const known = ledgers.get(store);
-  if (known !== undefined) noteChange<Records[K]>(table, known.tables[kind], event);
+  const cached = derivedStates.get(store);
+  if (cached !== undefined) noteChange<Records[K]>(table, cached.tables[kind], event);
 }
 
-/** Ends a transaction, whose events have all been applied by `replace`. */
+/** Updates the hashes at the end of a transaction, after `applyEvent` has applied all its events. */
 export function conclude(store: Store, events: readonly StoreEvent[]): void {
-  const known = ledgers.get(store);
-  if (known?.hashes !== undefined) known.hashes = hashesAfter(known.hashes, events);
+  const cached = derivedStates.get(store);
+  if (cached?.hashes !== undefined) cached.hashes = hashesAfter(cached.hashes, events);
 }

@@ -1,4 +1,5 @@
-// A transaction: while it runs, it has an isolated view of the state; when it ends, it is a list of store actions.
+// The transaction interface. A transaction has an isolated view of the state while it runs, and results in a
+// list of store actions.
 
 import type { Draft } from 'immer';
 import type { Kind, Records } from '../model/objects.ts';
@@ -8,8 +9,8 @@ export interface Transaction extends Reader {
   /** The writing manager's clock; the created and updated times of everything written. */
   readonly now: number;
   /**
-   * True once the transaction has 200 changes or 1 179 648 estimated bytes: the writer should stop and write the rest in the next one
-   * (R-R202).
+   * True once the transaction has 200 changes or 1 179 648 estimated bytes: the writer should stop and write
+   * the rest in the next one (R-R202).
    */
   readonly full: boolean;
   /**
@@ -18,15 +19,15 @@ export interface Transaction extends Reader {
    */
   create<K extends Kind>(kind: K, record: Omit<Records[K], 'meta'>): Records[K];
   /**
-   * Edits a record through an Immer draft. Do not keep anything from the draft outside the recipe. A recipe that changes nothing writes
-   * nothing.
+   * Edits a record through an Immer draft. Do not keep anything from the draft outside the recipe. A recipe
+   * that changes nothing writes nothing.
    * @throws StoreError `object does not exist`, `name conflicts with an existing object`
    */
   update<K extends Kind>(kind: K, id: string, recipe: (draft: Draft<Records[K]>) => void): Records[K];
   /**
-   * Replaces whole fields of a record: an alternative to `update` for code that writes many records. A draft makes a write take more than
-   * three times as long and has no advantage when the new values are at hand. Fields that equal the old value change nothing; objects are
-   * equal only to themselves.
+   * Replaces whole fields of a record: an alternative to `update` for code that writes many records. A draft
+   * makes a write take more than three times as long and has no advantage when the new values are at hand.
+   * Fields that equal the old value change nothing; objects are equal only to themselves.
    * @throws StoreError `object does not exist`, `name conflicts with an existing object`
    */
   assign<K extends Kind>(kind: K, id: string, fields: Partial<Omit<Records[K], 'id' | 'meta'>>): Records[K];

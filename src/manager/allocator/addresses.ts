@@ -1,4 +1,5 @@
-// The addresses of a subnet, and the subnets of the default address pools (R-A11 to R-A17). Addresses are unsigned 32-bit integers.
+// IP address management: the addresses of a subnet, and the subnets of the default address pools (R-A11 to
+// R-A17). Addresses are unsigned 32-bit integers.
 
 import { formatIpv4, parseIpv4, parseSubnet, type Subnet } from '../../model/ip.ts';
 
@@ -8,7 +9,9 @@ export interface AddressSpace {
   /** The part of it from which addresses are chosen (`--ip-range`). Absent: all of it. */
   readonly range?: Subnet;
   readonly taken: Set<number>;
-  /** The last address that was chosen automatically; the next search starts after it (R-A15). Not persisted. */
+  /**
+   * The last address that was chosen automatically; the next search starts after it (R-A15). Not persisted.
+   */
   cursor: number;
 }
 
@@ -17,7 +20,10 @@ export function createAddressSpace(subnet: Subnet, range?: Subnet): AddressSpace
   return { ...parts, taken: new Set(), cursor: firstUsable(parts) - 1 };
 }
 
-/** Gives the next free address, in the notation of attachments and virtual IPs (R-A16); undefined when all are taken. */
+/**
+ * Allocates the next free address, as `ip/prefix` like attachments and virtual IPs (R-A16); undefined when
+ * all are taken.
+ */
 export function takeAddress(space: AddressSpace): string | undefined {
   const first = firstUsable(space);
   const last = lastUsable(space);
@@ -26,7 +32,7 @@ export function takeAddress(space: AddressSpace): string | undefined {
   if (found === undefined) return undefined;
   space.taken.add(found);
   space.cursor = found;
-  return notation(space, found);
+  return formatWithPrefix(space, found);
 }
 
 /** Whether all addresses are taken. */
@@ -35,15 +41,16 @@ export function isFull(space: AddressSpace): boolean {
 }
 
 /**
- * Takes a specific address, with or without a prefix length; the cursor stays. @returns undefined when it is taken or outside the subnet
+ * Reserves a specific address, given with or without a prefix length. The cursor does not move.
+ * @returns undefined when the address is taken or outside the subnet
  */
 export function claimAddress(space: AddressSpace, text: string): string | undefined {
   const address = addressOf(text);
-  if (address === undefined || address < space.subnet.base || address > lastOf(space.subnet))
+  if (address === undefined || address < space.subnet.base || address > lastAddress(space.subnet))
     return undefined;
   if (space.taken.has(address)) return undefined;
   space.taken.add(address);
-  return notation(space, address);
+  return formatWithPrefix(space, address);
 }
 
 export function freeAddress(space: AddressSpace, text: string): void {
@@ -52,7 +59,8 @@ export function freeAddress(space: AddressSpace, text: string): void {
 }
 
 /**
- * The lowest free block of `prefix` bits in the pools that overlaps none of the taken ones; undefined when the pools are used up (R-A12).
+ * The lowest free block of `prefix` bits in the pools that overlaps none of the taken ones; undefined when
+ * the pools are used up (R-A12).
  */
 export function findSubnet(
   pools: readonly string[],
@@ -64,15 +72,15 @@ export function findSubnet(
   for (const pool of disjointPools(pools)) {
     let base = pool.base;
     for (const other of inOrder) {
-      if (overlap({ base, prefix }, other)) base = Math.ceil((lastOf(other) + 1) / size) * size;
+      if (overlap({ base, prefix }, other)) base = Math.ceil((lastAddress(other) + 1) / size) * size;
     }
-    if (base + size - 1 <= lastOf(pool)) return { base, prefix };
+    if (base + size - 1 <= lastAddress(pool)) return { base, prefix };
   }
   return undefined;
 }
 
 export function overlap(a: Subnet, b: Subnet): boolean {
-  return a.base <= lastOf(b) && b.base <= lastOf(a);
+  return a.base <= lastAddress(b) && b.base <= lastAddress(a);
 }
 
 /** The pools sorted by address, without those that overlap an earlier one. */
@@ -90,7 +98,7 @@ function firstFree(space: AddressSpace, from: number, to: number): number | unde
   return undefined;
 }
 
-function notation({ subnet }: AddressSpace, address: number): string {
+function formatWithPrefix({ subnet }: AddressSpace, address: number): string {
   return `${formatIpv4(address)}/${subnet.prefix}`;
 }
 
@@ -98,15 +106,18 @@ function addressOf(text: string): number | undefined {
   return parseIpv4(text.split('/')[0] ?? '');
 }
 
-/** The first and the last address of a subnet are reserved, except in the two smallest sizes (R-A14); those of a range are not. */
+/**
+ * The first and the last address of a subnet are reserved, except in the two smallest sizes (R-A14); those of
+ * a range are not.
+ */
 export function firstUsable({ subnet, range = subnet }: Pick<AddressSpace, 'subnet' | 'range'>): number {
   return Math.max(subnet.prefix > 30 ? subnet.base : subnet.base + 1, range.base);
 }
 
 function lastUsable({ subnet, range = subnet }: AddressSpace): number {
-  return Math.min(subnet.prefix > 30 ? lastOf(subnet) : lastOf(subnet) - 1, lastOf(range));
+  return Math.min(subnet.prefix > 30 ? lastAddress(subnet) : lastAddress(subnet) - 1, lastAddress(range));
 }
 
-function lastOf({ base, prefix }: Subnet): number {
+function lastAddress({ base, prefix }: Subnet): number {
   return base + 2 ** (32 - prefix) - 1;
 }

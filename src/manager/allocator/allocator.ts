@@ -1,5 +1,6 @@
-// The allocator: subnets for networks, ports and virtual IPs for services, addresses for tasks and nodes; and with them the step of a task
-// from new to pending (R-A1 to R-A52). This file decides the order of work; the others do it.
+// The allocator assigns subnets to networks, ports and virtual IPs to services, and addresses to tasks and
+// nodes, and moves tasks from new to pending (R-A1 to R-A52). This file orders the work; the other files of
+// the folder do the allocations. An object whose allocation failed is "parked" until the next retry.
 
 import { minute } from '../../model/duration.ts';
 import type { Service, Task } from '../../model/objects.ts';
@@ -30,13 +31,15 @@ import { allocateTask, freeTask, restoreTask } from './tasks.ts';
 
 export type { AllocatorState } from './state.ts';
 
-/** Works through the list in the allocator's state. */
+/** Processes the work queue in the allocator's state. */
 type AllocatorJob = { readonly kind: 'allocate' };
 
-/** The allocator waits for commits, never for time (R-A3). */
+/** The allocator has no timers: it reacts to commits only (R-A3). */
 type AllocatorContext = ReactorContext<never, AllocatorJob>;
 
-/** Parked objects are tried again on the first commit after this time, even if nothing has been freed (R-A3). */
+/**
+ * Parked objects are tried again on the first commit after this time, even if nothing has been freed (R-A3).
+ */
 export const retryInterval = 5 * minute;
 
 export const allocatorReactor: Reactor<AllocatorState, never, AllocatorJob> = {
@@ -48,7 +51,7 @@ export const allocatorReactor: Reactor<AllocatorState, never, AllocatorJob> = {
   },
 
   change(context, state, event) {
-    takeEvent(state, event, context.store);
+    handleEvent(state, event, context.store);
   },
 
   /** Queues the tasks of this commit, and parked objects if they may succeed now (R-A2, R-A3). */
@@ -112,7 +115,7 @@ function restore(state: AllocatorState, store: Reader): Work[] {
   return work;
 }
 
-function takeEvent(state: AllocatorState, event: StoreEvent, store: Reader): void {
+function handleEvent(state: AllocatorState, event: StoreEvent, store: Reader): void {
   switch (event.kind) {
     case 'network':
       if (event.action === 'create') state.work.push({ kind: 'network', id: event.id });
@@ -123,7 +126,7 @@ function takeEvent(state: AllocatorState, event: StoreEvent, store: Reader): voi
         freeNode(state, event.id);
         state.deallocated = true;
       } else {
-        lookAtNode(state, event.id);
+        queueNodeIfNeeded(state, event.id);
       }
       return;
     case 'service':
@@ -132,11 +135,11 @@ function takeEvent(state: AllocatorState, event: StoreEvent, store: Reader): voi
         state.parkedServices.delete(event.id);
         state.deallocated = true;
       } else {
-        lookAtService(state, event.after);
+        queueServiceIfNeeded(state, event.after);
       }
       return;
     case 'task':
-      takeTaskEvent(state, event, store);
+      handleTaskEvent(state, event, store);
       return;
     default:
       return;
@@ -152,17 +155,17 @@ function removeNetwork(state: AllocatorState, id: string): void {
   }
 }
 
-function lookAtNode(state: AllocatorState, id: string): void {
+function queueNodeIfNeeded(state: AllocatorState, id: string): void {
   if (needsAllocation(state, id)) state.work.push({ kind: 'node', id });
 }
 
-function lookAtService(state: AllocatorState, service: Service): void {
+function queueServiceIfNeeded(state: AllocatorState, service: Service): void {
   if (isServiceAllocated(state, service) && !hostPortsChanged(service))
     state.parkedServices.delete(service.id);
   else state.work.push({ kind: 'service', id: service.id });
 }
 
-function takeTaskEvent(state: AllocatorState, event: StoreEvent<'task'>, store: Reader): void {
+function handleTaskEvent(state: AllocatorState, event: StoreEvent<'task'>, store: Reader): void {
   const before = event.action === 'create' ? undefined : event.before;
   const after = event.action === 'remove' ? undefined : event.after;
   if (after === undefined || isTerminal(after.status.state)) {
@@ -175,13 +178,13 @@ function takeTaskEvent(state: AllocatorState, event: StoreEvent<'task'>, store: 
   } else if (after.serviceId === '' || store.get('service', after.serviceId) !== undefined) {
     state.pendingTasks.add(event.id);
   }
-  followNetworks(state, before, after);
+  updateNetworkUsage(state, before, after);
 }
 
 /** Updates the count of networks in use on nodes, and queues a node when its networks change. */
-function followNetworks(state: AllocatorState, before: Task | undefined, after: Task | undefined): void {
+function updateNetworkUsage(state: AllocatorState, before: Task | undefined, after: Task | undefined): void {
   for (const task of [before, after]) {
-    if (task !== undefined && state.failedNodes.has(task.nodeId)) lookAtNode(state, task.nodeId);
+    if (task !== undefined && state.failedNodes.has(task.nodeId)) queueNodeIfNeeded(state, task.nodeId);
   }
   const same =
     before !== undefined &&
@@ -193,8 +196,8 @@ function followNetworks(state: AllocatorState, before: Task | undefined, after: 
   // Count up before down, so that a network that stays in use is not released in between.
   const gained = after !== undefined && countNetworks(state, after, 1);
   const lost = before !== undefined && countNetworks(state, before, -1);
-  if (gained && after !== undefined) lookAtNode(state, after.nodeId);
-  if (lost && before !== undefined) lookAtNode(state, before.nodeId);
+  if (gained && after !== undefined) queueNodeIfNeeded(state, after.nodeId);
+  if (lost && before !== undefined) queueNodeIfNeeded(state, before.nodeId);
 }
 
 /** Adds work in ascending ID order, as a scan of the store would find it. */
@@ -212,7 +215,7 @@ function doWork(state: AllocatorState, { kind, id }: Work, tx: Transaction): voi
   switch (kind) {
     case 'network': {
       const network = tx.get('network', id);
-      note(state.parkedNetworks, id, network && allocateNetwork(state, network, tx));
+      updateParked(state.parkedNetworks, id, network && allocateNetwork(state, network, tx));
       return;
     }
     case 'node': {
@@ -223,19 +226,19 @@ function doWork(state: AllocatorState, { kind, id }: Work, tx: Transaction): voi
     case 'service': {
       const service = tx.get('service', id);
       const problem = service && allocateService(state, service, tx);
-      note(state.parkedServices, id, problem === ingressMissing ? undefined : problem);
+      updateParked(state.parkedServices, id, problem === ingressMissing ? undefined : problem);
       return;
     }
     case 'task': {
       const task = tx.get('task', id);
-      note(state.parkedTasks, id, task && allocateTask(state, task, tx));
+      updateParked(state.parkedTasks, id, task && allocateTask(state, task, tx));
       return;
     }
   }
 }
 
-/** Parks an object with the reason why it could not be allocated, or removes it from the parked ones. */
-function note(parked: Map<string, string>, id: string, problem: string | undefined): void {
+/** Parks an object with the reason why its allocation failed, or unparks it if there is no problem. */
+function updateParked(parked: Map<string, string>, id: string, problem: string | undefined): void {
   if (problem === undefined) parked.delete(id);
   else parked.set(id, problem);
 }

@@ -1,5 +1,5 @@
-// The load-balancer addresses of nodes: one on the ingress network, and one on every overlay network that a running or waiting task of the
-// node uses (R-A50 to R-A52).
+// Network attachments of nodes, which hold their load-balancer addresses: one on the ingress network, and one
+// on every overlay network that a running or waiting task of the node uses (R-A50 to R-A52).
 
 import type { Node, Task } from '../../model/objects.ts';
 import { isTerminal } from '../../model/state.ts';
@@ -16,7 +16,8 @@ export function restoreNode(state: AllocatorState, node: Node): void {
 }
 
 /**
- * Adds a task's networks to those in use on its node (+1) or removes them (-1). @returns true when that changes which networks are in use
+ * Adds a task's networks to those in use on its node (+1) or removes them (-1).
+ * @returns true when that changes which networks are in use
  */
 export function countNetworks(state: AllocatorState, task: Task, change: 1 | -1): boolean {
   if (!usesNetworks(task)) return false;

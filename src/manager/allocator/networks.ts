@@ -1,4 +1,4 @@
-// Subnets, gateways and VXLAN IDs of networks, and addresses on them (R-A10 to R-A17).
+// Allocation of subnets, gateways and VXLAN IDs for networks, and of addresses on them (R-A10 to R-A17).
 
 import { defaultAddressPool, defaultSubnetSize } from '../../model/defaults.ts';
 import { formatSubnet, parseSubnet, type Subnet } from '../../model/ip.ts';
@@ -23,7 +23,10 @@ import {
 
 const nodeLocalDrivers: readonly string[] = ['bridge', 'host', 'ipvlan', 'macvlan'];
 
-/** Takes over a network that is allocated according to the store (R-A7). @returns false when it must still be allocated */
+/**
+ * Restores the allocation of a network from the store (R-A7).
+ * @returns false when it must still be allocated
+ */
 export function restoreNetwork(state: AllocatorState, network: Network): boolean {
   const driver = driverOf(network);
   if (nodeLocalDrivers.includes(driver)) {
@@ -38,7 +41,10 @@ export function restoreNetwork(state: AllocatorState, network: Network): boolean
   return true;
 }
 
-/** Allocates a network unless it is allocated. @returns why it failed, in the words of the manager's log; undefined on success */
+/**
+ * Allocates a network unless it is already allocated.
+ * @returns the error as SwarmKit logs it; undefined on success
+ */
 export function allocateNetwork(
   state: AllocatorState,
   network: Network,
@@ -71,7 +77,8 @@ export function freeNetwork(state: AllocatorState, networkId: string): void {
 
 /**
  * Takes an address on an allocated network: a free one, or the one in `wanted`.
- * @returns undefined when there is none or the network is not allocated; an empty address on a node-local network
+ * @returns undefined when there is none or the network is not allocated; an empty address on a node-local
+ * network
  */
 export function takeAddressOn(
   state: AllocatorState,
@@ -122,7 +129,7 @@ function chooseSubnet(state: AllocatorState, wanted: string, store: Reader): Sub
   return findSubnet(pools, prefix, taken) ?? 'all predefined address pools have been fully subnetted';
 }
 
-/** IDs go up; they are reused only after the whole range has been given out. */
+/** IDs increase; they are reused only after the whole range has been used. */
 function nextVxlanId(state: AllocatorState): number | undefined {
   for (let id = state.vxlanCursor + 1; id <= lastVxlanId; id++) if (!state.vxlanIds.has(id)) return id;
   for (let id = firstVxlanId; id <= state.vxlanCursor; id++) if (!state.vxlanIds.has(id)) return id;

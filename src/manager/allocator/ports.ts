@@ -1,5 +1,5 @@
-// Published ports in ingress mode: which are taken, the dynamic range, and how a changed service keeps its automatic ports (R-A30 to
-// R-A41).
+// Allocation of published ports in ingress mode: which are taken, the dynamic range, and how an updated
+// service keeps its automatic ports (R-A30 to R-A41).
 
 import type { Service } from '../../model/objects.ts';
 import type { PortConfig } from '../../model/spec.ts';
@@ -31,7 +31,8 @@ export function createPortSpaces(): PortSpaces {
 }
 
 /**
- * Takes a port; 0 means any port of the dynamic range. @returns the port, or why it could not be taken, in the words of the manager's log
+ * Allocates a port; 0 means any port of the dynamic range.
+ * @returns the port, or the error as SwarmKit logs it
  */
 export function takePort(spaces: PortSpaces, protocol: Protocol, port: number): number | string {
   const space = spaces[protocol];
@@ -46,20 +47,26 @@ export function freePorts(spaces: PortSpaces, held: readonly HeldPort[]): void {
   for (const { protocol, port } of held) spaces[protocol].taken.delete(port);
 }
 
-/** The ports to allocate: those of the spec. Automatic ports keep their numbers if the number of ports has not changed (R-A32). */
+/**
+ * The ports to allocate: those of the spec. Automatic ports keep their numbers if the number of ports has not
+ * changed (R-A32).
+ */
 export function reconcilePorts(
   wanted: readonly PortConfig[],
   previous: readonly PortConfig[],
 ): readonly PortConfig[] {
   if (wanted.length !== previous.length) return wanted;
   const remembered = previous.filter(isIngress);
-  const settled = wanted.filter((port) => !isAutomatic(port));
-  for (const port of settled) if (isIngress(port)) takeMatching(remembered, port);
+  const fixed = wanted.filter((port) => !isAutomatic(port));
+  for (const port of fixed) if (isIngress(port)) takeMatching(remembered, port);
   const automatic = wanted.filter(isAutomatic).map((port) => takeMatching(remembered, port) ?? port);
-  return [...settled, ...automatic];
+  return [...fixed, ...automatic];
 }
 
-/** Whether the allocated ports are those that the spec asks for. Of host-mode ports only the number is compared (R-A34). */
+/**
+ * Whether the allocated ports are those that the spec asks for. Of host-mode ports only the number is
+ * compared (R-A34).
+ */
 export function portsMatch(service: Service): boolean {
   const wanted = service.spec.endpoint;
   const { endpoint } = service;
@@ -106,8 +113,8 @@ function takeDynamic(space: PortSpace): number | string {
 }
 
 /**
- * Takes from `remembered` the port with the name, protocol and target of `port`, and its number if it has one. Of several the one with the
- * lowest number (R-S45).
+ * Removes from `remembered` and returns the port with the name, protocol and target of `port`, and with its
+ * published port if it has one. If several match, the lowest published port is chosen (R-S45).
  */
 function takeMatching(remembered: PortConfig[], port: PortConfig): PortConfig | undefined {
   let best = -1;

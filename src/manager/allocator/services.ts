@@ -1,4 +1,4 @@
-// The endpoint of a service: published ports and virtual IPs (R-A20 to R-A25, R-A31 to R-A41).
+// Allocation of a service's endpoint: published ports and virtual IPs (R-A20 to R-A25, R-A31 to R-A41).
 
 import { castDraft } from 'immer';
 import { defaultEndpointSpec } from '../../model/defaults.ts';
@@ -18,10 +18,10 @@ import {
 } from './ports.ts';
 import type { AllocatorState, HeldAddress, HeldByService } from './state.ts';
 
-/** The only reason for which a service is not parked (R-A24). */
+/** The only allocation error that does not park the service (R-A24). */
 export const ingressMissing = 'ingress network is missing';
 
-const holdsNothing: HeldByService = { ports: [], virtualIps: [] };
+const noAllocations: HeldByService = { ports: [], virtualIps: [] };
 
 /** Whether a service publishes a port in ingress mode. */
 export function needsIngress({ spec }: Service): boolean {
@@ -67,8 +67,8 @@ export function restoreService(state: AllocatorState, { id, endpoint }: Service)
 }
 
 /**
- * Gives a service what it lacks, or updates its host-mode ports.
- * @returns why it failed, in the words of the manager's log; undefined on success
+ * Allocates a service's missing ports and virtual IPs, or updates its host-mode ports.
+ * @returns the error as SwarmKit logs it; undefined on success
  */
 export function allocateService(
   state: AllocatorState,
@@ -88,7 +88,7 @@ export function allocateService(
 
 /** Frees all ports and addresses of a service. */
 export function freeService(state: AllocatorState, serviceId: string): void {
-  const { ports, virtualIps } = state.services.get(serviceId) ?? holdsNothing;
+  const { ports, virtualIps } = state.services.get(serviceId) ?? noAllocations;
   freePorts(state.ports, ports);
   freeAddresses(state, virtualIps);
   state.services.delete(serviceId);
@@ -113,13 +113,16 @@ function allocateEndpoint(state: AllocatorState, service: Service): Endpoint | s
   return { spec: wanted ?? defaultEndpointSpec, ports, virtualIps };
 }
 
-/** Frees all old ports before it takes the first new one. If one port cannot be taken, the service keeps none (R-A31). */
+/**
+ * Frees all old ports before it takes the first new one. If one port cannot be taken, the service keeps none
+ * (R-A31).
+ */
 function allocatePorts(
   state: AllocatorState,
   { id, spec }: Service,
   previous: readonly PortConfig[],
 ): readonly PortConfig[] | string {
-  const { ports: old, virtualIps } = state.services.get(id) ?? holdsNothing;
+  const { ports: old, virtualIps } = state.services.get(id) ?? noAllocations;
   freePorts(state.ports, old);
   const ports: PortConfig[] = [];
   for (const port of reconcilePorts(spec.endpoint?.ports ?? [], previous)) {
@@ -139,13 +142,16 @@ function allocatePorts(
   return ports;
 }
 
-/** Keeps the virtual IPs that are still wanted, in their order, and appends new ones, ingress first (R-A20, R-A23). */
+/**
+ * Keeps the virtual IPs that are still wanted, in their order, and appends new ones, ingress first (R-A20,
+ * R-A23).
+ */
 function allocateVirtualIps(
   state: AllocatorState,
   service: Service,
   previous: Endpoint['virtualIps'],
 ): readonly HeldAddress[] | undefined {
-  const { ports, virtualIps: old } = state.services.get(service.id) ?? holdsNothing;
+  const { ports, virtualIps: old } = state.services.get(service.id) ?? noAllocations;
   const wanted = networksWithVirtualIp(state, service);
   freeAddresses(
     state,

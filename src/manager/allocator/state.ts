@@ -1,5 +1,5 @@
-// What the allocator remembers while its manager leads: who holds which address and port, and the list of work. Plain data, rebuilt from
-// the store by each new leader (R-A7); the search cursors are not in the store and start over.
+// The allocator's state: the owner of each address and port, and the work queue. Plain data, rebuilt from the
+// store by each new leader (R-A7); the search cursors are not in the store and are reset.
 
 import type { AddressSpace } from './addresses.ts';
 import { createPortSpaces, type HeldPort, type PortSpaces } from './ports.ts';
@@ -24,7 +24,7 @@ export interface HeldByService {
   readonly virtualIps: readonly HeldAddress[];
 }
 
-/** One object to work on. The store says what must be done when its turn comes. */
+/** A queued object. What to allocate is decided from the store when the item is processed. */
 export interface Work {
   readonly kind: 'network' | 'node' | 'service' | 'task';
   readonly id: string;
@@ -35,7 +35,7 @@ export interface AllocatorState {
   /** Empty while there is no allocated ingress network. */
   ingressId: string;
   readonly vxlanIds: Set<number>;
-  /** The last VXLAN ID given (R-A14). */
+  /** The last VXLAN ID allocated (R-A14). */
   vxlanCursor: number;
   readonly ports: PortSpaces;
   readonly services: Map<string, HeldByService>;
@@ -43,7 +43,10 @@ export interface AllocatorState {
   readonly nodes: Map<string, readonly HeldAddress[]>;
   /** Per node the networks of its tasks that have not ended, with the number of those tasks (R-A50). */
   readonly inUse: Map<string, Map<string, number>>;
-  /** Nodes that could not get an attachment. They are tried again when something happens to them or their tasks (R-A51). */
+  /**
+   * Nodes that could not get an attachment. They are retried at the next event of the node or its tasks
+   * (R-A51).
+   */
   readonly failedNodes: Set<string>;
   /** Tasks that wait for the end of the commit (R-A2). */
   readonly pendingTasks: Set<string>;
@@ -54,7 +57,7 @@ export interface AllocatorState {
   /** Whether something has been freed since the parked objects were last tried. */
   deallocated: boolean;
   lastRetry: number;
-  /** The list of work, in order; the first `done` items are finished. */
+  /** The work queue; the first `done` items are finished. */
   work: Work[];
   done: number;
   /** Whether a job is queued or running. */

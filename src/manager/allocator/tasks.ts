@@ -1,4 +1,5 @@
-// The step from new to pending: a task gets its networks, an address on each, and a copy of its service's endpoint (R-A1 to R-A8).
+// Allocation of tasks, from new to pending: a task gets its networks, an address on each, and a copy of its
+// service's endpoint (R-A1 to R-A8).
 
 import { lookupLabel } from '../../model/labels.ts';
 import type { NetworkAttachment, Service, Task } from '../../model/objects.ts';
@@ -8,7 +9,7 @@ import { freeAddresses, takeAddressOn } from './networks.ts';
 import { isServiceAllocated, needsIngress } from './services.ts';
 import type { AllocatorState, HeldAddress } from './state.ts';
 
-/** The driver's option for the largest packet. */
+/** The network driver option that sets the MTU. */
 const mtuOption = 'com.docker.network.driver.mtu';
 
 /** The message of a task that waits for the scheduler. */
@@ -23,7 +24,10 @@ export function restoreTask(state: AllocatorState, task: Task): void {
   if (held.length > 0) state.tasks.set(task.id, held);
 }
 
-/** Makes a new task pending. @returns why it failed, in the words of the manager's log; undefined when it is pending or gone */
+/**
+ * Allocates a new task and makes it pending.
+ * @returns the error as SwarmKit logs it; undefined when the task is pending or its service is gone
+ */
 export function allocateTask(state: AllocatorState, task: Task, tx: Transaction): string | undefined {
   if (task.status.state >= TaskState.Pending) return undefined;
   const service = task.serviceId === '' ? undefined : tx.get('service', task.serviceId);
@@ -42,7 +46,10 @@ export function allocateTask(state: AllocatorState, task: Task, tx: Transaction)
   return undefined;
 }
 
-/** Frees the addresses of a task that has ended or is gone (R-A6). @returns false when it had none */
+/**
+ * Frees the addresses of a task that has ended or is gone (R-A6).
+ * @returns false when it had none
+ */
 export function freeTask(state: AllocatorState, taskId: string): boolean {
   const held = state.tasks.get(taskId);
   if (held === undefined) return false;
@@ -95,7 +102,10 @@ function attach(
   return networks;
 }
 
-/** The networks of a task: ingress if its service publishes ports there, then those of the spec that exist in the store (R-A8). */
+/**
+ * The networks of a task: ingress if its service publishes ports there, then those of the spec that exist in
+ * the store (R-A8).
+ */
 function networksOf(
   state: AllocatorState,
   task: Task,

@@ -1,4 +1,5 @@
-// The first transaction of every new leader: it creates what a cluster must have and does not have yet (R-R24).
+// Cluster bootstrap, the first transaction of every new leader: it creates the mandatory records that are
+// still missing (R-R24).
 
 import {
   defaultAddressPool,
@@ -20,21 +21,24 @@ import { predefinedLabel } from '../../model/validate.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ControlContext } from './control.ts';
 
-/** Creates the cluster record, the leader's own node record with the ingress network, and the predefined networks. */
+/**
+ * Creates the cluster record, the leader's own node record with the ingress network, and the predefined
+ * networks.
+ */
 export function bootstrap(context: ControlContext, tx: Transaction): void {
   const { seed } = context;
   if (tx.findByName('cluster', defaultClusterSpec.name) === undefined) {
-    const draw = (bound: number) => context.random('ca', bound);
-    const rootCaDigest = formatCaDigest(draw);
+    const random = (bound: number) => context.random('ca', bound);
+    const rootCaDigest = formatCaDigest(random);
     tx.create('cluster', {
       id: context.newId(),
       spec: seed.autoLock ? { ...defaultClusterSpec, autoLock: true } : defaultClusterSpec,
       rootCaDigest,
       joinTokens: {
-        worker: formatJoinToken(rootCaDigest, formatTokenSecret(draw)),
-        manager: formatJoinToken(rootCaDigest, formatTokenSecret(draw)),
+        worker: formatJoinToken(rootCaDigest, formatTokenSecret(random)),
+        manager: formatJoinToken(rootCaDigest, formatTokenSecret(random)),
       },
-      unlockKey: seed.autoLock ? formatUnlockKey(draw) : '',
+      unlockKey: seed.autoLock ? formatUnlockKey(random) : '',
       blacklist: [],
       defaultAddressPool: seed.defaultAddressPool ?? defaultAddressPool,
       subnetSize: seed.subnetSize ?? defaultSubnetSize,

@@ -1,4 +1,4 @@
-// How a node gets its certificate: its token decides its role, and it gets a node ID (R-R116, R-R119).
+// Node certificates: the join token determines a node's role, and the node gets its ID (R-R116, R-R119).
 
 import type { ControlChange, ControlResult } from '../../model/calls.ts';
 import { defaultClusterSpec, nodeSpec } from '../../model/defaults.ts';
@@ -9,7 +9,7 @@ import type { ControlContext } from './control.ts';
 
 type JoinCall = Extract<ControlChange, { readonly method: 'swarm.join' }>;
 
-/** @throws CallFailure InvalidArgument when the token is neither the workers' nor the managers' */
+/** @throws CallFailure InvalidArgument when the token is neither the worker token nor the manager token */
 export function issueCertificate(context: ControlContext, tx: Transaction, call: JoinCall): ControlResult {
   const cluster = tx.findByName('cluster', defaultClusterSpec.name);
   const isManager = call.token === cluster?.joinTokens.manager;

@@ -13,9 +13,10 @@ import type { ControlContext } from './control.ts';
 import { expectVersion } from './version.ts';
 
 /**
- * Whether the update asks for another root certificate. Such a rotation ends at once here: every node counts as having a new certificate.
+ * Whether the update requests a root CA rotation. The simulated rotation completes at once: every node counts
+ * as having a new certificate.
  */
-function isOtherRoot(current: ClusterSpec, wanted: ClusterSpec): boolean {
+function requestsCaRotation(current: ClusterSpec, wanted: ClusterSpec): boolean {
   return (
     (wanted.forceRotate ?? 0) !== (current.forceRotate ?? 0) ||
     (wanted.signingCa !== undefined && !equalData(wanted.signingCa, current.signingCa))
@@ -24,7 +25,10 @@ function isOtherRoot(current: ClusterSpec, wanted: ClusterSpec): boolean {
 
 type UpdateCall = Extract<ControlChange, { readonly method: 'cluster.update' }>;
 
-/** Rotating a token replaces its secret, for one role only (R-R117). Turning autolock on creates a key (R-R153). */
+/**
+ * Rotating a token replaces its secret, for one role only (R-R117). Turning autolock on creates a key
+ * (R-R153).
+ */
 export function updateCluster(
   context: ControlContext,
   tx: Transaction,
@@ -34,20 +38,21 @@ export function updateCluster(
   if (cluster === undefined) throw new CallFailure('NotFound', 'cluster default not found');
   validateClusterSpec(spec);
   expectVersion(cluster, version);
-  const draw = (bound: number) => context.random('ca', bound);
-  const rootCaDigest = isOtherRoot(cluster.spec, spec) ? formatCaDigest(draw) : cluster.rootCaDigest;
-  const token = () => formatJoinToken(rootCaDigest, formatTokenSecret(draw));
+  const random = (bound: number) => context.random('ca', bound);
+  const rootCaDigest = requestsCaRotation(cluster.spec, spec) ? formatCaDigest(random) : cluster.rootCaDigest;
+  const token = () => formatJoinToken(rootCaDigest, formatTokenSecret(random));
   tx.update('cluster', cluster.id, (draft) => {
     draft.spec = castDraft(spec);
     if (rootCaDigest !== cluster.rootCaDigest) {
       draft.rootCaDigest = rootCaDigest;
-      // The tokens begin with the digest of the root, so both are new.
+      // Join tokens contain the digest of the root CA, so both change.
       draft.joinTokens = { worker: token(), manager: token() };
     }
     if (rotate.includes('worker-token')) draft.joinTokens.worker = token();
     if (rotate.includes('manager-token')) draft.joinTokens.manager = token();
     if (!spec.autoLock) draft.unlockKey = '';
-    else if (draft.unlockKey === '' || rotate.includes('unlock-key')) draft.unlockKey = formatUnlockKey(draw);
+    else if (draft.unlockKey === '' || rotate.includes('unlock-key'))
+      draft.unlockKey = formatUnlockKey(random);
   });
   return cluster.id;
 }

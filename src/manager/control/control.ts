@@ -1,5 +1,5 @@
-// The control API on the leader: changes that users and joining nodes ask for, each in one transaction. A refused change throws a
-// CallFailure with Docker's own text and changes nothing.
+// The control API on the leader: changes requested by users and joining nodes, each in one transaction. A
+// rejected change throws a CallFailure with Docker's error message and changes nothing.
 
 import type { ControlChange, ControlResult } from '../../model/calls.ts';
 import type { CallFailure } from '../../model/failure.ts';
@@ -35,7 +35,7 @@ export const controlReactor: Reactor<ControlState, never, ControlJob> = {
     return { result: undefined };
   },
 
-  // It only acts on calls.
+  // The control API reacts only to calls.
   change(_context: ControlContext, _state: ControlState, _event: StoreEvent): void {},
   commit(): void {},
   timer(): void {},

@@ -11,7 +11,10 @@ import { expectVersion } from './version.ts';
 
 type UpdateCall = Extract<ControlChange, { readonly method: 'node.update' }>;
 
-/** Changes the spec of a node: availability, labels, desired role. A demotion is checked before the version (R-R130, E-67). */
+/**
+ * Changes the spec of a node: availability, labels, desired role. A demotion is checked before the version
+ * (R-R130, E-67).
+ */
 export function updateNode(
   context: ControlContext,
   tx: Transaction,

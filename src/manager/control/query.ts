@@ -1,5 +1,5 @@
-// Control API: reads of the committed state. A manager that takes itself for the leader answers without asking a quorum, so a leader that
-// is cut off answers with old data (R-R27).
+// Control API: reads of the committed state. A manager that believes it is the leader responds without
+// checking its quorum, so a partitioned leader returns stale data (R-R27).
 
 import type { ControlQuery, ControlResult, ManagerView, RecordTables } from '../../model/calls.ts';
 import type { Kind, Records } from '../../model/objects.ts';
@@ -10,7 +10,7 @@ import { reaches } from '../peers.ts';
 import { sendReply } from '../reply.ts';
 import type { ManagerState } from '../state.ts';
 
-/** Answers a request for one record, for whole tables, or for the root certificate. */
+/** Responds to a request for one record, for whole tables, or for the root certificate. */
 export function answerQuery(
   context: ManagerContext,
   manager: ManagerState,
@@ -35,7 +35,7 @@ export function answerQuery(
   sendReply(context, route, { method: 'control.done', id: call.id, result: records(manager, tables) });
 }
 
-/** Whole tables as the leader has them. */
+/** Reads whole tables from this manager's store. */
 export function lookAtTables(manager: ManagerState, kinds: readonly Kind[]): ControlResult {
   return records(manager, tablesOf(reader(manager.store), kinds));
 }
@@ -44,7 +44,7 @@ function records(manager: ManagerState, tables: RecordTables): ControlResult {
   return { kind: 'records', tables, managers: tables.node !== undefined ? managerViews(manager) : [] };
 }
 
-/** The managers as the answering one sees them; it always reaches itself (R-R40). */
+/** The status of all managers as this one sees them; it always counts itself as reachable (R-R40). */
 export function managerViews(manager: ManagerState): (readonly [nodeId: string, view: ManagerView])[] {
   const { raft } = manager;
   return [...manager.members.values()]

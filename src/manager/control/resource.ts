@@ -32,18 +32,18 @@ export function createNetwork(context: ControlContext, tx: Transaction, spec: Ne
 export function removeNetwork(tx: Transaction, networkId: string): string {
   const network = tx.get('network', networkId);
   if (network === undefined) throw new CallFailure('NotFound', `network ${networkId} not found`);
-  const user = tx
+  const dependent = tx
     .list('service')
     .find(({ spec }) =>
       spec.task.networks.some(({ target }) => target === networkId || target === network.spec.name),
     );
-  if (network.spec.ingress) refuseIngressInUse(tx);
+  if (network.spec.ingress) checkIngressUnused(tx);
   if (lookupLabel(network.spec.labels, predefinedLabel) !== undefined) {
     const message = `network ${networkId} (${network.spec.name}) is a swarm predefined network and cannot be removed`;
     throw new CallFailure('FailedPrecondition', message);
   }
-  if (user !== undefined) {
-    throw new CallFailure('FailedPrecondition', `network ${networkId} is in use by service ${user.id}`);
+  if (dependent !== undefined) {
+    throw new CallFailure('FailedPrecondition', `network ${networkId} is in use by service ${dependent.id}`);
   }
   const task = tx.list('task').find((each) => uses(each, networkId));
   if (task !== undefined) {
@@ -55,15 +55,15 @@ export function removeNetwork(tx: Transaction, networkId: string): string {
 
 /** Whether a task that runs, or is about to, uses a network. */
 function uses({ networks, desiredState, status }: Task, networkId: string): boolean {
-  const lives = desiredState <= TaskState.Running && status.state <= TaskState.Running;
-  return lives && networks.some((attachment) => attachment.networkId === networkId);
+  const isLive = desiredState <= TaskState.Running && status.state <= TaskState.Running;
+  return isLive && networks.some((attachment) => attachment.networkId === networkId);
 }
 
-function refuseIngressInUse(tx: Transaction): void {
+function checkIngressUnused(tx: Transaction): void {
   const publishes = ({ publishMode }: PortConfig): boolean => publishMode === 'ingress';
-  const user = tx.list('service').find(({ spec }) => spec.endpoint?.ports.some(publishes));
-  if (user === undefined) return;
-  const message = `ingress network cannot be removed because service ${user.id} depends on it`;
+  const dependent = tx.list('service').find(({ spec }) => spec.endpoint?.ports.some(publishes));
+  if (dependent === undefined) return;
+  const message = `ingress network cannot be removed because service ${dependent.id} depends on it`;
   throw new CallFailure('FailedPrecondition', message);
 }
 
@@ -86,7 +86,7 @@ export function updateFile(
   { version, spec }: { readonly version: number; readonly spec: FileSpec },
 ): string {
   const file = getFile(tx, kind, id);
-  refuseOtherData(file.spec, spec);
+  checkOnlyLabelsChange(file.spec, spec);
   expectVersion(file, version);
   tx.update(kind, id, (draft) => {
     draft.spec.labels = castDraft(spec.labels);
@@ -96,14 +96,14 @@ export function updateFile(
 
 export function removeFile(tx: Transaction, kind: FileKind, id: string): string {
   const { name } = getFile(tx, kind, id).spec;
-  const users = tx.list('service').filter(({ spec: { task } }) => {
+  const dependents = tx.list('service').filter(({ spec: { task } }) => {
     const references = kind === 'config' ? task.container.configs : task.container.secrets;
     return references.some((reference) => reference.id === id);
   });
-  refuseInUse(
+  checkUnused(
     kind,
     name,
-    users.map(({ spec }) => spec.name),
+    dependents.map(({ spec }) => spec.name),
   );
   tx.remove(kind, id);
   return id;
@@ -115,14 +115,14 @@ function getFile(tx: Transaction, kind: FileKind, id: string): Config | Secret {
   return file;
 }
 
-/** Refuses changes to anything but labels. The request may leave the data out. */
-function refuseOtherData(stored: FileSpec, wanted: FileSpec): void {
+/** Rejects changes to anything but labels. The request may omit the data. */
+function checkOnlyLabelsChange(stored: FileSpec, wanted: FileSpec): void {
   const sameName = wanted.name === stored.name;
   if (sameName && (wanted.data === '' || equalData(wanted.data, stored.data))) return;
   throw new CallFailure('InvalidArgument', 'only updates to Labels are allowed');
 }
 
-function refuseInUse(kind: FileKind, name: string, services: readonly string[]): void {
+function checkUnused(kind: FileKind, name: string, services: readonly string[]): void {
   if (services.length === 0) return;
   const noun = services.length === 1 ? 'service' : 'services';
   const by = services.join(', ');

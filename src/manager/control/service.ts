@@ -1,4 +1,4 @@
-// Control API: services. Checks in SwarmKit's order, with its texts (R-O127).
+// Control API: services. Requests are validated in SwarmKit's order, with its error messages (R-O127).
 
 import type { ControlChange } from '../../model/calls.ts';
 import { equalData } from '../../model/equal.ts';
@@ -101,13 +101,13 @@ function checkIngressNeed(reader: Reader, spec: ServiceSpec): void {
   );
 }
 
-/** Refuses a published port that another service has. Two host-mode ports never conflict (R-A33). */
+/** Rejects a published port that another service uses. Two host-mode ports never conflict (R-A33). */
 function checkPorts(reader: Reader, spec: ServiceSpec, self: Service | undefined): void {
   const wanted = (spec.endpoint?.ports ?? []).filter(({ publishedPort }) => publishedPort !== 0);
   if (wanted.length === 0) return;
   for (const other of reader.list('service')) {
     if (other.id === self?.id) continue;
-    // The ports that the service asks for come before those that it has, which may be older.
+    // The ports of its spec are checked before those of its endpoint, which may be outdated.
     const held = [...(other.spec.endpoint?.ports ?? []), ...(other.endpoint?.ports ?? [])];
     const taken = held.find((port) => wanted.some((each) => conflicts(each, port)));
     if (taken === undefined) continue;

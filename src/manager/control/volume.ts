@@ -35,14 +35,14 @@ export function updateVolume(
 ): string {
   const volume = tx.get('volume', volumeId);
   if (volume === undefined) throw new CallFailure('NotFound', `volume ${volumeId} not found`);
-  const { spec: known } = volume;
-  if (spec.name !== known.name) refuse('Name');
-  if (spec.group !== known.group) refuse('Group');
-  const places = ({ requisite, preferred }: VolumeSpec) => [requisite, preferred];
-  if (!equalData(places(spec), places(known))) refuse('AccessibilityRequirements');
-  if (spec.driver !== known.driver) refuse('Driver');
+  const { spec: current } = volume;
+  if (spec.name !== current.name) rejectUpdate('Name');
+  if (spec.group !== current.group) rejectUpdate('Group');
+  const topologies = ({ requisite, preferred }: VolumeSpec) => [requisite, preferred];
+  if (!equalData(topologies(spec), topologies(current))) rejectUpdate('AccessibilityRequirements');
+  if (spec.driver !== current.driver) rejectUpdate('Driver');
   const access = (of: VolumeSpec) => [of.scope, of.sharing, of.access];
-  if (!equalData(access(spec), access(known))) refuse('AccessMode');
+  if (!equalData(access(spec), access(current))) rejectUpdate('AccessMode');
   expectVersion(volume, version);
   tx.update('volume', volumeId, (draft) => {
     draft.spec = castDraft(spec);
@@ -50,13 +50,13 @@ export function updateVolume(
   return volumeId;
 }
 
-function refuse(what: string): never {
-  throw new CallFailure('InvalidArgument', `${what} cannot be updated`);
+function rejectUpdate(field: string): never {
+  throw new CallFailure('InvalidArgument', `${field} cannot be updated`);
 }
 
 /**
- * Marks a volume for removal: its record is removed once the plugin has deleted it. With force the record is removed at once, even if the
- * volume is in use.
+ * Marks a volume for removal: its record is removed once the plugin has deleted it. With force the record is
+ * removed at once, even if the volume is in use.
  */
 export function removeVolume(tx: Transaction, volumeId: string, force: boolean): string {
   const volume = tx.get('volume', volumeId);

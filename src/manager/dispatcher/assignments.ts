@@ -1,5 +1,6 @@
-// What one node is told about its tasks: first all of them, then the changes (R-R175 to R-R177). An assignment set keeps what the node
-// knows and what has changed since. streams.ts decides when it is sent.
+// Assignment sets: the content of one node's assignment stream, first the complete set of tasks, then
+// incremental changes (R-R175 to R-R177). A set tracks what the node has been sent and what has changed
+// since. streams.ts decides when to send.
 
 import { equalAssignments } from '../../model/equal.ts';
 import type { AssignedFile, AssignedVolume, Assignments } from '../../model/messages.ts';
@@ -22,12 +23,14 @@ interface Files {
 export interface AssignmentSet {
   /** The number of the last message; the next one applies to it. */
   sent: number;
-  /** The tasks the node knows or is about to. */
+  /** The tasks that have been sent to the node, or will be with the next message. */
   readonly known: Set<string>;
   readonly changed: Map<string, Change>;
   readonly secrets: Files;
   readonly configs: Files;
-  /** The cluster volumes that the node has been told, or is about to be told, to use or to release. */
+  /**
+   * The cluster volumes that the node has been instructed, or is about to be instructed, to use or release.
+   */
   readonly volumes: Map<string, PublishState>;
   readonly changedVolumes: Map<string, Change>;
 }
@@ -48,12 +51,16 @@ export function createAssignmentSet(store: Reader, nodeId: string): AssignmentSe
   return set;
 }
 
-/** Applies one change of a task of this node. True when the node must be told, which counts as one modification (R-R176). */
+/**
+ * Applies one change of a task of this node. Returns true when the node must be notified, which counts as one
+ * modification (R-R176).
+ */
 export function followTask(set: AssignmentSet, event: StoreEvent & { readonly kind: 'task' }): boolean {
   if (event.action === 'remove') return removeTask(set, event.before);
   if (!set.known.has(event.id) || event.action === 'create') return addTask(set, event.after);
   const { before, after } = event;
-  // Managers write the states up to assigned, so the node must be told; later states are the node's own reports (R-R177).
+  // Managers write the states up to assigned, so the node must be notified; later states are the node's own
+  // reports (R-R177).
   if (after.status.state <= TaskState.Assigned || !equalAssignments(before, after)) {
     set.changed.set(after.id, 'update');
     return true;
@@ -62,8 +69,8 @@ export function followTask(set: AssignmentSet, event: StoreEvent & { readonly ki
 }
 
 /**
- * Applies a change of where a volume is published: a node gets it once it is published there, and releases it when a manager unpublishes it
- * or the volume is removed. True when the node must be told.
+ * Applies a change of a volume's publish status: a node gets the volume once it is published there, and
+ * releases it when a manager unpublishes or removes it. Returns true when the node must be notified.
  */
 export function followPlace(
   set: AssignmentSet,
@@ -71,11 +78,11 @@ export function followPlace(
   publish: Volume['publish'] | undefined,
   nodeId: string,
 ): boolean {
-  const told = set.volumes.get(volumeId);
-  const state = publish?.find((place) => place.nodeId === nodeId)?.state;
-  if (state === told || state === 'pending-publish') return false;
+  const lastState = set.volumes.get(volumeId);
+  const state = publish?.find((entry) => entry.nodeId === nodeId)?.state;
+  if (state === lastState || state === 'pending-publish') return false;
   if (state === 'published') set.changedVolumes.set(volumeId, 'update');
-  else if (told === 'published' || state === 'pending-node-unpublish') {
+  else if (lastState === 'published' || state === 'pending-node-unpublish') {
     set.changedVolumes.set(volumeId, 'remove');
   }
   if (state === undefined || state === 'pending-unpublish') set.volumes.delete(volumeId);
@@ -89,8 +96,8 @@ function addTask(set: AssignmentSet, task: Task): boolean {
   set.changed.set(task.id, 'update');
   if (task.status.state <= TaskState.Running) {
     const { secrets, configs } = task.spec.container;
-    for (const { id } of secrets) use(set.secrets, id, task.id);
-    for (const { id } of configs) use(set.configs, id, task.id);
+    for (const { id } of secrets) addFileUser(set.secrets, id, task.id);
+    for (const { id } of configs) addFileUser(set.configs, id, task.id);
   }
   return true;
 }
@@ -102,7 +109,7 @@ function removeTask(set: AssignmentSet, task: Task): boolean {
   return true;
 }
 
-function use(files: Files, id: string, taskId: string): void {
+function addFileUser(files: Files, id: string, taskId: string): void {
   const users = files.users.get(id);
   if (users !== undefined) {
     users.add(taskId);
@@ -128,14 +135,14 @@ function release(files: Files, id: string, taskId: string): boolean {
   return true;
 }
 
-/** The next message of the chain, in ascending ID order. It contains all changes and clears their marks. */
+/** Builds the next message of the stream, in ascending ID order, and clears the pending changes. */
 export function nextAssignments(set: AssignmentSet, store: Reader): Assignments {
   const appliesTo = set.sent;
   set.sent += 1;
-  const tasks = take(set.changed, (id) => store.get('task', id));
-  const secrets = take(set.secrets.changed, (id) => assignedFile(store, 'secret', id));
-  const configs = take(set.configs.changed, (id) => assignedFile(store, 'config', id));
-  const volumes = take(set.changedVolumes, (id) => assignedVolume(store, id));
+  const tasks = drainChanges(set.changed, (id) => store.get('task', id));
+  const secrets = drainChanges(set.secrets.changed, (id) => assignedFile(store, 'secret', id));
+  const configs = drainChanges(set.configs.changed, (id) => assignedFile(store, 'config', id));
+  const volumes = drainChanges(set.changedVolumes, (id) => assignedVolume(store, id));
   return {
     type: appliesTo === 0 ? 'complete' : 'incremental',
     appliesTo,
@@ -162,7 +169,7 @@ function assignedFile(store: Reader, kind: 'secret' | 'config', id: string): Ass
   return file === undefined || file.spec.driver !== undefined ? undefined : { id, spec: file.spec };
 }
 
-function take<T>(
+function drainChanges<T>(
   changed: Map<string, Change>,
   find: (id: string) => T | undefined,
 ): { updated: T[]; removed: string[] } {

@@ -1,5 +1,5 @@
-// What the dispatcher has to write: node states and task statuses are gathered and written together every 100 ms (R-R183). The newest
-// status of a task or node replaces earlier ones.
+// The dispatcher's write batch: node states and task statuses are collected and written together every 100 ms
+// (R-R183). The newest status of a task or node replaces earlier ones.
 
 import { millisecond } from '../../model/duration.ts';
 import type { NodeDescription, TaskStatus } from '../../model/objects.ts';
@@ -8,15 +8,15 @@ import { extended } from '../../sim/extended.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { DispatcherContext } from './context.ts';
 
-/** Between two writes, microseconds. */
+/** The time between two writes, in microseconds. */
 export const batchInterval = 100 * millisecond;
-/** This many queued updates, of tasks or of nodes, are written at once. */
+/** With this many queued task updates, or node updates, the batch is written immediately. */
 export const batchLimit = 10_000;
 
 export interface NodeUpdate {
   readonly state: NodeState;
   readonly message: string;
-  /** Absent when the node has reported nothing, because it was found silent. */
+  /** What the node reported. Absent when the dispatcher itself marks the node as down or unknown. */
   readonly said?: { readonly addr: string; readonly description: NodeDescription };
 }
 
@@ -42,7 +42,7 @@ export interface Batch {
   queued: Updates;
   /** The updates that the writer is writing; undefined when there are none. */
   writing: Updates | undefined;
-  /** When the last write ended, this manager's clock; ticks are counted from then. */
+  /** When the last write ended, on this manager's clock; ticks are counted from then. */
   wroteAt: number;
   /** The timer of the next tick; set only while updates wait for it. */
   timer: number | undefined;
@@ -61,7 +61,10 @@ export function countUpdates({ tasks, nodes, unpublished }: Updates): number {
   return tasks.size + nodes.size + unpublished.size;
 }
 
-/** Microseconds from `now` to the next tick. Ticks come every 100 ms, whether there is something to write or not. */
+/**
+ * Microseconds from `now` to the next tick. Ticks come every 100 ms, whether there is something to write or
+ * not.
+ */
 function untilTick(batch: Batch, now: number): number {
   return batchInterval - (Math.max(0, now - batch.wroteAt) % batchInterval);
 }
@@ -99,12 +102,14 @@ function writeUnpublished(tx: Transaction, volumeId: string, nodeIds: ReadonlySe
 
 function writeStatus(tx: Transaction, taskId: string, status: TaskStatus, managerId: string): void {
   const task = tx.get('task', taskId);
-  // The state of a task only goes forward (R-O1). An equal status is written again, even with nothing new in it (R-R183).
+  // The state of a task only goes forward (R-O1). An unchanged status is still written (R-R183).
   if (task === undefined || task.status.state > status.state) return;
   tx.assign('task', taskId, { status: extended(status, { appliedAt: tx.now, appliedBy: managerId }) });
 }
 
-/** Writes the state of a node, even with nothing new in it: each registration is a change of the node's record (R-R161). */
+/**
+ * Writes the state of a node, even if it is unchanged: each registration updates the node's record (R-R161).
+ */
 export function writeNode(tx: Transaction, nodeId: string, { state, message, said }: NodeUpdate): void {
   const node = tx.get('node', nodeId);
   if (node === undefined) return;
@@ -112,7 +117,9 @@ export function writeNode(tx: Transaction, nodeId: string, { state, message, sai
   tx.assign('node', nodeId, { status, ...(said && { description: said.description }) });
 }
 
-/** Makes sure that queued updates are written: at once when there are many, else at the next tick (R-R183). */
+/**
+ * Makes sure that queued updates are written: at once when there are many, else at the next tick (R-R183).
+ */
 export function armBatch(context: DispatcherContext, batch: Batch): void {
   const { queued } = batch;
   if (countUpdates(queued) === 0 || batch.writing !== undefined) return;

@@ -1,17 +1,17 @@
-// What the dispatcher may touch besides what every reactor may, and its own timers and jobs.
+// The dispatcher's context, which extends that of a reactor, and its timers and jobs.
 
 import type { ManagerReply } from '../../model/calls.ts';
 import type { ManagerPeer } from '../../model/messages.ts';
 import type { ReactorContext } from '../reactor.ts';
 
 export type DispatcherTimer =
-  /** A node has been silent for its grace. */
+  /** A node has sent no heartbeat within its grace period. */
   | { readonly kind: 'expire'; readonly nodeId: string }
   /** A node has been down for 24 h. */
   | { readonly kind: 'orphan'; readonly nodeId: string }
   /** A tick of the batch. */
   | { readonly kind: 'batch' }
-  /** A subscription to logs has not ended in time. */
+  /** A log subscription has timed out. */
   | { readonly kind: 'logs'; readonly subscription: number }
   /** 100 ms without a further change of a node's assignments. */
   | { readonly kind: 'assign'; readonly nodeId: string };
@@ -24,7 +24,7 @@ export type DispatcherJob =
 export interface DispatcherContext extends ReactorContext<DispatcherTimer, DispatcherJob> {
   /** Sends `reply` back over the hosts of a call's `route`, the caller's first. */
   reply(route: readonly string[], reply: ManagerReply): void;
-  /** The managers that agents may turn to, from the Raft member list. */
+  /** The managers that agents may connect to, from the Raft member list. */
   managers(): readonly ManagerPeer[];
   /** The IP address that this manager advertises, if the node is its own; undefined for others. */
   advertisedBy(nodeId: string): string | undefined;

@@ -1,6 +1,7 @@
-// The dispatcher talks to the agents for the leader (R-R155 to R-R184). It keeps sessions alive by heartbeats, accepts status reports and
-// tells nodes what to run. It decides whether a node is alive; the orchestrators decide what that means for tasks. Its state is lost with the
-// leadership: a new leader's dispatcher starts empty (R-R155).
+// The dispatcher is the leader's interface to the agents (R-R155 to R-R184). It keeps sessions alive by
+// heartbeats, accepts status reports and sends nodes their assignments. It decides whether a node is alive;
+// the orchestrators decide what that means for tasks. Its state is lost with the leadership: a new leader's
+// dispatcher starts empty (R-R155).
 
 import { defaultClusterSpec } from '../../model/defaults.ts';
 import { equalData } from '../../model/equal.ts';
@@ -31,15 +32,18 @@ import { endQuiet, followAssignment, followVolume, openAssignments } from './str
 export type { DispatcherContext, DispatcherJob, DispatcherTimer } from './context.ts';
 export type { DispatcherState } from './state.ts';
 
-/** The answer to a call on a leader whose dispatcher does not run yet, or no longer (R-R28, R-R156, R-R157). */
+/**
+ * The error for a call on a leader whose dispatcher has not started yet or has stopped (R-R28, R-R156,
+ * R-R157).
+ */
 export const dispatcherStopped: CallError = { code: 'Aborted', message: 'dispatcher is stopped' };
 
-/** The answer to registrations whose batch was not written because leadership was being handed over (R-R34). */
+/** The error for registrations whose batch was dropped during a leadership transfer (R-R34). */
 const notWritten: CallError = { code: 'Unknown', message: proposalDropped };
 
 /**
- * Handles an agent's call and answers it, at once or when its content is written. `route`: the hosts the call has passed, the caller's
- * first.
+ * Handles an agent's call and responds, either at once or when its content is written.
+ * @param route the hosts that the call has passed, the caller's first
  */
 export function call(
   context: DispatcherContext,
@@ -47,12 +51,12 @@ export function call(
   route: readonly string[],
   message: DispatcherCall,
 ): void {
-  const refusal = state.running ? take(context, state, route, message) : dispatcherStopped;
-  if (refusal !== undefined) refuse(context, route, message.id, refusal);
+  const rejection = state.running ? handleCall(context, state, route, message) : dispatcherStopped;
+  if (rejection !== undefined) refuse(context, route, message.id, rejection);
 }
 
-/** Handles a call. Returns the refusal, if there is one. */
-function take(
+/** Handles a call. Returns the error if it is rejected. */
+function handleCall(
   context: DispatcherContext,
   state: DispatcherState,
   route: readonly string[],
@@ -75,12 +79,12 @@ function take(
 }
 
 /**
- * Ends all sessions because the leadership ends in good order (R-R157). Queued updates are lost; agents report them again. A node that waits
- * to be written as ready gets its session and loses it at once.
+ * Ends all sessions on an orderly loss of leadership (R-R157). Queued updates are lost; agents report them
+ * again. A node that waits to be written as ready gets its session and loses it at once.
  */
 export function stopDispatcher(context: DispatcherContext, state: DispatcherState): void {
   const { queued, writing } = state.batch;
-  answerRegistrations(context, state, [...(writing?.registrations ?? []), ...queued.registrations]);
+  completeRegistrations(context, state, [...(writing?.registrations ?? []), ...queued.registrations]);
   cancelSubscriptions(context, state);
   for (const { session } of state.nodes.values()) {
     if (session === undefined) continue;
@@ -88,7 +92,7 @@ export function stopDispatcher(context: DispatcherContext, state: DispatcherStat
   }
 }
 
-/** Tells every agent of the managers, when the members of the Raft group have changed (R-R163). */
+/** Sends every agent the new list of managers when the Raft membership has changed (R-R163). */
 export function followMembers(context: DispatcherContext, state: DispatcherState): void {
   const managers = context.managers();
   if (equalData(managers, state.managers)) return;
@@ -184,29 +188,30 @@ export const dispatcherReactor: Reactor<DispatcherState, DispatcherTimer, Dispat
     }
     assert(batch.writing !== undefined, 'a batch is taken before it is written');
     const { registrations } = batch.writing;
-    // A dropped batch is lost, as at a change of leadership; nodes that wait for their registration must call again.
+    // A dropped batch is lost, as at a change of leadership; nodes that wait for their registration must call
+    // again.
     const dropped = outcome === 'dropped';
     if (!dropped && countUpdates(batch.writing) > 0) return;
     batch.writing = undefined;
     batch.wroteAt = context.now();
     if (dropped) for (const { route, call: id } of registrations) refuse(context, route, id, notWritten);
-    else answerRegistrations(context, state, registrations);
+    else completeRegistrations(context, state, registrations);
     armBatch(context, batch);
   },
 };
 
-function answerRegistrations(
+function completeRegistrations(
   context: DispatcherContext,
   state: DispatcherState,
   registrations: readonly Registration[],
 ): void {
   for (const registration of registrations) {
-    const refusal = register(context, state, registration);
-    if (refusal !== undefined) refuse(context, registration.route, registration.call, refusal);
+    const rejection = register(context, state, registration);
+    if (rejection !== undefined) refuse(context, registration.route, registration.call, rejection);
   }
 }
 
-/** Accepts a report as a whole or not at all. The answer does not wait for the write (R-R182, R-R183). */
+/** Accepts a status report atomically. The response does not wait for the write (R-R182, R-R183). */
 function report(
   context: DispatcherContext,
   state: DispatcherState,

@@ -1,6 +1,7 @@
-// The log broker: `docker service logs` becomes a subscription, which is sent to the agents of all nodes with matching tasks, on their
-// sessions. The broker passes on what they publish. A subscription ends when every node has sent its lines. One that follows includes nodes
-// that get such tasks later, and ends when its caller closes it. Nothing is kept after the end.
+// The log broker. `docker service logs` becomes a subscription, which is sent over their sessions to the
+// agents of all nodes with matching tasks. The broker forwards what they publish. A subscription ends when
+// every node has sent its lines. With `--follow` it also includes nodes that get matching tasks later, and
+// ends when the caller closes it. Nothing is kept after the end.
 
 import type { LogsCall } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
@@ -12,8 +13,11 @@ import type { DispatcherContext } from './context.ts';
 import { findSession, nextSequence } from './nodes.ts';
 import type { DispatcherCallOf, DispatcherState } from './state.ts';
 
-/** A subscription that does not follow must end within this. SwarmKit waits for a silent node until its connection breaks. */
-const subscriptionLimit = 20 * second;
+/**
+ * The timeout of a subscription without `--follow`. SwarmKit waits for a silent node until its connection
+ * breaks.
+ */
+const subscriptionTimeout = 20 * second;
 
 /** Plain data. */
 export interface Subscription {
@@ -23,11 +27,14 @@ export interface Subscription {
   readonly request: LogRequest;
   /** How many messages the caller has been sent. */
   messages: number;
-  /** The nodes with matching tasks, and how many parts each has published; undefined: no more parts are expected. */
+  /**
+   * The nodes with matching tasks, and how many parts each has published; undefined: no more parts are
+   * expected.
+   */
   readonly nodes: Map<string, number | undefined>;
   /** Why lines are missing. */
   readonly reasons: string[];
-  /** The timer of the wait; undefined if it follows. */
+  /** The ID of the timeout's timer; undefined with `--follow`. */
   readonly timer: number | undefined;
 }
 
@@ -50,13 +57,13 @@ export function subscribe(
     reasons: [],
     timer: request.follow
       ? undefined
-      : context.later(subscriptionLimit, { kind: 'logs', subscription: number }),
+      : context.later(subscriptionTimeout, { kind: 'logs', subscription: number }),
   };
   state.subscriptions.set(number, subscription);
-  pass(context, subscription, []);
+  forwardLines(context, subscription, []);
   for (const { nodeId } of tasks) {
     if (nodeId === '' || subscription.nodes.has(nodeId)) continue;
-    if (!ask(context, state, number, subscription, nodeId)) {
+    if (!subscribeNode(context, state, number, subscription, nodeId)) {
       subscription.reasons.push(`node ${nodeId} is not available`);
     }
   }
@@ -66,7 +73,9 @@ export function subscribe(
   endIfComplete(context, state, number);
 }
 
-/** Of a service that is not followed only the tasks that have run: the others have written nothing. */
+/**
+ * The matching tasks. For a service without `--follow`, only those that have run: the others have no logs.
+ */
 function tasksOf({ store }: DispatcherContext, { of: { kind, id }, follow }: LogRequest): readonly Task[] {
   if (kind === 'service') {
     return store.tasksOfService(id).filter(({ status }) => follow || status.state >= TaskState.Running);
@@ -76,7 +85,7 @@ function tasksOf({ store }: DispatcherContext, { of: { kind, id }, follow }: Log
 }
 
 /** Sends a subscription to a node. False when the node has no session now. */
-function ask(
+function subscribeNode(
   context: DispatcherContext,
   state: DispatcherState,
   number: number,
@@ -93,13 +102,20 @@ function ask(
 }
 
 /** Sends lines to the caller. */
-function pass(context: DispatcherContext, subscription: Subscription, logs: readonly TaskLog[]): void {
+function forwardLines(
+  context: DispatcherContext,
+  subscription: Subscription,
+  logs: readonly TaskLog[],
+): void {
   subscription.messages += 1;
   const { route, call: id, messages: sequence } = subscription;
   context.reply(route, { method: 'control.lines', id, sequence, logs });
 }
 
-/** Passes on the lines that a node has published. Repeated ones, and those for a subscription that has ended, are dropped. */
+/**
+ * Passes on the lines that a node has published. Repeated ones, and those for a subscription that has ended,
+ * are dropped.
+ */
 export function publish(
   context: DispatcherContext,
   state: DispatcherState,
@@ -112,16 +128,18 @@ export function publish(
   if (subscription === undefined || parts === undefined || part <= parts) return undefined;
   if (part > parts + 1) {
     // A real connection would have broken here.
-    leave(context, state, number, subscription, nodeId);
+    dropNode(context, state, number, subscription, nodeId);
     return undefined;
   }
   subscription.nodes.set(nodeId, last ? undefined : part);
-  if (logs.length > 0) pass(context, subscription, logs);
+  if (logs.length > 0) forwardLines(context, subscription, logs);
   endIfComplete(context, state, number);
   return undefined;
 }
 
-/** Sends the subscriptions that follow a task or its service to the task's node, if the node is new to them. */
+/**
+ * Extends the `--follow` subscriptions to a task or its service to the task's node, unless they include it.
+ */
 export function followLogs(
   context: DispatcherContext,
   state: DispatcherState,
@@ -133,7 +151,7 @@ export function followLogs(
     const { of, follow } = subscription.request;
     const concerned = (of.kind === 'service' ? serviceId : id) === of.id;
     if (follow && concerned && !subscription.nodes.has(nodeId)) {
-      ask(context, state, number, subscription, nodeId);
+      subscribeNode(context, state, number, subscription, nodeId);
     }
   }
 }
@@ -142,19 +160,19 @@ export function followLogs(
 export function resubscribe(context: DispatcherContext, state: DispatcherState, nodeId: string): void {
   for (const [number, subscription] of state.subscriptions) {
     if (subscription.request.follow && subscription.nodes.has(nodeId)) {
-      ask(context, state, number, subscription, nodeId);
+      subscribeNode(context, state, number, subscription, nodeId);
     }
   }
 }
 
-/** Ends the parts of subscriptions that a node would have published in the session that has ended. */
+/** Removes a node whose session has ended from the subscriptions that still expect lines from it. */
 export function endSubscriptionsOf(context: DispatcherContext, state: DispatcherState, nodeId: string): void {
   for (const [number, subscription] of state.subscriptions) {
-    if (subscription.nodes.get(nodeId) !== undefined) leave(context, state, number, subscription, nodeId);
+    if (subscription.nodes.get(nodeId) !== undefined) dropNode(context, state, number, subscription, nodeId);
   }
 }
 
-function leave(
+function dropNode(
   context: DispatcherContext,
   state: DispatcherState,
   number: number,
@@ -179,7 +197,9 @@ export function unsubscribe(
   }
 }
 
-/** Only managers pass streams on: a subscription that came through a node which is no manager any more has no reader. */
+/**
+ * Only managers relay streams: drops the subscriptions that came through a node that is no longer a manager.
+ */
 export function dropStrangers(context: DispatcherContext, state: DispatcherState): void {
   const hosts = new Set(state.managers.map(({ host }) => host));
   for (const [number, { route }] of state.subscriptions) {
@@ -187,7 +207,7 @@ export function dropStrangers(context: DispatcherContext, state: DispatcherState
   }
 }
 
-/** Forgets a subscription and tells the agents that still publish for it to stop. */
+/** Removes a subscription and notifies the agents that still publish for it. */
 export function forgetSubscription(context: DispatcherContext, state: DispatcherState, number: number): void {
   const subscription = state.subscriptions.get(number);
   if (subscription === undefined) return;

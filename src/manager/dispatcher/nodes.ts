@@ -1,19 +1,22 @@
-// The nodes a dispatcher knows: which have a session, which are expected back, and the timers of their grace periods (R-R156 to R-R169).
-// Nothing here writes to the store or answers a call.
+// The dispatcher's node registry: which nodes have a session, which are expected to reconnect, and the timers
+// of their grace periods (R-R156 to R-R169). Nothing here writes to the store.
 
 import { hour, millisecond, second } from '../../model/duration.ts';
 import type { CallError, DispatcherReply } from '../../model/messages.ts';
 import type { AssignmentSet } from './assignments.ts';
 import type { DispatcherContext } from './context.ts';
 
-/** Periods are drawn from [period - jitter, period + jitter) (R-R158). */
+/** Heartbeat periods are uniformly random in [period - jitter, period + jitter) (R-R158). */
 export const periodJitter = 500 * millisecond;
-/** How many periods a node with a session may be silent, and how many a node that a new leader expects (R-R155, R-R156). */
+/**
+ * The grace period in heartbeat periods: for a node with a session, and for one that a new leader expects to
+ * reconnect (R-R155, R-R156).
+ */
 export const graceNormal = 3;
 export const graceUnknown = 6;
-/** How many registrations of a known node are accepted ... */
+/** The rate limit: how many registrations of a known node are accepted per `registrationPeriod`. */
 export const registrationLimit = 3;
-/** ... until more than this has passed since the last accepted one (R-R162). */
+/** The count is reset when more than this has passed since the last accepted registration (R-R162). */
 export const registrationPeriod = 8 * second;
 /** A node that is down for this long loses its tasks (R-R172). */
 export const orphanTimeout = 24 * hour;
@@ -23,7 +26,7 @@ export interface AssignmentStream {
   readonly route: readonly string[];
   readonly call: number;
   readonly set: AssignmentSet;
-  /** Since the last message. */
+  /** The number of modifications since the last message. */
   modifications: number;
   /** Runs while there are unsent modifications. */
   timer: number | undefined;
@@ -31,7 +34,7 @@ export interface AssignmentStream {
 
 export interface NodeSession {
   readonly id: string;
-  /** The session call; further session messages are sent as answers to it. */
+  /** The session call; further session messages are sent as responses to it. */
   readonly route: readonly string[];
   readonly call: number;
   /** How many messages have been pushed on its streams. */
@@ -41,7 +44,7 @@ export interface NodeSession {
 
 /** Plain data. */
 export interface KnownNode {
-  /** Undefined for a node that this manager has expected back since it became leader. */
+  /** Undefined for a node that has not reconnected since this manager became leader. */
   session: NodeSession | undefined;
   /** Registrations since the counter was last reset, and when the last one was accepted. */
   registrations: number;
@@ -51,9 +54,9 @@ export interface KnownNode {
 }
 
 /**
- * Counts a registration of a known node (R-R162). The first registration of an unknown node is not counted, so that it gets one more than
- * others.
- * @returns the refusal, if it is one too many
+ * Counts a registration of a known node (R-R162). The first registration of an unknown node is not counted,
+ * so that it gets one more than others.
+ * @returns the error if the rate limit is exceeded
  */
 export function countRegistration(known: KnownNode, nodeId: string, now: number): CallError | undefined {
   if (known.acceptedAt === undefined || now - known.acceptedAt > registrationPeriod) known.registrations = 0;
@@ -81,14 +84,17 @@ export function findSession(
 }
 
 /**
- * Draws a new heartbeat period for a node, microseconds. When the configured period is smaller than the jitter, it can be 0 but not
- * negative.
+ * A new heartbeat period for a node, with jitter, in microseconds. When the configured period is smaller than
+ * the jitter, the result can be 0 but not negative.
  */
 export function drawPeriod(context: DispatcherContext, period: number, nodeId: string): number {
   return Math.max(0, period - periodJitter + context.random(`heartbeat/${nodeId}`, 2 * periodJitter));
 }
 
-/** Restarts the grace period of a node, which is `grace` times a drawn heartbeat period. Returns the heartbeat period. */
+/**
+ * Restarts the grace period of a node, which is `grace` times a jittered heartbeat period. Returns that
+ * heartbeat period.
+ */
 export function restartGrace(
   context: DispatcherContext,
   known: KnownNode,
@@ -97,9 +103,9 @@ export function restartGrace(
   grace: number,
 ): number {
   stopGrace(context, known);
-  const drawn = drawPeriod(context, period, nodeId);
-  known.timer = context.later(grace * drawn, { kind: 'expire', nodeId });
-  return drawn;
+  const jittered = drawPeriod(context, period, nodeId);
+  known.timer = context.later(grace * jittered, { kind: 'expire', nodeId });
+  return jittered;
 }
 
 export function stopGrace(context: DispatcherContext, known: KnownNode): void {
@@ -125,7 +131,7 @@ export function nextSequence(session: NodeSession): number {
   return session.sequence;
 }
 
-/** Refuses a call. */
+/** Responds to a call with an error. */
 export function refuse(
   context: DispatcherContext,
   route: readonly string[],

@@ -1,4 +1,5 @@
-// Sessions: how a node becomes ready, stays ready by heartbeats, and is found down when it is silent (R-R160 to R-R172).
+// Agent sessions: a node becomes ready by registering, stays ready by heartbeats, and is marked down when
+// they stop (R-R160 to R-R172).
 
 import type { CallError } from '../../model/messages.ts';
 import type { Node } from '../../model/objects.ts';
@@ -27,8 +28,8 @@ import type { DispatcherCallOf, DispatcherState } from './state.ts';
 const nodeNotFound: CallError = { code: 'Unknown', message: 'node not found' };
 
 /**
- * Handles a node that a new leader finds: a node that is down stays down, with another 24 h before its tasks are orphaned; any other has
- * six heartbeat periods to register (R-R156).
+ * Handles a node that a new leader finds: a node that is down stays down, with another 24 h before its tasks
+ * are orphaned; any other has six heartbeat periods to register (R-R156).
  */
 export function awaitNode(context: DispatcherContext, state: DispatcherState, node: Node): void {
   if (node.status.state === 'down') {
@@ -56,7 +57,10 @@ export function markUnknown(state: DispatcherState, tx: Transaction): 'done' | '
   return 'done';
 }
 
-/** Queues a node to be written as ready; the call is answered after the write. Returns the refusal, if there is one. */
+/**
+ * Queues a node to be written as ready; the response is sent after the write. Returns the error if the call
+ * is rejected.
+ */
 export function openSession(
   context: DispatcherContext,
   state: DispatcherState,
@@ -68,15 +72,15 @@ export function openSession(
   const resumes = known?.session?.id === sessionId ? sessionId : '';
   // Opening a live session again is no registration and is not counted (R-R160).
   if (resumes === '') {
-    const refusal = known && countRegistration(known, nodeId, context.now());
-    if (refusal !== undefined) return refusal;
+    const rejection = known && countRegistration(known, nodeId, context.now());
+    if (rejection !== undefined) return rejection;
     if (context.store.get('node', nodeId) === undefined) return nodeNotFound;
     // The node is alive: its grace period must not end while it waits to be written as ready.
     if (known !== undefined) stopGrace(context, known);
   }
   unlistDown(context, state, nodeId);
   const { queued } = state.batch;
-  // Others are known by where they call from.
+  // Every node but the leader's own gets the source address of its call.
   const said = { addr: context.advertisedBy(nodeId) ?? addr, description };
   queued.nodes.set(nodeId, { state: 'ready', message: '', said });
   queued.registrations.push({ nodeId, route, call: id, resumes });
@@ -84,7 +88,10 @@ export function openSession(
   return undefined;
 }
 
-/** Starts the session of a node that has been written as ready, or continues it (R-R161). Returns the refusal, if there is one. */
+/**
+ * Starts or resumes the session of a node that has been written as ready (R-R161). Returns the error if that
+ * fails.
+ */
 export function register(
   context: DispatcherContext,
   state: DispatcherState,
@@ -95,7 +102,8 @@ export function register(
   if (resumes !== '') {
     const found = findSession(state.nodes, nodeId, resumes);
     if ('error' in found) return found.error;
-    // The network may delay or repeat a call that its agent has replaced by a later one; a real connection would have broken.
+    // The network may delay or repeat a call that its agent has replaced by a later one; a real connection
+    // would have broken.
     if (call <= found.session.call) return undefined;
     endSession(context, found.known);
     endSubscriptionsOf(context, state, nodeId);
@@ -163,7 +171,10 @@ export function followNode(
   }
 }
 
-/** Every accepted heartbeat draws a new period, sends it to the node and restarts the grace period with three of them (R-R168). */
+/**
+ * Every accepted heartbeat picks a new period, sends it to the node and restarts the grace period at three
+ * times that (R-R168).
+ */
 export function heartbeat(
   context: DispatcherContext,
   state: DispatcherState,
@@ -178,14 +189,17 @@ export function heartbeat(
   return undefined;
 }
 
-/** Takes over a changed heartbeat period. A grace period that runs keeps its length; a period of 0 changes nothing (R-R159). */
+/**
+ * Applies a changed heartbeat period. A running grace period keeps its length; a period of 0 is ignored
+ * (R-R159).
+ */
 export function followPeriod(state: DispatcherState, period: number): void {
   if (period > 0) state.period = period;
 }
 
 export function expire(context: DispatcherContext, state: DispatcherState, nodeId: string): void {
   const known = state.nodes.get(nodeId);
-  assert(known !== undefined, 'the grace of a node ends with its session');
+  assert(known !== undefined, 'a grace timer fires only for a known node');
   known.timer = undefined;
   const message =
     known.session === undefined ? 'heartbeat failure for node in "unknown" state' : 'heartbeat failure';

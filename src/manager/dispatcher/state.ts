@@ -1,4 +1,4 @@
-// What a dispatcher remembers while its manager leads. Plain data, lost with the leadership (R-R155).
+// The dispatcher's state. Plain data, lost with the leadership (R-R155).
 
 import type { DispatcherCall, ManagerPeer } from '../../model/messages.ts';
 import type { Batch } from './batch.ts';
@@ -7,19 +7,19 @@ import type { KnownNode } from './nodes.ts';
 
 /** Plain data. */
 export interface DispatcherState {
-  /** The heartbeat period in force, microseconds. */
+  /** The current heartbeat period, in microseconds. */
   period: number;
   readonly nodes: Map<string, KnownNode>;
   /** Nodes that are down under this leader, with the timer that will orphan their tasks. */
   readonly down: Map<string, number>;
   /** Nodes that must still be written as unknown. */
   readonly unmarked: Set<string>;
-  /** Whether agents are answered, as they are once all nodes are written as unknown (R-R156). */
+  /** Whether calls are served, which starts once all nodes are written as unknown (R-R156). */
   running: boolean;
   readonly batch: Batch;
   /** The list that the agents were last sent. */
   managers: readonly ManagerPeer[];
-  /** Subscriptions to logs under way, by number. */
+  /** Open log subscriptions, by number. */
   readonly subscriptions: Map<number, Subscription>;
   lastSubscription: number;
 }

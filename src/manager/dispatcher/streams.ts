@@ -1,4 +1,5 @@
-// The assignment streams: when a node is told of changes to its tasks (R-R175, R-R176). assignments.ts decides what it is told.
+// Assignment streams: when changes to its tasks are sent to a node (R-R175, R-R176). assignments.ts decides
+// what is sent.
 
 import { millisecond } from '../../model/duration.ts';
 import type { CallError } from '../../model/messages.ts';
@@ -11,9 +12,11 @@ import type { DispatcherCallOf, DispatcherState } from './state.ts';
 
 /** Modifications are sent after this many, or after this long without another one (R-R176). */
 const assignmentLimit = 100;
-const assignmentQuiet = 100 * millisecond;
+const assignmentDebounce = 100 * millisecond;
 
-/** Opens the assignment stream of a session, which replaces an earlier one, and sends all of the node's tasks. */
+/**
+ * Opens the assignment stream of a session, which replaces an earlier one, and sends all of the node's tasks.
+ */
 export function openAssignments(
   context: DispatcherContext,
   state: DispatcherState,
@@ -42,7 +45,7 @@ function pushAssignments(context: DispatcherContext, session: NodeSession): void
   });
 }
 
-/** Notes a change of a task as a modification for its node, if the node must be told. */
+/** Counts a change of a task as a modification for its node, if the node must be notified. */
 export function followAssignment(
   context: DispatcherContext,
   state: DispatcherState,
@@ -52,29 +55,30 @@ export function followAssignment(
   const session = state.nodes.get(nodeId)?.session;
   const stream = session?.stream;
   if (session === undefined || stream === undefined || !followTask(stream.set, event)) return;
-  modified(context, session, stream, nodeId);
+  countModification(context, session, stream, nodeId);
 }
 
-/** Notes a change of a volume as a modification for the nodes where it is or was published. */
+/** Counts a change of a volume as a modification for the nodes where it is or was published. */
 export function followVolume(
   context: DispatcherContext,
   state: DispatcherState,
   event: StoreEvent & { readonly kind: 'volume' },
 ): void {
-  const places = [
+  const statuses = [
     ...(event.action === 'create' ? [] : event.before.publish),
     ...(event.action === 'remove' ? [] : event.after.publish),
   ];
-  for (const nodeId of new Set(places.map((place) => place.nodeId))) {
+  for (const nodeId of new Set(statuses.map((status) => status.nodeId))) {
     const session = state.nodes.get(nodeId)?.session;
     const stream = session?.stream;
     if (session === undefined || stream === undefined) continue;
     const now = event.action === 'remove' ? undefined : event.after;
-    if (followPlace(stream.set, event.id, now?.publish, nodeId)) modified(context, session, stream, nodeId);
+    if (followPlace(stream.set, event.id, now?.publish, nodeId))
+      countModification(context, session, stream, nodeId);
   }
 }
 
-function modified(
+function countModification(
   context: DispatcherContext,
   session: NodeSession,
   stream: AssignmentStream,
@@ -84,7 +88,7 @@ function modified(
   if (stream.timer !== undefined) context.cancel(stream.timer);
   stream.timer = undefined;
   if (stream.modifications >= assignmentLimit) pushAssignments(context, session);
-  else stream.timer = context.later(assignmentQuiet, { kind: 'assign', nodeId });
+  else stream.timer = context.later(assignmentDebounce, { kind: 'assign', nodeId });
 }
 
 /** Sends the modifications after 100 ms without another one. */

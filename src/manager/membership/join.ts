@@ -1,5 +1,6 @@
-// How managers join, one at a time (R-R121): the leader checks that it can reach the new manager, then proposes the configuration change
-// that makes it a member, or that changes the address of a member.
+// Joining the Raft group, one manager at a time (R-R121): the leader checks that it can reach the new
+// manager, then proposes the configuration change that makes it a member, or that changes the address of a
+// member.
 
 import type { Member, RaftJoinCall } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
@@ -14,14 +15,14 @@ import { sendReply } from '../reply.ts';
 import type { Join, ManagerState } from '../state.ts';
 import { lostLeadership, proposalDropped } from '../texts.ts';
 
-/** How long a new manager may take to answer the health check. */
-const checkLimit = 5 * second;
+/** How long a new manager may take to respond to the health check. */
+const healthCheckTimeout = 5 * second;
 /** How long the whole request may take (R-R10). */
-const joinLimit = 25 * second;
-/** Raft IDs are drawn below this. R-R11 says 2^63; a double holds integers up to 2^53. */
+const joinTimeout = 25 * second;
+/** The upper bound of random Raft IDs. R-R11 says 2^63; a double holds integers up to 2^53. */
 const raftIdBound = 2 ** 52;
 
-/** Draws a Raft ID that no member has or had. */
+/** Generates a random Raft ID that no member has or had. */
 export function drawRaftId(context: ManagerContext, taken: (raftId: number) => boolean): number {
   for (;;) {
     const raftId = 1 + context.random('raft-ids', raftIdBound);
@@ -89,7 +90,7 @@ function isAddress(addr: string): boolean {
   return ip !== undefined && parseIp(ip) !== undefined && Number(port) < 65_536;
 }
 
-/** Starts the next join in the queue. A member whose address has not changed is answered at once. */
+/** Starts the next join in the queue. A member whose address has not changed gets its response at once. */
 function nextJoin(context: ManagerContext, manager: ManagerState): void {
   const joins = manager.leadership?.joins;
   for (;;) {
@@ -114,10 +115,15 @@ function beginCheck(context: ManagerContext, manager: ManagerState, join: Join):
   join.phase = 'checking';
   const { check } = join;
   context.send(join.host, { kind: 'raft.check', purpose: 'join', check });
-  context.later(checkLimit, { kind: 'manager.join-limit', life: manager.life, check, phase: 'checking' });
+  context.later(healthCheckTimeout, {
+    kind: 'manager.join-limit',
+    life: manager.life,
+    check,
+    phase: 'checking',
+  });
 }
 
-/** Proposes the configuration change once the new manager has answered the health check. */
+/** Proposes the configuration change once the new manager has responded to the health check. */
 export function joinerHealthy(context: ManagerContext, manager: ManagerState, check: number): void {
   const joins = manager.leadership?.joins;
   const join = joins?.[0];
@@ -138,7 +144,7 @@ export function joinerHealthy(context: ManagerContext, manager: ManagerState, ch
   if (proposeConfigurationChange(manager.raft, raftEnvironment(context), change) === 'ok') {
     join.phase = 'changing';
     join.raftId = raftId;
-    context.later(joinLimit, { kind: 'manager.join-limit', life: manager.life, check, phase: 'changing' });
+    context.later(joinTimeout, { kind: 'manager.join-limit', life: manager.life, check, phase: 'changing' });
   } else {
     joins.shift();
     fail(context, join, { code: 'Unknown', message: proposalDropped });
@@ -146,7 +152,7 @@ export function joinerHealthy(context: ManagerContext, manager: ManagerState, ch
   }
 }
 
-/** Answers the manager whose change has been applied, with its Raft ID and the members (R-R121). */
+/** Responds to the manager whose change has been applied, with its Raft ID and the members (R-R121). */
 export function memberChanged(context: ManagerContext, manager: ManagerState, raftId: number): void {
   const joins = manager.leadership?.joins;
   const join = joins?.[0];
@@ -156,7 +162,10 @@ export function memberChanged(context: ManagerContext, manager: ManagerState, ra
   nextJoin(context, manager);
 }
 
-/** Refuses a join of which a step took too long. That includes a change that Raft replaced by an empty entry (R-R124). */
+/**
+ * Fails a join whose current phase has timed out. That includes a change that Raft replaced by an empty entry
+ * (R-R124).
+ */
 export function joinLimitReached(
   context: ManagerContext,
   manager: ManagerState,
@@ -167,14 +176,14 @@ export function joinLimitReached(
   const join = joins?.[0];
   if (joins === undefined || join === undefined || join.check !== check || join.phase !== phase) return;
   joins.shift();
-  const refusal: CallError =
+  const rejection: CallError =
     phase === 'checking'
       ? {
           code: 'Unknown',
           message: `could not connect to prospective new cluster member using its advertised address: ${join.addr}`,
         }
       : { code: 'DeadlineExceeded', message: 'context deadline exceeded' };
-  fail(context, join, refusal);
+  fail(context, join, rejection);
   nextJoin(context, manager);
 }
 

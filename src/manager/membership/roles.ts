@@ -1,6 +1,6 @@
-// The role manager gives every node the role that its spec asks for (R-R128, R-R130 to R-R135, R-R142). A promoted node gets its role at
-// once and joins the Raft group itself. A demoted node is first removed from the group and becomes a worker only then, so that no worker
-// ever has a vote.
+// The role manager gives every node the role that its spec asks for (R-R128, R-R130 to R-R135, R-R142). A
+// promoted node gets its role at once and joins the Raft group itself. A demoted node is first removed from
+// the group and becomes a worker only then, so that no worker ever has a vote.
 
 import type { Member } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
@@ -13,7 +13,7 @@ import type { Reactor } from '../reactor.ts';
 
 /** How often unfinished changes are tried again (R-R132). */
 const retryInterval = 5 * second;
-/** How long a leader tries to hand over before it removes itself (R-R133). */
+/** How long a demoted leader tries to transfer leadership before it removes itself (R-R133). */
 const transferLimit = 25 * second;
 
 export type RolesTimer = { readonly kind: 'retry' };
@@ -26,7 +26,7 @@ export interface RolesState {
   readonly changed: Set<string>;
   /** Whether a retry timer runs. */
   retrying: boolean;
-  /** When this leader began to hand over leadership because it was demoted itself. */
+  /** When this leader began to transfer leadership because it was demoted itself. */
   transferSince: number | undefined;
 }
 
@@ -105,7 +105,7 @@ function isOff(node: Node): boolean {
 function reconcile(context: RolesContext, state: RolesState, nodeIds: ReadonlySet<string>): void {
   for (const nodeId of [...nodeIds].sort((a, b) => (a < b ? -1 : 1))) {
     state.changed.delete(nodeId);
-    if (settle(context, state, nodeId)) state.pending.delete(nodeId);
+    if (reconcileNode(context, state, nodeId)) state.pending.delete(nodeId);
   }
   if (state.pending.size === 0 || state.retrying) return;
   state.retrying = true;
@@ -113,7 +113,7 @@ function reconcile(context: RolesContext, state: RolesState, nodeIds: ReadonlySe
 }
 
 /** Takes the next step for one node; true when nothing is left to do. */
-function settle(context: RolesContext, state: RolesState, nodeId: string): boolean {
+function reconcileNode(context: RolesContext, state: RolesState, nodeId: string): boolean {
   const node = context.store.get('node', nodeId);
   const member = memberOf(context, nodeId);
   if (node === undefined) {
@@ -129,7 +129,10 @@ function settle(context: RolesContext, state: RolesState, nodeId: string): boole
   return false;
 }
 
-/** Makes a demoted leader hand over leadership; its successor removes it. If that fails, it removes itself (R-R133). */
+/**
+ * Makes a demoted leader transfer leadership; its successor removes it. If that fails, it removes itself
+ * (R-R133).
+ */
 function stepDown(context: RolesContext, state: RolesState): void {
   state.transferSince ??= context.now();
   if (context.now() - state.transferSince < transferLimit && context.handOver()) return;

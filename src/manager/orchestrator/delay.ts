@@ -1,6 +1,6 @@
-// Delayed starts: a replacement is created parked (desired state ready). It starts when its restart delay is
-// over and the task it replaces has stopped (R-O112). A state machine over plain data, driven by store events
-// and timers.
+// Delayed starts. A replacement task is created "parked", with desired state ready. It starts when its
+// restart delay is over and the task it replaces has stopped (R-O112). A state machine over plain data,
+// driven by store events and timers.
 
 import { second } from '../../model/duration.ts';
 import type { Task } from '../../model/objects.ts';
@@ -19,7 +19,7 @@ interface DelayedStart {
   readonly serviceId: string;
   /** Set until the delay is over. */
   delayTimer?: number;
-  /** Set until the old task has stopped, its node is lost, or the wait has taken too long. */
+  /** Set until the old task has stopped, its node is lost, or the wait has timed out. */
   old?: { readonly taskId: string; readonly nodeId: string; readonly timer: number };
 }
 
@@ -80,12 +80,12 @@ export function delayStart(
   startIfDue(context, starts, task.id);
 }
 
-/** Forgets a delayed start, if there is one, because its task is gone or must wait for something else. */
+/** Cancels a delayed start, if there is one, because its task is gone or must wait for something else. */
 export function cancelStart(context: StartContext, starts: DelayedStarts, taskId: string): void {
   const start = starts.parked.get(taskId);
   if (start === undefined) return;
   if (start.delayTimer !== undefined) context.cancel(start.delayTimer);
-  release(context, starts, start);
+  stopWaitingForOld(context, starts, start);
   starts.parked.delete(taskId);
 }
 
@@ -129,11 +129,11 @@ export function writeStart(starts: DelayedStarts, job: StartJob, tx: Transaction
 function oldHasGone(context: StartContext, starts: DelayedStarts, taskId: string): void {
   const start = starts.parked.get(taskId);
   if (start?.old === undefined) return;
-  release(context, starts, start);
+  stopWaitingForOld(context, starts, start);
   startIfDue(context, starts, taskId);
 }
 
-function release(context: StartContext, starts: DelayedStarts, start: DelayedStart): void {
+function stopWaitingForOld(context: StartContext, starts: DelayedStarts, start: DelayedStart): void {
   if (start.old === undefined) return;
   context.cancel(start.old.timer);
   starts.behind.delete(start.old.taskId);

@@ -63,10 +63,10 @@ export const enforcerReactor: Reactor<EnforcerState, never, EnforcerJob> = {
 function violators(reader: Reader, nodeId: string): string[] {
   const node = reader.get('node', nodeId);
   if (node?.spec.availability !== 'active') return [];
-  let { nanoCpus, memoryBytes, generic } = node.description?.resources ?? nothing;
+  let { nanoCpus, memoryBytes, generic } = node.description?.resources ?? noResources;
   const found: string[] = [];
   for (const task of reader.tasksOfNode(nodeId)) {
-    if (!counts(task)) continue;
+    if (!isEnforced(task)) continue;
     const { reservations } = task.spec;
     if (
       !isAllowed(reader, task, node) ||
@@ -87,10 +87,12 @@ function violators(reader: Reader, nodeId: string): string[] {
   return found;
 }
 
-const nothing = { nanoCpus: 0, memoryBytes: 0, generic: [] };
+const noResources = { nanoCpus: 0, memoryBytes: 0, generic: [] };
 
-/** Whether a task counts: finished tasks reserve nothing, and those about to stop need not be rejected. */
-function counts({ desiredState, status }: Task): boolean {
+/**
+ * Whether a task is checked: finished tasks reserve nothing, and those about to stop need not be rejected.
+ */
+function isEnforced({ desiredState, status }: Task): boolean {
   return (
     desiredState >= TaskState.Assigned &&
     desiredState <= TaskState.Complete &&

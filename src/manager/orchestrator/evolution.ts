@@ -1,5 +1,6 @@
-// How the spec of a service, its previous spec, their versions and the update status change together (R-O101,
-// R-O104). The functions edit a draft of the record; the control API and the updater use them.
+// Spec transitions of a service: how its spec, previous spec, their versions and the update status change
+// together (R-O101, R-O104). The functions edit a draft of the record; the control API and the updater use
+// them.
 
 import { castDraft, type Draft } from 'immer';
 import type { Service } from '../../model/objects.ts';

@@ -1,6 +1,5 @@
 // The global orchestrator: it keeps one task of each global service on every usable node that meets the
-// service's constraints (R-O49 to R-O57). It handles services, nodes and failed tasks in the order in which
-// they came.
+// service's constraints (R-O49 to R-O57). It handles services, nodes and failed tasks in order of arrival.
 
 import type { Node, Service, Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';

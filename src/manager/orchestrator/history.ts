@@ -1,5 +1,6 @@
-// The restarts so far, and whether another one is allowed (R-O110, R-O111). Kept in memory only; a new leader
-// rebuilds it from the stored tasks. Only replacements whose spec limits the attempts are recorded (R-O108).
+// Restart history: the restarts so far, and whether another one is allowed (R-O110, R-O111). Kept in memory
+// only; a new leader rebuilds it from the stored tasks. Only replacements whose spec limits the attempts are
+// recorded (R-O108).
 
 import type { Service, Task } from '../../model/objects.ts';
 import type { RestartPolicy } from '../../model/spec.ts';
@@ -29,7 +30,7 @@ export function createHistory(instances: RestartHistory['instances']): RestartHi
 
 /**
  * Whether the policy of the task that has ended allows a replacement. Restarts older than the policy's window
- * are forgotten for good, even when the caller only wants to know whether a slot is occupied.
+ * are deleted as a side effect, even when the caller only wants to know whether a slot is occupied.
  */
 export function mayRestart(history: RestartHistory, task: Task): boolean {
   const policy = task.spec.restart;

@@ -1,6 +1,7 @@
-// The job orchestrator: it creates tasks that end by themselves, a given number in all or one on each node (R-O58 to R-O72). It checks a
-// job when the job is created or updated and when one of its tasks ends, never because of a node (R-O60). Jobs have no updater (R-O70):
-// each update starts a new iteration, and only tasks of the current one count (R-O59).
+// The job orchestrator: it creates tasks that run to completion, a given total or one on each node (R-O58 to
+// R-O72). It reconciles a job when the job is created or updated and when one of its tasks ends, never
+// because of a node (R-O60). Jobs have no updater (R-O70): each update starts a new iteration, and only tasks
+// of the current one count (R-O59).
 
 import { isJob } from '../../model/job.ts';
 import type { Service, Task } from '../../model/objects.ts';
@@ -43,7 +44,8 @@ export const jobsReactor: Reactor<JobsState, StartTimer, TickJob | StartJob> = {
 
   change(context, state, event) {
     if (event.kind === 'task') {
-      // Only tasks that have ended are restarted, so no delayed start waits for an old task; but the parked task itself can be removed.
+      // Only tasks that have ended are restarted, so no delayed start waits for an old task; but the parked
+      // task itself can be removed.
       if (event.action === 'remove') cancelStart(context, state.supervisor.starts, event.id);
       if (event.action !== 'update' || !hasEnded(event.after)) return;
       const service = context.store.get('service', event.after.serviceId);
@@ -80,8 +82,8 @@ function hasEnded({ desiredState, status }: Task): boolean {
 }
 
 /**
- * Whether a task has failed and must be restarted if its policy allows. A complete task is never restarted, even with condition `any`
- * (R-O68).
+ * Whether a task has failed and must be restarted if its policy allows. A complete task is never restarted,
+ * even with condition `any` (R-O68).
  */
 function hasFailed({ desiredState, status }: Task): boolean {
   return status.state > TaskState.Complete && desiredState <= TaskState.Complete;
@@ -105,8 +107,8 @@ function reconcile(state: JobsState, tx: Transaction, service: Service): void {
 }
 
 /**
- * Fills the lowest free slots (R-O130). A task that was shut down does not occupy its slot, so one that has failed for good is created
- * again whenever another one ends (R-O63).
+ * Fills the lowest free slots (R-O130). A task that was shut down does not occupy its slot, so one that has
+ * failed permanently is created again whenever another one ends (R-O63).
  */
 function reconcileReplicated(
   state: JobsState,

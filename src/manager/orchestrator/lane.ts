@@ -1,5 +1,5 @@
-// What a worker of the updater does to one slot: it keeps a task that is up to date, or replaces the old
-// tasks, stop-first or start-first (R-O79, R-O125). It runs when the writer calls it.
+// An update worker's steps on one slot, whose state is a `Lane`: it keeps a task that is up to date, or
+// replaces the old tasks, stop-first or start-first (R-O79, R-O125). The steps run as jobs of the writer.
 
 import type { Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
@@ -18,7 +18,7 @@ import {
   updateOf,
 } from './update.ts';
 
-/** Takes the next step of a lane when the writer has reached it. */
+/** Writes the next step of a lane. */
 export function writeLaneJob(
   context: UpdateContext,
   updates: Updates,
@@ -111,7 +111,7 @@ function replace(
 /** The tasks that the slot had when the updater started and that nothing has shut down or deleted since. */
 function stoppable(tx: Transaction, slot: Slot): Task[] {
   return runnable(slot).filter((task) => {
-    const now = tx.get('task', task.id);
-    return now !== undefined && now.desiredState <= TaskState.Running;
+    const current = tx.get('task', task.id);
+    return current !== undefined && current.desiredState <= TaskState.Running;
   });
 }

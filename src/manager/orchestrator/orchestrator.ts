@@ -1,5 +1,6 @@
-// What the orchestrators share: a restart supervisor and a list of planned operations, which are written when the writer calls.
-// Orchestrators of services that run on also have updaters. As in SwarmKit, each orchestrator has its own.
+// The code shared by the orchestrators: a restart supervisor and a list of planned operations, which are
+// written as jobs of the writer. The replicated and global orchestrators also have updaters. As in SwarmKit,
+// each orchestrator has its own instances.
 
 import { defaultRestartDelay } from '../../model/defaults.ts';
 import type { Service, Task } from '../../model/objects.ts';
@@ -65,29 +66,30 @@ export function createOrchestrator(instances: RestartHistory['instances']): Orch
 }
 
 /**
- * What a new leader does with the tasks it finds (R-O107): tasks without a service are deleted, parked ones get a new delayed start
- * (without the wait for an old task), and the restart history is rebuilt.
- * @param concerns whether a service belongs to this orchestrator
- * @param mend is called for each of its tasks in ascending ID order
+ * Initializes an orchestrator from the tasks that a new leader finds (R-O107): tasks without a service are
+ * deleted, parked ones get a new delayed start (without the wait for an old task), and the restart history is
+ * rebuilt.
+ * @param owns whether a service belongs to this orchestrator
+ * @param onTask called for each of its tasks in ascending ID order
  */
 export function takeOver(
   context: StartContext,
   { supervisor, operations }: Planner,
-  concerns: (service: Service) => boolean,
-  mend: (task: Task) => void,
+  owns: (service: Service) => boolean,
+  onTask: (task: Task) => void,
 ): void {
   const own: Task[] = [];
   for (const task of context.store.list('task')) {
     if (task.serviceId === '') continue;
     const service = context.store.get('service', task.serviceId);
     if (service === undefined) operations.push({ kind: 'delete', taskId: task.id });
-    if (service === undefined || !concerns(service)) continue;
+    if (service === undefined || !owns(service)) continue;
     if (countsRestarts(service)) own.push(task);
-    mend(task);
+    onTask(task);
     if (task.desiredState !== TaskState.Ready || task.status.state > TaskState.Complete) continue;
     const delay = task.spec.restart?.delay ?? defaultRestartDelay;
-    const left = Math.min(delay, statusTime(task) + delay - context.now());
-    if (left > 0) delayStart(context, supervisor.starts, task, left, undefined);
+    const remaining = Math.min(delay, statusTime(task) + delay - context.now());
+    if (remaining > 0) delayStart(context, supervisor.starts, task, remaining, undefined);
     else operations.push({ kind: 'desire', taskId: task.id, desiredState: goalOf(task) });
   }
   for (const tasks of groupTasks(own, (task) => task.serviceId).values()) {
@@ -118,7 +120,7 @@ export function requestTick(context: ReactorContext<never, TickJob>, planner: Pl
   context.request({ kind: 'tick' });
 }
 
-/** What the orchestrators of services that run on do alike. */
+/** Builds the reactor handlers that the replicated and global orchestrators share. */
 export function orchestrating<S extends Orchestrator>({
   hasWork,
   next,
@@ -132,7 +134,7 @@ export function orchestrating<S extends Orchestrator>({
 }): Pick<Reactor<S, OrchestratorTimer, OrchestratorJob>, 'commit' | 'timer' | 'write' | 'written'> {
   return {
     commit(context, state) {
-      // Restarts are queued before the updaters judge the same failures (R-O129).
+      // Restarts are queued before the updaters evaluate the same failures (R-O129).
       if (hasWork(state)) requestTick(context, state);
       settleUpdates(context, state.updates);
     },
@@ -155,8 +157,8 @@ export function orchestrating<S extends Orchestrator>({
     written(context, state, job) {
       const { supervisor, updates } = state;
       if (job.kind === 'start') {
-        // The start of a parked task is also the event at which its earlier end is noticed (R-O113). It changes
-        // nothing for a task that the updater parked although it could already run.
+        // The start of a parked task is also the event at which its earlier end is noticed (R-O113). It
+        // changes nothing for a task that the updater parked although it could already run.
         const task = context.store.get('task', job.taskId);
         if (task !== undefined) queueRestart(context.store, state, task);
         if (hasWork(state)) requestTick(context, state);
@@ -172,7 +174,8 @@ export function orchestrating<S extends Orchestrator>({
 }
 
 /**
- * Writes the planned operations, then calls `next` to plan more, until nothing is left or the transaction is full.
+ * Writes the planned operations, then calls `next` to plan more, until nothing is left or the transaction is
+ * full.
  * @param next handles one queued item; false when there is none
  */
 export function tick(

@@ -34,7 +34,10 @@ export function queueService(
   }
 }
 
-/** Handles one queued item: deletions first, then restarts, then reconciles (R-O37). Returns false if nothing is queued. */
+/**
+ * Handles one queued item: deletions first, then restarts, then reconciles (R-O37). Returns false if nothing
+ * is queued.
+ */
 export function handleNext(
   { deleted, restarts, reconciles, operations }: Planner & Queues,
   tx: Transaction,

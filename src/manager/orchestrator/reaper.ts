@@ -15,7 +15,7 @@ const batchingInterval = 250 * millisecond;
 /** With more slots and tasks than this waiting, the pass starts at once. */
 const maxWaiting = 1000;
 
-/** Where a task was created: by slot for replicated services, by node for global ones. */
+/** The slot in which a task was created: a slot number for replicated services, a node for global ones. */
 interface Spot {
   readonly serviceId: string;
   readonly slot: number;
@@ -26,7 +26,7 @@ interface Spot {
 export interface ReaperState {
   historyLimit: number;
   /**
-   * Slots whose history may exceed the limit, by a key made from the spot. Only the creation of a task marks
+   * Slots whose history may exceed the limit, keyed by `service/slot/node`. Only the creation of a task marks
    * its slot.
    */
   readonly marked: Map<string, Spot>;
@@ -55,7 +55,7 @@ export const reaperReactor: Reactor<ReaperState, ReaperTimer, ReaperJob> = {
     };
     // The limit is not applied to history that exists already (R-O30).
     for (const task of store.list('task')) {
-      if (isDoomed(task)) state.doomed.add(task.id);
+      if (mustDelete(task)) state.doomed.add(task.id);
     }
     if (state.doomed.size > 0) requestPass(context, state);
     return state;
@@ -66,11 +66,11 @@ export const reaperReactor: Reactor<ReaperState, ReaperTimer, ReaperJob> = {
     if (event.kind === 'cluster') limitChanged(state, event.after);
     else if (event.kind === 'task' && event.action === 'create') mark(state, event.after);
     else if (event.kind !== 'task') return;
-    else if (isDoomed(event.after)) state.doomed.add(event.id);
+    else if (mustDelete(event.after)) state.doomed.add(event.id);
 
     const many = state.marked.size + state.doomed.size > maxWaiting;
     if (many && !state.passing) requestPass(context, state);
-    // What comes while a pass is being written is for the next one.
+    // Events that arrive while a pass is being written are left for the next one.
     else state.timer ??= context.later(batchingInterval, { kind: 'batch' });
   },
 
@@ -115,7 +115,7 @@ function mark(state: ReaperState, { serviceId, slot, nodeId }: Task): void {
  * Whether a task is deleted regardless of history: it is marked for removal and does not run on a node, or it
  * is an orphan without a service (R-O29, R-O30).
  */
-function isDoomed(task: Task): boolean {
+function mustDelete(task: Task): boolean {
   const { state } = task.status;
   if (task.serviceId === '' && state === TaskState.Orphaned) return true;
   const nowhere = state < TaskState.Assigned || state >= TaskState.Complete;
@@ -126,8 +126,8 @@ function isDoomed(task: Task): boolean {
 function plan(state: ReaperState, tx: Transaction): string[] {
   const deletions = new Set(state.doomed);
   state.doomed.clear();
-  for (const [key, spot] of state.marked) {
-    const { expired, unfinished } = trim(tx, spot, state.historyLimit);
+  for (const [key, location] of state.marked) {
+    const { expired, unfinished } = trim(tx, location, state.historyLimit);
     for (const taskId of expired) deletions.add(taskId);
     if (!unfinished) state.marked.delete(key);
   }
@@ -140,15 +140,15 @@ function plan(state: ReaperState, tx: Transaction): string[] {
  */
 function trim(
   reader: Reader,
-  spot: Spot,
+  location: Spot,
   historyLimit: number,
 ): { readonly expired: readonly string[]; readonly unfinished: boolean } {
-  const service = reader.get('service', spot.serviceId);
+  const service = reader.get('service', location.serviceId);
   const attempts = service?.spec.task.restart?.maxAttempts ?? 0;
   // The restart history is rebuilt from stored tasks, so this many must stay (R-O27, R-O110).
   const limit = attempts > 0 ? attempts + 1 : historyLimit;
   if (service === undefined || limit < 0) return { expired: [], unfinished: false };
-  const tasks = [...historyAt(reader, spot, service.spec.mode.kind)].sort(byAge);
+  const tasks = [...historyAt(reader, location, service.spec.mode.kind)].sort(byAge);
   const expired: string[] = [];
   let live = 0;
   for (const task of tasks) {

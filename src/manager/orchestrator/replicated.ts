@@ -76,8 +76,8 @@ function queueRestart(reader: Reader, state: ReplicatedState, task: Task): void 
   if (task.desiredState > TaskState.Running) return;
   const service = reader.get('service', task.serviceId);
   if (service === undefined || !isReplicated(service)) return;
-  const homeless = task.nodeId !== '' && isUnusable(reader.get('node', task.nodeId));
-  if (homeless || isTerminal(task.status.state)) state.restarts.add(task.id);
+  const mustMove = task.nodeId !== '' && isUnusable(reader.get('node', task.nodeId));
+  if (mustMove || isTerminal(task.status.state)) state.restarts.add(task.id);
 }
 
 function next(context: OrchestratorContext, state: ReplicatedState, tx: Transaction): boolean {

@@ -26,7 +26,7 @@ export function statusTime(task: Task): number {
 
 /**
  * Sorts tasks from the oldest to the newest by status (R-O21, R-O24). In virtual time two can have the same
- * moment; then the one created later is newer.
+ * timestamp; then the one created later is newer.
  */
 export function byAge(a: Task, b: Task): number {
   return statusTime(a) - statusTime(b) || a.meta.createdAt - b.meta.createdAt;
@@ -48,21 +48,21 @@ export function runnable(slot: Slot): Task[] {
 
 /**
  * The order in which slots survive a scale-down: the first ones stay, the last ones are removed (R-O40).
- * Running slots come before others; among them the first copy on each node comes before the second; slots
+ * Running slots come before others; among them the first replica on each node comes before the second; slots
  * without a node or with several tasks come last.
  * @param slots in ascending order of slot number
  */
 export function scaleDownOrder(slots: readonly Slot[]): Slot[] {
   const runs = (slot: Slot) => slot.some((task) => task.status.state === TaskState.Running);
   const byState = [...slots.filter(runs), ...slots.filter((slot) => !runs(slot))];
-  const copies = new Map<string, number>();
+  const replicasByNode = new Map<string, number>();
   const ranked = byState.map((slot) => {
     const [task] = slot;
-    if (task === undefined || slot.length > 1 || task.nodeId === '') return { slot, copy: Infinity };
-    const copy = (copies.get(task.nodeId) ?? 0) + 1;
-    copies.set(task.nodeId, copy);
-    return { slot, copy };
+    if (task === undefined || slot.length > 1 || task.nodeId === '') return { slot, ordinal: Infinity };
+    const ordinal = (replicasByNode.get(task.nodeId) ?? 0) + 1;
+    replicasByNode.set(task.nodeId, ordinal);
+    return { slot, ordinal };
   });
   // `sort` is stable. Two infinities are equal, although their difference is not a number.
-  return ranked.sort((a, b) => (a.copy === b.copy ? 0 : a.copy - b.copy)).map(({ slot }) => slot);
+  return ranked.sort((a, b) => (a.ordinal === b.ordinal ? 0 : a.ordinal - b.ordinal)).map(({ slot }) => slot);
 }

@@ -1,5 +1,5 @@
-// How orchestrators create tasks and raise their desired state. A task's spec, slot and node never change
-// afterwards; a restart creates a new task (R-O4).
+// Creating tasks and raising their desired state, for the orchestrators. A task's spec, slot and node never
+// change afterwards; a restart creates a new task (R-O4).
 
 import { defaultClusterSpec } from '../../model/defaults.ts';
 import type { Service, Task } from '../../model/objects.ts';
@@ -9,8 +9,8 @@ import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
 
 /**
- * The place of a task: a slot of a replicated service (1, 2, ...) or job (0, 1, ...) with an empty node, or a
- * node of a global service or job with slot 0.
+ * Where a task belongs: a slot of a replicated service (1, 2, ...) or job (0, 1, ...) with an empty node ID,
+ * or a node of a global service or job with slot 0.
  */
 export interface Place {
   readonly slot: number;
@@ -25,7 +25,7 @@ export function taskName(serviceName: string, place: Place, taskId: string): str
   return `${serviceName}.${place.slot === 0 ? place.nodeId : place.slot}.${taskId}`;
 }
 
-/** The state that a task should reach: tasks of a job end by themselves, all others run (R-O59). */
+/** The desired state of a started task: complete for a job's task, running for all others (R-O59). */
 export function goalOf({ jobIteration }: Pick<Task, 'jobIteration'>): TaskState {
   return jobIteration === undefined ? TaskState.Running : TaskState.Complete;
 }

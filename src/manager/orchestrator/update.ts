@@ -1,6 +1,7 @@
-// The updater: it replaces the outdated tasks of one service, some slots at a time, watches the new tasks,
-// and pauses or rolls back when too many of them fail (R-O73 to R-O106). A state machine over plain data,
-// driven by store events, timers and its own jobs. lane.ts contains what a worker does to one slot.
+// The updater performs rolling updates: it replaces the outdated tasks of one service, a few slots at a time,
+// monitors the new tasks, and pauses or rolls back when too many of them fail (R-O73 to R-O106). A state
+// machine over plain data, driven by store events, timers and its own jobs. update-worker.ts contains the
+// steps on one slot.
 
 import { defaultUpdateConfig, defaultUpdateMonitor } from '../../model/defaults.ts';
 import { second } from '../../model/duration.ts';
@@ -18,15 +19,15 @@ import { isDirty } from './dirty.ts';
 import type { Slot } from './slot.ts';
 import { writeCompleted, writePaused, writeRollback, writeUpdating } from './status.ts';
 
-/** The work on one slot. Plain data. */
+/** The state of an update worker that is updating one slot. Plain data. */
 export interface Lane {
   phase:
-    | 'queued' // for the writer
-    | 'parked' // the task it brings up is in its delayed start
-    | 'coming up' // the new task may run and does not yet
-    | 'stopping old' // start-first: the new task runs; queued for the writer again
-    | 'done' // the slot is dealt with
-    | 'resting'; // for the delay of the update config
+    | 'queued' // waiting for the writer
+    | 'parked' // the new task is in its delayed start
+    | 'coming up' // the new task is starting
+    | 'stopping old' // start-first: the new task runs; waiting for the writer again
+    | 'done' // the slot is finished
+    | 'resting'; // waiting out the update delay
   /** The task that the lane starts: one it has created, or one it has found parked in the slot. */
   taskId: string;
   /** The first state in which the task was seen running or ended. */
@@ -45,12 +46,12 @@ export interface Update {
   /** The outdated slots, as they were when the updater started (R-O76). */
   readonly slots: readonly Slot[];
   phase:
-    | 'beginning' // queued for the writer
-    | 'feeding' // hands out slots and judges failures
-    | 'draining' // all slots are handed out, or no more will be; failures queue up (R-O89)
-    | 'watching' // for late failures
-    | 'ending'; // queued for the writer
-  /** Index of the next slot to hand out. */
+    | 'beginning' // waiting for the writer
+    | 'feeding' // assigns slots to workers and evaluates failures
+    | 'draining' // no more slots are assigned; failures are queued (R-O89)
+    | 'watching' // the monitor period, for late failures
+    | 'ending'; // waiting for the writer
+  /** Index of the next slot to assign to a worker. */
   next: number;
   /** The number of workers without a slot. */
   idle: number;
@@ -63,14 +64,14 @@ export interface Update {
    * the update fail (R-O86).
    */
   readonly made: Map<string, { readonly lane: number; upAt?: number }>;
-  /** Tasks that have ended and have not been judged yet, in order. */
+  /** Tasks that have ended and have not been evaluated yet, in order. */
   ended: string[];
   readonly failed: Set<string>;
   /** If a task ends within this time after it was first seen, that counts as a failure. */
   window: number;
   /** Whether the failure action is queued. */
   acting: boolean;
-  /** Whether the failure action ends this update, so that no more slots are handed out. */
+  /** Whether the failure action ends this update, so that no more slots are assigned. */
   stopped: boolean;
   watchTimer?: number;
 }
@@ -79,22 +80,22 @@ export interface Update {
 export interface Updates {
   /** By service. */
   readonly active: Map<string, Update>;
-  /** Services whose updater has something to do. */
+  /** Services whose updater has pending work. */
   readonly stirred: Set<string>;
   nextId: number;
 }
 
-interface OfUpdate {
+interface UpdateRef {
   readonly serviceId: string;
   readonly update: number;
 }
 
 export type UpdateTimer =
-  | (OfUpdate & { readonly kind: 'rest'; readonly lane: number })
-  | (OfUpdate & { readonly kind: 'watch' });
+  | (UpdateRef & { readonly kind: 'rest'; readonly lane: number })
+  | (UpdateRef & { readonly kind: 'watch' });
 
-export type LaneJob = OfUpdate & { readonly kind: 'update slot' | 'stop old'; readonly lane: number };
-export type StatusJob = OfUpdate &
+export type LaneJob = UpdateRef & { readonly kind: 'update slot' | 'stop old'; readonly lane: number };
+export type StatusJob = UpdateRef &
   (
     | { readonly kind: 'begin' | 'complete' }
     | { readonly kind: 'pause' | 'roll back'; readonly message: string }
@@ -156,17 +157,17 @@ export function startUpdate(
   if (dirty.length === 0) {
     end(context, update);
   } else if (state === undefined) {
-    context.request({ kind: 'begin', ...of(update) });
+    context.request({ kind: 'begin', ...refOf(update) });
   } else {
     update.phase = 'feeding';
     updates.stirred.add(service.id);
   }
 }
 
-/** Notes events that concern an updater; `settleUpdates` acts on them. */
+/** Records events that concern an updater; `advanceUpdates` acts on them. */
 export function watchUpdates(context: UpdateContext, updates: Updates, event: StoreEvent): void {
   if (event.kind === 'service' && event.action === 'remove') {
-    // SwarmKit lets the updater run on, and all its steps fail because the service is gone (R-O34).
+    // SwarmKit lets the updater continue, and all its steps fail because the service is gone (R-O34).
     const orphaned = updates.active.get(event.id);
     if (orphaned !== undefined) cancelUpdate(context, updates, orphaned);
   }
@@ -182,7 +183,7 @@ export function watchUpdates(context: UpdateContext, updates: Updates, event: St
   const lane = update.lanes.get(made.lane);
   if (lane === undefined || lane.seen !== undefined) return;
   lane.seen = status.state;
-  if (lane.phase === 'coming up') cameUp(context, updates, update, made.lane, lane, status.state);
+  if (lane.phase === 'coming up') handleTaskStarted(context, updates, update, made.lane, lane, status.state);
 }
 
 /** Continues the lane that waited for a delayed start, which has happened or whose task is gone. */
@@ -197,19 +198,19 @@ export function openGate(context: UpdateContext, updates: Updates, serviceId: st
     finishLane(context, updates, update, index, lane);
   } else if (lane.seen !== undefined) {
     // The task ended while it was parked; SwarmKit notices that only now (O-E92).
-    cameUp(context, updates, update, index, lane, lane.seen);
+    handleTaskStarted(context, updates, update, index, lane, lane.seen);
   } else {
     lane.phase = 'coming up';
   }
 }
 
 /**
- * Lets every updater with something to do take its next steps. To be called after all events have been noted.
+ * Runs the next steps of every updater with pending work. Call it after all events have been recorded.
  */
 export function settleUpdates(context: UpdateContext, updates: Updates): void {
   for (const serviceId of updates.stirred) {
     const update = updates.active.get(serviceId);
-    if (update !== undefined) settle(context, updates, update);
+    if (update !== undefined) advanceUpdate(context, updates, update);
   }
   if (updates.stirred.size > 0) updates.stirred.clear();
 }
@@ -235,11 +236,11 @@ export function writeStatusJob(updates: Updates, job: StatusJob, tx: Transaction
       return;
     case 'pause':
       writePaused(tx, job.serviceId, job.message);
-      acted(updates, update);
+      afterFailureAction(updates, update);
       return;
     case 'roll back':
       writeRollback(tx, job.serviceId, job.message);
-      acted(updates, update);
+      afterFailureAction(updates, update);
       return;
     case 'complete':
       writeCompleted(tx, job.serviceId);
@@ -250,7 +251,7 @@ export function writeStatusJob(updates: Updates, job: StatusJob, tx: Transaction
 }
 
 /** The updater that a timer or job belongs to, if it still runs. */
-export function updateOf(updates: Updates, { serviceId, update: id }: OfUpdate): Update | undefined {
+export function updateOf(updates: Updates, { serviceId, update: id }: UpdateRef): Update | undefined {
   const update = updates.active.get(serviceId);
   return update?.id === id ? update : undefined;
 }
@@ -268,7 +269,7 @@ export function finishLane(
     return;
   }
   lane.phase = 'resting';
-  lane.restTimer = context.later(update.config.delay, { kind: 'rest', ...of(update), lane: index });
+  lane.restTimer = context.later(update.config.delay, { kind: 'rest', ...refOf(update), lane: index });
 }
 
 function freeLane(updates: Updates, update: Update, index: number): void {
@@ -281,7 +282,7 @@ function freeLane(updates: Updates, update: Update, index: number): void {
  * Handles a lane's new task that runs, or has ended before that (R-O80). With start-first, a running one now
  * replaces the old tasks.
  */
-function cameUp(
+function handleTaskStarted(
   context: UpdateContext,
   updates: Updates,
   update: Update,
@@ -293,17 +294,17 @@ function cameUp(
   if (made !== undefined) made.upAt = context.now();
   if (update.config.order === 'start-first' && state === TaskState.Running) {
     lane.phase = 'stopping old';
-    context.request({ kind: 'stop old', ...of(update), lane: index });
+    context.request({ kind: 'stop old', ...refOf(update), lane: index });
   } else {
     finishLane(context, updates, update, index, lane);
   }
 }
 
-function settle(context: UpdateContext, updates: Updates, update: Update): void {
+function advanceUpdate(context: UpdateContext, updates: Updates, update: Update): void {
   if (update.phase === 'feeding') {
-    // When a failure and a free worker come at the same moment, the failure is judged first (R-O129).
-    if (judge(context, update)) update.phase = 'draining';
-    else handOut(context, update);
+    // When a failure and a free worker occur at the same moment, the failure is evaluated first (R-O129).
+    if (evaluateFailures(context, update)) update.phase = 'draining';
+    else assignSlots(context, update);
   }
   if (update.phase === 'draining' && update.lanes.size === 0 && !update.acting) {
     if (update.stopped) {
@@ -311,41 +312,41 @@ function settle(context: UpdateContext, updates: Updates, update: Update): void 
       return;
     }
     const { delay } = update.config;
-    // Within the monitor period alone, a task that was created before such a long delay could never be judged
-    // (R-O85, R-O94).
+    // Within the monitor period alone, a task that was created before such a long delay could never count as
+    // failed (R-O85, R-O94).
     if (delay >= update.window) update.window = delay + second;
     update.phase = 'watching';
-    update.watchTimer = context.later(update.window, { kind: 'watch', ...of(update) });
+    update.watchTimer = context.later(update.window, { kind: 'watch', ...refOf(update) });
   }
-  if (update.phase === 'watching' && judge(context, update)) {
+  if (update.phase === 'watching' && evaluateFailures(context, update)) {
     if (update.stopped) update.phase = 'draining';
     else end(context, update);
   }
 }
 
-function handOut(context: UpdateContext, update: Update): void {
+function assignSlots(context: UpdateContext, update: Update): void {
   while (update.idle > 0 && update.next < update.slots.length) {
     const index = update.next++;
     update.idle -= 1;
     update.lanes.set(index, { phase: 'queued', taskId: '' });
-    context.request({ kind: 'update slot', ...of(update), lane: index });
+    context.request({ kind: 'update slot', ...refOf(update), lane: index });
   }
   if (update.next === update.slots.length) update.phase = 'draining';
 }
 
 /**
- * Judges the tasks that have ended, in order, until one triggers the failure action (R-O85, R-O88, R-O89).
+ * Evaluates the tasks that have ended, in order, until one triggers the failure action (R-O85, R-O88, R-O89).
  * @returns true when the failure action was triggered
  */
-function judge(context: UpdateContext, update: Update): boolean {
+function evaluateFailures(context: UpdateContext, update: Update): boolean {
   while (update.ended.length > 0 && !update.stopped) {
     const taskId = update.ended.shift();
-    if (taskId !== undefined && fails(update, taskId, context.now())) {
+    if (taskId !== undefined && countsAsFailure(update, taskId, context.now())) {
       update.failed.add(taskId);
       // 32-bit floats, strictly greater (R-O88).
       const ratio = Math.fround(update.failed.size / update.slots.length);
       if (ratio > Math.fround(update.config.maxFailureRatio)) {
-        act(context, update, taskId);
+        triggerFailureAction(context, update, taskId);
         return true;
       }
     }
@@ -353,31 +354,31 @@ function judge(context: UpdateContext, update: Update): boolean {
   return false;
 }
 
-function fails(update: Update, taskId: string, now: number): boolean {
+function countsAsFailure(update: Update, taskId: string, now: number): boolean {
   if (update.failed.has(taskId)) return false;
   const upAt = update.made.get(taskId)?.upAt;
   return upAt === undefined || now - upAt <= update.window;
 }
 
 /** Triggers the failure action of an update or of a rollback (R-O90). */
-function act(context: UpdateContext, update: Update, taskId: string): void {
+function triggerFailureAction(context: UpdateContext, update: Update, taskId: string): void {
   update.acting = true;
-  const because = `due to failure or early termination of task ${taskId}`;
+  const reason = `due to failure or early termination of task ${taskId}`;
   if (update.config.failureAction === 'pause') {
     update.stopped = true;
-    context.request({ kind: 'pause', ...of(update), message: `update paused ${because}` });
+    context.request({ kind: 'pause', ...refOf(update), message: `update paused ${reason}` });
   } else if (update.rollingBack) {
     // There are never two rollbacks in a row. SwarmKit forgets to stop here and completes what it has paused
     // (R-O91).
-    context.request({ kind: 'pause', ...of(update), message: `rollback paused ${because}` });
+    context.request({ kind: 'pause', ...refOf(update), message: `rollback paused ${reason}` });
   } else {
     update.stopped = true;
-    context.request({ kind: 'roll back', ...of(update), message: `update rolled back ${because}` });
+    context.request({ kind: 'roll back', ...refOf(update), message: `update rolled back ${reason}` });
   }
 }
 
 /** Continues after the failure action has been written: a stopped updater ends once its lanes are empty. */
-function acted(updates: Updates, update: Update): void {
+function afterFailureAction(updates: Updates, update: Update): void {
   update.acting = false;
   updates.stirred.add(update.service.id);
 }
@@ -386,7 +387,7 @@ function acted(updates: Updates, update: Update): void {
 function end(context: UpdateContext, update: Update): void {
   if (update.watchTimer !== undefined) context.cancel(update.watchTimer);
   update.phase = 'ending';
-  context.request({ kind: 'complete', ...of(update) });
+  context.request({ kind: 'complete', ...refOf(update) });
 }
 
 function cancelUpdate(context: UpdateContext, updates: Updates, update: Update): void {
@@ -397,6 +398,6 @@ function cancelUpdate(context: UpdateContext, updates: Updates, update: Update):
   updates.active.delete(update.service.id);
 }
 
-function of(update: Update): OfUpdate {
+function refOf(update: Update): UpdateRef {
   return { serviceId: update.service.id, update: update.id };
 }

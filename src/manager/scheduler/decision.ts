@@ -1,4 +1,4 @@
-// What a pass has decided about a task and must still write. Plain data.
+// A scheduling decision: what a pass has decided about a task and must still write. Plain data.
 
 import type { Task, TaskStatus, VolumeAttachment } from '../../model/objects.ts';
 import type { GenericResource } from '../../model/spec.ts';

@@ -1,4 +1,5 @@
-// Which nodes can take a task: the filter pipeline, the counters for the explanation, and its text (R-S24, R-S31).
+// The scheduler's filter pipeline: which nodes can take a task, the rejection counters, and the error message
+// built from them (R-S24, R-S31).
 
 import { type Constraint, matches, usableConstraints } from '../../model/constraint.ts';
 import type { NodeDescription, Task } from '../../model/objects.ts';
@@ -21,7 +22,10 @@ export const filterNames = [
 ] as const;
 export type FilterName = (typeof filterNames)[number];
 
-/** What a task needs of a node, computed once for each group. An undefined or empty field switches its filter off. */
+/**
+ * A task's requirements on a node, computed once for each group. An undefined or empty field disables its
+ * filter.
+ */
 export interface Demand {
   readonly serviceId: string;
   /** Undefined when the task reserves nothing; then it even fits on a node with negative free resources. */
@@ -45,12 +49,14 @@ interface PluginDemand {
   readonly logDriver: string;
 }
 
-/** For each filter, how many nodes it was the first to reject since a node last passed all filters (R-S24). */
+/**
+ * For each filter, how many nodes it was the first to reject since a node last passed all filters (R-S24).
+ */
 export type Tally = number[];
 
 /**
- * Computes what `task` needs. The store gives the drivers of its networks. `volumes` are those that the scheduler knows; without them,
- * those that a new leader would find.
+ * Computes the requirements of `task`. The store provides the drivers of its networks. `volumes` are those
+ * that the scheduler knows; by default they are loaded from the store, as by a new leader.
  */
 export function demandOf(task: Task, store: Reader, volumes?: Volumes): Demand {
   const { reservations, placement } = task.spec;
@@ -80,7 +86,11 @@ export function newTally(): Tally {
   return new Array<number>(filterNames.length).fill(0);
 }
 
-/** Runs the pipeline. @returns the index in `filterNames` of the first filter that rejects the node; -1 when the node can take the task */
+/**
+ * Runs the pipeline.
+ * @returns the index in `filterNames` of the first filter that rejects the node; -1 when the node can take
+ * the task
+ */
 export function firstRejection(demand: Demand, info: NodeInfo): number {
   for (let filter = 0; filter < filterNames.length; filter++) {
     if (!accepts(filter, demand, info)) return filter;
@@ -89,8 +99,8 @@ export function firstRejection(demand: Demand, info: NodeInfo): number {
 }
 
 /**
- * Like `firstRejection`, for a node that has passed in this pass already: only the filters whose result depends on the tasks on the node
- * run again.
+ * Like `firstRejection`, for a node that has passed in this pass already: only the filters whose result
+ * depends on the tasks on the node run again.
  */
 export function laterRejection(demand: Demand, info: NodeInfo): number {
   for (const filter of demand.changing) if (!accepts(filter, demand, info)) return filter;
@@ -98,19 +108,20 @@ export function laterRejection(demand: Demand, info: NodeInfo): number {
 }
 
 /**
- * Whether the node can ever take the task while the node itself does not change, whatever tasks come and go. Two demands with the same
- * `standingKey` get the same answers.
+ * Whether the node passes the static filters, which do not depend on the tasks on the node. Two demands with
+ * the same `staticFilterKey` get the same results.
  */
 export function mayFit(demand: Demand, info: NodeInfo): boolean {
-  for (const filter of standing) if (!accepts(filter, demand, info)) return false;
+  for (const filter of staticFilters) if (!accepts(filter, demand, info)) return false;
   return true;
 }
 
 /** The filters that look only at the node: ready, plugins, constraints, platform. */
-const standing: readonly number[] = [0, 2, 3, 4];
+const staticFilters: readonly number[] = [0, 2, 3, 4];
 
 export function standingKey({ plugins, constraints, platforms }: Demand): string {
-  // No key or value of a constraint contains a `=`, and no key contains a space, so the parts cannot be confused.
+  // No key or value of a constraint contains a `=`, and no key contains a space, so the parts cannot be
+  // confused.
   let key = plugins === undefined && platforms.length === 0 ? '' : JSON.stringify([plugins, platforms]);
   for (const constraint of constraints) key += `${constraint.key}${constraint.operator}${constraint.value}\n`;
   return key;
@@ -153,7 +164,10 @@ function describe(filter: FilterName, nodes: number): string {
   }
 }
 
-/** `filter` is an index in `filterNames`. A switch on small integers, because a large pass spends most of its time here. */
+/**
+ * `filter` is an index in `filterNames`. A switch on small integers, because a large pass spends most of its
+ * time here.
+ */
 function accepts(filter: number, demand: Demand, info: NodeInfo): boolean {
   switch (filter) {
     case 0:
@@ -175,7 +189,10 @@ function accepts(filter: number, demand: Demand, info: NodeInfo): boolean {
   }
 }
 
-/** Makes all comparisons, even for a request of 0: a node with negative free memory refuses a task that reserves only CPU. */
+/**
+ * Makes all comparisons, even for a request of 0: a node with negative free memory rejects a task that
+ * reserves only CPU.
+ */
 function hasRoom(wanted: Resources, info: NodeInfo): boolean {
   return (
     wanted.nanoCpus <= info.nanoCpus &&
@@ -199,7 +216,10 @@ function hasPlugins(wanted: PluginDemand, description: NodeDescription | undefin
   );
 }
 
-/** A node without a platform fails, whatever is listed. One that names neither architecture nor system has none. */
+/**
+ * A node without a platform fails, whatever is listed. One that names neither architecture nor system has
+ * none.
+ */
 function supports(platforms: readonly Platform[], actual: Platform | undefined): boolean {
   if (actual === undefined || (actual.architecture === '' && actual.os === '')) return false;
   return platforms.some(

@@ -2,15 +2,21 @@
 
 import type { GenericResource } from '../../model/spec.ts';
 
-type Offer = readonly GenericResource[];
+type ResourceList = readonly GenericResource[];
 
 /** True when each entry of `request`, taken alone, could be claimed from `available` (R-G5). */
-export function enough(available: Offer, request: Offer): boolean {
+export function enough(available: ResourceList, request: ResourceList): boolean {
   return request.every((wanted) => 'value' in wanted && enoughOf(available, wanted.kind, wanted.value));
 }
 
-/** Claims what `request` asks for. Returns what is left and what was taken. If any kind is missing, nothing is taken (R-G6). */
-export function claim(available: Offer, request: Offer): { readonly left: Offer; readonly taken: Offer } {
+/**
+ * Claims what `request` asks for. Returns what is left and what was taken. If any kind is missing, nothing is
+ * taken (R-G6).
+ */
+export function claim(
+  available: ResourceList,
+  request: ResourceList,
+): { readonly left: ResourceList; readonly taken: ResourceList } {
   if (request.length === 0) return { left: available, taken: request };
   const taken: GenericResource[] = [];
   for (const wanted of request) {
@@ -22,8 +28,11 @@ export function claim(available: Offer, request: Offer): { readonly left: Offer;
   return { left: deduct(available, taken), taken };
 }
 
-/** `available` without `held`. An amount that falls to 0 or less is removed, so that its kind counts as missing (R-G6). */
-export function deduct(available: Offer, held: Offer): Offer {
+/**
+ * `available` without `held`. An amount that falls to 0 or less is removed, so that its kind counts as
+ * missing (R-G6).
+ */
+export function deduct(available: ResourceList, held: ResourceList): ResourceList {
   if (held.length === 0) return available;
   const left: GenericResource[] = [];
   for (const offered of available) {
@@ -41,13 +50,13 @@ export function deduct(available: Offer, held: Offer): Offer {
 }
 
 /** `available` with `held` returned, corrected by what the node reports (R-G7). */
-export function giveBack(available: Offer, held: Offer, reported: Offer): Offer {
+export function giveBack(available: ResourceList, held: ResourceList, reported: ResourceList): ResourceList {
   let more = available;
   for (const resource of held) more = add(more, resource);
   return sanitize(more, reported);
 }
 
-function enoughOf(available: Offer, kind: string, value: number): boolean {
+function enoughOf(available: ResourceList, kind: string, value: number): boolean {
   const first = available.find((resource) => resource.kind === kind);
   if (first === undefined) return false;
   if ('value' in first) return value <= first.value;
@@ -55,7 +64,7 @@ function enoughOf(available: Offer, kind: string, value: number): boolean {
 }
 
 /** Undefined when the node has no resource of that kind. */
-function choose(available: Offer, kind: string, value: number): GenericResource[] | undefined {
+function choose(available: ResourceList, kind: string, value: number): GenericResource[] | undefined {
   const names: GenericResource[] = [];
   for (const resource of available) {
     if (resource.kind !== kind) continue;
@@ -67,7 +76,7 @@ function choose(available: Offer, kind: string, value: number): GenericResource[
   return names.length === 0 ? undefined : names;
 }
 
-function add(available: Offer, resource: GenericResource): Offer {
+function add(available: ResourceList, resource: GenericResource): ResourceList {
   if ('named' in resource) return [...available, resource];
   const same = available.filter((other) => other.kind === resource.kind);
   const [only] = same;
@@ -78,8 +87,11 @@ function add(available: Offer, resource: GenericResource): Offer {
   return available.map((other) => (other === only ? sum : other));
 }
 
-/** Replaces entries that differ from the node's report by the reported ones, at the end of the list, once for each kind. */
-function sanitize(available: Offer, reported: Offer): Offer {
+/**
+ * Replaces entries that differ from the node's report by the reported ones, at the end of the list, once for
+ * each kind.
+ */
+function sanitize(available: ResourceList, reported: ResourceList): ResourceList {
   const kept: GenericResource[] = [];
   const replaced: GenericResource[] = [];
   const kinds = new Set<string>();
@@ -96,7 +108,7 @@ function sanitize(available: Offer, reported: Offer): Offer {
   return [...kept, ...replaced];
 }
 
-function isSane(resource: GenericResource, offered: Offer): boolean {
+function isSane(resource: GenericResource, offered: ResourceList): boolean {
   if ('named' in resource) return offered.some((other) => 'named' in other && other.named === resource.named);
   const [only] = offered;
   return offered.length === 1 && only !== undefined && 'value' in only && resource.value <= only.value;

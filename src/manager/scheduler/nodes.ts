@@ -1,5 +1,5 @@
-// What the scheduler knows of each node: the tasks it counts there, the free resources, and recent failures (R-S2, R-S15 to R-S20). Plain
-// data. Only this file changes these numbers.
+// The scheduler's per-node bookkeeping: the tasks it counts there, the free resources, and recent failures
+// (R-S2, R-S15 to R-S20). Plain data. Only this file changes these numbers.
 
 import { minute } from '../../model/duration.ts';
 import type { Node, Task } from '../../model/objects.ts';
@@ -12,7 +12,7 @@ export const failureWindow = 5 * minute;
 /** This many failures of one version of a service rank a node below all others (R-S14). */
 export const failuresThatDownRank = 5;
 
-/** What the scheduler remembers of a task that it counts on a node; enough to remove it again. */
+/** The record of a task that is counted on a node; enough to remove it again. */
 export interface TrackedTask {
   /** Whether it counts for balance and max replicas: its desired state is at most complete (R-S17). */
   active: boolean;
@@ -28,7 +28,10 @@ export interface NodeInfo {
   active: number;
   /** Active tasks by service, of all spec versions together. A service without active tasks has no entry. */
   readonly activeByService: Map<string, number>;
-  /** Free resources after reservations. Negative when the node has shrunk, or when tasks that do not fit were loaded (R-G3). */
+  /**
+   * Free resources after reservations. Negative when the node has shrunk, or when tasks that do not fit were
+   * loaded (R-G3).
+   */
   nanoCpus: number;
   memoryBytes: number;
   generic: readonly GenericResource[];
@@ -41,7 +44,7 @@ export interface NodeInfo {
 /** By node ID, in any order. */
 export type Nodes = Map<string, NodeInfo>;
 
-const nothing: Resources = { nanoCpus: 0, memoryBytes: 0, generic: [] };
+const noResources: Resources = { nanoCpus: 0, memoryBytes: 0, generic: [] };
 const noPorts: readonly string[] = [];
 
 /** Failures are remembered per service and spec version (R-S15). */
@@ -60,7 +63,7 @@ export function hostPortsOf(task: Task): readonly string[] {
 
 /** A node without tasks. */
 export function newInfo(node: Node): NodeInfo {
-  const { nanoCpus, memoryBytes, generic } = node.description?.resources ?? nothing;
+  const { nanoCpus, memoryBytes, generic } = node.description?.resources ?? noResources;
   return {
     node,
     tasks: new Map(),
@@ -81,7 +84,7 @@ export function putNode(nodes: Nodes, node: Node): void {
     nodes.set(node.id, newInfo(node));
     return;
   }
-  const offered = node.description?.resources ?? nothing;
+  const offered = node.description?.resources ?? noResources;
   known.node = node;
   known.nanoCpus = offered.nanoCpus;
   known.memoryBytes = offered.memoryBytes;
@@ -96,7 +99,8 @@ export function putNode(nodes: Nodes, node: Node): void {
 }
 
 /**
- * Counts a task on a node. For a task that is counted already, only a change between active and inactive matters (R-S17).
+ * Counts a task on a node. For a task that is counted already, only a change between active and inactive
+ * matters (R-S17).
  * @returns the generic resources that it now holds
  */
 export function trackTask(info: NodeInfo, task: Task): readonly GenericResource[] {
@@ -112,7 +116,7 @@ export function trackTask(info: NodeInfo, task: Task): readonly GenericResource[
   const { reservations } = task.spec;
   // SwarmKit claims again here, even when the task already has resources from an earlier leader's claim.
   const { generic } = reservations;
-  const held = generic.length === 0 ? generic : take(info, generic);
+  const held = generic.length === 0 ? generic : claimGeneric(info, generic);
   const hostPorts = hostPortsOf(task);
   info.tasks.set(task.id, { active, serviceId: task.serviceId, reservations, hostPorts, held });
   info.nanoCpus -= reservations.nanoCpus;
@@ -122,14 +126,20 @@ export function trackTask(info: NodeInfo, task: Task): readonly GenericResource[
   return held;
 }
 
-/** Claims generic resources of a node. @returns what was claimed */
-function take(info: NodeInfo, request: readonly GenericResource[]): readonly GenericResource[] {
+/**
+ * Claims generic resources of a node.
+ * @returns what was claimed
+ */
+function claimGeneric(info: NodeInfo, request: readonly GenericResource[]): readonly GenericResource[] {
   const { left, taken } = claim(info.generic, request);
   info.generic = left;
   return taken;
 }
 
-/** Removes a task from a node and frees its resources. @returns false when it was not counted there */
+/**
+ * Removes a task from a node and frees its resources.
+ * @returns false when it was not counted there
+ */
 export function untrackTask(info: NodeInfo, taskId: string): boolean {
   const known = info.tasks.get(taskId);
   if (known === undefined) return false;
@@ -144,7 +154,10 @@ export function untrackTask(info: NodeInfo, taskId: string): boolean {
   return true;
 }
 
-/** Records a failure of `task` on this node at `now`, and forgets failures that are too old to count (R-S15, R-S20). */
+/**
+ * Records a failure of `task` on this node at `now`, and forgets failures that are too old to count (R-S15,
+ * R-S20).
+ */
 export function recordFailure(info: NodeInfo, task: Task, now: number): void {
   for (const [key, times] of info.failures) {
     const recent = times.filter((time) => now - time < failureWindow);
@@ -155,7 +168,10 @@ export function recordFailure(info: NodeInfo, task: Task, now: number): void {
   info.failures.set(key, [...(info.failures.get(key) ?? []), now]);
 }
 
-/** The number of failures under `key` in the last five minutes; one that is exactly five minutes old still counts (R-S15). */
+/**
+ * The number of failures under `key` in the last five minutes; one that is exactly five minutes old still
+ * counts (R-S15).
+ */
 export function recentFailures(info: NodeInfo, key: string, now: number): number {
   if (info.failures.size === 0) return 0;
   const times = info.failures.get(key);
@@ -178,8 +194,8 @@ function countActive(info: NodeInfo, serviceId: string, change: 1 | -1): void {
 }
 
 /**
- * In ascending order of ID, which is the order in which nodes are considered. They are put in order when they are needed: thousands may join
- * before that.
+ * The nodes in ascending order of ID, which is the order in which they are considered. They are sorted on
+ * demand, because thousands may join between two passes.
  */
 export function inOrder(nodes: Nodes): readonly NodeInfo[] {
   return [...nodes.values()].sort((a, b) => (a.node.id < b.node.id ? -1 : 1));

@@ -1,4 +1,5 @@
-// One pass: what is decided about the waiting tasks (R-S9, R-S11 to R-S13, R-S23), and how a decision is committed (R-S27, R-S28).
+// A scheduling pass: making decisions for the pending tasks (R-S9, R-S11 to R-S13, R-S23), and committing
+// them (R-S27, R-S28).
 
 import type { Task, TaskStatus } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
@@ -30,7 +31,10 @@ export function decide(state: SchedulerState, job: SchedulerJob, store: Reader, 
   return job.kind === 'tick' ? decideQueue(state, store, now) : decidePreassigned(state, store, now);
 }
 
-/** Writes a decision if it is still valid (R-S27); otherwise undoes its effect on the scheduler's state (R-S28). */
+/**
+ * Writes a decision if it is still valid (R-S27); otherwise undoes its effect on the scheduler's state
+ * (R-S28).
+ */
 export function commitDecision(state: SchedulerState, decision: Decision, tx: Transaction): void {
   const { task, nodeId, status, held, volumes } = decision;
   const stored = tx.get('task', task.id);
@@ -38,16 +42,18 @@ export function commitDecision(state: SchedulerState, decision: Decision, tx: Tr
     forget(state, task.id, nodeId);
     return;
   }
-  const was = stored.status;
-  if (was.state === status.state && was.message === status.message && was.err === status.err) return;
-  // This checks the stored task, not the decision: for a pending task the version of the node does not matter.
-  const nodeIsFresh = was.state < TaskState.Assigned || isFresh(state, nodeId, tx);
+  const previous = stored.status;
+  if (previous.state === status.state && previous.message === status.message && previous.err === status.err)
+    return;
+  // This checks the stored task, not the decision: for a pending task the version of the node does not
+  // matter.
+  const nodeIsFresh = previous.state < TaskState.Assigned || isFresh(state, nodeId, tx);
   const unchanged = nodeIsFresh && stored.meta.version === task.meta.version;
   if (!unchanged || (volumes.length > 0 && !wantVolumes(tx, volumes, nodeId))) {
-    takeBack(state, decision);
+    undoDecision(state, decision);
     return;
   }
-  // For an ordinary task nothing else changes. There are many of them.
+  // Fast path for the common task, which has neither generic resources nor volumes.
   const isPlain = held.length === 0 && stored.assignedGenericResources.length === 0 && volumes.length === 0;
   if (isPlain) {
     tx.assign('task', task.id, { status, nodeId });
@@ -94,9 +100,9 @@ function decideQueue(state: SchedulerState, store: Reader, now: number): Decisio
   const groups = takeGroups(state);
   const services = new Set<string>();
   for (const group of groups) services.add(group.first.serviceId);
-  const field = surveyNodes(inOrder(state.nodes), services);
+  const survey = surveyNodes(inOrder(state.nodes), services);
   const status = assigned('scheduler assigned task to node', now);
-  for (const group of groups) decideGroup(state, field, group, store, status, decisions);
+  for (const group of groups) decideGroup(state, survey, group, store, status, decisions);
   return decisions;
 }
 
@@ -107,17 +113,17 @@ interface Group {
 }
 
 /**
- * Empties the queue into groups with one service and spec version each. Tasks without a version come last, each alone (R-S11, R-S12).
- * Groups are sorted by service ID and version, their tasks by slot and ID (R-S45).
+ * Empties the queue into groups with one service and spec version each. Tasks without a version come last,
+ * each alone (R-S11, R-S12). Groups are sorted by service ID and version, their tasks by slot and ID (R-S45).
  */
 function takeGroups(state: SchedulerState): readonly Group[] {
   const byService = new Map<string, Map<number, Task[]>>();
-  const alone: Task[] = [];
+  const unversioned: Task[] = [];
   let latest: Task[] = [];
   for (const task of state.queue.values()) {
     const { serviceId, specVersion } = task;
     if (specVersion === undefined) {
-      alone.push(task);
+      unversioned.push(task);
       continue;
     }
     // Tasks of the same group are mostly next to each other.
@@ -128,13 +134,13 @@ function takeGroups(state: SchedulerState): readonly Group[] {
   }
   state.queue.clear();
   const groups: Group[] = [];
-  for (const [, byVersion] of [...byService].sort(([a], [b]) => compareText(a, b))) {
+  for (const [, byVersion] of [...byService].sort(([a], [b]) => compareStrings(a, b))) {
     for (const [, tasks] of [...byVersion].sort(([a], [b]) => a - b)) {
       const [first] = tasks.sort(compareQueued);
       if (first !== undefined) groups.push({ first, tasks });
     }
   }
-  for (const task of alone.sort(compareQueued)) groups.push({ first: task, tasks: [task] });
+  for (const task of unversioned.sort(compareQueued)) groups.push({ first: task, tasks: [task] });
   return groups;
 }
 
@@ -152,28 +158,28 @@ function tasksAt(
 
 function decideGroup(
   state: SchedulerState,
-  field: Field,
+  survey: Field,
   { first, tasks }: Group,
   store: Reader,
   status: TaskStatus,
   decisions: Decision[],
 ): void {
   const now = status.timestamp;
-  const contest: Contest = { serviceId: first.serviceId, failureKey: failureKey(first), now };
+  const ranking: Contest = { serviceId: first.serviceId, failureKey: failureKey(first), now };
   const demand = demandOf(first, store, state.volumes);
-  const tree = enterTree(field, first.spec.placement.spread, demand, contest);
-  const deal = placeGroup(tree, demand, tasks, status);
-  for (const decision of deal.placed) {
+  const tree = enterTree(survey, first.spec.placement.spread, demand, ranking);
+  const placement = placeGroup(tree, demand, tasks, status);
+  for (const decision of placement.placed) {
     remember(state, decision.task.id, decision.nodeId, TaskState.Assigned);
     decisions.push(decision);
   }
-  if (deal.placed.length < tasks.length) {
-    const explanation = explain(tallyOf(deal, field, contest));
+  if (placement.placed.length < tasks.length) {
+    const explanation = explain(tallyOf(placement, survey, ranking));
     const err = explanation === '' ? 'no suitable node' : `no suitable node (${explanation})`;
-    for (const task of tasks.slice(deal.placed.length))
+    for (const task of tasks.slice(placement.placed.length))
       decideLeftOver(state, task, err, store, now, decisions);
   }
-  settleGroup(field, tree, contest);
+  settleGroup(survey, tree, ranking);
 }
 
 /** Decides about a queued task for which no node was found (R-S23). */
@@ -207,12 +213,15 @@ function keepWaiting(task: Task, err: string, timestamp: number): Decision {
   return { task, nodeId: task.nodeId, status: { state, timestamp, message, err }, held: [], volumes: [] };
 }
 
-/** Undoes all decisions of a job. Those that were written before it failed are corrected by their events (R-S29). */
+/**
+ * Undoes all decisions of a job. Those that were written before it failed are corrected by their events
+ * (R-S29).
+ */
 export function takeBackAll(state: SchedulerState, decisions: readonly Decision[]): void {
-  for (const decision of decisions) takeBack(state, decision);
+  for (const decision of decisions) undoDecision(state, decision);
 }
 
-function takeBack(state: SchedulerState, { task, nodeId }: Decision): void {
+function undoDecision(state: SchedulerState, { task, nodeId }: Decision): void {
   const info = state.nodes.get(nodeId);
   if (info !== undefined) untrackTask(info, task.id);
   releaseVolumes(state.volumes, task.id);
@@ -228,13 +237,17 @@ function isFresh(state: SchedulerState, nodeId: string, tx: Transaction): boolea
 }
 
 function comparePreassigned(a: Task, b: Task): number {
-  return compareText(a.nodeId, b.nodeId) || compareText(a.serviceId, b.serviceId) || compareText(a.id, b.id);
+  return (
+    compareStrings(a.nodeId, b.nodeId) ||
+    compareStrings(a.serviceId, b.serviceId) ||
+    compareStrings(a.id, b.id)
+  );
 }
 
 function compareQueued(a: Task, b: Task): number {
-  return compareText(a.serviceId, b.serviceId) || a.slot - b.slot || (a.id < b.id ? -1 : 1);
+  return compareStrings(a.serviceId, b.serviceId) || a.slot - b.slot || (a.id < b.id ? -1 : 1);
 }
 
-function compareText(a: string, b: string): number {
+function compareStrings(a: string, b: string): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }

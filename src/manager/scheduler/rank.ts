@@ -1,8 +1,8 @@
-// Which of two nodes is better for a task (R-S14), and a heap that returns the best node first.
+// Node ranking: which of two nodes is better for a task (R-S14), and a heap that returns the best node first.
 
 import { activeOf, failuresThatDownRank, type NodeInfo, recentFailures } from './nodes.ts';
 
-/** What nodes are compared for: one version of one service, at one time. */
+/** What nodes are ranked for: one version of one service, at one time. */
 export interface Contest {
   readonly serviceId: string;
   readonly failureKey: string;
@@ -10,8 +10,8 @@ export interface Contest {
 }
 
 /**
- * A node with its rank in a contest. The keys are copied, most significant first, because they are compared far more often than they
- * change, and because a heap needs keys that do not change.
+ * A node with its sort keys for one ranking. The keys are copied, most significant first, because they are
+ * compared far more often than they change, and because a heap needs keys that do not change.
  */
 export interface Contender {
   readonly info: NodeInfo;
@@ -21,24 +21,29 @@ export interface Contender {
   serviceTasks: number;
   /** Active tasks on the node. */
   totalTasks: number;
-  /** The position of its ID among all nodes: of equal nodes, the one with the lower ID comes first (R-S45). */
+  /**
+   * The position of its ID among all nodes: of equal nodes, the one with the lower ID comes first (R-S45).
+   */
   readonly order: number;
   /** How many tasks in the two counts belong to the group that is being placed. */
   gained: number;
-  /** Whether the node could take a task of the group before the first one was placed; false until that was checked. */
+  /**
+   * Whether the node could take a task of the group before the first one was placed; false until that was
+   * checked.
+   */
   fits: boolean;
 }
 
 /** All nodes with their ranks. `nodes` are in ascending order of ID. */
-export function rankNodes(nodes: Iterable<NodeInfo>, contest: Contest): Contender[] {
-  return Array.from(nodes, (info, order) => rankNode(info, order, contest));
+export function rankNodes(nodes: Iterable<NodeInfo>, ranking: Contest): Contender[] {
+  return Array.from(nodes, (info, order) => rankNode(info, order, ranking));
 }
 
 /** One node with its rank. */
 export function rankNode(info: NodeInfo, order: number, { serviceId, failureKey, now }: Contest): Contender {
   return {
     info,
-    failures: countingFailures(info, failureKey, now),
+    failures: effectiveFailures(info, failureKey, now),
     serviceTasks: activeOf(info, serviceId),
     totalTasks: info.active,
     order,
@@ -48,7 +53,7 @@ export function rankNode(info: NodeInfo, order: number, { serviceId, failureKey,
 }
 
 /** The failures of a service version on a node; 0 unless there are enough to rank the node below others. */
-function countingFailures(info: NodeInfo, failureKey: string, now: number): number {
+function effectiveFailures(info: NodeInfo, failureKey: string, now: number): number {
   const failures = recentFailures(info, failureKey, now);
   return failures < failuresThatDownRank ? 0 : failures;
 }
@@ -70,28 +75,28 @@ export function compareNodes(a: Contender, b: Contender): number {
   );
 }
 
-/** A binary heap: no contender is better than the one above it. */
+/** A binary heap: no node is better than its parent. */
 export type Heap = Contender[];
 
-/** Puts the contenders of an array into the order of a heap. */
+/** Reorders an array into a heap, in place. */
 export function heapify(heap: Heap): void {
   for (let at = (heap.length >>> 1) - 1; at >= 0; at--) {
-    const contender = heap[at];
-    if (contender !== undefined) sink(heap, at, contender);
+    const ranked = heap[at];
+    if (ranked !== undefined) sink(heap, at, ranked);
   }
 }
 
-export function push(heap: Heap, contender: Contender): void {
+export function push(heap: Heap, ranked: Contender): void {
   let at = heap.length;
-  heap.push(contender);
+  heap.push(ranked);
   while (at > 0) {
     const parent = (at - 1) >>> 1;
     const above = heap[parent];
-    if (above === undefined || compareNodes(above, contender) < 0) break;
+    if (above === undefined || compareNodes(above, ranked) < 0) break;
     heap[at] = above;
     at = parent;
   }
-  heap[at] = contender;
+  heap[at] = ranked;
 }
 
 /** Removes the best and returns it. */
@@ -103,7 +108,7 @@ export function pop(heap: Heap): Contender | undefined {
 }
 
 /** Moves `contender` down from position `from` to its place. */
-export function sink(heap: Heap, from: number, contender: Contender): void {
+export function sink(heap: Heap, from: number, ranked: Contender): void {
   let at = from;
   for (;;) {
     let below = 2 * at + 1;
@@ -114,9 +119,9 @@ export function sink(heap: Heap, from: number, contender: Contender): void {
       below++;
       better = right;
     }
-    if (compareNodes(contender, better) < 0) break;
+    if (compareNodes(ranked, better) < 0) break;
     heap[at] = better;
     at = below;
   }
-  heap[at] = contender;
+  heap[at] = ranked;
 }

@@ -1,5 +1,5 @@
-// The scheduler: puts tasks that wait onto nodes, once each, and says why when it cannot. This file decides when a pass runs (R-S4 to
-// R-S8); state.ts holds what the scheduler knows, pass.ts makes the decisions.
+// The scheduler assigns each pending task to a node, once, or records why it cannot. This file decides when a
+// pass runs (R-S4 to R-S8); state.ts holds the scheduler's state, pass.ts makes the decisions.
 
 import { millisecond, second } from '../../model/duration.ts';
 import { assert } from '../../sim/assert.ts';
@@ -16,9 +16,9 @@ export type SchedulerTimer = { readonly kind: 'debounce' };
 
 type SchedulerContext = ReactorContext<SchedulerTimer, SchedulerJob>;
 
-/** A pass starts this long after the last commit ... */
+/** The debounce interval: a pass starts this long after the last commit. */
 export const commitGap = 50 * millisecond;
-/** ... but in an unbroken series of commits at most this long after the first one (R-S5). */
+/** In an unbroken series of commits, a pass starts at most this long after the first one (R-S5). */
 export const longestBurst = second;
 
 /** Runs on the leader only, with a state that each new leader rebuilds from the store (R-S1). */
@@ -36,7 +36,7 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
   },
 
   commit(context, state) {
-    if (state.pass === undefined) takeCommit(context, state);
+    if (state.pass === undefined) handleCommit(context, state);
     else state.inbox.push({ kind: 'commit' });
   },
 
@@ -49,7 +49,7 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
 
   write(context, state, job, tx) {
     const { pass } = state;
-    assert(pass?.jobs[0]?.kind === job.kind, 'the writer calls for the job at work');
+    assert(pass?.jobs[0]?.kind === job.kind, 'the writer runs the current job of the pass');
     // The scheduler's state has not changed since the pass started, so deciding now gives the same result.
     pass.decisions ??= decide(state, job, tx, context.now());
     for (; pass.done < pass.decisions.length; pass.done++) {
@@ -64,16 +64,16 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
     // The state is lost with the leadership anyway, whether the job has run or not.
     if (outcome === 'lost') return;
     const { pass } = state;
-    assert(pass?.decisions !== undefined, 'what has been written was decided');
+    assert(pass?.decisions !== undefined, 'a written job has decisions');
     if (outcome === 'dropped') takeBackAll(state, pass.decisions);
     else if (pass.done < pass.decisions.length) return;
     startJobs(context, state, pass.jobs.slice(1));
-    takeInbox(context, state);
+    drainInbox(context, state);
   },
 };
 
 /** Debounces a commit (R-S5). */
-function takeCommit(context: SchedulerContext, state: SchedulerState): void {
+function handleCommit(context: SchedulerContext, state: SchedulerState): void {
   const { debounce } = state;
   const now = context.now();
   if (debounce === undefined) {
@@ -89,21 +89,22 @@ function takeCommit(context: SchedulerContext, state: SchedulerState): void {
   }
 }
 
-/** Handles what came in during a pass, until that starts another pass. */
-function takeInbox(context: SchedulerContext, state: SchedulerState): void {
+/** Handles the events and commits that arrived during a pass, until one of them starts another pass. */
+function drainInbox(context: SchedulerContext, state: SchedulerState): void {
   const waiting = state.inbox;
   let taken = 0;
-  for (const intake of waiting) {
+  for (const item of waiting) {
     if (state.pass !== undefined) break;
-    if (intake.kind === 'event') takeEvent(state, intake.event, context.now());
-    else takeCommit(context, state);
+    if (item.kind === 'event') takeEvent(state, item.event, context.now());
+    else handleCommit(context, state);
     taken++;
   }
   state.inbox = waiting.slice(taken);
 }
 
 /**
- * Starts a pass: preassigned tasks whenever there are any, the queue only when something has happened that may help its tasks (R-S6, R-S8).
+ * Starts a pass: preassigned tasks whenever there are any, the queue only when something has happened that
+ * may help its tasks (R-S6, R-S8).
  */
 function startPass(context: SchedulerContext, state: SchedulerState): void {
   const jobs: SchedulerJob[] = [];

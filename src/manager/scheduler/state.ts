@@ -1,4 +1,4 @@
-// What the scheduler remembers while its manager leads (R-S2), and how committed changes alter it (R-S3, table 1.2). Plain data, lost with
+// The scheduler's state (R-S2), and how committed changes update it (R-S3, table 1.2). Plain data, lost with
 // the leadership. pass.ts makes the decisions, scheduler.ts decides when.
 
 import type { Node, Task } from '../../model/objects.ts';
@@ -9,7 +9,10 @@ import { type Nodes, newInfo, putNode, recordFailure, trackTask, untrackTask } f
 import type { Pass } from './pass.ts';
 import { loadVolumes, releaseVolumes, takeVolume, type Volumes } from './volumes.ts';
 
-/** What the scheduler last knew of a tracked task: the node where it counts the task, and the state it last saw. */
+/**
+ * What the scheduler last knew of a tracked task: the node where it counts the task, and the state it last
+ * saw.
+ */
 export interface KnownTask {
   nodeId: string;
   state: TaskState;
@@ -20,7 +23,10 @@ export interface SchedulerState {
   readonly queue: Map<string, Task>;
   /** Pending tasks that already have a node, by ID. */
   readonly preassigned: Map<string, Task>;
-  /** The IDs of all tasks that were ever pending with a node and still exist: their failures do not count (R-S20). */
+  /**
+   * The IDs of all tasks that were ever pending with a node and still exist: their failures do not count
+   * (R-S20).
+   */
   readonly preassignedMarks: Set<string>;
   readonly known: Map<string, KnownTask>;
   readonly nodes: Nodes;
@@ -29,7 +35,10 @@ export interface SchedulerState {
   tickWanted: boolean;
   /** Set since the first commit of a burst (R-S5). */
   debounce: Debounce | undefined;
-  /** The pass that is being decided and committed. Until it has ended, everything else waits in `inbox`, as on SwarmKit's event loop. */
+  /**
+   * The pass that is being decided and committed. Until it has ended, everything else waits in `inbox`, as on
+   * SwarmKit's event loop.
+   */
   pass: Pass | undefined;
   inbox: Intake[];
 }
@@ -69,7 +78,7 @@ export function loadRecords(
     const { state: observed } = task.status;
     if (!isTracked(observed)) continue;
     if (observed === TaskState.Pending && task.desiredState > TaskState.Complete) continue;
-    takeIn(state, task);
+    addTask(state, task);
   }
   return state;
 }
@@ -78,13 +87,13 @@ export function loadRecords(
 export function takeEvent(state: SchedulerState, event: StoreEvent, now: number): void {
   switch (event.kind) {
     case 'task':
-      if (event.action === 'create') takeCreatedTask(state, event.after);
-      else if (event.action === 'update') takeUpdatedTask(state, event.after, now);
-      else takeRemovedTask(state, event.before);
+      if (event.action === 'create') handleTaskCreated(state, event.after);
+      else if (event.action === 'update') handleTaskUpdated(state, event.after, now);
+      else handleTaskRemoved(state, event.before);
       return;
     case 'node':
       if (event.action === 'remove') state.nodes.delete(event.id);
-      else takeNode(state, event.after);
+      else handleNodeChanged(state, event.after);
       return;
     case 'volume':
       if (takeVolume(state.volumes, event)) state.tickWanted = true;
@@ -94,7 +103,10 @@ export function takeEvent(state: SchedulerState, event: StoreEvent, now: number)
   }
 }
 
-/** Stops counting a task on its node. If it is in the queue, it stays there (R-S33). @returns true when it was counted on a known node */
+/**
+ * Stops counting a task on its node. If it is in the queue, it stays there (R-S33).
+ * @returns true when it was counted on a known node
+ */
 export function forget(state: SchedulerState, taskId: string, nodeId: string): boolean {
   state.known.delete(taskId);
   state.preassigned.delete(taskId);
@@ -103,7 +115,7 @@ export function forget(state: SchedulerState, taskId: string, nodeId: string): b
   return info !== undefined && untrackTask(info, taskId);
 }
 
-/** Notes on which node a task is counted, and its state. */
+/** Records the node on which a task is counted, and its state. */
 export function remember(state: SchedulerState, taskId: string, nodeId: string, taskState: TaskState): void {
   const known = state.known.get(taskId);
   if (known === undefined) {
@@ -114,11 +126,11 @@ export function remember(state: SchedulerState, taskId: string, nodeId: string, 
   }
 }
 
-function takeCreatedTask(state: SchedulerState, task: Task): void {
-  if (isTracked(task.status.state)) takeIn(state, task);
+function handleTaskCreated(state: SchedulerState, task: Task): void {
+  if (isTracked(task.status.state)) addTask(state, task);
 }
 
-function takeUpdatedTask(state: SchedulerState, task: Task, now: number): void {
+function handleTaskUpdated(state: SchedulerState, task: Task, now: number): void {
   const { state: observed } = task.status;
   if (observed < TaskState.Pending) return;
   const known = state.known.get(task.id);
@@ -134,25 +146,26 @@ function takeUpdatedTask(state: SchedulerState, task: Task, now: number): void {
     state.tickWanted = true;
     return;
   }
-  // A task that is pending, with or without a node, replaces its old copy. One in a later state has only advanced.
+  // A task that is pending, with or without a node, replaces its old copy. One in a later state has only
+  // advanced.
   const fresh = task.nodeId === '' || observed === TaskState.Pending;
   if (fresh && known !== undefined) forget(state, task.id, known.nodeId);
-  takeIn(state, task);
+  addTask(state, task);
 }
 
-function takeRemovedTask(state: SchedulerState, task: Task): void {
+function handleTaskRemoved(state: SchedulerState, task: Task): void {
   const counted = forget(state, task.id, task.nodeId);
   state.preassignedMarks.delete(task.id);
   if (counted) state.tickWanted = true;
 }
 
-function takeNode(state: SchedulerState, node: Node): void {
+function handleNodeChanged(state: SchedulerState, node: Node): void {
   putNode(state.nodes, node);
   state.tickWanted = true;
 }
 
-/** Puts a task that is pending or in a later state, but has not ended, where it belongs. */
-function takeIn(state: SchedulerState, task: Task): void {
+/** Adds a pending or later, non-terminal task to the queue, to the preassigned tasks or to its node. */
+function addTask(state: SchedulerState, task: Task): void {
   remember(state, task.id, task.nodeId, task.status.state);
   if (task.nodeId === '') {
     state.queue.set(task.id, task);

@@ -1,6 +1,7 @@
-// The tree of placement preferences with the nodes at its leaves (R-S16). One pass uses it for all of its groups. The cost of a group
-// depends on its tasks and on the nodes that already run its service, not on the number of nodes: at each leaf, the nodes without tasks of
-// the service wait in a heap that is kept from group to group, the others in a heap that lasts for one contest.
+// The tree of placement preferences, with the nodes at its leaves (R-S16). One pass uses it for all of its
+// groups. The cost of a group depends on its tasks and on the nodes that already run its service, not on the
+// number of nodes: at each leaf, the nodes without tasks of the service are in a heap that is reused across
+// groups, the others in a heap that lasts for one ranking (one service version).
 
 import { afterPrefix, engineLabelPrefix, nodeLabelPrefix } from '../../model/constraint.ts';
 import { lookupLabel, noLabels } from '../../model/labels.ts';
@@ -13,8 +14,8 @@ import { type Contender, type Contest, type Heap, heapify, pop, push, rankNode, 
 export interface Branch {
   readonly parent: Branch | undefined;
   /**
-   * Active tasks of the service on all nodes of the branch, whether they fit or not, when the group came. Not updated while the group is
-   * placed (R-S21).
+   * Active tasks of the service on all nodes of the branch, whether they fit or not, before the group was
+   * placed. Not updated while the group is placed (R-S21).
    */
   count: number;
   /** By label value; undefined at a leaf. */
@@ -22,13 +23,16 @@ export interface Branch {
   /** The same branches, sorted by value; empty at a leaf. */
   children: readonly Branch[];
   /**
-   * At a leaf: nodes without counting failures and without tasks of the service, except those that can never fit. Some may have got other
-   * tasks since they were added, or may be in `busy` by now.
+   * At a leaf: nodes with no tasks of the service and too few failures to be ranked down, except those that
+   * can never fit. Some may have got other tasks since they were added, or may be in `busy` by now.
    */
   readonly idle: Heap;
   /** At a leaf: the other nodes. All of them rank below every idle one. */
   readonly busy: Heap;
-  /** At a leaf: the nodes that fit, best first, as far as the group has needed them; at most as many as it has tasks. */
+  /**
+   * At a leaf: the nodes that fit, best first, as far as the group has needed them; at most as many as it has
+   * tasks.
+   */
   candidates: Contender[];
   /** Whether no more candidates will come. */
   complete: boolean;
@@ -43,14 +47,14 @@ export interface Tree {
   /** Whether each node is busy, by position; and the positions of the busy ones. */
   readonly isBusy: boolean[];
   readonly busy: number[];
-  /** Nodes that the contest keeps out of the idle heaps. */
+  /** Nodes that are withheld from the idle heaps during the current ranking. */
   readonly away: Contender[];
   /** The nodes that the group has taken out of the heaps, and the leaves it has used. */
   readonly taken: Contender[];
   readonly asked: Branch[];
 }
 
-/** What a pass knows of all nodes. */
+/** A pass's indexes over all nodes. */
 export interface Field {
   /** In ascending order of ID. */
   readonly nodes: readonly NodeInfo[];
@@ -58,10 +62,10 @@ export interface Field {
   readonly homes: ReadonlyMap<string, Set<number>>;
   /** By `failureKey`, the positions of the nodes where that service version has failed lately. */
   readonly failures: ReadonlyMap<string, readonly number[]>;
-  /** By placement preferences and by the needs that only depend on the nodes. */
+  /** By placement preferences and `staticFilterKey`. */
   readonly trees: Map<string, Tree>;
-  /** The tree whose heaps and counts currently belong to a contest. */
-  entered: { readonly tree: Tree; readonly contest: Contest } | undefined;
+  /** The tree whose heaps and counts are currently set up for a ranking. */
+  entered: { readonly tree: Tree; readonly ranking: Contest } | undefined;
 }
 
 interface Preference {
@@ -69,7 +73,9 @@ interface Preference {
   readonly label: string;
 }
 
-/** Collects what a pass over tasks of `services` must know of the nodes, which are in ascending order of ID. */
+/**
+ * Collects what a pass over tasks of `services` must know of the nodes, which are in ascending order of ID.
+ */
 export function surveyNodes(nodes: readonly NodeInfo[], services: Iterable<string>): Field {
   const homes = new Map<string, Set<number>>();
   for (const serviceId of services) homes.set(serviceId, new Set());
@@ -89,57 +95,62 @@ export function surveyNodes(nodes: readonly NodeInfo[], services: Iterable<strin
   return { nodes, homes, failures, trees: new Map(), entered: undefined };
 }
 
-/** The most trees that are kept. Each is as large as the cluster, and every service of a pass may need its own. */
-const mostTrees = 16;
+/**
+ * The size limit of the tree cache. Each tree is as large as the cluster, and every service of a pass may
+ * need its own.
+ */
+const maxCachedTrees = 16;
 
-/** The tree for placement preferences and a demand, with the heaps and counts of a contest. */
-export function enterTree(field: Field, spread: readonly string[], demand: Demand, contest: Contest): Tree {
+/**
+ * Returns the tree for placement preferences and a demand, with its heaps and counts set up for a ranking.
+ */
+export function enterTree(field: Field, spread: readonly string[], demand: Demand, ranking: Contest): Tree {
   const { entered } = field;
-  // A descriptor can be any text, so its length comes first.
+  // A descriptor can be any string, so its length comes first.
   let key = standingKey(demand);
   for (const descriptor of spread) key += `${descriptor.length}:${descriptor}`;
   let tree = field.trees.get(key);
   if (tree === undefined) {
-    if (field.trees.size >= mostTrees) field.trees.clear();
+    if (field.trees.size >= maxCachedTrees) field.trees.clear();
     tree = growTree(field.nodes, spread.flatMap(parsePreference), demand);
     field.trees.set(key, tree);
   }
-  // Heaps and counts are kept from group to group of the same contest, so single tasks need no preparation.
-  if (entered?.tree !== tree || entered.contest.failureKey !== contest.failureKey) {
-    if (entered !== undefined) endContest(entered.tree);
-    beginContest(field, tree, contest);
-    field.entered = { tree, contest };
+  // Heaps and counts are reused across groups of the same ranking, so single tasks need no preparation.
+  if (entered?.tree !== tree || entered.ranking.failureKey !== ranking.failureKey) {
+    if (entered !== undefined) endRanking(entered.tree);
+    beginRanking(field, tree, ranking);
+    field.entered = { tree, ranking };
   }
   return tree;
 }
 
 /** The next best node of a leaf, whether it fits or not; undefined when the group has had all of them. */
 export function takeNext(tree: Tree, leaf: Branch): Contender | undefined {
-  const contender = takeIdle(tree, leaf) ?? pop(leaf.busy);
-  if (contender !== undefined) tree.taken.push(contender);
-  return contender;
+  const ranked = takeIdle(tree, leaf) ?? pop(leaf.busy);
+  if (ranked !== undefined) tree.taken.push(ranked);
+  return ranked;
 }
 
 /** Ends the placement of a group: its changes go into counts and heaps. */
 export function settleGroup({ homes }: Field, tree: Tree, { serviceId }: Contest): void {
-  const home = homes.get(serviceId);
-  assert(home !== undefined, 'the services of a pass are known from its start');
-  for (const contender of tree.taken) {
-    const { order } = contender;
+  const serviceNodes = homes.get(serviceId);
+  assert(serviceNodes !== undefined, 'the services of a pass are known from its start');
+  for (const ranked of tree.taken) {
+    const { order } = ranked;
     const leaf = leafOf(tree, order);
-    count(leaf, contender.gained);
-    contender.gained = 0;
-    contender.fits = false;
-    if (contender.serviceTasks === 0 && contender.failures === 0) {
-      push(leaf.idle, contender);
+    count(leaf, ranked.gained);
+    ranked.gained = 0;
+    ranked.fits = false;
+    if (ranked.serviceTasks === 0 && ranked.failures === 0) {
+      push(leaf.idle, ranked);
       continue;
     }
-    push(leaf.busy, contender);
-    home.add(order);
+    push(leaf.busy, ranked);
+    serviceNodes.add(order);
     if (tree.isBusy[order] === true) continue;
     tree.isBusy[order] = true;
     tree.busy.push(order);
-    tree.away.push(contender);
+    tree.away.push(ranked);
   }
   tree.taken.length = 0;
   for (const leaf of tree.asked) {
@@ -156,7 +167,9 @@ export function leafOf(tree: Tree, order: number): Branch {
   return leaf;
 }
 
-/** The node at the top of an idle heap may be outdated. Its tasks only become more, so it can only move down. */
+/**
+ * The node at the top of an idle heap may be outdated. Its task count only grows, so it can only move down.
+ */
 function takeIdle(tree: Tree, { idle }: Branch): Contender | undefined {
   for (;;) {
     const best = idle[0];
@@ -173,26 +186,26 @@ function takeIdle(tree: Tree, { idle }: Branch): Contender | undefined {
   }
 }
 
-function beginContest({ nodes, homes, failures }: Field, tree: Tree, contest: Contest): void {
-  for (const order of homes.get(contest.serviceId) ?? []) addBusy(nodes, tree, order, contest);
-  for (const order of failures.get(contest.failureKey) ?? []) {
-    if (tree.isBusy[order] !== true) addBusy(nodes, tree, order, contest);
+function beginRanking({ nodes, homes, failures }: Field, tree: Tree, ranking: Contest): void {
+  for (const order of homes.get(ranking.serviceId) ?? []) addBusy(nodes, tree, order, ranking);
+  for (const order of failures.get(ranking.failureKey) ?? []) {
+    if (tree.isBusy[order] !== true) addBusy(nodes, tree, order, ranking);
   }
 }
 
-function addBusy(nodes: readonly NodeInfo[], tree: Tree, order: number, contest: Contest): void {
+function addBusy(nodes: readonly NodeInfo[], tree: Tree, order: number, ranking: Contest): void {
   const info = nodes[order];
-  assert(info !== undefined, 'an order is that of a node');
-  const contender = rankNode(info, order, contest);
-  if (contender.serviceTasks === 0 && contender.failures === 0) return;
+  assert(info !== undefined, 'every position belongs to a node');
+  const ranked = rankNode(info, order, ranking);
+  if (ranked.serviceTasks === 0 && ranked.failures === 0) return;
   tree.isBusy[order] = true;
   tree.busy.push(order);
   const leaf = leafOf(tree, order);
-  push(leaf.busy, contender);
-  count(leaf, contender.serviceTasks);
+  push(leaf.busy, ranked);
+  count(leaf, ranked.serviceTasks);
 }
 
-function endContest(tree: Tree): void {
+function endRanking(tree: Tree): void {
   for (const order of tree.busy) {
     tree.isBusy[order] = false;
     const leaf = leafOf(tree, order);
@@ -200,22 +213,22 @@ function endContest(tree: Tree): void {
     for (let at: Branch | undefined = leaf; at !== undefined; at = at.parent) at.count = 0;
   }
   tree.busy.length = 0;
-  for (const contender of tree.away) {
-    contender.failures = 0;
-    contender.serviceTasks = 0;
-    contender.totalTasks = contender.info.active;
-    push(leafOf(tree, contender.order).idle, contender);
+  for (const ranked of tree.away) {
+    ranked.failures = 0;
+    ranked.serviceTasks = 0;
+    ranked.totalTasks = ranked.info.active;
+    push(leafOf(tree, ranked.order).idle, ranked);
   }
   tree.away.length = 0;
 }
 
-function count(leaf: Branch, more: number): void {
-  if (more === 0) return;
-  for (let at: Branch | undefined = leaf; at !== undefined; at = at.parent) at.count += more;
+function count(leaf: Branch, delta: number): void {
+  if (delta === 0) return;
+  for (let at: Branch | undefined = leaf; at !== undefined; at = at.parent) at.count += delta;
 }
 
 function growTree(nodes: readonly NodeInfo[], preferences: readonly Preference[], demand: Demand): Tree {
-  const root = grow(undefined);
+  const root = newBranch(undefined);
   const leaves: Branch[] = [];
   for (const [order, info] of nodes.entries()) {
     let at = root;
@@ -233,7 +246,7 @@ function growTree(nodes: readonly NodeInfo[], preferences: readonly Preference[]
       fits: false,
     });
   }
-  finish(root);
+  sortBranch(root);
   return {
     root,
     leaves,
@@ -245,7 +258,7 @@ function growTree(nodes: readonly NodeInfo[], preferences: readonly Preference[]
   };
 }
 
-function grow(parent: Branch | undefined): Branch {
+function newBranch(parent: Branch | undefined): Branch {
   return {
     parent,
     count: 0,
@@ -262,20 +275,20 @@ function grow(parent: Branch | undefined): Branch {
 function childOf(parent: Branch, value: string): Branch {
   const known = parent.byValue?.get(value);
   if (known !== undefined) return known;
-  const child = grow(parent);
+  const child = newBranch(parent);
   parent.byValue ??= new Map();
   parent.byValue.set(value, child);
   return child;
 }
 
-function finish(branch: Branch): void {
+function sortBranch(branch: Branch): void {
   if (branch.byValue === undefined) {
     heapify(branch.idle);
     return;
   }
   const entries = [...branch.byValue].sort((a, b) => (a[0] < b[0] ? -1 : 1));
   branch.children = entries.map(([, child]) => child);
-  for (const child of branch.children) finish(child);
+  for (const child of branch.children) sortBranch(child);
 }
 
 /** A preference that is not a spread over a node or engine label adds no level. */

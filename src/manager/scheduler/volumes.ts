@@ -1,5 +1,6 @@
-// What the scheduler knows of cluster (CSI) volumes: which exist and which tasks use them on which node; which volume a mount gets; and
-// which are unpublished from a node (R-S40 to R-S44). Plain data. It follows SwarmKit even where that behaves oddly.
+// Scheduling of cluster (CSI) volumes: which exist and which tasks use them on which node; which volume a
+// mount gets; and which are unpublished from a node (R-S40 to R-S44). Plain data. It follows SwarmKit even
+// where that behaves oddly.
 
 import type { Node, Task, Volume, VolumeAttachment } from '../../model/objects.ts';
 import type { Labels, Mount } from '../../model/spec.ts';
@@ -41,7 +42,10 @@ export function loadVolumes(store: Reader): Volumes {
   return volumes;
 }
 
-/** Applies an update of a volume; other events are ignored. @returns whether a task may fit now that did not fit before */
+/**
+ * Applies an update of a volume; other events are ignored.
+ * @returns whether a task may fit now that did not fit before
+ */
 export function takeVolume(volumes: Volumes, event: StoreEvent & { readonly kind: 'volume' }): boolean {
   return event.action === 'update' && putVolume(volumes, event.after);
 }
@@ -49,10 +53,10 @@ export function takeVolume(volumes: Volumes, event: StoreEvent & { readonly kind
 function putVolume(volumes: Volumes, volume: Volume): boolean {
   if (volume.pluginVolumeId === '') return false;
   if (volumes.has(volume.id)) return true;
-  const behind = [...volumes].filter(([id]) => id > volume.id);
-  for (const [id] of behind) volumes.delete(id);
+  const later = [...volumes].filter(([id]) => id > volume.id);
+  for (const [id] of later) volumes.delete(id);
   volumes.set(volume.id, { volume, uses: new Map() });
-  for (const [id, info] of behind) volumes.set(id, info);
+  for (const [id, info] of later) volumes.set(id, info);
   return true;
 }
 
@@ -64,7 +68,10 @@ export function volumeDemandOf(task: Task, store: Reader, volumes?: Volumes): Vo
   return { mounts, volumes: volumesWithout(loadVolumes(store), task.id) };
 }
 
-/** The volumes without the uses of one task, so that the task does not block itself when its placement is judged again. */
+/**
+ * The volumes without the uses of one task, so that the task does not block itself when its placement is
+ * evaluated again.
+ */
 export function volumesWithout(volumes: Volumes, taskId: string): Volumes {
   return new Map(
     [...volumes].map(([id, { volume, uses }]) => {
@@ -82,7 +89,10 @@ export function hasVolume({ mounts, volumes }: VolumeDemand, node: Node): boolea
 
 const none: readonly VolumeAttachment[] = [];
 
-/** Chooses a volume for every mount of a task on a node, or returns the source of the first mount without one. Reserves nothing. */
+/**
+ * Chooses a volume for every mount of a task on a node, or returns the source of the first mount without one.
+ * Reserves nothing.
+ */
 export function chooseVolumes(
   demand: VolumeDemand | undefined,
   task: Task,
@@ -135,7 +145,10 @@ export function releaseVolumes(volumes: Volumes, taskId: string): void {
   for (const { uses } of volumes.values()) uses.delete(taskId);
 }
 
-/** Writes that volumes must be published to a node (R-S27). False, with nothing written, when one is gone or not active. */
+/**
+ * Writes that volumes must be published to a node (R-S27). False, with nothing written, when one is gone or
+ * not active.
+ */
 export function wantVolumes(
   tx: Transaction,
   attachments: readonly VolumeAttachment[],
@@ -154,7 +167,10 @@ export function wantVolumes(
   return true;
 }
 
-/** Writes that volumes must be unpublished from the nodes where no task uses them, as far as the scheduler knows (R-S30, R-S44). */
+/**
+ * Writes that volumes must be unpublished from the nodes where no task uses them, as far as the scheduler
+ * knows (R-S30, R-S44).
+ */
 export function freeVolumes(volumes: Volumes, tx: Transaction): 'done' | 'again' {
   for (const [id, { uses }] of volumes) {
     const used = new Set([...uses.values()].map(({ nodeId }) => nodeId));
@@ -181,8 +197,8 @@ function findVolume(
   const group = source.startsWith('group:') ? source.slice('group:'.length) : undefined;
   for (const info of volumes.values()) {
     const { spec } = info.volume;
-    const meant = group === undefined ? spec.name === source : spec.group === group;
-    if (meant && fits(info, readOnly, node)) return info;
+    const isRequested = group === undefined ? spec.name === source : spec.group === group;
+    if (isRequested && fits(info, readOnly, node)) return info;
   }
   return undefined;
 }
@@ -200,9 +216,12 @@ function fits({ volume, uses }: VolumeInfo, readOnly: boolean, node: Node): bool
   return isWithin(topology, volume.accessible ?? []);
 }
 
-/** Fits when one side has no topology; otherwise the node must have all segments of one place from which the volume can be reached. */
+/**
+ * True when one side has no topology, or when the node has all segments of one of the volume's accessible
+ * topologies.
+ */
 function isWithin(topology: Labels | undefined, accessible: readonly Labels[]): boolean {
   if (topology === undefined || accessible.length === 0) return true;
   const own = new Map(topology);
-  return accessible.some((place) => place.every(([key, value]) => own.get(key) === value));
+  return accessible.some((segments) => segments.every(([key, value]) => own.get(key) === value));
 }

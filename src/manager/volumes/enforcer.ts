@@ -1,5 +1,5 @@
-// The volume enforcer: it rejects the tasks that use a drained volume (R-O120, R-S44). It only changes their observed state; the
-// orchestrators react to that.
+// The volume enforcer: it rejects the tasks that use a drained volume (R-O120, R-S44). It only changes their
+// observed state; the orchestrators react to that.
 
 import type { Volume } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
@@ -18,17 +18,17 @@ type VolumeEnforcerJob = { readonly kind: 'evict' };
 export const volumeEnforcerReactor: Reactor<VolumeEnforcerState, never, VolumeEnforcerJob> = {
   start(context) {
     const state: VolumeEnforcerState = { drained: new Set(), evicting: false };
-    for (const volume of context.store.list('volume')) note(state, volume);
-    act(context, state);
+    for (const volume of context.store.list('volume')) trackDrained(state, volume);
+    requestEviction(context, state);
     return state;
   },
 
   change(_context, state, event) {
-    if (event.kind === 'volume' && event.action === 'update') note(state, event.after);
+    if (event.kind === 'volume' && event.action === 'update') trackDrained(state, event.after);
   },
 
   commit(context, state) {
-    act(context, state);
+    requestEviction(context, state);
   },
 
   timer() {},
@@ -53,11 +53,14 @@ export const volumeEnforcerReactor: Reactor<VolumeEnforcerState, never, VolumeEn
   written() {},
 };
 
-function note(state: VolumeEnforcerState, { id, spec }: Volume): void {
+function trackDrained(state: VolumeEnforcerState, { id, spec }: Volume): void {
   if (spec.availability === 'drain') state.drained.add(id);
 }
 
-function act(context: ReactorContext<never, VolumeEnforcerJob>, state: VolumeEnforcerState): void {
+function requestEviction(
+  context: ReactorContext<never, VolumeEnforcerJob>,
+  state: VolumeEnforcerState,
+): void {
   if (state.drained.size === 0 || state.evicting) return;
   state.evicting = true;
   context.request({ kind: 'evict' });

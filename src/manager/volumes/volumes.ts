@@ -1,7 +1,7 @@
-// The volume manager has the CSI plugin create, publish, unpublish and delete cluster volumes, one operation at a time for each volume: it
-// creates new volumes, publishes them to the nodes that the scheduler has chosen, unpublishes them where they are no longer needed, and
-// deletes those marked for removal. A failed operation is repeated after a growing pause. Its state is lost with the leadership; the next
-// leader repeats operations, which is harmless.
+// The volume manager calls the CSI plugin for cluster volumes, one operation at a time for each volume: it
+// creates new volumes, publishes them to the nodes that the scheduler has chosen, unpublishes them where they
+// are no longer needed, and deletes those marked for removal. A failed operation is retried with backoff. Its
+// state is lost with the leadership; the next leader repeats operations, which is harmless.
 
 import { csiFails, csiPause, csiTime } from '../../model/csi.ts';
 import type { Volume } from '../../model/objects.ts';
@@ -17,13 +17,13 @@ type Step =
 interface Work {
   /** How often the current operation has failed. */
   failures: number;
-  /** True until the plugin has answered and that is written, or until the pause after a failure has ended. */
+  /** True until the plugin's result is written, or until the backoff after a failure has ended. */
   busy: boolean;
 }
 
 /** Plain data. */
 export interface VolumesState {
-  /** By volume ID, the volumes with an operation under way. */
+  /** By volume ID, the volumes with an operation in progress. */
   readonly work: Map<string, Work>;
 }
 
@@ -80,7 +80,7 @@ export const volumesReactor: Reactor<VolumesState, VolumesTimer, VolumesJob> = {
   },
 };
 
-/** Starts the next operation for a volume, unless one is under way. */
+/** Starts the next operation for a volume, unless one is in progress. */
 function proceed(context: VolumesContext, state: VolumesState, volumeId: string): void {
   const known = state.work.get(volumeId);
   if (known?.busy === true) return;
@@ -114,7 +114,8 @@ function finish(tx: Transaction, volumeId: string, step: Step): void {
       tx.update('volume', volumeId, (draft) => {
         draft.pluginVolumeId = `csi-${volumeId}`;
         const { requisite } = volume.spec;
-        if (requisite.length > 0) draft.accessible = requisite.map((place) => place.map(([k, v]) => [k, v]));
+        if (requisite.length > 0)
+          draft.accessible = requisite.map((topology) => topology.map(([k, v]) => [k, v]));
       });
       return;
     case 'delete':
