@@ -1,10 +1,10 @@
-// The pending events and the numbers of events: the queue, the events that waited during a pause that is over, and the cancelled timers.
-// The world decides what happens with an event when its time comes.
+// The world's pending events: the queues, the events deferred by a pause that has ended, and the cancelled
+// timers. Assigns sequence numbers. The world decides what to do with an event when it is due.
 
 import type { Delivery, DeliveryKind, Intervention, SimEvent, WorldTypes } from './event.ts';
 import { byTurn, EventQueue } from './queue.ts';
 
-/** The plain data of an agenda. */
+/** The serializable state of `PendingEvents`. */
 export interface AgendaState<T extends WorldTypes> {
   readonly seq: number;
   readonly queue: readonly SimEvent<T>[];
@@ -12,14 +12,14 @@ export interface AgendaState<T extends WorldTypes> {
   readonly cancelled: readonly number[];
 }
 
-/** When more cancelled timers than this are remembered, those that had already fired are searched for and forgotten. */
-const manyCancelled = 1024;
+/** Above this many cancelled timer IDs, the IDs of timers that had already fired are pruned. */
+const pruneThreshold = 1024;
 
 export class Agenda<T extends WorldTypes> {
-  /** Timers wait long and are many. They have their own heap, so that the heap of messages stays small. */
+  /** Timers are numerous and long-lived. They have their own heap, so that the message heap stays small. */
   readonly #timers = new EventQueue<SimEvent<T>>();
   readonly #others = new EventQueue<SimEvent<T>>();
-  /** Events that waited during a pause. They are due now, in this order, before everything in the queue. */
+  /** Events deferred by a pause. They are due now, in this order, before everything in the queues. */
   readonly #resumed: Delivery<T>[] = [];
   readonly #cancelled = new Set<number>();
   #seq = 0;
@@ -39,7 +39,7 @@ export class Agenda<T extends WorldTypes> {
     return timer !== undefined && byTurn(timer, other) < 0 ? this.#timers : this.#others;
   }
 
-  /** Removes the event that `peek` returns. Returns true if it waited during a pause. */
+  /** Removes the event that `peek` returns. Returns true if it was deferred by a pause. */
   take(): boolean {
     if (this.#resumed.length > 0) {
       this.#resumed.shift();
@@ -49,7 +49,7 @@ export class Agenda<T extends WorldTypes> {
     return false;
   }
 
-  /** Returns the event's number. */
+  /** Queues a delivery and returns its sequence number. */
   add(
     at: number,
     cause: number,
@@ -68,7 +68,7 @@ export class Agenda<T extends WorldTypes> {
     this.#others.push({ at, seq: ++this.#seq, cause: 0, to: '', from: '', kind: 'fault', epoch: 0, body });
   }
 
-  /** Makes the events due `now` that waited during a pause. */
+  /** Makes the events that a pause deferred due at `now`. */
   resume(events: readonly Delivery<T>[], now: number): void {
     for (const event of events) {
       event.at = now;
@@ -76,7 +76,7 @@ export class Agenda<T extends WorldTypes> {
     }
   }
 
-  /** Moves the queued timers of a host. */
+  /** Reschedules the queued timers of a host. */
   moveTimers(host: string, move: (at: number) => number): void {
     const events = this.#timers.inOrder();
     for (const event of events) {
@@ -87,8 +87,8 @@ export class Agenda<T extends WorldTypes> {
 
   cancel(timerId: number): void {
     this.#cancelled.add(timerId);
-    // A cancelled timer that had already fired is never taken from the queue, so it must be forgotten here.
-    if (this.#cancelled.size > manyCancelled && this.#cancelled.size > 2 * this.size) this.#forgetFired();
+    // A timer that was cancelled after it fired is never dequeued again, so its ID must be pruned here.
+    if (this.#cancelled.size > pruneThreshold && this.#cancelled.size > 2 * this.size) this.#pruneFired();
   }
 
   /** Whether this timer was cancelled. Returns true only once. */
@@ -96,8 +96,11 @@ export class Agenda<T extends WorldTypes> {
     return this.#cancelled.size > 0 && this.#cancelled.delete(timerId);
   }
 
-  /** The backlogs of paused hosts need not be searched: only the host itself can cancel its timers, and it is paused. */
-  #forgetFired(): void {
+  /**
+   * The backlogs of paused hosts need not be searched: only the host itself can cancel its timers, and it is
+   * paused.
+   */
+  #pruneFired(): void {
     const pending = new Set([...this.#timers.inOrder(), ...this.#resumed].map((event) => event.seq));
     for (const timerId of this.#cancelled) if (!pending.has(timerId)) this.#cancelled.delete(timerId);
   }

@@ -1,6 +1,6 @@
-// Assertions that stay on in every build. If one does not hold, the program stops and names it.
+// Assertions that stay enabled in every build.
 
-/** Throws when `condition` does not hold. `what` says which invariant is broken. */
+/** Throws if `condition` is false. `what` names the violated invariant. */
 export function assert(condition: boolean, what: string): asserts condition {
   if (!condition) throw new Error(`invariant broken: ${what}`);
 }

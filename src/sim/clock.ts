@@ -1,10 +1,10 @@
-// The clock of a machine. It has a rate and an offset of its own. It uses only integer arithmetic.
+// A host's clock, with its own rate and offset. Uses integer arithmetic only.
 
-/** `read(t)` = base reading + (t - since) x ratePpm / 1e6. Plain data. */
+/** At world time t the clock reads `reading + (t - since) * ratePpm / 1e6`. Plain data. */
 export interface HostClock {
   /** World time of the last change. */
   since: number;
-  /** What the clock showed at that time. */
+  /** The clock's reading at that time, in microseconds. */
   reading: number;
   /** 1 000 000 = as fast as the world; 1 100 000 = ten per cent faster. */
   ratePpm: number;
@@ -12,20 +12,22 @@ export interface HostClock {
 
 const million = 1_000_000;
 
-/** floor(value x num / den) without leaving the safe integers, for value < 2^53 and num, den <= 2^22 or so. */
+/**
+ * floor(value x num / den) without leaving the safe integers, for value < 2^53 and num, den <= 2^22 or so.
+ */
 function scale(value: number, num: number, den: number): number {
   return Math.floor(value / den) * num + Math.floor(((value % den) * num) / den);
 }
 
-/** What the clock shows at world time `now`, microseconds. */
+/** The clock's reading at world time `now`, in microseconds. */
 export function readClock(clock: HostClock, now: number): number {
   const elapsed = now - clock.since;
   return clock.reading + (clock.ratePpm === million ? elapsed : scale(elapsed, clock.ratePpm, million));
 }
 
 /**
- * The world time that passes while the clock advances by `duration`. It is rounded up, so that a timer never fires too early by its own
- * clock.
+ * The world time that passes while the clock advances by `duration`. It is rounded up, so that a timer never
+ * fires too early by its own clock.
  */
 export function worldTime(clock: HostClock, duration: number): number {
   if (clock.ratePpm === million) return duration;

@@ -1,4 +1,5 @@
-// What a program can use while it handles an event: its own host, and the world only through this interface.
+// The interface between a host's program and the world. While it handles an event, a program reaches time,
+// randomness, the network and its disk only through its context.
 
 import { assert } from './assert.ts';
 import { readClock } from './clock.ts';
@@ -13,19 +14,22 @@ export interface Context<T extends WorldTypes> {
   readonly config: T['config'];
   /** The host that sent the message being handled; otherwise empty. */
   readonly from: string;
-  /** The time of this host's clock, integer microseconds. */
+  /** This host's clock, in integer microseconds. */
   now(): number;
   /**
-   * Sends `body` over the network. A message to the host itself arrives right after the current event. The sender is not told if a message
-   * is lost.
+   * Sends `body` over the network. A message to the host itself arrives right after the current event. The
+   * sender is not notified if a message is lost.
    */
   send(to: string, body: T['body']): void;
   /**
-   * Hands `body` back after `delay` microseconds of this host's clock. A crash deletes the timer. Returns an ID with which it can be
-   * cancelled.
+   * Sets a timer that delivers `body` after `delay` microseconds of this host's clock. A crash deletes the
+   * timer. Returns the timer's ID, for `cancel`.
    */
   later(delay: number, body: T['body']): number;
-  /** Cancels a timer. It does not fire any more, even if it came due during a pause. Cancelling a timer that has fired has no effect. */
+  /**
+   * Cancels a timer. It does not fire any more, even if it came due during a pause. Cancelling a timer that
+   * has fired has no effect.
+   */
   cancel(timerId: number): void;
   /** A random number from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
@@ -33,44 +37,47 @@ export interface Context<T extends WorldTypes> {
   append(file: string, record: T['record']): void;
   /** Replaces a whole file atomically. The new content survives a crash only once a later sync has ended. */
   replace(file: string, records: readonly T['record'][]): void;
-  /** Makes everything durable that was written so far, then hands `body` back. Syncs end in order. */
+  /** Makes all writes so far durable, then delivers `body`. Syncs complete in order. */
   sync(body: T['body']): void;
-  /** The part of a file that is safe on the disk. At boot this is the whole file. Later writes count only once their sync has ended. */
+  /**
+   * The durable part of a file. At boot this is the whole file. Later writes appear only once they are
+   * synced.
+   */
   read(file: string): DiskFile<T['record']>;
   /** The names of the files on the disk at boot, sorted. */
   files(): readonly string[];
-  /** Whether anyone watches the run. If not, notes need not be made. */
+  /** Whether the run has a watcher. If not, programs can skip building notes. */
   readonly watched: boolean;
-  /** Passes a note to those who watch the run. It has no other effect. */
+  /** Passes a note to the run's watchers. It has no other effect. */
   note(note: T['note']): void;
   /** Mixes a number into the digest of the run, such as a hash of state that the events do not show. */
   mix(value: number): void;
 }
 
 /**
- * The program that runs on every host of a world. It consists of pure functions over plain data. Hosts differ only in their config, disk
- * and memory.
+ * The program that runs on every host of a world. It consists of pure functions over plain data. Hosts differ
+ * only in their config, disk and memory.
  */
 export interface Program<T extends WorldTypes> {
   /**
-   * The host starts. Creates its memory from its config and its disk.
-   * @param kept what an earlier program has kept for this one; only if this one replaces a program that ran
+   * Starts the host: builds its volatile state from its config and its disk.
+   * @param kept the result of `keep` of the running program that this one replaces, if any
    */
   boot(context: Context<T>, kept?: T['kept']): T['state'];
-  /** What a program that replaces this one needs besides the disk. Its form is stable, like that of the disk. */
+  /** The state that a replacement program needs besides the disk. Its schema is stable, like the disk's. */
   keep?(state: T['state']): T['kept'];
-  /** An event happens to the host. Changes the host's memory in place. */
+  /** Handles an event. Changes the host's state in place. */
   handle(context: Context<T>, state: T['state'], body: T['body']): void;
   /**
-   * The port at which a message arrives, such as `2377/tcp`; empty for a message that no closed port can stop. Without this function no
-   * message has a port.
+   * The port at which a message arrives, such as `2377/tcp`; empty for a message that no closed port can
+   * stop. Without this function no message has a port.
    */
   portOf?(body: T['body']): string;
-  /** Bytes of the largest packet that a message needs. Asked only on links that limit it. */
+  /** Size in bytes of the largest packet that a message needs. Called only for links with an MTU. */
   packetOf?(body: T['body']): number;
 }
 
-/** The part of a world that a context uses. */
+/** The operations of a world that back a context. */
 export interface Hands<T extends WorldTypes> {
   send(site: Site<T>, to: string, cause: number, body: T['body']): void;
   later(host: Host<T>, delay: number, cause: number, body: T['body']): number;
@@ -81,7 +88,9 @@ export interface Hands<T extends WorldTypes> {
   mix(value: number): void;
 }
 
-/** The context of a world. There is only one, and it always refers to the host whose event is being handled. */
+/**
+ * The context implementation. A world has one, which always refers to the host whose event is being handled.
+ */
 export class WorldContext<T extends WorldTypes> implements Context<T> {
   readonly #world: Hands<T>;
   #current: Site<T> | undefined;

@@ -1,12 +1,13 @@
-// Copies plain data for a world that is to have a future of its own. What nobody may change any more is not copied: frozen objects, and
-// whatever was sent, written to a disk or given as an input (docs/determinism.md). So a copy costs little, however long the run was.
+// Deep copy of plain data, for forking a world. Immutable data is shared instead of copied: frozen objects,
+// and everything that was sent, written to a disk or given as an input (docs/determinism.md). This keeps a
+// fork cheap however long the run was.
 
-const handedOver = new WeakSet<object>();
+const immutable = new WeakSet<object>();
 
-/** Nobody changes this data any more, nor anything in it. */
+/** Marks data and everything in it as immutable, so that `copyPlain` shares it. */
 export function handOver(data: unknown): void {
-  if (typeof data !== 'object' || data === null || Object.isFrozen(data) || handedOver.has(data)) return;
-  handedOver.add(data);
+  if (typeof data !== 'object' || data === null || Object.isFrozen(data) || immutable.has(data)) return;
+  immutable.add(data);
   if (data instanceof Map) {
     for (const [key, item] of data) {
       handOver(key);
@@ -16,12 +17,12 @@ export function handOver(data: unknown): void {
   else for (const item of Object.values(data)) handOver(item);
 }
 
-/** Objects that are shared in the data are shared in the copy too. */
+/** Deep-copies plain data. Objects that are shared in the original are shared in the copy too. */
 export function copyPlain<Data>(root: Data): Data {
   const copies = new Map<object, object>();
 
   const value = (data: unknown): unknown => {
-    if (typeof data !== 'object' || data === null || Object.isFrozen(data) || handedOver.has(data)) {
+    if (typeof data !== 'object' || data === null || Object.isFrozen(data) || immutable.has(data)) {
       return data;
     }
     return copies.get(data) ?? copyOf(data);

@@ -1,19 +1,21 @@
-// The digest: a rolling hash over everything that happened. Two runs with equal digests are equal, also across saves, forks, processes and
-// browsers. It covers each handled event (its time, number, cause, sender and recipient, and its body down to two levels), every random
-// number, and whatever a program mixes in (the store mixes in the hashes of its tables).
+// The digest: a rolling hash over everything that happened. Two runs with equal digests are equal, also
+// across saves, forks, processes and browsers. It covers each handled event (its time, number, cause, sender
+// and recipient, and its body down to two levels), every random number, and whatever a program mixes in (the
+// store mixes in the hashes of its tables).
 
 /**
- * The numbers that stand in the hash for data that is not a number. They distinguish a flag from a number, and an empty list from no list.
+ * Hash tags for data that is not a number. They distinguish a boolean from a number, and an empty array from
+ * a missing one.
  */
-const marks = {
-  nothing: 0x1f83d9ab,
+const tags = {
+  nullish: 0x1f83d9ab,
   true: 0x5be0cd19,
   false: 0x6a09e667,
   list: 0x3c6ef372,
   record: 0x510e527f,
   map: 0x2b3e6c1f,
   set: 0x7137449b,
-  farther: 0x4f5c7a21,
+  truncated: 0x4f5c7a21,
 };
 
 /** A 64-bit rolling hash in two 32-bit lanes. */
@@ -29,8 +31,8 @@ export class Digest {
     // Times need more than 32 bits, and fractions must count too.
     const high = Math.floor(value / 0x1_0000_0000);
     this.#mixWord((high ^ 0x52dce729) | 0);
-    const whole = Math.trunc(value);
-    if (value !== whole) this.#mixWord(((value - whole) * 0x8000_0000) | 0);
+    const integer = Math.trunc(value);
+    if (value !== integer) this.#mixWord(((value - integer) * 0x8000_0000) | 0);
   }
 
   #mixWord(word: number): void {
@@ -46,27 +48,28 @@ export class Digest {
   }
 
   /**
-   * Mixes plain data down to `depth` levels. Below that, containers count only with their kind and size, and objects only with their
-   * presence.
+   * Mixes plain data down to `depth` levels. Below that, containers count only with their kind and size, and
+   * objects only with their presence.
    */
   mixData(data: unknown, depth: number): void {
     if (typeof data === 'number') this.mix(data);
     else if (typeof data === 'string') this.#mixWord(hashText(data));
-    else if (typeof data === 'boolean') this.#mixWord(data ? marks.true : marks.false);
+    else if (typeof data === 'boolean') this.#mixWord(data ? tags.true : tags.false);
     else if (typeof data === 'object' && data !== null) this.#mixContainer(data, depth);
-    else this.#mixWord(marks.nothing);
+    else this.#mixWord(tags.nullish);
   }
 
   #mixContainer(data: object, depth: number): void {
     if (isRecord(data)) {
-      this.#mixWord(depth > 0 ? marks.record : marks.farther);
-      // Own keys come in order of insertion, because IDs are never keys of objects, and so no key looks like an integer.
+      this.#mixWord(depth > 0 ? tags.record : tags.truncated);
+      // Own keys come in order of insertion, because IDs are never keys of objects, and so no key looks like
+      // an integer.
       if (depth > 0) for (const key in data) this.mixData(data[key], depth - 1);
     } else if (Array.isArray(data)) {
-      this.#mixWord(marks.list + data.length);
+      this.#mixWord(tags.list + data.length);
       if (depth > 0) for (let i = 0; i < data.length; i++) this.mixData(data[i], depth - 1);
     } else if (data instanceof Map) {
-      this.#mixWord(marks.map + data.size);
+      this.#mixWord(tags.map + data.size);
       if (depth > 0) {
         for (const [key, item] of data) {
           this.mixData(key, depth - 1);
@@ -74,7 +77,7 @@ export class Digest {
         }
       }
     } else if (data instanceof Set) {
-      this.#mixWord(marks.set + data.size);
+      this.#mixWord(tags.set + data.size);
       if (depth > 0) for (const item of data) this.mixData(item, depth - 1);
     }
   }

@@ -1,17 +1,21 @@
-// The disk of a machine: named files of records, and what was written but not yet synced. If only the process dies, its writes are kept,
-// because the system holds them. If the machine crashes, only synced writes are kept. Records never change after they are written.
+// A host's disk: named files of records, plus the writes that are not synced yet. If only the process dies,
+// its writes survive, because the operating system holds them. If the machine crashes, only synced writes
+// survive. Records are immutable once written.
 
 import { assert } from './assert.ts';
 
 export type DiskWrite<R> =
   | { readonly kind: 'append'; readonly file: string; readonly record: R }
-  /** Replaces the whole file atomically: a new file is renamed over the old one. Without records, the file is removed. */
+  /**
+   * Replaces the whole file atomically: a new file is renamed over the old one. Without records, the file is
+   * removed.
+   */
   | { readonly kind: 'replace'; readonly file: string; readonly records: readonly R[] };
 
 /** A file as a program finds it at boot. */
 export interface DiskFile<R> {
   readonly records: readonly R[];
-  /** Whether the machine crashed while it wrote the record after the last one, so that only a part of it is there. */
+  /** Whether a crash left a partially written record after the last complete one. */
   readonly torn: boolean;
 }
 
@@ -21,9 +25,9 @@ export interface Disk<R> {
   readonly synced: Map<string, { records: R[]; torn: boolean }>;
   /** Writes that are not synced yet, the oldest first. */
   unsynced: DiskWrite<R>[];
-  /** For each sync under way, how many of `unsynced` it covers; they end in order. */
+  /** For each sync in progress, how many of `unsynced` it covers. Syncs complete in order. */
   syncs: number[];
-  /** When the last sync under way ends. Syncs of one disk do not overtake each other. */
+  /** World time at which the last sync in progress completes. */
   busyUntil: number;
   /** How long a sync takes, microseconds. */
   syncLatency: number;
@@ -52,7 +56,7 @@ export function beginSync<R>(disk: Disk<R>): void {
   disk.syncs.push(disk.unsynced.length);
 }
 
-/** Ends the oldest sync under way. What it covers survives crashes from now on. */
+/** Completes the oldest sync in progress. The writes that it covers now survive a crash. */
 export function endSync<R>(disk: Disk<R>): void {
   const covered = disk.syncs.shift();
   assert(covered !== undefined, 'a sync ends only after it began');
@@ -64,15 +68,15 @@ export function endSync<R>(disk: Disk<R>): void {
 }
 
 /**
- * The machine crashes, and unsynced writes are lost. After a torn write, the first `survived` writes are kept, and a damaged part of the
- * next one.
+ * Applies a machine crash: unsynced writes are lost. With a torn write, the first `survived` writes are kept,
+ * plus a damaged part of the next one.
  */
 export function crashDisk<R>(disk: Disk<R>, survived: number | 'none'): void {
   if (survived !== 'none') {
     for (const op of disk.unsynced.slice(0, survived)) write(disk.synced, op);
     const damaged = disk.unsynced[survived];
-    // A file is replaced by writing a new one aside and renaming it, so a torn replacement leaves the old file. Only an append leaves a
-    // damaged record.
+    // A file is replaced by writing a temporary file and renaming it, so a torn replacement leaves the old
+    // file. Only an append leaves a damaged record.
     if (damaged?.kind === 'append') {
       const file = disk.synced.get(damaged.file);
       if (file === undefined) disk.synced.set(damaged.file, { records: [], torn: true });
@@ -84,7 +88,7 @@ export function crashDisk<R>(disk: Disk<R>, survived: number | 'none'): void {
   disk.busyUntil = 0;
 }
 
-/** Only the process has stopped. The system writes everything that the process had given it. */
+/** Applies a process stop: the operating system writes out everything that the process had written. */
 export function flushDisk<R>(disk: Disk<R>): void {
   for (const op of disk.unsynced) write(disk.synced, op);
   disk.unsynced = [];
@@ -96,7 +100,7 @@ export function fileNames<R>(disk: Disk<R>): string[] {
   return [...disk.synced.keys()].sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** The content of `file` for a booting program: a copy of its own, which later writes do not change. */
+/** A copy of a file's synced content, which later writes do not change. */
 export function readFile<R>(disk: Disk<R>, name: string): DiskFile<R> {
   const file = disk.synced.get(name);
   return file === undefined ? { records: [], torn: false } : { records: [...file.records], torn: file.torn };

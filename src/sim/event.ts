@@ -1,5 +1,4 @@
-// The records that make up a world: pending events, inputs from outside, and notes. They are plain data. world.ts handles the events when
-// their time comes.
+// Types of a world's events and external inputs. All are plain data; world.ts handles them.
 
 import type { Fault } from './fault.ts';
 
@@ -7,15 +6,15 @@ import type { Fault } from './fault.ts';
 export interface WorldTypes {
   /** The properties of a host that are set from outside: its role, its address ... */
   config: unknown;
-  /** The memory of a host. A crash deletes it. */
+  /** The volatile state of a host. A crash deletes it. */
   state: unknown;
-  /** What a host can receive: messages, timers, finished disk writes, commands. `kind` tells them apart. */
+  /** What a host can receive: messages, timers, completed syncs and commands, discriminated by `kind`. */
   body: { readonly kind: string };
   /** A record on a disk. */
   record: unknown;
-  /** What a program keeps for another one that replaces it. */
+  /** The state that a program passes to its replacement. */
   kept?: unknown;
-  /** What a host tells those who watch. Notes never change the future. */
+  /** What a host reports to watchers. Notes never affect the simulation. */
   note: { readonly kind: string };
 }
 
@@ -25,7 +24,10 @@ export type DeliveryKind = 'timer' | 'message' | 'sync' | 'command';
 interface Pending {
   /** Virtual time, integer microseconds since the start of the run. */
   at: number;
-  /** Events are numbered as they are created. The number decides the order of events with equal `at`, so that the order is total. */
+  /**
+   * Events are numbered as they are created. The number decides the order of events with equal `at`, so that
+   * the order is total.
+   */
   readonly seq: number;
   /** The `seq` of the event during which this one was created; 0 = from outside. */
   readonly cause: number;
@@ -39,14 +41,14 @@ interface Pending {
 export interface Delivery<T extends WorldTypes> extends Pending {
   readonly kind: DeliveryKind;
   /**
-   * Tells whether the event still counts when its time comes. It holds how often the host had booted, plus how often the link was cut, when
-   * the event was created.
+   * Detects stale events at delivery: the host's boot count plus the link's cut count when the event was
+   * created.
    */
   readonly epoch: number;
   readonly body: T['body'];
 }
 
-/** A machine is added and boots at once. */
+/** Adds a machine, which boots immediately. */
 export interface AddHost<T extends WorldTypes> {
   readonly kind: 'add';
   readonly host: string;
@@ -54,8 +56,8 @@ export interface AddHost<T extends WorldTypes> {
 }
 
 /**
- * The config of a machine changes, whether the machine is up or not: the images that it can get, its labels ... Its program sees the new
- * config from then on.
+ * Changes a machine's config, such as its available images or its labels, whether the machine is up or not.
+ * Its program sees the new config from then on.
  */
 export interface Configure<T extends WorldTypes> {
   readonly kind: 'configure';
@@ -86,7 +88,7 @@ export interface PlanStep<T extends WorldTypes> {
   readonly input: Input<T>;
 }
 
-/** An input as a running world received it: after how many handled events, at which time, and for which time `at`. */
+/** A recorded input: received after `after` handled events, at time `given`, to take effect at time `at`. */
 export interface JournalEntry<T extends WorldTypes> extends PlanStep<T> {
   readonly after: number;
   readonly given: number;

@@ -1,15 +1,25 @@
-// The fault model: everything that can go wrong in a world, as data. network.ts, disk.ts and world.ts carry it out.
+// The fault model: everything that can go wrong in a world, as data. faults.ts applies it.
 //
-// Machines   crash: memory, timers and unsynced disk writes are lost, and so is what is in flight to the machine. What it had sent
-//            still arrives. `torn`: part of the unsynced writes reached the disk, the last record damaged. stop: only the process
-//            is killed, and the system still writes what it was given. restart: boots from the disk. pause: the machine is alive
-//            but not scheduled; what arrives waits, and is handled in order on resume. wipe: empties the disk of a machine that is
-//            down.
-// Clocks     rate and offset for each machine. Timers run on the machine's own clock.
-// Links      one direction between two machines: latency, jitter, loss, duplication, reordering, the largest packet. cut: nothing passes, and what is
-//            in flight is lost. partition: cuts both directions between groups. heal: mends all cuts.
-// Ports      close: drops what arrives at a machine on that port from another machine, as a firewall does. open: ends this.
-// Disks      slow-disk: how long a sync takes.
+// Machines
+// - crash: volatile state, timers, unsynced writes and messages in flight to the machine are lost. What it
+//   had sent still arrives. With `torn`, some of the unsynced writes reach the disk and the last record is
+//   damaged.
+// - stop: only the process is killed, so the operating system still completes its writes.
+// - restart: the machine boots from its disk.
+// - pause: the machine is alive but not scheduled. Its events wait, and are handled in order on resume.
+// - wipe: empties the disk of a machine that is down.
+//
+// Clocks and disks
+// - clock: sets a machine's rate and offset. Timers run on the machine's own clock.
+// - slow-disk: sets how long a sync takes.
+//
+// Links (one direction between two machines)
+// - link: sets latency, jitter, loss, duplication, reordering and MTU.
+// - cut: nothing passes, and messages in flight are lost. `mend` restores the given links, `heal` all links.
+// - partition: cuts both directions between groups.
+//
+// Ports
+// - close: drops what arrives on that port from other machines, as a firewall does. `open` undoes it.
 
 /** A probability as an integer ratio: `num` in `den`. */
 export interface Ratio {
@@ -25,11 +35,11 @@ export interface LinkSettings {
   readonly loss: Ratio;
   readonly duplicate: Ratio;
   /**
-   * The share of messages that can overtake others and be overtaken. They take up to four further latencies, and the order of the link does
-   * not apply to them.
+   * The share of messages that can overtake others and be overtaken. They take up to four further latencies,
+   * and the order of the link does not apply to them.
    */
   readonly reorder: Ratio;
-  /** Larger packets are lost, and nobody is told. Bytes; absent: every packet passes. */
+  /** Larger packets are dropped silently. In bytes; default: no limit. */
   readonly mtu?: number;
 }
 

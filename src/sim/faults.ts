@@ -1,4 +1,4 @@
-// Carries out the fault model of fault.ts on hosts, links and pending events.
+// Applies the faults of fault.ts to hosts, links and pending events.
 
 import type { Agenda } from './agenda.ts';
 import { assert, unreachable } from './assert.ts';
@@ -19,86 +19,89 @@ export interface Ground<T extends WorldTypes> {
   boot(host: Host<T>, event: FaultEvent<T>): void;
 }
 
-/** Carries out the fault of `event`. A fault that changes nothing, such as the crash of a machine that is down, has no effect. */
-export function applyFault<T extends WorldTypes>(ground: Ground<T>, event: FaultEvent<T>): void {
+/**
+ * Applies the fault of `event`. A redundant fault, such as the crash of a machine that is down, has no
+ * effect.
+ */
+export function applyFault<T extends WorldTypes>(target: Ground<T>, event: FaultEvent<T>): void {
   const fault = event.body;
   switch (fault.kind) {
     case 'add':
-      addHost(ground, fault, event);
+      addHost(target, fault, event);
       return;
     case 'configure':
-      hostOf(ground, fault.host).config = fault.config;
+      hostOf(target, fault.host).config = fault.config;
       return;
     case 'crash': {
-      const host = hostOf(ground, fault.host);
+      const host = hostOf(target, fault.host);
       if (!host.up) return;
       const unsynced = host.disk.unsynced.length;
       const torn = fault.torn === true && unsynced > 0;
-      crashDisk(host.disk, torn ? ground.streams.stream(`torn/${host.name}`).draw(unsynced) : 'none');
+      crashDisk(host.disk, torn ? target.streams.stream(`torn/${host.name}`).draw(unsynced) : 'none');
       goDown(host);
       return;
     }
     case 'stop': {
-      const host = hostOf(ground, fault.host);
+      const host = hostOf(target, fault.host);
       if (!host.up) return;
       flushDisk(host.disk);
       goDown(host);
       return;
     }
     case 'restart': {
-      const host = hostOf(ground, fault.host);
-      if (!host.up) ground.boot(host, event);
+      const host = hostOf(target, fault.host);
+      if (!host.up) target.boot(host, event);
       return;
     }
     case 'pause': {
-      const host = hostOf(ground, fault.host);
+      const host = hostOf(target, fault.host);
       if (host.up) host.paused = true;
       return;
     }
     case 'resume':
-      resume(ground, hostOf(ground, fault.host));
+      resume(target, hostOf(target, fault.host));
       return;
     case 'wipe': {
-      const host = hostOf(ground, fault.host);
+      const host = hostOf(target, fault.host);
       assert(!host.up, `${fault.host} must be down before its disk is wiped`);
       host.disk = createDisk(host.disk.syncLatency);
       return;
     }
     case 'clock':
-      changeClock(ground, hostOf(ground, fault.host), fault.ratePpm, fault.offset);
+      changeClock(target, hostOf(target, fault.host), fault.ratePpm, fault.offset);
       return;
     case 'slow-disk':
       assertTime(fault.syncLatency, 'a sync latency');
-      hostOf(ground, fault.host).disk.syncLatency = fault.syncLatency;
+      hostOf(target, fault.host).disk.syncLatency = fault.syncLatency;
       return;
     case 'cut':
-      for (const [from, to] of pairs(ground, fault.from, fault.to)) ground.network.cut(from, to);
+      for (const [from, to] of pairs(target, fault.from, fault.to)) target.network.cut(from, to);
       return;
     case 'mend':
-      for (const [from, to] of pairs(ground, fault.from, fault.to)) ground.network.mend(from, to);
+      for (const [from, to] of pairs(target, fault.from, fault.to)) target.network.mend(from, to);
       return;
     case 'partition':
       for (const group of fault.groups) {
         for (const other of fault.groups) {
           if (group === other) continue;
-          for (const [from, to] of pairs(ground, group, other)) ground.network.cut(from, to);
+          for (const [from, to] of pairs(target, group, other)) target.network.cut(from, to);
         }
       }
       return;
     case 'heal':
-      ground.network.heal();
+      target.network.heal();
       return;
     case 'close':
-      hostOf(ground, fault.host).closed.add(fault.port);
+      hostOf(target, fault.host).closed.add(fault.port);
       return;
     case 'open':
-      hostOf(ground, fault.host).closed.delete(fault.port);
+      hostOf(target, fault.host).closed.delete(fault.port);
       return;
     case 'link':
       assertTime(fault.settings.latency ?? 0, 'a latency');
       assertTime(fault.settings.jitter ?? 0, 'a jitter');
-      for (const [from, to] of pairs(ground, fault.from, fault.to)) {
-        const { state } = ground.network.link(from, to);
+      for (const [from, to] of pairs(target, fault.from, fault.to)) {
+        const { state } = target.network.link(from, to);
         state.settings = { ...state.settings, ...fault.settings };
       }
       return;
@@ -114,57 +117,65 @@ function assertTime(microseconds: number, what: string): void {
   );
 }
 
-function hostOf<T extends WorldTypes>(ground: Ground<T>, name: string): Host<T> {
-  const host = ground.hosts.get(name);
+function hostOf<T extends WorldTypes>(target: Ground<T>, name: string): Host<T> {
+  const host = target.hosts.get(name);
   if (host === undefined) throw new Error(`there is no host ${name}`);
   return host;
 }
 
-function addHost<T extends WorldTypes>(ground: Ground<T>, add: AddHost<T>, event: FaultEvent<T>): void {
+function addHost<T extends WorldTypes>(target: Ground<T>, add: AddHost<T>, event: FaultEvent<T>): void {
   assert(add.host !== '', 'a host has a name');
-  assert(!ground.hosts.has(add.host), `host ${add.host} is there already`);
+  assert(!target.hosts.has(add.host), `host ${add.host} is there already`);
   const host = createHost<T>(add.host, add.config);
-  ground.hosts.set(add.host, host);
-  ground.boot(host, event);
+  target.hosts.set(add.host, host);
+  target.boot(host, event);
 }
 
 function* pairs<T extends WorldTypes>(
-  ground: Ground<T>,
+  target: Ground<T>,
   froms: readonly string[],
   tos: readonly string[],
 ): Generator<readonly [from: string, to: string]> {
   for (const from of froms) {
     for (const to of tos) {
-      if (from !== to) yield [hostOf(ground, from).name, hostOf(ground, to).name];
+      if (from !== to) yield [hostOf(target, from).name, hostOf(target, to).name];
     }
   }
 }
 
-/** The events that waited become due now, in the order in which they came due, before anything else that is due now. */
-function resume<T extends WorldTypes>(ground: Ground<T>, host: Host<T>): void {
+/**
+ * Resumes a paused host. Its deferred events become due now, in their original order, before any other event.
+ */
+function resume<T extends WorldTypes>(target: Ground<T>, host: Host<T>): void {
   if (!host.paused) return;
   host.paused = false;
-  ground.agenda.resume(host.backlog, ground.now);
+  target.agenda.resume(host.backlog, target.now);
   host.backlog = [];
 }
 
 /** A thousand times as fast as the world. */
-const fastest = 1_000_000_000;
+const maxRatePpm = 1_000_000_000;
 
-/** A running timer keeps its remaining time by the host's clock. So a change of the rate moves it in world time. */
+/**
+ * A running timer keeps its remaining time by the host's clock. So a change of the rate moves it in world
+ * time.
+ */
 function changeClock<T extends WorldTypes>(
-  ground: Ground<T>,
+  target: Ground<T>,
   host: Host<T>,
   ratePpm: number,
   offset: number,
 ): void {
   assert(
-    Number.isSafeInteger(ratePpm) && ratePpm > 0 && ratePpm <= fastest,
-    `no clock runs at ${ratePpm} ppm`,
+    Number.isSafeInteger(ratePpm) && ratePpm > 0 && ratePpm <= maxRatePpm,
+    `invalid clock rate: ${ratePpm} ppm`,
   );
   assert(Number.isSafeInteger(offset), `a clock is moved by whole microseconds, not ${offset}`);
   const old: HostClock = { ...host.clock };
-  setClock(host.clock, ground.now, ratePpm, offset);
-  const shown = readClock(old, ground.now);
-  ground.agenda.moveTimers(host.name, (at) => ground.now + worldTime(host.clock, readClock(old, at) - shown));
+  setClock(host.clock, target.now, ratePpm, offset);
+  const oldReading = readClock(old, target.now);
+  target.agenda.moveTimers(
+    host.name,
+    (at) => target.now + worldTime(host.clock, readClock(old, at) - oldReading),
+  );
 }

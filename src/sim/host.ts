@@ -1,4 +1,5 @@
-// A machine of the world: its power, clock, disk and memory. world.ts and faults.ts change it.
+// A host, which is one simulated machine: its power state, clock, disk and volatile state. world.ts and
+// faults.ts change it.
 
 import type { HostClock } from './clock.ts';
 import { createDisk, type Disk } from './disk.ts';
@@ -19,7 +20,7 @@ export interface Host<T extends WorldTypes> {
   /** The ports on which nothing from other machines is accepted. */
   readonly closed: Set<string>;
   disk: Disk<T['record']>;
-  /** The memory of the program; undefined while the machine is down. */
+  /** The program's volatile state; undefined while the machine is down. */
   state: T['state'] | undefined;
   /** The events that arrived during a pause, in order. */
   backlog: Delivery<T>[];
@@ -41,7 +42,7 @@ export function createHost<T extends WorldTypes>(name: string, config: T['config
   };
 }
 
-/** The machine or its process stops. Its memory and the events that were waiting are lost. */
+/** Stops the machine or its process. Its volatile state and its backlog are lost. */
 export function goDown<T extends WorldTypes>(host: Host<T>): void {
   host.up = false;
   host.paused = false;

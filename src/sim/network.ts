@@ -1,5 +1,5 @@
-// The network: one link per direction between two machines, created when it is first used. It decides whether and when a message arrives,
-// and does not look at the message. The fault model is in fault.ts.
+// The network: one link per direction between two machines, created when it is first used. It decides whether
+// and when a message arrives, and does not look at the message. The fault model is in fault.ts.
 
 import type { LinkSettings, Ratio } from './fault.ts';
 import type { Stream, Streams } from './random.ts';
@@ -10,15 +10,17 @@ export interface LinkState {
   readonly to: string;
   settings: LinkSettings;
   cut: boolean;
-  /** How often the link was cut. A message that was sent before the last cut was in flight then, and is lost. */
+  /**
+   * How often the link was cut. A message that was sent before the last cut was in flight then, and is lost.
+   */
   cuts: number;
   /** The latest time of arrival so far. Messages keep their order unless a fault reorders them. */
   lastArrival: number;
 }
 
 /**
- * The settings of a local network: 0.2 to 0.5 ms, and no loss. Each link gets an object of its own, because a saved world distinguishes
- * shared data from equal data.
+ * The settings of a local network: 0.2 to 0.5 ms, and no loss. Each link gets an object of its own, because a
+ * saved world distinguishes shared data from equal data.
  */
 export function localNetwork(): LinkSettings {
   return {
@@ -30,13 +32,13 @@ export function localNetwork(): LinkSettings {
   };
 }
 
-type Chance = 'latency' | 'loss' | 'duplicate' | 'reorder';
+type StreamPurpose = 'latency' | 'loss' | 'duplicate' | 'reorder';
 
 /** A link with its random streams. */
 export class Link {
   readonly state: LinkState;
   readonly #streams: Streams;
-  /** Those that it has drawn from. Finding one by its name costs more than the draw. */
+  /** Cached streams: looking one up by name costs more than drawing from it. */
   #latency: Stream | undefined;
   #loss: Stream | undefined;
   #duplicate: Stream | undefined;
@@ -47,33 +49,33 @@ export class Link {
     this.#streams = streams;
   }
 
-  #draw(what: Chance, bound: number): number {
-    switch (what) {
+  #draw(purpose: StreamPurpose, bound: number): number {
+    switch (purpose) {
       case 'latency':
-        this.#latency ??= this.#stream(what);
+        this.#latency ??= this.#stream(purpose);
         return this.#latency.draw(bound);
       case 'loss':
-        this.#loss ??= this.#stream(what);
+        this.#loss ??= this.#stream(purpose);
         return this.#loss.draw(bound);
       case 'duplicate':
-        this.#duplicate ??= this.#stream(what);
+        this.#duplicate ??= this.#stream(purpose);
         return this.#duplicate.draw(bound);
       case 'reorder':
-        this.#reorder ??= this.#stream(what);
+        this.#reorder ??= this.#stream(purpose);
         return this.#reorder.draw(bound);
     }
   }
 
-  #stream(what: Chance): Stream {
-    return this.#streams.stream(`${what}/${this.state.from}/${this.state.to}`);
+  #stream(purpose: StreamPurpose): Stream {
+    return this.#streams.stream(`${purpose}/${this.state.from}/${this.state.to}`);
   }
 
-  #happens(ratio: Ratio, what: Chance): boolean {
+  #happens(ratio: Ratio, purpose: StreamPurpose): boolean {
     if (ratio.num === 0) return false;
-    return this.#draw(what, ratio.den) < ratio.num;
+    return this.#draw(purpose, ratio.den) < ratio.num;
   }
 
-  /** The time at which a message arrives that is sent now; undefined if it is lost. */
+  /** The arrival time of a message that is sent now; undefined if it is lost. */
   arrival(now: number): number | undefined {
     if (this.state.cut || this.#happens(this.state.settings.loss, 'loss')) return undefined;
     return this.#arrival(now);
@@ -146,7 +148,7 @@ export class Network {
     return this.#links.get(from)?.get(to)?.state.settings.latency ?? localNetwork().latency;
   }
 
-  /** Mends every cut. The settings of the links stay. */
+  /** Restores every cut link. Link settings are unchanged. */
   heal(): void {
     for (const row of this.#links.values()) for (const link of row.values()) link.state.cut = false;
   }

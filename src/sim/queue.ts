@@ -10,10 +10,15 @@ export function byTurn(one: Timed, other: Timed): number {
   return one.at - other.at || one.seq - other.seq;
 }
 
-/** Pending events in total order: earlier `at` first, then lower `seq`. An event's `at` must not change while it is pending. */
+/**
+ * Pending events in total order: earlier `at` first, then lower `seq`. An event's `at` must not change while
+ * it is pending.
+ */
 export class EventQueue<E extends Timed> {
   readonly #heap: E[] = [];
-  /** The `at` of each event in the heap. Comparisons use this array, so that they need not load the events. */
+  /**
+   * The `at` of each event in the heap. Comparisons use this array, so that they need not load the events.
+   */
   readonly #times: number[] = [];
 
   get size(): number {
@@ -28,11 +33,11 @@ export class EventQueue<E extends Timed> {
     const hole = this.#heap.length;
     this.#heap.push(event);
     this.#times.push(event.at);
-    this.#rise(hole, event);
+    this.#siftUp(hole, event);
   }
 
-  /** Puts `event` into the hole at `from`, or as far above it as its time requires. */
-  #rise(from: number, event: E): void {
+  /** Sifts `event` up from the hole at `from` to its position in the heap. */
+  #siftUp(from: number, event: E): void {
     const heap = this.#heap;
     const times = this.#times;
     const { at } = event;
@@ -59,11 +64,11 @@ export class EventQueue<E extends Timed> {
     times.pop();
     const size = heap.length;
     if (last === undefined || size === 0) return top;
-    // The hole at the top sinks to the bottom along the earlier children. Then the last event rises from there, mostly not far, because it
-    // is usually a late one.
+    // The hole at the root sifts down to a leaf along the earlier children. Then the last event sifts up from
+    // there, usually not far, because it tends to be a late one.
     let hole = 0;
     for (let child = 1; child < size; child = 2 * hole + 1) {
-      if (child + 1 < size && this.#before(child + 1, child)) child += 1;
+      if (child + 1 < size && this.#isBefore(child + 1, child)) child += 1;
       const lesser = heap[child];
       const lesserAt = times[child];
       if (lesser === undefined || lesserAt === undefined) break;
@@ -71,11 +76,11 @@ export class EventQueue<E extends Timed> {
       times[hole] = lesserAt;
       hole = child;
     }
-    this.#rise(hole, last);
+    this.#siftUp(hole, last);
     return top;
   }
 
-  #before(one: number, other: number): boolean {
+  #isBefore(one: number, other: number): boolean {
     const at = this.#times[one];
     const otherAt = this.#times[other];
     if (at === undefined || otherAt === undefined) return false;

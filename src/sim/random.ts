@@ -1,5 +1,6 @@
-// Named random streams. One stream per purpose and entity ("latency/m1/m2", "election/m3"), each derived from the run's seed and its
-// own name alone, so that a draw added or removed in one place shifts no other. A stream's state is four integers.
+// Named random streams. One stream per purpose and entity ("latency/m1/m2", "election/m3"), each derived from
+// the run's seed and its own name alone, so that a draw added or removed in one place shifts no other. A
+// stream's state is four integers.
 
 import seedrandom from 'seedrandom';
 
@@ -32,12 +33,13 @@ class Xor128Stream implements Stream {
   }
 
   draw(bound: number): number {
-    // Not an assert: its text would be made for every draw.
+    // Not an assert, which would build the message for every draw.
     if (!Number.isSafeInteger(bound) || bound <= 0) {
       throw new Error(`a draw needs a positive integer bound, got ${bound}`);
     }
     const word = this.generator.int32() >>> 0;
-    // Up to 2^32 one word decides; above it, 21 further bits are put in front. IEEE doubles: the same in every engine.
+    // One word is enough up to 2^32; above that, 21 more high bits are added. IEEE doubles give the same
+    // result in every engine.
     const drawn =
       bound <= two32
         ? Math.floor((word / two32) * bound)
@@ -47,13 +49,13 @@ class Xor128Stream implements Stream {
   }
 }
 
-/** All streams of a run, made when first drawn from. */
+/** All random streams of a run, created on first use. */
 export class Streams {
   readonly #seed: string;
   readonly #onDraw: (drawn: number) => void;
   readonly #streams = new Map<string, Xor128Stream>();
 
-  /** @param onDraw told of every number drawn, so that the digest covers them */
+  /** @param onDraw called with every number drawn, so that the digest covers it */
   constructor(seed: string, onDraw: (drawn: number) => void) {
     this.#seed = seed;
     this.#onDraw = onDraw;
@@ -62,9 +64,12 @@ export class Streams {
   stream(name: string): Stream {
     const known = this.#streams.get(name);
     if (known !== undefined) return known;
-    const made = new Xor128Stream(seedrandom.xor128(`${this.#seed}/${name}`, { state: true }), this.#onDraw);
-    this.#streams.set(name, made);
-    return made;
+    const created = new Xor128Stream(
+      seedrandom.xor128(`${this.#seed}/${name}`, { state: true }),
+      this.#onDraw,
+    );
+    this.#streams.set(name, created);
+    return created;
   }
 
   save(): [name: string, state: StreamState][] {

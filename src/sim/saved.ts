@@ -1,6 +1,6 @@
-// The form of a saved world (docs/determinism.md). It has two parts. The lasting part does not depend on the programs and has a stable
-// form: a change of it needs a migration. The memory of the programs is saved as it is, and only programs with the same form of memory can
-// continue with it.
+// The format of a saved world (docs/determinism.md). It has two parts. The durable part (`lasting`) does not
+// depend on the programs and has a stable schema: changing it needs a migration. The programs' volatile state
+// (`memory`) is saved as it is, and only programs with the same schema can resume from it.
 
 import type { AgendaState } from './agenda.ts';
 import { decodeGraph, type EncodedGraph, encodeGraph } from './codec.ts';
@@ -11,7 +11,7 @@ import type { Host } from './host.ts';
 import type { LinkState } from './network.ts';
 import type { StreamState } from './random.ts';
 
-/** Everything that can change the future of a world. */
+/** The complete state of a world: everything that can affect its future. */
 export interface WorldParts<T extends WorldTypes>
   extends Pick<LastingWorld<T>, 'seed' | 'now' | 'handled' | 'digest' | 'links' | 'streams' | 'journal'> {
   readonly hosts: readonly Host<T>[];
@@ -30,7 +30,7 @@ export interface LastingWorld<T extends WorldTypes> {
   readonly seed: string;
   readonly now: number;
   readonly handled: number;
-  /** The number of the last event that was created. */
+  /** The sequence number of the last event that was created. */
   readonly seq: number;
   readonly digest: readonly [number, number];
   readonly hosts: readonly LastingHost<T>[];
@@ -42,7 +42,7 @@ export interface LastingWorld<T extends WorldTypes> {
 }
 
 export type LastingHost<T extends WorldTypes> = Omit<Host<T>, 'state' | 'backlog'> & {
-  /** What its program keeps for another one that replaces it. */
+  /** The state that its program passes to a replacement program. */
   readonly kept: T['kept'] | undefined;
 };
 
@@ -72,7 +72,7 @@ function splitHosts<T extends WorldTypes>(
   return { hosts: lasting, programs };
 }
 
-/** Inputs belong to the lasting part. Timers, messages and disk writes under way belong to the programs. */
+/** Inputs go into the durable part. Pending timers, messages and syncs go into the volatile part. */
 function splitQueue<T extends WorldTypes>({
   queue,
 }: AgendaState<T>): Pick<LastingWorld<T>, 'inputs'> & Pick<WorldMemory<T>, 'queue'> {
@@ -94,8 +94,9 @@ export function encodeWorld<T extends WorldTypes>(
 }
 
 /**
- * @param restart the memory of the programs is left out, and the machines with it
- * @returns the parts of the world, and its machines without their memory
+ * Decodes a saved world.
+ * @param restart drop the programs' volatile state, and leave `parts.hosts` empty
+ * @returns the parts of the world, and its hosts without their volatile state
  */
 export function decodeWorld<T extends WorldTypes>(
   saved: SavedWorld<T>,
@@ -109,14 +110,16 @@ export function decodeWorld<T extends WorldTypes>(
   }
   const { queue, resumed, cancelled } = memory;
   const agenda = { seq, queue: [...inputs, ...queue], resumed, cancelled };
-  const whole = hosts.map(({ kept, ...host }, i) => {
+  const restored = hosts.map(({ kept, ...host }, i) => {
     const { state, backlog = [] } = memory.programs[i] ?? {};
     return { ...host, state, backlog };
   });
-  return { parts: { ...parts, agenda, hosts: whole }, lasting: hosts };
+  return { parts: { ...parts, agenda, hosts: restored }, lasting: hosts };
 }
 
-/** Copies what may still change. What was sent, written or given as an input is shared. */
+/**
+ * Copies the mutable state of a world. Data that was sent, written to disk or given as an input is shared.
+ */
 export function copyWorld<T extends WorldTypes>(parts: WorldParts<T>): WorldParts<T> {
   for (const { body } of parts.agenda.queue) handOver(body);
   for (const { disk } of parts.hosts) {

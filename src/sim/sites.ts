@@ -1,4 +1,5 @@
-// What the loop needs of a host at every event, kept together so that it looks up few names. Derived from hosts and links, never saved.
+// A per-host cache of what the event loop needs at every event, to avoid lookups by name. Derived from hosts
+// and links; never saved.
 
 import { hashText } from './digest.ts';
 import type { WorldTypes } from './event.ts';
@@ -7,9 +8,9 @@ import type { Link, Network } from './network.ts';
 
 export interface Site<T extends WorldTypes> {
   readonly host: Host<T>;
-  /** Stands for the host in the digest. */
+  /** Represents the host in the digest. */
   readonly nameHash: number;
-  /** By the name of the other host. */
+  /** Keyed by the name of the other host. */
   readonly outgoing: Map<string, Route<T>>;
   readonly incoming: Map<string, Route<T>>;
 }
@@ -21,7 +22,7 @@ export interface Route<T extends WorldTypes> {
   readonly link: Link;
 }
 
-/** Neither a host nor a link ever leaves its world, so nothing here gets out of date. */
+/** Hosts and links are never removed from a world, so entries never become stale. */
 export class Sites<T extends WorldTypes> {
   readonly #hosts: ReadonlyMap<string, Host<T>>;
   readonly #network: Network;
@@ -62,7 +63,10 @@ export class Sites<T extends WorldTypes> {
   }
 }
 
-/** Both numbers only grow. So an equal sum means that the recipient has not booted again and the link was not cut. */
+/**
+ * A route's epoch. Both counters only grow, so an unchanged sum means that the recipient has not rebooted and
+ * the link was not cut.
+ */
 export function epochOf<T extends WorldTypes>({ to, link }: Route<T>): number {
   return to.host.boots + link.state.cuts;
 }

@@ -1,5 +1,5 @@
-// A trace: every event and note of a run as one line of JSON. To make one, a run is repeated, so that ordinary runs need not pay for it.
-// This file does no I/O. The sink decides where the lines go.
+// Tracing: every event and note of a run as one line of JSON. A trace is made by replaying a run, so ordinary
+// runs do not pay for it. This file does no I/O; the sink decides where the lines go.
 
 import type { SimEvent, WorldTypes } from './event.ts';
 import type { Watcher } from './world.ts';
@@ -22,11 +22,12 @@ export interface TraceLine {
 }
 
 /**
- * A watcher that passes one line of JSON, without line end, to `sink` for each event when it is handled and for each note when it is made.
+ * A watcher that passes one line of JSON, without line end, to `sink` for each event when it is handled and
+ * for each note when it is made.
  */
 export function createTrace<T extends WorldTypes>(sink: (line: string) => void): Watcher<T> {
   let now = 0;
-  const write = (line: TraceLine) => sink(JSON.stringify(line, listed));
+  const write = (line: TraceLine) => sink(JSON.stringify(line, collectionsAsArrays));
   return {
     event({ at, seq, cause, kind, to, from, body }) {
       now = at;
@@ -38,6 +39,6 @@ export function createTrace<T extends WorldTypes>(sink: (line: string) => void):
   };
 }
 
-function listed(_key: string, value: unknown): unknown {
+function collectionsAsArrays(_key: string, value: unknown): unknown {
   return value instanceof Map || value instanceof Set ? [...value] : value;
 }

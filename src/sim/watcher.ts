@@ -1,4 +1,4 @@
-// Whoever looks at a run while it goes on.
+// Watchers: hooks that observe a run while it executes.
 
 import type { SimEvent, WorldTypes } from './event.ts';
 
@@ -7,13 +7,16 @@ export interface Watcher<T extends WorldTypes> {
   /** Before an event is handled. */
   event?(event: SimEvent<T>): void;
   /**
-   * After an event was handled, when the world shows its effects. Not called if handling the event stopped the run with an error.
-   * @param state the memory of the event's host; undefined for a fault
+   * After an event was handled and its effects are visible. Not called if handling the event threw an error.
+   * @param state the volatile state of the event's host; undefined for a fault
    */
   handled?(event: SimEvent<T>, state: T['state'] | undefined): void;
   /** A note that a host made while event `cause` was handled. */
   note?(host: string, note: T['note'], cause: number): void;
-  /** A message that a host sent, even if it is lost later. @param due when it arrives; undefined if it is lost on the way */
+  /**
+   * A host sent a message. Also called for messages that are lost.
+   * @param due the arrival time; undefined if the link drops the message
+   */
   sent?(from: string, to: string, body: T['body'], due: number | undefined): void;
   /** A number in [0, bound) that a program drew while event `cause` was handled. */
   draw?(stream: string, bound: number, drawn: number, cause: number): void;

@@ -1,6 +1,6 @@
-// The world: hosts, network, disks, clocks and one queue of pending events. A run is a loop that takes the next event. It is synchronous,
-// in virtual time and from one seed. Everything that can change the future can be saved between any two events. A loaded world continues
-// exactly as if it had never been interrupted.
+// The world: hosts, network, disks, clocks and one queue of pending events. A run is a loop that takes the
+// next event. It is synchronous, in virtual time and from one seed. Everything that can change the future can
+// be saved between any two events. A loaded world continues exactly as if it had never been interrupted.
 
 import { Agenda } from './agenda.ts';
 import { assert } from './assert.ts';
@@ -29,40 +29,43 @@ export { WorldError } from './history.ts';
 export type { SavedWorld } from './saved.ts';
 export type { Watcher } from './watcher.ts';
 
-/** How many levels of data the digest covers: few of bodies, because they are many, and more of faults, because they are few. */
+/**
+ * How many levels of data the digest covers: few for bodies, which are frequent, and more for faults, which
+ * are rare.
+ */
 const bodyDepth = 2;
 const faultDepth = 8;
 
-/** Stands in the digest for the recipient of a fault, which has none. */
-const nobody = hashText('');
+/** Represents the sender and recipient of a fault in the digest, since a fault has neither. */
+const noHostHash = hashText('');
 
 export class World<T extends WorldTypes> {
   readonly seed: string;
   readonly #program: Program<T>;
   readonly #hosts = new Map<string, Host<T>>();
-  readonly #agenda = new Agenda<T>();
+  readonly #pendingEvents = new Agenda<T>();
   readonly #digest = new Digest();
   readonly #streams: Streams;
   readonly #network: Network;
-  readonly #sites: Sites<T>;
+  readonly #hostCache: Sites<T>;
   readonly #watchers = new Watchers<T>();
   readonly #journal: JournalEntry<T>[] = [];
   readonly #context: WorldContext<T>;
-  readonly #ground: Ground<T>;
+  readonly #faultTarget: Ground<T>;
   readonly #history = new History<T>();
   #origin: SavedWorld<T> | undefined;
   #now = 0;
   #handled = 0;
-  #struck = 0;
+  #faultsApplied = 0;
 
   constructor(program: Program<T>, seed: string) {
     this.#program = program;
     this.seed = seed;
     this.#streams = new Streams(seed, (drawn) => this.#digest.mix(drawn));
     this.#network = new Network(this.#streams);
-    this.#sites = new Sites(this.#hosts, this.#network);
-    this.#context = new WorldContext<T>(this.#hands());
-    this.#ground = this.#makeGround();
+    this.#hostCache = new Sites(this.#hosts, this.#network);
+    this.#context = new WorldContext<T>(this.#createOperations());
+    this.#faultTarget = this.#createFaultTarget();
   }
 
   /** Virtual time, integer microseconds since the start of the run. */
@@ -70,12 +73,17 @@ export class World<T extends WorldTypes> {
     return this.#now;
   }
 
-  /** The event that was handled last and the events that led to it, in words, the newest first, as far as they are kept. */
+  /**
+   * Descriptions of the last handled event and of its causes, newest first, as far as the history holds them.
+   */
   get lastCauses(): readonly string[] {
     return this.#history.lastCauses();
   }
 
-  /** The host of the latest event; undefined for a fault, and before the first event since the world was made, loaded or forked. */
+  /**
+   * The host of the latest event; undefined for a fault, and before the first event since the world was
+   * created, loaded or forked.
+   */
   get lastHost(): string | undefined {
     const { last } = this.#history;
     return last?.kind === 'fault' ? undefined : last?.to;
@@ -86,19 +94,19 @@ export class World<T extends WorldTypes> {
     return this.#handled;
   }
 
-  /** How many interventions have been applied since the world was made, loaded or forked. */
+  /** How many interventions have been applied since the world was created, loaded or forked. */
   get struck(): number {
-    return this.#struck;
+    return this.#faultsApplied;
   }
 
   /** How many events are pending, including those that will be dropped. */
   get pending(): number {
-    return this.#agenda.size;
+    return this.#pendingEvents.size;
   }
 
   /** When the next event is due; undefined if nothing is pending. */
   get nextAt(): number | undefined {
-    return this.#agenda.peek()?.at;
+    return this.#pendingEvents.peek()?.at;
   }
 
   /** The digest of the run so far: 16 hexadecimal digits. */
@@ -111,7 +119,7 @@ export class World<T extends WorldTypes> {
     return this.#journal;
   }
 
-  /** The world as it was loaded; undefined for one that began here. */
+  /** The saved world that this one was loaded from; undefined if it was not loaded. */
   get origin(): SavedWorld<T> | undefined {
     return this.#origin;
   }
@@ -124,7 +132,7 @@ export class World<T extends WorldTypes> {
     return [...this.#hosts.keys()];
   }
 
-  /** The memory of a host, which callers must not change; undefined while the host is down. */
+  /** The volatile state of a host, which callers must not change; undefined while the host is down. */
   stateOf(host: string): T['state'] | undefined {
     return this.#host(host).state;
   }
@@ -146,7 +154,7 @@ export class World<T extends WorldTypes> {
     return this.#network.isCut(from, to);
   }
 
-  /** The least time that a message takes from one host to the other, microseconds. */
+  /** The minimum latency from one host to the other, in microseconds. */
   latency(from: string, to: string): number {
     return this.#network.latency(from, to);
   }
@@ -161,7 +169,7 @@ export class World<T extends WorldTypes> {
     this.#context.watched = true;
   }
 
-  /** Gives the world an input now. It happens after everything that is already due. */
+  /** Injects an input at the current time. It is handled after everything that is already due. */
   inject(input: Input<T>): void {
     this.#journal.push({ after: this.#handled, given: this.#now, at: this.#now, input });
     this.#enqueue(this.#now, input);
@@ -177,54 +185,59 @@ export class World<T extends WorldTypes> {
   }
 
   #enqueue(at: number, input: Input<T>): void {
-    if (input.kind === 'fault') this.#agenda.addFault(at, input.fault);
-    else this.#agenda.add(at, 0, input.host, '', 'command', 0, input.body);
+    if (input.kind === 'fault') this.#pendingEvents.addFault(at, input.fault);
+    else this.#pendingEvents.add(at, 0, input.host, '', 'command', 0, input.body);
   }
 
   /** Handles the next event, if there is one not later than `limit`. */
   step(limit: number = Number.MAX_SAFE_INTEGER): boolean {
     for (;;) {
-      const next = this.#agenda.peek();
+      const next = this.#pendingEvents.peek();
       if (next === undefined || next.at > limit) return false;
-      const waited = this.#agenda.take();
-      // Dropped events let time pass too. Otherwise an input could come before something that was already taken from the queue.
+      const wasDeferred = this.#pendingEvents.take();
+      // Dropped events let time pass too. Otherwise an input could come before something that was already
+      // taken from the queue.
       if (next.at > this.#now) this.#now = next.at;
-      if (next.kind === 'fault') this.#strike(next);
-      else if (!this.#deliver(next, waited)) continue;
+      if (next.kind === 'fault') this.#handleFault(next);
+      else if (!this.#deliver(next, wasDeferred)) continue;
       return true;
     }
   }
 
-  /** Handles everything that is due up to `time`, and lets the time pass until then. */
+  /** Handles everything that is due up to `time`, and advances virtual time to it. */
   runUntil(time: number): void {
     while (this.step(time)) {}
     if (this.#now < time) this.#now = time;
   }
 
-  #strike(event: FaultEvent<T>): void {
-    this.#struck += 1;
-    this.#begin(event, nobody, nobody);
+  #handleFault(event: FaultEvent<T>): void {
+    this.#faultsApplied += 1;
+    this.#begin(event, noHostHash, noHostHash);
     try {
-      applyFault(this.#ground, event);
+      applyFault(this.#faultTarget, event);
     } catch (error) {
       throw this.#history.explain(error, event);
     }
     this.#end(event, undefined);
   }
 
-  /** Hands `event` to its host. If the host has restarted or the link was cut since, the event is dropped without a trace. */
-  #deliver(event: Delivery<T>, waited: boolean): boolean {
-    const site = this.#sites.find(event.to);
+  /**
+   * Delivers `event` to its host. If the host has restarted or the link was cut since, the event is dropped
+   * silently.
+   */
+  #deliver(event: Delivery<T>, wasDeferred: boolean): boolean {
+    const site = this.#hostCache.find(event.to);
     if (site === undefined || !site.host.up) return false;
     const { host } = site;
-    if (event.kind === 'timer' && this.#agenda.takeCancelled(event.seq)) return false;
+    if (event.kind === 'timer' && this.#pendingEvents.takeCancelled(event.seq)) return false;
     const isRemote = event.kind === 'message' && event.from !== event.to;
-    const route = isRemote ? this.#sites.incoming(site, event.from) : undefined;
-    if (!waited) {
-      if (!this.#alive(event, host, route)) return false;
+    const route = isRemote ? this.#hostCache.incoming(site, event.from) : undefined;
+    if (!wasDeferred) {
+      if (!this.#isDeliverable(event, host, route)) return false;
       if (event.kind === 'sync') endSync(host.disk);
       if (host.paused) {
-        // The message has arrived, or the sync has ended. From now on only a crash of the host or a cancel can remove the event.
+        // The message has arrived, or the sync has ended. From now on only a crash of the host or a cancel
+        // can remove the event.
         host.backlog.push(event);
         return false;
       }
@@ -240,18 +253,18 @@ export class World<T extends WorldTypes> {
     return true;
   }
 
-  /** @param route of a message from another host */
-  #alive(event: Delivery<T>, host: Host<T>, route: Route<T> | undefined): boolean {
+  /** @param route the route of a message from another host; otherwise undefined */
+  #isDeliverable(event: Delivery<T>, host: Host<T>, route: Route<T> | undefined): boolean {
     if (route === undefined) return event.kind === 'command' || event.epoch === host.boots;
-    return event.epoch === epochOf(route) && !this.#isDropped(event.body, host);
+    return event.epoch === epochOf(route) && !this.#isFirewalled(event.body, host);
   }
 
-  #isDropped(body: T['body'], { closed }: Host<T>): boolean {
+  #isFirewalled(body: T['body'], { closed }: Host<T>): boolean {
     return closed.size > 0 && closed.has(this.#program.portOf?.(body) ?? '');
   }
 
   #begin(event: SimEvent<T>, toHash: number, fromHash: number): void {
-    assert(event.at === this.#now, 'time runs from event to event');
+    assert(event.at === this.#now, 'an event is handled at its due time');
     const digest = this.#digest;
     digest.mix(event.at);
     digest.mix(event.seq);
@@ -270,7 +283,7 @@ export class World<T extends WorldTypes> {
   }
 
   /** The part of this world that faults can change. */
-  #makeGround(): Ground<T> {
+  #createFaultTarget(): Ground<T> {
     const world = this;
     return {
       get now() {
@@ -278,36 +291,36 @@ export class World<T extends WorldTypes> {
       },
       hosts: this.#hosts,
       network: this.#network,
-      agenda: this.#agenda,
+      agenda: this.#pendingEvents,
       streams: this.#streams,
       boot: (host, event) => world.#boot(host, event),
     };
   }
 
-  #site(name: string): Site<T> {
-    const site = this.#sites.find(name);
+  #hostEntry(name: string): Site<T> {
+    const site = this.#hostCache.find(name);
     if (site === undefined) throw new Error(`there is no host ${name}`);
     return site;
   }
 
   #host(name: string): Host<T> {
-    return this.#site(name).host;
+    return this.#hostEntry(name).host;
   }
 
   #boot(host: Host<T>, event: SimEvent<T>, kept?: T['kept']): void {
     host.up = true;
     host.paused = false;
     host.boots += 1;
-    this.#context.enter(this.#site(host.name), event);
+    this.#context.enter(this.#hostEntry(host.name), event);
     host.state = this.#program.boot(this.#context, kept);
   }
 
   /** The part of this world that programs use through their context. */
-  #hands(): Hands<T> {
+  #createOperations(): Hands<T> {
     return {
       send: (site, to, cause, body) => this.#send(site, to, cause, body),
-      later: (host, delay, cause, body) => this.#later(host, delay, cause, body),
-      cancel: (timerId) => this.#agenda.cancel(timerId),
+      later: (host, delay, cause, body) => this.#setTimer(host, delay, cause, body),
+      cancel: (timerId) => this.#pendingEvents.cancel(timerId),
       sync: (host, cause, body) => this.#sync(host, cause, body),
       draw: (stream, bound, cause) => this.#draw(stream, bound, cause),
       mix: (value) => this.#digest.mix(value),
@@ -328,15 +341,18 @@ export class World<T extends WorldTypes> {
     for (const watcher of this.#watchers.sent) watcher.sent?.(site.host.name, to, body, due);
   }
 
-  /** Puts a message on its way. @returns when it arrives; undefined if it is lost */
+  /**
+   * Queues a message for delivery.
+   * @returns its arrival time; undefined if it is lost
+   */
   #dispatch(site: Site<T>, to: string, cause: number, body: T['body']): number | undefined {
     const { host } = site;
     const from = host.name;
     if (to === from) {
-      this.#agenda.add(this.#now, cause, to, from, 'message', host.boots, body);
+      this.#pendingEvents.add(this.#now, cause, to, from, 'message', host.boots, body);
       return this.#now;
     }
-    const route = this.#sites.outgoing(site, to);
+    const route = this.#hostCache.outgoing(site, to);
     if (route === undefined) return undefined;
     const { link } = route;
     const { mtu } = link.state.settings;
@@ -344,19 +360,20 @@ export class World<T extends WorldTypes> {
     const at = link.arrival(this.#now);
     if (at === undefined) return undefined;
     const epoch = epochOf(route);
-    this.#agenda.add(at, cause, to, from, 'message', epoch, body);
-    const again = link.duplicate(this.#now);
-    if (again !== undefined) this.#agenda.add(again, cause, to, from, 'message', epoch, body);
+    this.#pendingEvents.add(at, cause, to, from, 'message', epoch, body);
+    const duplicateAt = link.duplicate(this.#now);
+    if (duplicateAt !== undefined)
+      this.#pendingEvents.add(duplicateAt, cause, to, from, 'message', epoch, body);
     return at;
   }
 
-  #later(host: Host<T>, delay: number, cause: number, body: T['body']): number {
-    // Not an assert: its text would be made for every timer.
+  #setTimer(host: Host<T>, delay: number, cause: number, body: T['body']): number {
+    // Not an assert, which would build the message for every timer.
     if (!Number.isSafeInteger(delay) || delay < 0) {
       throw new Error(`a delay is a whole number of microseconds, got ${delay}`);
     }
     const at = this.#now + worldTime(host.clock, delay);
-    return this.#agenda.add(at, cause, host.name, '', 'timer', host.boots, body);
+    return this.#pendingEvents.add(at, cause, host.name, '', 'timer', host.boots, body);
   }
 
   #sync(host: Host<T>, cause: number, body: T['body']): void {
@@ -364,7 +381,7 @@ export class World<T extends WorldTypes> {
     beginSync(disk);
     const at = Math.max(this.#now, disk.busyUntil) + disk.syncLatency;
     disk.busyUntil = at;
-    this.#agenda.add(at, cause, host.name, '', 'sync', host.boots, body);
+    this.#pendingEvents.add(at, cause, host.name, '', 'sync', host.boots, body);
   }
 
   /** Everything that can change the future, as JSON data. Watchers are not part of it. */
@@ -373,20 +390,20 @@ export class World<T extends WorldTypes> {
   }
 
   /**
-   * The world that was saved, ready to continue.
-   * @param restart the programs' memory has another form now, so all programs restart
+   * Loads a saved world, ready to continue.
+   * @param restart restart all programs, because the schema of their volatile state has changed
    */
   static load<T extends WorldTypes>(program: Program<T>, saved: SavedWorld<T>, restart = false): World<T> {
     const { parts, lasting } = decodeWorld(saved, restart);
-    const world = World.#of(program, parts);
+    const world = World.#fromParts(program, parts);
     if (restart) world.#restartPrograms(lasting);
     world.#origin = restart ? world.save() : saved;
     return world;
   }
 
-  /** An independent copy of this world, with a future of its own. Nobody watches it yet. */
+  /** An independent copy of this world, without its watchers. */
   fork(): World<T> {
-    const fork = World.#of(this.#program, copyWorld(this.#parts()));
+    const fork = World.#fromParts(this.#program, copyWorld(this.#parts()));
     fork.#origin = this.#origin;
     return fork;
   }
@@ -397,7 +414,7 @@ export class World<T extends WorldTypes> {
       now: this.#now,
       handled: this.#handled,
       digest: this.#digest.save(),
-      agenda: this.#agenda.save(),
+      agenda: this.#pendingEvents.save(),
       hosts: [...this.#hosts.values()],
       links: this.#network.save(),
       streams: this.#streams.save(),
@@ -405,13 +422,13 @@ export class World<T extends WorldTypes> {
     };
   }
 
-  /** A world of parts that belong to it from now on. */
-  static #of<T extends WorldTypes>(program: Program<T>, parts: WorldParts<T>): World<T> {
+  /** Builds a world that takes ownership of `parts`. */
+  static #fromParts<T extends WorldTypes>(program: Program<T>, parts: WorldParts<T>): World<T> {
     const world = new World<T>(program, parts.seed);
     world.#now = parts.now;
     world.#handled = parts.handled;
     world.#digest.load(parts.digest);
-    world.#agenda.load(parts.agenda);
+    world.#pendingEvents.load(parts.agenda);
     for (const host of parts.hosts) world.#hosts.set(host.name, host);
     world.#network.load(parts.links);
     world.#streams.load(parts.streams);
@@ -420,8 +437,8 @@ export class World<T extends WorldTypes> {
   }
 
   /**
-   * Restarts every program that ran, as after a restart of the process alone. The new programs continue with what the earlier ones kept for
-   * them.
+   * Restarts every program that was running, as in a process restart. Each new program boots with the state
+   * that its predecessor kept for it.
    */
   #restartPrograms(hosts: readonly LastingHost<T>[]): void {
     for (const { kept, ...host } of hosts) {
@@ -448,7 +465,7 @@ export class World<T extends WorldTypes> {
     }
   }
 
-  /** Repeats a run from its seed and its journal, up to the last input. */
+  /** Replays a run from its seed and its journal, up to the last input. */
   static replay<T extends WorldTypes>(
     program: Program<T>,
     seed: string,
@@ -461,7 +478,7 @@ export class World<T extends WorldTypes> {
     return world;
   }
 
-  /** Does the next thing of a journal again, once the world has come to where it was given. */
+  /** Runs the world to the point at which a journal entry was received, and schedules the entry again. */
   repeat(entry: JournalEntry<T>): void {
     while (this.#handled < entry.after && this.step()) {}
     if (this.#now < entry.given) this.#now = entry.given;
