@@ -1,4 +1,4 @@
-// Text as base 64 of its UTF-8 bytes. Configs and secrets travel in this form.
+// Base64 encoding of a string's UTF-8 bytes, the wire format of config and secret data.
 
 import { bytesOfText, textOfBytes } from './bytes.ts';
 import { ParseFailure } from './failure.ts';
@@ -11,26 +11,29 @@ export function encodeBase64(text: string): string {
   for (let i = 0; i < bytes.length; i += 3) {
     const [a = 0, b = 0, c = 0] = bytes.subarray(i, i + 3);
     const group = (a << 16) | (b << 8) | c;
-    const four = [18, 12, 6, 0].map((shift) => digits.charAt((group >> shift) & 63)).join('');
-    const left = bytes.length - i;
-    encoded += left >= 3 ? four : four.slice(0, left + 1).padEnd(4, '=');
+    const chars = [18, 12, 6, 0].map((shift) => digits.charAt((group >> shift) & 63)).join('');
+    const remaining = bytes.length - i;
+    encoded += remaining >= 3 ? chars : chars.slice(0, remaining + 1).padEnd(4, '=');
   }
   return encoded;
 }
 
-/** Bytes that are not UTF-8 are kept (see bytes.ts). @throws ParseFailure if the text is not base 64 */
+/**
+ * Decodes Base64. Bytes that are not valid UTF-8 are preserved (see bytes.ts).
+ * @throws ParseFailure if the input is not Base64
+ */
 export function decodeBase64(encoded: string): string {
   const bytes: number[] = [];
   let bits = 0;
-  let held = 0;
+  let buffer = 0;
   for (const digit of encoded.replace(/=+$/, '')) {
     const value = digits.indexOf(digit);
     if (value < 0) throw new ParseFailure(`${JSON.stringify(encoded)} is not base 64`);
-    held = ((held << 6) | value) & 0xfff;
+    buffer = ((buffer << 6) | value) & 0xfff;
     bits += 6;
     if (bits < 8) continue;
     bits -= 8;
-    bytes.push((held >> bits) & 0xff);
+    bytes.push((buffer >> bits) & 0xff);
   }
   return textOfBytes(new Uint8Array(bytes));
 }

@@ -1,18 +1,21 @@
-// The calls that users and joining nodes make to the swarm, as messages: the control API and the join calls. The types are plain data and
-// decide nothing.
+// Request and reply types of the control API and the join calls, which users and joining nodes send to
+// managers. All are plain data.
 
 import type { CallError, DispatcherCall, DispatcherReply, LogRequest, TaskLog } from './messages.ts';
 import type { Kind, Records } from './objects.ts';
 import type { ClusterSpec, FileSpec, NetworkSpec, NodeSpec, ServiceSpec, VolumeSpec } from './spec.ts';
 import type { Availability, NodeRole } from './state.ts';
 
-/** Every call carries a number `id` that the caller has chosen, and the answer repeats it. */
-interface Numbered {
+/** Every call carries an `id` chosen by the caller, which the reply repeats. */
+interface WithCallId {
   readonly id: number;
 }
 
-/** A change of the cluster state (control API). `version` is the version of the object that the caller has seen (R-R199). */
-export type ControlChange = Numbered &
+/**
+ * A change of the cluster state (control API). `version` is the version of the object that the caller has
+ * seen (R-R199).
+ */
+export type ControlChange = WithCallId &
   (
     | { readonly method: 'service.create'; readonly spec: ServiceSpec }
     | {
@@ -20,7 +23,9 @@ export type ControlChange = Numbered &
         readonly serviceId: string;
         readonly version: number;
         readonly spec: ServiceSpec;
-        /** `previous`: the service swaps its spec with the previous one, and `spec` is only checked (R-O101). */
+        /**
+         * `previous`: the service swaps its spec with the previous one, and `spec` is only checked (R-O101).
+         */
         readonly rollback?: 'previous';
       }
     | { readonly method: 'service.remove'; readonly serviceId: string }
@@ -77,33 +82,35 @@ export type ControlChange = Numbered &
     | { readonly method: 'swarm.renew'; readonly nodeId: string }
   );
 
-/** A read of the state that the leader has committed. The leader asks no quorum (R-R27). */
-export type ControlQuery = Numbered &
+/** A read of the leader's committed state. The leader does not consult a quorum (R-R27). */
+export type ControlQuery = WithCallId &
   (
     | { readonly method: 'get'; readonly kind: Kind; readonly recordId: string }
-    /** `also`: further tables, read at the same moment. */
+    /** `also`: additional tables, read in the same snapshot. */
     | { readonly method: 'list'; readonly kind: Kind; readonly also?: readonly Kind[] }
-    /** A joining node asks for the root certificate, whose digest it compares with its token's (R-R116). */
-    /** `port`: where the caller expects a manager, if that is not where managers listen. */
+    /**
+     * A joining node asks for the root certificate, whose digest it compares with its token's (R-R116).
+     * `port` is the port that the caller dialled, if it is not the managers' listen port.
+     */
     | { readonly method: 'swarm.root'; readonly port?: number }
   );
 
-/** A new manager asks to be made a member of the Raft group (R-R120, R-R121). */
-export interface RaftJoinCall extends Numbered {
+/** A new manager asks to join the Raft group (R-R120, R-R121). */
+export interface RaftJoinCall extends WithCallId {
   readonly method: 'raft.join';
   readonly nodeId: string;
   readonly host: string;
   readonly addr: string;
 }
 
-/** `docker service logs`. The answer is a series of `control.lines` messages and an end. */
-export interface LogsCall extends Numbered {
+/** `docker service logs`. The reply is a series of `control.lines` messages and a final result. */
+export interface LogsCall extends WithCallId {
   readonly method: 'logs';
   readonly request: LogRequest;
 }
 
-/** The caller closes the stream that the `logs` call with this number has opened. There is no answer. */
-export interface CloseLogsCall extends Numbered {
+/** Closes the stream that the `logs` call with this ID opened. There is no reply. */
+export interface CloseLogsCall extends WithCallId {
   readonly method: 'logs.close';
 }
 
@@ -121,7 +128,10 @@ export interface Member {
   readonly addr: string;
 }
 
-/** What `docker node ls` adds to a node's record: the node's role among the managers, as the answering leader sees it (R-R40). */
+/**
+ * What `docker node ls` adds to a node's record: the node's role among the managers, as the answering leader
+ * sees it (R-R40).
+ */
 export interface ManagerView {
   readonly leader: boolean;
   readonly reachable: boolean;
@@ -159,8 +169,11 @@ export type ControlResult =
     }
   | { readonly kind: 'member'; readonly raftId: number; readonly members: readonly Member[] };
 
-/** Lines on an open stream of logs, numbered 1, 2, 3 ... The first message may have no lines: it says that the stream is open. */
-export interface LinesReply extends Numbered {
+/**
+ * Lines on an open log stream, numbered from 1. The first message may have no lines: it confirms that the
+ * stream is open.
+ */
+export interface LinesReply extends WithCallId {
   readonly method: 'control.lines';
   readonly sequence: number;
   readonly logs: readonly TaskLog[];
@@ -170,5 +183,5 @@ export type ControlReply =
   | { readonly method: 'control.done'; readonly id: number; readonly result: ControlResult }
   | { readonly method: 'control.failed'; readonly id: number; readonly error: CallError };
 
-/** Any answer to a `ManagerCall`. */
+/** Any reply to a `ManagerCall`. */
 export type ManagerReply = ControlReply | LinesReply | DispatcherReply;

@@ -1,5 +1,6 @@
-// Placement constraints: `node.labels.zone == a` and the like (R-C1 to R-C7). One matcher serves the scheduler, the
-// global orchestrator, the check whether a task is out of date, and the constraint enforcer (R-C7).
+// Placement constraints: `node.labels.zone == a` and the like (R-C1 to R-C7). One matcher serves the
+// scheduler, the global orchestrator, the check whether a task is out of date, and the constraint enforcer
+// (R-C7).
 
 import { attempt } from './failure.ts';
 import { cidrContains, parseCidr, parseIp, sameIp } from './ip.ts';
@@ -34,7 +35,7 @@ export class ConstraintError extends Error {
   override readonly name = 'ConstraintError';
 }
 
-// In the order in which they are searched for: `==` is found first, wherever it stands (R-C1).
+// In search order: `==` wins over `!=`, wherever it occurs in the expression (R-C1).
 const operators = ['==', '!='] as const;
 
 export const nodeLabelPrefix = 'node.labels.';
@@ -55,23 +56,28 @@ const valuePattern = /^[a-z0-9:\-_ \t\n\f\r.*()?+[\]\\^$|/]+$/iu;
 const spaceAround =
   /^[\t-\r \u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]+|[\t-\r \u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]+$/g;
 
-/** The constraints of stored specs. Stored specs never change, and their constraints are needed for every group and every node. */
-const known = new WeakMap<readonly string[], readonly Constraint[]>();
+/**
+ * Parsed constraints of stored specs. Stored specs are immutable, and the scheduler needs their constraints
+ * for every task group and every node.
+ */
+const cache = new WeakMap<readonly string[], readonly Constraint[]>();
 
 /**
  * Parses a list of expressions, all of which must hold (R-C1, R-C2).
  * @throws ConstraintError for the first invalid one, with the text that users see (R-C3)
  */
 export function parseConstraints(expressions: readonly string[]): readonly Constraint[] {
-  let constraints = known.get(expressions);
+  let constraints = cache.get(expressions);
   if (constraints === undefined) {
     constraints = expressions.map(parseConstraint);
-    if (Object.isFrozen(expressions)) known.set(expressions, constraints);
+    if (Object.isFrozen(expressions)) cache.set(expressions, constraints);
   }
   return constraints;
 }
 
-/** What placement goes by: a single expression with a syntax error switches all constraints off (R-O19). */
+/**
+ * The constraints that placement applies. One expression with a syntax error disables all of them (R-O19).
+ */
 export function usableConstraints(expressions: readonly string[]): readonly Constraint[] {
   return attempt(ConstraintError, () => parseConstraints(expressions)) ?? [];
 }
@@ -83,8 +89,8 @@ export function matches(constraints: readonly Constraint[], node: Node): boolean
 }
 
 /**
- * Drops `prefix` from the start of `text`, ignoring case. Undefined if `text` has another start, or nothing after the prefix. Spread
- * preferences use it too, because they name labels in the same way (R-S16).
+ * Drops `prefix` from the start of `text`, ignoring case. Undefined if `text` has another start, or nothing
+ * after the prefix. Spread preferences use it too, because they name labels in the same way (R-S16).
  */
 export function afterPrefix(text: string, prefix: string): string | undefined {
   if (text.length <= prefix.length || text.slice(0, prefix.length).toLowerCase() !== prefix) return undefined;
@@ -137,12 +143,14 @@ function holds(constraint: Constraint, node: Node): boolean {
 }
 
 function compare({ operator, value }: Constraint, actual: string): boolean {
-  // Two texts that are equal when folded have the same length.
+  // Strings that are equal after case folding have the same length.
   const equal = actual === value || (actual.length === value.length && fold(actual) === fold(value));
   return equal === (operator === '==');
 }
 
-/** Compares an address with an address or a subnet. Any other value matches no node, also with `!=` (R-C6). */
+/**
+ * Compares an address with an address or a subnet. Any other value matches no node, also with `!=` (R-C6).
+ */
 function addressHolds({ operator, value }: Constraint, addr: string): boolean {
   const actual = parseIp(addr);
   const equal = operator === '==';
@@ -154,8 +162,8 @@ function addressHolds({ operator, value }: Constraint, addr: string): boolean {
 }
 
 /**
- * Unicode simple case folding, as far as it matters here (R-C5). Keys and values hold only ASCII and the two other characters that fold to
- * ASCII letters: U+212A, which lower-casing turns into k, and U+017F.
+ * Unicode simple case folding, as far as it matters here (R-C5). Keys and values hold only ASCII and the two
+ * other characters that fold to ASCII letters: U+212A, which lower-casing turns into k, and U+017F.
  */
 function fold(text: string): string {
   return text.toLowerCase().replaceAll('\u017f', 's');

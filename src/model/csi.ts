@@ -1,18 +1,19 @@
-// The simulated CSI plugin. It can create any volume and publish it on any node, and takes some time for it. Options of the volume's driver
-// set the times and failures: `create`, `delete`, `publish`, `unpublish`, `stage` and `unstage` say how long each operation takes (`5s`),
-// and `fails` names the operations that always fail (`create,publish`).
+// The simulated CSI plugin. It can create any volume and publish it on any node, and each operation takes
+// time. The volume's driver options script it: `create`, `delete`, `publish`, `unpublish`, `stage` and
+// `unstage` set the duration of each operation (`5s`), and `fails` lists the operations that always fail
+// (`create,publish`).
 
 import { millisecond, minute, parseDuration, second } from './duration.ts';
 import { attempt, ParseFailure } from './failure.ts';
 import type { VolumeSpec } from './spec.ts';
 
 /**
- * The operations of a plugin. The leader asks for `create` and `delete`, and for `publish` and `unpublish` on one node. That node then asks
- * for `stage`, before containers can use the volume, and for `unstage`.
+ * The operations of a plugin. The leader asks for `create` and `delete`, and for `publish` and `unpublish` on
+ * one node. That node then asks for `stage`, before containers can use the volume, and for `unstage`.
  */
 export type CsiOperation = 'create' | 'delete' | 'publish' | 'unpublish' | 'stage' | 'unstage';
 
-const ordinaryTimes: { readonly [O in CsiOperation]: number } = {
+const defaultDurations: { readonly [O in CsiOperation]: number } = {
   create: 2 * second,
   delete: second,
   publish: second,
@@ -21,13 +22,13 @@ const ordinaryTimes: { readonly [O in CsiOperation]: number } = {
   unstage: 500 * millisecond,
 };
 
-/** How long an operation takes, microseconds. If the option cannot be parsed, the usual time applies. */
+/** How long an operation takes, in microseconds. If the option cannot be parsed, the default applies. */
 export function csiTime(
   { driverOptions }: Pick<VolumeSpec, 'driverOptions'>,
   operation: CsiOperation,
 ): number {
   const scripted = driverOptions.find(([key]) => key === operation)?.[1] ?? '';
-  return Math.max(attempt(ParseFailure, () => parseDuration(scripted)) ?? ordinaryTimes[operation], 0);
+  return Math.max(attempt(ParseFailure, () => parseDuration(scripted)) ?? defaultDurations[operation], 0);
 }
 
 /** Whether an operation fails after its time has passed. */
@@ -39,10 +40,13 @@ export function csiFails(
   return failing.split(',').includes(operation);
 }
 
-const leastPause = 100 * millisecond;
-const longestPause = 10 * minute;
+const baseBackoff = 100 * millisecond;
+const maxBackoff = 10 * minute;
 
-/** How long managers and nodes wait before they repeat an operation that has failed so often in a row (swarmkit, volumequeue/queue.go). */
+/**
+ * The backoff before a manager or node retries an operation after `failures` consecutive failures, in
+ * microseconds (swarmkit, volumequeue/queue.go).
+ */
 export function csiPause(failures: number): number {
-  return Math.min(leastPause * 2 ** failures, longestPause);
+  return Math.min(baseBackoff * 2 ** failures, maxBackoff);
 }

@@ -1,6 +1,7 @@
-// The values that a swarm uses where a user gives none, and functions that complete partial specs with them (R-O128, R-R6, R-R155). A block
-// that may be absent stays absent, because SwarmKit treats absent and empty blocks differently. The constants are frozen from the start,
-// because the store freezes what it keeps, and one run must not affect the next.
+// The values that a swarm uses where a user gives none, and functions that complete partial specs with them
+// (R-O128, R-R6, R-R155). A block that may be absent stays absent, because SwarmKit treats absent and empty
+// blocks differently. The constants are frozen from the start, because the store freezes what it keeps, and
+// one run must not affect the next.
 
 import { hour, second } from './duration.ts';
 import { noLabels } from './labels.ts';
@@ -31,14 +32,14 @@ export const defaultDataPathPort = 4789;
 /** The port on which managers listen. */
 export const defaultListenPort = 2377;
 
-const nothing: readonly never[] = Object.freeze([]);
+const emptyList: readonly never[] = Object.freeze([]);
 
-export const emptyResources: Resources = Object.freeze({ nanoCpus: 0, memoryBytes: 0, generic: nothing });
+export const emptyResources: Resources = Object.freeze({ nanoCpus: 0, memoryBytes: 0, generic: emptyList });
 export const emptyPlacement: Placement = Object.freeze({
-  constraints: nothing,
-  spread: nothing,
+  constraints: emptyList,
+  spread: emptyList,
   maxReplicas: 0,
-  platforms: nothing,
+  platforms: emptyList,
 });
 /** The values of an absent update or rollback block. */
 export const defaultUpdateConfig: UpdateConfig = Object.freeze<UpdateConfig>({
@@ -50,7 +51,10 @@ export const defaultUpdateConfig: UpdateConfig = Object.freeze<UpdateConfig>({
   order: 'stop-first',
 });
 /** The values of an absent endpoint block. */
-export const defaultEndpointSpec: EndpointSpec = Object.freeze<EndpointSpec>({ mode: 'vip', ports: nothing });
+export const defaultEndpointSpec: EndpointSpec = Object.freeze<EndpointSpec>({
+  mode: 'vip',
+  ports: emptyList,
+});
 
 export function containerSpec(partial: Partial<ContainerSpec> & { readonly image: string }): ContainerSpec {
   return {
@@ -114,11 +118,11 @@ export function volumeSpec(partial: Partial<VolumeSpec> & { readonly name: strin
     sharing: 'none',
     access: 'mount',
     availability: 'active',
-    requisite: nothing,
-    preferred: nothing,
+    requisite: emptyList,
+    preferred: emptyList,
     requiredBytes: 0,
     limitBytes: 0,
-    secrets: nothing,
+    secrets: emptyList,
     ...partial,
   };
 }

@@ -1,4 +1,5 @@
-// Durations in Go's notation: `1m30s`, `500ms`, `1h0m0s`. The API counts nanoseconds; the simulation counts microseconds and cuts off what is below one.
+// Durations in Go's notation: `1m30s`, `500ms`, `1h0m0s`. The API uses nanoseconds; the simulation uses
+// microseconds and truncates the remainder.
 
 import { assert } from '../sim/assert.ts';
 import { ParseFailure } from './failure.ts';
@@ -26,10 +27,11 @@ const unitNanoseconds: ReadonlyMap<string, number> = new Map([
 const limit = 2n ** 63n;
 
 /**
- * Reads a Go duration: an optional sign, then decimal numbers each with a unit (`1h30m`, `1.5s`, `-1s`), or a bare `0`.
+ * Reads a Go duration: an optional sign, then decimal numbers each with a unit (`1h30m`, `1.5s`, `-1s`), or a
+ * bare `0`.
  * @returns nanoseconds
- * @throws ParseFailure with the text docker prints: `time: invalid duration "x"`, `time: missing unit in duration "5"`,
- * `time: unknown unit "x" in duration "5x"`
+ * @throws ParseFailure with the text docker prints: `time: invalid duration "x"`,
+ *   `time: missing unit in duration "5"`, `time: unknown unit "x" in duration "5x"`
  */
 export function parseNanoseconds(text: string): Integer {
   const negative = text.startsWith('-');
@@ -48,20 +50,26 @@ export function parseNanoseconds(text: string): Integer {
       throw new ParseFailure(`time: unknown unit ${quote(unit)} in duration ${quote(text)}`);
     }
     rest = rest.slice(unit.length);
-    total += BigInt(whole) * BigInt(scale) + BigInt(partOf(scale, fraction));
+    total += BigInt(whole) * BigInt(scale) + BigInt(fractionNanoseconds(scale, fraction));
     if (total > limit) throw invalid(text);
   }
   if (!negative && total === limit) throw invalid(text);
   return integerOf(negative ? -total : total);
 }
 
-/** As many digits of a fraction as fit into 63 bits count, and Go multiplies them as floats. */
-function partOf(scale: number, fraction: string): number {
+/**
+ * Nanoseconds of a fractional part. Like Go, uses only the digits that fit into 63 bits and multiplies them
+ * as floats.
+ */
+function fractionNanoseconds(scale: number, fraction: string): number {
   const digits = fraction.slice(0, 18);
   return Math.floor(Number(digits) * (scale / 10 ** digits.length));
 }
 
-/** The same in integer microseconds. @throws ParseFailure */
+/**
+ * Like `parseNanoseconds`, but returns integer microseconds.
+ * @throws ParseFailure
+ */
 export function parseDuration(text: string): number {
   return Number(BigInt(parseNanoseconds(text)) / 1_000n);
 }
@@ -81,15 +89,15 @@ export function formatNanoseconds(duration: Integer): string {
   return minutes > 0n ? `${sign}${minutes}m${seconds}s` : `${sign}${seconds}s`;
 }
 
-/** The same for integer microseconds. */
+/** Like `formatNanoseconds`, for integer microseconds. */
 export function formatDuration(duration: number): string {
   assert(Number.isSafeInteger(duration), 'a duration is an integer count of microseconds');
   return formatNanoseconds(BigInt(duration) * 1_000n);
 }
 
 /**
- * A duration in words, as docker and its engine show ages: `2 minutes`, `About an hour`, `3 weeks`. @param microseconds negative ones count
- * as 0
+ * A human-readable duration, as docker shows ages: `2 minutes`, `About an hour`, `3 weeks`.
+ * @param microseconds negative values count as 0
  */
 export function humanDuration(microseconds: number): string {
   const seconds = Math.trunc(microseconds / second);

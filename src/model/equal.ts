@@ -1,11 +1,14 @@
-// Compares plain data by value. It never compares references, because a world that was saved and loaded shares no objects with the
-// original.
+// Compares plain data by value. It never compares references, because a world that was saved and loaded
+// shares no objects with the original.
 
 import type { Task } from './objects.ts';
 
 type Plain = Readonly<Record<string, unknown>>;
 
-/** Whether two values of plain data (no Maps or Sets) are equal. A member that is undefined counts as absent (R-O18). */
+/**
+ * Whether two values of plain data (no Maps or Sets) are equal. A member that is undefined counts as absent
+ * (R-O18).
+ */
 export function equalData(a: unknown, b: unknown): boolean {
   if (!isPlain(a) || !isPlain(b)) return Object.is(a, b);
   if (a === b) return true;
@@ -28,9 +31,13 @@ function isPlain(value: unknown): value is Plain {
   return typeof value === 'object' && value !== null;
 }
 
-/** Whether the two versions of a task are the same for an agent: they differ only in status or meta (R-R177, R-R180). */
+/**
+ * Whether the two versions of a task are the same for an agent: they differ only in status or meta (R-R177,
+ * R-R180).
+ */
 export function equalAssignments(a: Task, b: Task): boolean {
-  // Field by field, because every change of a task is asked about. A test checks that none is missing.
+  // Compared field by field for speed, because this runs on every task change. A test checks that no field is
+  // missing.
   return (
     a.desiredState === b.desiredState &&
     a.id === b.id &&

@@ -1,9 +1,9 @@
-// The two ways in which a user's request fails: the swarm refuses a call, or a text cannot be parsed. Layers
-// above and below the control API throw both. Anything else that is thrown is a defect of swarmlab.
+// The two expected errors of a user's request: the swarm rejects a call, or a string cannot be parsed. Layers
+// above and below the control API throw both. Any other exception is a bug in swarmlab.
 
 import type { CallError } from './messages.ts';
 
-/** A call was refused, with a gRPC status code and the text that Docker shows after `desc = `. */
+/** A rejected call, with a gRPC status code and the text that Docker shows after `desc = `. */
 export class CallFailure extends Error {
   override readonly name = 'CallFailure';
   readonly code: CallError['code'];
@@ -15,17 +15,21 @@ export class CallFailure extends Error {
 }
 
 /**
- * A text that a user typed is not a valid duration, size, image reference and so on. The message is the one
- * that Docker prints.
+ * User input is not a valid duration, size, image reference or similar. The message is the one Docker prints.
  */
 export class ParseFailure extends Error {
   override readonly name = 'ParseFailure';
 }
 
-/** What `act` gives, or undefined when it fails in this way. Any other error is a defect, and goes on. */
-export function attempt<R>(failure: abstract new (...args: never[]) => Error, act: () => R): R | undefined {
+/**
+ * Returns the result of `action`, or undefined if it throws a `failure`. Other errors are bugs and propagate.
+ */
+export function attempt<R>(
+  failure: abstract new (...args: never[]) => Error,
+  action: () => R,
+): R | undefined {
   try {
-    return act();
+    return action();
   } catch (error) {
     if (error instanceof failure) return undefined;
     throw error;

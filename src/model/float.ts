@@ -18,7 +18,7 @@ export function parseFloat64(text: string): number {
   return value;
 }
 
-/** The error that Go reports for a text that is not a valid number of the requested size. */
+/** The error that Go reports for a string that is not a valid float of the requested size. */
 export function floatFailure(text: string, why: 'invalid syntax' | 'value out of range'): ParseFailure {
   return new ParseFailure(`strconv.ParseFloat: parsing ${quote(text)}: ${why}`);
 }

@@ -1,4 +1,4 @@
-// Lists of generic resources, as they stand in a daemon's option and in a container's environment (R-G8, R-G9).
+// Generic resource lists, as written in a daemon option and in a container's environment (R-G8, R-G9).
 
 import { ParseFailure } from './failure.ts';
 import type { GenericResource } from './spec.ts';
@@ -12,23 +12,23 @@ export function parseGenericResources(text: string): readonly GenericResource[] 
   for (const term of text.split(',')) {
     const [key = '', value, ...more] = term.trim().split('=');
     if (value === undefined || more.length > 0) {
-      throw wrong(`incorrect term ${term.trim()}, missing '=' or malformed expression`);
+      throw parseError(`incorrect term ${term.trim()}, missing '=' or malformed expression`);
     }
     const kind = key.trim();
     values.set(kind, [...(values.get(kind) ?? []), value.trim()]);
   }
-  return [...values].flatMap(([kind, each]) => resourcesOf(kind, each));
+  return [...values].flatMap(([kind, kindValues]) => resourcesOf(kind, kindValues));
 }
 
 function resourcesOf(kind: string, values: readonly string[]): GenericResource[] {
   const [only = ''] = values;
   if (values.length === 1 && isInteger(only)) {
     const value = Number(only);
-    if (value < 0) throw wrong(`cannot ask for negative resource ${kind}`);
+    if (value < 0) throw parseError(`cannot ask for negative resource ${kind}`);
     return [{ kind, value }];
   }
   if (values.some(isInteger)) {
-    throw wrong(`mixed discrete and named resources in expression '${kind}=[${values.join(' ')}]'`);
+    throw parseError(`mixed discrete and named resources in expression '${kind}=[${values.join(' ')}]'`);
   }
   return values.map((named) => ({ kind, named }));
 }
@@ -37,14 +37,17 @@ function isInteger(text: string): boolean {
   return /^[+-]?[0-9]+$/.test(text) && Number.isSafeInteger(Number(text));
 }
 
-function wrong(what: string): ParseFailure {
+function parseError(what: string): ParseFailure {
   return new ParseFailure(`could not parse GenericResource: ${what}`);
 }
 
-/** The environment variables that tell a container which resources its task holds, one for each kind: `DOCKER_RESOURCE_GPU=2`. */
-export function resourceVariables(held: readonly GenericResource[]): readonly string[] {
+/**
+ * The environment variables that tell a container which resources its task holds, one for each kind:
+ * `DOCKER_RESOURCE_GPU=2`.
+ */
+export function resourceVariables(assigned: readonly GenericResource[]): readonly string[] {
   const kinds = new Map<string, string[]>();
-  for (const resource of held) {
+  for (const resource of assigned) {
     const value = 'named' in resource ? resource.named : String(resource.value);
     kinds.set(resource.kind, [...(kinds.get(resource.kind) ?? []), value]);
   }

@@ -1,4 +1,4 @@
-// Hexadecimal digits that a text decides: digests of images, and IDs of what a machine has by itself.
+// Hexadecimal hashes of strings, for image digests and the IDs of a machine's local objects.
 
 const bytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
@@ -7,7 +7,7 @@ export function hex16(value: number): string {
   return `${bytes[(value >>> 8) & 255]}${bytes[value & 255]}`;
 }
 
-/** `length` digits, a multiple of eight. */
+/** A hash of `text` as `length` hexadecimal digits. `length` must be a multiple of eight. */
 export function hexOf(text: string, length: number): string {
   let digits = '';
   for (let part = 0; digits.length < length; part++) {
@@ -18,8 +18,8 @@ export function hexOf(text: string, length: number): string {
 }
 
 /** Continues a 32-bit FNV-1a hash with a text's UTF-16 code units. */
-function fnv1a(text: string, begun: number): number {
-  let hash = begun | 0;
+function fnv1a(text: string, initial: number): number {
+  let hash = initial | 0;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return hash;
 }

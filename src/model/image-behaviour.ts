@@ -1,5 +1,6 @@
-// How images behave. A script replaces the program in the image. It is plain data that a scenario provides. An image without a script
-// simply works: pulling it takes one to three seconds, it starts in some 100 ms, runs for ever and stops quickly when told to.
+// Image behaviour: a script, given by a scenario as plain data, that stands in for the program in an image.
+// An image without a script just works: it pulls in 1 to 3 s, starts in 100 to 500 ms, runs forever and stops
+// quickly when signalled.
 
 import { millisecond, second } from './duration.ts';
 import { hexOf } from './hex.ts';
@@ -7,15 +8,24 @@ import { familiarImage, parseImage, withDefaultTag } from './image.ts';
 import type { LogStream } from './messages.ts';
 import type { HealthCheck, Platform } from './spec.ts';
 
-/** The script of an image. All durations are microseconds. Absent parts behave as in an image without a script. */
+/**
+ * The script of an image. All durations are microseconds. Absent parts behave as in an image without a
+ * script.
+ */
 export interface ImageBehaviour {
-  /** The content of the image. If it changes under the same tag, the digest changes too. Absent: the content depends only on the name. */
+  /**
+   * The content of the image. If it changes under the same tag, the digest changes too. Absent: the content
+   * depends only on the name.
+   */
   readonly content?: string;
   readonly pull?:
     | { readonly kind: 'time'; readonly time: number }
     /** There is no such repository, or the credentials do not give access to it. */
     | { readonly kind: 'denied' }
-    /** A repository that any credentials give access to. A pull without credentials gets the same error as for a missing repository. */
+    /**
+     * A repository that any credentials give access to. A pull without credentials gets the same error as for
+     * a missing repository.
+     */
     | { readonly kind: 'private' }
     /** The repository exists, the tag does not. */
     | { readonly kind: 'unknown' }
@@ -26,48 +36,49 @@ export interface ImageBehaviour {
   readonly start?:
     | { readonly kind: 'time'; readonly time: number }
     | { readonly kind: 'error'; readonly text: string };
-  /** What the program does if nobody stops it; `after` counts from the time at which it runs. */
+  /** What the program does unless it is stopped. `after` counts from the start of the program. */
   readonly run?:
     | { readonly kind: 'forever' }
     | { readonly kind: 'exit'; readonly after: number; readonly code: number }
     /** The kernel kills it because memory has run out. */
     | { readonly kind: 'out-of-memory'; readonly after: number };
-  /** The image's own check (`HEALTHCHECK`). What the service says of its check counts more. */
+  /** The image's own `HEALTHCHECK`. The service's health check settings override it. */
   readonly healthCheck?: HealthCheck;
   /**
-   * The result of health checks: they pass from `after` until `until`, counted from the time at which the program runs. Before that, they
-   * fail at once. After that, the program hangs, and they fail by their timeout.
+   * Health check results: checks pass from `after` until `until`, counted from the start of the program.
+   * Before that they fail immediately. After that the program hangs, and they time out.
    */
   readonly health?:
     | { readonly kind: 'never' }
     | { readonly kind: 'passes'; readonly after: number; readonly until?: number };
   /**
-   * What the program does when it gets its stop signal. Absent: it exits with 0 shortly afterwards. But if a health check has found that it
-   * hangs, it ignores the signal and is killed.
+   * What the program does when it gets its stop signal. Absent: it exits with 0 shortly afterwards. But if a
+   * health check has found that it hangs, it ignores the signal and is killed.
    */
   readonly stop?:
     | { readonly kind: 'exit'; readonly after: number; readonly code: number }
     | { readonly kind: 'ignore' };
   /**
-   * How it answers requests: it accepts them from `after` on, counted from the time at which the program runs, needs `time` for each, and
-   * answers the given share with an error. Absent: at once, 2 ms, none.
+   * How the program serves requests: it listens from `after` (counted from its start), takes `time` per
+   * request, and responds to the fraction `fails` with an error. Defaults: immediately, 2 ms, no errors.
    */
   readonly serves?: {
     readonly after?: number;
     readonly time?: number;
     readonly fails?: { readonly num: number; readonly den: number };
-    /** The size of an answer, bytes; absent: it fits into a small packet. */
+    /** The size of a response in bytes; default: it fits into a small packet. */
     readonly bytes?: number;
   };
   /**
-   * Services that the program asks before it begins to listen, one after another, and again for each request, which it answers with an error if one
-   * of them is away. `without`: what it does at its start without them, exit with 1 or ask again every second.
+   * Services that the program depends on. It calls them one after another before it starts listening, and
+   * again for each request, which fails if one of them is unavailable. `without` is what it does if one is
+   * unavailable at startup: exit with 1, or retry every second.
    */
   readonly needs?: {
     readonly services: readonly { readonly name: string; readonly port: number }[];
     readonly without: 'exits' | 'waits';
   };
-  /** What the program writes. Times count from the time at which it runs. */
+  /** The program's log output. Times count from the start of the program. */
   readonly logs?: readonly ScriptedLine[];
 }
 
@@ -76,7 +87,10 @@ export type ScriptedLine =
   /** Repeatedly, for the first time after `every`, which is more than 0. */
   | { readonly kind: 'every'; readonly every: number; readonly stream: LogStream; readonly text: string };
 
-/** What a program writes next after its output at time `past` (-1 before the first); undefined if it writes nothing more. */
+/**
+ * What a program writes next after its output at time `past` (-1 before the first); undefined if it writes
+ * nothing more.
+ */
 export function nextOutput(
   logs: readonly ScriptedLine[],
   past: number,
@@ -91,7 +105,7 @@ function nextTime(line: ScriptedLine, past: number): number {
   return line.kind === 'once' ? line.after : line.every * (Math.floor(Math.max(past, 0) / line.every) + 1);
 }
 
-/** The times of an image without a script are drawn from [least, least + spread). */
+/** A range of durations, [min, min + spread) microseconds, for images without a script. */
 export interface DrawnTime {
   readonly least: number;
   readonly spread: number;
@@ -100,14 +114,14 @@ export const defaultPullTime: DrawnTime = { least: second, spread: 2 * second };
 export const defaultStartTime: DrawnTime = { least: 100 * millisecond, spread: 400 * millisecond };
 export const defaultStopTime: DrawnTime = { least: 50 * millisecond, spread: 200 * millisecond };
 
-/** A duration drawn with `random`, a uniform draw from [0, bound). */
+/** A random duration from the range. `random` returns a uniform integer in [0, bound). */
 export function drawTime(time: DrawnTime, random: (bound: number) => number): number {
   return time.least + random(time.spread);
 }
 
 /**
- * The scripts in force, for all nodes and for single ones. A script for a single node takes precedence. Keys are image names as `imageName`
- * returns them.
+ * The scripts in force, for all nodes and for single ones. A script for a single node takes precedence. Keys
+ * are image names as `imageName` returns them.
  */
 export interface ImageBehaviours {
   readonly everywhere: Map<string, ImageBehaviour>;
@@ -128,8 +142,8 @@ export function copyBehaviours({ everywhere, onHost }: ImageBehaviours): ImageBe
 }
 
 /**
- * Sets the script of an image on every node, or only on `host`. Existing containers keep the script with which they were created, and images of
- * another content that had this name keep theirs.
+ * Sets the script of an image on every node, or only on `host`. Existing containers keep the script they were
+ * created with, and so do images with different content that had this name before.
  */
 export function setBehaviour(
   behaviours: ImageBehaviours,
@@ -144,13 +158,16 @@ export function setBehaviour(
   if (host !== undefined) behaviours.onHost.set(host, own);
 }
 
-/** An image that a machine has: the name by which it was pulled, and what it is. */
+/** An image on a machine: the name it was pulled by, and its digest. */
 export interface KnownImage {
   readonly name: string;
   readonly digest: string;
 }
 
-/** @param known what the reference means on the machine; absent: what it means at the registry */
+/**
+ * The script of an image on a host.
+ * @param known the local image that the reference resolves to; default: the image in the registry
+ */
 export function behaviourOf(
   behaviours: ImageBehaviours,
   host: string,
@@ -167,7 +184,10 @@ export function behaviourOf(
   return {};
 }
 
-/** The newest script of a name is not that of an image from before the name had a content. */
+/**
+ * The script for a name and digest. Falls back to the name's newest script, unless that one sets `content`
+ * and the image was pulled before any content was set.
+ */
 function scriptOf(
   scripts: ReadonlyMap<string, ImageBehaviour>,
   name: string,
@@ -180,8 +200,9 @@ function scriptOf(
 }
 
 /**
- * The name of an image in the form that users know, the same for all ways to write it: `nginx`, `docker.io/library/nginx` and
- * `nginx:latest@sha256:...` are all `nginx:latest`. A reference with a digest but without a tag keeps the digest.
+ * The name of an image in the form that users know, the same for all ways to write it: `nginx`,
+ * `docker.io/library/nginx` and `nginx:latest@sha256:...` are all `nginx:latest`. A reference with a digest
+ * but without a tag keeps the digest.
  * @throws ParseFailure if the text is not an image reference; the swarm refuses services with such an image
  */
 export function imageName(image: string): string {
@@ -201,7 +222,10 @@ export function registryOf(image: string): string {
   return domain === 'docker.io' ? 'registry-1.docker.io' : domain;
 }
 
-/** The digest of an image: the one in the reference, else one derived from its name, and from its content where that is scripted. */
+/**
+ * The digest of an image: the one in the reference, else one derived from its name, and from its content
+ * where that is scripted.
+ */
 export function imageDigest(image: string, content?: string): string {
   const { digest: own } = parseImage(image);
   if (own !== undefined) return own;

@@ -26,10 +26,11 @@ const digestLengths: ReadonlyMap<string, number> = new Map([
   ['sha384', 96],
   ['sha512', 128],
 ]);
-const longestPath = 255;
+const maxPathLength = 255;
 
 /**
- * Parses a reference as Docker does, and fills in the host and `library/` if the user has left them out. Tag and digest stay as they are.
+ * Parses a reference as Docker does, and fills in the host and `library/` if the user has left them out. Tag
+ * and digest stay as they are.
  * @throws ParseFailure `invalid reference format` and what Docker adds to it
  */
 export const parseImage = memoized((text): ImageReference => {
@@ -53,13 +54,13 @@ export const parseImage = memoized((text): ImageReference => {
   ) {
     throw new ParseFailure('invalid reference format');
   }
-  if (path.length > longestPath) {
-    throw new ParseFailure(`repository name must not be more than ${longestPath} characters`);
+  if (path.length > maxPathLength) {
+    throw new ParseFailure(`repository name must not be more than ${maxPathLength} characters`);
   }
   return { domain, path, ...(tag !== undefined && { tag }), ...(digest !== undefined && { digest }) };
 });
 
-/** The same, but undefined for what is no reference. */
+/** Like `parseImage`, but returns undefined for an invalid reference. */
 export function readImage(text: string): ImageReference | undefined {
   return attempt(ParseFailure, () => parseImage(text));
 }
@@ -89,7 +90,10 @@ function familiarName(domain: string, path: string): string {
   return short.includes('/') ? path : short;
 }
 
-/** The part before the first slash is a host if it cannot be a user name: it contains a dot, a colon or a capital, or is `localhost`. */
+/**
+ * The part before the first slash is a host if it cannot be a user name: it contains a dot, a colon or a
+ * capital, or is `localhost`.
+ */
 function splitDomain(text: string): { domain: string; rest: string } {
   const slash = text.indexOf('/');
   const first = text.slice(0, Math.max(slash, 0));

@@ -17,7 +17,9 @@ export interface Subnet {
 
 const mappedPrefix: readonly number[] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255];
 
-/** Undefined if `text` is not an address. Leading zeros in a decimal part, zones and ports are not allowed. */
+/**
+ * Undefined if `text` is not an address. Leading zeros in a decimal part, zones and ports are not allowed.
+ */
 export function parseIp(text: string): Ip | undefined {
   if (text.includes(':')) return parseIpv6(text);
   const bytes = parseIpv4Bytes(text);
@@ -56,7 +58,7 @@ export function maskIp({ ip, prefix }: Cidr): Ip {
   return ip.map((byte, index) => byte & (256 - 2 ** (8 - Math.min(8, Math.max(0, prefix - 8 * index)))));
 }
 
-/** As Go prints it: the longest run of zeros in an IPv6 address is `::`, the first of equals. */
+/** Formats as Go does: the longest run of zeros in an IPv6 address becomes `::`, the first one on a tie. */
 export function formatIp(ip: Ip): string {
   if (isIpv4(ip)) return ip.slice(12).join('.');
   const groups = Array.from({ length: 8 }, (_, index) =>
@@ -73,7 +75,7 @@ export function parseIpv4(text: string): number | undefined {
   return bytes?.reduce((number, byte) => number * 256 + byte, 0);
 }
 
-/** Whether every machine reaches itself there: 127.0.0.0/8 or ::1. */
+/** Whether this is a loopback address: 127.0.0.0/8 or ::1. */
 export function isLoopback(address: string): boolean {
   return address === '::1' || (address.startsWith('127.') && parseIpv4(address) !== undefined);
 }
@@ -125,7 +127,10 @@ function parseIpv6(text: string): Ip | undefined {
   return [...head, ...new Array<number>(missing).fill(0), ...tail];
 }
 
-/** The bytes of groups separated by colons. If `last` says that the text ends here, the last group may be a dotted IPv4 address. */
+/**
+ * The bytes of groups separated by colons. If `last` says that the text ends here, the last group may be a
+ * dotted IPv4 address.
+ */
 function parseGroups(text: string, last: boolean): number[] | undefined {
   if (text === '') return [];
   const bytes: number[] = [];

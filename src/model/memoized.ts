@@ -1,9 +1,12 @@
-// For pure functions of a text that are asked the same again and again, such as the parser of image references.
+// Memoization for pure functions of a string that are called repeatedly, such as the image reference parser.
 
-/** With more results than this, all are forgotten, so that a long campaign does not fill the memory. */
-const mostResults = 1_000;
+/** The cache is cleared at this size, so that a long campaign does not exhaust memory. */
+const maxCacheSize = 1_000;
 
-/** Callers share the results. So an object among them must not become part of a world, which saves who shares what. */
+/**
+ * Callers share the cached results. A returned object must therefore never become part of a world, because a
+ * saved world records which objects are shared.
+ */
 export function memoized<Result extends object | string>(
   compute: (text: string) => Result,
 ): (text: string) => Result {
@@ -12,7 +15,7 @@ export function memoized<Result extends object | string>(
     let result = results.get(text);
     if (result === undefined) {
       result = compute(text);
-      if (results.size === mostResults) results.clear();
+      if (results.size === maxCacheSize) results.clear();
       results.set(text, result);
     }
     return result;

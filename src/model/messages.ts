@@ -1,12 +1,13 @@
-// The messages that nodes exchange. Managers and agents know each other only through them. A message is plain data and crosses the
-// simulated network. The types decide nothing.
+// The messages that nodes exchange over the simulated network. Managers and agents communicate only through
+// them. All are plain data.
 
 import type { Network, Node, NodeDescription, Task, TaskStatus } from './objects.ts';
 import type { FileSpec, Labels, Platform, VolumeSpec } from './spec.ts';
 
 /**
- * A call on its way to the leader. Any manager accepts it, and forwards it if it is not the leader (R-R29, R-R188). `route` lists the hosts
- * that the call has passed, beginning with the caller, so that the answer takes the same way back.
+ * A call in transit to the leader. Any manager accepts it, and forwards it if it is not the leader (R-R29,
+ * R-R188). `route` lists the hosts that the call has passed, starting with the caller, so that the reply
+ * takes the same path back.
  */
 export interface CallMessage<C> {
   readonly kind: 'call';
@@ -17,8 +18,8 @@ export interface CallMessage<C> {
 }
 
 /**
- * An answer, or a message that the leader pushes on a session's streams, on its way back. `route` lists the hosts that it still has to
- * pass, the next one first.
+ * A reply in transit, or a message that the leader pushes on a session's streams. `route` lists the hosts
+ * that it still has to pass, the next one first.
  */
 export interface ReplyMessage<R> {
   readonly kind: 'reply';
@@ -45,16 +46,16 @@ export interface CallError {
   readonly message: string;
 }
 
-/** What every call of an agent has. */
+/** The fields common to all calls of an agent. */
 export interface AgentCall {
-  /** Drawn by the agent; the answer repeats it. */
+  /** Chosen by the agent; the reply repeats it. */
   readonly id: number;
   readonly nodeId: string;
   /** Empty on a first registration. */
   readonly sessionId: string;
 }
 
-/** What an agent asks of the dispatcher (R-R155 to R-R184). */
+/** A call from an agent to the dispatcher (R-R155 to R-R184). */
 export type DispatcherCall = AgentCall & AgentQuestion;
 
 export type AgentQuestion =
@@ -67,7 +68,7 @@ export type AgentQuestion =
       /** Cluster volumes that the node no longer uses; absent if there are none. */
       readonly unpublished?: readonly string[];
     }
-  /** Lines that the node's containers have written, for a subscription. There is no answer. */
+  /** Log lines of the node's containers, for a subscription. There is no reply. */
   | {
       readonly method: 'dispatcher.publish';
       readonly subscription: number;
@@ -78,18 +79,22 @@ export type AgentQuestion =
       readonly last: boolean;
     };
 
-// Logs (`docker service logs`). Somebody at a node opens a stream with the command `node.logs` (cluster/types.ts) and closes it with
-// `node.close-logs`. From outside that is `Swarm.openLogs`, `takeLines`, `answerTo` and `closeLogs`:
+// Logs (`docker service logs`). A client on a node opens a stream with the command `node.logs`
+// (cluster/types.ts) and closes it with `node.close-logs`. From outside the world, use `Swarm.openLogs`,
+// `takeLines`, `answerTo` and `closeLogs`:
 //
-//     const stream = swarm.openLogs('manager1', { of: { kind: 'service', id }, streams: ['stdout', 'stderr'], follow: true, since: 0 });
-//     swarm.takeLines(stream)        // what has come since it was asked last; [] when nothing has
-//     swarm.answerTo(stream)         // undefined while it is open; `{ logs: { warning } }` at its end, `{ error }` when it broke
+//     const stream = swarm.openLogs('manager1', {
+//       of: { kind: 'service', id }, streams: ['stdout', 'stderr'], follow: true, since: 0,
+//     });
+//     swarm.takeLines(stream)  // the lines since the last call; [] if there are none
+//     swarm.answerTo(stream)   // undefined while open; then `{ logs: { warning } }` or `{ error }`
 //     swarm.closeLogs('manager1', stream)
 //
-// The node's manager takes a `logs` call to the leader's broker, which pushes a subscription to the agents concerned on their sessions
-// (`dispatcher.subscription`, `dispatcher.unsubscribe`). Agents publish (`dispatcher.publish`), and the broker passes each message on to the
-// caller (`control.lines`). Without `follow` the stream ends once all agents have told what they have. With it, it ends when the caller
-// closes it or the leader goes, and new tasks join in.
+// The node's manager forwards a `logs` call to the leader's log broker, which pushes a subscription to the
+// relevant agents on their sessions (`dispatcher.subscription`, `dispatcher.unsubscribe`). Agents publish
+// (`dispatcher.publish`), and the broker relays each message to the caller (`control.lines`). Without
+// `follow`, the stream ends once all agents have sent their lines. With `follow`, it includes new tasks, and
+// ends when the caller closes it or the leader is lost.
 
 export type LogStream = 'stdout' | 'stderr';
 
@@ -113,7 +118,7 @@ export interface LogLine {
   readonly text: string;
 }
 
-/** Lines of one container, with what docker shows beside them. */
+/** Log lines of one container, with the metadata that docker prints next to them. */
 export interface TaskLog {
   readonly taskId: string;
   readonly serviceId: string;
@@ -133,7 +138,7 @@ export interface ManagerPeer {
   readonly host: string;
   readonly nodeId: string;
   readonly weight: number;
-  /** It advertises a loopback address, where other machines reach only themselves. */
+  /** Set if it advertises a loopback address, at which other machines reach only themselves. */
   readonly loopback?: true;
 }
 
@@ -149,7 +154,10 @@ export interface AssignedVolume {
   readonly spec: VolumeSpec;
 }
 
-/** The assignments of a node: the complete set, or the changes since the message before (R-R175). The numbers chain the messages. */
+/**
+ * The assignments of a node: the complete set, or the changes since the message before (R-R175). The numbers
+ * chain the messages.
+ */
 export interface Assignments {
   readonly type: 'complete' | 'incremental';
   /** The number of the message before this one; 0 for the first. */
@@ -167,11 +175,12 @@ export interface Assignments {
 }
 
 /**
- * What the dispatcher answers, and what it pushes on the streams of a session: further `dispatcher.session` messages when the node object
- * or the managers change (R-R163), further `dispatcher.assignments` messages, and subscriptions to logs. On a real connection a stream
- * arrives in order and complete, or the connection breaks. Here single messages may be lost. So the messages of a session are numbered 1,
- * 2, 3 ... in `sequence`, and the answer to each heartbeat repeats the last number. An agent that has missed a message treats the session
- * as broken.
+ * The dispatcher's replies, and what it pushes on the streams of a session: further `dispatcher.session`
+ * messages when the node object or the managers change (R-R163), further `dispatcher.assignments` messages,
+ * and log subscriptions. On a real connection a stream arrives in order and complete, or the connection
+ * breaks. Here single messages may be lost, so the messages of a session are numbered from 1 in `sequence`,
+ * and each heartbeat reply repeats the last number. An agent that has missed a message treats the session as
+ * broken.
  */
 export type DispatcherReply =
   | {
@@ -181,7 +190,7 @@ export type DispatcherReply =
       readonly sessionId: string;
       readonly managers: readonly ManagerPeer[];
       readonly node: Node;
-      /** Those that the node has an address on. */
+      /** The networks on which the node has an address. */
       readonly networks: readonly Network[];
     }
   | {
@@ -198,7 +207,7 @@ export type DispatcherReply =
       readonly assignments: Assignments;
     }
   | { readonly method: 'dispatcher.report'; readonly id: number }
-  /** Asks an agent for lines of its containers. `id` is the number of the call that opened the session. */
+  /** Subscribes to the logs of an agent's containers. `id` is the ID of the call that opened the session. */
   | {
       readonly method: 'dispatcher.subscription';
       readonly id: number;
@@ -225,7 +234,7 @@ export interface PullMessage {
   readonly platform: Platform;
 }
 
-/** What the registry has for a pull. The layers are on their way, and a `PullReplyMessage` follows them. */
+/** The registry has found the image and is sending its layers. A `PullReplyMessage` follows. */
 export interface PullStartedMessage {
   readonly kind: 'registry.pulling';
   readonly id: number;
@@ -235,7 +244,10 @@ export interface PullStartedMessage {
   readonly time: number;
 }
 
-/** From a node's engine to a registry host: asks for the digest of an image and the platforms that it is built for. */
+/**
+ * From a node's engine to a registry host: asks for the digest of an image and the platforms that it is built
+ * for.
+ */
 export interface LookUpMessage {
   readonly kind: 'registry.look-up';
   readonly id: number;

@@ -1,5 +1,6 @@
-// The records of the replicated store, on which the managers agree. They are plain data, and frozen once they are stored. Times are integer
-// microseconds since the start of the run, by the clock of the manager that wrote them.
+// The records of the replicated store, on which the managers agree. They are plain data, and frozen once they
+// are stored. Times are integer microseconds since the start of the run, by the clock of the manager that
+// wrote them.
 
 import type {
   ClusterSpec,
@@ -27,7 +28,7 @@ export interface Meta {
   readonly updatedAt: number;
 }
 
-interface Stored {
+interface StoreObject {
   /** 25 characters, base 36. */
   readonly id: string;
   readonly meta: Meta;
@@ -42,14 +43,14 @@ export interface NodeDescription {
   readonly engineLabels: Labels;
   /** Pairs of type and name: `Network`/`overlay`, `Log`/`json-file` ... */
   readonly plugins: ReadonlyArray<{ readonly type: string; readonly name: string }>;
-  /** Its CSI plugins, each with the place of the node as the plugin describes it. */
+  /** The node's CSI plugins, each with the node's topology segments as the plugin reports them. */
   readonly csi?: ReadonlyArray<{ readonly plugin: string; readonly topology: Labels }>;
 }
 
 export interface NodeStatus {
   readonly state: NodeState;
   readonly message: string;
-  /** The IP address from which the dispatcher heard the node. */
+  /** The IP address from which the node connected to the dispatcher. */
   readonly addr: string;
 }
 
@@ -59,7 +60,7 @@ export interface ManagerStatus {
   readonly addr: string;
 }
 
-export interface Node extends Stored {
+export interface Node extends StoreObject {
   readonly spec: NodeSpec;
   /** The actual role; the spec holds the desired one. Constraints on `node.role` use this one (R-R193). */
   readonly role: NodeRole;
@@ -90,7 +91,7 @@ export interface JobStatus {
   readonly lastExecution: number;
 }
 
-export interface Service extends Stored {
+export interface Service extends StoreObject {
   readonly spec: ServiceSpec;
   /** The version that the client sent with the update that brought this spec; 0 after creation. */
   readonly specVersion: number;
@@ -117,9 +118,9 @@ export interface TaskStatus {
 
 export interface NetworkAttachment {
   readonly networkId: string;
-  /** The network's name; of tasks alone, and not in records of swarmlab 0.1. */
+  /** The network's name. Set only on tasks, and absent in records of swarmlab 0.1. */
   readonly name?: string;
-  /** The largest packet that the network's driver was told to send, bytes; of tasks alone. */
+  /** The MTU option of the network's driver, in bytes. Set only on tasks. */
   readonly mtu?: number;
   /** CIDR, e.g. `10.0.1.5/24`. */
   readonly addresses: readonly string[];
@@ -133,7 +134,7 @@ export interface VolumeAttachment {
   readonly target: string;
 }
 
-export interface Task extends Stored {
+export interface Task extends StoreObject {
   /** Copied from the service when the task was created (R-O10). */
   readonly annotations: { readonly name: string; readonly labels: Labels };
   readonly serviceAnnotations: { readonly name: string; readonly labels: Labels };
@@ -158,7 +159,7 @@ export interface Task extends Stored {
   readonly logDriver?: LogDriver;
 }
 
-export interface Network extends Stored {
+export interface Network extends StoreObject {
   readonly spec: NetworkSpec;
   /** Absent until the allocator has handled the network. */
   readonly ipam?: {
@@ -168,26 +169,26 @@ export interface Network extends Stored {
   };
 }
 
-export interface Config extends Stored {
+export interface Config extends StoreObject {
   readonly spec: FileSpec;
 }
 
-export interface Secret extends Stored {
+export interface Secret extends StoreObject {
   readonly spec: FileSpec;
 }
 
 /**
- * The states of a volume on a node. The plugin makes the volume reachable for the node (`published`), and the node prepares it for
- * containers. When no task on the node needs it any more, first the node releases it (`pending-node-unpublish`), then the plugin
- * (`pending-unpublish`).
+ * The states of a volume on a node. The plugin makes the volume reachable for the node (`published`), and the
+ * node prepares it for containers. When no task on the node needs it any more, first the node releases it
+ * (`pending-node-unpublish`), then the plugin (`pending-unpublish`).
  */
 export type PublishState = 'pending-publish' | 'published' | 'pending-node-unpublish' | 'pending-unpublish';
 
-export interface Volume extends Stored {
+export interface Volume extends StoreObject {
   readonly spec: VolumeSpec;
   /** The plugin's own ID. Only volumes that have one can be scheduled (R-S41). */
   readonly pluginVolumeId: string;
-  /** The places from which the plugin can reach it; absent: from everywhere. */
+  /** The topologies from which it is accessible; absent: everywhere. */
   readonly accessible?: readonly Labels[];
   /** The nodes on which it is published, or to be published or released. */
   readonly publish: ReadonlyArray<{ readonly nodeId: string; readonly state: PublishState }>;
@@ -195,7 +196,7 @@ export interface Volume extends Stored {
   readonly pendingDelete?: true;
 }
 
-export interface Cluster extends Stored {
+export interface Cluster extends StoreObject {
   readonly spec: ClusterSpec;
   readonly rootCaDigest: string;
   readonly joinTokens: { readonly worker: string; readonly manager: string };

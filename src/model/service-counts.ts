@@ -15,7 +15,7 @@ export interface ServiceCounts {
 export function countTasks({ spec: { mode }, jobStatus }: Service, tasks: readonly Task[]): ServiceCounts {
   const ofIteration = tasks.filter(({ jobIteration }) => jobIteration === jobStatus?.iteration);
   const isComplete = ({ status }: Task): boolean => status.state === TaskState.Complete;
-  // Tasks of an earlier iteration that are still stopping do not count. What is no job has no iterations.
+  // Tasks of an earlier iteration that are still stopping do not count. Only jobs have iterations.
   const running = ofIteration.filter(({ status }) => status.state === TaskState.Running).length;
   const completed = jobStatus === undefined ? 0 : ofIteration.filter(isComplete).length;
   switch (mode.kind) {

@@ -26,12 +26,12 @@ const numbers: ReadonlyMap<string, number> = new Map([
   ]),
 ]);
 
-const known: ReadonlySet<number> = new Set(numbers.values());
+const validSignals: ReadonlySet<number> = new Set(numbers.values());
 
 export const killSignal = 9;
 const termSignal = 15;
-/** The signals INT, QUIT and TERM, which ask a program to end. */
-const endSignals: readonly number[] = [2, 3, termSignal];
+/** The signals INT, QUIT and TERM, which ask a program to terminate. */
+const terminationSignals: readonly number[] = [2, 3, termSignal];
 
 /**
  * Parses `TERM`, `SIGTERM`, `term` or `15`. Any number except 0 is accepted, even if there is no such signal.
@@ -45,17 +45,23 @@ export function parseSignal(text: string): number {
   return number;
 }
 
-/** Whether there is such a signal. */
+/** Whether the number is a valid signal. */
 export function isSignal(number: number): boolean {
-  return known.has(number);
+  return validSignals.has(number);
 }
 
-/** The signal that asks a container's program to end. @param written as the service has it; empty: SIGTERM */
-export function stopSignalOf(written: string): number {
-  return attempt(ParseFailure, () => parseSignal(written || 'SIGTERM')) ?? termSignal;
+/**
+ * The number of a container's stop signal.
+ * @param configured the value in the service spec; empty: SIGTERM
+ */
+export function stopSignalOf(configured: string): number {
+  return attempt(ParseFailure, () => parseSignal(configured || 'SIGTERM')) ?? termSignal;
 }
 
-/** Whether a signal asks a program with this stop signal to end. Except for the kill, no other signal affects it. */
+/**
+ * Whether a signal asks a program with this stop signal to terminate. Apart from SIGKILL, no other signal
+ * affects it.
+ */
 export function asksToEnd(signal: number, stopSignal: number): boolean {
-  return signal === stopSignal || endSignals.includes(signal);
+  return signal === stopSignal || terminationSignals.includes(signal);
 }

@@ -8,8 +8,8 @@ const prefixes = 'kmgtp';
 const unitNames: readonly string[] = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 
 /**
- * Parses a size: a decimal number, an optional space, an optional suffix `b`, or `k m g t p` in either case and also as `kb`, `kib`. 1k =
- * 1024.
+ * Parses a size: a decimal number, an optional space, an optional suffix `b`, or `k m g t p` in either case
+ * and also as `kb`, `kib`. 1k = 1024.
  * @returns integer bytes, rounded down
  * @throws ParseFailure `invalid size: 'x'`, `invalid suffix: 'x'`, or an error about the number
  */

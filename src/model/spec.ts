@@ -1,5 +1,6 @@
-// The specs that users write for services, nodes, networks and the rest. They have the fields of the Docker API in camelCase. Durations are
-// integer microseconds, memory is bytes, CPU is nano-CPUs (1 CPU = 1e9). The defaults are in defaults.ts, the checks in validate.ts.
+// The specs that users write for services, nodes, networks and the rest. They have the fields of the Docker
+// API in camelCase. Durations are integer microseconds, memory is bytes, CPU is nano-CPUs (1 CPU = 1e9). The
+// defaults are in defaults.ts, the checks in validate.ts.
 
 import type { Availability, NodeRole } from './state.ts';
 
@@ -7,8 +8,9 @@ import type { Availability, NodeRole } from './state.ts';
 export type Labels = ReadonlyArray<readonly [key: string, value: string]>;
 
 /**
- * Integers of a spec that a number does not hold exactly, and durations with nanoseconds. A spec has the nearest value that the simulation counts with, and
- * these beside it: by the path of the field in the API, with all digits. A spec without any has none of this.
+ * Values that a spec's number fields cannot hold exactly: integers above 2^53, and durations with
+ * nanoseconds. The field holds the nearest value, which the simulation uses, and this list holds all digits,
+ * keyed by the field's path in the API. Absent from a spec that has no such values.
  */
 export type Exact = ReadonlyArray<readonly [path: string, digits: string]>;
 
@@ -119,8 +121,9 @@ export interface FileReference {
 }
 
 /**
- * Settings of containers that have no effect in the simulation: privileges, DNS, sysctls, ulimits, capabilities and others. They are stored in
- * the form of the API and shown, and a change of them replaces the tasks. Only engines read their fields.
+ * Settings of containers that have no effect in the simulation: privileges, DNS, sysctls, ulimits,
+ * capabilities and others. They are stored in the form of the API and shown, and a change of them replaces
+ * the tasks. Only engines read their fields.
  */
 export type Settings = Readonly<Record<string, unknown>>;
 
@@ -141,8 +144,8 @@ export interface ContainerSpec {
   readonly secrets: readonly FileReference[];
   readonly configs: readonly FileReference[];
   /**
-   * Registry credentials sent with `--with-registry-auth`. They belong to the pull options, which have a rule of their own for replacing
-   * tasks (R-O16).
+   * Registry credentials sent with `--with-registry-auth`. They belong to the pull options, which have a rule
+   * of their own for replacing tasks (R-O16).
    */
   readonly registryAuth: string;
   readonly tty?: boolean;
@@ -177,8 +180,8 @@ export interface TaskSpec {
   /** The counter behind `docker service update --force`. */
   readonly forceUpdate: number;
   /**
-   * Blocks that the request did not have. SwarmKit treats absent and empty blocks differently, and so do clients that read the service
-   * again.
+   * Blocks that the request did not have. SwarmKit treats absent and empty blocks differently, and so do
+   * clients that read the service again.
    */
   readonly unsent?: readonly ('resources' | 'limits' | 'reservations')[];
   readonly exact?: Exact;
@@ -266,14 +269,17 @@ export interface VolumeSpec extends Annotations {
   readonly sharing: 'none' | 'readonly' | 'onewriter' | 'all';
   readonly access: 'mount' | 'block';
   readonly availability: Availability;
-  /** Places from which it must be reachable, at least from one of them. A place is a set of segments, such as zone and rack. */
+  /**
+   * Topologies, at least one of which must be able to access the volume. A topology is a set of segments,
+   * such as zone and rack.
+   */
   readonly requisite: readonly Labels[];
-  /** Places from which it should be reachable if possible. */
+  /** Topologies from which it should be accessible if possible. */
   readonly preferred: readonly Labels[];
   /** Bytes; 0 = not given. */
   readonly requiredBytes: number;
   readonly limitBytes: number;
-  /** By the names that the plugin uses for them. */
+  /** Secrets for the plugin, keyed by the names that the plugin uses. */
   readonly secrets: ReadonlyArray<{ readonly key: string; readonly secret: string }>;
   readonly exact?: Exact;
 }

@@ -1,6 +1,7 @@
-// Placeholders in a container's environment, host name and mounts, such as `{{.Service.Name}}` or `{{.Task.Slot}}`. The node fills them in.
-// Supported are fields, and labels with `index .Service.Labels "key"`. Configs and secrets that are templates may also call `env`, `config`
-// and `secret`. The rest of Go's template language is refused with an error that says so.
+// Placeholders in a container's environment, host name and mounts, such as `{{.Service.Name}}` or
+// `{{.Task.Slot}}`. The node fills them in. Supported are fields, and labels with
+// `index .Service.Labels "key"`. Configs and secrets that are templates may also call `env`, `config` and
+// `secret`. The rest of Go's template language is refused with an error that says so.
 
 import { ParseFailure } from './failure.ts';
 import { lookupLabel } from './labels.ts';
@@ -42,20 +43,25 @@ export function expandContainerSpec(
   task: TemplateTask,
   node: TemplateNode,
 ): ContainerSpec {
-  // Most specs have no placeholder, and every task asks.
+  // Fast path: this runs for every task, and most specs have no placeholder.
   const isPlain =
     spec.mounts.length === 0 && ![spec.hostname, ...spec.env].some((text) => text.includes('{{'));
   if (isPlain) return spec;
-  const known = context(task, node);
+  const scope = createScope(task, node);
   return {
     ...spec,
-    env: within('expanding env failed', () => spec.env.map((entry) => expandEntry(known, entry))),
-    mounts: within('expanding mounts failed', () => spec.mounts.map((mount) => expandMount(known, mount))),
-    hostname: within('expanding hostname failed', () => expand(known, spec.hostname)),
+    env: withErrorPrefix('expanding env failed', () => spec.env.map((entry) => expandEntry(scope, entry))),
+    mounts: withErrorPrefix('expanding mounts failed', () =>
+      spec.mounts.map((mount) => expandMount(scope, mount)),
+    ),
+    hostname: withErrorPrefix('expanding hostname failed', () => expand(scope, spec.hostname)),
   };
 }
 
-/** The functions that a template may call, by name. Each takes one text, and throws ParseFailure if what it names does not exist. */
+/**
+ * The functions that a template may call, by name. Each takes one string, and throws ParseFailure if the
+ * object that it names does not exist.
+ */
 export type TemplateFunctions = ReadonlyMap<string, (argument: string) => string>;
 
 /**
@@ -68,7 +74,7 @@ export function expandContent(
   node: TemplateNode,
   functions: TemplateFunctions,
 ): string {
-  return expand({ ...context(task, node), functions }, content);
+  return expand({ ...createScope(task, node), functions }, content);
 }
 
 /** The values and functions that a template can use. */
@@ -77,7 +83,7 @@ interface Scope {
   readonly functions: TemplateFunctions;
 }
 
-function context(task: TemplateTask, { hostname, platform }: TemplateNode): Scope {
+function createScope(task: TemplateTask, { hostname, platform }: TemplateNode): Scope {
   const { id, annotations, serviceId, serviceAnnotations, slot, nodeId } = task;
   const root = struct('*template.Context', [
     [
@@ -119,32 +125,34 @@ function struct(type: string, fields: ReadonlyArray<readonly [name: string, valu
 }
 
 /** Only the part after the first `=` is a template. */
-function expandEntry(known: Scope, entry: string): string {
+function expandEntry(scope: Scope, entry: string): string {
   const at = entry.indexOf('=') + 1;
   if (at === 0) return entry;
-  const value = within(`expanding env ${JSON.stringify(entry)}`, () => expand(known, entry.slice(at)));
+  const value = withErrorPrefix(`expanding env ${JSON.stringify(entry)}`, () =>
+    expand(scope, entry.slice(at)),
+  );
   return entry.slice(0, at) + value;
 }
 
-function expandMount(known: Scope, mount: Mount): Mount {
+function expandMount(scope: Scope, mount: Mount): Mount {
   const { source, target, options } = mount;
   return {
     ...mount,
-    source: within(`expanding mount source ${JSON.stringify(source)}`, () => expand(known, source)),
-    target: within(`expanding mount target ${JSON.stringify(target)}`, () => expand(known, target)),
-    options: within('expanding volume driver config', () =>
+    source: withErrorPrefix(`expanding mount source ${JSON.stringify(source)}`, () => expand(scope, source)),
+    target: withErrorPrefix(`expanding mount target ${JSON.stringify(target)}`, () => expand(scope, target)),
+    options: withErrorPrefix('expanding volume driver config', () =>
       options.map(([key, value]) => {
         const what = `expanding map entry ${JSON.stringify(key)}=${JSON.stringify(value)}`;
-        return [key, within(what, () => expand(known, value))] as const;
+        return [key, withErrorPrefix(what, () => expand(scope, value))] as const;
       }),
     ),
   };
 }
 
-/** Adds to the error of a wrong template what was being done. */
-function within<R>(what: string, act: () => R): R {
+/** Runs `run`, and prefixes the message of a template error with `what`. */
+function withErrorPrefix<R>(what: string, run: () => R): R {
   try {
-    return act();
+    return run();
   } catch (error) {
     if (error instanceof ParseFailure) throw new ParseFailure(`${what}: ${error.message}`);
     throw error;
@@ -154,7 +162,7 @@ function within<R>(what: string, act: () => R): R {
 /** An action: its trim marks and what is between them. */
 const action = /\{\{(- )?\s*(.*?)\s*( -)?\}\}/gs;
 
-function expand(known: Scope, text: string): string {
+function expand(scope: Scope, text: string): string {
   if (!text.includes('{{')) return text;
   let expanded = '';
   let end = 0;
@@ -162,9 +170,9 @@ function expand(known: Scope, text: string): string {
   for (const match of text.matchAll(action)) {
     const [whole, trimsBefore, content = '', trimsAfter] = match;
     const before = text.slice(end, match.index);
-    const led = trims ? before.trimStart() : before;
-    expanded += trimsBefore === undefined ? led : led.trimEnd();
-    expanded += print(evaluate(known, text, match.index + whole.indexOf(content, 2), content));
+    const literal = trims ? before.trimStart() : before;
+    expanded += trimsBefore === undefined ? literal : literal.trimEnd();
+    expanded += print(evaluate(scope, text, match.index + whole.indexOf(content, 2), content));
     end = match.index + whole.length;
     trims = trimsAfter !== undefined;
   }
@@ -175,22 +183,22 @@ function expand(known: Scope, text: string): string {
 }
 
 /** @param at the position in `text` at which the content of the action begins */
-function evaluate(known: Scope, text: string, at: number, content: string): Value {
-  if (content === '.') return known.root;
-  if (/^(?:\.[\p{L}_][\p{L}\p{Nd}_]*)+$/u.test(content)) return follow(known, text, at, content);
+function evaluate(scope: Scope, text: string, at: number, content: string): Value {
+  if (content === '.') return scope.root;
+  if (/^(?:\.[\p{L}_][\p{L}\p{Nd}_]*)+$/u.test(content)) return resolveFields(scope, text, at, content);
   const [, key] = /^index\s+\.Service\.Labels\s+("(?:[^"\\]|\\.)*"|`[^`]*`)$/.exec(content) ?? [];
   if (key !== undefined) {
-    const labels = follow(known, text, at, '.Service.Labels');
+    const labels = resolveFields(scope, text, at, '.Service.Labels');
     const name = unquoted(key);
     return typeof labels === 'object' && labels.kind === 'map'
       ? (lookupLabel(labels.labels, name) ?? '')
       : '';
   }
   const [, name = '', argument = ''] = /^(\w+)\s+("(?:[^"\\]|\\.)*"|`[^`]*`)$/.exec(content) ?? [];
-  const call = known.functions.get(name);
+  const call = scope.functions.get(name);
   if (call !== undefined) {
-    const error = `${placeOf(text, at, content)}: error calling ${name}`;
-    return within(error, () => call(unquoted(argument)));
+    const error = `${errorPosition(text, at, content)}: error calling ${name}`;
+    return withErrorPrefix(error, () => call(unquoted(argument)));
   }
   throw new ParseFailure(
     `template: expansion:${lineOf(text, at)}: only fields and index .Service.Labels are simulated, not {{${content}}}`,
@@ -198,27 +206,29 @@ function evaluate(known: Scope, text: string, at: number, content: string): Valu
 }
 
 /** Follows a chain of fields such as `.Service.Name`. */
-function follow({ root }: Scope, text: string, at: number, chain: string): Value {
+function resolveFields({ root }: Scope, text: string, at: number, chain: string): Value {
   const names = chain.slice(1).split('.');
   // Go reports the position of the chain's second field, if there is one.
-  const pointed = at + (names.length > 1 ? 1 + (names[0]?.length ?? 0) : 0);
-  const place = placeOf(text, pointed, chain);
+  const errorAt = at + (names.length > 1 ? 1 + (names[0]?.length ?? 0) : 0);
+  const position = errorPosition(text, errorAt, chain);
   return names.reduce<Value>((value, name) => {
     if (typeof value === 'object' && value.kind === 'map') {
       const label = lookupLabel(value.labels, name);
       if (label === undefined)
-        throw new ParseFailure(`${place}: map has no entry for key ${JSON.stringify(name)}`);
+        throw new ParseFailure(`${position}: map has no entry for key ${JSON.stringify(name)}`);
       return label;
     }
     const type = typeof value === 'string' ? 'string' : value.type;
-    const field = typeof value === 'string' ? undefined : value.fields.find(([own]) => own === name);
-    if (field === undefined) throw new ParseFailure(`${place}: can't evaluate field ${name} in type ${type}`);
+    const field =
+      typeof value === 'string' ? undefined : value.fields.find(([fieldName]) => fieldName === name);
+    if (field === undefined)
+      throw new ParseFailure(`${position}: can't evaluate field ${name} in type ${type}`);
     return field[1];
   }, root);
 }
 
 /** The position of an execution error, in Go's form. */
-function placeOf(text: string, at: number, what: string): string {
+function errorPosition(text: string, at: number, what: string): string {
   const column = at - (text.lastIndexOf('\n', at - 1) + 1);
   return `template: expansion:${lineOf(text, at)}:${column}: executing "expansion" at <${what}>`;
 }

@@ -1,12 +1,12 @@
-// What crosses the data plane: requests to services and their answers, and what nodes tell each other of who serves them. Messages alone;
-// nothing here decides anything.
+// Data plane messages: requests to services, their responses, and the gossip with which nodes share service
+// endpoints. All are plain data.
 
-/** Bytes of the largest packet that a network between machines usually carries. */
+/** The usual MTU between machines, in bytes. */
 export const ordinaryPacket = 1_500;
 /** Bytes that VXLAN adds to each packet of an overlay network. */
 export const overlayHeader = 50;
 
-/** A container as others may reach it on one network: what libnetwork calls an endpoint record. It is there while the container runs. */
+/** A running container's presence on one network: libnetwork's endpoint record. */
 export interface ServiceEndpoint {
   readonly taskId: string;
   /** `web.1`, as users read it. */
@@ -14,19 +14,19 @@ export interface ServiceEndpoint {
   readonly serviceId: string;
   readonly serviceName: string;
   readonly networkId: string;
-  /** What users call the network. */
+  /** The network's name. */
   readonly networkName: string;
   /** IPv4, without a prefix. */
   readonly address: string;
-  /** The container's own names: its name, the beginning of its ID, its host name. */
+  /** The container's own DNS names: its name, its short ID and its hostname. */
   readonly names: readonly string[];
-  /** The task is to stop: no new connection goes there, and the container's own names are no longer known. */
+  /** The task is stopping: it gets no new connections, and the container's own names no longer resolve. */
   readonly disabled: boolean;
-  /** The service's own address on this network; empty in mode dnsrr. */
+  /** The service's virtual IP on this network; empty in dnsrr mode. */
   readonly virtualIp: string;
-  /** Further names that the service goes by on this network. */
+  /** The service's aliases on this network. */
   readonly aliases: readonly string[];
-  /** On the ingress network: the ports at which every node takes requests for the service. */
+  /** On the ingress network: the ports that every node publishes for the service. */
   readonly ports: readonly PublishedPort[];
 }
 
@@ -38,79 +38,91 @@ export interface PublishedPort {
   readonly targetPort: number;
 }
 
-/** What a node has told of itself. The higher version is the newer. */
+/** The endpoints that a node has announced. A higher version is newer. */
 export interface NodeEndpoints {
   readonly host: string;
   readonly version: number;
-  /** `failed`: others have given it up, and its endpoints do not count until it says that it is alive, with a higher version. */
+  /**
+   * `failed`: peers have declared the node dead. Its endpoints are ignored until it refutes this with a
+   * higher version.
+   */
   readonly state: 'alive' | 'failed';
   readonly endpoints: readonly ServiceEndpoint[];
 }
 
-/** A node has not answered `from`. Unless it says that it is alive, with a higher version, it is given up after a while. */
+/**
+ * `host` did not respond to a probe by `from`. Unless it refutes this with a higher version, it is declared
+ * failed after a timeout.
+ */
 export interface Suspicion {
   readonly host: string;
   readonly version: number;
   readonly from: string;
 }
 
-/** What nodes tell each other on port 7946. */
+/** Gossip between nodes on port 7946. */
 export type GossipMessage =
-  /** News, passed on from node to node. */
+  /** Updates, relayed from node to node. */
   | {
       readonly kind: 'gossip.news';
       readonly records: readonly NodeEndpoints[];
       readonly suspicions: readonly Suspicion[];
     }
-  /** All that the sender knows; the receiver answers with all that it knows. */
+  /** A full state sync. The receiver replies with its own full state. */
   | { readonly kind: 'gossip.sync'; readonly records: readonly NodeEndpoints[] }
   | { readonly kind: 'gossip.synced'; readonly records: readonly NodeEndpoints[] }
-  /** Are you there? `for` is the host that wants to know, if the sender only asks for it; `suspected` the version that is suspected of being gone. */
+  /**
+   * A UDP probe. `for` is the originating host of an indirect probe; `suspected` is the version under
+   * suspicion.
+   */
   | { readonly kind: 'gossip.ping'; readonly for: string; readonly suspected?: number }
   | { readonly kind: 'gossip.pong'; readonly for: string }
-  /** Ask another node in my place. */
+  /** Asks the receiver to probe `about` on the sender's behalf (an indirect probe). */
   | { readonly kind: 'gossip.ask'; readonly about: string }
-  /** That other node is there. */
+  /** The indirect probe of `about` succeeded. */
   | { readonly kind: 'gossip.alive'; readonly about: string }
-  /** The same question over TCP, for those whom UDP does not reach. */
+  /** A fallback probe over TCP, for peers that UDP does not reach. */
   | { readonly kind: 'gossip.dial' }
   | { readonly kind: 'gossip.dialed' };
 
-/** A request on its way. */
+/** A request in transit. */
 interface Request {
-  /** A number that no other request of its client has. */
+  /** Unique among the requests of its client. */
   readonly id: number;
-  /** The hosts that the answer goes back through, the client's first. */
+  /** The hosts that the response returns through, starting with the client's. */
   readonly route: readonly string[];
   /**
-   * The number of the first request of the connection that it goes over, which stays open after it. Absent: a connection of its own, which
-   * ends with the answer.
+   * For a keep-alive connection, the ID of its first request. Absent: the request has its own connection,
+   * which closes after the response.
    */
   readonly connection?: number | undefined;
-  /** The port it is for, where it arrives next. */
+  /** The destination port at the next hop. */
   readonly port: number;
-  /** Where it seems to come from, for whom it arrives at next: an IPv4 address. */
+  /** The source IPv4 address as the next hop sees it. */
   readonly client: string;
-  /** Its sender wants to know when it has a connection, before there is an answer. */
+  /** The sender wants to be notified when the connection is established, before the response. */
   readonly confirm?: boolean | undefined;
 }
 
-/** To a port of a machine. */
+/** A request to a port of a machine. */
 export interface PortRequest extends Request {
   readonly kind: 'request';
   readonly protocol: Protocol;
 }
 
-/** To a container on another node, through the overlay network (VXLAN). */
+/** A request to a container on another node, through the overlay network (VXLAN). */
 export interface OverlayRequest extends Request {
   readonly kind: 'overlay.request';
   readonly networkId: string;
   readonly address: string;
 }
 
-/** How a request ended, as far as somebody had something to say to it. */
+/** The outcome of a request that did not time out. */
 export type Answer =
-  /** `status` is of HTTP; 200 when all is well. `took` is the time that the responder needed, microseconds; `packet` the size of its largest packet. */
+  /**
+   * `status` is the HTTP status. `took` is the responder's processing time in microseconds, and `packet` the
+   * size of its largest packet in bytes.
+   */
   | {
       readonly kind: 'response';
       readonly status: number;
@@ -118,50 +130,50 @@ export type Answer =
       readonly packet: number;
       readonly by: Responder;
     }
-  /** Nobody listens there. */
+  /** Connection refused: nothing listens on the port. */
   | { readonly kind: 'refused' }
-  /** The connection was closed before there was an answer. */
+  /** The connection was closed before a response was sent. */
   | { readonly kind: 'closed' };
 
-/** Who answers. */
+/** The container or machine that responded. */
 export interface Responder {
   /** Empty unless it is a container. */
   readonly taskId: string;
-  /** `web.1`; the name of the machine when it is no container. */
+  /** `web.1`; the machine's name if the responder is not a container. */
   readonly name: string;
   readonly host: string;
   /** Where the request came from, as the responder saw it. */
   readonly client: string;
 }
 
-/** What comes back on the way of a request. */
-interface Returning {
+/** A message that returns along a request's route. */
+interface ReturnMessage {
   readonly id: number;
   /** The hosts it still has to pass. */
   readonly route: readonly string[];
 }
 
-/** The request has a connection. Only for those that want to know. */
-export interface PortConnected extends Returning {
+/** The request's connection is established. Sent only if the request has `confirm`. */
+export interface PortConnected extends ReturnMessage {
   readonly kind: 'request.connected';
 }
 
-/** The same, for the node that sent the request over the overlay network. */
-export interface OverlayConnected extends Returning {
+/** Like `PortConnected`, for the node that sent the request over the overlay network. */
+export interface OverlayConnected extends ReturnMessage {
   readonly kind: 'overlay.connected';
 }
 
-interface Answered extends Returning {
+interface AnswerMessage extends ReturnMessage {
   readonly answer: Answer;
 }
 
-/** For the client of a request. */
-export interface PortAnswer extends Answered {
+/** The response, for the client of a request. */
+export interface PortAnswer extends AnswerMessage {
   readonly kind: 'request.answered';
 }
 
-/** For the node that sent the request over the overlay network. */
-export interface OverlayAnswer extends Answered {
+/** The response, for the node that sent the request over the overlay network. */
+export interface OverlayAnswer extends AnswerMessage {
   readonly kind: 'overlay.answered';
 }
 

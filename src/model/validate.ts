@@ -28,11 +28,11 @@ import type {
 } from './spec.ts';
 import { expandContainerSpec } from './template.ts';
 
-const leastNanoCpus = 1_000_000;
-const leastMemory = 4 * 1024 * 1024;
-const leastHealthTime = millisecond;
-const leastCertificateExpiry = hour;
-/** The smallest number of bytes that is too large. */
+const minNanoCpus = 1_000_000;
+const minMemory = 4 * 1024 * 1024;
+const minHealthTime = millisecond;
+const minCertificateExpiry = hour;
+/** Exclusive upper bounds, in bytes. */
 const secretSizeLimit = 512_000;
 const configSizeLimit = 1_024_000;
 /** Marks the networks that SwarmKit creates itself (R-A10). */
@@ -95,8 +95,8 @@ export function validateSecretSpec(spec: FileSpec): void {
  */
 export function validateClusterSpec(spec: ClusterSpec): void {
   check(
-    spec.certificateExpiry === 0 || spec.certificateExpiry >= leastCertificateExpiry,
-    `minimum certificate expiry time is: ${formatDuration(leastCertificateExpiry)}`,
+    spec.certificateExpiry === 0 || spec.certificateExpiry >= minCertificateExpiry,
+    `minimum certificate expiry time is: ${formatDuration(minCertificateExpiry)}`,
   );
   check(spec.dispatcherHeartbeat >= 0, 'heartbeat time period cannot be a negative duration');
   check(spec.name === defaultClusterSpec.name, 'modification of cluster name is not allowed');
@@ -124,11 +124,11 @@ function validateTaskSpec(spec: TaskSpec): void {
 /** Limits are checked before reservations. A reservation above its limit is accepted (R-G2). */
 function validateResources({ nanoCpus, memoryBytes }: Resources): void {
   check(
-    nanoCpus === 0 || nanoCpus >= leastNanoCpus,
+    nanoCpus === 0 || nanoCpus >= minNanoCpus,
     `invalid cpu value ${formatCpus(nanoCpus)}: Must be at least 0.001`,
   );
   check(
-    memoryBytes === 0 || memoryBytes >= leastMemory,
+    memoryBytes === 0 || memoryBytes >= minMemory,
     `invalid memory value ${memoryBytes}: Must be at least 4MiB`,
   );
 }
@@ -164,7 +164,7 @@ function validateReferences(references: readonly FileReference[], kind: 'secret'
 }
 
 function validateContainerSpec(spec: ContainerSpec): void {
-  const { image, mounts, healthCheck } = expandForSomeTask(spec);
+  const { image, mounts, healthCheck } = expandForDummyTask(spec);
   check(image !== '', 'ContainerSpec: image reference must be provided');
   check(readImage(image) !== undefined, `ContainerSpec: "${image}" is not a valid repository/tag`);
   const targets = new Set<string>();
@@ -176,7 +176,7 @@ function validateContainerSpec(spec: ContainerSpec): void {
 }
 
 /** Checks that all placeholders exist. Their values are not known yet. */
-function expandForSomeTask(spec: ContainerSpec): ContainerSpec {
+function expandForDummyTask(spec: ContainerSpec): ContainerSpec {
   const task = {
     id: '',
     annotations: { name: 'taskname' },
@@ -203,8 +203,8 @@ function validateHealthCheck(health: HealthCheck): void {
   ] as const;
   for (const [name, time] of times) {
     check(
-      time === 0 || time >= leastHealthTime,
-      `ContainerSpec: ${name} in HealthConfig cannot be less than ${formatDuration(leastHealthTime)}`,
+      time === 0 || time >= minHealthTime,
+      `ContainerSpec: ${name} in HealthConfig cannot be less than ${formatDuration(minHealthTime)}`,
     );
   }
   check(health.retries >= 0, 'ContainerSpec: Retries in HealthConfig cannot be negative');
@@ -250,13 +250,13 @@ function validateEndpointSpec({ mode, ports }: EndpointSpec): void {
 
 function validateSubnet({ subnet, gateway, range = '' }: NetworkSpec['subnets'][number]): void {
   check(subnet !== '' || gateway !== '' || range !== '', 'ipam configuration: cannot be empty');
-  const whole = subnet === '' ? undefined : parseCidr(subnet);
-  check(subnet === '' || whole !== undefined, `ipam configuration: invalid subnet ${subnet}`);
+  const subnetCidr = subnet === '' ? undefined : parseCidr(subnet);
+  check(subnet === '' || subnetCidr !== undefined, `ipam configuration: invalid subnet ${subnet}`);
   if (range !== '') {
-    const part = parseCidr(range);
-    check(part !== undefined, `ipam configuration: invalid range ${range}`);
+    const rangeCidr = parseCidr(range);
+    check(rangeCidr !== undefined, `ipam configuration: invalid range ${range}`);
     check(
-      whole === undefined || cidrContains(whole, part.ip),
+      subnetCidr === undefined || cidrContains(subnetCidr, rangeCidr.ip),
       `ipam configuration: subnet ${subnet} does not contain range ${range}`,
     );
   }
@@ -264,7 +264,7 @@ function validateSubnet({ subnet, gateway, range = '' }: NetworkSpec['subnets'][
   const ip = parseIp(gateway);
   check(ip !== undefined, `ipam configuration: invalid gateway ${gateway}`);
   check(
-    whole === undefined || cidrContains(whole, ip),
+    subnetCidr === undefined || cidrContains(subnetCidr, ip),
     `ipam configuration: subnet ${subnet} does not contain gateway ${gateway}`,
   );
 }
@@ -283,7 +283,7 @@ function validateFileName(name: string): void {
   );
 }
 
-/** The number of bytes that a base 64 text encodes. */
+/** The number of bytes that a Base64 string encodes. */
 function sizeOfBase64(text: string): number {
   return Math.floor((text.replace(/=+$/, '').length * 3) / 4);
 }
