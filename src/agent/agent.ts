@@ -1,4 +1,5 @@
-// The agent of a node: it keeps a session with the managers and runs the tasks they assign. Its state is plain data that only events change.
+// The node agent: holds a session with the managers and runs the tasks they assign. Its state is plain data
+// that only events change.
 
 import { assert, unreachable } from '../sim/assert.ts';
 import { type Container, type KeptContainer, logKey } from './container.ts';
@@ -37,9 +38,9 @@ export type { AgentContext, AgentEvent, AgentNote, AgentRecord, AgentTimer } fro
 export type { AgentState } from './state.ts';
 
 /**
- * The agent of a host that has booted, from what the disk holds under each key. Its containers no longer run, and the disk decides what the
- * node knows about its tasks (R-R190). Nothing happens before `startAgent`.
- * @param kept the containers that still exist after a change of the node's program
+ * Builds the agent's state at boot from the records on disk. Its containers no longer run, and the disk
+ * decides what the node knows about its tasks (R-R190). Nothing happens before `startAgent`.
+ * @param kept the containers that survived a replacement of the node's program
  */
 export function bootAgent(
   context: AgentContext,
@@ -54,7 +55,8 @@ export function bootAgent(
     description: context.description(),
     descriptionTimer: undefined,
     remotes: new Map(),
-    // A new call must not have the number of one from before a crash, whose answer may still come.
+    // Call IDs start at a random value, so that a late reply to a call from before a crash matches no new
+    // call.
     lastCall: context.random(`calls/${context.host}`, 2 ** 30),
     tasks: new Map(),
     containers: new Map(),
@@ -89,8 +91,9 @@ export function startAgent(context: AgentContext, state: AgentState): void {
 }
 
 /**
- * Ends the node part, as `docker swarm leave` does: every assignment is dropped, and the containers are removed at once, whatever their grace
- * period, for the engine does not wait for their tasks. Others are told that nothing serves here any more (R-N14).
+ * Shuts the agent down, as `docker swarm leave` does. Every assignment is dropped, and containers are removed
+ * immediately, ignoring their grace period, because the engine does not wait for their tasks. Peers are told
+ * that this node has no endpoints any more (R-N14).
  */
 export function endAgent(context: AgentContext, state: AgentState): void {
   closeSession(context, state);
@@ -99,13 +102,16 @@ export function endAgent(context: AgentContext, state: AgentState): void {
   passOn(context, state);
 }
 
-/** Drops every assignment and stops the containers, as the start of another node part in the place of this one does (`--force-new-cluster`, R-N15). */
+/**
+ * Drops every assignment and stops the containers, as when `--force-new-cluster` replaces the running swarm
+ * node (R-N15).
+ */
 export function dropTasks(context: AgentContext, state: AgentState): void {
   for (const local of [...state.tasks.values()]) removeTask(context, state, local);
   containersChanged(context, state);
 }
 
-/** Handles one event: a timer, a manager's message or a registry's answer. */
+/** Handles one event: a timer, a manager's message or a registry's reply. */
 export function handleAgent(context: AgentContext, state: AgentState, event: AgentEvent): void {
   switch (event.kind) {
     case 'agent.reply':
@@ -160,16 +166,16 @@ export function handleAgent(context: AgentContext, state: AgentState, event: Age
   sendReports(context, state);
 }
 
-/** Does something by hand to the container of a task, if there is one. The agent then notices what has happened. */
+/** Applies a manual action to a task's container, if it has one, and lets the agent react to the result. */
 export function onContainer(
   context: AgentContext,
   state: AgentState,
   taskId: string,
-  act: (container: Container) => void,
+  action: (container: Container) => void,
 ): void {
   const container = state.containers.get(taskId);
   if (container === undefined) return;
-  act(container);
+  action(container);
   containerChanged(context, state, container);
   containersChanged(context, state);
   sendReports(context, state);

@@ -6,7 +6,10 @@ import type { AgentState } from './state.ts';
 import { removeTask, startTask, updateTask } from './task.ts';
 import { applyVolumes } from './volumes.ts';
 
-/** Secrets, configs and volumes first, then tasks. A complete set replaces the old one: what it does not list is removed. */
+/**
+ * Secrets, configs and volumes first, then tasks. A complete set replaces the old one: what it does not list
+ * is removed.
+ */
 export function applyAssignments(context: AgentContext, state: AgentState, message: Assignments): void {
   const complete = message.type === 'complete';
   applyFiles(state.secrets, complete, message.secrets, message.removedSecrets);

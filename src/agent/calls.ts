@@ -1,4 +1,4 @@
-// Calls to a manager: each has a number and a time limit.
+// Calls from an agent to a manager. Each has an ID and a timeout.
 
 import { second } from '../model/duration.ts';
 import type { AgentQuestion } from '../model/messages.ts';
@@ -6,18 +6,18 @@ import { extended } from '../sim/extended.ts';
 import type { AgentContext } from './context.ts';
 import { type AgentState, nextCall, type PendingCall } from './state.ts';
 
-/** The limit for the answer to a call, and for the first message of a stream (R-R167, R-R186). */
+/** The timeout for the reply to a call, and for the first message of a stream (R-R167, R-R186). */
 export const callLimit = 5 * second;
 
-/** Asks a manager something, and waits for the answer. */
+/** Sends a call to a manager and starts its timeout. */
 export function sendCall(
   context: AgentContext,
   state: AgentState,
   manager: string,
-  question: AgentQuestion,
+  request: AgentQuestion,
 ): PendingCall {
   const id = nextCall(state);
   const timer = context.later(callLimit, { kind: 'agent.limit', call: id });
-  context.call(manager, extended(question, { id, nodeId: context.nodeId, sessionId: state.sessionId }));
+  context.call(manager, extended(request, { id, nodeId: context.nodeId, sessionId: state.sessionId }));
   return { call: id, timer };
 }

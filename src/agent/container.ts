@@ -1,5 +1,5 @@
-// The containers of a node, as the daemon keeps them: created, found again after a crash, passed on to the next agent. What the program in one
-// does is in program.ts.
+// Container records of a node's daemon: creation, recovery after a crash, and handover to a replacement
+// agent. program.ts simulates the program inside a container.
 
 import { defaultStopGracePeriod } from '../model/defaults.ts';
 import { second } from '../model/duration.ts';
@@ -15,10 +15,10 @@ import type { AgentContext, ContainerMoment } from './context.ts';
 import { effectiveHealthCheck, type Health, type Probes } from './health.ts';
 import { imageIdOf } from './local-images.ts';
 
-/** A killed program's exit code: 128 and the number of SIGKILL. */
+/** The exit code of a killed program: 128 + SIGKILL. */
 export const killedCode = 137;
 /** The exit code the daemon reports for a container that ran when the machine died. */
-const lostCode = 255;
+const lostExitCode = 255;
 
 /** A secret or config, as the program sees it. */
 export interface ContainerFile {
@@ -31,7 +31,7 @@ export interface Container {
   readonly taskId: string;
   /** 64 hexadecimal digits. */
   readonly id: string;
-  /** That of the image which it was created from. */
+  /** The ID of the image that it was created from. */
   readonly imageId: string;
   readonly behaviour: ImageBehaviour;
   readonly healthCheck: HealthCheck | undefined;
@@ -40,54 +40,71 @@ export interface Container {
   readonly mounts: readonly Mount[];
   /** The secrets and configs that it was started with. */
   files: readonly ContainerFile[];
-  /** Whether it is attached to another network than `bridge`. */
+  /** Whether it is attached to a network other than `bridge`. */
   readonly networked: boolean;
-  /** Its number on `bridge` or `docker_gwbridge`; undefined on `host` and `none`, and before it is started. */
+  /**
+   * Its host number on `bridge` or `docker_gwbridge`; undefined on `host` and `none`, and before it is
+   * started.
+   */
   bridgeNumber: number | undefined;
-  /** The number of the signal that asks it to end. */
+  /** The number of its stop signal. */
   readonly stopSignal: number;
-  /** From the stop signal to the kill: whole seconds, as microseconds (R-O7). */
+  /** The stop grace period in microseconds, rounded down to whole seconds (R-O7). */
   readonly grace: number;
   phase: 'created' | 'starting' | 'running' | 'exited';
   /** 0 unless it runs. */
   pid: number;
-  /** When the program began to run, this host's clock. */
+  /** When the program started, by this host's clock. */
   startedAt: number;
-  /** A service that the program needs and has not reached since its start: it does not listen yet. */
+  /**
+   * A dependency that the program has not reached since it started. While set, the program does not listen.
+   */
   lacks: string | undefined;
   exitCode: number;
-  /** Whether it ended because the machine had no memory left for it. */
+  /** Whether it was killed because the machine ran out of memory. */
   outOfMemory: boolean;
   /** Why it could not be started; empty otherwise. */
   startError: string;
   health: Health;
   readonly probes: Probes;
-  /** What it has written, the oldest line first. */
+  /** Its log, oldest line first. */
   lines: readonly LogLine[];
   /** How many lines it has ever written. */
   written: number;
-  /** How long it had run when it wrote last; -1 before its first line. */
+  /** Its uptime at its last log output; -1 before its first line. */
   wroteAt: number;
   /** Set once its task stops it: the exit code, and whether the program ends only when it is killed. */
   stopping: { exitCode: number; killed: boolean } | undefined;
-  /** Whether its task or somebody by hand has told it to stop. */
+  /** Whether its task or a user has told it to stop. */
   stopped: boolean;
   /** The signals that the program was sent while it ran. */
   readonly signals: number[];
-  /** Whether one of them asked the program to end. */
+  /** Whether one of them was a termination signal. */
   signalled: boolean;
-  /** The exit code of a program that was asked by hand to end; undefined before that. */
+  /**
+   * The exit code that the program will return after a user's termination signal; undefined before such a
+   * signal.
+   */
   quitCode: number | undefined;
-  /** When the program will be killed after a stop by hand, this host's clock; undefined when no kill is due. */
+  /**
+   * When the program will be killed after a manual stop, by this host's clock; undefined if no kill is due.
+   */
   killAt: number | undefined;
   /** The task is gone: the container is removed as soon as it has stopped. */
   leaving: boolean;
-  /** The timers of what will happen to it. */
+  /** The IDs of its pending timers. */
   readonly timers: Map<ContainerMoment, number>;
 }
 
-/** A container that is created but not started. @throws ParseFailure for an unknown placeholder */
-export function createContainer(context: AgentContext, task: Task, id = drawId(context)): Container {
+/**
+ * A container that is created but not started.
+ * @throws ParseFailure for an unknown placeholder
+ */
+export function createContainer(
+  context: AgentContext,
+  task: Task,
+  id = randomContainerId(context),
+): Container {
   const container = expandContainerSpec(task.spec.container, task, context.description());
   const behaviour = context.behaviour(container.image);
   const grace = container.stopGracePeriod ?? defaultStopGracePeriod;
@@ -130,29 +147,35 @@ export function createContainer(context: AgentContext, task: Task, id = drawId(c
   };
 }
 
-/** Whether a task is attached to another network than `bridge`, and so may be known to load balancers. */
+/** Whether a task is attached to a network other than `bridge`, and so may be known to load balancers. */
 export function isNetworked({ networks }: Task): boolean {
   return networks.some(({ name }) => name !== 'bridge');
 }
 
-/** The container of a task as the daemon finds it after the machine died: a program that ran has exited, its lines are kept. */
+/**
+ * The container of a task as the daemon finds it after the machine died: a program that ran has exited, its
+ * lines are kept.
+ */
 export function recoverContainer(
   context: AgentContext,
   task: Task,
   ran: boolean,
   lines: readonly LogLine[],
 ): Container {
-  const drawn = drawId(context);
+  const newId = randomContainerId(context);
   return {
-    ...createContainer(context, task, task.status.container?.id ?? drawn),
+    ...createContainer(context, task, task.status.container?.id ?? newId),
     phase: ran ? 'exited' : 'created',
-    exitCode: ran ? lostCode : 0,
+    exitCode: ran ? lostExitCode : 0,
     lines,
     written: lines.length,
   };
 }
 
-/** A container in the form in which one agent passes it to the next, when the node's program is replaced and its containers go on. */
+/**
+ * A container as one agent hands it to the next, when the node's program is replaced while its containers
+ * keep running.
+ */
 export interface KeptContainer
   extends Pick<
     Container,
@@ -180,7 +203,7 @@ export function keepContainer(container: Container): KeptContainer | undefined {
     container;
   const { phase, written, wroteAt, quitCode, killAt, startError, bridgeNumber, lacks } = container;
   if (phase === 'created' || phase === 'starting' || startError !== '') return undefined;
-  const same = {
+  const common = {
     taskId,
     id,
     behaviour,
@@ -194,20 +217,20 @@ export function keepContainer(container: Container): KeptContainer | undefined {
     ...(bridgeNumber !== undefined && { bridgeNumber }),
     ...(lacks !== undefined && { lacks }),
   };
-  // A user who stops a container by hand does not wait long for it.
+  // A container that a user is stopping is handed over as already exited.
   const quits = phase === 'running' && (quitCode !== undefined || killAt !== undefined);
-  if (quits) return { ...same, phase: 'exited', pid: 0, exitCode: quitCode ?? killedCode };
-  return { ...same, phase, pid, exitCode };
+  if (quits) return { ...common, phase: 'exited', pid: 0, exitCode: quitCode ?? killedCode };
+  return { ...common, phase, pid, exitCode };
 }
 
-function drawId(context: AgentContext): string {
+function randomContainerId(context: AgentContext): string {
   const stream = `container/${context.host}`;
   let id = '';
   while (id.length < 64) id += hex16(context.random(stream, 2 ** 16));
   return id;
 }
 
-/** The key of a container's lines on the disk. */
+/** The disk key of a container's log. */
 export function logKey(taskId: string): string {
   return `log/${taskId}`;
 }

@@ -1,4 +1,4 @@
-// What an agent may touch: its own host, and through it the network.
+// The agent's interface to its host, and the types of its timers, events, notes and disk records.
 
 import type { ImageBehaviour } from '../model/image-behaviour.ts';
 import type {
@@ -15,72 +15,72 @@ import type { GossipMessage, TrafficMessage } from '../model/traffic.ts';
 import type { LocalImage } from './local-images.ts';
 
 export type AgentTimer =
-  /** The pause after a failed session is over. */
+  /** The backoff after a failed session has expired. */
   | { readonly kind: 'agent.connect' }
-  /** A call, or the first message of a stream, has not been answered in time. */
+  /** A call, or the wait for the first message of a stream, has timed out. */
   | { readonly kind: 'agent.limit'; readonly call: number }
   /** Time for the next heartbeat. */
   | { readonly kind: 'agent.heartbeat' }
   /** Time to check whether the node's description has changed. */
   | { readonly kind: 'agent.description' }
-  /** A task is tried again. */
+  /** Time to retry a task. */
   | { readonly kind: 'agent.retry'; readonly taskId: string }
-  /** The plugin is done with a cluster volume. */
+  /** A CSI operation on a cluster volume has finished. */
   | { readonly kind: 'agent.volume'; readonly volumeId: string }
-  /** A registry has not answered a pull. */
+  /** A pull has timed out. */
   | { readonly kind: 'agent.pull-limit'; readonly pull: number }
-  /** Something happens in the container of a task. */
+  /** A timer of a task's container. */
   | { readonly kind: 'agent.container'; readonly taskId: string; readonly what: ContainerMoment }
-  /** Something is due on the node's networks. */
+  /** A timer of the node's data plane. */
   | ({ readonly kind: 'agent.network' } & NetworkMoment);
 
 export type NetworkMoment =
-  /** A round of news begins. */
+  /** Time for the next gossip round. */
   | { readonly what: 'news' }
-  /** Time to ask another node whether it is there. */
+  /** Time to probe the next peer. */
   | { readonly what: 'probe' }
-  /** The node that was asked has been silent for long enough to ask others about it. */
+  /** A direct probe has timed out, so indirect probes are due. */
   | { readonly what: 'silence' }
-  /** A node that is suspected has had its time. */
+  /** A suspicion has timed out. */
   | { readonly what: 'given-up'; readonly host: string }
-  /** Nobody has answered this node's first greeting. */
+  /** No peer has replied to this node's join sync. */
   | { readonly what: 'join' }
-  /** Requests have waited long enough for somebody to say who serves what. */
+  /** Requests have waited too long for the initial gossip sync. */
   | { readonly what: 'introduction' }
-  /** A container has done its work on a request. */
+  /** A container has finished processing a request. */
   | { readonly what: 'served'; readonly key: string }
-  /** A program that has started asks the services that it needs. */
+  /** A program that has started calls its dependencies. */
   | { readonly what: 'start'; readonly taskId: string }
-  /** A program asks them for a request. */
+  /** A program calls its dependencies for a request. */
   | { readonly what: 'asks'; readonly key: string }
-  /** Such a question has not been answered yet. */
+  /** A call to a dependency has had no response yet. */
   | { readonly what: 'query'; readonly id: number };
 
 export type ContainerMoment =
-  /** The program runs, or cannot. */
+  /** The program starts, or fails to start. */
   | 'started'
-  /** The program ends by itself. */
+  /** The program exits by itself. */
   | 'ended'
-  /** The program has found a service that it needs to be away. */
+  /** The program has found a dependency unavailable. */
   | 'lacks'
   /** The stop signal is due. */
   | 'signal'
-  /** The program ends because it was told to, or is killed. */
+  /** The program exits, or is killed, because its task stopped it. */
   | 'stopped'
-  /** The program ends because it was asked to by hand. */
+  /** The program exits after a user's termination signal. */
   | 'quit'
-  /** A stop by hand has waited long enough. */
+  /** The grace period of a manual stop has expired. */
   | 'killed'
   /** The program writes its next lines. */
   | 'output'
   /** A health check begins. */
   | 'probe'
-  /** A health check has waited for its timeout. */
+  /** A health check has timed out. */
   | 'probe-timeout';
 
-/** What an agent tells observers. */
+/** What an agent reports to watchers. */
 export type AgentNote =
-  /** It sends no more requests to a node that has not answered. */
+  /** Gossip has declared a peer failed, so it gets no more requests. */
   | { readonly kind: 'network.gave-up'; readonly node: string }
   /** The pull of a task's image has failed, which the engine only logs. */
   | { readonly kind: 'image.not-pulled'; readonly image: string; readonly reason: string };
@@ -93,9 +93,9 @@ export type AgentEvent =
   | PullReplyMessage;
 
 /**
- * What survives a crash, one value under each key: the assigned tasks with their last status (`task/<id>`), the lines their containers have
- * written (`log/<task ID>`) and the managers last heard of (`managers`; joining a swarm writes the first). Secrets and configs are not kept
- * (R-R190).
+ * The agent's durable state, one record per key: the assigned tasks with their last status (`task/<id>`),
+ * their containers' logs (`log/<task ID>`) and the last known managers (`managers`, first written on joining
+ * a swarm). Secrets and configs are not persisted (R-R190).
  */
 export type AgentRecord =
   | { readonly kind: 'task'; readonly task: Task }
@@ -109,33 +109,33 @@ export interface AgentContext {
   readonly addr: string;
   /** This host's clock, integer microseconds. */
   now(): number;
-  /** Hands `timer` back after `delay` microseconds of this host's clock. Gone at a crash. */
+  /** Delivers `timer` after `delay` microseconds of this host's clock. A crash deletes it. */
   later(delay: number, timer: AgentTimer): number;
-  /** Forgets a timer. Cancelling one that has fired is harmless. */
+  /** Cancels a timer. Cancelling one that has fired is harmless. */
   cancel(timerId: number): void;
-  /** A draw from the named stream, uniform in [0, bound). */
+  /** A random integer from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
-  /** What the node is now: hardware, engine, labels. */
+  /** The node's current description: hardware, engine and labels. */
   description(): NodeDescription;
-  /** True when this host runs a manager: its agent talks to that one alone (R-R187). */
+  /** Whether this host runs a manager. If so, its agent talks only to that one (R-R187). */
   runsManager(): boolean;
-  /** Sends a call to the manager on a host. No one is told if it is lost. */
+  /** Sends a call to the manager on a host. It may be lost silently. */
   call(manager: string, call: DispatcherCall): void;
-  /** Sends a message of the data plane to a host, over the network. No one is told if it is lost. */
+  /** Sends a data plane message to a host. It may be lost silently. */
   send(host: string, message: GossipMessage | TrafficMessage): void;
-  /** Tells observers. Changes nothing. */
+  /** Reports a note to watchers. Has no other effect. */
   note(note: AgentNote): void;
-  /** Sends a pull to the registry over the network. No one is told if it is lost. */
+  /** Sends a pull request to the registry. It may be lost silently. */
   pull(message: PullMessage): void;
-  /** The image that a reference or an ID means on this machine. */
+  /** The local image that a reference or an ID resolves to. */
   findImage(reference: string): LocalImage | undefined;
-  /** Whether the machine has the image with this digest, under whatever name. */
+  /** Whether the machine has the image with this digest, under any name. */
   hasImage(digest: string): boolean;
-  /** Adds the image that a pull of `reference` has brought. */
+  /** Stores the image that was pulled for `reference`. */
   keepImage(reference: string, digest: string): void;
   /** The script of an image on this host. */
   behaviour(image: string): ImageBehaviour;
-  /** Makes the named volume on this machine if it does not exist. */
+  /** Creates the named volume on this machine if it does not exist. */
   demandVolume(name: string): void;
   /** Whether the machine's own file system has this path. */
   hasPath(path: string): boolean;

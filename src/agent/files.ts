@@ -1,4 +1,5 @@
-// Secrets and configs as files of a container. They are put there when it starts, from what the managers have sent the node (R-R178).
+// Secrets and configs as files in a container. They are written when it starts, from the assignments that the
+// managers have sent (R-R178).
 
 import { decodeBase64 } from '../model/base64.ts';
 import { ParseFailure } from '../model/failure.ts';
@@ -12,25 +13,28 @@ import type { AgentState } from './state.ts';
 type Kind = 'secret' | 'config';
 
 /** The secrets or the configs that a task references, and those that the node has. */
-interface Shelf {
+interface FileSource {
   readonly kind: Kind;
   readonly references: readonly FileReference[];
-  readonly held: ReadonlyMap<string, AssignedFile>;
+  readonly available: ReadonlyMap<string, AssignedFile>;
   readonly folder: string;
 }
 
-/** All files of a task, or why it cannot have them: after a restart a node has none until a manager sends them again (R-R190). */
+/**
+ * All files of a task, or an error. After a restart a node has none until a manager sends them again
+ * (R-R190).
+ */
 export function filesOf(
   state: AgentState,
   task: Task,
 ): { readonly files: readonly ContainerFile[] } | { readonly error: string } {
   const { container } = task.spec;
-  const shelves: readonly Shelf[] = [
-    { kind: 'secret', references: container.secrets, held: state.secrets, folder: '/run/secrets/' },
-    { kind: 'config', references: container.configs, held: state.configs, folder: '/' },
+  const sources: readonly FileSource[] = [
+    { kind: 'secret', references: container.secrets, available: state.secrets, folder: '/run/secrets/' },
+    { kind: 'config', references: container.configs, available: state.configs, folder: '/' },
   ];
   try {
-    return { files: shelves.flatMap((shelf) => readShelf(shelf, shelves, task, state.description)) };
+    return { files: sources.flatMap((source) => readSource(source, sources, task, state.description)) };
   } catch (error) {
     if (error instanceof ParseFailure) return { error: error.message };
     throw error;
@@ -38,27 +42,30 @@ export function filesOf(
 }
 
 /** @throws ParseFailure for a missing file, or a template that cannot be filled in */
-function readShelf(
-  { kind, references, held, folder }: Shelf,
-  shelves: readonly Shelf[],
+function readSource(
+  { kind, references, available, folder }: FileSource,
+  sources: readonly FileSource[],
   task: Task,
   node: NodeDescription,
 ): ContainerFile[] {
-  const missing = references.find(({ id }) => !held.has(id));
+  const missing = references.find(({ id }) => !available.has(id));
   if (missing !== undefined) throw unavailable(kind, `${kind} ${missing.id} not found`);
   return references.flatMap(({ id, target, runtime }) => {
-    const file = held.get(id);
+    const file = available.get(id);
     if (file === undefined || runtime) return [];
     const path = target.startsWith('/') ? target : folder + target;
-    return [{ path, content: readFile(kind, file, shelves, task, node) }];
+    return [{ path, content: readFile(kind, file, sources, task, node) }];
   });
 }
 
-/** The content of a file, with its placeholders filled in if it is a template. Docker knows one kind of template. */
+/**
+ * The content of a file, with its placeholders filled in if it is a template. Docker has one template driver,
+ * `golang`.
+ */
 function readFile(
   kind: Kind,
   { id, spec }: AssignedFile,
-  shelves: readonly Shelf[],
+  sources: readonly FileSource[],
   task: Task,
   node: NodeDescription,
 ): string {
@@ -66,7 +73,7 @@ function readFile(
   if (spec.templating === undefined) return content;
   try {
     if (spec.templating.name !== 'golang') throw new ParseFailure('unrecognized template type');
-    return expandContent(content, task, node, functionsOf(shelves, task));
+    return expandContent(content, task, node, functionsOf(sources, task));
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
     throw unavailable(kind, `failed to expand templated ${kind} ${id}: ${error.message}`);
@@ -78,10 +85,10 @@ function unavailable(kind: Kind, why: string): ParseFailure {
 }
 
 /**
- * What a template of a task may call: `env` with a variable's name, `secret` and `config` with the target of another file, whose content is
- * inserted as it is.
+ * What a template of a task may call: `env` with a variable's name, `secret` and `config` with the target of
+ * another file, whose content is inserted as it is.
  */
-function functionsOf(shelves: readonly Shelf[], task: Task): TemplateFunctions {
+function functionsOf(sources: readonly FileSource[], task: Task): TemplateFunctions {
   const variables = new Map(
     task.spec.container.env.map((entry): readonly [string, string] => {
       const at = entry.indexOf('=');
@@ -90,9 +97,9 @@ function functionsOf(shelves: readonly Shelf[], task: Task): TemplateFunctions {
   );
   return new Map([
     ['env', (name: string) => variables.get(name) ?? ''],
-    ...shelves.map(({ kind, references, held }) => {
+    ...sources.map(({ kind, references, available }) => {
       const read = (target: string): string => {
-        const file = held.get(references.find((reference) => reference.target === target)?.id ?? '');
+        const file = available.get(references.find((reference) => reference.target === target)?.id ?? '');
         if (file === undefined) throw new ParseFailure(`${kind} target ${target} not found`);
         return decodeBase64(file.spec.data);
       };

@@ -1,4 +1,4 @@
-// Health checks as the daemon makes them: when the next probe is due, what it finds, and when a container is healthy.
+// The daemon's health check logic: when the next probe is due, its result, and when a container is healthy.
 
 import { second } from '../model/duration.ts';
 import type { ImageBehaviour } from '../model/image-behaviour.ts';
@@ -12,17 +12,17 @@ const defaultRetries = 3;
 export interface Health {
   /** `none`: there is no check. */
   status: 'none' | 'starting' | 'healthy' | 'unhealthy';
-  /** Failed probes in a row, without those that do not count. */
+  /** Consecutive failed probes, not counting those in the start period. */
   failures: number;
-  /** When somebody made the program hang, this host's clock. */
+  /** When a user made the program hang, by this host's clock. */
   hungAt?: number;
 }
 
-/** What the daemon remembers of the probes of a container. */
+/** The daemon's record of a container's probes. */
 export interface Probes {
-  /** How many have begun. */
+  /** How many probes have started. */
   count: number;
-  /** When the one that is under way began, this host's clock; undefined between probes. */
+  /** When the probe in progress started, by this host's clock; undefined between probes. */
   begunAt: number | undefined;
   /** The results of the last five, the oldest first. */
   log: readonly ProbeResult[];
@@ -35,10 +35,13 @@ export interface ProbeResult {
   readonly result: 'passed' | 'failed' | 'timed-out';
 }
 
-/** The daemon keeps so many results. */
+/** How many results the daemon keeps. */
 const logLimit = 5;
 
-/** A probe has ended. @returns when it began */
+/**
+ * Records the result of a probe.
+ * @returns when the probe started
+ */
 export function recordProbe(probes: Probes, result: ProbeResult['result'], now: number): number {
   const start = probes.begunAt ?? now;
   probes.log = [...probes.log, { start, end: now, result }].slice(-logLimit);
@@ -47,8 +50,8 @@ export function recordProbe(probes: Probes, result: ProbeResult['result'], now: 
 }
 
 /**
- * The health check in force: the service's, with what it leaves open filled in by the image's and then by the defaults (moby, daemon/commit.go).
- * Undefined when there is none or it is switched off.
+ * The effective health check: the service's, with unset fields taken from the image's and then from the
+ * defaults (moby, daemon/commit.go). Undefined if there is none or it is disabled.
  */
 export function effectiveHealthCheck(
   ofService: HealthCheck | undefined,
@@ -56,19 +59,22 @@ export function effectiveHealthCheck(
 ): HealthCheck | undefined {
   const test = ofService?.test.length ? ofService.test : (ofImage?.test ?? []);
   if (test.length === 0 || test[0] === 'NONE') return undefined;
-  const chosen = (what: Exclude<keyof HealthCheck, 'test'>): number =>
-    ofService?.[what] || ofImage?.[what] || 0;
+  const setting = (field: Exclude<keyof HealthCheck, 'test'>): number =>
+    ofService?.[field] || ofImage?.[field] || 0;
   return {
     test,
-    interval: chosen('interval') || defaultInterval,
-    timeout: chosen('timeout') || defaultTimeout,
-    retries: chosen('retries') || defaultRetries,
-    startPeriod: chosen('startPeriod'),
-    startInterval: chosen('startInterval') || defaultStartInterval,
+    interval: setting('interval') || defaultInterval,
+    timeout: setting('timeout') || defaultTimeout,
+    retries: setting('retries') || defaultRetries,
+    startPeriod: setting('startPeriod'),
+    startInterval: setting('startInterval') || defaultStartInterval,
   };
 }
 
-/** Microseconds until the next probe. Probes are more frequent in the start period, until the first one passes. */
+/**
+ * Microseconds until the next probe. Probes are more frequent in the start period, until the first one
+ * passes.
+ */
 export function probeWait(check: HealthCheck, health: Health, uptime: number): number {
   return inStartPeriod(check, health, uptime) ? check.startInterval : check.interval;
 }
@@ -88,8 +94,9 @@ export function probeResult(
 }
 
 /**
- * Applies a probe's result. Until the first probe has passed, those that began in the start period may fail.
- * @param uptime when the probe began
+ * Applies a probe's result. Until the first probe has passed, failures of probes that started in the start
+ * period do not count.
+ * @param uptime the container's uptime when the probe started
  */
 export function judgeProbe(check: HealthCheck, health: Health, passed: boolean, uptime: number): void {
   if (passed) {

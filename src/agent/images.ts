@@ -1,4 +1,4 @@
-// The pulls that the tasks of a node wait for. Every task pulls its image once, because a tag may mean another one by now.
+// Image pulls for a node's tasks. Every task pulls its image once, because its tag may have moved.
 
 import { parseImage } from '../model/image.ts';
 import type { PullMessage, PullReplyMessage, PullStartedMessage } from '../model/messages.ts';
@@ -9,9 +9,10 @@ import { beginPull, type PullContext, pullTimedOut, transferStarted } from './pu
 import { type AgentState, type LocalTask, nextCall } from './state.ts';
 
 /**
- * Pulls the image of a task, unless the task names it by its ID, or by a digest that the node has. Tasks that want the same at the same time
- * share a pull. Why a pull fails is only logged: the task then uses what the node has (R-O132).
- * @returns whether the task has to wait no longer
+ * Pulls the image of a task, unless the task names it by ID, or by a digest that the node has. Concurrent
+ * pulls of the same image are shared. A failed pull is only logged: the task then uses the node's local image
+ * (R-O132).
+ * @returns whether the task can proceed
  */
 export function demandImage(context: AgentContext, state: AgentState, local: LocalTask): boolean {
   const { image, registryAuth: auth } = local.task.spec.container;
@@ -36,8 +37,8 @@ function isPinned(context: AgentContext, image: string): boolean {
 }
 
 /**
- * Why a container cannot be created from an image; undefined when it can. The author of a script who gives a text for failing pulls means
- * something that is wrong with the machine, such as a full disk, and so it fails this too.
+ * Why a container cannot be created from an image; undefined if it can. A scripted pull error stands for a
+ * problem with the machine, such as a full disk, so its text is reported here too.
  */
 export function missingImage(context: AgentContext, image: string): string | undefined {
   if (context.findImage(image) !== undefined) return undefined;
@@ -53,7 +54,10 @@ function pullContext(context: AgentContext): PullContext {
   };
 }
 
-/** The registry has named the image that a reference means. What the node has already needs no transfer. @returns whether the pull has ended */
+/**
+ * Handles the registry's resolution of a reference to a digest. An image that the node has needs no transfer.
+ * @returns whether the pull has ended
+ */
 export function pullStarted(
   context: AgentContext,
   state: AgentState,
@@ -66,7 +70,10 @@ export function pullStarted(
   return false;
 }
 
-/** The registry has ended a transfer. @returns false when no task waits for it */
+/**
+ * Handles the end of a transfer.
+ * @returns false if the pull is no longer pending
+ */
 export function pullEnded(
   context: AgentContext,
   state: AgentState,
@@ -80,7 +87,10 @@ export function pullEnded(
   return true;
 }
 
-/** The registry was silent for too long. @returns whether the pull has ended */
+/**
+ * Handles the timeout of a pull.
+ * @returns whether the pull has ended
+ */
 export function pullSilent(context: AgentContext, state: AgentState, id: number): boolean {
   const pull = state.pulls.get(id);
   assert(pull !== undefined, 'the timer of a pull ends with it');

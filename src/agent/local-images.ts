@@ -1,4 +1,4 @@
-// The images of a machine, and the references by which they are known. They belong to the engine: a machine outside a swarm has them too.
+// A machine's local image store. It belongs to the engine, so a machine outside a swarm has one too.
 
 import { hexOf } from '../model/hex.ts';
 import { familiarImage, type ImageReference, parseImage, readImage, withDefaultTag } from '../model/image.ts';
@@ -6,30 +6,30 @@ import { imageName } from '../model/image-behaviour.ts';
 import { memoized } from '../model/memoized.ts';
 
 export interface LocalImage {
-  /** Of its manifest, which the registry names. It decides the ID. */
+  /** The manifest digest from the registry. The image ID is derived from it. */
   readonly digest: string;
-  /** The name that it was pulled by; its script is found by that. */
+  /** The name that it was pulled by, which selects its script. */
   readonly name: string;
-  /** Its tags and digests in the form that users know: `app:1`, `app@sha256:...`. */
+  /** Its tags and digests in familiar form: `app:1`, `app@sha256:...`. */
   readonly references: readonly string[];
 }
 
-/** By ID, which is that of the image's configuration: `sha256:...`. */
+/** Keyed by image ID, the digest of the image's configuration: `sha256:...`. */
 export type LocalImages = Map<string, LocalImage>;
 
 export const imageIdOf = memoized((digest) => `sha256:${hexOf(digest, 64)}`);
 
 const storedAs = memoized((text) => storedReference(parseImage(text)));
 
-/** Whether a text can only be the full ID of an image. */
+/** Whether a string is a full image ID. */
 export function isImageId(text: string): boolean {
   return /^sha256:[0-9a-f]{64}$/.test(text);
 }
 
 /**
- * The ID of the image that is meant: by its full ID, by a reference, or by the beginning of its ID if no other begins so.
- * @returns undefined when it is not here
- * @throws ParseFailure if the text can be neither
+ * Resolves a full ID, a reference or a unique ID prefix to an image ID.
+ * @returns undefined if there is no such local image
+ * @throws ParseFailure if the string is none of these
  */
 export function findImage(images: LocalImages, text: string): string | undefined {
   const full = /^[0-9a-f]{64}$/.test(text) ? `sha256:${text}` : text;
@@ -42,27 +42,27 @@ export function findImage(images: LocalImages, text: string): string | undefined
   return others.length === 0 ? found : undefined;
 }
 
-/** A reference is kept under its digest if it has one, and otherwise under its tag. */
+/** The form in which a reference is stored: by digest if it has one, otherwise by tag. */
 export function storedReference(reference: ImageReference): string {
   const { domain, path, tag, digest } = withDefaultTag(reference);
   if (digest !== undefined) return familiarImage({ domain, path, digest });
   return familiarImage({ domain, path, ...(tag !== undefined && { tag }) });
 }
 
-/** What the engine says of an image that it does not have. */
+/** The engine's error message for an image that it does not have. */
 export function noImage(text: string): string {
-  return `No such image: ${shownReference(text)}`;
+  return `No such image: ${displayReference(text)}`;
 }
 
-function shownReference(text: string): string {
+function displayReference(text: string): string {
   if (isImageId(text)) return text;
   const reference = readImage(text);
-  // The digits of an ID are no reference.
+  // A bare hexadecimal ID does not parse as a reference.
   return reference === undefined ? `sha256:${text}` : familiarImage(withDefaultTag(reference));
 }
 
 /**
- * Adds what a pull has brought. A tag that meant another image means this one from now on.
+ * Adds a pulled image. A tag that pointed to another image moves to this one.
  * @returns the IDs of the images that have changed
  */
 export function addPulled(images: LocalImages, pulled: string, digest: string): readonly string[] {
@@ -73,16 +73,22 @@ export function addPulled(images: LocalImages, pulled: string, digest: string): 
   return [...new Set([...byDigest, id, ...addReference(images, id, storedAs(pulled))])];
 }
 
-/** Lets a reference mean an image. @returns the IDs of the images that have changed */
+/**
+ * Points a reference at an image.
+ * @returns the IDs of the images that have changed
+ */
 export function addReference(images: LocalImages, id: string, reference: string): readonly string[] {
   const image = images.get(id);
   if (image === undefined || image.references.includes(reference)) return [];
   const changed = dropReference(images, reference);
-  images.set(id, { ...image, references: [...image.references, reference].sort(inOrder) });
+  images.set(id, { ...image, references: [...image.references, reference].sort(compareStrings) });
   return [...changed, id];
 }
 
-/** @returns the IDs of the images that have changed; an image without references stays */
+/**
+ * Removes a reference. An image without references stays.
+ * @returns the IDs of the images that have changed
+ */
 export function dropReference(images: LocalImages, reference: string): readonly string[] {
   for (const [id, image] of images) {
     if (!image.references.includes(reference)) continue;
@@ -92,6 +98,6 @@ export function dropReference(images: LocalImages, reference: string): readonly 
   return [];
 }
 
-function inOrder(a: string, b: string): number {
+function compareStrings(a: string, b: string): number {
   return a < b ? -1 : 1;
 }

@@ -1,5 +1,5 @@
-// How an agent serves subscriptions of the log broker: it sends the lines that its containers hold, and later lines too if the subscription
-// follows. A subscription ends with the session it came in.
+// The agent's side of log subscriptions: it sends its containers' existing lines to the log broker, and new
+// lines too if the subscription follows. A subscription ends with its session.
 
 import type { DispatcherReply, LogLine, LogRequest, TaskLog } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
@@ -11,13 +11,13 @@ import { type AgentState, nextCall } from './state.ts';
 /** A subscription that follows the logs. Plain data. */
 export interface FollowedLogs {
   readonly request: LogRequest;
-  /** How many messages the manager has been sent. */
+  /** How many messages have been sent to the manager. */
   parts: number;
-  /** By task ID, how many of the lines that the container has ever written are dealt with. */
+  /** By task ID, how many of the container's lines (`Container.written`) have been processed. */
   readonly told: Map<string, number>;
 }
 
-/** Sends the lines to the manager that holds the session, without waiting for an answer. */
+/** Sends the existing lines to the session's manager, without waiting for a reply. */
 export function publishLogs(
   context: AgentContext,
   state: AgentState,
@@ -26,10 +26,10 @@ export function publishLogs(
 ): void {
   const told = new Map<string, number>();
   const logs: TaskLog[] = [];
-  // In the order in which the tasks came to the node.
+  // In the order in which the tasks were assigned to the node.
   for (const { task } of state.tasks.values()) {
     const container = state.containers.get(task.id);
-    if (container === undefined || !isConcerned(task, request)) continue;
+    if (container === undefined || !matchesRequest(task, request)) continue;
     told.set(task.id, container.written);
     const lines = selectLines(container.lines, request);
     if (lines.length > 0) logs.push(taskLog(context, task, container, lines));
@@ -46,11 +46,11 @@ export function tellFollowers(context: AgentContext, state: AgentState, containe
   if (state.followed.size === 0 || session.phase !== 'open' || task === undefined) return;
   for (const [subscription, followed] of state.followed) {
     const { request, told } = followed;
-    if (!isConcerned(task, request)) continue;
-    const fresh = container.written - (told.get(task.id) ?? 0);
+    if (!matchesRequest(task, request)) continue;
+    const newLines = container.written - (told.get(task.id) ?? 0);
     told.set(task.id, container.written);
-    const lines = wantedOf(container.lines.slice(Math.max(container.lines.length - fresh, 0)), request);
-    if (fresh === 0 || lines.length === 0) continue;
+    const lines = wantedOf(container.lines.slice(Math.max(container.lines.length - newLines, 0)), request);
+    if (newLines === 0 || lines.length === 0) continue;
     const logs = [taskLog(context, task, container, lines)];
     publish(context, state, session.manager, subscription, followed, logs);
   }
@@ -77,18 +77,21 @@ function publish(
   });
 }
 
-function isConcerned(task: Task, { of: { kind, id } }: LogRequest): boolean {
+function matchesRequest(task: Task, { of: { kind, id } }: LogRequest): boolean {
   return keepsLogs(task) && (kind === 'service' ? task.serviceId : task.id) === id;
 }
 
-/** What a container has written can be read again with every log driver but `none`: the engine keeps a copy for those that cannot. */
+/**
+ * Whether a task's logs can be read. They can with every log driver but `none`, because the engine caches
+ * them for drivers that cannot read.
+ */
 export function keepsLogs({ logDriver }: Task): boolean {
   return logDriver?.name !== 'none';
 }
 
 function selectLines(lines: readonly LogLine[], request: LogRequest): readonly LogLine[] {
   const { tail } = request;
-  // As the engine does: it takes the last lines of all, then drops those of other streams and earlier times.
+  // Like the engine, applies `tail` first and then filters by stream and time.
   const last = tail === undefined ? lines : lines.slice(Math.max(lines.length - tail, 0));
   return wantedOf(last, request);
 }

@@ -1,10 +1,10 @@
-// What a container mounts: checked as the engine does, named volumes created at their first use. Anonymous volumes and tmpfs belong to the
-// container alone and cannot be looked into.
+// Container mounts: validates them as the engine does, and creates named volumes on first use. Anonymous
+// volumes and tmpfs mounts are private to the container and cannot be inspected.
 
 import type { Mount } from '../model/spec.ts';
 import type { AgentContext } from './context.ts';
 
-/** Why no machine can create a container with these mounts; undefined when one can. */
+/** The error for mounts that are invalid on any machine; undefined if they are valid. */
 export function wrongMount(mounts: readonly Mount[]): string | undefined {
   for (const { type, source, target } of mounts) {
     if (!target.startsWith('/')) return `invalid mount target, must be an absolute path: ${target}`;
@@ -24,7 +24,7 @@ export function demandVolumes(context: AgentContext, mounts: readonly Mount[]): 
   for (const { type, source } of mounts) if (type === 'volume' && source !== '') context.demandVolume(source);
 }
 
-/** Why this machine cannot create a container with these mounts; undefined when it can. */
+/** The error for a bind source that does not exist on this machine; undefined if all exist. */
 export function missingSource(context: AgentContext, mounts: readonly Mount[]): string | undefined {
   const missing = mounts.find(({ type, source }) => type === 'bind' && !context.hasPath(source));
   return (

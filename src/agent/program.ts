@@ -1,5 +1,5 @@
-// The program in a container, as the daemon runs it: started, checked, asked to end, killed. It is a script (model/image-behaviour.ts).
-// task.ts decides what its end means for its task.
+// Simulates the program in a container from its script (model/image-behaviour.ts): start, health checks, log
+// output, signals and exit. task.ts decides what an exit means for the task.
 
 import { second } from '../model/duration.ts';
 import { defaultStartTime, defaultStopTime, drawTime, nextOutput } from '../model/image-behaviour.ts';
@@ -19,18 +19,18 @@ import {
 import type { AgentContext, ContainerMoment } from './context.ts';
 import { judgeProbe, type ProbeResult, probeResult, probeWait, recordProbe } from './health.ts';
 
-/** The daemon's own code for a program it could not start. */
-const notStartedCode = 128;
-/** What most programs exit with that cannot go on. */
-const lackingCode = 1;
-/** Before it stops a container that is attached to a network, the daemon waits until traffic goes elsewhere (R-O7). */
+/** The daemon's exit code for a program that it could not start. */
+const notStartedExitCode = 128;
+/** The exit code of a program whose dependency is unavailable. */
+const dependencyExitCode = 1;
+/** Before it stops a networked container, the daemon waits this long for traffic to drain (R-O7). */
 export const drainTime = 2 * second;
 /** A container keeps this many of its last lines. */
 const logLimit = 1_000;
-/** How long a program runs until it asks the services that it needs, and until it asks again. */
-const askWait = second;
+/** The delay before a program first calls its dependencies, and between retries. */
+const dependencyRetryDelay = second;
 
-/** The container that an earlier agent kept. The program in it has not noticed the change. */
+/** Takes over a container from a previous agent. The program in it is unaffected. */
 export function adoptContainer(
   context: AgentContext,
   task: Task,
@@ -40,16 +40,16 @@ export function adoptContainer(
   const { lacks } = kept;
   const container: Container = { ...createContainer(context, task, kept.id), ...kept, lacks, lines };
   if (kept.phase === 'exited') return container;
-  if (lacks !== undefined) askLater(context, container);
-  const ran = context.now() - kept.startedAt;
+  if (lacks !== undefined) scheduleDependencyCalls(context, container);
+  const uptime = context.now() - kept.startedAt;
   const next = outputDue(container);
-  if (next !== undefined) setTimer(context, container, 'output', Math.max(next.at - ran, 0));
+  if (next !== undefined) setTimer(context, container, 'output', Math.max(next.at - uptime, 0));
   const { run } = kept.behaviour;
   if (run !== undefined && run.kind !== 'forever') {
-    setTimer(context, container, 'ended', Math.max(run.after - ran, 0));
+    setTimer(context, container, 'ended', Math.max(run.after - uptime, 0));
   }
   if (kept.healthCheck !== undefined && kept.health.status !== 'unhealthy') {
-    waitForProbe(context, container, kept.healthCheck);
+    scheduleProbe(context, container, kept.healthCheck);
   }
   return container;
 }
@@ -74,8 +74,8 @@ export function startContainer(
 }
 
 /**
- * Stops the program: after the drain time it gets its stop signal, after the grace period it is killed. Does nothing when the container
- * does not run or is being stopped already.
+ * Stops the program: after the drain time it gets its stop signal, after the grace period it is killed. Does
+ * nothing when the container does not run or is being stopped already.
  */
 export function stopContainer(context: AgentContext, container: Container): void {
   if (container.phase === 'created' || container.phase === 'exited' || container.stopping) return;
@@ -96,23 +96,24 @@ function kill(context: AgentContext, container: Container): void {
 }
 
 /**
- * Sends the program a signal by hand, SIGKILL or another. A signal that asks it to end makes it do what its script says of stopping; other
- * signals do nothing.
+ * Sends a user's signal to the program. SIGKILL kills it, a termination signal triggers its scripted `stop`
+ * behaviour, and other signals have no effect.
  */
 export function signalContainer(context: AgentContext, container: Container, number: number): void {
   if (number === killSignal) killContainer(context, container);
   if (container.phase !== 'running') return;
   container.signals.push(number);
-  const stop = asksToEnd(number, container.stopSignal) ? heed(context, container) : undefined;
+  const stop = asksToEnd(number, container.stopSignal) ? reactToTermination(context, container) : undefined;
   if (stop === undefined) return;
   container.quitCode = stop.code;
   setTimer(context, container, 'quit', stop.after);
 }
 
 /**
- * Stops the program by hand. The swarm is not told before, and the exit code decides how the task has ended.
- * @param number of the signal; undefined: the container's stop signal
- * @param grace microseconds until the kill; undefined: the container's own grace period; negative: it is never killed
+ * Stops the program as `docker stop` does. The swarm is not notified first, so the exit code decides the
+ * task's final state.
+ * @param number the signal; undefined: the container's stop signal
+ * @param grace microseconds until the kill; undefined: the container's grace period; negative: never kill
  */
 export function stopByHand(
   context: AgentContext,
@@ -122,8 +123,8 @@ export function stopByHand(
 ): void {
   container.stopped = true;
   signalContainer(context, container, number ?? container.stopSignal);
-  const patience = grace ?? container.grace;
-  if (patience >= 0) killLater(context, container, patience);
+  const gracePeriod = grace ?? container.grace;
+  if (gracePeriod >= 0) killLater(context, container, gracePeriod);
 }
 
 /** Kills the program after `grace` microseconds if it still runs, unless an earlier kill is due. */
@@ -140,7 +141,7 @@ export function hangContainer(context: AgentContext, container: Container): void
   container.health.hungAt = context.now();
 }
 
-/** Handles what was due to happen to a container. */
+/** Handles a timer of a container. */
 export function containerMoment(context: AgentContext, container: Container, what: ContainerMoment): void {
   container.timers.delete(what);
   switch (what) {
@@ -158,8 +159,8 @@ export function containerMoment(context: AgentContext, container: Container, wha
     }
     case 'lacks':
       writeLines(context, container, [{ stream: 'stderr', text: `cannot reach ${container.lacks}` }]);
-      if (container.behaviour.needs?.without === 'exits') end(context, container, lackingCode);
-      else askLater(context, container);
+      if (container.behaviour.needs?.without === 'exits') end(context, container, dependencyExitCode);
+      else scheduleDependencyCalls(context, container);
       break;
     case 'signal':
       assert(container.stopping !== undefined, 'a stop signal belongs to a stop');
@@ -179,13 +180,13 @@ export function containerMoment(context: AgentContext, container: Container, wha
       break;
     case 'output':
       write(context, container);
-      waitForOutput(context, container);
+      scheduleOutput(context, container);
       break;
     case 'probe':
       probe(context, container);
       break;
     case 'probe-timeout':
-      judge(context, container, 'timed-out');
+      finishProbe(context, container, 'timed-out');
       break;
     default:
       unreachable(what);
@@ -196,23 +197,23 @@ function started(context: AgentContext, container: Container): void {
   const { start, run } = container.behaviour;
   if (start?.kind === 'error') {
     container.startError = start.text;
-    end(context, container, notStartedCode);
+    end(context, container, notStartedExitCode);
     return;
   }
   container.phase = 'running';
   container.startedAt = context.now();
   container.pid = 1_000 + context.random(`container/${context.host}`, 31_000);
-  waitForOutput(context, container);
+  scheduleOutput(context, container);
   if (run !== undefined && run.kind !== 'forever') setTimer(context, container, 'ended', run.after);
-  if (container.healthCheck !== undefined) waitForProbe(context, container, container.healthCheck);
-  if (container.lacks !== undefined) askLater(context, container);
+  if (container.healthCheck !== undefined) scheduleProbe(context, container, container.healthCheck);
+  if (container.lacks !== undefined) scheduleDependencyCalls(context, container);
 }
 
-function askLater(context: AgentContext, { taskId }: Container): void {
-  context.later(askWait, { kind: 'agent.network', what: 'start', taskId });
+function scheduleDependencyCalls(context: AgentContext, { taskId }: Container): void {
+  context.later(dependencyRetryDelay, { kind: 'agent.network', what: 'start', taskId });
 }
 
-/** The program has found a service to be away without which it does not start to listen. */
+/** Records that a dependency, which the program needs before it listens, is unavailable. */
 export function lackedByProgram(context: AgentContext, container: Container, service: string): void {
   container.lacks = service;
   setTimer(context, container, 'lacks', 0);
@@ -230,7 +231,7 @@ function signal(
   }
   container.stopped = true;
   container.signals.push(container.stopSignal);
-  const stop = heed(context, container);
+  const stop = reactToTermination(context, container);
   const catches = stop !== undefined && stop.after < container.grace;
   if (catches) {
     stopping.exitCode = stop.code;
@@ -239,8 +240,11 @@ function signal(
   setTimer(context, container, 'stopped', catches ? stop.after : container.grace);
 }
 
-/** What the program does when it is asked to end; undefined when it does nothing, which includes every request after the first. */
-function heed(
+/**
+ * How the program reacts to a termination signal; undefined if it ignores it, as it does every one after the
+ * first.
+ */
+function reactToTermination(
   context: AgentContext,
   container: Container,
 ): { readonly after: number; readonly code: number } | undefined {
@@ -265,7 +269,7 @@ function outputDue({ behaviour, wroteAt }: Container): ReturnType<typeof nextOut
   return nextOutput(behaviour.logs ?? [], wroteAt);
 }
 
-function waitForOutput(context: AgentContext, container: Container): void {
+function scheduleOutput(context: AgentContext, container: Container): void {
   const next = outputDue(container);
   if (next !== undefined) setTimer(context, container, 'output', next.at - Math.max(container.wroteAt, 0));
 }
@@ -273,7 +277,7 @@ function waitForOutput(context: AgentContext, container: Container): void {
 /** Writes the lines that are due, to the disk too. */
 function write(context: AgentContext, container: Container): void {
   const output = outputDue(container);
-  assert(output !== undefined, 'a program writes what its script says');
+  assert(output !== undefined, 'an output timer has scripted lines');
   container.wroteAt = output.at;
   writeLines(context, container, output.lines);
 }
@@ -289,7 +293,7 @@ function writeLines(
   context.save(logKey(container.taskId), { kind: 'log', lines: container.lines });
 }
 
-function waitForProbe(context: AgentContext, container: Container, check: HealthCheck): void {
+function scheduleProbe(context: AgentContext, container: Container, check: HealthCheck): void {
   setTimer(
     context,
     container,
@@ -306,16 +310,16 @@ function probe(context: AgentContext, container: Container): void {
   const result =
     container.lacks === undefined ? probeResult(behaviour.health, health, startedAt, context.now()) : 'fails';
   if (result === 'hangs') setTimer(context, container, 'probe-timeout', healthCheck.timeout);
-  else judge(context, container, result === 'passes' ? 'passed' : 'failed');
+  else finishProbe(context, container, result === 'passes' ? 'passed' : 'failed');
 }
 
-function judge(context: AgentContext, container: Container, result: ProbeResult['result']): void {
+function finishProbe(context: AgentContext, container: Container, result: ProbeResult['result']): void {
   const { healthCheck, health, probes, startedAt } = container;
-  assert(healthCheck !== undefined, 'only a container with a health check is judged');
+  assert(healthCheck !== undefined, 'only a container with a health check has probe results');
   const begunAt = recordProbe(probes, result, context.now());
   judgeProbe(healthCheck, health, result === 'passed', begunAt - startedAt);
   // An unhealthy container will be stopped: it is not probed again.
-  if (health.status !== 'unhealthy') waitForProbe(context, container, healthCheck);
+  if (health.status !== 'unhealthy') scheduleProbe(context, container, healthCheck);
 }
 
 function clearTimer(context: AgentContext, container: Container, what: ContainerMoment): void {
@@ -325,7 +329,7 @@ function clearTimer(context: AgentContext, container: Container, what: Container
 }
 
 function setTimer(context: AgentContext, container: Container, what: ContainerMoment, delay: number): void {
-  assert(!container.timers.has(what), 'a moment of a container is awaited once');
+  assert(!container.timers.has(what), 'a container has at most one timer of each kind');
   const timer = context.later(delay, { kind: 'agent.container', taskId: container.taskId, what });
   container.timers.set(what, timer);
 }

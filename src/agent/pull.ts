@@ -1,14 +1,14 @@
-// A pull of one image from the registry: the registry says how long the transfer will take, then that it has ended or why it failed.
-// Tasks that need an image and `docker pull` both use it. Messages can be lost, so every step has a limit.
+// One image pull from the registry, used by tasks and by `docker pull`. The registry first announces how long
+// the transfer takes, then reports its end or an error. Messages can be lost, so every step has a timeout.
 
 import { second } from '../model/duration.ts';
 import { registryOf } from '../model/image-behaviour.ts';
 import type { PullMessage } from '../model/messages.ts';
 
-/** A registry must answer a pull within this; a transfer may be late by as much. */
-const answerLimit = 15 * second;
+/** The timeout for the registry's first reply. A transfer may also be late by this much. */
+const replyTimeout = 15 * second;
 
-/** A pull under way. Plain data. */
+/** A pull in progress. Plain data. */
 export interface Pull {
   readonly message: PullMessage;
   /** The registry has announced the transfer. */
@@ -17,7 +17,7 @@ export interface Pull {
 }
 
 export interface PullContext {
-  /** Sends the pull to the registry over the network. No one is told if it is lost. */
+  /** Sends the pull request to the registry. It may be lost silently. */
   send(message: PullMessage): void;
   /** Sets the timer that calls `pullTimedOut` after `delay` microseconds. */
   limit(message: PullMessage, delay: number): number;
@@ -30,19 +30,19 @@ export function beginPull(context: PullContext, message: PullMessage): Pull {
 
 function request(context: PullContext, message: PullMessage): number {
   context.send(message);
-  return context.limit(message, answerLimit);
+  return context.limit(message, replyTimeout);
 }
 
 /** The registry has announced that the transfer takes `time` microseconds. */
 export function transferStarted(context: PullContext, pull: Pull, time: number): void {
   context.cancel(pull.timer);
   pull.started = true;
-  pull.timer = context.limit(pull.message, time + answerLimit);
+  pull.timer = context.limit(pull.message, time + replyTimeout);
 }
 
 /**
- * The registry was silent for too long. A transfer that had started is requested again.
- * @returns why the pull has failed; undefined while it goes on
+ * Handles a timeout. A transfer that had started is requested again.
+ * @returns the error of the failed pull; undefined if it continues
  */
 export function pullTimedOut(context: PullContext, pull: Pull): string | undefined {
   if (pull.started) {

@@ -1,5 +1,5 @@
-// The registry host: it answers a pull after the time that the image takes, or with the reason why it fails. It stores no images, only
-// which are missing.
+// The simulated registry. It answers a pull after the image's pull time, or with an error. It stores no
+// images, only the names of missing ones.
 
 import { decodeBase64 } from '../model/base64.ts';
 import { ParseFailure } from '../model/failure.ts';
@@ -21,11 +21,14 @@ import type {
 } from '../model/messages.ts';
 import type { Platform } from '../model/spec.ts';
 
-/** Plain data. The scripts of a world change it. */
+/** Plain data, changed by commands from outside the world. */
 export interface RegistryState {
   /** While it is down, every request is refused. */
   down: boolean;
-  /** Images that do not exist, by name (see `imageName`): the whole repository is missing (`denied`), or the tag alone (`unknown`). */
+  /**
+   * Images that do not exist, by name (see `imageName`): the whole repository is missing (`denied`), or the
+   * tag alone (`unknown`).
+   */
   readonly missing: Map<string, 'denied' | 'unknown'>;
 }
 
@@ -38,11 +41,11 @@ export interface RegistryTimer {
 }
 
 export interface RegistryContext {
-  /** Hands `timer` back after `delay` microseconds of the registry's clock. */
+  /** Delivers `timer` after `delay` microseconds of the registry's clock. */
   later(delay: number, timer: RegistryTimer): number;
-  /** A draw from the named stream, uniform in [0, bound). */
+  /** A random integer from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
-  /** Sends an answer over the network. */
+  /** Sends a reply over the network. */
   send(to: string, message: PullStartedMessage | PullReplyMessage): void;
   /** The script of an image on a host. */
   behaviour(host: string, image: string): ImageBehaviour;
@@ -71,14 +74,14 @@ export function handlePull(
   context.later(time, { kind: 'registry.done', to: from, pull, digest });
 }
 
-/** The digest and platforms of an image, or why there are none. `behaviour` is its script for the host that asks. */
+/** The digest and platforms of an image, or an error. `behaviour` is its script for the requesting host. */
 export function answerLookUp(
   state: RegistryState,
   behaviour: ImageBehaviour,
   lookUp: LookUpMessage,
 ): LookedUpMessage {
   const { id, image } = lookUp;
-  const error = absence(state, behaviour, lookUp);
+  const error = lookupError(state, behaviour, lookUp);
   if (error !== '') return { kind: 'registry.looked-up', id, error, digest: '', platforms: [] };
   const { platforms = [], content } = behaviour;
   return { kind: 'registry.looked-up', id, digest: imageDigest(image, content), platforms };
@@ -98,7 +101,7 @@ export function handleRegistryTimer(
 
 /** The daemon's text for a pull that fails; empty when it succeeds. */
 function pullError(state: RegistryState, behaviour: ImageBehaviour, pull: PullMessage): string {
-  const error = absence(state, behaviour, pull);
+  const error = lookupError(state, behaviour, pull);
   if (error !== '') return error;
   if (behaviour.platforms !== undefined && !runsOn(behaviour.platforms, pull.platform)) {
     const { os, architecture } = pull.platform;
@@ -107,8 +110,8 @@ function pullError(state: RegistryState, behaviour: ImageBehaviour, pull: PullMe
   return '';
 }
 
-/** Why an image does not exist for this client; empty when it does. */
-function absence(
+/** The error if the image is unavailable to this client; otherwise empty. */
+function lookupError(
   state: RegistryState,
   behaviour: ImageBehaviour,
   { image, auth }: LookUpMessage | PullMessage,
@@ -127,8 +130,8 @@ function absence(
 }
 
 /**
- * Whether the value of `X-Registry-Auth` (URL-safe base 64 of JSON) names a user. A client that is not logged in sends an object without
- * names; the daemon ignores a value that cannot be read.
+ * Whether the value of `X-Registry-Auth` (URL-safe base 64 of JSON) names a user. A client that is not logged
+ * in sends an object without names; the daemon ignores a value that cannot be read.
  */
 function hasCredentials(auth: string): boolean {
   try {

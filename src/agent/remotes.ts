@@ -1,10 +1,13 @@
-// Which manager an agent talks to (R-R187).
+// Weighted choice of the manager that an agent connects to (R-R187).
 
 import type { ManagerPeer } from '../model/messages.ts';
 import type { AgentContext } from './context.ts';
 import type { AgentState, Remote } from './state.ts';
 
-/** A manager gains this when it is listed, and loses it when a session with it ends or cannot be opened. */
+/**
+ * The weight observed for a manager: positive when it is listed, negative when a session with it ends or
+ * cannot be opened.
+ */
 const observation = 10;
 const maxWeight = 256;
 /** Chances are counted in thousandths of a weight; every candidate has at least one. */
@@ -29,7 +32,7 @@ function chancesOf({ peer, weight }: Remote): number {
   return Math.max(0, weight) * chancesPerWeight + 1;
 }
 
-/** Takes the managers' current list and forgets those that are not in it. */
+/** Replaces the known managers with the current list. */
 export function learnManagers(state: AgentState, managers: readonly ManagerPeer[]): void {
   const old = new Map(state.remotes);
   state.remotes.clear();
@@ -44,7 +47,7 @@ export function knownManagers(state: AgentState): readonly ManagerPeer[] {
   return [...state.remotes.values()].map(({ peer }) => peer);
 }
 
-/** A session with a manager has ended, or could not be opened. */
+/** Lowers the weight of a manager whose session has ended or could not be opened. */
 export function blameManager(state: AgentState, host: string): void {
   const remote = state.remotes.get(host);
   if (remote !== undefined) {

@@ -1,5 +1,6 @@
-// Status reports: for each task the newest status that no manager has accepted yet (R-R181). A local status never goes back, so the newest
-// is the highest. A report that was under way when a session ended is not sent again: after each registration every status is reported.
+// Task status reports: for each task, the newest status that no manager has accepted yet (R-R181). A local
+// status never goes back, so the newest is the highest. A report that was in flight when a session ended is
+// not resent, because every status is reported after each registration.
 
 import { sendCall } from './calls.ts';
 import type { AgentContext } from './context.ts';
@@ -10,7 +11,7 @@ export function queueAllReports(state: AgentState): void {
   for (const [taskId, { task }] of state.tasks) state.reports.set(taskId, task.status);
 }
 
-/** Sends the queued reports, if a session is open and no report is under way. */
+/** Sends the queued reports, if a session is open and no report is in flight. */
 export function sendReports(context: AgentContext, state: AgentState): void {
   const { session } = state;
   if (session.phase !== 'open' || session.report !== undefined) return;

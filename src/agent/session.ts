@@ -1,5 +1,5 @@
-// The session of an agent with a manager: opened, kept alive by heartbeats, opened again when it breaks (R-R167, R-R185 to R-R189).
-// Containers run on without a session (I-46).
+// The agent's dispatcher session: opens it, sends heartbeats, and reopens it when it breaks (R-R167, R-R185
+// to R-R189). Containers keep running without a session (I-46).
 
 import { millisecond, second } from '../model/duration.ts';
 import { equalData } from '../model/equal.ts';
@@ -33,12 +33,12 @@ export function connect(context: AgentContext, state: AgentState): void {
   }
   state.description = context.description();
   const { description } = state;
-  const question = { method: 'dispatcher.session', description, addr: context.addr } as const;
-  const pending = sendCall(context, state, manager, question);
+  const request = { method: 'dispatcher.session', description, addr: context.addr } as const;
+  const pending = sendCall(context, state, manager, request);
   state.session = { phase: 'opening', manager, pending };
 }
 
-/** Ends the session for good. */
+/** Closes the session permanently. */
 export function closeSession(context: AgentContext, state: AgentState): void {
   end(context, state);
   if (state.descriptionTimer !== undefined) context.cancel(state.descriptionTimer);
@@ -46,7 +46,7 @@ export function closeSession(context: AgentContext, state: AgentState): void {
   state.session = { phase: 'closed' };
 }
 
-/** Handles a session that has broken: the next one is tried after a random pause, whose upper bound grows (R-R185). */
+/** Handles a broken session: reconnects after a random, exponentially growing backoff (R-R185). */
 function fail(context: AgentContext, state: AgentState, error: string): void {
   end(context, state);
   state.sessionError = error;
@@ -80,7 +80,7 @@ function end(context: AgentContext, state: AgentState): void {
   }
 }
 
-/** A manager has not answered a call in time. */
+/** Handles the timeout of a call to a manager. */
 export function callTimedOut(context: AgentContext, state: AgentState): void {
   const opening = state.session.phase === 'opening';
   const deadline = 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';
@@ -102,7 +102,8 @@ export function sendHeartbeat(context: AgentContext, state: AgentState): void {
 }
 
 /**
- * Handles an answer or a pushed message of a manager. A message that belongs to no current call comes from an older session and is dropped.
+ * Handles a manager's reply or pushed message. One that matches no current call is from an older session and
+ * is dropped.
  */
 export function takeReply(context: AgentContext, state: AgentState, reply: DispatcherReply): void {
   const { session } = state;
@@ -114,16 +115,16 @@ export function takeReply(context: AgentContext, state: AgentState, reply: Dispa
   switch (reply.method) {
     case 'dispatcher.session':
       if (reply.id === session.call && inOrder(context, state, session, reply.sequence)) {
-        takeSessionMessage(context, state, reply);
+        handleSessionMessage(context, state, reply);
       }
       break;
     case 'dispatcher.assignments':
       if (reply.id === session.assignments.call && inOrder(context, state, session, reply.sequence)) {
-        takeAssignments(context, state, session, reply);
+        handleAssignments(context, state, session, reply);
       }
       break;
     case 'dispatcher.heartbeat':
-      takeHeartbeat(context, state, session, reply);
+      handleHeartbeatReply(context, state, session, reply);
       break;
     case 'dispatcher.report':
       if (reply.id === session.report?.call) endReport(context, session, session.report);
@@ -139,10 +140,11 @@ export function takeReply(context: AgentContext, state: AgentState, reply: Dispa
       }
       break;
     case 'dispatcher.error':
-      // For a report this means that nobody wants it; if it is the node that is not known, the next heartbeat says so.
+      // NotFound for a report only drops the report. If the node itself is unknown, the next heartbeat fails
+      // too.
       if (reply.id === session.report?.call && reply.error.code === 'NotFound') {
         endReport(context, session, session.report);
-      } else if (concerns(session, reply.id)) fail(context, state, errorText(reply));
+      } else if (isCallOfSession(session, reply.id)) fail(context, state, errorText(reply));
       break;
     default:
       unreachable(reply);
@@ -158,15 +160,15 @@ function errorText({ error }: DispatcherReplyOf<'dispatcher.error'>): string {
   return `rpc error: code = ${error.code} desc = ${error.message}`;
 }
 
-function concerns(session: OpenSession, id: number): boolean {
+function isCallOfSession(session: OpenSession, id: number): boolean {
   const { heartbeat, report, assignments, call } = session;
   const beat = 'call' in heartbeat ? heartbeat.call : undefined;
   return id === call || id === assignments.call || id === report?.call || id === beat;
 }
 
 /**
- * Handles the first message of a session, which says that the node is registered: the agent sends a heartbeat at once, asks for its tasks
- * and reports those it has (R-R167, R-R181).
+ * Handles the first message of a session, which says that the node is registered: the agent sends a heartbeat
+ * at once, asks for its tasks and reports those it has (R-R167, R-R181).
  */
 function open(
   context: AgentContext,
@@ -187,7 +189,7 @@ function open(
     assignments: openAssignments(context, state, manager),
     report: undefined,
   };
-  takeSessionMessage(context, state, reply);
+  handleSessionMessage(context, state, reply);
   queueAllReports(state);
 }
 
@@ -200,7 +202,7 @@ function openAssignments(
   return { call, position: 0, timer };
 }
 
-function takeSessionMessage(
+function handleSessionMessage(
   context: AgentContext,
   state: AgentState,
   { managers, node, networks }: DispatcherReplyOf<'dispatcher.session'>,
@@ -213,18 +215,19 @@ function takeSessionMessage(
 }
 
 /**
- * Whether a message of the session's streams is the next one. A repeated one is dropped; a gap breaks the session (see DispatcherReply).
+ * Whether a message of the session's streams is the next one. A repeated one is dropped; a gap breaks the
+ * session (see DispatcherReply).
  */
 function inOrder(context: AgentContext, state: AgentState, session: OpenSession, sequence: number): boolean {
-  if (sequence > session.sequence + 1) fail(context, state, lostMessage);
+  if (sequence > session.sequence + 1) fail(context, state, lostMessageError);
   if (sequence !== session.sequence + 1) return false;
   session.sequence = sequence;
   return true;
 }
 
-const lostMessage = 'rpc error: code = Unavailable desc = transport is closing';
+const lostMessageError = 'rpc error: code = Unavailable desc = transport is closing';
 
-function takeAssignments(
+function handleAssignments(
   context: AgentContext,
   state: AgentState,
   session: OpenSession,
@@ -243,8 +246,8 @@ function takeAssignments(
   applyAssignments(context, state, message);
 }
 
-/** The next heartbeat goes out after exactly the period that the answer gives (R-R167). */
-function takeHeartbeat(
+/** The next heartbeat is sent after exactly the period that the reply gives (R-R167). */
+function handleHeartbeatReply(
   context: AgentContext,
   state: AgentState,
   session: OpenSession,
@@ -254,5 +257,5 @@ function takeHeartbeat(
   if (!('call' in heartbeat) || heartbeat.call !== id) return;
   context.cancel(heartbeat.timer);
   session.heartbeat = { timer: context.later(period, { kind: 'agent.heartbeat' }) };
-  if (sequence > session.sequence) fail(context, state, lostMessage);
+  if (sequence > session.sequence) fail(context, state, lostMessageError);
 }

@@ -1,4 +1,4 @@
-// What an agent remembers. Plain data; the part that survives a crash is on the disk (AgentRecord).
+// The agent's volatile state, as plain data. Its durable state is on disk (`AgentRecord`).
 
 import type { AssignedFile, ManagerPeer } from '../model/messages.ts';
 import type { NodeDescription, Task, TaskStatus } from '../model/objects.ts';
@@ -8,37 +8,37 @@ import type { NetworkState } from './network/state.ts';
 import type { Pull } from './pull.ts';
 import type { LocalVolume } from './volumes.ts';
 
-/** A call that waits for its answer until the timer ends. */
+/** A call that awaits its reply, and its timeout timer. */
 export interface PendingCall {
   readonly call: number;
   readonly timer: number;
 }
 
 export type Session =
-  /** After a failure, until a timer ends the pause (R-R185). */
+  /** Backing off after a failure (R-R185). */
   | { readonly phase: 'waiting'; readonly timer: number }
   | { readonly phase: 'opening'; readonly manager: string; readonly pending: PendingCall }
   | OpenSession
-  /** The node part has been stopped and opens no further session. */
+  /** The agent has been stopped and opens no further session. */
   | { readonly phase: 'closed' };
 
 export interface OpenSession {
   readonly phase: 'open';
   readonly manager: string;
-  /** The session call: managers push further messages as answers to it. */
+  /** The ID of the session call. Managers push further messages as replies to it. */
   readonly call: number;
   /** The number of the last message of its streams. */
   sequence: number;
-  /** The timer until the next heartbeat, or the heartbeat under way. */
+  /** The timer until the next heartbeat, or the heartbeat in flight. */
   heartbeat: { readonly timer: number } | PendingCall;
   assignments: {
     readonly call: number;
-    /** The chain number of the last message; 0 before the first. */
+    /** The `resultsIn` of the last message; 0 before the first. */
     position: number;
-    /** Ends the wait for the first message. */
+    /** The timeout for the first message. */
     timer: number | undefined;
   };
-  /** The report under way. */
+  /** The report in flight. */
   report: PendingCall | undefined;
 }
 
@@ -51,15 +51,21 @@ export interface Remote {
 export interface LocalTask {
   /** The task as assigned, but with the local status, which no assignment overwrites (R-R180). */
   task: Task;
-  /** Something is under way; when it ends, the task continues. */
+  /** An operation is in progress. The task continues when it ends. */
   busy: boolean;
-  /** The number of the pull that it waits for, or `ended` after that; undefined before it. */
+  /** The ID of the pull that it waits for; `ended` after the pull, and undefined before it. */
   pull: number | 'ended' | undefined;
-  /** The timer of the pause before the next try; until it ends, the task does not continue. */
+  /** The retry timer. The task does not continue until it fires. */
   retry: number | undefined;
-  /** Since when it has waited for the node's addresses on its networks, this host's clock; undefined when it does not. */
+  /**
+   * Since when it has waited for the node's network attachments, by this host's clock; undefined if it is not
+   * waiting.
+   */
   unattachedSince: number | undefined;
-  /** When it can be shut down although no program runs, because the load balancers have forgotten it, this host's clock; undefined until it is to stop. */
+  /**
+   * For a stopping task without a running program: when its load balancer drain ends, by this host's clock.
+   * Otherwise undefined.
+   */
   forgottenAt: number | undefined;
 }
 
@@ -67,36 +73,36 @@ export interface AgentState {
   session: Session;
   /** The last session's ID; empty before the first. */
   sessionId: string;
-  /** Why the last try to hold a session failed; empty while one is held. */
+  /** The error that ended the last session or attempt; empty while a session is open. */
   sessionError: string;
-  /** The bound of the next pause after a failed session, before it grows; microseconds (R-R185). */
+  /** The upper bound of the last reconnect backoff, in microseconds (R-R185). */
   backoff: number;
-  /** As last told to a manager. */
+  /** The description last sent to a manager. */
   description: NodeDescription;
   descriptionTimer: number | undefined;
   /** By host. Not used on a host that runs a manager. */
   readonly remotes: Map<string, Remote>;
-  /** The number of the last call or pull. */
+  /** The ID of the last call or pull. */
   lastCall: number;
   readonly tasks: Map<string, LocalTask>;
   /** By task ID. A container stays after its task is gone, until it has been stopped and removed. */
   readonly containers: Map<string, Container>;
-  /** By number. */
+  /** By pull ID. */
   readonly pulls: Map<number, Pull>;
   readonly secrets: Map<string, AssignedFile>;
   readonly configs: Map<string, AssignedFile>;
-  /** The subscriptions to logs that follow, by number. They end with the session. */
+  /** The log subscriptions that follow, by ID. They end with the session. */
   readonly followed: Map<number, FollowedLogs>;
   readonly network: NetworkState;
   /** Cluster volumes, by ID. */
   readonly volumes: Map<string, LocalVolume>;
-  /** Cluster volumes that the node has unpublished, which no manager knows yet. */
+  /** Cluster volumes that the node has unpublished and not reported yet. */
   readonly unpublished: Set<string>;
   /** The newest status of each task that no manager has accepted yet (R-R181). */
   readonly reports: Map<string, TaskStatus>;
 }
 
-/** A new number for a call or a pull. */
+/** Allocates an ID for a call or a pull. */
 export function nextCall(state: AgentState): number {
   state.lastCall += 1;
   return state.lastCall;

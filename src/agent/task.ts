@@ -27,28 +27,33 @@ import { adoptContainer, drainTime, startContainer, stopContainer } from './prog
 import type { AgentState, LocalTask } from './state.ts';
 import { hasVolumes } from './volumes.ts';
 
-/** An operation that was interrupted, or failed for now, is tried again after this (R-O6). */
-const retryPause = second;
-/** Whether the node has its addresses is looked at so often, and so long. */
-const attachmentPause = 100 * millisecond;
+/** The delay before an interrupted or temporarily failed operation is retried (R-O6). */
+const retryDelay = second;
+/** The poll interval and the timeout of the wait for the node's network attachments. */
+const attachmentPollInterval = 100 * millisecond;
 export const attachmentLimit = 30 * second;
 /** The lowest port that a node gives to a task that asks for any port. */
 const firstFreePort = 32_768;
 
 /**
- * How a step ended: the task has moved on; it waits for something under way, which may be the node's addresses; it has nothing to do until its
- * assignment changes; or it must be tried again later.
+ * The result of one step:
+ * - `moved`: the task has changed state.
+ * - `busy`: it waits for an operation in progress.
+ * - `unattached`: it waits for the node's network attachments.
+ * - `draining`: it waits for load balancers to drain it.
+ * - `parked`: it has nothing to do until its assignment changes.
+ * - `retry`: the step must be retried later.
  */
 type Step = 'moved' | 'busy' | 'unattached' | 'draining' | 'parked' | 'retry';
 
 /** Starts a newly assigned task. */
 export function startTask(context: AgentContext, state: AgentState, task: Task): void {
-  const local = takeUp(state, task);
+  const local = addLocalTask(state, task);
   saveTask(context, task);
   run(context, state, local);
 }
 
-function takeUp(state: AgentState, task: Task): LocalTask {
+function addLocalTask(state: AgentState, task: Task): LocalTask {
   const idle = { busy: false, pull: undefined, retry: undefined };
   const local = { task, ...idle, unattachedSince: undefined, forgottenAt: undefined };
   state.tasks.set(task.id, local);
@@ -66,7 +71,7 @@ export function recoverTask(
   lines: readonly LogLine[],
   kept: KeptContainer | undefined,
 ): void {
-  takeUp(state, task);
+  addLocalTask(state, task);
   if (kept !== undefined) {
     state.containers.set(task.id, adoptContainer(context, task, kept, lines));
     return;
@@ -79,8 +84,8 @@ export function recoverTask(
 }
 
 /**
- * Applies a new assignment of a task that the node has. An assignment that lowers the desired state or differs only in status is ignored
- * (R-O2, R-R180).
+ * Applies a new assignment of a task that the node has. An assignment that lowers the desired state or
+ * differs only in status is ignored (R-O2, R-R180).
  */
 export function updateTask(context: AgentContext, state: AgentState, local: LocalTask, assigned: Task): void {
   if (assigned.desiredState < local.task.desiredState || equalAssignments(assigned, local.task)) return;
@@ -90,11 +95,14 @@ export function updateTask(context: AgentContext, state: AgentState, local: Loca
     run(context, state, local);
     return;
   }
-  // The task no longer waits for what is under way; that counts as a failure for now (R-O7).
-  pause(context, local);
+  // The update interrupts the operation in progress, which counts as a temporary failure (R-O7).
+  retryLater(context, local);
 }
 
-/** The task is no longer this node's: its container is stopped, or ended as `end` does it, and removed, its status forgotten (R-R178). */
+/**
+ * Removes a task that is no longer assigned to this node, and its status. Its container is ended with `end`
+ * (default: a graceful stop) and removed (R-R178).
+ */
 export function removeTask(
   context: AgentContext,
   state: AgentState,
@@ -112,7 +120,7 @@ export function removeTask(
   dropContainer(context, state, container);
 }
 
-/** Continues a task after its pause. */
+/** Continues a task when its retry timer fires. */
 export function retryTask(context: AgentContext, state: AgentState, taskId: string): void {
   const local = state.tasks.get(taskId);
   assert(local !== undefined, 'the timers of a task end with it');
@@ -120,7 +128,7 @@ export function retryTask(context: AgentContext, state: AgentState, taskId: stri
   run(context, state, local);
 }
 
-/** Continues the task of a container in which something has happened. */
+/** Continues the task of a container whose state has changed. */
 export function containerChanged(context: AgentContext, state: AgentState, container: Container): void {
   if (container.leaving) dropContainer(context, state, container);
   const local = state.tasks.get(container.taskId);
@@ -144,7 +152,7 @@ export function volumesChanged(context: AgentContext, state: AgentState): void {
   }
 }
 
-/** Moves a task on as far as possible. */
+/** Advances a task as far as possible. */
 export function run(context: AgentContext, state: AgentState, local: LocalTask): void {
   if (local.retry !== undefined) context.cancel(local.retry);
   local.retry = undefined;
@@ -153,15 +161,15 @@ export function run(context: AgentContext, state: AgentState, local: LocalTask):
     step = advance(context, state, local);
   } while (step === 'moved');
   local.busy = step === 'busy' || step === 'unattached';
-  if (step === 'unattached') continueAfter(context, local, attachmentPause);
+  if (step === 'unattached') continueAfter(context, local, attachmentPollInterval);
   if (step === 'draining') continueAfter(context, local, drainTime);
-  if (step === 'retry') pause(context, local);
+  if (step === 'retry') retryLater(context, local);
 }
 
-function pause(context: AgentContext, local: LocalTask): void {
+function retryLater(context: AgentContext, local: LocalTask): void {
   local.busy = false;
   local.unattachedSince = undefined;
-  continueAfter(context, local, retryPause);
+  continueAfter(context, local, retryDelay);
 }
 
 function continueAfter(context: AgentContext, local: LocalTask, time: number): void {
@@ -178,9 +186,9 @@ function advance(context: AgentContext, state: AgentState, local: LocalTask): St
   if (at > desiredState) return 'parked';
   switch (at) {
     case TaskState.Assigned: {
-      const wrong = wrongSpec(context, local.task);
-      if (wrong !== undefined) {
-        return move(context, state, local, TaskState.Rejected, 'resolving controller failed', wrong);
+      const invalidSpec = specError(context, local.task);
+      if (invalidSpec !== undefined) {
+        return move(context, state, local, TaskState.Rejected, 'resolving controller failed', invalidSpec);
       }
       return move(context, state, local, TaskState.Accepted, 'accepted');
     }
@@ -218,7 +226,10 @@ function prepare(context: AgentContext, state: AgentState, local: LocalTask): St
   return move(context, state, local, TaskState.Ready, 'prepared');
 }
 
-/** The networks where the task has an address and the node has none of its own. Full networks have none left for it (R-A53). */
+/**
+ * The task's networks on which the node has no address of its own. An exhausted subnet has none left for it
+ * (R-A53).
+ */
 export function unattached({ network }: AgentState, { networks }: Task): Task['networks'] {
   return networks.filter(
     ({ networkId, addresses }) => addresses.length > 0 && !network.addresses.has(networkId),
@@ -227,7 +238,7 @@ export function unattached({ network }: AgentState, { networks }: Task): Task['n
 
 function start(context: AgentContext, state: AgentState, local: LocalTask): Step {
   const container = state.containers.get(local.task.id);
-  if (container === undefined) return fail(context, state, local, noContainer(local.task));
+  if (container === undefined) return fail(context, state, local, noSuchContainerError(local.task));
   switch (container.phase) {
     case 'created':
       return startWithFiles(context, state, local, container);
@@ -263,7 +274,7 @@ function startWithFiles(
 
 function wait(context: AgentContext, state: AgentState, local: LocalTask): Step {
   const container = state.containers.get(local.task.id);
-  if (container === undefined) return fail(context, state, local, noContainer(local.task));
+  if (container === undefined) return fail(context, state, local, noSuchContainerError(local.task));
   if (container.phase !== 'exited') {
     if (container.health.status === 'unhealthy') stopContainer(context, container);
     return 'busy';
@@ -278,7 +289,8 @@ function shutDown(context: AgentContext, state: AgentState, local: LocalTask): S
     stopContainer(context, container);
     if (container.phase === 'starting' || container.phase === 'running') return 'busy';
   }
-  // The engine waits for the load balancers although no program runs (moby, executor/container/controller.go, `Shutdown`).
+  // The engine waits for the load balancers although no program runs (moby, executor/container/controller.go,
+  // `Shutdown`).
   if (container?.stopping === undefined && isNetworked(local.task)) {
     local.forgottenAt ??= context.now() + drainTime;
     if (context.now() < local.forgottenAt) return 'draining';
@@ -292,7 +304,7 @@ function exitError(container: Container): string {
 }
 
 /** Why a container cannot be created from the task's spec; undefined when it can. */
-function wrongSpec(context: AgentContext, task: Task): string | undefined {
+function specError(context: AgentContext, task: Task): string | undefined {
   const { container } = task.spec;
   const mount = wrongMount(container.mounts);
   if (mount !== undefined) return mount;
@@ -306,7 +318,7 @@ function wrongSpec(context: AgentContext, task: Task): string | undefined {
 }
 
 /** The container has the name of the task (R-O11). */
-function noContainer(task: Task): string {
+function noSuchContainerError(task: Task): string {
   return `No such container: ${task.annotations.name}`;
 }
 
@@ -347,14 +359,14 @@ function move(
 
 /** The host-mode ports of a task. A task that asks for any port gets the lowest free one. */
 function bindPorts(state: AgentState, task: Task): readonly PortConfig[] {
-  const asked = task.endpoint?.ports.filter(({ publishMode }) => publishMode === 'host') ?? [];
-  if (asked.length === 0) return asked;
+  const hostPorts = task.endpoint?.ports.filter(({ publishMode }) => publishMode === 'host') ?? [];
+  if (hostPorts.length === 0) return hostPorts;
   const taken = new Set<number>();
   for (const { task: other } of state.tasks.values()) {
     if (isTerminal(other.status.state)) continue;
     for (const { publishedPort } of other.status.ports ?? []) taken.add(publishedPort);
   }
-  return asked.map((port) => {
+  return hostPorts.map((port) => {
     let { publishedPort } = port;
     if (publishedPort === 0) {
       publishedPort = firstFreePort;
@@ -374,7 +386,10 @@ function saveTask(context: AgentContext, task: Task): void {
   context.save(taskKey(task.id), { kind: 'task', task });
 }
 
-/** Removes a container and its lines, unless it runs. If its task is gone, that happens when it has stopped. */
+/**
+ * Removes a container and its log, unless it is running. A running container whose task is gone is removed
+ * once it has stopped.
+ */
 export function dropContainer(context: AgentContext, state: AgentState, container: Container): void {
   if (container.phase !== 'created' && container.phase !== 'exited') return;
   state.containers.delete(container.taskId);

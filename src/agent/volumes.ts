@@ -1,5 +1,5 @@
-// The cluster volumes of a node: staged for containers once the swarm has published them to the node, unstaged when a manager says so. A
-// node forgets them when its machine dies, and managers tell it again.
+// A node's cluster volumes: staged once the swarm has published them to the node, and unstaged when a manager
+// removes them. They are lost in a crash, after which the managers send them again.
 
 import { csiFails, csiPause, csiTime } from '../model/csi.ts';
 import type { AssignedVolume, Assignments } from '../model/messages.ts';
@@ -18,7 +18,7 @@ export interface LocalVolume {
   timer: number | undefined;
 }
 
-/** Applies what a manager says of the node's volumes (R-R175). A complete set replaces the old one. */
+/** Applies the volume part of an assignment message (R-R175). A complete set replaces the old one. */
 export function applyVolumes(context: AgentContext, state: AgentState, message: Assignments): void {
   const { volumes = [], removedVolumes = [] } = message;
   for (const assigned of volumes) {
@@ -27,16 +27,19 @@ export function applyVolumes(context: AgentContext, state: AgentState, message: 
     if (known?.timer !== undefined) context.cancel(known.timer);
     const volume: LocalVolume = { assigned, phase: 'staging', failures: 0, timer: undefined };
     state.volumes.set(assigned.id, volume);
-    work(context, volume);
+    startOperation(context, volume);
   }
   const listed = new Set(volumes.map(({ id }) => id));
   const unlisted = [...state.volumes.keys()].filter((id) => !listed.has(id));
   const gone = message.type === 'complete' ? [...removedVolumes, ...unlisted] : removedVolumes;
-  for (const id of gone) letGo(context, state, id);
+  for (const id of gone) unstage(context, state, id);
 }
 
-/** Unstages a volume. If the node does not have it, that has been done already, and the swarm may not know it. */
-function letGo(context: AgentContext, state: AgentState, id: string): void {
+/**
+ * Unstages a volume. If the node does not have it, it is reported as unpublished, because the managers may
+ * not know that yet.
+ */
+function unstage(context: AgentContext, state: AgentState, id: string): void {
   const volume = state.volumes.get(id);
   if (volume === undefined) {
     state.unpublished.add(id);
@@ -46,16 +49,19 @@ function letGo(context: AgentContext, state: AgentState, id: string): void {
   if (volume.timer !== undefined) context.cancel(volume.timer);
   volume.phase = 'unstaging';
   volume.failures = 0;
-  work(context, volume);
+  startOperation(context, volume);
 }
 
-function work(context: AgentContext, volume: LocalVolume): void {
+function startOperation(context: AgentContext, volume: LocalVolume): void {
   const { id, spec } = volume.assigned;
   const time = csiTime(spec, volume.phase === 'staging' ? 'stage' : 'unstage');
   volume.timer = context.later(time, { kind: 'agent.volume', volumeId: id });
 }
 
-/** Handles the end of a plugin's operation, which has succeeded or is tried again. @returns true when the volume can be used from now on */
+/**
+ * Handles the end of a CSI operation. A failed one is retried.
+ * @returns true if the volume has become ready
+ */
 export function volumeMoment(context: AgentContext, state: AgentState, volumeId: string): boolean {
   const volume = state.volumes.get(volumeId);
   assert(volume !== undefined, 'the timer of a volume ends with it');

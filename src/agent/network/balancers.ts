@@ -1,32 +1,35 @@
-// The load balancers of a node, as libnetwork has the kernel keep them (IPVS): one for each service and network, made with its first task and
-// gone with its last (R-N5). They follow what the node hears of endpoints, one after another, defects of the engine included:
+// A node's load balancers, as libnetwork programs them into the kernel (IPVS): one per service and network,
+// created with its first task and removed with its last (R-N5). They apply endpoint changes one at a time and
+// reproduce two bugs of the engine:
 //
-// - A service whose published ports have changed counts as another one, with the virtual IP of the first. As long as a task with the old ports
-//   is left, the new balancer cannot take that address and is not made; nobody tries again before the next task starts (R-N8; mended in 29.7.0).
-// - Aliases are taken from the first task alone, so those that an update brings are unknown as long as any task is left (R-N9; mended in 29.5.0).
+// - A service whose published ports have changed counts as a new service with the same virtual IP. While a
+//   task with the old ports remains, the new balancer cannot take that address and is not programmed, and
+//   there is no retry until the next task starts (R-N8; fixed in 29.7.0).
+// - Aliases are taken from the first task only, so aliases added by an update do not resolve while any task
+//   remains (R-N9; fixed in 29.5.0).
 
 import type { Protocol, ServiceEndpoint } from '../../model/traffic.ts';
 import type { Balancer, NetworkState } from './state.ts';
 
-/** The endpoints of a host were `before` and are `after`: each that is new, changed or gone is an event for its balancer. */
+/** Updates the balancers for a host whose endpoints changed from `before` to `after`. */
 export function rebind(
   network: NetworkState,
   host: string,
   before: readonly ServiceEndpoint[],
   after: readonly ServiceEndpoint[],
 ): void {
-  // Mostly one container has changed among many, so the equal ends of the lists are passed over.
+  // Usually one container among many has changed, so the common prefix and suffix are skipped.
   const shorter = Math.min(before.length, after.length);
   let head = 0;
   while (head < shorter && isUnchanged(before[head], after[head])) head += 1;
   let tail = 0;
   while (head + tail < shorter && isUnchanged(before.at(-1 - tail), after.at(-1 - tail))) tail += 1;
   const old = before.slice(head, before.length - tail);
-  const now = after.slice(head, after.length - tail);
-  const stays = among(now);
+  const current = after.slice(head, after.length - tail);
+  const stays = memberOf(current);
   for (const endpoint of old) if (!stays(endpoint)) unbind(network, endpoint);
-  const isKnown = among(old);
-  for (const endpoint of now) {
+  const isKnown = memberOf(old);
+  for (const endpoint of current) {
     if (endpoint.disabled) disable(network, endpoint);
     else if (!isKnown(endpoint)) bind(network, host, endpoint);
   }
@@ -36,15 +39,15 @@ function isUnchanged(a: ServiceEndpoint | undefined, b: ServiceEndpoint | undefi
   return a?.taskId === b?.taskId && a?.networkId === b?.networkId && a?.disabled === b?.disabled;
 }
 
-/** Tells whether one of these endpoints is of the same task and network as another. */
-function among(endpoints: readonly ServiceEndpoint[]): (other: ServiceEndpoint) => boolean {
+/** Returns a predicate: whether `endpoints` has one with the same task and network. */
+function memberOf(endpoints: readonly ServiceEndpoint[]): (other: ServiceEndpoint) => boolean {
   const networks = new Map<string, readonly string[]>();
   for (const { taskId, networkId } of endpoints)
     networks.set(taskId, [...(networks.get(taskId) ?? []), networkId]);
   return ({ taskId, networkId }) => networks.get(taskId)?.includes(networkId) ?? false;
 }
 
-/** Services are told apart by their published ports as well. */
+/** Published ports are part of a service's identity. */
 export function balancerKey({ networkId, serviceId, ports }: ServiceEndpoint): string {
   const published = ports.map(
     ({ protocol, publishedPort, targetPort }) => `${publishedPort}:${targetPort}/${protocol}`,
@@ -80,7 +83,7 @@ function createBalancer(key: string, endpoint: ServiceEndpoint): Balancer {
   };
 }
 
-/** The virtual IP becomes an address of the node's interface on the network, which works once. */
+/** The virtual IP is added to the node's interface on the network, which fails if it is there already. */
 function canProgram({ balancers }: NetworkState, { networkId, virtualIp }: Balancer): boolean {
   if (virtualIp === '') return false;
   for (const other of balancers.values()) {
@@ -99,13 +102,13 @@ function unbind({ balancers }: NetworkState, endpoint: ServiceEndpoint): void {
   const balancer = balancers.get(key);
   if (balancer === undefined) return;
   const { backends, turn } = balancer;
-  // The turn stays at its place.
-  if (turn === endpoint.taskId) balancer.turn = following(backends.keys(), turn);
+  // Keeps the round-robin position.
+  if (turn === endpoint.taskId) balancer.turn = taskAfter(backends.keys(), turn);
   backends.delete(endpoint.taskId);
   if (backends.size === 0) balancers.delete(key);
 }
 
-function following(tasks: Iterable<string>, taskId: string): string | undefined {
+function taskAfter(tasks: Iterable<string>, taskId: string): string | undefined {
   let found = false;
   for (const each of tasks) {
     if (found) return each;
@@ -114,7 +117,7 @@ function following(tasks: Iterable<string>, taskId: string): string | undefined 
   return undefined;
 }
 
-/** The balancer that the kernel has behind a published port of the node. */
+/** The programmed balancer for a published port of the node. */
 export function balancerOfPort(
   { balancers }: NetworkState,
   port: number,
@@ -128,7 +131,7 @@ export function balancerOfPort(
   return undefined;
 }
 
-/** The balancer that the kernel has behind a virtual IP. */
+/** The programmed balancer for a virtual IP. */
 export function balancerOfAddress(
   { balancers }: NetworkState,
   networkId: string,
@@ -141,7 +144,7 @@ export function balancerOfAddress(
   return undefined;
 }
 
-/** The task that has the next turn: round robin, the newest first. Undefined when none takes new connections. */
+/** Picks the next task in round-robin order, newest first. Undefined if none accepts new connections. */
 export function nextTask(balancer: Balancer): string | undefined {
   let next: string | undefined;
   let newest: string | undefined;
@@ -154,7 +157,7 @@ export function nextTask(balancer: Balancer): string | undefined {
   return chosen;
 }
 
-/** Whether an address stands for a whole service, balanced for or not. */
+/** Whether an address is a service's virtual IP, programmed or not. */
 export function isVirtual({ balancers }: NetworkState, networkId: string, address: string): boolean {
   for (const balancer of balancers.values()) {
     if (balancer.networkId === networkId && balancer.virtualIp === address) return true;

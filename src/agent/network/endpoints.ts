@@ -1,4 +1,5 @@
-// What the containers of a node are to others: endpoints of their services, from the moment they serve until they have ended.
+// The service endpoints of a node's containers. A container has them from when its task is running until it
+// exits.
 
 import type { Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
@@ -6,32 +7,38 @@ import type { ServiceEndpoint } from '../../model/traffic.ts';
 import type { Container } from '../container.ts';
 import type { AgentState } from '../state.ts';
 
-/** Whether a container here, running or not, is attached to a network of the swarm. */
+/** Whether any local container, running or not, is attached to a swarm network. */
 export function takesPart(state: AgentState): boolean {
   for (const { networked } of state.containers.values()) if (networked) return true;
   return false;
 }
 
-/** In the order in which their tasks came to the node. @param known as they were; those of unchanged containers are used again */
+/**
+ * This node's endpoints, in the order in which their tasks were assigned.
+ * @param known the previous endpoints; those of unchanged containers are reused
+ */
 export function ownEndpoints(
   state: AgentState,
   known: readonly ServiceEndpoint[],
 ): readonly ServiceEndpoint[] {
-  const left = known.filter(({ taskId }) => state.tasks.has(taskId));
+  const remaining = known.filter(({ taskId }) => state.tasks.has(taskId));
   const endpoints: ServiceEndpoint[] = [];
   let at = 0;
   for (const { task } of state.tasks.values()) {
     const first = at;
-    while (left[at]?.taskId === task.id) at += 1;
+    while (remaining[at]?.taskId === task.id) at += 1;
     const container = state.containers.get(task.id);
     if (container === undefined || !isBound(task, container)) continue;
-    const isKnown = at > first && left[first]?.disabled === isDisabled(container);
-    endpoints.push(...(isKnown ? left.slice(first, at) : endpointsOf(task, container)));
+    const isKnown = at > first && remaining[first]?.disabled === isDisabled(container);
+    endpoints.push(...(isKnown ? remaining.slice(first, at) : endpointsOf(task, container)));
   }
   return endpoints;
 }
 
-/** Whether these are this node's endpoints as they are now. Asked at every event: no lists are made. What a task is to others never changes. */
+/**
+ * Whether these are this node's current endpoints. Called at every event, so it allocates nothing. Only
+ * `disabled` is compared, because the rest of a task's endpoint never changes.
+ */
 export function areOwn(state: AgentState, endpoints: readonly ServiceEndpoint[]): boolean {
   let at = 0;
   for (const { task } of state.tasks.values()) {
@@ -44,12 +51,15 @@ export function areOwn(state: AgentState, endpoints: readonly ServiceEndpoint[])
   return at === endpoints.length;
 }
 
-/** Bound when the task runs: with a health check only once that has passed (R-O8). Gone when the container ends. */
+/**
+ * An endpoint is bound once the task is running, which with a health check means healthy (R-O8), until the
+ * container exits.
+ */
 function isBound(task: Task, { networked, phase }: Container): boolean {
   return networked && phase === 'running' && task.status.state === TaskState.Running;
 }
 
-/** Before its task is told to stop others turn away, in the time that it still has (R-O7, R-N6). */
+/** An endpoint is disabled before its container gets the stop signal, so that peers drain it (R-O7, R-N6). */
 function isDisabled({ stopping }: Container): boolean {
   return stopping !== undefined;
 }
@@ -88,12 +98,12 @@ export function ingressOf({ endpoint, networks }: Task): string | undefined {
   return publishes ? networks[0]?.networkId : undefined;
 }
 
-/** As users read it (R-O11). */
+/** The task's display name, such as `web.1` (R-O11). */
 export function taskName(task: Task): string {
   return `${task.serviceAnnotations.name}.${task.slot === 0 ? task.nodeId : task.slot}`;
 }
 
-/** `10.0.1.5` of `10.0.1.5/24`. */
+/** Strips the prefix length: `10.0.1.5/24` becomes `10.0.1.5`. */
 export function withoutPrefix(address: string): string {
   return address.replace(/\/.*$/, '');
 }

@@ -1,5 +1,5 @@
-// The routing mesh and the virtual IPs of a node: which container a request goes to, by what this node knows, one after another (IPVS, round
-// robin), and on over the overlay network to the node that has it.
+// The routing mesh and virtual IPs of a node: picks a container for a request from this node's view (IPVS,
+// round robin), and forwards the request over the overlay network to the container's node.
 
 import { second } from '../../model/duration.ts';
 import { isTerminal } from '../../model/state.ts';
@@ -13,26 +13,29 @@ import { withoutPrefix } from './endpoints.ts';
 import { endConnection, requestKey, sendAnswer, serve } from './serve.ts';
 import type { Backend, Balancer, NetworkState, Waiting } from './state.ts';
 
-/** The kernel forgets a connection on which nothing has come for so long (R-N7). */
+/** The kernel drops a connection that has been idle for this long (R-N7). */
 const idleTimeout = 900 * second;
 
-/** The container that has a port of this machine in host mode, if any has, takes a request that comes there. @returns false when none has */
+/**
+ * Serves a request from the container that has bound its port in host mode.
+ * @returns false if there is no such container
+ */
 export function takeOnHostPort(context: AgentContext, state: AgentState, request: PortRequest): boolean {
   const { id, route, client, port, protocol, confirm } = request;
-  const container = onHostPort(state, port, protocol);
+  const container = findByHostPort(state, port, protocol);
   if (container === undefined) return false;
   serve(context, state, container, { id, route, overlay: false, client, mtu: undefined }, confirm);
   return true;
 }
 
-/** Picks a container for a request to a service. Nobody listens at a port, or an address, of a service without any. */
+/** Picks a container for a request to a service. If the service has none, the connection is refused. */
 export function balance(context: AgentContext, state: AgentState, waiting: Waiting): void {
   const { id, connection = id, route, client, confirm } = waiting;
   const { network } = state;
-  forgetIdle(context, network);
+  expireIdleConnections(context, network);
   const key = requestKey({ id: connection, route });
-  const known = connected(network, key);
-  // The kernel knows nothing of the connection that this packet belongs to: it is lost.
+  const known = existingSelection(network, key);
+  // The kernel has no entry for this packet's connection, so it drops the packet.
   if (known === undefined && connection !== id) return;
   const chosen = known ?? choose(network, waiting);
   if (chosen === undefined) {
@@ -40,7 +43,7 @@ export function balance(context: AgentContext, state: AgentState, waiting: Waiti
     return;
   }
   const { balancer, taskId, backend } = chosen;
-  // The connection that was used last stands last.
+  // Keeps the map in least-recently-used order.
   network.connections.delete(key);
   network.connections.set(key, {
     balancer: balancer.key,
@@ -51,18 +54,18 @@ export function balance(context: AgentContext, state: AgentState, waiting: Waiti
   const { networkId } = balancer;
   const port = waiting.to === 'port' ? targetPort(balancer, waiting.port, waiting.protocol) : waiting.port;
   // The container sees the address of the node that balances, not the client's.
-  const seen = network.addresses.get(networkId) ?? client;
+  const sourceAddress = network.addresses.get(networkId) ?? client;
   const { host, address } = backend;
-  carry(context, state, host, { id, route, networkId, address, port, client: seen, confirm });
+  forward(context, state, host, { id, route, networkId, address, port, client: sourceAddress, confirm });
 }
 
-interface Chosen {
+interface Selection {
   readonly balancer: Balancer;
   readonly taskId: string;
   readonly backend: Backend;
 }
 
-function forgetIdle(context: AgentContext, { connections }: NetworkState): void {
+function expireIdleConnections(context: AgentContext, { connections }: NetworkState): void {
   const now = context.now();
   for (const [key, { since }] of connections) {
     if (now - since < idleTimeout) return;
@@ -70,15 +73,15 @@ function forgetIdle(context: AgentContext, { connections }: NetworkState): void 
   }
 }
 
-/** What is sent again goes where it went before, unless that is gone: then the connection is forgotten. */
-function connected({ connections, balancers }: NetworkState, key: string): Chosen | undefined {
+/** The backend of an existing connection; undefined if the connection is unknown or its backend is gone. */
+function existingSelection({ connections, balancers }: NetworkState, key: string): Selection | undefined {
   const connection = connections.get(key);
   const balancer = connection && balancers.get(connection.balancer);
   const backend = connection && balancer?.backends.get(connection.taskId);
   return balancer && backend && { balancer, taskId: connection.taskId, backend };
 }
 
-function choose(network: NetworkState, waiting: Waiting): Chosen | undefined {
+function choose(network: NetworkState, waiting: Waiting): Selection | undefined {
   const balancer =
     waiting.to === 'port'
       ? balancerOfPort(network, waiting.port, waiting.protocol)
@@ -94,14 +97,17 @@ function targetPort({ ports }: Balancer, published: number, protocol: Protocol):
   return port.targetPort;
 }
 
-/** Sends a request to the address of a container on the network of another here. Nobody has that address: no answer ever comes. */
+/**
+ * Sends a local container's request to a container address. If no container has that address, the request is
+ * lost.
+ */
 export function sendTo(
   context: AgentContext,
   state: AgentState,
   request: Omit<OverlayRequest, 'kind'>,
 ): void {
   const host = hostOf(state, request.networkId, request.address);
-  if (host !== undefined) carry(context, state, host, request);
+  if (host !== undefined) forward(context, state, host, request);
 }
 
 /** The node that has a container with this address. */
@@ -113,7 +119,7 @@ function hostOf({ network }: AgentState, networkId: string, address: string): st
   return undefined;
 }
 
-function carry(
+function forward(
   context: AgentContext,
   state: AgentState,
   host: string,
@@ -136,7 +142,7 @@ function carry(
   }
 }
 
-/** A request has come over the overlay network. */
+/** Handles a request that arrived over the overlay network. */
 export function takeOverlay(context: AgentContext, state: AgentState, request: OverlayRequest): void {
   deliver(context, state, request, true);
 }
@@ -147,21 +153,21 @@ function deliver(
   { id, route, networkId, address, client, confirm }: Omit<OverlayRequest, 'kind'>,
   overlay: boolean,
 ): void {
-  const found = withAddress(state, networkId, address);
+  const found = findByAddress(state, networkId, address);
   serve(context, state, found?.container, { id, route, overlay, client, mtu: found?.mtu }, confirm);
 }
 
-/** An answer comes back over the overlay network: on to where the request came from. */
+/** Forwards a response from the overlay network towards the client. */
 export function passAnswer(context: AgentContext, state: AgentState, message: OverlayAnswer): void {
   const { id, route, answer } = message;
-  // The client is on this very node.
+  // The client is on this node.
   const back = route.length === 0 ? [context.host] : route;
   endConnection(state, { id, route: back });
   sendAnswer(context, { id, route: back, overlay: false }, answer);
 }
 
-/** The container that has an address, and the largest packet of the network. */
-function withAddress(
+/** The container that has an address, and the network's MTU. */
+function findByAddress(
   state: AgentState,
   networkId: string,
   address: string,
@@ -177,8 +183,8 @@ function withAddress(
   return undefined;
 }
 
-/** The container that has a port of this machine in host mode, from its start on. */
-function onHostPort(state: AgentState, port: number, protocol: Protocol): Container | undefined {
+/** The running container that has bound a port of this machine in host mode. */
+function findByHostPort(state: AgentState, port: number, protocol: Protocol): Container | undefined {
   for (const { task } of state.tasks.values()) {
     const container = state.containers.get(task.id);
     if (container?.phase !== 'running') continue;

@@ -1,6 +1,6 @@
-// How nodes learn who serves what: each tells of its own containers, and others pass it on, round by round, without any manager. In the
-// manner of libnetwork's NetworkDB. Nothing is sent while there is no news (R-N1). A node takes part from its first container that is attached to a
-// network, or its first request, on.
+// Endpoint gossip, modelled on libnetwork's NetworkDB: each node announces its own endpoints, and peers relay
+// them in rounds, without any manager. Nothing is sent while there are no updates (R-N1). A node joins the
+// gossip with its first networked container or its first request.
 
 import { millisecond, second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
@@ -10,16 +10,16 @@ import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import { rebind } from './balancers.ts';
 
-/** Between rounds of news. */
-const roundTime = 200 * millisecond;
-/** Between two greetings that nobody has answered. */
-const joinTime = second;
-/** So many nodes hear of the news in a round. */
+/** The interval between gossip rounds. */
+const gossipInterval = 200 * millisecond;
+/** The interval between join attempts. */
+const joinRetryInterval = second;
+/** How many peers receive each round. */
 const fanOut = 3;
-/** News is passed on in so many rounds for each digit of the number of nodes. */
+/** An update is retransmitted for this many rounds per decimal digit of the node count. */
 const roundsPerDigit = 4;
 
-/** Tells others of the endpoints of this node if they have changed. The first time it makes itself known to everybody. */
+/** Announces this node's endpoints if they have changed. The first call joins the gossip. */
 export function announce(
   context: AgentContext,
   state: AgentState,
@@ -31,15 +31,18 @@ export function announce(
   put(context, state, ownRecord(context, (own?.version ?? 0) + 1, endpoints));
 }
 
-/** Greets everybody, every second until somebody answers: whoever was cut off as it came would hear nothing of what had been said before. */
+/**
+ * Syncs with all peers, every second until one replies. Without retries, a node that was cut off when it
+ * joined would miss all earlier updates.
+ */
 export function join(context: AgentContext, state: AgentState): void {
   const peers = peersOf(context, state);
   if (peers.length === 0) return;
   syncWith(context, state, peers);
-  state.network.joinTimer = context.later(joinTime, { kind: 'agent.network', what: 'join' });
+  state.network.joinTimer = context.later(joinRetryInterval, { kind: 'agent.network', what: 'join' });
 }
 
-/** Somebody has answered. */
+/** Stops the join retries, because a peer has replied. */
 export function joined(context: AgentContext, { network }: AgentState): void {
   if (network.joinTimer === undefined) return;
   context.cancel(network.joinTimer);
@@ -54,14 +57,14 @@ function ownRecord(
   return { host, version, state: 'alive', endpoints };
 }
 
-/** Everybody else this node knows of, failed or not: whom it has heard of, and the managers. In a fixed order. */
+/** All other nodes that this node knows, failed or not: gossip members and managers. Sorted. */
 export function peersOf(context: AgentContext, state: AgentState): readonly string[] {
   const hosts = new Set([...state.network.nodes.keys(), ...state.remotes.keys()]);
   hosts.delete(context.host);
   return [...hosts].sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** Exchanges all that is known with other nodes. */
+/** Starts a full state sync with each host. */
 export function syncWith(context: AgentContext, state: AgentState, hosts: readonly string[]): void {
   const records = recordsOf(state);
   for (const host of hosts) context.send(host, { kind: 'gossip.sync', records });
@@ -71,65 +74,65 @@ export function recordsOf(state: AgentState): readonly NodeEndpoints[] {
   return [...state.network.nodes.values()];
 }
 
-/** Takes what another node knows. What is new to this node is passed on. */
+/** Merges a record from a peer. If it is new to this node, it is relayed. */
 export function learn(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
   const known = state.network.nodes.get(record.host);
   if (record.host === context.host) {
-    const told = record.state === 'alive' && equalData(record.endpoints, known?.endpoints ?? []);
-    if (record.version > (known?.version ?? 0) || !told) refute(context, state, record.version);
-  } else if (known === undefined || record.version > known.version || isWorse(record, known)) {
+    const isAccurate = record.state === 'alive' && equalData(record.endpoints, known?.endpoints ?? []);
+    if (record.version > (known?.version ?? 0) || !isAccurate) refute(context, state, record.version);
+  } else if (known === undefined || record.version > known.version || isNewFailure(record, known)) {
     put(context, state, record);
   }
 }
 
-function isWorse(record: NodeEndpoints, known: NodeEndpoints): boolean {
+function isNewFailure(record: NodeEndpoints, known: NodeEndpoints): boolean {
   return record.version === known.version && record.state === 'failed' && known.state === 'alive';
 }
 
-/** Others tell of this node what is not so, or is of an earlier life: it outbids them. */
+/** Refutes a wrong or outdated claim about this node by announcing a higher version. */
 export function refute(context: AgentContext, state: AgentState, version: number): void {
   const own = state.network.nodes.get(context.host);
   if (version < (own?.version ?? 0)) return;
   put(context, state, ownRecord(context, version + 1, own?.endpoints ?? []));
 }
 
-/** Takes over what is now true of a node, binds what it serves, and spreads it. */
+/** Stores a node's record, updates the balancers, and queues the record for gossip. */
 export function put(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
   const { nodes, news, watch } = state.network;
   const before = nodes.get(record.host);
   nodes.set(record.host, record);
   if (record.state === 'failed') watch?.failed.set(record.host, context.now());
-  rebind(state.network, record.host, countingOf(before), countingOf(record));
-  news.set(record.host, roundsOf(state));
+  rebind(state.network, record.host, liveEndpoints(before), liveEndpoints(record));
+  news.set(record.host, retransmitRounds(state));
   startRounds(context, state);
 }
 
-/** Endpoints of a failed node are as if they were not there. */
-function countingOf(record: NodeEndpoints | undefined): readonly ServiceEndpoint[] {
+/** The endpoints of a failed node are ignored. */
+function liveEndpoints(record: NodeEndpoints | undefined): readonly ServiceEndpoint[] {
   return record === undefined || record.state === 'failed' ? [] : record.endpoints;
 }
 
 export function spreadSuspicion(context: AgentContext, state: AgentState, suspicion: Suspicion): void {
-  state.network.suspicions.set(suspicion.host, { suspicion, rounds: roundsOf(state) });
+  state.network.suspicions.set(suspicion.host, { suspicion, rounds: retransmitRounds(state) });
   startRounds(context, state);
 }
 
-function roundsOf({ network }: AgentState): number {
+function retransmitRounds({ network }: AgentState): number {
   return roundsPerDigit * String(network.nodes.size).length;
 }
 
 function startRounds(context: AgentContext, { network }: AgentState): void {
-  network.newsTimer ??= context.later(roundTime, { kind: 'agent.network', what: 'news' });
+  network.newsTimer ??= context.later(gossipInterval, { kind: 'agent.network', what: 'news' });
 }
 
-/** A round: some nodes hear of all that is new. */
+/** Runs one gossip round: sends all queued updates to a few random peers. */
 export function passOn(context: AgentContext, state: AgentState): void {
   const { network } = state;
   network.newsTimer = undefined;
   const records: NodeEndpoints[] = [];
   for (const [host, rounds] of network.news) {
     const record = network.nodes.get(host);
-    assert(record !== undefined, 'news is of a node that is known');
+    assert(record !== undefined, 'a gossip update describes a known node');
     records.push(record);
     if (rounds > 1) network.news.set(host, rounds - 1);
     else network.news.delete(host);
@@ -146,12 +149,12 @@ export function passOn(context: AgentContext, state: AgentState): void {
   if (network.news.size > 0 || network.suspicions.size > 0) startRounds(context, state);
 }
 
-/** So many of the hosts, by chance; all of them when there are no more. */
+/** A random sample of `count` hosts, or all of them if there are no more than that. */
 export function draw(context: AgentContext, hosts: readonly string[], count: number): readonly string[] {
   if (hosts.length <= count) return hosts;
-  const left = [...hosts];
+  const remaining = [...hosts];
   const drawn: string[] = [];
   while (drawn.length < count)
-    drawn.push(...left.splice(context.random(`gossip/${context.host}`, left.length), 1));
+    drawn.push(...remaining.splice(context.random(`gossip/${context.host}`, remaining.length), 1));
   return drawn;
 }

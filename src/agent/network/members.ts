@@ -1,6 +1,8 @@
-// Which nodes are there: each asks another one every second, in the manner of memberlist, which is SWIM with Lifeguard's suspicions. A node that
-// does not answer is suspected, and given up when it has not contradicted in time: soon if others confirm it, late if nobody does, so that a node
-// which is itself cut off does not give up all others at once (R-N2, R-N3). Nobody asks as long as no other node serves anything.
+// Failure detection, modelled on memberlist (SWIM with Lifeguard's suspicion timeouts). Each node probes one
+// peer per second. A peer that does not respond is suspected, and declared failed unless it refutes in time.
+// The timeout is short if others confirm the suspicion and long if none do, so that a node that is itself cut
+// off does not declare all others failed at once (R-N2, R-N3). A node probes only while some peer has
+// endpoints.
 
 import { hour, millisecond, second } from '../../model/duration.ts';
 import type { GossipMessage, NodeEndpoints, Suspicion } from '../../model/traffic.ts';
@@ -9,25 +11,24 @@ import type { AgentState } from '../state.ts';
 import { draw, joined, learn, peersOf, put, recordsOf, refute, spreadSuspicion, syncWith } from './gossip.ts';
 import type { Suspected, Watch } from './state.ts';
 
-/** Between two probes. */
 const probeInterval = second;
-/** After so long others are asked about a node that is silent. */
+/** After this long without a response, indirect probes are sent. */
 const probeTimeout = 500 * millisecond;
-/** So many others. */
+/** How many peers are asked for an indirect probe. */
 const indirectProbes = 3;
-/** A suspicion lasts so many probe intervals at least, more in swarms of more than ten nodes ... */
+/** The minimum suspicion timeout in probe intervals. It grows in swarms of more than ten nodes. */
 const suspicionMultiplier = 4;
-/** ... and so many times as long while nobody confirms it. */
-const longestSuspicion = 6;
-/** Every so many probes a node exchanges all that it knows with another. */
+/** The maximum suspicion timeout, without confirmations, as a multiple of the minimum. */
+const maxSuspicionMultiplier = 6;
+/** A full state sync accompanies every Nth probe. */
 const probesPerSync = 30;
-/** A node that failed is forgotten after so long (R-N4). */
-const forgetTime = 24 * hour;
+/** A failed node is removed after this long (R-N4). */
+const reapTime = 24 * hour;
 
-/** Begins to look after others if any serves something. To be called after whatever was heard of them. */
+/** Starts probing if any peer has endpoints. Call it after every gossip message. */
 export function watchOthers(context: AgentContext, state: AgentState): void {
   const { network } = state;
-  if (network.watch !== undefined || !othersServe(context, state)) return;
+  if (network.watch !== undefined || !peersHaveEndpoints(context, state)) return;
   network.watch = {
     turns: [],
     probed: undefined,
@@ -39,37 +40,39 @@ export function watchOthers(context: AgentContext, state: AgentState): void {
   context.later(stagger, { kind: 'agent.network', what: 'probe' });
 }
 
-function othersServe({ host }: AgentContext, { network }: AgentState): boolean {
+function peersHaveEndpoints({ host }: AgentContext, { network }: AgentState): boolean {
   for (const record of network.nodes.values()) {
     if (record.host !== host && record.endpoints.length > 0) return true;
   }
   return false;
 }
 
-/** A second is over: whoever was asked and is still silent is suspected, and the next node has its turn. */
+/**
+ * Runs once per probe interval: suspects the last target if it has not responded, and probes the next one.
+ */
 export function probe(context: AgentContext, state: AgentState): void {
   const { network } = state;
   const { watch } = network;
   if (watch === undefined) return;
-  const silent = watch.probed?.host;
+  const unresponsive = watch.probed?.host;
   watch.probed = undefined;
-  if (silent !== undefined) {
-    const version = network.nodes.get(silent)?.version ?? 0;
-    suspect(context, state, { host: silent, version, from: context.host });
+  if (unresponsive !== undefined) {
+    const version = network.nodes.get(unresponsive)?.version ?? 0;
+    suspect(context, state, { host: unresponsive, version, from: context.host });
   }
-  forgetFailed(context, state, watch);
-  if (!othersServe(context, state)) {
+  reapFailed(context, state, watch);
+  if (!peersHaveEndpoints(context, state)) {
     for (const { timer } of watch.suspected.values()) context.cancel(timer);
     network.watch = undefined;
     return;
   }
   context.later(probeInterval, { kind: 'agent.network', what: 'probe' });
   watch.count += 1;
-  const host = nextTurn(context, state, watch);
+  const host = nextProbeTarget(context, state, watch);
   if (host !== undefined) {
     const timer = context.later(probeTimeout, { kind: 'agent.network', what: 'silence' });
     watch.probed = { host, timer };
-    // A node that is suspected hears of it at once, so that it can contradict.
+    // A suspected node is told so in the probe, so that it can refute.
     const suspected = watch.suspected.get(host)?.version;
     context.send(host, {
       kind: 'gossip.ping',
@@ -81,24 +84,24 @@ export function probe(context: AgentContext, state: AgentState): void {
   syncWith(context, state, draw(context, [...watch.failed.keys()], 1));
 }
 
-/** In each round every node that is not given up has one turn, in an order that chance decides. */
-function nextTurn(context: AgentContext, state: AgentState, watch: Watch): string | undefined {
+/** Each pass probes every live peer once, in random order. */
+function nextProbeTarget(context: AgentContext, state: AgentState, watch: Watch): string | undefined {
   const { nodes } = state.network;
-  const isThere = (host: string) => nodes.get(host)?.state === 'alive';
-  if (!watch.turns.some(isThere)) {
-    watch.turns.splice(0, watch.turns.length, ...peersOf(context, state).filter(isThere));
+  const isAlive = (host: string) => nodes.get(host)?.state === 'alive';
+  if (!watch.turns.some(isAlive)) {
+    watch.turns.splice(0, watch.turns.length, ...peersOf(context, state).filter(isAlive));
   }
   while (watch.turns.length > 0) {
     const [host] = watch.turns.splice(context.random(`probe/${context.host}`, watch.turns.length), 1);
-    if (host !== undefined && isThere(host)) return host;
+    if (host !== undefined && isAlive(host)) return host;
   }
   return undefined;
 }
 
-function forgetFailed(context: AgentContext, { network }: AgentState, { failed }: Watch): void {
+function reapFailed(context: AgentContext, { network }: AgentState, { failed }: Watch): void {
   for (const [host, at] of failed) {
     if (network.nodes.get(host)?.state !== 'failed') failed.delete(host);
-    else if (context.now() - at >= forgetTime) {
+    else if (context.now() - at >= reapTime) {
       failed.delete(host);
       network.nodes.delete(host);
       network.news.delete(host);
@@ -106,7 +109,7 @@ function forgetFailed(context: AgentContext, { network }: AgentState, { failed }
   }
 }
 
-/** The node that was asked last is silent: others ask it, and this one tries TCP. */
+/** The direct probe has timed out: asks peers for indirect probes, and tries TCP. */
 export function askOthers(context: AgentContext, state: AgentState): void {
   const { nodes, watch } = state.network;
   if (watch?.probed === undefined) return;
@@ -119,8 +122,8 @@ export function askOthers(context: AgentContext, state: AgentState): void {
   context.send(about, { kind: 'gossip.dial' });
 }
 
-/** A node has answered, or others say that it has. */
-function heardOf(context: AgentContext, state: AgentState, host: string): void {
+/** Ends the pending probe of a host that has responded, directly or indirectly. */
+function acknowledgeProbe(context: AgentContext, state: AgentState, host: string): void {
   const { watch } = state.network;
   if (watch?.probed?.host !== host) return;
   context.cancel(watch.probed.timer);
@@ -149,28 +152,31 @@ export function takeGossip(
     case 'gossip.ping':
       context.send(from, { kind: 'gossip.pong', for: message.for });
       if (message.suspected !== undefined) refute(context, state, message.suspected);
-      // This node has come up anew, and the other remembers what it was before.
+      // This node has restarted, and the peer remembers its earlier state.
       if (!state.network.nodes.has(context.host)) syncWith(context, state, [from]);
       return;
     case 'gossip.pong':
-      if (message.for === context.host) heardOf(context, state, from);
+      if (message.for === context.host) acknowledgeProbe(context, state, from);
       else context.send(message.for, { kind: 'gossip.alive', about: from });
       return;
     case 'gossip.ask':
       context.send(message.about, { kind: 'gossip.ping', for: from });
       return;
     case 'gossip.alive':
-      heardOf(context, state, message.about);
+      acknowledgeProbe(context, state, message.about);
       return;
     case 'gossip.dial':
       context.send(from, { kind: 'gossip.dialed' });
       return;
     case 'gossip.dialed':
-      heardOf(context, state, from);
+      acknowledgeProbe(context, state, from);
   }
 }
 
-/** What another node knows may be old: a node that it has given up is suspected here first. */
+/**
+ * Merges a record from a full sync. It may be stale, so a node that the peer considers failed is only
+ * suspected.
+ */
 function merge(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
   const { host, version } = record;
   if (host === context.host || record.state === 'alive') learn(context, state, record);
@@ -196,31 +202,36 @@ function suspect(context: AgentContext, state: AgentState, suspicion: Suspicion)
     if (old.by.size > old.wanted || old.by.has(from)) return;
     old.by.add(from);
     context.cancel(old.timer);
-    old.timer = giveUpLater(context, state, host, old);
+    old.timer = startSuspicionTimer(context, state, host, old);
   } else {
     if (old !== undefined) context.cancel(old.timer);
-    // Two confirmations are expected where there are two more nodes to give them.
+    // Two confirmations are expected if there are two other nodes to give them.
     const wanted = network.nodes.size - 2 < 2 ? 0 : 2;
     const suspected = { version, since: context.now(), by: new Set([from]), wanted, timer: 0 };
-    suspected.timer = giveUpLater(context, state, host, suspected);
+    suspected.timer = startSuspicionTimer(context, state, host, suspected);
     watch.suspected.set(host, suspected);
   }
   spreadSuspicion(context, state, suspicion);
 }
 
-/** The share of the way from the longest to the shortest wait that so many of two confirmations go: log(n + 1) / log(3). */
-const confirmed = [0, 0.6309, 1];
+/** How far n of two confirmations move the timeout from its maximum to its minimum: log(n + 1) / log(3). */
+const confirmationShares = [0, 0.6309, 1];
 
-function giveUpLater(context: AgentContext, state: AgentState, host: string, suspected: Suspected): number {
-  const least = suspicionMultiplier * Math.max(1, decimalLogarithm(state.network.nodes.size)) * probeInterval;
-  const most = longestSuspicion * least;
-  const share = suspected.wanted === 0 ? 1 : (confirmed[suspected.by.size - 1] ?? 1);
-  const wait = Math.round(most - share * (most - least));
-  const left = Math.max(0, suspected.since + wait - context.now());
-  return context.later(left, { kind: 'agent.network', what: 'given-up', host });
+function startSuspicionTimer(
+  context: AgentContext,
+  state: AgentState,
+  host: string,
+  suspected: Suspected,
+): number {
+  const min = suspicionMultiplier * Math.max(1, decimalLogarithm(state.network.nodes.size)) * probeInterval;
+  const max = maxSuspicionMultiplier * min;
+  const share = suspected.wanted === 0 ? 1 : (confirmationShares[suspected.by.size - 1] ?? 1);
+  const wait = Math.round(max - share * (max - min));
+  const remaining = Math.max(0, suspected.since + wait - context.now());
+  return context.later(remaining, { kind: 'agent.network', what: 'given-up', host });
 }
 
-/** To three digits, by multiplication alone: engines may round `Math.log10` differently. */
+/** log10 to three digits, with basic arithmetic only, because engines may round `Math.log10` differently. */
 function decimalLogarithm(number: number): number {
   let rest = number;
   let logarithm = 0;
@@ -235,14 +246,14 @@ function decimalLogarithm(number: number): number {
   return logarithm;
 }
 
-/** A suspected node has had its time. */
+/** Declares a suspected node failed when its suspicion times out. */
 export function giveUp(context: AgentContext, state: AgentState, host: string): void {
   const { nodes, watch } = state.network;
   const known = nodes.get(host);
   const suspected = watch?.suspected.get(host);
   watch?.suspected.delete(host);
   if (known === undefined || suspected === undefined) return;
-  // It has said that it is alive, or somebody else has given it up.
+  // It has refuted the suspicion, or a peer has declared it failed already.
   if (known.version > suspected.version || known.state === 'failed') return;
   context.note({ kind: 'network.gave-up', node: host });
   put(context, state, { ...known, state: 'failed' });

@@ -1,4 +1,5 @@
-// Programs that need other services: each asks them before it begins to listen, and again for every request that it answers.
+// Service dependencies (`needs` in an image's script): a program calls them before it starts listening, and
+// again for every request that it serves.
 
 import { second } from '../../model/duration.ts';
 import type { Answer, PortAnswer } from '../../model/traffic.ts';
@@ -10,40 +11,47 @@ import { requestFrom } from './outgoing.ts';
 import { failedToServe, startWork } from './serve.ts';
 import type { Query } from './state.ts';
 
-/** How long a program waits for an answer. What gets lost is sent again meanwhile, as TCP does it. */
-const patience = 5 * second;
+/** How long a program waits for a response. Lost packets are retransmitted meanwhile, as in TCP. */
+const queryTimeout = 5 * second;
 const firstRetransmission = second;
-/** So many programs ask each other for one request; two that need each other would never end. */
-const longestChain = 8;
-/** The numbers of queries are below zero, so that they are none of a client's, and say how many programs have asked before. */
-const chainUnit = 2 ** 40;
+/** The maximum depth of nested calls for one request. Without it, a dependency cycle would never end. */
+const maxCallDepth = 8;
+/**
+ * Query IDs are negative, so that they never collide with a client's. Their multiple of this unit is the call
+ * depth.
+ */
+const depthUnit = 2 ** 40;
 
 export function isQuery({ id }: Pick<PortAnswer, 'id'>): boolean {
   return id < 0;
 }
 
-/** A program that does not listen yet asks the first service that it needs. */
+/** Calls the first dependency of a program that does not listen yet. */
 export function askAtStart(context: AgentContext, state: AgentState, taskId: string): void {
   const container = state.containers.get(taskId);
-  if (container?.phase === 'running' && container.lacks !== undefined) ask(context, state, container, 0);
+  if (container?.phase === 'running' && container.lacks !== undefined)
+    callDependency(context, state, container, 0);
 }
 
-/** A program has taken a request, and asks the first service that it needs for it. */
+/** Calls the first dependency for a request that a program has accepted. */
 export function askForRequest(context: AgentContext, state: AgentState, key: string): void {
   const serving = state.network.serving.get(key);
   const container = serving && state.containers.get(serving.taskId);
   // The container has ended, and its requests with it.
   if (serving === undefined || container === undefined) return;
-  if (chainOf(serving.id) < longestChain) ask(context, state, container, 0, key);
+  if (depthOf(serving.id) < maxCallDepth) callDependency(context, state, container, 0, key);
   else startWork(context, state, key);
 }
 
-function chainOf(id: number): number {
-  return id < 0 ? Math.floor(-id / chainUnit) : 0;
+function depthOf(id: number): number {
+  return id < 0 ? Math.floor(-id / depthUnit) : 0;
 }
 
-/** @param key of the request that it asks for; undefined at its start */
-function ask(
+/**
+ * Calls the dependency at index `place`, or finishes if there are no more.
+ * @param key the request that the call is for; undefined at startup
+ */
+function callDependency(
   context: AgentContext,
   state: AgentState,
   container: Container,
@@ -60,7 +68,7 @@ function ask(
   network.queries ??= { last: context.random(`needs/${context.host}`, 2 ** 30), pending: new Map() };
   network.queries.last += 1;
   const served = key === undefined ? undefined : network.serving.get(key);
-  const id = -((served === undefined ? 1 : chainOf(served.id) + 1) * chainUnit + network.queries.last);
+  const id = -((served === undefined ? 1 : depthOf(served.id) + 1) * depthUnit + network.queries.last);
   const { name: to, port } = service;
   send(context, state, id, { taskId: container.taskId, place, key, to, port, sentAt: context.now() });
 }
@@ -68,42 +76,46 @@ function ask(
 function send(context: AgentContext, state: AgentState, id: number, query: Omit<Query, 'timer'>): void {
   const address = requestFrom(context, state, { id }, query);
   if (address === undefined) {
-    lacks(context, state, query);
+    dependencyFailed(context, state, query);
     return;
   }
   const waited = context.now() - query.sentAt;
-  const wait = Math.min(waited + firstRetransmission, patience - waited);
+  const wait = Math.min(waited + firstRetransmission, queryTimeout - waited);
   const timer = context.later(wait, { kind: 'agent.network', what: 'query', id });
   state.network.queries?.pending.set(id, { ...query, to: address, timer });
 }
 
-/** Nothing has come back so far: it is sent again, after 1 and 3 s (R-N13), or given up. */
+/** Handles a query without a response: retransmits it after 1 and 3 s (R-N13), then times out. */
 export function queryWaited(context: AgentContext, state: AgentState, id: number): void {
   const query = state.network.queries?.pending.get(id);
   if (query === undefined) return;
   state.network.queries?.pending.delete(id);
-  if (context.now() - query.sentAt < patience) send(context, state, id, query);
-  else lacks(context, state, query);
+  if (context.now() - query.sentAt < queryTimeout) send(context, state, id, query);
+  else dependencyFailed(context, state, query);
 }
 
 export function queryAnswered(context: AgentContext, state: AgentState, { id, answer }: PortAnswer): void {
   const query = state.network.queries?.pending.get(id);
-  // It has come too late, or twice.
+  // A late or duplicate response.
   if (query === undefined) return;
   context.cancel(query.timer);
   state.network.queries?.pending.delete(id);
   const container = state.containers.get(query.taskId);
   if (container?.phase !== 'running') return;
-  if (isGood(answer)) ask(context, state, container, query.place + 1, query.key);
-  else lacks(context, state, query);
+  if (isSuccess(answer)) callDependency(context, state, container, query.place + 1, query.key);
+  else dependencyFailed(context, state, query);
 }
 
-function isGood(answer: Answer): boolean {
+function isSuccess(answer: Answer): boolean {
   return answer.kind === 'response' && answer.status < 400;
 }
 
-/** A program has not got what it needs. */
-function lacks(context: AgentContext, state: AgentState, { taskId, place, key }: Omit<Query, 'timer'>): void {
+/** Handles a failed call to a dependency. */
+function dependencyFailed(
+  context: AgentContext,
+  state: AgentState,
+  { taskId, place, key }: Omit<Query, 'timer'>,
+): void {
   const container = state.containers.get(taskId);
   const service = container?.behaviour.needs?.services[place];
   if (container?.phase !== 'running' || service === undefined) return;

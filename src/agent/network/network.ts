@@ -1,4 +1,5 @@
-// The data plane of a node, driven by events: gossip, requests and answers, and requests that containers here send.
+// Event handlers of a node's data plane: gossip, incoming requests and responses, and requests of local
+// containers.
 
 import type { Network, Node } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
@@ -14,7 +15,7 @@ import { askAtStart, askForRequest, queryAnswered, queryWaited } from './needs.t
 import { endIntroduction, sendOut } from './outgoing.ts';
 import { closeEnded, sendConnected, served } from './serve.ts';
 
-/** To be called after whatever may have changed the containers: others learn what serves here and what no longer does. */
+/** Announces endpoint changes to peers. Call it after anything that may have changed the containers. */
 export function containersChanged(context: AgentContext, state: AgentState): void {
   closeEnded(context, state);
   const own = state.network.nodes.get(context.host);
@@ -22,7 +23,7 @@ export function containersChanged(context: AgentContext, state: AgentState): voi
   announce(context, state, ownEndpoints(state, own?.endpoints ?? []));
 }
 
-/** What managers say of this node has come: its addresses (R-A50), and the networks they are on. */
+/** Applies a manager's update of this node: its addresses (R-A50) and their networks. */
 export function nodeChanged(state: AgentState, node: Node, networks: readonly Network[]): void {
   const { addresses, known } = state.network;
   addresses.clear();
@@ -37,8 +38,8 @@ export function nodeChanged(state: AgentState, node: Node, networks: readonly Ne
 }
 
 /**
- * The networks of the swarm that exist on this node. Ingress is always there, an overlay network from when a task prepares for it until the
- * last container on it has stopped, whatever has become of it in the swarm.
+ * The swarm networks that exist on this node. Ingress always exists. An overlay network exists from when a
+ * task on it is preparing until the last container on it has stopped, even if it was removed from the swarm.
  */
 export function networksHere(state: AgentState): readonly Network[] {
   const { addresses, known } = state.network;
@@ -56,7 +57,7 @@ function isNeeded(state: AgentState, id: string): boolean {
   );
 }
 
-/** What of the traffic is for a node as such and the programs on it, and not for a client. */
+/** Traffic addressed to a node or its containers, as opposed to an external client. */
 export type NodeTraffic = Exclude<TrafficMessage, PortConnected>;
 
 export function takeNetworkMessage(

@@ -1,4 +1,4 @@
-// Requests that leave a node for a service: from a port of the node, or from a container on it.
+// Outgoing requests to a service, from a published port of the node or from a local container.
 
 import { second } from '../../model/duration.ts';
 import { parseIpv4 } from '../../model/ip.ts';
@@ -12,12 +12,12 @@ import { announce, peersOf } from './gossip.ts';
 import { networkOfAddress, resolveName } from './names.ts';
 import type { Waiting } from './state.ts';
 
-/** How long requests wait for somebody to tell a node that has taken no part so far who serves what. */
-const introductionTime = second;
+/** How long requests wait for the initial gossip sync of a node that has not joined yet. */
+const initialSyncTimeout = second;
 
 /**
- * Sends a request to a service. A node that has heard of no other makes itself known first, and waits for an answer: in reality it would have
- * taken part from the start of its engine.
+ * Sends a request to a service. A node that knows no peer's endpoints joins the gossip first and waits for
+ * the sync. A real node would have joined when its engine started.
  */
 export function sendOut(context: AgentContext, state: AgentState, waiting: Waiting): void {
   const { network } = state;
@@ -25,7 +25,7 @@ export function sendOut(context: AgentContext, state: AgentState, waiting: Waiti
     const alone = network.nodes.size === 0 && peersOf(context, state).length > 0;
     announce(context, state, []);
     if (alone) {
-      const timer = context.later(introductionTime, { kind: 'agent.network', what: 'introduction' });
+      const timer = context.later(initialSyncTimeout, { kind: 'agent.network', what: 'introduction' });
       network.introduction = { timer, waiting: [] };
     }
   }
@@ -41,7 +41,7 @@ export function endIntroduction(context: AgentContext, state: AgentState): void 
   for (const waiting of introduction.waiting) balance(context, state, waiting);
 }
 
-/** Where a request of a container here goes. Its answer comes to this host as a `PortAnswer`. */
+/** The destination of a local container's request. The response arrives at this host as a `PortAnswer`. */
 export interface Destination {
   readonly taskId: string;
   /** A name or an IPv4 address. */
@@ -49,7 +49,11 @@ export interface Destination {
   readonly port: number;
 }
 
-/** A container here sends a request. @returns the address that it went to; undefined when the name does not resolve, or the container does not run */
+/**
+ * Sends a request from a local container.
+ * @returns the address that it was sent to; undefined if the name does not resolve or the container is not
+ *   running
+ */
 export function requestFrom(
   context: AgentContext,
   state: AgentState,
@@ -63,10 +67,10 @@ export function requestFrom(
   if (!isAddress && found === undefined) return undefined;
   // A client takes the first address of an answer, and the answer is shuffled.
   const addresses = found?.addresses ?? [to];
-  const drawn = addresses.length > 1 ? context.random(`names/${context.host}`, addresses.length) : 0;
-  const address = addresses[drawn] ?? to;
+  const index = addresses.length > 1 ? context.random(`names/${context.host}`, addresses.length) : 0;
+  const address = addresses[index] ?? to;
   const networkId = found?.networkId ?? networkOfAddress(state, task, address);
-  // Nobody has the address: what is sent there gets lost.
+  // No container or service has the address, so the request is lost.
   if (networkId === undefined) return address;
   const attached = task.networks.find((each) => each.networkId === networkId);
   const client = withoutPrefix(attached?.addresses[0] ?? '');

@@ -1,4 +1,5 @@
-// Containers that answer requests: when they listen, how long an answer takes, and what becomes of requests when a container ends.
+// Request handling in containers: when they listen, how long a response takes, and what happens to requests
+// when a container exits.
 
 import { millisecond } from '../../model/duration.ts';
 import { type Answer, ordinaryPacket, overlayHeader } from '../../model/traffic.ts';
@@ -9,18 +10,21 @@ import type { AgentState } from '../state.ts';
 import { taskName } from './endpoints.ts';
 import type { Serving } from './state.ts';
 
-/** How long an answer takes where an image does not say. */
+/** The response time if the image's script sets none. */
 const defaultServeTime = 2 * millisecond;
 const ok = 200;
 const internalServerError = 500;
 
-/** An answer of usual size fits into a packet of so many bytes. */
+/** The packet size of a typical response, in bytes. */
 const smallPacket = 300;
 
-/** A request that has come to this node for one of its containers. */
+/** A request that has arrived at this node for one of its containers. */
 export type Arrival = Omit<Serving, 'taskId' | 'timer' | 'askedAt'>;
 
-/** A request reaches a container, or what is left of it. @param confirm its sender wants to know when it has a connection */
+/**
+ * Delivers a request to a container. It is refused if the container is gone or does not listen.
+ * @param confirm notify the sender when the connection is established
+ */
 export function serve(
   context: AgentContext,
   state: AgentState,
@@ -29,9 +33,10 @@ export function serve(
   confirm = false,
 ): void {
   const key = requestKey(arrival);
-  // The network may bring a request twice, and clients send again: the second is a segment that the connection has had already.
+  // The network may duplicate a request, and clients retransmit. A repeat is a duplicate segment of the same
+  // connection.
   if (!state.network.serving.has(key)) {
-    if (container === undefined || !listens(context, container)) {
+    if (container === undefined || !isListening(context, container)) {
       finish(context, state, arrival, { kind: 'refused' });
       return;
     }
@@ -40,7 +45,7 @@ export function serve(
   if (confirm) sendConnected(context, arrival);
 }
 
-/** The program takes the connection, and works on the request. */
+/** Accepts the connection and starts processing the request. */
 function begin(
   context: AgentContext,
   state: AgentState,
@@ -49,19 +54,19 @@ function begin(
   key: string,
 ): void {
   const { behaviour, health, taskId } = container;
-  // A program that hangs takes connections and never answers.
+  // A hung program accepts connections and never responds.
   const hangs = health.hungAt !== undefined || hasHung(context, container);
-  const asks = behaviour.needs !== undefined && !hangs;
-  const timer = hangs || asks ? undefined : workOn(context, container, key);
-  // Field by field, as all that happens for each request: spreading takes several times as long.
+  const hasDependencies = behaviour.needs !== undefined && !hangs;
+  const timer = hangs || hasDependencies ? undefined : startProcessingTimer(context, container, key);
+  // Copied field by field: this runs for every request, and a spread is several times slower.
   const { id, route, overlay, client, mtu } = arrival;
   const serving = { taskId, id, route, overlay, client, mtu, timer };
-  state.network.serving.set(key, asks ? { ...serving, askedAt: context.now() } : serving);
-  if (asks) context.later(0, { kind: 'agent.network', what: 'asks', key });
+  state.network.serving.set(key, hasDependencies ? { ...serving, askedAt: context.now() } : serving);
+  if (hasDependencies) context.later(0, { kind: 'agent.network', what: 'asks', key });
 }
 
-/** @returns the timer that ends the work */
-function workOn(context: AgentContext, { behaviour }: Container, key: string): number {
+/** Starts the processing timer of a request and returns its ID. */
+function startProcessingTimer(context: AgentContext, { behaviour }: Container, key: string): number {
   return context.later(behaviour.serves?.time ?? defaultServeTime, {
     kind: 'agent.network',
     what: 'served',
@@ -69,16 +74,19 @@ function workOn(context: AgentContext, { behaviour }: Container, key: string): n
   });
 }
 
-/** A program has all that it needs for a request. */
+/** Starts processing a request whose dependency calls have all succeeded. */
 export function startWork(context: AgentContext, state: AgentState, key: string): void {
   const serving = state.network.serving.get(key);
   const container = serving && state.containers.get(serving.taskId);
   if (serving === undefined || container === undefined) return;
-  state.network.serving.set(key, { ...serving, timer: workOn(context, container, key) });
+  state.network.serving.set(key, { ...serving, timer: startProcessingTimer(context, container, key) });
 }
 
-/** The program runs and has opened its port; one that has been told to stop, and obeys, takes no new connections. */
-function listens(
+/**
+ * Whether the program is running and has opened its port. One that obeys a stop signal accepts no new
+ * connections.
+ */
+function isListening(
   context: AgentContext,
   { phase, startedAt, behaviour, signalled, lacks }: Container,
 ): boolean {
@@ -91,13 +99,13 @@ function hasHung(context: AgentContext, { behaviour: { health }, startedAt }: Co
   return health?.kind === 'passes' && health.until !== undefined && context.now() - startedAt >= health.until;
 }
 
-/** An answer is ready. */
+/** Sends the response when the processing time has passed. */
 export function served(context: AgentContext, state: AgentState, key: string): void {
-  assert(state.network.serving.has(key), 'work on a request ends once');
+  assert(state.network.serving.has(key), 'a request is served once');
   respond(context, state, key, false);
 }
 
-/** The program has not got what it needs for a request, and says so. */
+/** Responds with an error, because a dependency call has failed. */
 export function failedToServe(context: AgentContext, state: AgentState, key: string): void {
   if (state.network.serving.has(key)) respond(context, state, key, true);
 }
@@ -127,7 +135,7 @@ function respond(context: AgentContext, state: AgentState, key: string, lacks: b
   });
 }
 
-/** Requests whose container has ended are lost: their connections are closed. */
+/** Closes the connections of requests whose container has exited. */
 export function closeEnded(context: AgentContext, state: AgentState): void {
   const { serving } = state.network;
   if (serving.size === 0) return;
@@ -139,19 +147,19 @@ export function closeEnded(context: AgentContext, state: AgentState): void {
   }
 }
 
-/** A request to a container here has ended. */
+/** Ends a request to a local container and sends its outcome. */
 function finish(context: AgentContext, state: AgentState, request: Arrival, answer: Answer): void {
   endConnection(state, request);
   sendAnswer(context, request, answer);
 }
 
-/** A request has its answer: its connection is closed, unless it is one that stays open. */
+/** Closes the connection of an answered request, unless it is a keep-alive connection. */
 export function endConnection({ network }: AgentState, request: Pick<Arrival, 'id' | 'route'>): void {
   const key = requestKey(request);
   if (network.connections.get(key)?.kept === false) network.connections.delete(key);
 }
 
-/** Sends an answer one host back. */
+/** Sends an answer to the previous hop. */
 export function sendAnswer(
   context: Pick<AgentContext, 'send'>,
   { id, route, overlay }: Pick<Arrival, 'id' | 'route' | 'overlay'>,
@@ -161,7 +169,7 @@ export function sendAnswer(
   context.send(senderOf(route), { kind, id, route: route.slice(0, -1), answer });
 }
 
-/** Says one host back that a request has a connection. */
+/** Notifies the previous hop that a request's connection is established. */
 export function sendConnected(
   context: Pick<AgentContext, 'send'>,
   { id, route, overlay }: Pick<Arrival, 'id' | 'route' | 'overlay'>,
@@ -172,11 +180,11 @@ export function sendConnected(
 
 function senderOf(route: readonly string[]): string {
   const sender = route[route.length - 1];
-  assert(sender !== undefined, 'a request comes from somewhere');
+  assert(sender !== undefined, 'a request has a sender');
   return sender;
 }
 
-/** By its client and number. */
+/** Identifies a request by its client and ID. */
 export function requestKey({ id, route }: Pick<Arrival, 'id' | 'route'>): string {
   return `${route[0] ?? ''}/${id}`;
 }

@@ -1,93 +1,96 @@
-// What a node knows of the networks of its swarm: who serves what where, and what is under way. Plain data, gone at a crash.
+// A node's data plane state: the endpoints it knows, its balancers, and requests in flight. Plain data, lost
+// in a crash.
 
 import type { Network } from '../../model/objects.ts';
 import type { NodeEndpoints, PortRequest, Protocol, PublishedPort, Suspicion } from '../../model/traffic.ts';
 
 export interface NetworkState {
-  /** What is known of each node that takes part, this one included once it does; by host. */
+  /** The record of each gossip member, by host. Includes this node once it has joined. */
   readonly nodes: Map<string, NodeEndpoints>;
-  /** News to pass on: how many rounds yet, by the host it is of. */
+  /** Updates to gossip: the remaining rounds, by the host that they describe. */
   readonly news: Map<string, number>;
-  /** Suspicions to pass on, the latest of each host. */
+  /** Suspicions to gossip, the latest for each host. */
   readonly suspicions: Map<string, { readonly suspicion: Suspicion; readonly rounds: number }>;
-  /** The timer of the next round of news. */
+  /** The timer of the next gossip round. */
   newsTimer: number | undefined;
-  /** The timer after which this node greets the others again; undefined once one of them has answered. */
+  /** The timer of the next join attempt; undefined once a peer has replied. */
   joinTimer: number | undefined;
-  /** Looking after other nodes; undefined while none of them serves anything. */
+  /** The failure detector; undefined while no peer has endpoints. */
   watch: Watch | undefined;
-  /** Requests that wait until this node has heard who serves what; undefined unless it is waiting for that. */
+  /** Requests that wait for the initial gossip sync; undefined unless one is pending. */
   introduction: { readonly timer: number; readonly waiting: Waiting[] } | undefined;
-  /** The load balancers of services as the kernel of this node has them (IPVS), in the order in which they were made. */
+  /** The load balancers in this node's kernel (IPVS), in creation order. */
   readonly balancers: Map<string, Balancer>;
-  /** Which task each request that was sent on and is not answered went to, by client and number; the oldest first. */
+  /** The IPVS connection table, by client and ID, least recently used first. */
   readonly connections: Map<string, Connection>;
-  /** This node's own address on each network, as the managers told it (R-A50); by network ID. */
+  /** This node's address on each network, as assigned by the managers (R-A50), by network ID. */
   readonly addresses: Map<string, string>;
-  /** The networks that this node has an address on, or had when a task here began to need them; by ID. */
+  /** The networks that this node has an address on, or that a local task still needs, by ID. */
   readonly known: Map<string, Network>;
-  /** Requests that containers here have taken and not answered, by client and number. */
+  /** Requests that local containers have accepted and not answered, by client and ID. */
   readonly serving: Map<string, Serving>;
-  /** What programs here ask services that they need, by number; undefined before the first. */
+  /** Pending calls of local programs to their dependencies, by ID; undefined before the first. */
   queries: { last: number; readonly pending: Map<number, Query> } | undefined;
 }
 
+/** A program's call to one of its dependencies. */
 export interface Query {
   readonly taskId: string;
-  /** Which of the services that the program needs is asked. */
+  /** The index of the dependency in `needs.services`. */
   readonly place: number;
-  /** The request that it asks for; undefined at its start. */
+  /** The request that the call is for; undefined at startup. */
   readonly key: string | undefined;
-  /** A name that has been resolved. */
+  /** The destination: a name at first, then the address that it resolved to. */
   readonly to: string;
   readonly port: number;
-  /** When it was sent first, this host's clock. */
+  /** When it was first sent, by this host's clock. */
   readonly sentAt: number;
   readonly timer: number;
 }
 
+/** The state of the failure detector. */
 export interface Watch {
-  /** Nodes that have not had their turn in this round of probes. */
+  /** Peers that have not been probed in this pass. */
   readonly turns: string[];
-  /** The node that was asked last and has not answered, and the timer after which others are asked about it. */
+  /** The target of the pending probe, and the timer that triggers indirect probes. */
   probed: { readonly host: string; readonly timer: number } | undefined;
   /** Probes so far. */
   count: number;
   /** Nodes that are suspected, by host. */
   readonly suspected: Map<string, Suspected>;
-  /** When nodes were given up, this host's clock. */
+  /** When each failed node was declared failed, by this host's clock. */
   readonly failed: Map<string, number>;
 }
 
-/** A node that has not answered, as long as it may still say that it is alive. */
+/** A suspected node, which may still refute the suspicion. */
 export interface Suspected {
-  /** The version that the suspicion is of: a later one ends it. */
+  /** The suspected version. A later version refutes the suspicion. */
   readonly version: number;
   /** This host's clock. */
   readonly since: number;
-  /** Everybody whom it has not answered. */
+  /** The nodes whose probes it has not answered. */
   readonly by: Set<string>;
-  /** How many confirmations make the wait as short as it gets. */
+  /** How many confirmations reduce the timeout to its minimum. */
   readonly wanted: number;
-  /** The timer at which it is given up. */
+  /** The timer that declares it failed. */
   timer: number;
 }
 
-/** A service on one network. */
+/** The load balancer of one service on one network. */
 export interface Balancer {
-  /** Under which the node keeps it. */
+  /** Its key in `NetworkState.balancers`. */
   readonly key: string;
   readonly networkId: string;
   readonly serviceId: string;
   readonly serviceName: string;
   /** Empty in mode dnsrr. */
   readonly virtualIp: string;
-  /** The aliases of the task that it was made for. */
+  /** The aliases of the task that it was created for. */
   readonly aliases: readonly string[];
   readonly ports: readonly PublishedPort[];
-  /** The kernel balances for it. */
+  /** Whether it is programmed into the kernel. */
   programmed: boolean;
-  /** By task, in the order in which they came. */
+  /** By task ID, in the order in which they were added. */
   readonly backends: Map<string, Backend>;
   /** The task that was chosen last; undefined when the newest has the next turn. */
   turn: string | undefined;
@@ -96,7 +99,7 @@ export interface Balancer {
 export interface Backend {
   readonly host: string;
   readonly address: string;
-  /** The kernel gives it new connections. */
+  /** 1 if the kernel gives it new connections. */
   weight: 0 | 1;
 }
 
@@ -105,11 +108,11 @@ export interface Connection {
   readonly taskId: string;
   /** When something was last sent on it, this host's clock. */
   readonly since: number;
-  /** It stays open after an answer. */
+  /** Whether it is a keep-alive connection. */
   readonly kept: boolean;
 }
 
-/** A request that goes to a service. */
+/** A request to a service, before a backend is chosen. */
 export type Waiting = Pick<PortRequest, 'id' | 'connection' | 'route' | 'client' | 'confirm'> &
   (
     | { readonly to: 'port'; readonly port: number; readonly protocol: Protocol }
@@ -121,6 +124,7 @@ export type Waiting = Pick<PortRequest, 'id' | 'connection' | 'route' | 'client'
       }
   );
 
+/** A request that a local container is processing. */
 export interface Serving {
   readonly taskId: string;
   readonly id: number;
@@ -128,11 +132,11 @@ export interface Serving {
   /** It came over the overlay network. */
   readonly overlay: boolean;
   readonly client: string;
-  /** The largest packet that the driver of the network it came by may send to another machine; undefined: the usual one. */
+  /** The MTU option of the network that it arrived on; undefined: the default. */
   readonly mtu: number | undefined;
-  /** Ends the work on it; undefined when it never ends, or waits for what the program has asked others. */
+  /** The processing timer; undefined if the program hangs or is waiting for its dependencies. */
   readonly timer: number | undefined;
-  /** When the program began to ask others for it, this host's clock; absent when it needs nobody. */
+  /** When the program started calling its dependencies, by this host's clock; absent if it has none. */
   readonly askedAt?: number;
 }
 
