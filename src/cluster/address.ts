@@ -1,4 +1,4 @@
-// Where a node says that others reach it.
+// A node's advertise address.
 
 import { defaultListenPort } from '../model/defaults.ts';
 import type { NodeConfig } from './types.ts';

@@ -1,5 +1,4 @@
-// The agent's view of its host: it implements agent/context.ts with the world's context and the node's
-// memory.
+// Implements `AgentContext` (agent/context.ts) on top of the world's context and the node's state.
 
 import type { AgentContext, AgentNote, AgentRecord, AgentTimer } from '../agent/agent.ts';
 import { findImage, imageIdOf, type LocalImage } from '../agent/local-images.ts';
@@ -14,7 +13,7 @@ import { roleSeen } from './role.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 import { demandVolume, hasPath, syncSoon } from './volumes.ts';
 
-/** The folder of the agent's database on the disk: one file for each key. */
+/** The directory of the agent's database on disk: one file per key. */
 export const agentPrefix = 'agent/';
 
 export class HostAgentContext implements AgentContext {
@@ -91,7 +90,7 @@ export class HostAgentContext implements AgentContext {
     keepImage(this.#context, this.#memory, reference, digest);
   }
 
-  /** An image that has been given another name does what it did under its own, unless that name has a script. */
+  /** A retagged image keeps the script of its original name, unless the new name has one. */
   behaviour(image: string): ImageBehaviour {
     return behaviourOf(this.#config.images, this.host, image, this.findImage(image));
   }

@@ -1,4 +1,5 @@
-// The backends of a load balancer as it sees them: whose turn it is, who is taken out after health checks, and who is avoided after a failure.
+// Backend selection of an external load balancer: round robin, active health checks, and passive avoidance
+// after a failure.
 
 import { second } from '../model/duration.ts';
 import { assert } from '../sim/assert.ts';
@@ -6,23 +7,23 @@ import { assert } from '../sim/assert.ts';
 /** Plain data. */
 export interface Backend {
   up: boolean;
-  /** How many checks in a row have contradicted `up`. */
+  /** How many consecutive health checks have contradicted `up`. */
   against: number;
-  /** Its last failure, until a request that it got after it has succeeded. Noted by balancers that avoid a backend after it. */
+  /** Its last failure, until a request sent after it succeeds. Set only with the `next` retry policy. */
   failure: Failure | undefined;
 }
 
-/** By this host's clock. */
+/** Times are by this host's clock. */
 interface Failure {
   readonly at: number;
-  /** When it failed, or got a request to see whether it is back. */
+  /** When it failed, or was last sent a request to test whether it has recovered. */
   readonly triedAt: number;
 }
 
-/** In the order of the config. */
+/** The backends, in config order. */
 export interface Backends {
   readonly backends: Backend[];
-  /** The index of the one that got the last request. */
+  /** The index of the backend that got the last request. */
   turn: number;
 }
 
@@ -35,9 +36,9 @@ export function createBackends(count: number): Backends {
 }
 
 /**
- * Gives the next backend its turn.
- * @param failed those that have failed the request already
- * @returns its index; `avoided` when only those are left that have failed another one lately, `none` when nobody is left
+ * Picks the next backend in round-robin order.
+ * @param failed the backends that have already failed this request
+ * @returns its index; `avoided` if the only ones left failed another request recently; `none` if none is left
  */
 export function nextBackend(
   memory: Backends,
@@ -45,29 +46,29 @@ export function nextBackend(
   now: number,
 ): number | 'avoided' | 'none' {
   const count = memory.backends.length;
-  let left: 'avoided' | 'none' = 'none';
+  let fallback: 'avoided' | 'none' = 'none';
   for (let step = 1; step <= count; step++) {
     const index = (memory.turn + step) % count;
     const backend = memory.backends[index];
     if (!backend?.up || failed.includes(index)) continue;
     if (backend.failure !== undefined) {
-      left = 'avoided';
+      fallback = 'avoided';
       if (now - backend.failure.triedAt <= failTimeout) continue;
-      // This request finds out whether it is back; until then it gets no other.
+      // This request tests whether it has recovered. Until that is known, it gets no other.
       backend.failure = { ...backend.failure, triedAt: now };
     }
     memory.turn = index;
     return index;
   }
-  return left;
+  return fallback;
 }
 
-/** The backend gets no requests for a while. The only one is never avoided. */
+/** Avoids a backend for `failTimeout`. A sole backend is never avoided. */
 export function avoid({ backends }: Backends, index: number, now: number): void {
   if (backends.length > 1) backendAt(backends, index).failure = { at: now, triedAt: now };
 }
 
-/** The backend has answered. A request that was under way when it failed says nothing about it now. */
+/** Records a response. A request that was already in flight at the failure does not clear it. */
 export function noteSuccess({ backends }: Backends, index: number): void {
   const backend = backendAt(backends, index);
   if (backend.failure !== undefined && backend.failure.triedAt > backend.failure.at) {
@@ -75,15 +76,18 @@ export function noteSuccess({ backends }: Backends, index: number): void {
   }
 }
 
-/** A health check has ended. So many good ones in a row (`rise`) bring a backend back, and so many bad ones (`fall`) take it out. */
+/**
+ * Applies a health check result. `rise` consecutive passes mark a backend up, and `fall` consecutive failures
+ * mark it down.
+ */
 export function judge(
   { rise, fall }: { readonly rise: number; readonly fall: number },
   { backends }: Backends,
   index: number,
-  well: boolean,
+  passed: boolean,
 ): void {
   const backend = backendAt(backends, index);
-  backend.against = well === backend.up ? 0 : backend.against + 1;
+  backend.against = passed === backend.up ? 0 : backend.against + 1;
   if (backend.against < (backend.up ? fall : rise)) return;
   backend.up = !backend.up;
   backend.against = 0;

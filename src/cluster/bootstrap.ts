@@ -1,4 +1,5 @@
-// Builds a swarm as an operator would: init on the first manager, join on all other machines, then the labels.
+// Builds a swarm as an operator would: init on the first manager, join on all other machines, then the
+// labels.
 
 import type { RecordTables } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
@@ -8,14 +9,14 @@ import { assert } from '../sim/assert.ts';
 import type { Swarm } from './swarm.ts';
 
 /** How long a healthy swarm may take until all its nodes are ready. */
-const readyLimit = 60 * second;
+const readyTimeout = 60 * second;
 /**
- * After a node is ready, managers still change its record, for instance with its address on the ingress network; a command would meet that
- * change.
+ * After a node is ready, managers still update its record, for example with its ingress address. A command
+ * sent during this time could conflict with that update.
  */
 const settleTime = second;
 
-/** Makes all machines one swarm. It ends when every node is ready and has its labels and availability. */
+/** Forms a swarm of all machines. Returns when every node is ready and has its labels and availability. */
 export function assembleSwarm(swarm: Swarm): void {
   const machines = [
     ...swarm.machines.filter(({ role }) => role === 'manager'),
@@ -24,18 +25,20 @@ export function assembleSwarm(swarm: Swarm): void {
   const [first, ...others] = machines;
   assert(first?.role === 'manager', 'a swarm begins with a manager');
   swarm.init(first.name);
-  const [cluster] = look(swarm, first.name, 'cluster').cluster ?? [];
+  const [cluster] = listRecords(swarm, first.name, 'cluster').cluster ?? [];
   assert(cluster !== undefined, 'a swarm has a cluster record');
   for (const { name, role } of others) swarm.join(name, first.name, cluster.joinTokens[role]);
   const ready = swarm.runUntil(() => {
     const nodes = swarm.state()?.list('node') ?? [];
     return nodes.length === machines.length && nodes.every(({ status }) => status.state === 'ready');
-  }, readyLimit);
+  }, readyTimeout);
   assert(ready, 'every node of a healthy swarm becomes ready');
   swarm.advance(settleTime);
   for (const { name, labels, availability } of machines) {
     if (labels === undefined && availability === undefined) continue;
-    const node = look(swarm, first.name, 'node').node?.find((each) => each.description?.hostname === name);
+    const node = listRecords(swarm, first.name, 'node').node?.find(
+      (each) => each.description?.hostname === name,
+    );
     assert(node !== undefined, 'every machine is a node');
     const { id: nodeId, meta, spec } = node;
     const wanted = {
@@ -47,7 +50,7 @@ export function assembleSwarm(swarm: Swarm): void {
   }
 }
 
-function look(swarm: Swarm, host: string, kind: Kind): RecordTables {
+function listRecords(swarm: Swarm, host: string, kind: Kind): RecordTables {
   const result = swarm.ask(host, { method: 'list', kind });
   assert(result.kind === 'records', 'a list is answered with records');
   return result.tables;

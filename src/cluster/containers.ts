@@ -1,4 +1,4 @@
-// What an operator does to the containers of a machine by hand.
+// Manual container commands on a node: `docker kill`, `stop` and `rm`, and a simulated hang.
 
 import { type AgentState, onContainer } from '../agent/agent.ts';
 import type { AgentContext } from '../agent/context.ts';

@@ -1,13 +1,13 @@
-// What a docker client asks the registry before it creates a service: the digest and the platforms of an image (the route `/distribution`).
-// The node's engine asks over the network and keeps no answer.
+// The engine's `/distribution` route: looks up an image's digest and platforms in the registry, as the docker
+// client does before it creates a service. The engine queries over the network and caches nothing.
 
 import { second } from '../model/duration.ts';
 import type { LookedUpMessage } from '../model/messages.ts';
 import { answerError, type NodeContext, nextCall } from './identity.ts';
 import type { NodeCommand, NodeConfig, NodeMemory } from './types.ts';
 
-/** A registry that has not answered after this has failed. */
-const limit = 15 * second;
+/** The timeout for the registry's reply. */
+const lookUpTimeout = 15 * second;
 
 export function lookUpImage(
   context: NodeContext,
@@ -16,7 +16,10 @@ export function lookUpImage(
   { command, image, auth }: Extract<NodeCommand, { readonly kind: 'node.look-up' }>,
 ): void {
   const id = nextCall(memory);
-  memory.lookUps.set(id, { command, timer: context.later(limit, { kind: 'node.look-up-limit', call: id }) });
+  memory.lookUps.set(id, {
+    command,
+    timer: context.later(lookUpTimeout, { kind: 'node.look-up-limit', call: id }),
+  });
   context.send(config.registry, { kind: 'registry.look-up', id, image, auth });
 }
 

@@ -1,4 +1,4 @@
-// A node's place in its swarm: its identity on the disk, its agent, and the numbers of its calls.
+// A node's swarm membership: its identity on disk, the life cycle of its agent, and its call IDs.
 
 import { type AgentRecord, type AgentState, bootAgent, startAgent } from '../agent/agent.ts';
 import type { KeptContainer } from '../agent/container.ts';
@@ -24,8 +24,8 @@ function isAgentRecord(record: SwarmTypes['record']): record is AgentRecord {
 }
 
 /**
- * The agent continues from its own database, with the containers that still exist after a change of the
- * node's program.
+ * Restarts the agent from its database.
+ * @param kept the containers that survived a replacement of the node's program
  */
 export function resumeAgent(
   context: NodeContext,
@@ -53,7 +53,7 @@ export function setIdentity(context: NodeContext, memory: NodeMemory, identity: 
   context.sync({ kind: 'node.saved' });
 }
 
-/** Removes everything of the swarm from memory and disk, because the node has left it. */
+/** Deletes all swarm state from memory and disk, because the node has left its swarm. */
 export function forgetSwarm(context: NodeContext, memory: NodeMemory): void {
   const agentFiles = context.files().filter((file) => file.startsWith(agentPrefix));
   for (const task of memory.agent?.tasks.keys() ?? []) agentFiles.push(`${agentPrefix}task/${task}`);
@@ -73,7 +73,7 @@ export function forgetSwarm(context: NodeContext, memory: NodeMemory): void {
   memory.lockKey = '';
 }
 
-/** The node's part in its swarm stops. The disk stays as it is. */
+/** Drops the node's in-memory swarm state, which stops its manager and agent. The disk is unchanged. */
 export function dropSwarmPart(context: NodeContext, memory: NodeMemory): void {
   memory.identity = undefined;
   memory.manager = undefined;
@@ -102,16 +102,16 @@ export function enterSwarm(
   startAgent(agentContext, memory.agent);
 }
 
-/** Calls `act` with the node's agent, if there is one. */
+/** Calls `action` with the node's agent, if there is one. */
 export function withAgent(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
-  act: (agentContext: HostAgentContext, agent: AgentState) => void,
+  action: (agentContext: HostAgentContext, agent: AgentState) => void,
 ): void {
   const { agent, identity } = memory;
   if (agent === undefined || identity === undefined) return;
-  act(new HostAgentContext(context, config, memory, identity), agent);
+  action(new HostAgentContext(context, config, memory, identity), agent);
 }
 
 export const alreadyInSwarm: CallError = {
@@ -134,7 +134,7 @@ function nextLife(memory: NodeMemory): number {
   return memory.lives;
 }
 
-/** A new number for a call of this node. */
+/** Allocates an ID for a call of this node. */
 export function nextCall(memory: NodeMemory): number {
   memory.lastCall += 1;
   return memory.lastCall;

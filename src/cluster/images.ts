@@ -1,4 +1,4 @@
-// The images of a machine, in its engine's memory and on its disk. A node that leaves its swarm keeps them.
+// Persists a machine's images in its engine's memory and on disk. A node that leaves its swarm keeps them.
 
 import {
   addPulled,
@@ -20,7 +20,7 @@ export interface ImageRecord {
   readonly image: LocalImage;
 }
 
-/** What an engine tells observers of its images. */
+/** An image event of an engine, for watchers. */
 export interface ImageNote {
   readonly kind: 'image';
   readonly action: 'pull' | 'tag' | 'untag' | 'delete';
@@ -29,7 +29,7 @@ export interface ImageNote {
   readonly name: string;
 }
 
-/** All that nothing used of one kind has been removed. */
+/** A prune of one kind of object has finished. */
 export interface PruneNote {
   readonly kind: 'pruned';
   readonly what: 'container' | 'image' | 'network' | 'volume';
@@ -51,7 +51,7 @@ export function readImages(context: Context<SwarmTypes>): LocalImages {
   return images;
 }
 
-/** Adds what a pull of `reference` has brought. */
+/** Stores the image that was pulled for `reference`. */
 export function keepImage(
   context: Context<SwarmTypes>,
   memory: NodeMemory,
@@ -63,7 +63,7 @@ export function keepImage(
   context.note({ kind: 'image', action: 'pull', id, name: repositoryOf(reference) });
 }
 
-/** `docker tag`, and the steps of `docker rmi`. The caller has checked that the image may go. */
+/** `docker tag`, and the steps of `docker rmi`. The caller has checked that the image can be removed. */
 export function changeImage(context: Context<SwarmTypes>, memory: NodeMemory, command: ImageCommand): void {
   const { images } = memory;
   switch (command.kind) {

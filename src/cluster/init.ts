@@ -1,4 +1,4 @@
-// How a node starts a swarm of its own, or continues one alone. Also the errors of a node that is in no swarm, or no manager.
+// `docker swarm init`, including `--force-new-cluster`, and the errors of a node that is not a manager.
 
 import { dropTasks, endAgent } from '../agent/agent.ts';
 import { initManager, restartAlone } from '../manager/manager.ts';
@@ -23,7 +23,7 @@ const notInSwarm =
   'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.';
 const notManager =
   "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager.";
-/** What a node says to a command that needs its manager process, whatever the reason why there is none. */
+/** A node's error for a command that needs its manager process when there is none, for whatever reason. */
 export const notManagerNode: CallError = { code: 'Unavailable', message: notManager };
 
 const notReady =
@@ -44,7 +44,7 @@ export function beginSwarm(
   else if (isInSwarm) answerError(context, command.command, alreadyInSwarm);
   else if (isStoppedLocked(memory)) {
     answerError(context, command.command, lockedError);
-    // The first start of a swarm that fails leaves nothing behind, not even what was there before.
+    // A failed init deletes all swarm state, including what was on disk before.
     if (!command.forceNewCluster) forgetSwarm(context, memory);
   } else initSwarm(context, config, memory, command);
 }
@@ -65,8 +65,9 @@ function initSwarm(
 }
 
 /**
- * This manager alone goes on with what was committed (R-R113, R-R150). Its own tasks are stopped first. It starts anew without its key: a
- * locked disk stays shut, and the node stopped.
+ * Restarts this manager as the only member, from its committed state (R-R113, R-R150). Its own tasks are
+ * stopped first. It restarts without its unlock key, so with autolock the disk stays locked and the node
+ * stays stopped.
  */
 function forceNewCluster(
   context: NodeContext,
@@ -93,7 +94,7 @@ function forceNewCluster(
 export function notManagerError(memory: NodeMemory): CallError {
   if (memory.locked !== undefined) return lockedError;
   const { identity, joining } = memory;
-  // One that was demoted a moment ago has no manager any more, though its certificate may still say so.
+  // A node that was just demoted has no manager any more, although its certificate may still have that role.
   if (joining?.certificate?.role === 'manager') return { code: 'Unavailable', message: notReady };
   if (identity !== undefined || joining !== undefined) return notManagerNode;
   return { code: 'Unavailable', message: notInSwarm };

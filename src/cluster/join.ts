@@ -1,5 +1,5 @@
-// `docker swarm join`: the node asks for the root certificate and for a certificate by its token; a manager then becomes a member of the
-// Raft group; last the agent starts (R-R116, R-R119 to R-R123).
+// `docker swarm join`: the node fetches the root certificate, requests its own certificate with its token,
+// joins the Raft group if it is a manager, and then starts its agent (R-R116, R-R119 to R-R123).
 
 import { joinManager } from '../manager/manager.ts';
 import { sendReply } from '../manager/reply.ts';
@@ -22,18 +22,18 @@ import {
 import { isStoppedLocked, lockedError } from './lock.ts';
 import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from './types.ts';
 
-/** How often each certificate is requested, and the pause after every refusal (R-R116). */
-const certificateTries = 5;
-const certificatePause = 2 * second;
-/** How long each answer may take; the limit for joining the Raft group is R-R10. */
-const answerLimits = { root: 5 * second, certificate: 25 * second, membership: 25 * second };
-/** A node part that could not join the managers is restarted after a pause that doubles each time (R-R154). */
-const restartPause = 200 * millisecond;
-const restartPauseMax = 30 * second;
-/** How long the daemon makes the client wait; the join then continues in the background (R-R123). */
-const joinLimit = 20 * second;
+/** The number of attempts for each certificate, and the delay after each rejection (R-R116). */
+const certificateAttempts = 5;
+const certificateRetryDelay = 2 * second;
+/** The timeout of each phase's call. The one for joining the Raft group is R-R10. */
+const phaseTimeouts = { root: 5 * second, certificate: 25 * second, membership: 25 * second };
+/** A swarm node that could not join the Raft group restarts with exponential backoff (R-R154). */
+const restartBackoffBase = 200 * millisecond;
+const restartBackoffMax = 30 * second;
+/** How long the daemon blocks the client. The join then continues in the background (R-R123). */
+const joinTimeout = 20 * second;
 
-const timeout =
+const timeoutMessage =
   'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
 
 export function beginJoin(
@@ -62,7 +62,7 @@ export function beginJoin(
     answerError(context, command, { code: 'InvalidArgument', message: 'invalid join token' });
     return;
   }
-  context.later(joinLimit, { kind: 'node.join-limit', command });
+  context.later(joinTimeout, { kind: 'node.join-limit', command });
   begin(context, config, memory, {
     command,
     manager,
@@ -74,7 +74,9 @@ export function beginJoin(
   });
 }
 
-/** Asks any manager to make this node a member of the Raft group; the node holds the role of a manager already (R-R120, R-R128). */
+/**
+ * Asks a manager to add this node to the Raft group. The node already has the manager role (R-R120, R-R128).
+ */
 export function joinManagers(
   context: NodeContext,
   config: NodeConfig,
@@ -95,19 +97,19 @@ export function joinManagers(
 
 type Beginning = Omit<Joining, 'phase' | 'tries' | 'call' | 'timer' | 'refusal'>;
 
-function begin(context: NodeContext, config: NodeConfig, memory: NodeMemory, beginning: Beginning): void {
-  const phase = beginning.certificate === undefined ? 'root' : 'membership';
-  const joining: Joining = { ...beginning, phase, tries: 0, call: 0, timer: 0, refusal: undefined };
+function begin(context: NodeContext, config: NodeConfig, memory: NodeMemory, start: Beginning): void {
+  const phase = start.certificate === undefined ? 'root' : 'membership';
+  const joining: Joining = { ...start, phase, tries: 0, call: 0, timer: 0, refusal: undefined };
   memory.joining = joining;
-  ask(context, config, memory, joining);
+  sendRequest(context, config, memory, joining);
 }
 
-function ask(context: NodeContext, config: NodeConfig, memory: NodeMemory, joining: Joining): void {
+function sendRequest(context: NodeContext, config: NodeConfig, memory: NodeMemory, joining: Joining): void {
   const id = nextCall(memory);
   joining.call = id;
   joining.tries += 1;
   joining.refusal = undefined;
-  joining.timer = context.later(answerLimits[joining.phase], { kind: 'node.join-retry' });
+  joining.timer = context.later(phaseTimeouts[joining.phase], { kind: 'node.join-retry' });
   const call = request(context, config, joining, id);
   context.send(joining.manager, { kind: 'call', route: [context.host], forwarded: false, call });
 }
@@ -123,24 +125,27 @@ function request(context: NodeContext, config: NodeConfig, joining: Joining, id:
   return { method: 'raft.join', id, nodeId: certificate.nodeId, host: context.host, addr };
 }
 
-/** Continues a join after the pause that follows a refusal, or when no answer has come in time. */
+/** Continues a join after the delay that follows a rejection, or after a call has timed out. */
 export function joinRetry(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
   const { joining } = memory;
   if (joining === undefined) return;
   if (joining.refusal === undefined) {
-    refused(context, memory, joining, { code: 'DeadlineExceeded', message: 'context deadline exceeded' });
-  } else if (joining.phase !== 'membership' && joining.tries >= certificateTries) {
-    giveUp(context, memory, joining, joining.refusal);
+    handleRejection(context, memory, joining, {
+      code: 'DeadlineExceeded',
+      message: 'context deadline exceeded',
+    });
+  } else if (joining.phase !== 'membership' && joining.tries >= certificateAttempts) {
+    failJoin(context, memory, joining, joining.refusal);
   } else {
     // A node in the swarm knows more managers than the one it asked.
     const known = joining.command === undefined ? (joining.certificate?.managers ?? []) : [];
     const manager = known[joining.tries % known.length] ?? joining.manager;
     memory.joining = { ...joining, manager };
-    ask(context, config, memory, memory.joining);
+    sendRequest(context, config, memory, memory.joining);
   }
 }
 
-/** Handles the swarm's answer to the last request of a join. */
+/** Handles the reply to the last request of a join. */
 export function joinAnswered(
   context: NodeContext,
   config: NodeConfig,
@@ -150,7 +155,7 @@ export function joinAnswered(
   const { joining } = memory;
   if (joining === undefined || joining.call !== reply.id || joining.refusal !== undefined) return;
   context.cancel(joining.timer);
-  if (reply.method === 'control.failed') refused(context, memory, joining, reply.error);
+  if (reply.method === 'control.failed') handleRejection(context, memory, joining, reply.error);
   else proceed(context, config, memory, joining, reply.result);
 }
 
@@ -168,7 +173,7 @@ function proceed(
       if (result.caDigest === expected) enterPhase(context, config, memory, joining, 'certificate');
       else {
         const message = `remote CA does not match fingerprint. Expected: ${digestInHex(expected)}`;
-        refused(context, memory, joining, { code: 'Unknown', message });
+        handleRejection(context, memory, joining, { code: 'Unknown', message });
       }
       return;
     }
@@ -203,27 +208,28 @@ function enterPhase(
 ): void {
   joining.phase = phase;
   joining.tries = 0;
-  ask(context, config, memory, joining);
+  sendRequest(context, config, memory, joining);
 }
 
 /**
- * Requests for certificates are repeated up to five times. A refused membership ends a `docker swarm join`, as any failure does before a
- * node part has been ready (R-R123); a node part that has been ready restarts and asks again.
+ * Handles a rejection. Certificate requests are tried up to five times. A rejected Raft join ends a
+ * `docker swarm join`, like any failure before the swarm node has been ready (R-R123). A swarm node that has
+ * been ready restarts and tries again.
  */
-function refused(context: NodeContext, memory: NodeMemory, joining: Joining, error: CallError): void {
+function handleRejection(context: NodeContext, memory: NodeMemory, joining: Joining, error: CallError): void {
   if (joining.phase === 'membership' && joining.command !== undefined) {
-    giveUp(context, memory, joining, error);
+    failJoin(context, memory, joining, error);
     return;
   }
   joining.refusal = error;
-  const pause =
+  const delay =
     joining.phase === 'membership'
-      ? Math.min(restartPause * 2 ** (joining.tries - 1), restartPauseMax)
-      : certificatePause;
-  joining.timer = context.later(pause, { kind: 'node.join-retry' });
+      ? Math.min(restartBackoffBase * 2 ** (joining.tries - 1), restartBackoffMax)
+      : certificateRetryDelay;
+  joining.timer = context.later(delay, { kind: 'node.join-retry' });
 }
 
-function giveUp(context: NodeContext, memory: NodeMemory, { command }: Joining, error: CallError): void {
+function failJoin(context: NodeContext, memory: NodeMemory, { command }: Joining, error: CallError): void {
   memory.joining = undefined;
   if (command !== undefined) answerError(context, command, error);
 }
@@ -243,7 +249,10 @@ function joined(
   context.note({ kind: 'answer', command, joined: identity });
 }
 
-/** Only managers listen for nodes that want to join; what else comes from the swarm's own nodes, they notice by its silence. */
+/**
+ * Refuses a joining node's connection, because only managers listen. Other calls, which come from the swarm's
+ * own nodes, are dropped and time out.
+ */
 export function refuseConnection(
   context: NodeContext,
   { addr }: NodeConfig,
@@ -260,8 +269,8 @@ export function refuseConnection(
   });
 }
 
-/** Tells the client that has waited long enough; the join continues. */
+/** Reports the timeout to the client. The join continues. */
 export function joinTimedOut(context: NodeContext, memory: NodeMemory, command: number): void {
   if (memory.joining?.command !== command) return;
-  answerError(context, command, { code: 'Unavailable', message: timeout });
+  answerError(context, command, { code: 'Unavailable', message: timeoutMessage });
 }

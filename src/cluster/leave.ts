@@ -1,5 +1,5 @@
-// `docker swarm leave` (R-R136 to R-R139, R-R210). The swarm is not told: the node's record stays, and a manager that leaves by force still
-// counts in the quorum of the others.
+// `docker swarm leave` (R-R136 to R-R139, R-R210). The swarm is not notified: the node's record stays, and a
+// manager that leaves with `--force` still counts towards the others' quorum.
 
 import { endAgent } from '../agent/agent.ts';
 import { callManager } from '../manager/manager.ts';
@@ -10,19 +10,19 @@ import { answerError, forgetSwarm, type NodeContext, nextCall, withAgent } from 
 import { followLeader } from './logs.ts';
 import type { NodeConfig, NodeMemory } from './types.ts';
 
-/** What the engine needs to end its part in the swarm and to remove the containers of its tasks. */
+/** How long the engine takes to stop its swarm components and remove its tasks' containers. */
 const removalTime = 200 * millisecond;
-/** How long the question for the managers may take, before the refusal goes without numbers. */
-const inquiryLimit = 5 * second;
+/** The timeout for listing the managers. After it, the error message omits the counts. */
+const listTimeout = 5 * second;
 
 const notInSwarm = 'This node is not part of a swarm';
 const locked =
   'Swarm is encrypted and locked. Please unlock it first or use `--force` to ignore this message.';
-const opening = 'You are attempting to leave the swarm on a node that is participating as a manager. ';
-const unusable = 'Doing so may lose the consensus of your cluster. ';
-const closing =
+const managerWarning = 'You are attempting to leave the swarm on a node that is participating as a manager. ';
+const consensusWarning = 'Doing so may lose the consensus of your cluster. ';
+const restoreAdvice =
   'The only way to restore a swarm that has lost consensus is to reinitialize it with `--force-new-cluster`. Use `--force` to suppress this message.';
-const last =
+const lastManagerWarning =
   'Removing the last manager erases all current state of the swarm. Use `--force` to ignore this message. ';
 
 export function leaveSwarm(
@@ -36,21 +36,27 @@ export function leaveSwarm(
   if (identity === undefined && joining === undefined && memory.locked === undefined) refuse(notInSwarm);
   else if (force) stopNode(context, config, memory, command);
   else if (memory.locked !== undefined) refuse(locked);
-  else if (manager !== undefined) inquire(context, manager, memory, command);
-  else if (joining?.certificate?.role === 'manager') refuse(opening + unusable + closing);
+  else if (manager !== undefined) countManagers(context, manager, memory, command);
+  else if (joining?.certificate?.role === 'manager')
+    refuse(managerWarning + consensusWarning + restoreAdvice);
   else stopNode(context, config, memory, command);
 }
 
-/** Asks the swarm how many managers it has: the refusal contains the numbers. */
-function inquire(context: NodeContext, manager: ManagerState, memory: NodeMemory, command: number): void {
+/** Lists the swarm's managers, because the error message contains their counts. */
+function countManagers(
+  context: NodeContext,
+  manager: ManagerState,
+  memory: NodeMemory,
+  command: number,
+): void {
   const id = nextCall(memory);
-  const limit = context.later(inquiryLimit, { kind: 'node.call-limit', call: id });
+  const limit = context.later(listTimeout, { kind: 'node.call-limit', call: id });
   memory.calls.set(id, { purpose: 'leave', command, limit });
   const call = { method: 'list', kind: 'node', id } as const;
   callManager(context, manager, { kind: 'call', route: [context.host], forwarded: false, call });
 }
 
-/** Refuses to leave, with the numbers of managers if the swarm has answered (R-R210). */
+/** Rejects the leave, with the manager counts if the swarm has replied (R-R210). */
 export function refuseLeave(context: NodeContext, command: number, reply: ControlReply | undefined): void {
   let reason = '';
   if (reply?.method === 'control.done' && reply.result.kind === 'records') {
@@ -58,7 +64,7 @@ export function refuseLeave(context: NodeContext, command: number, reply: Contro
     const reachable = managers.filter(([, view]) => view.reachable).length;
     const unreachable = managers.length - reachable;
     if (reachable === 1 && unreachable === 0) {
-      answerError(context, command, { code: 'Unavailable', message: opening + last });
+      answerError(context, command, { code: 'Unavailable', message: managerWarning + lastManagerWarning });
       return;
     }
     // R-R138.
@@ -66,10 +72,10 @@ export function refuseLeave(context: NodeContext, command: number, reply: Contro
       reason = `Removing this node leaves ${reachable - 1} managers out of ${managers.length}. Without a Raft quorum your swarm will be inaccessible. `;
     }
   }
-  answerError(context, command, { code: 'Unavailable', message: opening + reason + closing });
+  answerError(context, command, { code: 'Unavailable', message: managerWarning + reason + restoreAdvice });
 }
 
-/** Stops the node without telling the swarm: a manager that leaves by force still counts (R-R137). */
+/** Stops the node without notifying the swarm: a manager that leaves with `--force` still counts (R-R137). */
 function stopNode(context: NodeContext, config: NodeConfig, memory: NodeMemory, command: number): void {
   memory.manager = undefined;
   followLeader(context, memory);
@@ -78,7 +84,7 @@ function stopNode(context: NodeContext, config: NodeConfig, memory: NodeMemory, 
   context.later(removalTime, { kind: 'node.leave-limit', command });
 }
 
-/** Everything of the swarm is gone from this machine. */
+/** Completes a leave by deleting the machine's swarm state. */
 export function finishLeaving(context: NodeContext, memory: NodeMemory, command: number): void {
   if (memory.leaving?.command !== command) return;
   forgetSwarm(context, memory);

@@ -1,6 +1,7 @@
-// A load balancer outside the swarm, as people put one before it: a machine with a list of backends, ports of nodes mostly. It knows
-// nothing of services. It asks each backend from time to time whether it is well, and gives requests to those that are, one after another. A
-// backend has some time to take the connection, and then some to answer. What becomes of a request that it fails depends on `retries`.
+// An external load balancer in front of the swarm, like HAProxy or nginx: a machine with a list of backends,
+// usually node ports. It knows nothing about services. It health-checks each backend periodically and
+// distributes requests round robin over the healthy ones. Each attempt has a connect timeout and a response
+// timeout. `retries` decides what happens to a failed request.
 
 import { requestKey, sendAnswer, sendConnected } from '../agent/network/serve.ts';
 import type { Answer, PortAnswer, PortConnected, PortRequest } from '../model/traffic.ts';
@@ -20,11 +21,14 @@ export interface LoadBalancerConfig {
   readonly backends: readonly { readonly host: string; readonly port: number }[];
   /** Microseconds from one health check of a backend to the next. */
   readonly checkEvery: number;
-  /** How long a backend may take to answer once it has the connection, or for a whole check; microseconds. */
+  /** The response timeout after connecting, and the timeout of a whole health check, in microseconds. */
   readonly timeout: number;
-  /** How long it may take until it has the connection. Absent: `timeout`, as in worlds of swarmlab 0.1. */
+  /** The connect timeout in microseconds. Absent: `timeout`, as in worlds of swarmlab 0.1. */
   readonly connectTimeout?: number;
-  /** How many successful checks in a row bring a backend back, and how many failed ones take it out. */
+  /**
+   * How many consecutive passed checks mark a backend up (`rise`), and how many failed ones mark it down
+   * (`fall`).
+   */
   readonly rise: number;
   readonly fall: number;
   /** Absent: `none`, as in worlds of swarmlab 0.1. */
@@ -34,9 +38,9 @@ export interface LoadBalancerConfig {
 /** Plain data. */
 export interface LoadBalancerMemory extends Backends {
   readonly role: 'load-balancer';
-  /** Checks and requests that backends have not answered yet, by number. */
+  /** Health checks and requests that await a backend's response, by ID. */
   readonly pending: Map<number, Pending>;
-  /** The requests among them, by client and number: what a client sends again is not a new one. */
+  /** The keys of accepted client requests, to detect retransmissions. */
   readonly taken: Set<string>;
   last: number;
 }
@@ -45,16 +49,16 @@ interface Pending {
   readonly backend: number;
   /** Undefined for a check. */
   readonly passed: Passed | undefined;
-  /** When it was sent last, this host's clock. */
+  /** When it was last sent, by this host's clock. */
   sentAt: number;
   connected: boolean;
-  /** Ends the wait for the connection, and then the wait for the answer. */
+  /** The connect timeout, and then the response timeout. */
   timer: number;
-  /** The timer after which it is sent again, as TCP does; undefined when all waiting ends before. */
+  /** The TCP retransmission timer; undefined if the timeouts expire before the first retransmission. */
   again: number | undefined;
 }
 
-/** A request that has been taken, with the backends that have failed it, in their order. */
+/** An accepted client request, with the backends that have failed it, in order. */
 interface Passed {
   readonly request: PortRequest;
   readonly takenAt: number;
@@ -80,7 +84,7 @@ export function bootLoadBalancer(
     ...createBackends(backends.length),
     pending: new Map(),
     taken: new Set(),
-    // Not from 1: an answer from before a crash must not be taken for a new one.
+    // IDs start at a random value, so that a late response from before a crash matches no new request.
     last: context.random(`requests/${context.host}`, 2 ** 30),
   };
 }
@@ -94,19 +98,20 @@ export function handleLoadBalancer(
   switch (body.kind) {
     case 'balancer.check':
       context.later(config.checkEvery, { kind: 'balancer.check' });
-      for (const backend of memory.backends.keys()) ask(context, config, memory, backend, undefined);
+      for (const backend of memory.backends.keys())
+        sendToBackend(context, config, memory, backend, undefined);
       return;
     case 'balancer.retry':
-      ask(context, config, memory, body.backend, body.passed);
+      sendToBackend(context, config, memory, body.backend, body.passed);
       return;
     case 'balancer.again':
-      askAgain(context, config, memory, body.id);
+      retransmit(context, config, memory, body.id);
       return;
     case 'balancer.timeout':
       answered(context, config, memory, body.id, undefined);
       return;
     case 'request':
-      take(context, config, memory, body);
+      accept(context, config, memory, body);
       return;
     case 'request.connected':
       connected(context, config, memory, body.id);
@@ -119,7 +124,7 @@ export function handleLoadBalancer(
   }
 }
 
-function take(
+function accept(
   context: BalancerContext,
   config: LoadBalancerConfig,
   memory: LoadBalancerMemory,
@@ -133,23 +138,26 @@ function take(
   const key = requestKey(request);
   if (memory.taken.has(key)) return;
   memory.taken.add(key);
-  pass(context, config, memory, { request, takenAt: context.now(), failed: [] }, undefined);
+  dispatch(context, config, memory, { request, takenAt: context.now(), failed: [] }, undefined);
 }
 
-/** To the next backend that may have it. @param failing how the last one has failed it */
-function pass(
+/**
+ * Sends a request to the next eligible backend.
+ * @param failure how the previous backend failed it
+ */
+function dispatch(
   context: BalancerContext,
   config: LoadBalancerConfig,
   memory: LoadBalancerMemory,
   passed: Passed,
-  failing: Failing | undefined,
+  failure: Failing | undefined,
 ): void {
   const next = nextBackend(memory, passed.failed, context.now());
-  if (typeof next === 'number') ask(context, config, memory, next, passed);
-  else fail(context, config, memory, passed, next === 'avoided' ? undefined : failing);
+  if (typeof next === 'number') sendToBackend(context, config, memory, next, passed);
+  else fail(context, config, memory, passed, next === 'avoided' ? undefined : failure);
 }
 
-function ask(
+function sendToBackend(
   context: BalancerContext,
   config: LoadBalancerConfig,
   memory: LoadBalancerMemory,
@@ -159,14 +167,14 @@ function ask(
   memory.last += 1;
   const id = memory.last;
   const { timeout, connectTimeout = timeout } = config;
-  const isLong = Math.max(timeout, connectTimeout) > firstRetransmission;
+  const mayRetransmit = Math.max(timeout, connectTimeout) > firstRetransmission;
   const pending: Pending = {
     backend,
     passed,
     sentAt: context.now(),
     connected: false,
     timer: context.later(passed === undefined ? timeout : connectTimeout, { kind: 'balancer.timeout', id }),
-    again: isLong ? context.later(firstRetransmission, { kind: 'balancer.again', id }) : undefined,
+    again: mayRetransmit ? context.later(firstRetransmission, { kind: 'balancer.again', id }) : undefined,
   };
   memory.pending.set(id, pending);
   transmit(context, config, id, pending);
@@ -191,8 +199,8 @@ function transmit(
   });
 }
 
-/** Nothing has come back: the packet, or the answer, may have been lost. */
-function askAgain(
+/** Retransmits a request, because it or its response may have been lost. */
+function retransmit(
   context: BalancerContext,
   config: LoadBalancerConfig,
   memory: LoadBalancerMemory,
@@ -206,7 +214,7 @@ function askAgain(
   transmit(context, config, id, pending);
 }
 
-/** From now on the backend has its time to answer. */
+/** Replaces the connect timeout with the response timeout. */
 function connected(
   context: BalancerContext,
   { timeout }: LoadBalancerConfig,
@@ -220,13 +228,13 @@ function connected(
   pending.timer = context.later(timeout, { kind: 'balancer.timeout', id });
 }
 
-/** Handles a backend's answer, or its silence. */
+/** Handles a backend's response, or a timeout. */
 function answered(
   context: BalancerContext,
   config: LoadBalancerConfig,
   memory: LoadBalancerMemory,
   id: number,
-  found: Answer | undefined,
+  outcome: Answer | undefined,
 ): void {
   const pending = memory.pending.get(id);
   if (pending === undefined) return;
@@ -235,62 +243,65 @@ function answered(
   if (pending.again !== undefined) context.cancel(pending.again);
   const { backend, passed, sentAt } = pending;
   if (passed === undefined) {
-    judge(config, memory, backend, found?.kind === 'response' && found.status < 400);
-  } else if (found?.kind === 'response') {
+    judge(config, memory, backend, outcome?.kind === 'response' && outcome.status < 400);
+  } else if (outcome?.kind === 'response') {
     const now = context.now();
     noteSuccess(memory, backend);
-    // The balancer shakes hands with the backend as well.
-    const handshake = Math.max(0, now - sentAt - found.took);
+    // Excludes the balancer's own TCP handshake with the backend from the processing time.
+    const handshake = Math.max(0, now - sentAt - outcome.took);
     const took = Math.max(0, now - passed.takenAt - handshake);
-    const { kind, status, packet, by } = found;
+    const { kind, status, packet, by } = outcome;
     answer(context, memory, passed, { kind, status, took, packet, by });
   } else {
-    const failing = found?.kind ?? (pending.connected ? 'silent' : 'unreachable');
-    retry(context, config, memory, { ...passed, failed: [...passed.failed, backend] }, failing);
+    const failure = outcome?.kind ?? (pending.connected ? 'silent' : 'unreachable');
+    retry(context, config, memory, { ...passed, failed: [...passed.failed, backend] }, failure);
   }
 }
 
-/** The last backend that got the request has failed it. */
+/** Applies the retry policy after a backend has failed a request. */
 function retry(
   context: BalancerContext,
   config: LoadBalancerConfig,
   memory: LoadBalancerMemory,
   passed: Passed,
-  failing: Failing,
+  failure: Failing,
 ): void {
   const backend = passed.failed.at(-1);
   assert(backend !== undefined, 'a backend has failed');
   const { timeout, connectTimeout = timeout, retries = 'none' } = config;
-  const decision = decide(retries, failing, passed.failed.length, connectTimeout);
+  const decision = decide(retries, failure, passed.failed.length, connectTimeout);
   switch (decision.kind) {
     case 'again':
       context.later(decision.pause, { kind: 'balancer.retry', backend, passed });
       return;
     case 'next':
       avoid(memory, backend, context.now());
-      pass(context, config, memory, passed, failing);
+      dispatch(context, config, memory, passed, failure);
       return;
     case 'give-up':
-      fail(context, config, memory, passed, failing);
+      fail(context, config, memory, passed, failure);
       return;
     default:
       unreachable(decision);
   }
 }
 
-/** The balancer itself answers. @param failing how the last backend has failed the request; undefined when none was left to ask */
+/**
+ * Responds with the balancer's own error status.
+ * @param failure how the last backend failed the request; undefined if no backend was available
+ */
 function fail(
   context: BalancerContext,
   { retries = 'none' }: LoadBalancerConfig,
   memory: LoadBalancerMemory,
   passed: Passed,
-  failing: Failing | undefined,
+  failure: Failing | undefined,
 ): void {
   const by = { taskId: '', name: context.host, host: context.host, client: passed.request.client };
   const took = context.now() - passed.takenAt;
   answer(context, memory, passed, {
     kind: 'response',
-    status: statusOf(retries, failing),
+    status: statusOf(retries, failure),
     took,
     packet: 0,
     by,

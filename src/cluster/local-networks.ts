@@ -1,5 +1,5 @@
-// Networks that were created on a machine alone, outside the swarm. They carry no traffic, because only containers that are started by hand
-// could be attached to them, and there are none.
+// Local-scope networks, created on one machine outside the swarm. They carry no traffic, because only
+// standalone containers could attach to them, and those are not simulated.
 
 import { firstUsable } from '../manager/allocator/addresses.ts';
 import { formatIpv4, parseSubnet } from '../model/ip.ts';
@@ -18,11 +18,14 @@ export interface LocalNetwork {
   readonly internal: boolean;
   readonly attachable: boolean;
   readonly subnet: string;
-  /** The part of it from which the machine chooses addresses. */
+  /** The part of the subnet from which addresses are allocated. */
   readonly range?: string;
-  /** Addresses that it gives to nobody, by name. */
+  /** Reserved addresses (`--aux-address`), by name. */
   readonly auxiliary?: Labels;
-  /** Empty while the machine has chosen it for a subnet that was asked for: docker shows it once the engine has started again. */
+  /**
+   * Empty if the engine chose the gateway of a user-specified subnet: docker shows it only after an engine
+   * restart.
+   */
   readonly gateway: string;
 }
 
@@ -43,16 +46,19 @@ export function readLocalNetworks(context: Context<SwarmTypes>): Map<string, Loc
   return networks;
 }
 
-/** `docker network create` with a driver that is local to the machine. The caller has checked that the name is free. */
+/**
+ * `docker network create` with a driver that is local to the machine. The caller has checked that the name is
+ * free.
+ */
 export function makeLocalNetwork(
   context: Context<SwarmTypes>,
   memory: NodeMemory,
   { network }: Extract<NodeCommand, { readonly kind: 'node.make-network' }>,
 ): void {
-  const made: LocalNetwork = { ...network, createdAt: context.now() };
-  memory.localNetworks.set(made.name, made);
-  const gateway = made.gateway === '' ? firstAddress(made) : made.gateway;
-  context.replace(prefix + made.name, [{ kind: 'network', network: { ...made, gateway } }]);
+  const created: LocalNetwork = { ...network, createdAt: context.now() };
+  memory.localNetworks.set(created.name, created);
+  const gateway = created.gateway === '' ? firstAddress(created) : created.gateway;
+  context.replace(prefix + created.name, [{ kind: 'network', network: { ...created, gateway } }]);
   syncSoon(context, memory);
 }
 

@@ -1,5 +1,6 @@
-// Autolock (R-R153): the disk of a manager is encrypted with the swarm's unlock key, so after a restart the node does nothing until
-// somebody enters the key. Here the key lies on the disk beside the data; only the waiting is real.
+// Autolock (R-R153): a manager's disk is encrypted with the swarm's unlock key, so after a restart the node
+// does nothing until a user enters the key. Encryption is not simulated: the key is stored next to the data,
+// and only the wait for it is modelled.
 
 import type { CallError } from '../model/messages.ts';
 import { answerError, type NodeContext } from './identity.ts';
@@ -7,7 +8,7 @@ import type { NodeMemory } from './types.ts';
 
 const lockFile = 'node/lock';
 
-/** The answer of a locked node to every command that needs a manager (R-R208). */
+/** A locked node's error for every command that needs a manager (R-R208). */
 export const lockedError: CallError = {
   code: 'Unavailable',
   message:
@@ -15,8 +16,8 @@ export const lockedError: CallError = {
 };
 
 /**
- * Whether the node has stopped because its disk is locked, after a command that starts it without the key. Until the engine starts again it says
- * that it is in no swarm, and asks for no key.
+ * Whether the node has stopped because a command restarted it without the key to its locked disk. Until the
+ * engine restarts, it reports that it is not in a swarm and does not ask for the key.
  */
 export function isStoppedLocked({ identity, joining, locked, lockKey }: NodeMemory): boolean {
   return identity === undefined && joining === undefined && locked === undefined && lockKey !== '';
@@ -28,7 +29,7 @@ export function readLock(context: NodeContext): string | undefined {
   return stored?.kind === 'node.lock' ? stored.key : undefined;
 }
 
-/** To be called after everything a manager does: locks the disk with the key in the cluster record. */
+/** Locks the disk with the key in the cluster record. Call it after every manager event. */
 export function followLock(context: NodeContext, memory: NodeMemory): void {
   const cluster = memory.manager?.store.tables.cluster.values().next().value;
   if (cluster === undefined || cluster.unlockKey === memory.lockKey) return;
@@ -36,7 +37,7 @@ export function followLock(context: NodeContext, memory: NodeMemory): void {
   writeLock(context, cluster.unlockKey);
 }
 
-/** Only managers are locked: a node with a worker's certificate starts without a key. */
+/** Removes the lock. Only managers are locked: a node with a worker certificate starts without a key. */
 export function unlockForGood(context: NodeContext, memory: NodeMemory): void {
   if (memory.lockKey === '') return;
   memory.lockKey = '';
@@ -49,7 +50,7 @@ function writeLock(context: NodeContext, key: string): void {
   context.sync({ kind: 'node.saved' });
 }
 
-/** `docker swarm unlock`: true when the key fits and the node may continue (R-R215). */
+/** `docker swarm unlock`. Returns true if the key is correct and the node may resume (R-R215). */
 export function tryKey(
   context: NodeContext,
   memory: NodeMemory,

@@ -1,6 +1,6 @@
-// Streams of logs that a client at this node reads: the node opens them at the leader's broker, passes the lines on, and either side ends
-// them. A stream of a real connection arrives complete or breaks. Here single messages can be lost, so they are numbered, and a gap breaks
-// the stream.
+// The client side of log streams: the node opens a stream at the leader's log broker and relays its lines,
+// until either side ends it. On a real connection a stream arrives complete or breaks. Here single messages
+// can be lost, so they are numbered, and a gap breaks the stream.
 
 import { callManager } from '../manager/manager.ts';
 import type { ControlReply, LinesReply } from '../model/calls.ts';
@@ -9,10 +9,10 @@ import type { CallError } from '../model/messages.ts';
 import { answerError, type NodeContext, nextCall } from './identity.ts';
 import type { NodeCommand, NodeMemory, OpenLogs } from './types.ts';
 
-/** How long a stream may take to open, and one that does not follow to end. */
-const openLimit = 20 * second;
+/** The timeout for a stream to open and, without `follow`, to end. */
+const streamTimeout = 20 * second;
 
-const broken: CallError = { code: 'Unavailable', message: 'transport is closing' };
+const transportClosing: CallError = { code: 'Unavailable', message: 'transport is closing' };
 
 /** Opens a stream at the leader, through this node's manager, which must exist. */
 export function openLogs(
@@ -21,21 +21,21 @@ export function openLogs(
   { command, request }: Extract<NodeCommand, { readonly kind: 'node.logs' }>,
 ): void {
   const id = nextCall(memory);
-  const limit = context.later(openLimit, { kind: 'node.logs-limit', call: id });
+  const limit = context.later(streamTimeout, { kind: 'node.logs-limit', call: id });
   memory.logs.set(id, { command, follow: request.follow, sequence: 0, leader: undefined, limit });
   send(context, memory, { method: 'logs', id, request });
 }
 
-/** Closes a stream because its client wants no more of it. */
+/** Closes a stream at its client's request. */
 export function closeLogs(context: NodeContext, memory: NodeMemory, command: number): void {
   for (const [id, stream] of memory.logs) {
     if (stream.command !== command) continue;
-    forget(context, memory, id, stream);
+    removeStream(context, memory, id, stream);
     send(context, memory, { method: 'logs.close', id });
   }
 }
 
-/** Passes lines to the client. When the stream is closed already, the broker is told again. */
+/** Relays lines to the client. If the stream is already closed, the close is sent to the broker again. */
 export function takeLines(context: NodeContext, memory: NodeMemory, reply: LinesReply): void {
   const { id, sequence, logs } = reply;
   const stream = memory.logs.get(id);
@@ -54,15 +54,15 @@ export function takeLines(context: NodeContext, memory: NodeMemory, reply: Lines
   if (logs.length > 0) context.note({ kind: 'lines', command: stream.command, logs });
 }
 
-/** Ends a stream that the broker has ended. False when the answer is to another call. */
+/** Handles the broker's end of a stream. Returns false if the reply is to another call. */
 export function logsAnswered(context: NodeContext, memory: NodeMemory, reply: ControlReply): boolean {
   const stream = memory.logs.get(reply.id);
   if (stream === undefined) return false;
   if (reply.method === 'control.failed') {
-    forget(context, memory, reply.id, stream);
+    removeStream(context, memory, reply.id, stream);
     answerError(context, stream.command, reply.error);
   } else if (reply.result.kind === 'logs' && reply.result.messages === stream.sequence) {
-    forget(context, memory, reply.id, stream);
+    removeStream(context, memory, reply.id, stream);
     const { warning } = reply.result;
     context.note({ kind: 'answer', command: stream.command, logs: { warning } });
   } else breakStream(context, memory, reply.id, stream);
@@ -78,7 +78,10 @@ export function logsTimedOut(context: NodeContext, memory: NodeMemory, call: num
   answerError(context, stream.command, { code: 'DeadlineExceeded', message: 'context deadline exceeded' });
 }
 
-/** Breaks the streams whose leader no longer leads as far as this node's manager knows, or all when the node has no manager any more. */
+/**
+ * Breaks the streams whose broker is no longer the leader in this node's view, which is all of them if the
+ * node has no manager any more.
+ */
 export function followLeader(context: NodeContext, memory: NodeMemory): void {
   for (const [id, stream] of memory.logs) {
     if (stream.leader !== undefined && stream.leader !== memory.manager?.raft.leader) {
@@ -88,12 +91,12 @@ export function followLeader(context: NodeContext, memory: NodeMemory): void {
 }
 
 function breakStream(context: NodeContext, memory: NodeMemory, id: number, stream: OpenLogs): void {
-  forget(context, memory, id, stream);
-  answerError(context, stream.command, broken);
+  removeStream(context, memory, id, stream);
+  answerError(context, stream.command, transportClosing);
   send(context, memory, { method: 'logs.close', id });
 }
 
-function forget(context: NodeContext, memory: NodeMemory, id: number, stream: OpenLogs): void {
+function removeStream(context: NodeContext, memory: NodeMemory, id: number, stream: OpenLogs): void {
   memory.logs.delete(id);
   context.cancel(stream.limit);
 }

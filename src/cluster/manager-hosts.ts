@@ -1,5 +1,6 @@
-// The machines on which managers run. A wait asks for them after every event, and a swarm may have thousands of workers. An event changes only its
-// own host, so all machines are searched only when that host has a new manager, after a fault, or after events that nobody has asked about.
+// A cache of the hosts that run managers. A wait queries them after every event, and a swarm may have
+// thousands of workers. An event changes only its own host, so all machines are scanned only if that host has
+// a new manager, after a fault, or if several events have passed since the last query.
 
 import type { MachineShape } from './shape.ts';
 import type { SwarmWorld } from './types.ts';
@@ -7,7 +8,7 @@ import type { SwarmWorld } from './types.ts';
 export class ManagerHosts {
   readonly #world: SwarmWorld;
   #hosts: readonly string[] = [];
-  /** As they were at the last question. */
+  /** The values at the last query. */
   #machineCount = 0;
   #handled = 0;
   #lastHost: string | undefined;
@@ -16,14 +17,17 @@ export class ManagerHosts {
     this.#world = world;
   }
 
-  /** In the order of `machines`, which only grows. A host may still be listed after its manager has ended. */
+  /**
+   * The manager hosts, in the order of `machines`, which only grows. A host may still be listed after its
+   * manager has stopped.
+   */
   among(machines: readonly MachineShape[]): readonly string[] {
     const { handled, lastHost } = this.#world;
     const isCurrent =
       machines.length === this.#machineCount &&
       handled <= this.#handled + 1 &&
       this.#isAccountedFor(lastHost) &&
-      // A watcher may have asked before the previous event was over.
+      // A watcher may have queried before the previous event had finished.
       this.#isAccountedFor(this.#lastHost);
     if (!isCurrent) this.#hosts = machines.map(({ name }) => name).filter((host) => this.#hasManager(host));
     this.#machineCount = machines.length;

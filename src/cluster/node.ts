@@ -1,5 +1,5 @@
-// A node: the machine's engine with its swarm part. It runs a manager and an agent, joins and leaves swarms, and handles the commands of
-// operators. Its place in the swarm is on its disk; the rest is memory.
+// The program of a node: a Docker Engine in swarm mode. It runs a manager and an agent, joins and leaves
+// swarms, and handles operators' commands. Its swarm membership is on disk; the rest is volatile.
 
 import { handleAgent } from '../agent/agent.ts';
 import { keepContainer } from '../agent/container.ts';
@@ -45,12 +45,12 @@ import { becomeManager, expelledWaited, noticeExpulsion, renew, renewalAnswered 
 import type { KeptNode, NodeCommand, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 import { dropVolume, makeVolume, readVolumeInfo, readVolumes, writeVolume } from './volumes.ts';
 
-/** The daemon's limit for every request that needs a manager (R-R207). */
-const requestLimit = 20 * second;
+/** The daemon's timeout for every request that needs a manager (R-R207). */
+const requestTimeout = 20 * second;
 
 /**
- * Boots the machine. Its swarm part continues from what the disk holds.
- * @param kept what an earlier program has kept, if this one replaces it while the machine stays up
+ * Boots the machine and resumes its swarm membership from disk.
+ * @param kept the previous program's state, if this one replaces it while the machine stays up
  */
 export function bootNode(context: NodeContext, config: NodeConfig, kept?: KeptNode): NodeMemory {
   const lock = readLock(context);
@@ -69,7 +69,7 @@ export function bootNode(context: NodeContext, config: NodeConfig, kept?: KeptNo
     logs: new Map(),
     pulls: new Map(),
     lookUps: new Map(),
-    // Not from 1: an answer to a call from before a crash must not be taken for one to a new call.
+    // IDs start at a random value, so that a late reply from before a crash matches no new call.
     lastCall: context.random(`calls/${context.host}`, 2 ** 30),
     images: readImages(context),
     volumes: readVolumes(context),
@@ -92,7 +92,7 @@ export function keepNode({ locked, manager, agent }: NodeMemory): KeptNode {
   };
 }
 
-/** Continues the swarm part from what the disk holds, if it holds any. */
+/** Restarts the manager and the agent from disk, if the node is in a swarm. */
 function resume(context: NodeContext, config: NodeConfig, memory: NodeMemory, kept?: KeptNode): void {
   const identity = readIdentity(context);
   if (identity === undefined) return;
@@ -146,7 +146,7 @@ export function handleNode(
       noticeExpulsion(context, memory);
       return;
     case 'raft.check':
-      // A manager that is joining answers before it runs (R-R121).
+      // A joining manager answers health checks before it runs (R-R121).
       if (memory.manager !== undefined || memory.joining !== undefined) {
         context.send(context.from, { ...body, kind: 'raft.healthy' });
       }
@@ -159,7 +159,7 @@ export function handleNode(
       return;
     case 'reply':
       if (body.route.length > 0) passReply(context, body.route, body.reply);
-      else takeReply(context, config, memory, body.reply);
+      else handleReply(context, config, memory, body.reply);
       return;
     case 'agent.connect':
     case 'agent.limit':
@@ -220,7 +220,7 @@ export function handleNode(
       return;
     case 'request':
       if (memory.agent === undefined) refuse(context, body);
-      else takeNetwork(context, config, memory, body);
+      else handleNetwork(context, config, memory, body);
       return;
     case 'overlay.request':
     case 'overlay.connected':
@@ -234,10 +234,10 @@ export function handleNode(
     case 'gossip.alive':
     case 'gossip.dial':
     case 'gossip.dialed':
-      takeNetwork(context, config, memory, body);
+      handleNetwork(context, config, memory, body);
       return;
     case 'request.answered':
-      if (isQuery(body)) takeNetwork(context, config, memory, body);
+      if (isQuery(body)) handleNetwork(context, config, memory, body);
       else handleRequests(nodeRequests(context, config, memory), memory, body);
       return;
     case 'requests.start':
@@ -261,7 +261,7 @@ export function handleNode(
   }
 }
 
-function takeNetwork(
+function handleNetwork(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
@@ -272,7 +272,7 @@ function takeNetwork(
   );
 }
 
-/** The clients on this machine and in its containers. */
+/** The context for clients on this machine and in its containers. */
 function nodeRequests(context: NodeContext, config: NodeConfig, memory: NodeMemory): RequestsContext {
   return requestsContext(context, config.addr, (numbers, target) => {
     let address: string | undefined;
@@ -357,7 +357,7 @@ function handleCommand(
   }
 }
 
-/** Gives a control call its number and hands it to this node's manager (R-R208). */
+/** Assigns an ID to a control call and passes it to this node's manager (R-R208). */
 function sendCall(
   context: NodeContext,
   memory: NodeMemory,
@@ -368,7 +368,7 @@ function sendCall(
     return;
   }
   const id = nextCall(memory);
-  const limit = context.later(requestLimit, { kind: 'node.call-limit', call: id });
+  const limit = context.later(requestTimeout, { kind: 'node.call-limit', call: id });
   memory.calls.set(id, { purpose: 'command', command, limit });
   callManager(context, memory.manager, {
     kind: 'call',
@@ -378,7 +378,12 @@ function sendCall(
   });
 }
 
-function takeReply(context: NodeContext, config: NodeConfig, memory: NodeMemory, reply: ManagerReply): void {
+function handleReply(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  reply: ManagerReply,
+): void {
   if (reply.method === 'control.lines') {
     takeLines(context, memory, reply);
     return;

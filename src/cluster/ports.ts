@@ -1,4 +1,4 @@
-// The ports that a firewall can close.
+// The port and packet size of each message, for firewall and MTU faults.
 
 import { defaultDataPathPort, defaultListenPort } from '../model/defaults.ts';
 import { overlayHeader } from '../model/traffic.ts';
@@ -6,12 +6,12 @@ import type { SwarmTypes } from './types.ts';
 
 const gossipPort = 7946;
 
-/** The port on which managers hear each other, agents and joining nodes. */
+/** The port on which managers listen for each other, for agents and for joining nodes. */
 export const managersPort = `${defaultListenPort}/tcp`;
 
 /**
- * The port at which a message arrives. Empty for an answer, which comes back on the connection that its receiver has opened; the same holds
- * for messages that a manager pushes on the streams of a session.
+ * The port at which a message arrives. Empty for a reply, which returns on the connection that its recipient
+ * opened, and for messages that a manager pushes on a session's streams.
  */
 export function portOf(body: SwarmTypes['body']): string {
   switch (body.kind) {
@@ -40,7 +40,10 @@ export function portOf(body: SwarmTypes['body']): string {
   }
 }
 
-/** Only answers of containers may need large packets, and only on overlay networks do those get lost: elsewhere the sender is told to make smaller ones. */
+/**
+ * The largest packet of a message, in bytes. Only container responses can be large, and only on overlay
+ * networks are they dropped: elsewhere path MTU discovery makes the sender use smaller packets.
+ */
 export function packetOf(body: SwarmTypes['body']): number {
   if (body.kind !== 'overlay.answered' || body.answer.kind !== 'response') return 0;
   return body.answer.packet + overlayHeader;

@@ -1,4 +1,5 @@
-// The program of every machine in a swarm's world: the registry, the engine of a node, and outside the swarm clients and load balancers.
+// The program of every host in a swarm's world. Dispatches by role: node, registry, external client or load
+// balancer.
 
 import { answerLookUp, handlePull, handleRegistryTimer, type RegistryContext } from '../agent/registry.ts';
 import { behaviourOf } from '../model/image-behaviour.ts';
@@ -31,18 +32,18 @@ export const swarmProgram: Program<SwarmTypes> = {
     const { config } = context;
     switch (config.role) {
       case 'node':
-        assert(state.role === 'node', 'a node keeps the memory of a node');
+        assert(state.role === 'node', 'a node has node state');
         handleNode(context, config, state, body);
         return;
       case 'registry':
         handleRegistry(context, config, body);
         return;
       case 'client':
-        assert(state.role === 'client', 'a client keeps the memory of a client');
+        assert(state.role === 'client', 'a client has client state');
         handleClient(context, config, state, body);
         return;
       case 'load-balancer':
-        assert(state.role === 'load-balancer', 'a load balancer keeps the memory of one');
+        assert(state.role === 'load-balancer', 'a load balancer has load balancer state');
         switch (body.kind) {
           case 'balancer.check':
           case 'balancer.retry':

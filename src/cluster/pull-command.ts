@@ -32,7 +32,10 @@ export function pullImage(
   memory.pulls.set(id, { command, ...beginPull(pullContext(context, config), message) });
 }
 
-/** What the machine has already needs no transfer. @returns false when no command waits for it */
+/**
+ * Handles the start of a transfer. An image that the machine has needs none.
+ * @returns false if no command waits for it
+ */
 export function commandTransferStarted(
   context: NodeContext,
   config: NodeConfig,

@@ -1,6 +1,6 @@
-// Clients of services: who sends requests from a machine, one or a stream of them, and waits for each answer. What gets lost is sent again, as
-// TCP does, for as long as the client is patient. Their state is plain data in the memory of the machine; how each request ended is noted for
-// those who watch.
+// Simulated clients of services. A client sends one request or a stream of them from a machine and waits for
+// each response. Lost packets are retransmitted as in TCP, until the request times out. Client state is plain
+// data in the machine's volatile state, and each outcome is reported to watchers as a note.
 
 import { sendAnswer } from '../agent/network/serve.ts';
 import { second } from '../model/duration.ts';
@@ -25,7 +25,7 @@ export interface Stream {
   readonly timeout: number;
   /** One connection carries all requests, one after another, until it fails. */
   readonly keepAlive: boolean;
-  /** The number of the request that opened the connection; undefined while there is none. */
+  /** The ID of the request that opened the connection; undefined while there is none. */
   connection: number | undefined;
   /** How many requests are still to be sent. */
   left: number;
@@ -33,9 +33,9 @@ export interface Stream {
 
 /** Plain data. */
 export interface Requests {
-  /** By the number that the sender of `requests.start` has chosen. */
+  /** By the ID that the sender of `requests.start` chose. */
   readonly streams: Map<number, Stream>;
-  /** Requests under way, by number. */
+  /** Requests in flight, by ID. */
   readonly pending: Map<number, Pending>;
   last: number;
 }
@@ -43,23 +43,23 @@ export interface Requests {
 export interface Pending {
   readonly stream: number;
   readonly numbers: Numbers;
-  /** Where it goes: a name has been resolved. */
+  /** The destination, with its name resolved. */
   readonly target: Target;
-  /** When it was sent first, this host's clock. */
+  /** When it was first sent, by this host's clock. */
   readonly sentAt: number;
   /** When it was sent last. */
   lastSentAt: number;
   /** How long it may take, microseconds. */
   readonly timeout: number;
   readonly timer: number;
-  /** The timer after which it is sent again; undefined when patience or the protocol ends before. */
+  /** The retransmission timer; undefined for UDP, or if the request times out first. */
   again: number | undefined;
 }
 
-/** TCP sends its first packet again after a second, and waits twice as long each time (R-N13). */
+/** TCP retransmits its first packet after one second, and doubles the delay each time (R-N13). */
 export const firstRetransmission = second;
 
-/** How a request ended, for its client: `silent`, nothing came in time; `unknown`, the name does not resolve. */
+/** The outcome of a request for its client. `silent`: it timed out. `unknown`: the name did not resolve. */
 export type Ending = Answer | { readonly kind: 'silent' } | { readonly kind: 'unknown' };
 
 export type RequestsTimer =
@@ -79,7 +79,7 @@ export type RequestsCommand =
     }
   | { readonly kind: 'requests.stop'; readonly stream: number };
 
-/** Tells observers of every request that is sent, and of its end. */
+/** Reports the start and the outcome of every request to watchers. */
 export type RequestsNote =
   | { readonly kind: 'request.sent'; readonly stream: number }
   | {
@@ -90,7 +90,7 @@ export type RequestsNote =
       readonly time: number;
     };
 
-/** The number of a request, and of the one that opened its connection if that stays open. */
+/** The ID of a request and, on a keep-alive connection, of the request that opened it. */
 type Numbers = Pick<PortRequest, 'id' | 'connection'>;
 
 /** What the clients of a machine need. On a machine without containers `sendFrom` always fails. */
@@ -98,7 +98,11 @@ export interface RequestsContext
   extends Pick<Context<SwarmTypes>, 'host' | 'now' | 'send' | 'later' | 'cancel' | 'random' | 'note'> {
   /** This machine's IP address. */
   readonly addr: string;
-  /** Sends a request for a container here. @returns the address that it went to; undefined when the name does not resolve, or the container does not run */
+  /**
+   * Sends a request from a local container.
+   * @returns the address that it was sent to; undefined if the name does not resolve or the container is not
+   *   running
+   */
   sendFrom(sent: Numbers, target: Extract<Target, { readonly kind: 'container' }>): string | undefined;
 }
 
@@ -132,14 +136,14 @@ export function handleRequests(
   memory.requests ??= {
     streams: new Map(),
     pending: new Map(),
-    // A new request must not have the number of one from before a crash, whose answer may still come.
+    // IDs start at a random value, so that a late response from before a crash matches no new request.
     last: context.random(`requests/${context.host}`, 2 ** 30),
   };
   const { requests } = memory;
   switch (event.kind) {
     case 'requests.start': {
       const { stream, target, every, timeout, keepAlive = false, count } = event;
-      assert(every > 0 && count > 0, 'a stream of requests goes on');
+      assert(every > 0 && count > 0, 'a request stream has a positive interval and count');
       requests.streams.set(stream, { target, every, timeout, keepAlive, connection: undefined, left: count });
       sendNext(context, requests, stream);
       return;
@@ -151,7 +155,7 @@ export function handleRequests(
       sendNext(context, requests, event.stream);
       return;
     case 'requests.again':
-      sendAgain(context, requests, event.id);
+      retransmit(context, requests, event.id);
       return;
     case 'requests.timeout':
       end(context, requests, event.id, { kind: 'silent' }, 0);
@@ -189,7 +193,8 @@ function sendNext(context: RequestsContext, requests: Requests, number: number):
     context.note({ kind: 'request.ended', stream: number, ending: { kind: 'unknown' }, time: 0 });
     return;
   }
-  const repeats = timeout > firstRetransmission && (target.kind === 'container' || target.protocol !== 'udp');
+  const retransmits =
+    timeout > firstRetransmission && (target.kind === 'container' || target.protocol !== 'udp');
   requests.pending.set(id, {
     stream: number,
     numbers,
@@ -198,11 +203,14 @@ function sendNext(context: RequestsContext, requests: Requests, number: number):
     lastSentAt: now,
     timeout,
     timer: context.later(timeout, { kind: 'requests.timeout', id }),
-    again: repeats ? context.later(firstRetransmission, { kind: 'requests.again', id }) : undefined,
+    again: retransmits ? context.later(firstRetransmission, { kind: 'requests.again', id }) : undefined,
   });
 }
 
-/** @returns the address that it went to; undefined when it could not be sent */
+/**
+ * Sends a request once.
+ * @returns the address that it was sent to; undefined if it could not be sent
+ */
 function transmit(context: RequestsContext, numbers: Numbers, target: Target): string | undefined {
   if (target.kind === 'container') return context.sendFrom(numbers, target);
   const { host, port, protocol } = target;
@@ -219,29 +227,32 @@ function transmit(context: RequestsContext, numbers: Numbers, target: Target): s
   return host;
 }
 
-/** Nothing has come back: the packet, or the answer, may have been lost. */
-function sendAgain(context: RequestsContext, requests: Requests, id: number): void {
+/** Retransmits a request, because it or its response may have been lost. */
+function retransmit(context: RequestsContext, requests: Requests, id: number): void {
   const pending = requests.pending.get(id);
   assert(pending !== undefined, 'the timers of a request end with it');
   const now = context.now();
   const wait = 2 * (now - pending.lastSentAt);
   pending.lastSentAt = now;
-  const repeats = now + wait < pending.sentAt + pending.timeout;
-  pending.again = repeats ? context.later(wait, { kind: 'requests.again', id }) : undefined;
+  const retransmits = now + wait < pending.sentAt + pending.timeout;
+  pending.again = retransmits ? context.later(wait, { kind: 'requests.again', id }) : undefined;
   transmit(context, pending.numbers, pending.target);
 }
 
 function answered(context: RequestsContext, requests: Requests, { id, answer }: PortAnswer): void {
   const pending = requests.pending.get(id);
-  // It has come too late, or twice.
+  // A late or duplicate response.
   if (pending === undefined) return;
   const elapsed = context.now() - pending.sentAt;
   const handshake = handshakeTime(context, pending, answer);
-  // The client has lost its patience before it would have come.
+  // With the handshake added, the response may come too late. The timeout then ends the request.
   if (elapsed + handshake <= pending.timeout) end(context, requests, id, answer, handshake);
 }
 
-/** Messages go there and back once. TCP shakes hands first, which takes as long again, unless the connection is open or refused. */
+/**
+ * The time to add for the TCP handshake. The simulation sends one round trip; a handshake takes another,
+ * unless the connection is already open or is refused.
+ */
 function handshakeTime(
   { now }: RequestsContext,
   { target, numbers, lastSentAt }: Pending,

@@ -1,14 +1,15 @@
-// What a load balancer does with a request that a backend has failed: as HAProxy 3.2 or nginx 1.28 do it unless they are told otherwise.
+// Retry policies of an external load balancer, modelled on the defaults of HAProxy 3.2 and nginx 1.28.
 
 import { second } from '../model/duration.ts';
 import { unreachable } from '../sim/assert.ts';
 
 /**
- * Who gets a request that a backend has failed.
- * - `same`: the same backend, three times more, if there was no connection; HAProxy's `retries 3` without `option redispatch`.
- * - `next`: the next backend, whatever went wrong. One that has failed gets no more requests for 10 s; nginx's `proxy_next_upstream error timeout`
- *   and `fail_timeout`.
- * - `none`: nobody; HAProxy's `retries 0`.
+ * Where a failed request is retried.
+ * - `same`: on the same backend, up to three more times, if no connection was established. This is HAProxy's
+ *   `retries 3` without `option redispatch`.
+ * - `next`: on the next backend, after any failure. A failed backend gets no requests for 10 s. This is
+ *   nginx's `proxy_next_upstream error timeout` and `fail_timeout`.
+ * - `none`: nowhere. This is HAProxy's `retries 0`.
  */
 export type Retries = (typeof retryWays)[number];
 export const retryWays = ['same', 'next', 'none'] as const;
@@ -17,14 +18,14 @@ export const retryWays = ['same', 'next', 'none'] as const;
 export type Failing =
   /** It refuses the connection. */
   | 'refused'
-  /** There is no connection in time. */
+  /** The connection attempt times out. */
   | 'unreachable'
-  /** It closes the connection before there is an answer. */
+  /** It closes the connection before responding. */
   | 'closed'
-  /** It has the connection, and gives no answer in time. */
+  /** It accepts the connection, and the response times out. */
   | 'silent';
 
-/** What is to be done: the same backend gets the request again after so many microseconds, another gets it, or the client gets this HTTP status. */
+/** Retry on the same backend after `pause` microseconds, retry on the next one, or give up. */
 export type Decision =
   | { readonly kind: 'again'; readonly pause: number }
   | { readonly kind: 'next' }
@@ -32,16 +33,24 @@ export type Decision =
 
 /** HAProxy: `CONN_RETRIES`. */
 export const mostRetries = 3;
-/** HAProxy waits so long before it tries a server again that has refused, or for its `timeout connect` if that is less. */
-const longestPause = second;
+/** HAProxy's delay before it retries a server that has refused, unless `timeout connect` is shorter. */
+const maxRetryDelay = second;
 
-/** @param tries how many there have been */
-export function decide(retries: Retries, failing: Failing, tries: number, connectTimeout: number): Decision {
+/**
+ * Applies a retry policy to a failure.
+ * @param attempts the number of attempts so far
+ */
+export function decide(
+  retries: Retries,
+  failure: Failing,
+  attempts: number,
+  connectTimeout: number,
+): Decision {
   switch (retries) {
     case 'same':
-      if (tries > mostRetries) return { kind: 'give-up' };
-      if (failing === 'refused') return { kind: 'again', pause: Math.min(connectTimeout, longestPause) };
-      return failing === 'unreachable' ? { kind: 'again', pause: 0 } : { kind: 'give-up' };
+      if (attempts > mostRetries) return { kind: 'give-up' };
+      if (failure === 'refused') return { kind: 'again', pause: Math.min(connectTimeout, maxRetryDelay) };
+      return failure === 'unreachable' ? { kind: 'again', pause: 0 } : { kind: 'give-up' };
     case 'next':
       return { kind: 'next' };
     case 'none':
@@ -68,8 +77,11 @@ const nginx: Readonly<Record<Failing, number>> = {
   silent: gatewayTimeout,
 };
 
-/** The HTTP status for a client whose request has failed. @param failing the last failure; undefined when there was no backend to ask */
-export function statusOf(retries: Retries, failing: Failing | undefined): number {
-  if (retries === 'next') return failing === undefined ? badGateway : nginx[failing];
-  return failing === undefined ? serviceUnavailable : haproxy[failing];
+/**
+ * The HTTP status for a client whose request has failed.
+ * @param failure the last failure; undefined if no backend was available
+ */
+export function statusOf(retries: Retries, failure: Failing | undefined): number {
+  if (retries === 'next') return failure === undefined ? badGateway : nginx[failure];
+  return failure === undefined ? serviceUnavailable : haproxy[failure];
 }

@@ -1,5 +1,5 @@
-// How a node's role changes: its session tells it the new role, it renews its certificate, and becomes a manager or stops being one
-// (R-R128, R-R134).
+// Promotion and demotion of a node: it learns its new role from its session, renews its certificate, and
+// starts or stops its manager (R-R128, R-R134).
 
 import { callManager } from '../manager/manager.ts';
 import { managerFiles } from '../manager/storage.ts';
@@ -12,17 +12,17 @@ import { unlockForGood } from './lock.ts';
 import { followLeader } from './logs.ts';
 import type { Identity, NodeConfig, NodeMemory } from './types.ts';
 
-/** The pause before the first request for a certificate. */
-const renewalPause = 500 * millisecond;
-/** The k-th pause between requests is drawn below this plus this times 2^(k-1), at most an hour. */
+/** The delay before the first certificate request. */
+const renewalDelay = 500 * millisecond;
+/** The k-th retry delay is uniform below retryBase * (1 + 2^(k-1)), capped at `retryMax`. */
 const retryBase = 5 * second;
 const retryMax = hour;
-/** How long an answer may take before the request is repeated. */
-const answerLimit = 5 * second;
-/** How long a removed manager waits for a worker's certificate, twice, before it joins again. */
-const expelledWait = 16 * second;
+/** The timeout after which a request is repeated. */
+const replyTimeout = 5 * second;
+/** How long a removed manager waits for a worker certificate, twice, before it rejoins. */
+const removedWait = 16 * second;
 
-/** Handles the swarm's record of this node, which may have another role. */
+/** Starts a certificate renewal if the swarm's record of this node has a different desired role. */
 export function roleSeen(context: NodeContext, memory: NodeMemory, node: Node): void {
   const { identity, renewal } = memory;
   if (identity === undefined || renewal?.wanted === node.spec.role) return;
@@ -30,7 +30,7 @@ export function roleSeen(context: NodeContext, memory: NodeMemory, node: Node): 
   if (renewal !== undefined) context.cancel(renewal.timer);
   memory.renewal = undefined;
   if (node.spec.role === identity.role) return;
-  const timer = context.later(renewalPause, { kind: 'node.renew' });
+  const timer = context.later(renewalDelay, { kind: 'node.renew' });
   memory.renewal = { wanted: node.spec.role, attempt: 0, call: 0, timer };
 }
 
@@ -42,10 +42,11 @@ export function renew(context: NodeContext, memory: NodeMemory): void {
   const id = nextCall(memory);
   renewal.call = id;
   renewal.attempt += 1;
-  renewal.timer = context.later(answerLimit, { kind: 'node.renew' });
+  renewal.timer = context.later(replyTimeout, { kind: 'node.renew' });
   const call = { method: 'swarm.renew', id, nodeId: identity.nodeId } as const;
   const message = { kind: 'call', route: [context.host], forwarded: false, call } as const;
-  // The node's own manager may have been removed without knowing it, and then finds no leader: after a failure all are asked in turn.
+  // The node's own manager may have been removed without knowing it, and then finds no leader. So after a
+  // failure, all known managers are tried in turn.
   const known = hasFailed ? [...(memory.agent?.remotes.keys() ?? [])] : [];
   const next = known[renewal.attempt % known.length];
   if (next === undefined && memory.manager !== undefined) {
@@ -64,7 +65,7 @@ function anyManager({ agent }: NodeMemory): string | undefined {
   return agent.remotes.keys().next().value;
 }
 
-/** Handles the answer to a request for a certificate; false when the reply answers another call. */
+/** Handles the reply to a certificate request. Returns false if the reply is to another call. */
 export function renewalAnswered(
   context: NodeContext,
   config: NodeConfig,
@@ -79,8 +80,8 @@ export function renewalAnswered(
   if (granted?.role !== renewal.wanted) {
     if (granted !== undefined) renewal.call = 0;
     const bound = Math.min(retryBase + retryBase * 2 ** (renewal.attempt - 1), retryMax);
-    const pause = context.random(`renewal/${context.host}`, bound);
-    renewal.timer = context.later(pause, { kind: 'node.renew' });
+    const delay = context.random(`renewal/${context.host}`, bound);
+    renewal.timer = context.later(delay, { kind: 'node.renew' });
     return true;
   }
   const { nodeId, role, managers } = granted;
@@ -109,18 +110,19 @@ function dropManager(context: NodeContext, memory: NodeMemory): void {
 }
 
 /**
- * To be called after everything a manager does: a manager that has learned that it was removed stops for good, and the node waits for the
- * role of a worker.
+ * Stops a manager that has learned of its removal from the Raft group. The node then waits for the worker
+ * role. Call it after every manager event.
  */
 export function noticeExpulsion(context: NodeContext, memory: NodeMemory): void {
   if (memory.manager?.expelled !== true || memory.identity === undefined) return;
   dropManager(context, memory);
   const { nodeId } = memory.identity;
-  context.later(expelledWait, { kind: 'node.expelled', nodeId, again: false });
+  context.later(removedWait, { kind: 'node.expelled', nodeId, again: false });
 }
 
 /**
- * After the first wait the node requests a worker's certificate; after the second it joins the managers again if it still has their role.
+ * After the first wait, a removed manager requests a worker certificate. After the second, it rejoins the
+ * Raft group if it still has the manager role.
  */
 export function expelledWaited(
   context: NodeContext,
@@ -136,7 +138,7 @@ export function expelledWaited(
       memory.renewal = { wanted: 'worker', attempt: 0, call: 0, timer: 0 };
       renew(context, memory);
     }
-    context.later(expelledWait, { kind: 'node.expelled', nodeId, again: true });
+    context.later(removedWait, { kind: 'node.expelled', nodeId, again: true });
     return;
   }
   if (memory.renewal !== undefined) context.cancel(memory.renewal.timer);
@@ -144,7 +146,7 @@ export function expelledWaited(
   becomeManager(context, config, memory, identity);
 }
 
-/** Makes a node that has a manager's certificate ask for a place in the Raft group. */
+/** Makes a node with a manager certificate join the Raft group. */
 export function becomeManager(
   context: NodeContext,
   config: NodeConfig,

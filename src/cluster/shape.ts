@@ -18,11 +18,11 @@ export interface MachineShape {
   readonly csi?: NonNullable<NodeDescription['csi']>;
   /** Labels of the node record; a manager sets them once the node has joined. */
   readonly labels?: Labels;
-  /** Likewise. */
+  /** The node's availability; a manager sets it once the node has joined. */
   readonly availability?: Availability;
-  /** Such as `24.0.7`. What the engine does is always that of `engineVersion`. */
+  /** The reported version, such as `24.0.7`. The engine always behaves like the constant `engineVersion`. */
   readonly engineVersion?: string;
-  /** Those besides the built-in ones. */
+  /** Plugins besides the built-in ones. */
   readonly plugins?: NodeDescription['plugins'];
 }
 
@@ -36,7 +36,7 @@ export interface ClusterShape {
 export const registryHost = 'registry';
 
 export const engineVersion = '28.2.2';
-/** Those that are built into the engine. */
+/** The drivers that are built into the engine. */
 const logDrivers = 'awslogs fluentd gcplogs gelf journald json-file local splunk syslog'.split(' ');
 const networkDrivers = ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'];
 const gibibyte = 1024 ** 3;

@@ -1,5 +1,6 @@
-// A swarm in its world, for callers outside of it: machines, commands typed at nodes, time, faults, and access to all state. Reading costs
-// no virtual time and changes nothing. Every change enters the world as an input and becomes part of its journal.
+// The `Swarm` facade over a world, for callers outside it: machines, node commands, time, faults, and access
+// to all state. Reading takes no virtual time and changes nothing. Every change enters the world as an input
+// and is recorded in its journal.
 
 import type { RegistryState } from '../agent/registry.ts';
 import type { Leadership, ManagerState } from '../manager/state.ts';
@@ -37,7 +38,7 @@ import type { NodeAnswer, NodeCommand, NodeConfig, NodeMemory, SwarmTypes, Witho
 
 /** A saved world with the few facts that a `Swarm` adds to it. */
 export interface SavedSwarm {
-  /** The form of the programs' memory. */
+  /** The schema hash of the programs' volatile state. */
   readonly memoryForm: string;
   readonly world: SavedWorld<SwarmTypes>;
   readonly shape: readonly MachineShape[];
@@ -45,7 +46,7 @@ export interface SavedSwarm {
   readonly lastCommand: number;
 }
 
-/** Whether a note tells of more than of a request, or of a call that somebody has made. */
+/** Whether a note reports a state change, as opposed to traffic, log lines or the reply to a call. */
 function isChange(note: SwarmTypes['note']): boolean {
   switch (note.kind) {
     case 'lines':
@@ -60,7 +61,7 @@ function isChange(note: SwarmTypes['note']): boolean {
 }
 
 type WithoutCommand<C extends NodeCommand> = C extends unknown ? Omit<C, 'command'> : never;
-type Answered = Extract<NodeCommand, { readonly command: number }>;
+type CommandWithAnswer = Extract<NodeCommand, { readonly command: number }>;
 
 export class Swarm {
   readonly world: World<SwarmTypes>;
@@ -68,18 +69,18 @@ export class Swarm {
   readonly #managerHosts: ManagerHosts;
   readonly #answers = new Map<number, NodeAnswer>();
   /** Commands whose answers are no longer needed. */
-  readonly #unwanted = new Set<number>();
-  /** By the number of a stream of requests, the function that is told of each request. */
-  readonly #hearers = new Map<number, (note: RequestsNote) => void>();
+  readonly #discarded = new Set<number>();
+  /** The listener of each request stream, by stream ID. */
+  readonly #requestListeners = new Map<number, (note: RequestsNote) => void>();
   /** The lines that have arrived on open streams of logs. */
   readonly #lines = new Map<number, TaskLog[]>();
   /** Applies to every machine that is added. */
   readonly #preVote: boolean;
   #lastCommand = 0;
   #changes = 0;
-  /** The latest moment for which the journal has something, and how far it was read for that. */
-  #expected = 0;
-  #read = 0;
+  /** The latest time of any journal entry, and how many entries have been scanned for it. */
+  #lastInputAt = 0;
+  #journalCursor = 0;
 
   private constructor(world: World<SwarmTypes>, preVote: boolean) {
     this.world = world;
@@ -88,17 +89,20 @@ export class Swarm {
     world.watch({
       note: (_host, note) => {
         if (isChange(note)) this.#changes += 1;
-        if (note.kind === 'answer' && !this.#unwanted.delete(note.command))
+        if (note.kind === 'answer' && !this.#discarded.delete(note.command))
           this.#answers.set(note.command, note);
         if (note.kind === 'request.sent' || note.kind === 'request.ended') {
-          this.#hearers.get(note.stream)?.(note);
+          this.#requestListeners.get(note.stream)?.(note);
         }
         if (note.kind === 'lines') this.#lines.get(note.command)?.push(...note.logs);
       },
     });
   }
 
-  /** Creates machines that are in no swarm yet, and a registry. Watchers passed here see the world from its first event on. */
+  /**
+   * Creates machines that are in no swarm yet, and a registry. Watchers passed here see the world from its
+   * first event on.
+   */
   static create(seed: string, shape: ClusterShape, watchers: readonly Watcher<SwarmTypes>[] = []): Swarm {
     const swarm = new Swarm(new World(swarmProgram, seed), shape.preVote ?? false);
     for (const watcher of watchers) swarm.watch(watcher);
@@ -112,7 +116,10 @@ export class Swarm {
     return swarm;
   }
 
-  /** If the saved memory has another form than the programs have now, the programs restart and their containers go on. */
+  /**
+   * Loads a saved swarm. If the schema of the volatile state has changed, the programs restart and their
+   * containers keep running.
+   */
   static load(saved: SavedSwarm): Swarm {
     const world = World.load(swarmProgram, saved.world, saved.memoryForm !== memoryForm);
     const swarm = new Swarm(world, saved.preVote);
@@ -131,18 +138,21 @@ export class Swarm {
     };
   }
 
-  /** Repeats the whole run up to now in another swarm. @param look gets that swarm before each input is given to it */
-  again(look: (swarm: Swarm) => void): void {
+  /**
+   * Replays the whole run up to now in a new swarm.
+   * @param onInput called with that swarm before each input is replayed
+   */
+  again(onInput: (swarm: Swarm) => void): void {
     const swarm = new Swarm(new World(swarmProgram, this.world.seed), this.#preVote);
     swarm.#machines.push(...this.#machines);
     for (const entry of this.world.journal) {
-      look(swarm);
+      onInput(swarm);
       swarm.world.repeat(entry);
     }
     while (swarm.world.handled < this.world.handled && swarm.world.step()) {}
   }
 
-  /** This swarm at another moment of its run, to look at. */
+  /** A read-only view of this swarm at another point of its run. */
   at(world: World<SwarmTypes>): Swarm {
     const swarm = new Swarm(world, this.#preVote);
     const hosts = new Set(world.hostNames());
@@ -159,12 +169,15 @@ export class Swarm {
     return this.#machines;
   }
 
-  /** Counts up whenever an engine might begin to tell something else of the swarm. Whoever looks again and again need not while it stays. */
+  /**
+   * A counter that increases whenever an engine's view of the swarm may have changed. Callers can skip a poll
+   * while it is unchanged.
+   */
   get changes(): number {
     return this.#changes + this.world.struck;
   }
 
-  // Doing.
+  // Actions.
 
   #intervene(fault: Intervention<SwarmTypes>): void {
     this.world.inject({ kind: 'fault', fault });
@@ -175,19 +188,19 @@ export class Swarm {
     this.world.runUntil(this.world.now);
   }
 
-  /** The same, so many microseconds from now. */
+  /** Schedules a fault `delay` microseconds from now. */
   faultLater(fault: Fault, delay: number): void {
     const at = this.world.now + delay;
     this.world.schedule([{ at, input: { kind: 'fault', fault } }]);
   }
 
-  /** Whether something was said before that is yet to happen, such as a machine that boots. */
+  /** Whether a scheduled input is still in the future, such as the restart of a machine. */
   get isExpecting(): boolean {
     const { journal, now } = this.world;
-    for (; this.#read < journal.length; this.#read++) {
-      this.#expected = Math.max(this.#expected, journal[this.#read]?.at ?? 0);
+    for (; this.#journalCursor < journal.length; this.#journalCursor++) {
+      this.#lastInputAt = Math.max(this.#lastInputAt, journal[this.#journalCursor]?.at ?? 0);
     }
-    return this.#expected > now;
+    return this.#lastInputAt > now;
   }
 
   /** Adds a machine, running and in no swarm. */
@@ -207,7 +220,7 @@ export class Swarm {
     this.world.runUntil(this.world.now);
   }
 
-  /** Machines of a run that is made again here: their addition is among its inputs. */
+  /** Registers the machines of a replayed run. The inputs that add them are in its journal. */
   meet(machines: readonly MachineShape[]): void {
     for (const machine of machines.slice(this.#machines.length)) this.#machines.push(machine);
   }
@@ -229,19 +242,19 @@ export class Swarm {
   }
 
   /**
-   * Sends requests from a machine, the first at once.
-   * @param hear is called for each request when it is sent and when it has ended
-   * @returns the number with which the stream can be stopped
+   * Starts a stream of requests from a machine. The first is sent immediately.
+   * @param onRequest called when each request is sent and when it has ended
+   * @returns the stream's ID, for `stopRequests`
    */
   startRequests(
     host: string,
     stream: Pick<Stream, 'target' | 'every' | 'timeout'> & { readonly keepAlive?: boolean },
     count: number,
-    hear: (note: RequestsNote) => void,
+    onRequest: (note: RequestsNote) => void,
   ): number {
     this.#lastCommand += 1;
     const number = this.#lastCommand;
-    this.#hearers.set(number, hear);
+    this.#requestListeners.set(number, onRequest);
     this.world.inject({
       kind: 'command',
       host,
@@ -251,13 +264,13 @@ export class Swarm {
     return number;
   }
 
-  /** Sends no further requests. Those under way still end. */
+  /** Stops a stream of requests. Those in flight still complete. */
   stopRequests(host: string, number: number): void {
     this.world.inject({ kind: 'command', host, body: { kind: 'requests.stop', stream: number } });
     this.world.runUntil(this.world.now);
   }
 
-  /** Whether requests with that number were sent and have not ended. A machine that goes down forgets its own. */
+  /** Whether a stream has requests in flight. A machine that goes down loses its requests. */
   areUnderWay(host: string, number: number): boolean {
     const state = this.world.stateOf(host);
     if (state?.role !== 'node' && state?.role !== 'client') return false;
@@ -306,14 +319,14 @@ export class Swarm {
     this.world.runUntil(this.world.now);
   }
 
-  /** Types a command that has no answer. */
-  order(host: string, body: Exclude<NodeCommand, Answered>): void {
+  /** Sends a node a command that has no answer. */
+  order(host: string, body: Exclude<NodeCommand, CommandWithAnswer>): void {
     this.world.inject({ kind: 'command', host, body });
     this.world.runUntil(this.world.now);
   }
 
-  /** Types a command at a node. Returns the number that identifies the answer. */
-  type(host: string, command: WithoutCommand<Answered>): number {
+  /** Sends a node a command. Returns the ID of its answer. */
+  type(host: string, command: WithoutCommand<CommandWithAnswer>): number {
     this.#lastCommand += 1;
     this.world.inject({ kind: 'command', host, body: { ...command, command: this.#lastCommand } });
     return this.#lastCommand;
@@ -321,7 +334,7 @@ export class Swarm {
 
   /** Discards the answer to a command, whether it has arrived or arrives later. */
   forgetAnswer(command: number): void {
-    if (!this.#answers.delete(command)) this.#unwanted.add(command);
+    if (!this.#answers.delete(command)) this.#discarded.add(command);
   }
 
   /** Whether the answer to a command has arrived and was not taken yet. */
@@ -329,7 +342,7 @@ export class Swarm {
     return this.#answers.has(command);
   }
 
-  /** Why a command was refused, if its answer has arrived, says so and was not taken yet. */
+  /** The error message of a command, if its answer is an error that has not been taken yet. */
   failureOf(command: number): string | undefined {
     const answer = this.#answers.get(command);
     return answer !== undefined && 'error' in answer ? answer.error.message : undefined;
@@ -343,8 +356,8 @@ export class Swarm {
   }
 
   /**
-   * Opens a stream of logs at a node. Returns a number for `takeLines`, for `answerTo`, which returns the end of the stream, and for
-   * `closeLogs`.
+   * Opens a log stream at a node. Returns its ID, for `takeLines`, `closeLogs` and `answerTo`, which returns
+   * the end of the stream.
    */
   openLogs(host: string, request: LogRequest): number {
     const stream = this.type(host, { kind: 'node.logs', request });
@@ -371,7 +384,7 @@ export class Swarm {
     this.world.inject({ kind: 'command', host, body: { kind: 'node.close-logs', stream } });
   }
 
-  /** Types a control call at a node and lets the world run until the answer arrives, at most 20 s (R-R207). */
+  /** Sends a control call from a node and runs the world until the answer arrives, at most 20 s (R-R207). */
   ask(host: string, call: WithoutId<ControlCall>): ControlResult {
     const answer = this.#await(host, this.type(host, { kind: 'node.call', call }));
     if ('error' in answer) throw new CallFailure(answer.error.code, answer.error.message);
@@ -383,25 +396,25 @@ export class Swarm {
 
   /** `docker swarm init` at a node. */
   init(host: string): void {
-    this.#enter(host, this.type(host, { kind: 'node.init', forceNewCluster: false }));
+    this.#awaitSuccess(host, this.type(host, { kind: 'node.init', forceNewCluster: false }));
   }
 
   /** `docker swarm join` at a node, towards a manager. */
   join(host: string, manager: string, token: string, availability: Availability = 'active'): void {
-    this.#enter(host, this.type(host, { kind: 'node.join', manager, token, availability }));
+    this.#awaitSuccess(host, this.type(host, { kind: 'node.join', manager, token, availability }));
   }
 
-  #enter(host: string, command: number): void {
+  #awaitSuccess(host: string, command: number): void {
     const answer = this.#await(host, command);
     if ('error' in answer) throw new CallFailure(answer.error.code, answer.error.message);
   }
 
   /**
-   * The answer to a command typed at `host`. A machine that is down, or goes down meanwhile, does not answer. A paused machine does not
-   * answer in time.
+   * Runs the world until a command is answered. A machine that is down, or goes down meanwhile, does not
+   * answer. A paused machine does not answer in time.
    */
   #await(host: string, command: number): NodeAnswer {
-    this.runUntil(() => this.#answers.has(command) || !this.world.isUp(host), answerLimit);
+    this.runUntil(() => this.#answers.has(command) || !this.world.isUp(host), answerTimeout);
     const answer = this.answerTo(command);
     if (answer === undefined) throw new CallFailure('Unavailable', noDaemon);
     return answer;
@@ -414,7 +427,10 @@ export class Swarm {
     this.world.runUntil(this.world.now + duration);
   }
 
-  /** Runs until `condition` holds, and checks it after every event. Returns false if it does not hold within `limit` microseconds. */
+  /**
+   * Runs until `condition` holds, and checks it after every event. Returns false if it does not hold within
+   * `limit` microseconds.
+   */
   runUntil(condition: () => boolean, limit: number): boolean {
     const end = this.world.now + limit;
     while (!condition()) {
@@ -425,9 +441,9 @@ export class Swarm {
     return true;
   }
 
-  // Looking.
+  // Queries.
 
-  /** A node's memory; undefined while its machine is down. */
+  /** A node's volatile state; undefined while its machine is down. */
   memoryOf(host: string): NodeMemory | undefined {
     const state = this.world.stateOf(host);
     return state?.role === 'node' ? state : undefined;
@@ -449,7 +465,10 @@ export class Swarm {
     return found;
   }
 
-  /** The host of the leader that was announced. If several managers believe that they lead, the one with the highest term counts. */
+  /**
+   * The host of the announced leader. If several managers believe that they lead, the one with the highest
+   * term wins.
+   */
   leader(): string | undefined {
     let leader: string | undefined;
     let highest = -1;
@@ -462,7 +481,7 @@ export class Swarm {
     return leader;
   }
 
-  /** What that leader and its parts know; undefined while nobody leads. */
+  /** The state of that leader and its components; undefined while there is no leader. */
   leadership(): Leadership | undefined {
     const leader = this.leader();
     return leader === undefined ? undefined : this.managerOf(leader)?.leadership;
@@ -486,4 +505,4 @@ export class Swarm {
 export const noDaemon =
   'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?';
 /** A little longer than a node takes to answer with a deadline error. */
-const answerLimit = 21 * second;
+const answerTimeout = 21 * second;

@@ -1,4 +1,4 @@
-// The types of the world of a swarm: what its machines are configured with, remember, send, write and tell observers.
+// The types of a swarm's world: its hosts' config, volatile state, messages, disk records and notes.
 
 import type { AgentNote, AgentRecord, AgentState, AgentTimer } from '../agent/agent.ts';
 import type { KeptContainer } from '../agent/container.ts';
@@ -61,38 +61,38 @@ export interface ClientConfig {
   readonly addr: string;
 }
 
-/** The node's place in its swarm, kept on its disk. */
+/** The node's identity in its swarm, stored on disk. */
 export interface Identity {
   readonly nodeId: string;
   readonly role: NodeRole;
-  /** `ip:port`, where the node says that others reach it. Absent: the machine's own address. */
+  /** The advertise address, `ip:port`. Absent: the machine's own address. */
   readonly advertised?: string;
 }
 
-/** A `docker swarm join` under way. */
+/** A `docker swarm join` in progress. */
 export interface Joining {
   /** The command to answer; undefined when a promoted node joins the managers by itself. */
   readonly command: number | undefined;
   readonly manager: string;
-  /** The port of `manager`, if that is not where managers listen. */
+  /** The port of `manager`, if it is not the managers' listen port. */
   readonly port: number | undefined;
   readonly token: string;
   readonly availability: Availability;
   /** As in `Identity`. */
   readonly advertised: string | undefined;
-  /** Set once it is granted; a manager then still has to become a member. */
+  /** Set once it is issued. A manager then still has to join the Raft group. */
   certificate: Certificate | undefined;
-  /** What the node asks for now, and how often it has. */
+  /** The current phase, and the number of attempts in it. */
   phase: 'root' | 'certificate' | 'membership';
   tries: number;
-  /** The number of the call that waits for its answer, and the timer of that wait or of the pause after it. */
+  /** The ID of the pending call, and the timer of its timeout or of the retry delay after it. */
   call: number;
   timer: number;
-  /** The reason of the last refusal, during the pause after it. */
+  /** The last rejection, during the retry delay after it. */
   refusal: CallError | undefined;
 }
 
-/** What a node gets to be part of the swarm, with the managers it can talk to. */
+/** A node's certificate, with the managers that it can connect to. */
 export interface Certificate extends Identity {
   readonly managers: readonly string[];
 }
@@ -102,13 +102,13 @@ export interface Renewal {
   readonly wanted: NodeRole;
   /** How many requests were sent. */
   attempt: number;
-  /** The number of the last call; 0 if none was sent, or if it brought a certificate. */
+  /** The ID of the last call; 0 if none was sent, or if it returned a certificate. */
   call: number;
   /** The timer of the next request. */
   timer: number;
 }
 
-/** A call that waits for the swarm's answer, and what the answer is for. */
+/** A call that awaits the swarm's reply. `limit` is its timeout timer. */
 export interface WaitingCall {
   readonly purpose: 'command' | 'leave';
   readonly command: number;
@@ -123,11 +123,11 @@ export interface OpenLogs {
   sequence: number;
   /** The Raft ID of the leader that serves it; undefined before the first message. */
   leader: number | undefined;
-  /** The timer for the first message, and without `follow` for the end. */
+  /** The timeout timer for the first message and, without `follow`, for the end of the stream. */
   limit: number;
 }
 
-/** The memory of a node's engine. */
+/** The volatile state of a node's engine. */
 export interface NodeMemory {
   readonly role: 'node';
   identity: Identity | undefined;
@@ -135,51 +135,60 @@ export interface NodeMemory {
   agent: AgentState | undefined;
   joining: Joining | undefined;
   renewal: Renewal | undefined;
-  /** `docker swarm leave` is under way: the agent stops its tasks. */
+  /** Set while `docker swarm leave` is in progress and the agent stops its tasks. */
   leaving: { readonly command: number } | undefined;
-  /** The disk is locked with this key: the swarm part does not run until somebody enters it (R-R153). */
+  /**
+   * The key that the disk is locked with. The manager and agent do not run until a user enters it (R-R153).
+   */
   locked: string | undefined;
   /** The key that the disk was last locked with; empty when it is not locked. */
   lockKey: string;
-  /** By call number. */
+  /** By call ID. */
   readonly calls: Map<number, WaitingCall>;
-  /** By the number of the call that opened them. */
+  /** By the ID of the call that opened them. */
   readonly logs: Map<number, OpenLogs>;
-  /** Pulls of `docker pull` at this node, by call number. */
+  /** `docker pull` commands in progress, by call ID. */
   readonly pulls: Map<number, OpenPull>;
-  /** Requests for the digest and platforms of an image, by call number. */
+  /** Pending lookups of an image's digest and platforms, by call ID. */
   readonly lookUps: Map<number, { readonly command: number; readonly timer: number }>;
   lastCall: number;
   /** By ID. */
   readonly images: LocalImages;
-  /** Named volumes, and directories by their absolute path. The content of each is texts by key. */
+  /** Named volumes, and directories by their absolute path. Each holds strings by key. */
   readonly volumes: Map<string, Map<string, string>>;
-  /** The networks that were created on this machine alone, by name. */
+  /** Local-scope networks, by name. */
   readonly localNetworks: Map<string, LocalNetwork>;
   /** Driver, options and labels of the named volumes. */
   readonly volumeInfo: Map<string, VolumeInfo>;
   /** The clients on this machine; undefined before the first. */
   requests: Requests | undefined;
-  /** Whether a sync of the engine's database is under way, and whether another must follow it. */
+  /** Whether a sync of the engine's database is in progress, and whether another must follow it. */
   saving: 'no' | 'once' | 'again';
-  /** How many managers and agents have run here since the machine started, and which of them is the current agent. */
+  /**
+   * A generation counter of the managers and agents started since boot, and the generation of the current
+   * agent.
+   */
   lives: number;
   agentLife: number;
 }
 
-/** What an engine keeps for another version of itself that replaces it while the machine stays up. */
+/**
+ * The state that an engine passes to another version of itself that replaces it while the machine stays up.
+ */
 export interface KeptNode {
-  /** The disk is locked, and the user has given the key. */
+  /** Whether the node is not waiting for its unlock key. */
   readonly unlocked: boolean;
-  /** The number of ticks until its manager would ask for votes, 0 if it leads; undefined without a manager. */
+  /**
+   * The number of ticks until its manager would ask for votes, 0 if it leads; undefined without a manager.
+   */
   readonly election: number | undefined;
   readonly containers: readonly KeptContainer[];
 }
 
-/** An agent's timer, with the life of the agent that set it. */
+/** An agent's timer, tagged with the generation of the agent that set it. */
 export type NodeAgentTimer = AgentTimer & { readonly life: number };
 
-/** A command that an operator types at a node. `command` is the operator's own number; the answer contains it. */
+/** An operator's command to a node. `command` is an ID chosen by the operator, which the answer repeats. */
 export type NodeCommand =
   | {
       readonly kind: 'node.init';
@@ -192,7 +201,7 @@ export type NodeCommand =
       readonly kind: 'node.join';
       readonly command: number;
       readonly manager: string;
-      /** The port of `manager`, if that is not where managers listen. */
+      /** The port of `manager`, if it is not the managers' listen port. */
       readonly port?: number;
       readonly token: string;
       readonly availability: Availability;
@@ -201,7 +210,7 @@ export type NodeCommand =
   | { readonly kind: 'node.leave'; readonly command: number; readonly force: boolean }
   | { readonly kind: 'node.unlock'; readonly command: number; readonly key: string }
   | { readonly kind: 'node.call'; readonly command: number; readonly call: WithoutId<ControlCall> }
-  /** Opens a stream of logs: its lines are noted as they come, and its end is the answer. */
+  /** Opens a log stream. Its lines are reported as notes, and its end is the answer. */
   | { readonly kind: 'node.logs'; readonly command: number; readonly request: LogRequest }
   /** Closes the stream that the given command has opened; that command gets no answer any more. */
   | { readonly kind: 'node.close-logs'; readonly stream: number }
@@ -209,7 +218,7 @@ export type NodeCommand =
   | { readonly kind: 'node.look-up'; readonly command: number; readonly image: string; readonly auth: string }
   /** `docker pull`. */
   | { readonly kind: 'node.pull'; readonly command: number; readonly image: string; readonly auth: string }
-  /** Lets a reference mean an image of this machine. */
+  /** Points a reference at a local image. */
   | { readonly kind: 'node.tag-image'; readonly id: string; readonly reference: string }
   /** Drops references of one image. */
   | { readonly kind: 'node.untag-image'; readonly references: readonly string[] }
@@ -223,7 +232,7 @@ export type NodeCommand =
   | { readonly kind: 'node.drop-volume'; readonly name: string }
   | { readonly kind: 'node.make-network'; readonly network: Omit<LocalNetwork, 'createdAt'> }
   | { readonly kind: 'node.drop-network'; readonly name: string }
-  /** What nothing used has been removed; the engine tells of it. */
+  /** A prune has finished; the engine emits its event. */
   | { readonly kind: 'node.pruned'; readonly what: PruneNote['what'] }
   | { readonly kind: 'node.write'; readonly volume: string; readonly key: string; readonly value: string }
   | { readonly kind: 'node.kill'; readonly taskId: string }
@@ -238,7 +247,7 @@ export type NodeCommand =
 /** Everything that a machine can receive from outside the world. */
 export type SwarmCommand = NodeCommand | RequestsCommand;
 
-/** A call before its sender gives it a number. */
+/** A call before its sender assigns it an ID. */
 export type WithoutId<C extends { readonly id: number }> = C extends unknown ? Omit<C, 'id'> : never;
 
 export type NodeTimer =
@@ -250,11 +259,11 @@ export type NodeTimer =
   | { readonly kind: 'node.join-retry' }
   | { readonly kind: 'node.join-limit'; readonly command: number }
   | { readonly kind: 'node.renew' }
-  /** A removed manager has waited for the role of a worker; after the second wait it joins again (R-R134). */
+  /** A removed manager's wait for the worker role has expired. After the second wait it rejoins (R-R134). */
   | { readonly kind: 'node.expelled'; readonly nodeId: string; readonly again: boolean }
   | { readonly kind: 'node.leave-limit'; readonly command: number };
 
-/** The answer to a command, for the operator who typed it. */
+/** The answer to an operator's command. */
 export type NodeAnswer =
   | { readonly kind: 'answer'; readonly command: number; readonly reply: ControlReply }
   | { readonly kind: 'answer'; readonly command: number; readonly joined: Identity }

@@ -1,5 +1,6 @@
-// What containers keep on a machine after their own end: named volumes, and directories of the machine, which bind mounts show. Both belong
-// to the engine, not to the swarm: a node that leaves keeps them. Their content is texts by key; programs neither read nor write it.
+// Storage that outlives containers: named volumes, and host directories for bind mounts. Both belong to the
+// engine, so a node that leaves its swarm keeps them. Each holds strings by key; simulated programs neither
+// read nor write them.
 
 import type { Labels } from '../model/spec.ts';
 import type { Context } from '../sim/context.ts';
@@ -26,8 +27,8 @@ export interface VolumeInfo {
 
 const prefix = 'volume/';
 
-/** Paths that every Linux machine with Docker has, and so those above them. */
-const ordinaryPaths = [
+/** Paths that exist on every Linux machine with Docker, and so do their parents. */
+const standardPaths = [
   '/bin /boot /dev/disk /dev/fuse /dev/kmsg /dev/mapper /dev/net/tun /dev/null /dev/shm /dev/urandom /home /lib/modules /media /mnt /opt',
   '/etc/ca-certificates /etc/docker /etc/fstab /etc/group /etc/hostname /etc/hosts /etc/localtime /etc/machine-id /etc/os-release',
   '/etc/passwd /etc/resolv.conf /etc/shadow /etc/ssh /etc/ssl/certs /etc/systemd/system /etc/timezone',
@@ -39,7 +40,7 @@ const ordinaryPaths = [
   '/var/lib/docker/swarm /var/lib/docker/tmp /var/lib/docker/volumes /var/log/journal /var/spool /var/tmp',
 ].flatMap((paths) => paths.split(' '));
 
-/** What the engine has written to files whose names begin so. */
+/** The records of all files whose names begin with `start`. */
 export function recordsUnder(context: Context<SwarmTypes>, start: string): readonly SwarmTypes['record'][] {
   const files = context.files().filter((file) => file.startsWith(start));
   return files.flatMap((file) => context.read(file).records);
@@ -106,13 +107,13 @@ export function writeVolume(
 
 /** Whether this file or directory exists, or one below it. */
 export function hasPath({ volumes }: Pick<NodeMemory, 'volumes'>, path: string): boolean {
-  const plain = withoutLink(path.replace(/\/+$/, ''));
-  const known = [...ordinaryPaths, ...[...volumes.keys()].map(withoutLink)];
+  const plain = resolveSymlink(path.replace(/\/+$/, ''));
+  const known = [...standardPaths, ...[...volumes.keys()].map(resolveSymlink)];
   return known.some((each) => each.startsWith('/') && (each === plain || each.startsWith(`${plain}/`)));
 }
 
 /** `/var/run` is a link to `/run`. */
-function withoutLink(path: string): string {
+function resolveSymlink(path: string): string {
   return path.replace(/^\/var\/run(?=\/|$)/, '/run');
 }
 
