@@ -6,26 +6,40 @@ import { behaviourOf, type ImageBehaviour } from '../model/image-behaviour.ts';
 import type { DispatcherCall, PullMessage } from '../model/messages.ts';
 import type { Node, NodeDescription } from '../model/objects.ts';
 import type { GossipMessage, TrafficMessage } from '../model/traffic.ts';
+import { assert } from '../sim/assert.ts';
 import type { Context } from '../sim/context.ts';
 import { extended } from '../sim/extended.ts';
 import { keepImage } from './images.ts';
-import { roleSeen } from './role.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 import { demandVolume, hasPath, syncSoon } from './volumes.ts';
 
 /** The directory of the agent's database on disk: one file per key. */
 export const agentPrefix = 'agent/';
 
+/** Receives the swarm's record of this node from the agent's session. */
+export type NodeListener = (context: Context<SwarmTypes>, memory: NodeMemory, node: Node) => void;
+
 export class HostAgentContext implements AgentContext {
   readonly nodeId: string;
   readonly #context: Context<SwarmTypes>;
   readonly #config: NodeConfig;
   readonly #memory: NodeMemory;
+  readonly #onNode: NodeListener | undefined;
 
-  constructor(context: Context<SwarmTypes>, config: NodeConfig, memory: NodeMemory, identity: Identity) {
+  /**
+   * @param onNode required when the agent handles a dispatcher reply, the only event that carries the record
+   */
+  constructor(
+    context: Context<SwarmTypes>,
+    config: NodeConfig,
+    memory: NodeMemory,
+    identity: Identity,
+    onNode?: NodeListener,
+  ) {
     this.#context = context;
     this.#config = config;
     this.#memory = memory;
+    this.#onNode = onNode;
     this.nodeId = identity.nodeId;
   }
 
@@ -114,6 +128,7 @@ export class HostAgentContext implements AgentContext {
   }
 
   nodeSeen(node: Node): void {
-    roleSeen(this.#context, this.#memory, node);
+    assert(this.#onNode !== undefined, 'a dispatcher reply is handled with a node listener');
+    this.#onNode(this.#context, this.#memory, node);
   }
 }

@@ -6,7 +6,7 @@ import type { ManagerOptions } from '../manager/state.ts';
 import { managerFiles } from '../manager/storage.ts';
 import type { CallError } from '../model/messages.ts';
 import type { Context } from '../sim/context.ts';
-import { agentPrefix, HostAgentContext } from './agent-context.ts';
+import { agentPrefix, HostAgentContext, type NodeListener } from './agent-context.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 
 export type NodeContext = Context<SwarmTypes>;
@@ -102,16 +102,20 @@ export function enterSwarm(
   startAgent(agentContext, memory.agent);
 }
 
-/** Calls `action` with the node's agent, if there is one. */
+/**
+ * Calls `action` with the node's agent, if there is one.
+ * @param onNode required if `action` passes a dispatcher reply to the agent
+ */
 export function withAgent(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
   action: (agentContext: HostAgentContext, agent: AgentState) => void,
+  onNode?: NodeListener,
 ): void {
   const { agent, identity } = memory;
   if (agent === undefined || identity === undefined) return;
-  action(new HostAgentContext(context, config, memory, identity), agent);
+  action(new HostAgentContext(context, config, memory, identity, onNode), agent);
 }
 
 export const alreadyInSwarm: CallError = {

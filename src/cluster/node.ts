@@ -41,7 +41,7 @@ import {
   pullImage,
 } from './pull-command.ts';
 import { handleRequests, type RequestsContext, refuse, requestsContext } from './requests.ts';
-import { becomeManager, expelledWaited, noticeExpulsion, renew, renewalAnswered } from './role.ts';
+import { becomeManager, expelledWaited, noticeExpulsion, renew, renewalAnswered, roleSeen } from './role.ts';
 import type { KeptNode, NodeCommand, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 import { dropVolume, makeVolume, readVolumeInfo, readVolumes, writeVolume } from './volumes.ts';
 
@@ -389,8 +389,12 @@ function handleReply(
     return;
   }
   if (reply.method !== 'control.done' && reply.method !== 'control.failed') {
-    withAgent(context, config, memory, (agentContext, agent) =>
-      handleAgent(agentContext, agent, { kind: 'agent.reply', reply }),
+    withAgent(
+      context,
+      config,
+      memory,
+      (agentContext, agent) => handleAgent(agentContext, agent, { kind: 'agent.reply', reply }),
+      roleSeen,
     );
     return;
   }
