@@ -35,17 +35,17 @@ export const files = {
  */
 export const parts = [
   ['help', 'the help of every command, on old engines too', 118],
-  ['flags', 'ways to write flags and arguments, right and wrong; engines that are not there', 75],
+  ['flags', 'valid and invalid flag syntax; unreachable engines', 75],
   ['templates', 'formats', 533],
   ['swarm', 'swarm', 77],
-  ['node', 'node, and answers that are no answers', 42],
+  ['node', 'node, and malformed responses', 42],
   ['config', 'config, secret', 54],
   ['network', 'network, volume', 92],
   ['engine', 'info, version, events, ps, images, pull, login, inspect', 95],
-  ['engines', 'engines of other ages and in other states', 186],
-  ['mixed', 'commands with flags and arguments by chance', 600],
-  ['global', 'flags of docker itself, and words in any order', 263],
-  ['context', 'contexts, one after the other', 79],
+  ['engines', 'other API versions and swarm states', 186],
+  ['mixed', 'commands with random flags and arguments', 600],
+  ['global', 'global flags, and arguments in any order', 263],
+  ['context', 'a sequence of context commands', 79],
 ] as const;
 
 export function readRecordings(part: string): readonly Recording[] {

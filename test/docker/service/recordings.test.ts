@@ -35,14 +35,14 @@ interface RecordingFile {
  * cannot pass.
  */
 const recordingFiles = [
-  ['create', 'every flag of service create, right and wrong', 340],
+  ['create', 'every flag of service create, valid and invalid', 340],
   ['values', 'ports and mounts in all their forms', 159],
-  ['edges', 'texts that nearly are values, registries, old engines', 158],
-  ['update', 'what service update makes of the specs it finds', 274],
+  ['edges', 'almost valid values, registries, old engines', 158],
+  ['update', 'service update on existing specs', 274],
   ['shown', 'help, ls, ps, inspect, rm, scale, rollback', 179],
-  ['services', 'services made at random: listed, inspected, updated', 51],
-  ['lists', 'columns, templates, answers that are errors', 59],
-  ['logs', 'lines, frames, moments', 80],
+  ['services', 'random services: listed, inspected, updated', 51],
+  ['lists', 'columns, templates, error responses', 59],
+  ['logs', 'lines, frames, timestamps', 80],
   ['progress', 'waiting for services and jobs of every kind', 53],
 ] as const;
 
