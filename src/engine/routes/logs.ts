@@ -1,4 +1,4 @@
-// Logs of services and tasks, as frames while they come (R-D7).
+// Streams the logs of services, tasks and containers as frames (R-D7).
 
 import { detailsOf, keepsLogs } from '../../agent/logs.ts';
 import type { LogLine, LogRequest, LogStream, TaskLog } from '../../model/messages.ts';
@@ -12,8 +12,7 @@ import { escapeQuery, isOn, type Query } from '../query.ts';
 import type { Reply, RouteCall } from '../route.ts';
 import { formatInstantPadded, parseUnixTime } from '../time.ts';
 import { isOlder } from '../version.ts';
-import { findService } from './services.ts';
-import { findTask } from './tasks.ts';
+import { findService, findTask } from './find.ts';
 
 export function* serviceLogs(engine: Engine, call: RouteCall): Fiber<Reply> {
   const [key = ''] = call.params;
@@ -33,12 +32,12 @@ export function* taskLogs(engine: Engine, call: RouteCall): Fiber<Reply> {
   return open(engine, call, { kind: 'task', id }, spec.container.tty === true);
 }
 
-/** Older clients know the first of these alone. */
+/** Clients before API 1.42 know only the raw stream type. */
 function streamType(tty: boolean, version: string): string {
   return `application/vnd.docker.${tty || isOlder(version, '1.42') ? 'raw' : 'multiplexed'}-stream`;
 }
 
-/** Without an agent's or a manager's help: the engine has the lines. */
+/** Streams a local container's logs directly, without the agent or a manager. */
 export function containerLogs(
   engine: Engine,
   { container, task }: LocalContainer,
@@ -50,24 +49,26 @@ export function containerLogs(
   const tty = task.spec.container.tty === true;
   const options = { tty, timestamps: isOn(query, 'timestamps') };
   const details = isOn(query, 'details') ? attributesOf(detailsOf(task, container)) : undefined;
-  // One that does not run has nothing to follow.
+  // A container that is not running has nothing to follow.
   const follow = isOn(query, 'follow') && (container.phase === 'running' || container.phase === 'starting');
   const tail = lineCountOf(query);
-  let told = tail === undefined ? 0 : Math.max(container.written - tail, 0);
+  let sent = tail === undefined ? 0 : Math.max(container.written - tail, 0);
   let closed = false;
   const body: Stream = {
     *next(): Fiber<Uint8Array | undefined> {
       while (!closed) {
-        const fresh = container.lines.slice(Math.max(container.lines.length - (container.written - told), 0));
-        told = container.written;
-        const end = fresh.findIndex(({ at }) => at > until);
+        const unsent = container.lines.slice(
+          Math.max(container.lines.length - (container.written - sent), 0),
+        );
+        sent = container.written;
+        const end = unsent.findIndex(({ at }) => at > until);
         if (end >= 0) closed = true;
-        const wanted = (end < 0 ? fresh : fresh.slice(0, end)).filter(
+        const wanted = (end < 0 ? unsent : unsent.slice(0, end)).filter(
           ({ at, stream }) => at >= since && isOn(query, stream),
         );
         if (wanted.length > 0) return concat(wanted.map((line) => frameOf(engine, line, options, details)));
         if (!follow || container.phase === 'exited') return undefined;
-        yield* waitFor(engine, () => closed || container.written > told || container.phase === 'exited');
+        yield* waitFor(engine, () => closed || container.written > sent || container.phase === 'exited');
       }
       return undefined;
     },
@@ -78,20 +79,20 @@ export function containerLogs(
   return { status: 200, type: streamType(tty, version), body };
 }
 
-/** How many of the last lines are wanted; what is no number, or negative, asks for all of them. */
+/** The `tail` parameter of container logs; undefined (all lines) if it is negative or not a number. */
 function lineCountOf(query: Query): number | undefined {
   const text = query.get('tail') ?? '';
   const count = /^[-+]?[0-9]+$/.test(text) ? Number(text) : -1;
   return count < 0 || !Number.isSafeInteger(count) ? undefined : count;
 }
 
-/** By the clock of the machines; no line is later than what is given, nor is anything after the first one that is. */
+/** The `until` parameter in machine time. The stream ends at the first later line. */
 function untilOf(engine: Engine, query: Query): number {
   const text = query.get('until') ?? '';
   return text === '' || text === '0' ? Number.POSITIVE_INFINITY : machineTime(engine, text);
 }
 
-/** @param status what a request for no stream at all is refused with */
+/** @param status the HTTP status if neither stdout nor stderr is requested */
 export function checkStreams(query: Query, status = 500): void {
   if (isOn(query, 'stdout') || isOn(query, 'stderr')) return;
   throw new RequestFailure(status, 'Bad parameters: you must choose at least one stream');
@@ -129,7 +130,7 @@ function tailOf(query: Query): { readonly tail?: number } {
   return { tail };
 }
 
-/** By the clock of the machines, which count from virtual time 0. */
+/** The `since` parameter in machine time, which counts from virtual time 0. */
 function sinceOf(engine: Engine, query: Query): number {
   const text = query.get('since') ?? '';
   if (text === '' || text === '0') return 0;
@@ -137,8 +138,8 @@ function sinceOf(engine: Engine, query: Query): number {
 }
 
 function machineTime(engine: Engine, text: string): number {
-  const moment = parseUnixTime(text);
-  if (moment !== undefined) return moment - engine.epoch();
+  const instant = parseUnixTime(text);
+  if (instant !== undefined) return instant - engine.epoch();
   throw new RequestFailure(500, `strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
 
@@ -150,16 +151,16 @@ interface Options {
 function streamOf(engine: Engine, stream: number, options: Options, details: boolean): Stream {
   const { swarm, host } = engine;
   let ended = false;
-  const opened = memoryOf(engine);
+  const memoryAtOpen = memoryOf(engine);
   return {
     *next(): Fiber<Uint8Array | undefined> {
       if (ended) return undefined;
-      if (swarm.memoryOf(host) !== opened) throw new ConnectionLost();
+      if (swarm.memoryOf(host) !== memoryAtOpen) throw new ConnectionLost();
       yield* waitFor(engine, () => swarm.hasLines(stream) || swarm.isAnswered(stream));
       if (swarm.hasLines(stream)) {
         return concat(
           swarm.takeLines(stream).flatMap((log) => {
-            const attributes = details ? attributesOf(placeOf(log)) : undefined;
+            const attributes = details ? attributesOf(taskDetailsOf(log)) : undefined;
             return log.lines.map((line) => frameOf(engine, line, options, attributes));
           }),
         );
@@ -167,7 +168,7 @@ function streamOf(engine: Engine, stream: number, options: Options, details: boo
       ended = true;
       const answer = swarm.answerTo(stream);
       swarm.closeLogs(host, stream);
-      const message = answer === undefined ? '' : endOf(answer);
+      const message = answer === undefined ? '' : endErrorOf(answer);
       return message === '' ? undefined : frame(3, `Error grabbing logs: ${message}\n`);
     },
     close: () => {
@@ -177,16 +178,16 @@ function streamOf(engine: Engine, stream: number, options: Options, details: boo
   };
 }
 
-/** Why lines are missing, if some are. */
-function endOf(answer: NonNullable<ReturnType<Engine['swarm']['answerTo']>>): string {
+/** The error that explains missing lines; empty if there is none. */
+function endErrorOf(answer: NonNullable<ReturnType<Engine['swarm']['answerTo']>>): string {
   if ('error' in answer) return callRefused(answer.error).message;
   if (!('logs' in answer) || answer.logs.warning === '') return '';
   return callRefused({ code: 'Unknown', message: answer.logs.warning }).message;
 }
 
-const kinds = { stdout: 1, stderr: 2 } as const;
+const streamNumbers = { stdout: 1, stderr: 2 } as const;
 
-/** @param attributes shown before the line, if at all */
+/** @param attributes printed before the line, if given */
 function frameOf(
   engine: Engine,
   line: LogLine,
@@ -196,11 +197,11 @@ function frameOf(
   const time = options.timestamps ? `${formatInstantPadded(instantOf(engine, line.at))} ` : '';
   const details = attributes === undefined ? '' : `${attributes} `;
   const text = `${time}${details}${line.text}\n`;
-  return options.tty ? new TextEncoder().encode(text) : frame(kinds[line.stream], text);
+  return options.tty ? new TextEncoder().encode(text) : frame(streamNumbers[line.stream], text);
 }
 
-/** Where a task's line comes from, with what the log driver adds. */
-function placeOf({ taskId, serviceId, nodeId, details }: TaskLog): Labels {
+/** The details of a task's lines: the log driver's attributes and the node, service and task IDs. */
+function taskDetailsOf({ taskId, serviceId, nodeId, details }: TaskLog): Labels {
   return [
     ...details,
     ['com.docker.swarm.node.id', nodeId],
@@ -209,7 +210,7 @@ function placeOf({ taskId, serviceId, nodeId, details }: TaskLog): Labels {
   ];
 }
 
-/** Sorted by key; of two with one key the last. */
+/** Formats attributes sorted by key. The last duplicate wins. */
 function attributesOf(attributes: Labels): string {
   return [...new Map(attributes)]
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -217,7 +218,7 @@ function attributesOf(attributes: Labels): string {
     .join(',');
 }
 
-/** A header of eight bytes, the stream's number first and the length last, and one whole line. */
+/** An 8-byte header (stream number first, payload length last) followed by one whole line. */
 function frame(kind: 1 | 2 | 3, text: string): Uint8Array {
   const payload = new TextEncoder().encode(text);
   const bytes = new Uint8Array(8 + payload.length);

@@ -1,7 +1,7 @@
-// Tasks: shown and listed.
+// The routes that inspect and list tasks.
 
 import { isDirty } from '../../manager/orchestrator/dirty.ts';
-import type { Network, Node, Service, Task } from '../../model/objects.ts';
+import type { Network, Node, Service } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
 import { slice } from '../api/schema.ts';
 import { task as taskType } from '../api/task.ts';
@@ -15,24 +15,19 @@ import {
   parseFilters,
   valuesFor,
 } from '../filters.ts';
-import { find } from '../lookup.ts';
 import { type Engine, look, requireManager } from '../node.ts';
 import { type Reply, type Route, type RouteCall, typed } from '../route.ts';
 import { readerOf } from '../tables.ts';
 import { taskName, toTask } from '../wire/task.ts';
+import { findService, findTask } from './find.ts';
 import { taskLogs } from './logs.ts';
 import { findNode } from './nodes.ts';
-import { findService } from './services.ts';
 
 export const taskRoutes: readonly Route[] = [
   { method: 'GET', path: '/tasks', handle: list },
   { method: 'GET', path: '/tasks/{}', handle: inspect },
   { method: 'GET', path: '/tasks/{}/logs', handle: taskLogs },
 ];
-
-export function findTask(key: string, tasks: readonly Task[]): Task {
-  return find('task', key, tasks, taskName);
-}
 
 export function byId<R extends { readonly id: string }>(records: readonly R[]): ReadonlyMap<string, R> {
   return new Map(records.map((record) => [record.id, record]));
