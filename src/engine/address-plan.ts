@@ -1,4 +1,4 @@
-// The address plan of a network that is asked for, checked before anybody else sees it: moby's api/types/network/ipam.go.
+// Validates the IPAM config of a network create request (moby: api/types/network/ipam.go).
 
 import { cidrContains, formatIp, type Ip, maskIp, parseCidr, parseIp, sameIp } from '../model/ip.ts';
 import type { IpamConfig } from './api/network.ts';
@@ -8,38 +8,38 @@ import { RequestFailure } from './failure.ts';
 interface Block {
   readonly family: 'IPv4' | 'IPv6';
   readonly ip: Ip;
-  /** Of 128 bits, as in `Cidr`. */
+  /** Prefix length out of 128 bits, as in `Cidr`. */
   readonly prefix: number;
   readonly bits: number;
 }
 
-/** @throws RequestFailure 400 with all that is wrong */
+/** @throws RequestFailure 400 listing every error */
 export function checkAddressPlan({ IPAM, EnableIPv6 }: api.NetworkCreateRequest): void {
-  const wrong = (IPAM?.Config ?? []).flatMap((config) => faultsOf(config, EnableIPv6 === true));
-  if (wrong.length === 0) return;
-  const list = wrong.length === 1 ? wrong.join() : wrong.map((each) => `* ${each}`).join('\n');
+  const errors = (IPAM?.Config ?? []).flatMap((config) => configErrors(config, EnableIPv6 === true));
+  if (errors.length === 0) return;
+  const list = errors.length === 1 ? errors.join() : errors.map((each) => `* ${each}`).join('\n');
   throw new RequestFailure(400, `invalid network config:\n${list}`);
 }
 
-function faultsOf(config: IpamConfig, ipv6: boolean): readonly string[] {
+function configErrors(config: IpamConfig, ipv6: boolean): readonly string[] {
   const { Subnet = '', IPRange = '', Gateway = '', AuxiliaryAddresses } = config;
   const subnet = parseBlock(Subnet);
   if (subnet === undefined) return [`invalid subnet ${Subnet}: invalid CIDR block notation`];
   if (!ipv6 && subnet.family === 'IPv6') return [];
-  const gateway = addressFault(Gateway, subnet);
+  const gateway = addressError(Gateway, subnet);
   const auxiliary = Object.entries(AuxiliaryAddresses ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
   return [
-    ...hostBits('subnet', subnet),
-    ...(IPRange === '' ? [] : rangeFaults(IPRange, subnet)),
+    ...hostBitErrors('subnet', subnet),
+    ...(IPRange === '' ? [] : rangeErrors(IPRange, subnet)),
     ...(gateway === undefined ? [] : [`invalid gateway ${Gateway}: ${gateway}`]),
     ...auxiliary.flatMap(([name, address]) => {
-      const fault = addressFault(address, subnet);
-      return fault === undefined ? [] : [`invalid auxiliary address ${name}: ${fault}`];
+      const error = addressError(address, subnet);
+      return error === undefined ? [] : [`invalid auxiliary address ${name}: ${error}`];
     }),
   ];
 }
 
-function rangeFaults(text: string, subnet: Block): readonly string[] {
+function rangeErrors(text: string, subnet: Block): readonly string[] {
   const range = parseBlock(text);
   if (range === undefined) return [`invalid ip-range ${text}: invalid CIDR block notation`];
   if (range.family !== subnet.family) {
@@ -51,19 +51,19 @@ function rangeFaults(text: string, subnet: Block): readonly string[] {
     ...(range.bits < subnet.bits
       ? [`invalid ip-range ${text}: CIDR block is bigger than its parent subnet ${parent}`]
       : []),
-    ...hostBits('ip-range', range),
+    ...hostBitErrors('ip-range', range),
     ...(overlaps ? [] : [`invalid ip-range ${text}: parent subnet ${parent} doesn't contain ip-range`]),
   ];
 }
 
-function hostBits(what: string, block: Block): readonly string[] {
+function hostBitErrors(what: string, block: Block): readonly string[] {
   const masked = { ...block, ip: maskIp(block) };
   return sameIp(masked.ip, block.ip)
     ? []
     : [`invalid ${what} ${formatBlock(block)}: it should be ${formatBlock(masked)}`];
 }
 
-function addressFault(text: string, subnet: Block): string | undefined {
+function addressError(text: string, subnet: Block): string | undefined {
   if (text === '') return undefined;
   const ip = parseIp(text);
   if (ip === undefined) return 'invalid address';

@@ -1,11 +1,14 @@
-// Addresses that `swarm init` and `swarm join` are given. Each interface of a machine has one address, and only that of eth0 is the system's own, so
-// nothing is ambiguous.
+// Validates the addresses given to `swarm init` and `swarm join`. Each interface of a machine has one address
+// and only eth0's counts as a system address, so the choice is never ambiguous.
 
 import { defaultListenPort } from '../model/defaults.ts';
 import { isLoopback, parseIp } from '../model/ip.ts';
 import { RequestFailure } from './failure.ts';
 
-/** The address of an interface of the machine with the address `own`; undefined when it has none of that name. */
+/**
+ * The address of the named interface on the machine whose IP is `own`; undefined if there is no such
+ * interface.
+ */
 function interfaceAddress(name: string, own: string): string | undefined {
   switch (name) {
     case 'eth0':
@@ -19,14 +22,17 @@ function interfaceAddress(name: string, own: string): string | undefined {
   }
 }
 
-/** `host:port`, the port filled in. @throws RequestFailure 400 `invalid ListenAddr "": ...` */
+/**
+ * Normalizes an address to `host:port`, adding the default port.
+ * @throws RequestFailure 400 `invalid ListenAddr "": ...`
+ */
 export function sanitizeAddress(what: string, address: string): string {
   if (address === '') throw invalid(`invalid ${what} ${JSON.stringify(address)}: invalid empty address`);
   const plain = address.replace(/^tcp:\/\//, '');
   return /:[0-9]*$/.test(plain) ? plain : `${plain}:${defaultListenPort}`;
 }
 
-/** @throws RequestFailure 400 unless a machine with the address `own` can listen there */
+/** @throws RequestFailure 400 if the machine whose IP is `own` cannot listen on the address */
 export function checkListenAddress(address: string, own: string): void {
   const host = hostOf(address);
   if (host === undefined) throw invalid(`could not parse listen address ${address}`);
@@ -34,15 +40,15 @@ export function checkListenAddress(address: string, own: string): void {
   if (parseIp(host) === undefined) {
     throw invalid('listen address must be an IP address or network interface (with optional port number)');
   }
-  // A socket cannot be bound to what another machine has.
+  // A socket cannot be bound to another machine's address.
   if (host !== '0.0.0.0' && host !== own && !isLoopback(host))
     throw invalid(`listen tcp ${address}: bind: cannot assign requested address`);
 }
 
 /**
- * What a node advertises, `ip:port`: any address will do, because others may reach the machine at one that it does not have itself. Undefined
- * if it is told nothing, or its own address.
- * @param listen where it listens; has the port, unless `address` has one
+ * The `ip:port` that a node advertises; undefined if that is its own IP with the default port. Any IP is
+ * accepted, because peers may reach the machine at an address that none of its interfaces has.
+ * @param listen the listen address; supplies the port if `address` has none
  * @throws RequestFailure 400
  */
 export function advertisedAddress(address: string, listen: string, own: string): string | undefined {

@@ -1,4 +1,4 @@
-// The JSON that an engine and its clients exchange, as types. Go's tables, from which they come, stand in api/.
+// The JSON types of the Engine API. They are derived from the schemas of Go's types in api/.
 
 export type * from './api/common.ts';
 export type * from './api/container.ts';

@@ -1,4 +1,4 @@
-// The JSON in the body of a request.
+// Decodes JSON request bodies.
 
 import { ParseFailure } from '../model/failure.ts';
 import { decode, type Schema } from './api/schema.ts';
@@ -7,19 +7,19 @@ import type { Request } from './http.ts';
 import { parseJson, trailingContent } from './parse.ts';
 
 /**
- * The body as a type of the API; an empty one is that type with nothing in it.
+ * Decodes the body as an API type. An empty body gives the type's zero value.
  * @throws RequestFailure 400
  */
-export function readBody<T>({ headers, body }: Request, of: Schema<T>): T {
+export function readBody<T>({ headers, body }: Request, schema: Schema<T>): T {
   const type = headers.get('content-type') ?? '';
-  if (type === '' && body === '') return of.zero();
+  if (type === '' && body === '') return schema.zero();
   checkType(type);
-  if (body === '') return of.zero();
+  if (body === '') return schema.zero();
   try {
     const value = parseJson(body);
     if (value === undefined)
       throw new RequestFailure(400, 'invalid JSON: got EOF while reading request body');
-    return decode(value, of);
+    return decode(value, schema);
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
     const { message } = error;

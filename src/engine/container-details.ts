@@ -20,14 +20,14 @@ import { formatInstant, zeroInstant } from './time.ts';
 import { toTaskSpec } from './wire/service-spec.ts';
 import { taskName } from './wire/task.ts';
 
-export function detailsOf(engine: Engine, known: LocalContainer): api.ContainerDetails {
-  const { task, container } = known;
+export function detailsOf(engine: Engine, local: LocalContainer): api.ContainerDetails {
+  const { task, container } = local;
   const [path = '', ...args] = commandOf(task);
   const state = stateOf(container);
   const hasRun = container.startedAt !== 0;
-  const runs = container.phase === 'running';
-  const endpoints = endpointsOf(engine, known);
-  const sandbox = runs ? sandboxOf(container.id) : '';
+  const isRunning = container.phase === 'running';
+  const endpoints = endpointsOf(engine, local);
+  const sandbox = isRunning ? sandboxOf(container.id) : '';
   const files = `/var/lib/docker/containers/${container.id}`;
   const layer = `/var/lib/docker/overlay2/${hexOf(`${container.id}/layer`, 64)}`;
   return {
@@ -52,12 +52,12 @@ export function detailsOf(engine: Engine, known: LocalContainer): api.ContainerD
     ResolvConfPath: hasRun ? `${files}/resolv.conf` : '',
     HostnamePath: hasRun ? `${files}/hostname` : '',
     HostsPath: hasRun ? `${files}/hosts` : '',
-    // Of the other drivers, none tells a path.
-    LogPath: hasRun && logDriverOf(known) === 'json-file' ? `${files}/${container.id}-json.log` : '',
+    // Only the json-file driver reports a path.
+    LogPath: hasRun && logDriverOf(local) === 'json-file' ? `${files}/${container.id}-json.log` : '',
     Name: `/${taskName(task)}`,
     Driver: 'overlay2',
     Platform: 'linux',
-    HostConfig: hostConfigOf(engine, known),
+    HostConfig: hostConfigOf(engine, local),
     // The layers of an image are not simulated.
     GraphDriver: {
       Data: {
@@ -70,31 +70,31 @@ export function detailsOf(engine: Engine, known: LocalContainer): api.ContainerD
       Name: 'overlay2',
     },
     Mounts: mountsOf(container),
-    Config: containerConfigOf(engine, known),
+    Config: containerConfigOf(engine, local),
     NetworkSettings: {
       ...networkSettings.zero(),
       SandboxID: sandbox,
-      SandboxKey: runs
-        ? `/var/run/docker/netns/${isOnHost(engine, task) ? 'default' : sandbox.slice(0, 12)}`
+      SandboxKey: isRunning
+        ? `/var/run/docker/netns/${usesHostNetwork(engine, task) ? 'default' : sandbox.slice(0, 12)}`
         : '',
-      Ports: portsOf(known),
+      Ports: portsOf(local),
       ...defaultNetworkSettings(endpoints),
       Networks: endpoints,
     },
   };
 }
 
-/** What the image brings is not known, except for its health check. */
+/** The container's `Config`. Image defaults are not simulated, except for the health check. */
 function containerConfigOf(
   engine: Engine,
   { task, container }: LocalContainer,
 ): api.ContainerDetails['Config'] {
   const { container: spec } = task.spec;
   const ports = hostPortsOf(task);
-  const ownName = spec.hostname === '' && isOnHost(engine, task);
+  const usesNodeHostname = spec.hostname === '' && usesHostNetwork(engine, task);
   return {
     ...containerConfig.zero(),
-    Hostname: ownName ? configOf(engine).description.hostname : container.hostname,
+    Hostname: usesNodeHostname ? configOf(engine).description.hostname : container.hostname,
     User: spec.user,
     ExposedPorts: Object.fromEntries(ports.map((port) => [portKey(port), {}])),
     Tty: spec.tty ?? false,
@@ -110,27 +110,27 @@ function containerConfigOf(
   };
 }
 
-/** The service's own, with what it leaves open filled in by the image's (moby: daemon/commit.go, merge). */
+/** The service's health check, with unset fields taken from the image's (moby: daemon/commit.go, merge). */
 function healthCheckOf(task: Task, { behaviour }: Container): api.HealthConfig | undefined {
   const own = toTaskSpec(task.spec).ContainerSpec?.Healthcheck;
   if (behaviour.healthCheck === undefined) return own;
   const container = { ...task.spec.container, healthCheck: behaviour.healthCheck };
-  const ofImage = toTaskSpec({ ...task.spec, container, exact: [] }).ContainerSpec?.Healthcheck;
+  const imageCheck = toTaskSpec({ ...task.spec, container, exact: [] }).ContainerSpec?.Healthcheck;
   return {
-    Test: own?.Test?.length ? own.Test : ofImage?.Test,
-    Interval: own?.Interval || ofImage?.Interval,
-    Timeout: own?.Timeout || ofImage?.Timeout,
-    StartPeriod: own?.StartPeriod || ofImage?.StartPeriod,
-    StartInterval: own?.StartInterval || ofImage?.StartInterval,
-    Retries: own?.Retries || ofImage?.Retries,
+    Test: own?.Test?.length ? own.Test : imageCheck?.Test,
+    Interval: own?.Interval || imageCheck?.Interval,
+    Timeout: own?.Timeout || imageCheck?.Timeout,
+    StartPeriod: own?.StartPeriod || imageCheck?.StartPeriod,
+    StartInterval: own?.StartInterval || imageCheck?.StartInterval,
+    Retries: own?.Retries || imageCheck?.Retries,
   };
 }
 
-function isOnHost(engine: Engine, task: Task): boolean {
+function usesHostNetwork(engine: Engine, task: Task): boolean {
   return networkModeOf(engine, task) === 'host';
 }
 
-/** The first member of the old form of an answer: what a container has on `bridge`. */
+/** The legacy top-level network fields, which mirror the container's endpoint on `bridge`. */
 function defaultNetworkSettings({ bridge }: Readonly<Record<string, api.ContainerEndpoint>>) {
   return {
     EndpointID: bridge?.EndpointID ?? '',

@@ -17,7 +17,7 @@ import {
 import type { LocalContainer } from './local-containers.ts';
 import { type Engine, memoryOf } from './node.ts';
 
-/** A container with what a list shows of it. */
+/** A container with its list entry. */
 export interface ShownContainer extends LocalContainer {
   readonly summary: api.ContainerSummary;
 }
@@ -30,11 +30,11 @@ const states = ['created', 'running', 'paused', 'restarting', 'removing', 'exite
 const healths = ['none', 'starting', 'healthy', 'unhealthy'];
 
 /**
- * The containers that filters leave, in their order.
- * @param containers the newest first
- * @param all whether those that do not run are wanted too; a filter by state wants them
- * @param limit how many are wanted of those that are left; 0 for all
- * @throws RequestFailure for what is no filter or no value of one
+ * The containers that match the filters, in their original order.
+ * @param containers newest first
+ * @param all include containers that are not running; implied by a `status` filter or a limit
+ * @param limit maximum number of results; 0 for no limit
+ * @throws RequestFailure for an unknown filter or an invalid value
  */
 export function filterContainers(
   engine: Engine,
@@ -48,8 +48,8 @@ export function filterContainers(
   checkValues(filters, 'status', 'state', states);
   const isTask = switchOf(filters, 'is-task', true);
   checkValues(filters, 'health', 'health', healths);
-  const before = placeOf(containers, filters, 'before') ?? -1;
-  const since = placeOf(containers, filters, 'since');
+  const before = indexOfNamed(containers, filters, 'before') ?? -1;
+  const since = indexOfNamed(containers, filters, 'since');
   const { images } = memoryOf(engine);
   const ancestors = valuesFor(filters, 'ancestor').flatMap(
     (image) => attempt(ParseFailure, () => findImage(images, image)) ?? [],
@@ -58,7 +58,7 @@ export function filterContainers(
   const exposed = portsOf(filters, 'expose');
   const anyState = all || limit > 0 || valuesFor(filters, 'status').length > 0;
 
-  const isWanted = ({ container, summary }: ShownContainer): boolean => {
+  const matches = ({ container, summary }: ShownContainer): boolean => {
     const [name = ''] = summary.Names;
     const ended = container.phase === 'exited' && container.startedAt > 0;
     const ports = summary.Ports.some(
@@ -74,13 +74,13 @@ export function filterContainers(
       (codes.length === 0 || (ended && codes.includes(container.exitCode))) &&
       matchesPattern(filters, 'status', summary.State) &&
       matchesExactly(filters, 'health', container.health.status) &&
-      matchesExactly(filters, 'volume', ...summary.Mounts.flatMap(placesOf)) &&
+      matchesExactly(filters, 'volume', ...summary.Mounts.flatMap(volumeKeysOf)) &&
       (!filters.has('ancestor') || ancestors.includes(container.imageId)) &&
       isOnNetwork(summary, filters) &&
       (published.size + exposed.size === 0 || ports)
     );
   };
-  const found = containers.slice(before + 1, since).filter(isWanted);
+  const found = containers.slice(before + 1, since).filter(matches);
   return limit > 0 ? found.slice(0, limit) : found;
 }
 
@@ -90,25 +90,32 @@ function readCode(text: string): number {
   throw new RequestFailure(400, `invalid filter 'exited=${text}': ${reason}`);
 }
 
-function checkValues(filters: Filters, key: string, what: string, known: readonly string[]): void {
-  const wrong = valuesFor(filters, key).find((value) => !known.includes(value));
-  if (wrong === undefined) return;
-  const reason = `invalid value for ${what} (${wrong}): must be one of ${known.join(', ')}`;
-  throw new RequestFailure(400, `invalid filter '${key}=${wrong}': ${reason}`);
+function checkValues(filters: Filters, key: string, what: string, allowed: readonly string[]): void {
+  const invalid = valuesFor(filters, key).find((value) => !allowed.includes(value));
+  if (invalid === undefined) return;
+  const reason = `invalid value for ${what} (${invalid}): must be one of ${allowed.join(', ')}`;
+  throw new RequestFailure(400, `invalid filter '${key}=${invalid}': ${reason}`);
 }
 
-/** Where the container is that a filter names, by its full ID or its name. @throws RequestFailure 404 */
-function placeOf(containers: readonly ShownContainer[], filters: Filters, key: string): number | undefined {
+/**
+ * The index of the container that a filter names by full ID or name.
+ * @throws RequestFailure 404
+ */
+function indexOfNamed(
+  containers: readonly ShownContainer[],
+  filters: Filters,
+  key: string,
+): number | undefined {
   const name = valuesFor(filters, key).at(-1);
   if (name === undefined) return undefined;
-  const place = containers.findIndex(
+  const index = containers.findIndex(
     ({ summary }) => summary.Id === name || summary.Names.includes(`/${name.replace(/^\//, '')}`),
   );
-  if (place < 0) throw new RequestFailure(404, `No such container: ${name}`);
-  return place;
+  if (index < 0) throw new RequestFailure(404, `No such container: ${name}`);
+  return index;
 }
 
-/** An ID is meant by its beginning if no other begins so. */
+/** An ID prefix matches only if it is unambiguous. */
 function hasId(containers: readonly ShownContainer[], id: string, filters: Filters): boolean {
   const beginnings = valuesFor(filters, 'id');
   return (
@@ -121,8 +128,8 @@ function hasId(containers: readonly ShownContainer[], id: string, filters: Filte
   );
 }
 
-/** A volume is meant by its name, the path on the machine, or the path in the container. */
-function placesOf({ Name, Source, Destination }: api.ContainerMount): readonly string[] {
+/** The values that the `volume` filter matches: the name (or host path) and the path in the container. */
+function volumeKeysOf({ Name, Source, Destination }: api.ContainerMount): readonly string[] {
   return [Name || Source, Destination];
 }
 
@@ -137,7 +144,10 @@ function isOnNetwork({ NetworkSettings }: api.ContainerSummary, filters: Filters
   );
 }
 
-/** `80`, `53/udp` and `8000-8010` as single ports: `80/tcp`. @throws RequestFailure 500 */
+/**
+ * Expands `80`, `53/udp` and `8000-8010` to single ports such as `80/tcp`.
+ * @throws RequestFailure 500
+ */
 function portsOf(filters: Filters, key: string): ReadonlySet<string> {
   const ports = new Set<string>();
   for (const value of valuesFor(filters, key)) {
@@ -151,13 +161,13 @@ function portsOf(filters: Filters, key: string): ReadonlySet<string> {
   return ports;
 }
 
-function readRange(text: string, failed: string): readonly [first: number, last: number] {
-  if (text === '') throw new RequestFailure(500, `${failed}: empty string specified for ports`);
+function readRange(text: string, errorPrefix: string): readonly [first: number, last: number] {
+  if (text === '') throw new RequestFailure(500, `${errorPrefix}: empty string specified for ports`);
   const [first = 0, last = first] = text.split('-').map((port) => {
     if (/^[0-9]+$/.test(port) && Number(port) < 65_536) return Number(port);
     const reason = /^[0-9]+$/.test(port) ? 'value out of range' : 'invalid syntax';
-    throw new RequestFailure(500, `${failed}: strconv.ParseUint: parsing ${quote(port)}: ${reason}`);
+    throw new RequestFailure(500, `${errorPrefix}: strconv.ParseUint: parsing ${quote(port)}: ${reason}`);
   });
   if (last >= first) return [first, last];
-  throw new RequestFailure(500, `${failed}: invalid range specified for port: ${text}`);
+  throw new RequestFailure(500, `${errorPrefix}: invalid range specified for port: ${text}`);
 }

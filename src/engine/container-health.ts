@@ -5,7 +5,7 @@ import { formatDuration } from '../model/duration.ts';
 import { type Engine, instantOf } from './node.ts';
 import { formatInstant } from './time.ts';
 
-/** Undefined without a health check. What the command of a check prints is not simulated. */
+/** Undefined if the container has no health check. The output of the check command is not simulated. */
 export function healthOf(engine: Engine, { health, healthCheck, probes }: Container) {
   if (health.status === 'none') return undefined;
   const Log = probes.log.map(({ start, end, result }) => ({

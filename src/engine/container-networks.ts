@@ -1,4 +1,5 @@
-// The networks that a container is on, as the container shows them (moby: daemon/container_operations.go, daemon/network.go).
+// A container's network endpoints as the API reports them (moby: daemon/container_operations.go,
+// daemon/network.go).
 
 import { withoutPrefix } from '../agent/network/endpoints.ts';
 import { networksHere } from '../agent/network/network.ts';
@@ -12,30 +13,30 @@ import { type Engine, memoryOf } from './node.ts';
 import { toMap } from './wire/common.ts';
 import { taskName } from './wire/task.ts';
 
-/** By name. A container whose task has no network is on the machine's own `bridge`. */
+/** The endpoints by network name. A container whose task has no network is on the local `bridge`. */
 export function endpointsOf(
   engine: Engine,
-  known: LocalContainer,
+  local: LocalContainer,
 ): Readonly<Record<string, api.ContainerEndpoint>> {
-  const { networks } = known.task;
-  if (networks.length === 0) return { bridge: localEndpoint(engine, known, 'bridge', null) };
+  const { networks } = local.task;
+  if (networks.length === 0) return { bridge: localEndpoint(engine, local, 'bridge', null) };
   return Object.fromEntries(
     networks.map(({ networkId, addresses: [address = ''] }) => {
       const name = networkName(engine, networkId);
       const endpoint = predefinedNetworks.includes(name)
-        ? localEndpoint(engine, known, name, {})
-        : overlayEndpoint(known, networkId, address);
+        ? localEndpoint(engine, local, name, {})
+        : overlayEndpoint(local, networkId, address);
       return [name, endpoint];
     }),
   );
 }
 
-/** What an endpoint has before its container runs, and again when it has ended. */
+/** An endpoint before its container starts and after it exits. */
 function unusedEndpoint(networkId: string, ipam: api.ContainerEndpoint['IPAMConfig']): api.ContainerEndpoint {
   return { ...endpointSettings.zero(), IPAMConfig: ipam, NetworkID: networkId };
 }
 
-/** An overlay network gives its containers no gateway: they have one on `docker_gwbridge`. */
+/** An overlay endpoint has no gateway: the container's gateway is on `docker_gwbridge`. */
 function overlayEndpoint(
   { task, container }: LocalContainer,
   networkId: string,
@@ -48,13 +49,13 @@ function overlayEndpoint(
     DriverOpts: attachment?.driverOptions === undefined ? null : toMap(attachment.driverOptions),
   };
   if (container.startedAt === 0) return unused;
-  // The names stay when the endpoint ends with the program. The aliases of a service are not the container's own.
+  // DNS names remain after the container exits. They do not include the service's aliases.
   const names = new Set([taskName(task), container.id.slice(0, 12), container.hostname]);
   const started = { ...unused, DNSNames: [...names] };
   if (container.phase !== 'running') return started;
   return {
     ...started,
-    // Networks with a driver that is local to the machine give their containers none here.
+    // Networks with a node-local driver assign no MAC address here.
     MacAddress: ip === '' ? '' : macOf(address),
     EndpointID: hexOf(`${container.id}/${networkId}`, 64),
     IPAddress: ip,
@@ -62,7 +63,7 @@ function overlayEndpoint(
   };
 }
 
-/** On a network of the machine alone. It has no names there, and on `host` and `none` no address. */
+/** An endpoint on a local network. It has no DNS names, and on `host` and `none` no address. */
 function localEndpoint(
   engine: Engine,
   { container }: LocalContainer,
@@ -70,7 +71,7 @@ function localEndpoint(
   ipam: api.ContainerEndpoint['IPAMConfig'],
 ): api.ContainerEndpoint {
   const networkId = findLocalNetwork(engine, name)?.Id ?? '';
-  // Before it starts, nobody has looked for the network of a container that names none.
+  // The default network of a container that names none is not resolved until the container starts.
   const unused = unusedEndpoint(ipam === null && container.startedAt === 0 ? '' : networkId, ipam);
   if (container.phase !== 'running') return unused;
   const used = { ...unused, EndpointID: hexOf(`${container.id}/${networkId}`, 64) };
@@ -85,32 +86,35 @@ function localEndpoint(
   };
 }
 
-/** This machine's containers on one of its own networks, as the network shows them. */
+/** The `Containers` field of a local network. */
 export function containersOnLocal(
   engine: Engine,
   { Name: name, IPAM }: api.Network,
 ): Record<string, api.EndpointResource> {
   if (name === gateway.name) return containersOnGateway(engine, IPAM?.Config?.[0]?.Subnet ?? '');
-  const found = containersHere(engine).flatMap((known) => {
-    const endpoint = endpointsOf(engine, known)[name];
-    if (endpoint === undefined || known.container.phase !== 'running') return [];
+  const found = containersHere(engine).flatMap((local) => {
+    const endpoint = endpointsOf(engine, local)[name];
+    if (endpoint === undefined || local.container.phase !== 'running') return [];
     const { EndpointID, MacAddress, IPAddress, IPPrefixLen } = endpoint;
     const resource: api.EndpointResource = {
-      Name: taskName(known.task),
+      Name: taskName(local.task),
       EndpointID,
       MacAddress,
       IPv4Address: IPAddress === '' ? '' : `${IPAddress}/${IPPrefixLen}`,
       IPv6Address: '',
     };
-    return [[known.container.id, resource] as const];
+    return [[local.container.id, resource] as const];
   });
   return Object.fromEntries(found);
 }
 
-/** Containers on overlay networks, and the routing mesh (moby: libnetwork/default_gateway.go). Networks without a way outside need none. */
+/**
+ * The endpoints on `docker_gwbridge`: containers on overlay networks, and the routing mesh (moby:
+ * libnetwork/default_gateway.go). Internal networks need no gateway.
+ */
 function containersOnGateway(engine: Engine, subnet: string): Record<string, api.EndpointResource> {
   const { agent } = memoryOf(engine);
-  const closed = new Set(
+  const internal = new Set(
     (agent === undefined ? [] : networksHere(agent)).flatMap(({ id, spec }) => (spec.internal ? [id] : [])),
   );
   const resource = (name: string, key: string, number: number): api.EndpointResource => ({
@@ -122,16 +126,16 @@ function containersOnGateway(engine: Engine, subnet: string): Record<string, api
   });
   const mesh = 'ingress-sbox';
   const found = containersHere(engine).flatMap(({ container: { id, phase, bridgeNumber }, task }) => {
-    const isOpen = task.networks.some(
-      ({ networkId, name = '' }) => !closed.has(networkId) && !predefinedNetworks.includes(name),
+    const needsGateway = task.networks.some(
+      ({ networkId, name = '' }) => !internal.has(networkId) && !predefinedNetworks.includes(name),
     );
-    if (phase !== 'running' || bridgeNumber === undefined || !isOpen) return [];
+    if (phase !== 'running' || bridgeNumber === undefined || !needsGateway) return [];
     return [[id, resource(sandboxOf(id).slice(0, 12), id, bridgeNumber)] as const];
   });
   return { ...Object.fromEntries(found), [mesh]: resource(mesh, mesh, 2) };
 }
 
-/** The ID of a container's own network stack. */
+/** The ID of a container's network sandbox. */
 export function sandboxOf(containerId: string): string {
   return hexOf(`${containerId}/sandbox`, 64);
 }
@@ -142,15 +146,15 @@ function bridgeAddress(subnet: string, number: number): string {
   return `${a}.${b}.${Math.floor(number / 256)}.${number % 256}`;
 }
 
-/** Bridges draw hardware addresses; the bits of the first byte say that one is for a single machine, and not a manufacturer's. */
+/** Bridges assign random MAC addresses, with the first byte marked unicast and locally administered. */
 function randomMac(containerId: string): string {
   const bytes = hexOf(`${containerId}/mac`, 16).match(/../g) ?? [];
   const first = (Number.parseInt(bytes[0] ?? '0', 16) & 0xfe) | 0x02;
   return [first.toString(16).padStart(2, '0'), ...bytes.slice(1, 6)].join(':');
 }
 
-/** A task has the IDs of its networks alone, so their names are looked up where they are kept. */
+/** Resolves a network ID, which is all a task has, to a name: from the agent's cache, else from the store. */
 export function networkName(engine: Engine, networkId: string): string {
-  const known = memoryOf(engine).agent?.network.known.get(networkId);
-  return (known ?? engine.swarm.state()?.get('network', networkId))?.spec.name ?? networkId;
+  const cached = memoryOf(engine).agent?.network.known.get(networkId);
+  return (cached ?? engine.swarm.state()?.get('network', networkId))?.spec.name ?? networkId;
 }

@@ -1,4 +1,4 @@
-// What a list shows of a container (moby: container/view.go).
+// A container's entry in `docker ps` (moby: container/view.go).
 
 import type { Container } from '../agent/container.ts';
 import { findImage } from '../agent/local-images.ts';
@@ -12,18 +12,18 @@ import { type LocalContainer, labelsOf, stateOf } from './local-containers.ts';
 import { type Engine, instantOf, memoryOf } from './node.ts';
 import { taskName } from './wire/task.ts';
 
-export function toContainerSummary(engine: Engine, known: LocalContainer): api.ContainerSummary {
-  const { task, container } = known;
+export function toContainerSummary(engine: Engine, local: LocalContainer): api.ContainerSummary {
+  const { task, container } = local;
   const [path = '', ...args] = commandOf(task);
-  const shown = args.map((arg) => (arg.includes(' ') ? `'${arg}'` : arg));
+  const quotedArgs = args.map((arg) => (arg.includes(' ') ? `'${arg}'` : arg));
   return {
     Id: container.id,
     Names: [`/${taskName(task)}`],
-    Image: imageNameOf(engine, known),
+    Image: imageNameOf(engine, local),
     ImageID: container.imageId,
-    Command: [path, ...shown].join(' '),
+    Command: [path, ...quotedArgs].join(' '),
     Created: Math.floor(instantOf(engine, task.meta.createdAt) / 1_000_000),
-    Ports: Object.entries(portsOf(known)).flatMap(([port, bindings]) => {
+    Ports: Object.entries(portsOf(local)).flatMap(([port, bindings]) => {
       const [number = '', Type = ''] = port.split('/');
       return bindings.map(({ HostIp, HostPort }) => ({
         IP: HostIp,
@@ -34,13 +34,13 @@ export function toContainerSummary(engine: Engine, known: LocalContainer): api.C
     }),
     Labels: labelsOf(task),
     State: stateOf(container),
-    Status: statusOf(engine, known),
+    Status: statusOf(engine, local),
     HostConfig: { NetworkMode: networkModeOf(engine, task) },
     NetworkSettings: {
       Networks: Object.fromEntries(
-        Object.entries(endpointsOf(engine, known)).map(([name, endpoint]) => [
+        Object.entries(endpointsOf(engine, local)).map(([name, endpoint]) => [
           name,
-          // Lists leave these out.
+          // Container lists omit these fields.
           { ...endpoint, DriverOpts: null, DNSNames: null },
         ]),
       ),
@@ -49,7 +49,7 @@ export function toContainerSummary(engine: Engine, known: LocalContainer): api.C
   };
 }
 
-/** What the container was created from, by its ID once the name means another image or none. */
+/** The image name, or the image ID once the name refers to another image or to none. */
 function imageNameOf(engine: Engine, { task, container }: LocalContainer): string {
   const { image } = task.spec.container;
   return findImage(memoryOf(engine).images, image) === container.imageId
@@ -57,7 +57,7 @@ function imageNameOf(engine: Engine, { task, container }: LocalContainer): strin
     : container.imageId;
 }
 
-/** The command as it was given; the one in the image is not known. */
+/** The command from the spec. The image's default command is not simulated. */
 export function commandOf({ spec: { container } }: Task): readonly string[] {
   return [...container.command, ...container.args];
 }
@@ -78,13 +78,16 @@ function statusOf(engine: Engine, { container, task }: LocalContainer): string {
   }
 }
 
-/** As users know it, with the tag that it has by itself. */
+/** The familiar form of an image name, with the default tag added. */
 export function nameOfImage(image: string): string {
   const reference = readImage(image);
   return reference === undefined ? image : familiarImage(withDefaultTag(reference));
 }
 
-/** The ports of the machine that lead to the container, for both families of addresses (moby: libnetwork/drivers/bridge/port_mapping_linux.go). */
+/**
+ * The host ports bound to the container, for IPv4 and IPv6 (moby:
+ * libnetwork/drivers/bridge/port_mapping_linux.go).
+ */
 export function portsOf({ task, container }: LocalContainer): api.PortMap {
   if (container.phase !== 'running') return {};
   const bound = task.status.ports ?? hostPortsOf(task).filter(({ publishedPort }) => publishedPort !== 0);

@@ -1,5 +1,5 @@
-// The Docker Engine API of one node, as a function from a request to its response. No sockets: serve/ has those. Several requests may be
-// in flight at once; each is a fiber, and none of them blocks the world.
+// The Docker Engine API of one node, as a function from request to response. Sockets are in serve/. Several
+// requests may be in flight at once; each is a fiber, and none blocks the world.
 
 import { engineVersion } from '../cluster/shape.ts';
 import type { Swarm } from '../cluster/swarm.ts';
@@ -19,11 +19,14 @@ import { apiVersion, checkVersion } from './version.ts';
 export interface EngineOptions {
   /** Microseconds since 1970 at virtual time 0. */
   readonly epoch: () => number;
-  /** Events cost nothing until somebody asks for them; then the run is made again for those that there were. */
+  /** Record no events until a client first asks for them, then replay the run to recover the earlier ones. */
   readonly eventsWhenAsked?: true;
 }
 
-/** The engine of a machine, whether it is up or not. What it tells of events begins here, unless they are made when asked for. */
+/**
+ * Creates the engine of a machine, which may be up or down. Event recording starts now, unless `lazyEvents`
+ * is set.
+ */
 export function createEngine(
   swarm: Swarm,
   host: string,
@@ -42,7 +45,10 @@ export function createEngine(
   return { request: (request) => respond(engine, request) };
 }
 
-/** The same engine for somebody who only looks: it answers in the same moment, and throws MoreThanALook when asked for anything else. */
+/**
+ * Creates a read-only engine. It responds without advancing virtual time, and throws ReadOnlyViolation for
+ * any request that would send a command to the node.
+ */
 export function createLook(swarm: Swarm, host: string, { epoch }: EngineOptions): Endpoint {
   const record = (): void => requireTyping(engine);
   const engine: Engine = { swarm, host, epoch, events: new EventLog(), record, onlyLooks: true };
@@ -53,11 +59,11 @@ export function createLook(swarm: Swarm, host: string, { epoch }: EngineOptions)
 function* respond(engine: Engine, request: Request): Fiber<Response> {
   memoryOf(engine);
   const { world } = engine.swarm;
-  // A machine that is frozen takes a connection and says nothing.
+  // A paused machine accepts the connection but does not respond.
   yield* waitFor(engine, () => !world.isPaused(engine.host));
   let reply: Reply;
   try {
-    reply = yield* answer(engine, request);
+    reply = yield* dispatch(engine, request);
   } catch (error) {
     if (!(error instanceof RequestFailure || error instanceof ParseFailure)) throw error;
     const body: ErrorResponse = { message: error.message };
@@ -70,7 +76,7 @@ function* respond(engine: Engine, request: Request): Fiber<Response> {
   };
 }
 
-function* answer(engine: Engine, request: Request): Fiber<Reply> {
+function* dispatch(engine: Engine, request: Request): Fiber<Reply> {
   const [target = '', search = ''] = splitAt(request.target, '?');
   const path = unescapePart(target);
   const versioned = /^\/v([0-9.]+)(\/.*)$/s.exec(path);
@@ -83,8 +89,8 @@ function* answer(engine: Engine, request: Request): Fiber<Reply> {
   return 'next' in reply ? yield* reply : reply;
 }
 
-function splitAt(text: string, mark: string): readonly [before: string, after: string] {
-  const at = text.indexOf(mark);
+function splitAt(text: string, separator: string): readonly [before: string, after: string] {
+  const at = text.indexOf(separator);
   return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
 }
 

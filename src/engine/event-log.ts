@@ -1,16 +1,16 @@
-// The last events of an engine, and who follows them. Not part of the world: an engine made anew begins with none.
+// The buffer of an engine's most recent events. It is not part of the world: a new engine starts with an
+// empty one.
 
 import type { Event, StringMap } from './api.ts';
 
-/** An event with the moment it was, microseconds of virtual time; what date that is, is known when it is shown. */
+/** An event. `at` is virtual time in microseconds; it is converted to a date when the event is sent. */
 export interface EngineEvent extends Pick<Event, 'Type' | 'Action'> {
   readonly Actor: { readonly ID: string; readonly Attributes: StringMap };
   readonly scope: string;
   readonly at: number;
 }
 
-/** How many events are kept. */
-const kept = 256;
+const maxEvents = 256;
 
 export class EventLog {
   readonly #events: EngineEvent[] = [];
@@ -19,20 +19,20 @@ export class EventLog {
   add(event: EngineEvent): void {
     this.#events.push(event);
     this.#count += 1;
-    if (this.#events.length > kept) this.#events.shift();
+    if (this.#events.length > maxEvents) this.#events.shift();
   }
 
-  /** What was told is forgotten. */
+  /** Drops the buffered events. `count` is not reset. */
   clear(): void {
     this.#events.length = 0;
   }
 
-  /** How many events there have been. */
+  /** The total number of events ever added. */
   get count(): number {
     return this.#count;
   }
 
-  /** Those after the first `seen`, as far as they are kept. */
+  /** The events after the first `seen` that are still in the buffer. */
   since(seen: number): readonly EngineEvent[] {
     return this.#events.slice(Math.max(0, this.#events.length - (this.#count - seen)));
   }

@@ -1,5 +1,6 @@
-// What `docker events` tells: changes of the swarm as this manager's own store follows them (R-R35), and what happens on the machine itself.
-// Looked for after every event of the world that the machine had a part in. An engine that comes up begins with none, as its memory does.
+// Records the events for `docker events`: swarm changes as this manager's store applies them (R-R35), and
+// local events of the machine. The watchers poll after every world event that involves the machine. The log
+// is volatile, so it is empty after a restart.
 
 import type { ImageNote, PruneNote } from '../cluster/images.ts';
 import type { Swarm } from '../cluster/swarm.ts';
@@ -9,13 +10,13 @@ import { MachineWatch } from './machine-events.ts';
 import type { Engine } from './node.ts';
 import { SwarmWatch } from './swarm-events.ts';
 
-/** Begins to tell the engine's log of events. */
+/** Starts recording into the engine's event log. */
 export function recordEvents(engine: Engine): void {
   const { swarm, host } = engine;
   const swarmWatch = new SwarmWatch(engine);
   const machineWatch = new MachineWatch(engine);
   let known: NodeMemory | undefined;
-  const look = (kind: string): void => {
+  const poll = (kind: string): void => {
     const memory = swarm.memoryOf(host);
     if (memory !== known) {
       known = memory;
@@ -23,34 +24,42 @@ export function recordEvents(engine: Engine): void {
       machineWatch.begin(memory);
     }
     swarmWatch.look(memory);
-    if (!ofOthers.test(kind)) machineWatch.look();
+    if (!irrelevantKinds.test(kind)) machineWatch.look();
   };
-  look('');
-  watchHost(swarm, host, { look, note: (note) => machineWatch.take(note) });
+  poll('');
+  watchHost(swarm, host, { onEvent: poll, onNote: (note) => machineWatch.take(note) });
 }
 
-/** What a machine's engine would have told since it came up, had somebody listened: the run is made again for it. */
+/**
+ * Replays the run to recover the events that the engine would have recorded since its machine last started.
+ */
 export function pastEvents(engine: Engine): readonly EngineEvent[] {
   const events = new EventLog();
-  let listens = false;
+  let isRecording = false;
   engine.swarm.again((swarm) => {
-    if (listens || !swarm.world.hostNames().includes(engine.host)) return;
-    listens = true;
+    if (isRecording || !swarm.world.hostNames().includes(engine.host)) return;
+    isRecording = true;
     recordEvents({ ...engine, swarm, events });
   });
   return events.since(0);
 }
 
-/** The events, by far the most, that change nothing a machine tells of itself. */
-const ofOthers = /^(raft|manager\.|call$|gossip\.|request|overlay\.)/;
+/**
+ * Kinds of world events that cannot cause a local event. They are the vast majority, so skipping them saves
+ * time.
+ */
+const irrelevantKinds = /^(raft|manager\.|call$|gossip\.|request|overlay\.)/;
 
 interface HostWatcher {
-  /** Called after every event that the machine had a part in; a fault may be of all machines. */
-  readonly look: (kind: string) => void;
-  readonly note: (note: ImageNote | PruneNote) => void;
+  /**
+   * Called after every world event that involves the machine, and after every fault, which may affect any
+   * machine.
+   */
+  readonly onEvent: (kind: string) => void;
+  readonly onNote: (note: ImageNote | PruneNote) => void;
 }
 
-/** Who wants to know of which machine: a swarm is watched once, whatever the number of its engines. */
+/** The watchers of each swarm, by host. A swarm is subscribed to once, however many engines it has. */
 const watched = new WeakMap<Swarm, Map<string, HostWatcher[]>>();
 
 function watchHost(swarm: Swarm, host: string, watcher: HostWatcher): void {
@@ -61,12 +70,12 @@ function watchHost(swarm: Swarm, host: string, watcher: HostWatcher): void {
     watched.set(swarm, known);
     swarm.watch({
       handled: ({ kind, to, body }) => {
-        const meant = kind === 'fault' ? [...known.values()].flat() : (known.get(to) ?? []);
-        for (const { look } of meant) look(body.kind);
+        const affected = kind === 'fault' ? [...known.values()].flat() : (known.get(to) ?? []);
+        for (const { onEvent } of affected) onEvent(body.kind);
       },
-      note: (of, note) => {
+      note: (source, note) => {
         if (note.kind !== 'image' && note.kind !== 'pruned') return;
-        for (const each of known.get(of) ?? []) each.note(note);
+        for (const each of known.get(source) ?? []) each.onNote(note);
       },
     });
   }

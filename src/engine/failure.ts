@@ -1,8 +1,9 @@
-// Requests that are refused: a status and the text clients show. Texts of the swarm's managers come with the code of their call.
+// Request errors: an HTTP status and the message that clients print. Errors from managers include their gRPC
+// code.
 
 import type { CallError } from '../model/messages.ts';
 
-/** The end of a request: the status and message of its answer. */
+/** Ends a request with an error status and message. */
 export class RequestFailure extends Error {
   override readonly name = 'RequestFailure';
   /** 400 or more. */
@@ -14,17 +15,17 @@ export class RequestFailure extends Error {
   }
 }
 
-/** What the swarm's managers have refused (R-R206). */
+/** An error returned by a manager, formatted as a gRPC error (R-R206). */
 export function callRefused({ code, message }: CallError): RequestFailure {
   return new RequestFailure(statusOf(code), `rpc error: code = ${code} desc = ${message}`);
 }
 
-/** What the engine itself refuses, by the code that is nearest. */
+/** An error raised by the engine itself. The nearest gRPC code selects the status. */
 export function engineRefused({ code, message }: CallError): RequestFailure {
   return new RequestFailure(statusOf(code), message);
 }
 
-/** R-R207. */
+/** Maps a gRPC code to an HTTP status (R-R207). */
 function statusOf(code: CallError['code']): number {
   switch (code) {
     case 'InvalidArgument':

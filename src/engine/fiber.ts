@@ -1,23 +1,27 @@
-// Fibers: what goes on over virtual time outside the world: a request an engine is answering, a docker command that polls, a script that
-// sleeps. A fiber is a generator that yields what it waits for. It acts on the world through inputs alone, which the world's journal holds,
-// so a run is made again without the fibers that drove it. Fibers are not saved: a client whose world is loaded again connects anew.
+// Fibers: coroutines that run in virtual time outside the world, such as a request being handled, a docker
+// command that polls or a script that sleeps. A fiber is a generator that yields what it waits for. It acts
+// on the world only through inputs, which the world's journal records, so a run can be replayed without its
+// fibers. Fibers are not saved: clients reconnect after a world is loaded.
 
-/** What a fiber waits for: `until` is looked at after every event, and is cheap and free of effects; at `deadline` it goes on anyway. */
+/**
+ * What a fiber waits for. `until` is evaluated after every event, so it must be cheap and free of side
+ * effects. The fiber resumes when it returns true, or at `deadline`.
+ */
 export interface Wait {
   readonly until: () => boolean;
   /** Virtual time in microseconds; Infinity for none. */
   readonly deadline: number;
 }
 
-/** Something that takes virtual time and ends in an `R`, or throws. */
+/** A computation that takes virtual time and returns an `R` or throws. */
 export type Fiber<R> = Generator<Wait, R, void>;
 
-/** Ends at a virtual time, microseconds, or before it as soon as `until` holds. */
+/** Sleeps until virtual time `time` (microseconds), or until `until` returns true. */
 export function* sleepUntil(time: number, until: () => boolean = () => false): Fiber<void> {
   yield { until, deadline: time };
 }
 
-/** What a fiber ends in, or undefined when it fails in this way: `attempt` for what takes virtual time. */
+/** `attempt` for fibers: returns the fiber's result, or undefined if it throws a `failure`. */
 export function* attemptFiber<R>(
   failure: abstract new (...args: never[]) => Error,
   fiber: Fiber<R>,

@@ -1,4 +1,4 @@
-// Filters of lists (R-D6): which keys there are, which values each has, and how records match them.
+// Parses and matches the `filters` parameter of list requests (R-D6).
 
 import { ParseFailure } from '../model/failure.ts';
 import { makeLabels } from '../model/labels.ts';
@@ -9,7 +9,7 @@ import { matchesExpression } from './pattern.ts';
 import type { Query } from './query.ts';
 import { readTimestamp } from './timestamp.ts';
 
-/** Values by key, in the order given; of one key any may match. */
+/** Filter values by key, in request order. The values of one key are alternatives. */
 export type Filters = ReadonlyMap<string, readonly string[]>;
 
 /**
@@ -35,30 +35,30 @@ function valuesOf(value: unknown): readonly string[] {
   if (value instanceof Map) {
     const entries: [unknown, unknown][] = [...value];
     const values = entries.flatMap(([key, on]) => (on === true ? [key] : on === false ? [] : [undefined]));
-    return values.map(asText);
+    return values.map(asString);
   }
-  if (Array.isArray(value)) return value.map(asText);
+  if (Array.isArray(value)) return value.map(asString);
   throw new ParseFailure('neither an object nor a list');
 }
 
-function asText(value: unknown): string {
+function asString(value: unknown): string {
   if (typeof value !== 'string') throw new ParseFailure('not text');
   return value;
 }
 
-/** @throws RequestFailure 400 `invalid filter 'x'` for a key that is none of these */
+/** @throws RequestFailure 400 `invalid filter 'x'` for a key that is not in `accepted` */
 export function acceptFilters(filters: Filters, accepted: readonly string[]): void {
   for (const key of filters.keys()) {
     if (!accepted.includes(key)) throw new RequestFailure(400, `invalid filter '${key}'`);
   }
 }
 
-/** The values of a key; none when it is not filtered by. */
+/** The values of a key; empty if the key is absent. */
 export function valuesFor(filters: Filters, key: string): readonly string[] {
   return filters.get(key) ?? [];
 }
 
-/** True when the key is not filtered by, or a value is the beginning of one of the texts. */
+/** True if the key is absent, or one of its values is a prefix of one of the texts. */
 export function matchesPrefix(filters: Filters, key: string, ...texts: readonly string[]): boolean {
   const values = valuesFor(filters, key);
   return values.length === 0 || values.some((value) => texts.some((text) => text.startsWith(value)));
@@ -69,7 +69,10 @@ export function matchesExactly(filters: Filters, key: string, ...texts: readonly
   return values.length === 0 || values.some((value) => texts.includes(value));
 }
 
-/** True when the key is not filtered by, or a value is one of the texts or, as a regular expression, matches in one. */
+/**
+ * True if the key is absent, or one of its values equals one of the texts or matches it as a regular
+ * expression.
+ */
 export function matchesPattern(filters: Filters, key: string, ...texts: readonly string[]): boolean {
   return (
     matchesExactly(filters, key, ...texts) ||
@@ -78,12 +81,12 @@ export function matchesPattern(filters: Filters, key: string, ...texts: readonly
 }
 
 /**
- * A filter that says yes or no; `initial` when it is not given.
- * @throws RequestFailure 400 for another value, or for both
+ * The value of a boolean filter; `fallback` if the key is absent.
+ * @throws RequestFailure 400 if the values include neither true nor false, or both
  */
-export function switchOf(filters: Filters, key: string, initial: boolean): boolean {
+export function switchOf(filters: Filters, key: string, fallback: boolean): boolean {
   const values = filters.get(key);
-  if (values === undefined) return initial;
+  if (values === undefined) return fallback;
   const yes = values.includes('1') || values.includes('true');
   const no = values.includes('0') || values.includes('false');
   if (yes !== no) return yes;
@@ -91,7 +94,10 @@ export function switchOf(filters: Filters, key: string, initial: boolean): boole
   throw new RequestFailure(400, `invalid filter '${key}${given}'`);
 }
 
-/** Filters of the swarm's lists: of two values for one label the last counts, and an empty one asks for the label alone. */
+/**
+ * Label matching for swarm objects: the last value given for a label wins, and an empty value only requires
+ * the label to exist.
+ */
 export function matchesLabels(filters: Filters, key: string, labels: Labels): boolean {
   const wanted = makeLabels(
     valuesFor(filters, key).map((value) => {
@@ -104,7 +110,7 @@ export function matchesLabels(filters: Filters, key: string, labels: Labels): bo
   );
 }
 
-/** Filters of what a machine has by itself: every pair that is asked for must be there (R-D9). */
+/** Label matching for local objects: every requested label must match (R-D9). */
 export function hasLabels(filters: Filters, key: string, labels: Readonly<Record<string, string>>): boolean {
   const present = new Map(Object.entries(labels));
   return valuesFor(filters, key).every((value) => {
@@ -113,7 +119,7 @@ export function hasLabels(filters: Filters, key: string, labels: Readonly<Record
   });
 }
 
-/** What is pruned has all of `label`, and not all of `label!`. */
+/** An object is pruned if it has all labels of `label` and not all labels of `label!`. */
 export function isPrunedByLabels(filters: Filters, labels: Readonly<Record<string, string>>): boolean {
   return (
     hasLabels(filters, 'label', labels) && !(filters.has('label!') && hasLabels(filters, 'label!', labels))
@@ -126,8 +132,8 @@ function splitLabel(text: string): readonly [name: string, value: string | undef
 }
 
 /**
- * The moment that the filter `until` names, microseconds since 1970; infinite when it is not given.
- * @param status of the refusal of what is no moment
+ * The `until` filter in microseconds since 1970; Infinity if it is absent.
+ * @param status the HTTP status for an invalid value
  * @throws RequestFailure
  */
 export function untilOf(filters: Filters, now: number, status = 400): number {
@@ -136,7 +142,10 @@ export function untilOf(filters: Filters, now: number, status = 400): number {
   return value === undefined ? Number.POSITIVE_INFINITY : momentOf(value, now, status);
 }
 
-/** @throws RequestFailure in Go's words */
+/**
+ * Parses a timestamp filter value to microseconds since 1970.
+ * @throws RequestFailure with Go's message
+ */
 export function momentOf(text: string, now: number, status: number): number {
   try {
     return Number(readTimestamp(text, now)) * 1_000_000;

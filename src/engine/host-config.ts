@@ -1,5 +1,6 @@
-// What the container of a task asks of its machine, as the daemon makes it of the task (moby: daemon/cluster/executor/container/container.go,
-// hostConfig) and fills it in (daemon/daemon_unix.go, adaptContainerSettings).
+// The `HostConfig` of a task's container, as the daemon derives it from the task (moby:
+// daemon/cluster/executor/container/container.go, hostConfig) and fills in defaults (daemon/daemon_unix.go,
+// adaptContainerSettings).
 
 import { decodeBase64 } from '../model/base64.ts';
 import { integerOf } from '../model/integer.ts';
@@ -15,7 +16,7 @@ import { toMount } from './wire/container-spec.ts';
 import { toTaskSpec } from './wire/service-spec.ts';
 
 const shmSize = 64 * 1024 * 1024;
-/** moby: oci/defaults.go. Those of processors exist on some machines only. */
+/** moby: oci/defaults.go. The per-CPU paths are omitted: only some machines have them. */
 const maskedPaths = [
   '/proc/asound',
   '/proc/acpi',
@@ -48,18 +49,18 @@ export function hostConfigOf(engine: Engine, { task, container }: LocalContainer
     ),
     RestartPolicy: { Name: 'no', MaximumRetryCount: 0 },
     ConsoleSize: [0, 0],
-    CapAdd: filled(spec.CapabilityAdd),
-    CapDrop: filled(spec.CapabilityDrop),
+    CapAdd: nonEmptyOrNull(spec.CapabilityAdd),
+    CapDrop: nonEmptyOrNull(spec.CapabilityDrop),
     CgroupnsMode: 'private',
-    Dns: filled(dns?.Nameservers),
-    DnsOptions: filled(dns?.Options),
-    DnsSearch: filled(dns?.Search),
-    ExtraHosts: filled((spec.Hosts ?? []).flatMap(extraHost)),
-    GroupAdd: filled(spec.Groups),
+    Dns: nonEmptyOrNull(dns?.Nameservers),
+    DnsOptions: nonEmptyOrNull(dns?.Options),
+    DnsSearch: nonEmptyOrNull(dns?.Search),
+    ExtraHosts: nonEmptyOrNull((spec.Hosts ?? []).flatMap(extraHost)),
+    GroupAdd: nonEmptyOrNull(spec.Groups),
     IpcMode: 'private',
     OomScoreAdj: spec.OomScoreAdj ?? 0,
     ReadonlyRootfs: spec.ReadOnly ?? false,
-    SecurityOpt: filled(securityOptions(spec.Privileges)),
+    SecurityOpt: nonEmptyOrNull(securityOptions(spec.Privileges)),
     ShmSize: shmSize,
     Sysctls: spec.Sysctls,
     Runtime: 'runc',
@@ -68,11 +69,11 @@ export function hostConfigOf(engine: Engine, { task, container }: LocalContainer
     // The kernel counts memory and swap together.
     MemorySwap: integerOf(BigInt.asIntN(64, BigInt(MemoryBytes) * 2n)),
     NanoCpus: NanoCPUs,
-    // The second version of cgroups does not know the setting, which is found out at the start.
+    // cgroup v2 does not support this setting, so the daemon clears it when the container starts.
     OomKillDisable: container.phase === 'created' ? false : null,
     PidsLimit: Pids > 0 ? Pids : null,
     Ulimits: spec.Ulimits ?? [],
-    // The volume of a plugin is a directory of the machine to a container.
+    // A cluster volume reaches the container as a bind mount.
     Mounts: container.mounts.map((mount) =>
       toMount(mount.type === 'cluster' ? { ...mount, type: 'bind' } : mount),
     ),
@@ -82,8 +83,8 @@ export function hostConfigOf(engine: Engine, { task, container }: LocalContainer
   };
 }
 
-/** Lists without members have come through SwarmKit, which makes nothing of them. */
-function filled(list: readonly string[] | undefined): readonly string[] | null {
+/** SwarmKit turns empty lists into nil. */
+function nonEmptyOrNull(list: readonly string[] | undefined): readonly string[] | null {
   return list === undefined || list.length === 0 ? null : list;
 }
 
@@ -91,7 +92,7 @@ export function logDriverOf({ task }: Pick<LocalContainer, 'task'>): string {
   return task.logDriver?.name || 'json-file';
 }
 
-/** A network of the machine alone, if the task is on one. Overlay networks do not count here. */
+/** The task's first network if it is a predefined one, otherwise `bridge`. Overlay networks do not count. */
 export function networkModeOf(engine: Engine, { networks: [first] }: LocalContainer['task']): string {
   const name = first === undefined ? '' : networkName(engine, first.networkId);
   return predefinedNetworks.includes(name) ? name : 'bridge';
@@ -106,7 +107,7 @@ export function portKey({ targetPort, protocol }: PortConfig): string {
   return `${targetPort}/${protocol}`;
 }
 
-/** SwarmKit has lines of a hosts file, the daemon `name:ip`; further names are dropped. */
+/** Converts SwarmKit's hosts-file line to the daemon's `name:ip`. Aliases are dropped. */
 function extraHost(line: string): readonly string[] {
   const [ip, name] = line.split(/\s+/).filter((word) => word !== '');
   return ip === undefined || name === undefined ? [] : [`${name}:${ip}`];
@@ -121,17 +122,17 @@ function securityOptions(privileges: api.Privileges | undefined): readonly strin
     AppArmor,
     NoNewPrivileges,
   } = privileges;
-  const given = (prefix: string, value: string | undefined): readonly string[] =>
+  const option = (prefix: string, value: string | undefined): readonly string[] =>
     value === undefined || value === '' ? [] : [`${prefix}${value}`];
   return [
-    ...given('credentialspec=file://', credentials?.File),
-    ...given('credentialspec=registry://', credentials?.Registry),
-    ...given('credentialspec=config://', credentials?.Config),
+    ...option('credentialspec=file://', credentials?.File),
+    ...option('credentialspec=registry://', credentials?.Registry),
+    ...option('credentialspec=config://', credentials?.Config),
     ...(selinux?.Disable ? ['label=disable'] : []),
-    ...given('label=user:', selinux?.User),
-    ...given('label=role:', selinux?.Role),
-    ...given('label=level:', selinux?.Level),
-    ...given('label=type:', selinux?.Type),
+    ...option('label=user:', selinux?.User),
+    ...option('label=role:', selinux?.Role),
+    ...option('label=level:', selinux?.Level),
+    ...option('label=type:', selinux?.Type),
     ...(Seccomp?.Mode === 'unconfined' ? ['seccomp=unconfined'] : []),
     ...(Seccomp?.Mode === 'custom' ? [`seccomp=${decodeBase64(Seccomp.Profile ?? '')}`] : []),
     ...(AppArmor?.Mode === 'disabled' ? ['apparmor=unconfined'] : []),

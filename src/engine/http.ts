@@ -1,4 +1,5 @@
-// Requests and responses as engines and docker clients exchange them: HTTP without sockets. serve/ puts them on real ones.
+// HTTP requests and responses between engines and docker clients, without sockets. serve/ connects them to
+// real sockets.
 
 import type { Fiber } from './fiber.ts';
 
@@ -14,11 +15,11 @@ export interface Request {
   readonly body: string;
 }
 
-/** A body that comes in pieces while time passes: logs that are followed, events. */
+/** A body that arrives in chunks over time, such as followed logs or events. */
 export interface Stream {
-  /** The next piece; undefined at the end. */
+  /** The next chunk; undefined at the end. */
   readonly next: () => Fiber<Uint8Array | undefined>;
-  /** The client has gone. */
+  /** Called when the client disconnects. */
   readonly close: () => void;
 }
 
@@ -28,13 +29,13 @@ export interface Response {
   readonly body: string | Stream;
 }
 
-/** One engine, as its clients reach it. */
+/** An engine as its clients see it. */
 export interface Endpoint {
-  /** @throws ConnectionLost when no engine answers, or it dies before its answer */
+  /** @throws ConnectionLost if the engine is down, or goes down before it responds */
   readonly request: (request: Request) => Fiber<Response>;
 }
 
-/** There is no answer and there will be none: the machine is down, or went down. A stream's `next` throws it too. */
+/** The machine is down or went down, so no response will come. A stream's `next` throws it too. */
 export class ConnectionLost extends Error {
   override readonly name = 'ConnectionLost';
 

@@ -1,5 +1,6 @@
-// What `docker rmi` and prunes do to images: references go, and an image goes with its last one unless a container uses it. The steps are
-// found on a copy of what the machine has, and then typed at its node.
+// Image removal for `docker rmi` and prune. References are untagged, and an image is deleted with its last
+// reference unless a container uses it. The steps are planned on a copy of the machine's images, then sent to
+// the node.
 
 import type { Container } from '../agent/container.ts';
 import { dropReference, findImage, type LocalImages, storedReference } from '../agent/local-images.ts';
@@ -28,9 +29,9 @@ export class ImageRemoval {
   }
 
   /**
-   * Removes what a key means: one reference, or with an ID all of them.
-   * @param key that finds an image
-   * @throws RequestFailure 409 when something is in the way
+   * Plans the removal of one reference or, if `key` is an ID, of all the image's references.
+   * @param key a reference, an ID or an ID prefix
+   * @throws RequestFailure 409 on a conflict
    */
   remove(key: string, force: boolean): readonly api.ImageDeleteResponse[] {
     const id = findImage(this.#images, key);
@@ -39,28 +40,28 @@ export class ImageRemoval {
     const isId = id.startsWith(key) || id.slice('sha256:'.length).startsWith(key);
     if (!isId) {
       records.push(...this.#removeReference(id, key, force));
-      // The reference was what was meant. An image that is still known or used stays.
-      if (this.#references(id).length > 0 || this.#obstacle(id, force) !== undefined) return records;
-    } else if (isSingle(this.#references(id))) {
-      this.#refuse(id, this.#user(id, force));
+      // Only the reference was requested. An image that is still referenced or in use stays.
+      if (this.#references(id).length > 0 || this.#conflict(id, force) !== undefined) return records;
+    } else if (isSingleReference(this.#references(id))) {
+      this.#throwOnConflict(id, this.#containerConflict(id, force));
       for (const reference of this.#references(id)) records.push(...this.#untag([reference]));
     }
-    this.#refuse(id, this.#obstacle(id, force));
+    this.#throwOnConflict(id, this.#conflict(id, force));
     for (const reference of this.#references(id)) records.push(...this.#untag([reference]));
     this.#images.delete(id);
     this.#steps.push({ kind: 'node.drop-image', id });
     return [...records, { Deleted: id }];
   }
 
-  /** Does to the machine what was found. */
+  /** Sends the planned steps to the node and waits until they are applied. */
   *finish(): Fiber<void> {
     const engine = this.#engine;
     for (const step of this.#steps) command(engine, step);
     const isDone = (step: Step): boolean => {
       const { images } = memoryOf(engine);
       if (step.kind === 'node.drop-image') return !images.has(step.id);
-      const left = [...images.values()].flatMap(({ references }) => references);
-      return step.references.every((reference) => !left.includes(reference));
+      const remaining = [...images.values()].flatMap(({ references }) => references);
+      return step.references.every((reference) => !remaining.includes(reference));
     };
     yield* waitFor(engine, () => this.#steps.every(isDone));
   }
@@ -70,13 +71,13 @@ export class ImageRemoval {
     return image === undefined ? [] : referencesOf(image).all;
   }
 
-  /** With the last tag of a repository go its digests. */
+  /** Removing the last tag of a repository also removes its digest references. */
   #removeReference(id: string, key: string, force: boolean): readonly api.ImageDeleteResponse[] {
     const user = this.#containers.find(({ imageId }) => imageId === id);
-    if (!force && user !== undefined && isSingle(this.#references(id))) {
+    if (!force && user !== undefined && isSingleReference(this.#references(id))) {
       const what = `unable to remove repository reference ${JSON.stringify(key)} (must force)`;
-      const why = `container ${shortId(user.id)} is using its referenced image ${shortId(id)}`;
-      throw new RequestFailure(409, `conflict: ${what} - ${why}`);
+      const reason = `container ${shortId(user.id)} is using its referenced image ${shortId(id)}`;
+      throw new RequestFailure(409, `conflict: ${what} - ${reason}`);
     }
     const reference = withDefaultTag(parseImage(key));
     const stored = storedReference(reference);
@@ -94,46 +95,48 @@ export class ImageRemoval {
     return references.map((Untagged) => ({ Untagged }));
   }
 
-  /** What keeps an image from being removed, the first thing first. */
-  #obstacle(id: string, force: boolean): Obstacle | undefined {
-    const running = this.#user(id, true);
+  /** The first conflict that prevents deleting an image, in the daemon's order of checks. */
+  #conflict(id: string, force: boolean): Conflict | undefined {
+    const running = this.#containerConflict(id, true);
     if (running !== undefined || force) return running;
     if (this.#references(id).length > 0) {
-      return { remedy: 'must be forced', why: 'image is referenced in multiple repositories' };
+      return { remedy: 'must be forced', reason: 'image is referenced in multiple repositories' };
     }
-    return this.#user(id, false);
+    return this.#containerConflict(id, false);
   }
 
-  /** The container that uses an image: one that runs, or else any if force is not used. */
-  #user(id: string, force: boolean): Obstacle | undefined {
+  /** The conflict with a container that uses the image: a running one or, without `force`, a stopped one. */
+  #containerConflict(id: string, force: boolean): Conflict | undefined {
     const users = this.#containers.filter(({ imageId }) => imageId === id);
     const running = users.find(({ phase }) => phase === 'running');
-    const why = 'image is being used by';
+    const reason = 'image is being used by';
     if (running !== undefined) {
-      return { remedy: 'cannot be forced', why: `${why} running container ${shortId(running.id)}` };
+      return { remedy: 'cannot be forced', reason: `${reason} running container ${shortId(running.id)}` };
     }
     const [stopped] = force ? [] : users;
-    return stopped && { remedy: 'must be forced', why: `${why} stopped container ${shortId(stopped.id)}` };
+    return (
+      stopped && { remedy: 'must be forced', reason: `${reason} stopped container ${shortId(stopped.id)}` }
+    );
   }
 
-  #refuse(id: string, obstacle: Obstacle | undefined): void {
-    if (obstacle === undefined) return;
-    const { remedy, why } = obstacle;
-    throw new RequestFailure(409, `conflict: unable to delete ${shortId(id)} (${remedy}) - ${why}`);
+  #throwOnConflict(id: string, conflict: Conflict | undefined): void {
+    if (conflict === undefined) return;
+    const { remedy, reason } = conflict;
+    throw new RequestFailure(409, `conflict: unable to delete ${shortId(id)} (${remedy}) - ${reason}`);
   }
 }
 
-interface Obstacle {
+interface Conflict {
   readonly remedy: 'cannot be forced' | 'must be forced';
-  readonly why: string;
+  readonly reason: string;
 }
 
 function shortId(id: string): string {
   return id.replace(/^sha256:/, '').slice(0, 12);
 }
 
-/** Whether all references are of one repository, and at most one of them is a tag. */
-function isSingle(references: readonly string[]): boolean {
+/** Whether all references belong to one repository and at most one of them is a tag. */
+function isSingleReference(references: readonly string[]): boolean {
   if (references.length <= 1) return references.length === 1;
   const tags = references.filter((reference) => !reference.includes('@'));
   return tags.length <= 1 && new Set(references.map(repositoryOf)).size === 1;

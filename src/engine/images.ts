@@ -1,4 +1,4 @@
-// The images of one machine, as its engine tells them. What they take on the disk is not known.
+// The local images of a machine as the API reports them. Image sizes are not simulated.
 
 import { findImage, imageIdOf, type LocalImage, noImage } from '../agent/local-images.ts';
 import { canonicalImage, parseImage } from '../model/image.ts';
@@ -6,13 +6,16 @@ import type * as api from './api.ts';
 import { RequestFailure } from './failure.ts';
 import { type Engine, memoryOf } from './node.ts';
 
-/** By what they are known, in ascending order; the engine's own order is none among those of one age. */
+/** The local images, sorted by first reference. Docker leaves the order of equally old images unspecified. */
 export function imagesHere(engine: Engine): readonly LocalImage[] {
   const first = ({ references, digest }: LocalImage): string => references[0] ?? digest;
   return [...memoryOf(engine).images.values()].sort((a, b) => (first(a) < first(b) ? -1 : 1));
 }
 
-/** The image that a reference or the beginning of an ID means. @throws RequestFailure 404, or ParseFailure for what is neither */
+/**
+ * Finds an image by reference or ID prefix.
+ * @throws RequestFailure 404, or ParseFailure if the key is neither
+ */
 export function imageFor(engine: Engine, key: string): LocalImage {
   const { images } = memoryOf(engine);
   const image = images.get(findImage(images, key) ?? '');
@@ -20,7 +23,7 @@ export function imageFor(engine: Engine, key: string): LocalImage {
   return image;
 }
 
-/** Tags, then digests, each in the order of their full names. */
+/** An image's references, sorted by canonical name and split into tags and digests. */
 export function referencesOf({ references }: Pick<LocalImage, 'references'>): {
   readonly all: readonly string[];
   readonly tags: readonly string[];
@@ -35,7 +38,7 @@ export function referencesOf({ references }: Pick<LocalImage, 'references'>): {
   };
 }
 
-/** When an image was built: all were at the beginning of the world. Microseconds since 1970. */
+/** The build time of every image: virtual time 0, in microseconds since 1970. */
 export function builtAt(engine: Engine): number {
   return engine.epoch();
 }

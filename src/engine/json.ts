@@ -1,21 +1,24 @@
-// JSON as Go writes it: members in the order given, those that are undefined left out, objects whose keys are data in ascending order.
+// Encodes JSON as Go does: fields in the given order, undefined fields omitted, map keys sorted.
 
 import { integerOf } from '../model/integer.ts';
 import { assert } from '../sim/assert.ts';
 import type { Schema } from './api/schema.ts';
 import { type Parsed, parseJson } from './parse.ts';
 
-/** JavaScript moves keys that look like indexes to the front. No field of a struct does, so such an object has keys that are data. */
+/**
+ * JavaScript moves integer-like keys to the front. No struct field has such a name, so an object with one is
+ * a map.
+ */
 const indexKey = /^(?:0|[1-9][0-9]*)$/;
 
 /**
- * Plain data as one line without its newline. A bigint is an integer too large for a number, such as nanoseconds since 1970.
- * Nothing in it is escaped for HTML: the engine tells Go's encoder not to.
+ * Encodes plain data as one line, without a newline. A bigint is an integer too large for a number, such as
+ * nanoseconds since 1970. HTML characters are not escaped: the daemon turns that off in Go's encoder.
  */
 export function encodeJson(value: unknown): string {
   switch (typeof value) {
     case 'string':
-      return encodeText(value);
+      return encodeString(value);
     case 'number':
     case 'bigint':
     case 'boolean':
@@ -32,10 +35,10 @@ export function encodeJson(value: unknown): string {
 function encodeMembers(value: object): string {
   const keys = Object.keys(value).filter((key) => Reflect.get(value, key) !== undefined);
   if (keys.some((key) => indexKey.test(key))) keys.sort((a, b) => (a < b ? -1 : 1));
-  return `{${keys.map((key) => `${encodeText(key)}:${encodeJson(Reflect.get(value, key))}`).join(',')}}`;
+  return `{${keys.map((key) => `${encodeString(key)}:${encodeJson(Reflect.get(value, key))}`).join(',')}}`;
 }
 
-/** A value of a type of the API: its fields in Go's order, those that may be left out only when they hold something. */
+/** Encodes a value of an API type: fields in Go's order, `omitempty` fields only if they are not empty. */
 export function encodeAs(type: Schema<unknown>, given: unknown): string {
   const { form } = type;
   const value = given ?? (type.nil ? null : type.zero());
@@ -47,7 +50,7 @@ export function encodeAs(type: Schema<unknown>, given: unknown): string {
       return `[${value.map((item) => encodeAs(form.element, item)).join(',')}]`;
     case 'map': {
       const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-      return `{${entries.map(([key, item]) => `${encodeText(key)}:${encodeAs(form.element, item)}`).join(',')}}`;
+      return `{${entries.map(([key, item]) => `${encodeString(key)}:${encodeAs(form.element, item)}`).join(',')}}`;
     }
     case 'struct': {
       let members = '';
@@ -63,7 +66,9 @@ export function encodeAs(type: Schema<unknown>, given: unknown): string {
   }
 }
 
-/** What Go's `omitempty` leaves out. A pointer counts as filled, also when it points to a zero. */
+/**
+ * Whether Go's `omitempty` omits the value. A non-nil pointer is never empty, even if it points to a zero.
+ */
 function isEmpty({ form }: Schema<unknown>, value: unknown): boolean {
   if (value === undefined || value === null) return true;
   if (form.kind === 'pointer' || form.kind === 'struct') return false;
@@ -71,12 +76,14 @@ function isEmpty({ form }: Schema<unknown>, value: unknown): boolean {
   return value === '' || value === 0 || value === false;
 }
 
-/** With what means something in HTML escaped, as Go does unless told otherwise. Events alone are written so. */
+/**
+ * Like `encodeJson`, but escapes HTML characters, which is Go's default. Only events are encoded this way.
+ */
 export function encodeJsonForHtml(value: unknown): string {
   return encodeJson(value).replace(/[<>&]/g, unicodeEscape);
 }
 
-function encodeText(text: string): string {
+function encodeString(text: string): string {
   return JSON.stringify(text).replace(/[\u2028\u2029]/g, unicodeEscape);
 }
 
@@ -84,17 +91,21 @@ function unicodeEscape(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
-/** What `JSON.parse` takes for a number, and cannot hold. */
+/** Digits that may be too many for `JSON.parse` to read exactly. */
 const longNumber = /[0-9]{16}/;
 
-/** Plain data as `JSON.parse` reads it, but integers beyond 2^53 are bigints. @throws Error for what is no JSON */
+/**
+ * Like `JSON.parse`, but integers beyond 2^53 become bigints.
+ * @throws Error for invalid JSON
+ */
 export function readJson(text: string): unknown {
-  return longNumber.test(text) ? plain(parseJson(text) ?? null) : JSON.parse(text);
+  return longNumber.test(text) ? toPlainData(parseJson(text) ?? null) : JSON.parse(text);
 }
 
-function plain(value: Parsed): unknown {
+function toPlainData(value: Parsed): unknown {
   if (value === null || typeof value !== 'object') return value;
-  if (value instanceof Map) return Object.fromEntries([...value].map(([key, item]) => [key, plain(item)]));
-  if (!('number' in value)) return Array.from(value, plain);
+  if (value instanceof Map)
+    return Object.fromEntries([...value].map(([key, item]) => [key, toPlainData(item)]));
+  if (!('number' in value)) return Array.from(value, toPlainData);
   return /^-?[0-9]+$/.test(value.number) ? integerOf(BigInt(value.number)) : Number(value.number);
 }

@@ -1,4 +1,4 @@
-// The containers of one machine: those of its tasks, and whom of them a client means.
+// Lists and looks up the task containers of one machine.
 
 import type { Container } from '../agent/container.ts';
 import type { Task } from '../model/objects.ts';
@@ -8,39 +8,42 @@ import { type Engine, memoryOf } from './node.ts';
 import { fromMap, toMap } from './wire/common.ts';
 import { taskName } from './wire/task.ts';
 
-/** A container with the task it is of. */
+/** A container with its task. */
 export interface LocalContainer {
   readonly task: Task;
   readonly container: Container;
 }
 
-/** The newest first. */
+/** The machine's containers, newest first. */
 export function containersHere(engine: Engine): readonly LocalContainer[] {
   const { agent } = memoryOf(engine);
-  const known = [...(agent?.containers.values() ?? [])].flatMap((container) => {
+  const all = [...(agent?.containers.values() ?? [])].flatMap((container) => {
     const task = agent?.tasks.get(container.taskId)?.task;
     return task === undefined ? [] : [{ task, container }];
   });
-  return known.reverse();
+  return all.reverse();
 }
 
-/** A container by its ID, its name or the beginning of its ID. @throws RequestFailure 404, or 400 when it is not clear which */
+/**
+ * Finds a container by ID, name or ID prefix.
+ * @throws RequestFailure 404, or 400 if the prefix is ambiguous
+ */
 export function findContainer(engine: Engine, key: string): LocalContainer {
   const name = key.replace(/^\//, '');
-  const here = containersHere(engine);
-  const exact = here.filter(({ task, container }) => container.id === key || taskName(task) === name);
-  const found = exact.length > 0 ? exact : here.filter(({ container }) => container.id.startsWith(key));
-  const [known, ...others] = found;
-  if (known === undefined) throw new RequestFailure(404, `No such container: ${key}`);
+  const containers = containersHere(engine);
+  const exact = containers.filter(({ task, container }) => container.id === key || taskName(task) === name);
+  const found = exact.length > 0 ? exact : containers.filter(({ container }) => container.id.startsWith(key));
+  const [match, ...others] = found;
+  if (match === undefined) throw new RequestFailure(404, `No such container: ${key}`);
   if (others.length > 0) throw new RequestFailure(400, `multiple IDs found with provided prefix: ${key}`);
-  return known;
+  return match;
 }
 
 export function stateOf({ phase }: Container): 'created' | 'running' | 'exited' {
   return phase === 'starting' ? 'created' : phase;
 }
 
-/** The labels of a task's container: its own, and those that say what it is of. */
+/** The labels of a task's container: those of the spec, plus the `com.docker.swarm.*` labels. */
 export function labelsOf(task: Task): api.StringMap {
   const { id, nodeId, serviceId, serviceAnnotations, spec } = task;
   return toMap(

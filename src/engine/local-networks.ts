@@ -1,4 +1,4 @@
-// Networks of one machine: those that every machine has, and those that somebody has made there.
+// The local networks of one machine: the built-in ones and those that users created.
 
 import { firstAddress, type LocalNetwork } from '../cluster/local-networks.ts';
 import { findSubnet, overlap } from '../manager/allocator/addresses.ts';
@@ -12,7 +12,7 @@ import { command, type Engine, instantOf, memoryOf, waitFor } from './node.ts';
 import { formatInstant } from './time.ts';
 import { fromMap, toMap } from './wire/common.ts';
 
-/** The first numbers of the addresses on `bridge`. */
+/** The first three octets of the addresses on `bridge`. */
 export const bridgeSubnet = '172.17.0';
 
 interface LocalDefinition {
@@ -39,7 +39,7 @@ const localDefinitions: readonly LocalDefinition[] = [
   { name: 'host', driver: 'host', options: {} },
   { name: 'none', driver: 'null', options: {} },
 ];
-/** Joins the overlay networks of a node of a swarm to the outside. */
+/** `docker_gwbridge`, which connects a swarm node's overlay networks to the outside. */
 export const gateway = {
   name: 'docker_gwbridge',
   driver: 'bridge',
@@ -50,30 +50,32 @@ export const gateway = {
     'com.docker.network.bridge.name': 'docker_gwbridge',
   },
 } satisfies LocalDefinition;
-/** Names that nobody may give away or take. */
+/** Reserved names: these networks cannot be created or removed. */
 export const predefinedNetworks: readonly string[] = ['bridge', 'host', 'none', 'default'];
 
-/** All networks of this machine, its own first. */
+/** All local networks of the machine, built-in ones first. */
 export function localNetworks(engine: Engine): readonly api.Network[] {
-  const { identity, localNetworks: known } = memoryOf(engine);
-  const made = [...known.values()];
-  const joined = { ...gateway, subnet: gatewaySubnet(made) };
-  const own = identity === undefined ? localDefinitions : [...localDefinitions, joined];
+  const { identity, localNetworks: stored } = memoryOf(engine);
+  const userNetworks = [...stored.values()];
+  const gatewayBridge = { ...gateway, subnet: gatewaySubnet(userNetworks) };
+  const builtIn = identity === undefined ? localDefinitions : [...localDefinitions, gatewayBridge];
   return [
-    ...own.map((definition) => toOwnNetwork(engine, definition)),
-    ...made.map((network) => toLocalNetwork(engine, network)),
+    ...builtIn.map((definition) => toBuiltInNetwork(engine, definition)),
+    ...userNetworks.map((network) => toLocalNetwork(engine, network)),
   ];
 }
 
-/** The first that no network of the machine has: some may have been there before it joined a swarm. */
-function gatewaySubnet(made: readonly LocalNetwork[]): string {
-  const taken = made.flatMap(({ subnet }) => parseSubnet(subnet) ?? []);
+/**
+ * The first free subnet for `docker_gwbridge`. User networks created before the node joined may hold the
+ * default one.
+ */
+function gatewaySubnet(userNetworks: readonly LocalNetwork[]): string {
+  const taken = userNetworks.flatMap(({ subnet }) => parseSubnet(subnet) ?? []);
   const free = findSubnet(['172.18.0.0/15', '172.20.0.0/14', '172.24.0.0/13'], 16, taken);
   return free === undefined ? gateway.subnet : formatIpv4(free.base).replace(/\.0$/, '');
 }
 
-/** What every machine has from the start. */
-function toOwnNetwork(engine: Engine, { name, driver, subnet, options }: LocalDefinition): api.Network {
+function toBuiltInNetwork(engine: Engine, { name, driver, subnet, options }: LocalDefinition): api.Network {
   const range =
     subnet === undefined ? { subnet: '', gateway: '' } : { subnet: `${subnet}.0/16`, gateway: `${subnet}.1` };
   return toLocalNetwork(engine, {
@@ -121,14 +123,14 @@ function toLocalNetwork(engine: Engine, network: LocalNetwork): api.Network {
   };
 }
 
-/** A network of the machine's own, by name or ID. */
+/** Finds a local network by name or full ID. */
 export function findLocalNetwork(engine: Engine, key: string): api.Network | undefined {
   return localNetworks(engine).find(({ Name, Id }) => Name === key || Id === key);
 }
 
 /**
- * Makes a network of this machine alone; its name is free.
- * @returns its ID
+ * Creates a local network. The caller has checked that the name is free.
+ * @returns the network ID
  * @throws RequestFailure
  */
 export function* makeLocalNetwork(engine: Engine, body: api.NetworkCreateRequest): Fiber<string> {
@@ -153,7 +155,10 @@ export function* makeLocalNetwork(engine: Engine, body: api.NetworkCreateRequest
   return findLocalNetwork(engine, body.Name)?.Id ?? '';
 }
 
-/** The pools of the daemon for networks of its machine, each with the size of what it gives out (moby, libnetwork/ipamutils/utils.go). */
+/**
+ * The daemon's default address pools, each with the prefix length of the subnets it allocates (moby:
+ * libnetwork/ipamutils/utils.go).
+ */
 const localPools = [
   {
     size: 16,
@@ -161,29 +166,30 @@ const localPools = [
   },
   { size: 20, pools: ['192.168.0.0/16'] },
 ];
-/** Where the machines themselves have their addresses. */
+/** The subnet of the machines' own addresses. */
 const machineAddresses = { base: parseIpv4('192.168.96.0') ?? 0, prefix: 21 };
 
 /**
- * Subnet and gateway of a new network. The gateway of a subnet that was asked for is left to the machine, unless it was asked for too.
+ * The subnet and gateway of a new network. If the request gives a subnet but no gateway, the node picks the
+ * gateway.
  * @throws RequestFailure
  */
 function addressesFor(
   engine: Engine,
   driver: string,
-  plan: readonly IpamConfig[],
+  configs: readonly IpamConfig[],
 ): Pick<LocalNetwork, 'subnet' | 'range' | 'gateway' | 'auxiliary'> {
   const taken = localNetworks(engine).flatMap(({ IPAM }) =>
     (IPAM.Config ?? []).flatMap(({ Subnet = '' }) => parseSubnet(Subnet) ?? []),
   );
-  const wanted = plan.flatMap(({ Subnet = '', IPRange = '', Gateway = '', AuxiliaryAddresses }) => {
+  const requested = configs.flatMap(({ Subnet = '', IPRange = '', Gateway = '', AuxiliaryAddresses }) => {
     const subnet = parseSubnet(Subnet);
     const auxiliary = fromMap(AuxiliaryAddresses);
     return subnet === undefined
       ? []
       : [{ subnet, text: Subnet, range: IPRange, gateway: Gateway, auxiliary }];
   });
-  const [first, ...others] = wanted;
+  const [first, ...others] = requested;
   if (first === undefined) {
     const free = localPools.flatMap(
       ({ size, pools }) => findSubnet(pools, size, [...taken, machineAddresses]) ?? [],
@@ -193,8 +199,8 @@ function addressesFor(
     }
     return { subnet: formatSubnet(free), gateway: formatIpv4(free.base + 1) };
   }
-  for (const [index, { subnet, text, range, gateway, auxiliary }] of wanted.entries()) {
-    const before = [...taken, ...wanted.slice(0, index).map((each) => each.subnet)];
+  for (const [index, { subnet, text, range, gateway, auxiliary }] of requested.entries()) {
+    const before = [...taken, ...requested.slice(0, index).map((each) => each.subnet)];
     if (before.some((other) => overlap(subnet, other))) {
       throw new RequestFailure(
         403,
@@ -204,13 +210,13 @@ function addressesFor(
     if (isReserved(subnet, gateway)) {
       throw new RequestFailure(500, `failed to allocate gateway (${gateway}): Address already in use`);
     }
-    const held = [gateway === '' ? firstAddress({ subnet: text, range }) : gateway];
+    const allocated = [gateway === '' ? firstAddress({ subnet: text, range }) : gateway];
     for (const [name, address] of auxiliary) {
-      if (held.includes(address) || isReserved(subnet, address)) {
+      if (allocated.includes(address) || isReserved(subnet, address)) {
         const what = `failed to allocate secondary ip address (${name}:${address})`;
         throw new RequestFailure(500, `${what}: Address already in use`);
       }
-      held.push(address);
+      allocated.push(address);
     }
   }
   if (driver === 'bridge' && others.length > 0) {
@@ -224,13 +230,16 @@ function addressesFor(
   };
 }
 
-/** The first and the last address of a subnet are nobody's, save in the two smallest sizes. */
+/** The first and last address of a subnet are reserved, except in /31 and /32. */
 function isReserved({ base, prefix }: Subnet, address: string): boolean {
   const last = base + 2 ** (32 - prefix) - 1;
   return prefix < 31 && [base, last].some((each) => formatIpv4(each) === address);
 }
 
-/** Removes a network of this machine alone. @throws RequestFailure 403 for one that it must have */
+/**
+ * Removes a local network.
+ * @throws RequestFailure 403 for a built-in network
+ */
 export function* dropLocalNetwork(engine: Engine, { Name: name }: api.Network): Fiber<void> {
   if (predefinedNetworks.includes(name)) {
     throw new RequestFailure(403, `${name} is a pre-defined network and cannot be removed`);

@@ -1,14 +1,14 @@
-// The named volumes of one machine, and who uses them.
+// The local volumes of one machine and the containers that use them.
 
 import type * as api from './api.ts';
 import { type Engine, instantOf, memoryOf } from './node.ts';
 import { formatInstant } from './time.ts';
 import { toMapOrNull } from './wire/common.ts';
 
-/** The label of volumes that were made without a name. */
+/** The label of anonymous volumes. */
 export const anonymousLabel = 'com.docker.volume.anonymous';
 
-/** Volumes of the machine by name, in ascending order; directories of it are none. */
+/** The machine's volumes, sorted by name. Bind-mounted directories are excluded. */
 export function localVolumes(engine: Engine): readonly api.Volume[] {
   const memory = memoryOf(engine);
   const names = [...memory.volumes.keys()].filter((name) => !name.startsWith('/'));
@@ -33,7 +33,10 @@ export function localVolumes(engine: Engine): readonly api.Volume[] {
     });
 }
 
-/** Volumes with options may lie elsewhere: they are not counted among what takes room here, and not pruned. */
+/**
+ * Volumes of the local driver without options. Others may store their data elsewhere, so disk usage and prune
+ * skip them.
+ */
 export function plainVolumes(engine: Engine): readonly api.Volume[] {
   return localVolumes(engine).filter(
     ({ Driver, Options }) => Driver === 'local' && Object.keys(Options ?? {}).length === 0,

@@ -1,5 +1,5 @@
-// Events of one machine: what becomes of its containers, and the images, volumes and networks that come, go and are used with them. What is
-// there when the engine comes up is no event.
+// Local events of one machine: the lifecycle of its containers, images, volumes and networks. Objects that
+// already exist when the engine starts produce no events.
 
 import type { AgentState } from '../agent/agent.ts';
 import type { Container } from '../agent/container.ts';
@@ -21,25 +21,25 @@ import { taskName } from './wire/task.ts';
 /** The exit code of a program that was killed. */
 const killedCode = 137;
 
-/** A network as its events tell it. */
+/** A network as events describe it. */
 interface SeenNetwork {
   readonly id: string;
   readonly name: string;
   readonly driver: string;
 }
 
-/** How far a container is, as events tell it. */
+/** The state of a container as of the last poll. */
 interface SeenContainer {
   readonly container: Container;
   readonly attributes: Attributes;
-  /** In ascending order of their names; the real engine's order is none. */
+  /** Sorted by name; Docker leaves the order unspecified. */
   readonly networks: readonly SeenNetwork[];
   phase: Container['phase'];
   health: string;
-  /** How many probes of its health are told, and whether the end of the last one is not. */
+  /** The number of health probes reported as started, and whether the last one's end is still unreported. */
   probes: number;
   probing: boolean;
-  /** How many of the signals that it has been sent are told. */
+  /** The number of signals reported. */
   signals: number;
   /** Virtual time, microseconds; undefined before it runs. */
   startedAt: number | undefined;
@@ -52,29 +52,29 @@ export class MachineWatch {
   readonly #containers = new Map<string, SeenContainer>();
   /** Named volumes with their drivers. */
   #volumes: ReadonlyMap<string, string> = new Map();
-  /** Those of the machine's own, by name. */
+  /** Local networks, by name. */
   #networks: ReadonlyMap<string, SeenNetwork> = new Map();
-  /** Those of the swarm that are here, by ID. */
+  /** Swarm networks present on this node, by ID. */
   #overlays: ReadonlyMap<string, SeenNetwork> = new Map();
 
   constructor(engine: Engine) {
     this.#engine = engine;
   }
 
-  /** The machine has come up, or gone down: nothing of before counts. */
+  /** Resets the baseline after the machine started or went down. */
   begin(memory: NodeMemory | undefined): void {
     this.#memory = memory;
     this.#volumes = volumesOf(memory);
     this.#networks = this.#networksOf(memory);
-    this.#beginSwarm(memory?.agent);
+    this.#resetAgent(memory?.agent);
   }
 
-  /** What an agent has from the start it has had before. */
-  #beginSwarm(agent: AgentState | undefined): void {
+  /** Takes a new agent's existing containers and networks as the baseline. */
+  #resetAgent(agent: AgentState | undefined): void {
     this.#agent = agent;
     this.#overlays = overlaysOf(agent);
     this.#containers.clear();
-    for (const container of agent?.containers.values() ?? []) this.#meet(container);
+    for (const container of agent?.containers.values() ?? []) this.#track(container);
   }
 
   look(): void {
@@ -82,62 +82,62 @@ export class MachineWatch {
     if (memory === undefined) return;
     const overlays = this.#overlays;
     if (memory.agent === this.#agent) this.#overlays = overlaysOf(memory.agent);
-    // A task needs its networks before anything else, and gives them up last.
-    for (const [id, network] of this.#overlays) if (!overlays.has(id)) this.#tellNetwork('create', network);
-    if (memory.volumeInfo.size !== this.#volumes.size) this.#lookAtVolumes(memory);
-    if (memory.localNetworks.size !== this.#networks.size) this.#lookAtNetworks(memory);
-    if (memory.agent !== this.#agent) this.#beginSwarm(memory.agent);
-    else if (memory.agent !== undefined) this.#lookAtAgent(memory.agent);
-    for (const [id, network] of overlays) if (!this.#overlays.has(id)) this.#tellNetwork('destroy', network);
+    // A task's networks are created before anything else and destroyed last.
+    for (const [id, network] of this.#overlays) if (!overlays.has(id)) this.#emitNetwork('create', network);
+    if (memory.volumeInfo.size !== this.#volumes.size) this.#pollVolumes(memory);
+    if (memory.localNetworks.size !== this.#networks.size) this.#pollNetworks(memory);
+    if (memory.agent !== this.#agent) this.#resetAgent(memory.agent);
+    else if (memory.agent !== undefined) this.#pollAgent(memory.agent);
+    for (const [id, network] of overlays) if (!this.#overlays.has(id)) this.#emitNetwork('destroy', network);
   }
 
-  /** What the node says by itself. */
+  /** Emits the event for an image or prune note from the node. */
   take(note: ImageNote | PruneNote): void {
-    if (note.kind === 'image') this.#tell('image', note.action, note.id, [['name', note.name]]);
-    else this.#tell(note.what, 'prune', '', [['reclaimed', '0']]);
+    if (note.kind === 'image') this.#emit('image', note.action, note.id, [['name', note.name]]);
+    else this.#emit(note.what, 'prune', '', [['reclaimed', '0']]);
   }
 
-  #lookAtVolumes(memory: NodeMemory): void {
+  #pollVolumes(memory: NodeMemory): void {
     const now = volumesOf(memory);
     for (const [name, driver] of this.#volumes) {
-      if (!now.has(name)) this.#tell('volume', 'destroy', name, [['driver', driver]]);
+      if (!now.has(name)) this.#emit('volume', 'destroy', name, [['driver', driver]]);
     }
     for (const [name, driver] of now) {
-      if (!this.#volumes.has(name)) this.#tell('volume', 'create', name, [['driver', driver]]);
+      if (!this.#volumes.has(name)) this.#emit('volume', 'create', name, [['driver', driver]]);
     }
     this.#volumes = now;
   }
 
-  #lookAtNetworks(memory: NodeMemory): void {
+  #pollNetworks(memory: NodeMemory): void {
     const now = this.#networksOf(memory);
-    for (const [name, network] of this.#networks) if (!now.has(name)) this.#tellNetwork('destroy', network);
-    for (const [name, network] of now) if (!this.#networks.has(name)) this.#tellNetwork('create', network);
+    for (const [name, network] of this.#networks) if (!now.has(name)) this.#emitNetwork('destroy', network);
+    for (const [name, network] of now) if (!this.#networks.has(name)) this.#emitNetwork('create', network);
     this.#networks = now;
   }
 
-  #lookAtAgent(agent: AgentState): void {
+  #pollAgent(agent: AgentState): void {
     for (const [taskId, container] of agent.containers) {
-      const known = this.#containers.get(taskId);
-      if (known?.container === container) {
-        this.#follow(known);
+      const seen = this.#containers.get(taskId);
+      if (seen?.container === container) {
+        this.#emitChanges(seen);
         continue;
       }
-      if (known !== undefined) this.#lose(known);
-      const met = this.#meet(container, 'created');
-      this.#tell('container', 'create', container.id, met.attributes);
-      this.#follow(met);
+      if (seen !== undefined) this.#emitDestroy(seen);
+      const added = this.#track(container, 'created');
+      this.#emit('container', 'create', container.id, added.attributes);
+      this.#emitChanges(added);
     }
-    for (const [taskId, known] of this.#containers) {
-      if (agent.containers.get(taskId) === known.container) continue;
+    for (const [taskId, seen] of this.#containers) {
+      if (agent.containers.get(taskId) === seen.container) continue;
       this.#containers.delete(taskId);
-      this.#lose(known);
+      this.#emitDestroy(seen);
     }
   }
 
-  #meet(container: Container, phase = container.phase): SeenContainer {
+  #track(container: Container, phase = container.phase): SeenContainer {
     const { taskId, health, probes, signals } = container;
     const task = this.#agent?.tasks.get(taskId)?.task;
-    const met: SeenContainer = {
+    const added: SeenContainer = {
       container,
       attributes: [
         ['image', task?.spec.container.image ?? ''],
@@ -152,102 +152,106 @@ export class MachineWatch {
       signals: phase === 'created' ? 0 : signals.length,
       startedAt: phase === 'running' ? this.#engine.swarm.world.now : undefined,
     };
-    this.#containers.set(taskId, met);
-    return met;
+    this.#containers.set(taskId, added);
+    return added;
   }
 
-  /** Tells how far a container has come since. */
-  #follow(known: SeenContainer): void {
-    const { container, attributes } = known;
+  /** Emits the events for a container's changes since the last poll. */
+  #emitChanges(seen: SeenContainer): void {
+    const { container, attributes } = seen;
     const { phase, health } = container;
-    const before = known.phase;
-    known.phase = phase;
-    if (before !== phase && phase === 'running') this.#started(known);
-    this.#tellProbes(known);
-    if (known.health !== health.status) {
-      known.health = health.status;
-      this.#tell('container', `health_status: ${health.status}`, container.id, attributes);
+    const before = seen.phase;
+    seen.phase = phase;
+    if (before !== phase && phase === 'running') this.#emitStart(seen);
+    this.#emitProbes(seen);
+    if (seen.health !== health.status) {
+      seen.health = health.status;
+      this.#emit('container', `health_status: ${health.status}`, container.id, attributes);
     }
-    for (const signal of container.signals.slice(known.signals)) {
-      this.#tell('container', 'kill', container.id, [...attributes, ['signal', String(signal)]]);
+    for (const signal of container.signals.slice(seen.signals)) {
+      this.#emit('container', 'kill', container.id, [...attributes, ['signal', String(signal)]]);
     }
-    known.signals = container.signals.length;
+    seen.signals = container.signals.length;
     if (before !== phase && phase === 'exited') {
-      // The end of a container ends the probe in it.
-      if (known.probing) this.#probeEnded(known, killedCode);
-      this.#ended(known);
+      // A container's exit kills its running probe.
+      if (seen.probing) this.#emitProbeEnd(seen, killedCode);
+      this.#emitExit(seen);
     }
   }
 
-  /** A probe is a command that the engine executes in the container. */
-  #tellProbes(known: SeenContainer): void {
-    const { count, begunAt, log } = known.container.probes;
-    if (known.probing && (begunAt === undefined || count > known.probes)) {
-      this.#probeEnded(known, exitCodeOf(log.at(-1)));
+  /** A health probe is reported as an exec in the container. */
+  #emitProbes(seen: SeenContainer): void {
+    const { count, begunAt, log } = seen.container.probes;
+    if (seen.probing && (begunAt === undefined || count > seen.probes)) {
+      this.#emitProbeEnd(seen, exitCodeOf(log.at(-1)));
     }
-    if (count === known.probes) return;
-    known.probes = count;
-    known.probing = true;
-    const command = probeCommand(known.container.healthCheck?.test ?? []);
+    if (count === seen.probes) return;
+    seen.probes = count;
+    seen.probing = true;
+    const command = probeCommand(seen.container.healthCheck?.test ?? []);
     for (const action of ['exec_create', 'exec_start']) {
-      const attributes = [...known.attributes, ['execID', execId(known)] as const];
-      this.#tell('container', `${action}: ${command}`, known.container.id, attributes);
+      const attributes = [...seen.attributes, ['execID', execId(seen)] as const];
+      this.#emit('container', `${action}: ${command}`, seen.container.id, attributes);
     }
-    if (begunAt === undefined) this.#probeEnded(known, exitCodeOf(log.at(-1)));
+    if (begunAt === undefined) this.#emitProbeEnd(seen, exitCodeOf(log.at(-1)));
   }
 
-  #probeEnded(known: SeenContainer, exitCode: number): void {
-    known.probing = false;
-    this.#tell('container', 'exec_die', known.container.id, [
-      ...known.attributes,
-      ['execID', execId(known)],
+  #emitProbeEnd(seen: SeenContainer, exitCode: number): void {
+    seen.probing = false;
+    this.#emit('container', 'exec_die', seen.container.id, [
+      ...seen.attributes,
+      ['execID', execId(seen)],
       ['exitCode', String(exitCode)],
     ]);
   }
 
-  /** The volumes are mounted, then the networks connected, before the program runs. */
-  #started(known: SeenContainer): void {
-    const { container, attributes, networks } = known;
-    known.startedAt = this.#engine.swarm.world.now;
+  /** Volumes are mounted, then networks are connected, then the container starts. */
+  #emitStart(seen: SeenContainer): void {
+    const { container, attributes, networks } = seen;
+    seen.startedAt = this.#engine.swarm.world.now;
     for (const { source, target, readOnly } of volumeMounts(container)) {
-      this.#tell('volume', 'mount', source, [
+      this.#emit('volume', 'mount', source, [
         ['container', container.id],
         ['destination', target],
         ['driver', this.#driverOf(source)],
-        // Volumes have none; bind mounts do, and are no volumes.
+        // Only bind mounts have a propagation mode.
         ['propagation', ''],
         ['read/write', String(!readOnly)],
       ]);
     }
-    for (const network of networks) this.#tellNetwork('connect', network, container);
-    this.#tell('container', 'start', container.id, attributes);
+    for (const network of networks) this.#emitNetwork('connect', network, container);
+    this.#emit('container', 'start', container.id, attributes);
   }
 
-  /** The engine tells of the end of a container when it has cleaned up after it. */
-  #ended(known: SeenContainer): void {
-    const { container, attributes, networks, startedAt } = known;
+  /** Docker reports `die` after it has disconnected the networks and unmounted the volumes. */
+  #emitExit(seen: SeenContainer): void {
+    const { container, attributes, networks, startedAt } = seen;
     const exitCode = ['exitCode', String(container.exitCode)] as const;
     if (startedAt === undefined) {
-      this.#tell('container', 'die', container.id, [...attributes, exitCode]);
+      this.#emit('container', 'die', container.id, [...attributes, exitCode]);
       return;
     }
-    if (container.outOfMemory) this.#tell('container', 'oom', container.id, attributes);
-    for (const network of networks) this.#tellNetwork('disconnect', network, container);
+    if (container.outOfMemory) this.#emit('container', 'oom', container.id, attributes);
+    for (const network of networks) this.#emitNetwork('disconnect', network, container);
     for (const { source } of volumeMounts(container)) {
-      this.#tell('volume', 'unmount', source, [
+      this.#emit('volume', 'unmount', source, [
         ['container', container.id],
         ['driver', this.#driverOf(source)],
       ]);
     }
-    const ran = Math.floor((this.#engine.swarm.world.now - startedAt) / 1_000_000);
-    this.#tell('container', 'die', container.id, [...attributes, exitCode, ['execDuration', String(ran)]]);
-    if (container.stopped) this.#tell('container', 'stop', container.id, attributes);
+    const seconds = Math.floor((this.#engine.swarm.world.now - startedAt) / 1_000_000);
+    this.#emit('container', 'die', container.id, [
+      ...attributes,
+      exitCode,
+      ['execDuration', String(seconds)],
+    ]);
+    if (container.stopped) this.#emit('container', 'stop', container.id, attributes);
   }
 
-  /** A container is gone; it may have ended in the same moment. */
-  #lose(known: SeenContainer): void {
-    this.#follow(known);
-    this.#tell('container', 'destroy', known.container.id, known.attributes);
+  /** Emits `destroy`, after the exit events if the container exited since the last poll. */
+  #emitDestroy(seen: SeenContainer): void {
+    this.#emitChanges(seen);
+    this.#emit('container', 'destroy', seen.container.id, seen.attributes);
   }
 
   #driverOf(volume: string): string {
@@ -268,27 +272,27 @@ export class MachineWatch {
   #networksOfTask(task: Task | undefined): readonly SeenNetwork[] {
     const ids = (task?.networks ?? []).map(({ networkId }) => networkId);
     if (ids.length === 0) return [this.#localNetwork('bridge')];
-    return ids.map((id) => this.#networkOfSwarm(id)).sort((a, b) => (a.name < b.name ? -1 : 1));
+    return ids.map((id) => this.#swarmNetwork(id)).sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
-  /** A task brings its networks along; here it has their IDs alone, so their names are looked up where they are kept. */
-  #networkOfSwarm(id: string): SeenNetwork {
+  /** Resolves a network ID, which is all a task has, in the store. */
+  #swarmNetwork(id: string): SeenNetwork {
     const network = this.#engine.swarm.state()?.get('network', id);
     if (network === undefined) return { id, name: id, driver: 'overlay' };
     const { spec } = network;
-    const isOwn = lookupLabel(spec.labels, predefinedLabel) !== undefined;
-    return isOwn ? this.#localNetwork(spec.name) : { id, name: spec.name, driver: driverOf(spec) };
+    const isPredefined = lookupLabel(spec.labels, predefinedLabel) !== undefined;
+    return isPredefined ? this.#localNetwork(spec.name) : { id, name: spec.name, driver: driverOf(spec) };
   }
 
-  #tellNetwork(action: string, { id, name, driver }: SeenNetwork, container?: Container): void {
-    this.#tell('network', action, id, [
+  #emitNetwork(action: string, { id, name, driver }: SeenNetwork, container?: Container): void {
+    this.#emit('network', action, id, [
       ['name', name],
       ['type', driver],
       ...(container === undefined ? [] : [['container', container.id] as const]),
     ]);
   }
 
-  #tell(type: string, action: string, id: string, attributes: Attributes): void {
+  #emit(type: string, action: string, id: string, attributes: Attributes): void {
     tell(this.#engine, this.#engine.swarm.world.now, { type, action, id, scope: 'local', attributes });
   }
 }
@@ -298,7 +302,7 @@ function overlaysOf(agent: AgentState | undefined): ReadonlyMap<string, SeenNetw
   return new Map(networks.map(({ id, spec }) => [id, { id, name: spec.name, driver: driverOf(spec) }]));
 }
 
-/** What is executed: a program with its arguments, or a line for the shell. */
+/** The command line of a probe, for both the `CMD` and `CMD-SHELL` forms. */
 function probeCommand([kind, ...words]: readonly string[]): string {
   const [program = '', ...args] = kind === 'CMD-SHELL' ? ['/bin/sh', '-c', ...words] : words;
   return `${program} ${args.join(' ')}`;
@@ -314,12 +318,12 @@ function exitCodeOf(probe: ProbeResult | undefined): number {
   return probe?.result === 'failed' ? 1 : 0;
 }
 
-/** Directories of the machine are no volumes. */
+/** The driver of each volume, by name. Bind-mounted directories are excluded. */
 function volumesOf(memory: NodeMemory | undefined): ReadonlyMap<string, string> {
   return new Map([...(memory?.volumeInfo ?? [])].map(([name, { driver }]) => [name, driver]));
 }
 
-/** The mounts of named volumes, by where they are in the container; the real engine's order is none. */
+/** The mounts of named volumes, sorted by target; Docker leaves the order unspecified. */
 function volumeMounts({ mounts }: Container): Container['mounts'] {
   return mounts
     .filter(({ type, source }) => type === 'volume' && source !== '')

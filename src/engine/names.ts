@@ -1,4 +1,4 @@
-// Names for services that are given none: an adjective and the name of somebody who found something out.
+// Generates names for unnamed services: an adjective and a scientist's surname.
 
 import type { Engine } from './node.ts';
 
@@ -7,7 +7,7 @@ const adjectives = (
   'golden grand happy hardy honest humble keen kind lively loyal lucid merry mild modest neat noble open patient plain proud quick ' +
   'quiet ready rosy sharp silent sleek solid steady still sunny swift tidy vivid warm wise witty young'
 ).split(' ');
-const people = (
+const surnames = (
   'abel ampere avogadro babbage bernoulli bohr boole born bose cantor carnot cauchy chandra cori coulomb crick curie dalton darwin ' +
   'dirac edison einstein erdos euclid euler faraday fermat fermi feynman fourier franklin galois gauss germain goedel goodall hahn ' +
   'hamilton hertz hilbert hooke hopper hubble huygens joule kepler kirchhoff lagrange lamport laplace leibniz lovelace maxwell ' +
@@ -15,7 +15,7 @@ const people = (
   'shannon tesla thompson turing volta watt wiles yukawa'
 ).split(' ');
 
-/** Decided by the run and the moment alone, so that the same run gives the same names. */
+/** Derived from the seed, the host and the position in the run, so the same run gives the same names. */
 export function randomName({ swarm, host }: Engine): string {
   const { seed, now, handled } = swarm.world;
   let hash = 0x811c9dc5;
@@ -24,6 +24,6 @@ export function randomName({ swarm, host }: Engine): string {
   }
   const number = hash >>> 0;
   const adjective = adjectives[number % adjectives.length] ?? '';
-  const person = people[Math.floor(number / adjectives.length) % people.length] ?? '';
-  return `${adjective}_${person}`;
+  const surname = surnames[Math.floor(number / adjectives.length) % surnames.length] ?? '';
+  return `${adjective}_${surname}`;
 }

@@ -5,12 +5,12 @@ import { RequestFailure } from './failure.ts';
 import { type Filters, hasLabels, matchesExactly, matchesPattern, valuesFor } from './filters.ts';
 import { predefinedNetworks } from './local-networks.ts';
 
-/** @throws RequestFailure for a value that a key does not have */
+/** @throws RequestFailure for an invalid filter value */
 export function filterNetworks(networks: readonly api.Network[], filters: Filters): readonly api.Network[] {
   const dangling = danglingOf(filters);
   const types = valuesFor(filters, 'type');
-  const wrong = types.find((type) => type !== 'builtin' && type !== 'custom');
-  if (wrong !== undefined) throw new RequestFailure(500, `invalid filter: 'type'='${wrong}'`);
+  const invalid = types.find((type) => type !== 'builtin' && type !== 'custom');
+  if (invalid !== undefined) throw new RequestFailure(500, `invalid filter: 'type'='${invalid}'`);
   return networks.filter((network) => {
     const isPredefined = predefinedNetworks.includes(network.Name);
     return (
@@ -19,7 +19,7 @@ export function filterNetworks(networks: readonly api.Network[], filters: Filter
       matchesPattern(filters, 'id', network.Id) &&
       hasLabels(filters, 'label', network.Labels ?? {}) &&
       matchesExactly(filters, 'scope', network.Scope) &&
-      // The engine filters before it looks who is on a network, so whatever is not predefined dangles.
+      // Docker filters before it loads a network's containers, so every non-predefined network is dangling.
       (dangling === undefined || dangling !== isPredefined) &&
       (types.length === 0 || types.includes(isPredefined ? 'builtin' : 'custom'))
     );

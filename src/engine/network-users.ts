@@ -1,4 +1,4 @@
-// Who is on a network: this node's containers, and with `verbose` the services of the swarm.
+// The endpoints on a swarm network: this node's containers and, with `verbose`, the swarm's services.
 
 import type { AgentState } from '../agent/agent.ts';
 import { networksHere } from '../agent/network/network.ts';
@@ -10,7 +10,7 @@ import { configOf, type Engine, memoryOf, type Tables } from './node.ts';
 import { toNetwork } from './wire/network.ts';
 import { taskName } from './wire/task.ts';
 
-/** The networks of the swarm that exist on this node, each with its load balancer and the containers that are on it here. */
+/** The swarm networks present on this node, each with its load balancer and local containers. */
 export function swarmNetworksHere(engine: Engine): readonly api.Network[] {
   const { agent } = memoryOf(engine);
   if (agent === undefined) return [];
@@ -34,7 +34,7 @@ export function swarmNetworksHere(engine: Engine): readonly api.Network[] {
   });
 }
 
-/** This node, and those that it knows to have containers on a network. */
+/** This node, plus the nodes it knows to have endpoints on the network. */
 function peersOn(engine: Engine, { network }: AgentState, networkId: string): api.Network['Peers'] {
   const others = [...network.nodes.values()].filter(
     ({ state, endpoints }) =>
@@ -66,7 +66,7 @@ export function containersOn(engine: Engine, networkId: string): Record<string, 
   return Object.fromEntries(found);
 }
 
-/** The hardware address is made of the IP address. */
+/** Derives a MAC address from an IP address. */
 export function macOf(address: string): string {
   const bytes = (address.split('/')[0] ?? '')
     .split('.')
@@ -74,22 +74,22 @@ export function macOf(address: string): string {
   return `02:42:${bytes.join(':')}`;
 }
 
-/** The network with the services on it, their tasks, and the nodes those are on. */
+/** Adds the `verbose` details to a network: its services, their tasks and the tasks' host IPs. */
 export function inDetail(network: api.Network, { service, task, node }: Tables): api.Network {
-  const here = task.filter(
+  const attached = task.filter(
     ({ networks, status }) =>
       networks.some(({ networkId }) => networkId === network.Id) && !isTerminal(status.state),
   );
-  const nodes = node.filter(({ id }) => here.some(({ nodeId }) => nodeId === id));
+  const nodes = node.filter(({ id }) => attached.some(({ nodeId }) => nodeId === id));
   const services = service.flatMap(({ id, spec, endpoint }) => {
-    const own = here.filter(({ serviceId }) => serviceId === id);
-    if (own.length === 0) return [];
+    const serviceTasks = attached.filter(({ serviceId }) => serviceId === id);
+    if (serviceTasks.length === 0) return [];
     const virtualIp = endpoint?.virtualIps.find(({ networkId }) => networkId === network.Id)?.addr ?? '';
     const info: api.NetworkServiceInfo = {
       VIP: virtualIp.split('/')[0] ?? '',
       Ports: [],
       LocalLBIndex: 256,
-      Tasks: own.map((each) => ({
+      Tasks: serviceTasks.map((each) => ({
         Name: taskName(each),
         EndpointID: hexOf(`${each.id}/${network.Id}`, 64),
         EndpointIP: addressOn(each, network.Id),

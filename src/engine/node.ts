@@ -1,4 +1,5 @@
-// The node an engine belongs to: a look at its memory, and what is typed at it. An answer takes virtual time and may never come.
+// An engine's access to its node: reading volatile state and sending commands. A reply takes virtual time and
+// may never arrive.
 
 import { notManagerError } from '../cluster/init.ts';
 import type { Swarm } from '../cluster/swarm.ts';
@@ -13,30 +14,33 @@ import { callRefused, engineRefused } from './failure.ts';
 import type { Fiber } from './fiber.ts';
 import { ConnectionLost } from './http.ts';
 
-/** One engine. */
+/** The context that every route handler receives. */
 export interface Engine {
   readonly swarm: Swarm;
   readonly host: string;
   /** Microseconds since 1970 at virtual time 0. */
   readonly epoch: () => number;
   readonly events: EventLog;
-  /** Sees to it that `events` has what there was, and follows what comes. */
+  /** Ensures that `events` holds the past events and records future ones. */
   readonly record: () => void;
-  /** What is asked is answered in the same moment, by what there is. Nothing may be typed at the node, and nothing may take time. */
+  /**
+   * Requests are answered immediately from the current state. They may not send commands to the node or take
+   * virtual time.
+   */
   readonly onlyLooks?: true;
 }
 
-/** A request to an engine that is only looked at does more than look. */
+/** Thrown when a request to a read-only engine would send a command or take virtual time. */
 export class MoreThanALook extends Error {
   override readonly name = 'MoreThanALook';
 }
 
-/** @throws MoreThanALook */
+/** @throws ReadOnlyViolation if the engine is read-only */
 export function requireTyping({ onlyLooks }: Engine): void {
-  if (onlyLooks) throw new MoreThanALook('this takes more than a look');
+  if (onlyLooks) throw new MoreThanALook('this request is not read-only');
 }
 
-/** The moment that a machine's clock showed, microseconds since 1970. */
+/** Converts a time on the machine's clock to microseconds since 1970. */
 export function instantOf(engine: Engine, time: number): number {
   return engine.epoch() + time;
 }
@@ -54,57 +58,64 @@ export function configOf({ swarm, host }: Engine): NodeConfig {
   return config;
 }
 
-/** Waits until something holds on this node. @throws ConnectionLost when the machine goes down first, even if it is up again */
+/**
+ * Waits until `until` returns true or the deadline passes.
+ * @throws ConnectionLost if the machine goes down first, even if it has restarted since
+ */
 export function* waitFor(
   engine: Engine,
   until: () => boolean,
   deadline = Number.POSITIVE_INFINITY,
 ): Fiber<void> {
   const memory = memoryOf(engine);
-  const lives = (): boolean => engine.swarm.memoryOf(engine.host) === memory;
-  if (!until()) yield { until: () => !lives() || until(), deadline };
-  if (!lives()) throw new ConnectionLost();
+  const isAlive = (): boolean => engine.swarm.memoryOf(engine.host) === memory;
+  if (!until()) yield { until: () => !isAlive() || until(), deadline };
+  if (!isAlive()) throw new ConnectionLost();
 }
 
-/** Types a command that is not answered. */
+/** Sends the node a command that has no reply. */
 export function command(engine: Engine, body: Parameters<Swarm['order']>[1]): void {
   requireTyping(engine);
   const { swarm, host } = engine;
   swarm.world.inject({ kind: 'command', host, body });
 }
 
-/** Types a command and waits for its answer. */
+/** Sends the node a command and waits for the reply. */
 export function* order(engine: Engine, command: Parameters<Swarm['type']>[1]): Fiber<NodeAnswer> {
   requireTyping(engine);
   const { swarm, host } = engine;
   memoryOf(engine);
-  const number = swarm.type(host, command);
+  const commandId = swarm.type(host, command);
   let answer: NodeAnswer | undefined;
   try {
-    yield* waitFor(engine, () => swarm.isAnswered(number));
-    answer = swarm.answerTo(number);
+    yield* waitFor(engine, () => swarm.isAnswered(commandId));
+    answer = swarm.answerTo(commandId);
   } finally {
-    // The client may have gone, or the machine.
-    if (answer === undefined) swarm.forgetAnswer(number);
+    // The client disconnected or the machine went down.
+    if (answer === undefined) swarm.forgetAnswer(commandId);
   }
-  assert(answer !== undefined, 'an answer is handed out once');
+  assert(answer !== undefined, 'the reply to a command is consumed only once');
   return answer;
 }
 
-/** @throws RequestFailure 503 where no call of the control API can be made */
+/** @throws RequestFailure 503 if this node cannot serve the control API */
 export function requireManager(engine: Engine): void {
   const memory = memoryOf(engine);
   if (memory.manager === undefined) throw engineRefused(notManagerError(memory));
 }
 
-/** Makes a call of the control API through this node's manager. @throws RequestFailure with the manager's refusal */
+/**
+ * Calls the control API through this node's manager.
+ * @throws RequestFailure with the manager's error
+ */
 export function* control(engine: Engine, call: WithoutId<ControlCall>): Fiber<ControlResult> {
   requireManager(engine);
-  if (engine.onlyLooks && call.method === 'list') return glance(engine, [call.kind, ...(call.also ?? [])]);
+  if (engine.onlyLooks && call.method === 'list')
+    return readFromLeader(engine, [call.kind, ...(call.also ?? [])]);
   const answer = yield* order(engine, { kind: 'node.call', call });
   if ('error' in answer) {
     const { error } = answer;
-    // The time limit is that of the call, what else there is the node's own.
+    // A timeout is a gRPC error; any other error comes from the node itself.
     throw error.code === 'DeadlineExceeded' ? callRefused(error) : engineRefused(error);
   }
   assert('reply' in answer, 'a call is answered with a reply');
@@ -113,8 +124,11 @@ export function* control(engine: Engine, call: WithoutId<ControlCall>): Fiber<Co
   return reply.result;
 }
 
-/** What the leader would answer now that this node's manager knows. @throws RequestFailure when it knows none */
-function glance({ swarm, host }: Engine, kinds: readonly Kind[]): ControlResult {
+/**
+ * Reads tables directly from the leader that this node's manager can reach, in no virtual time.
+ * @throws RequestFailure if there is no such leader
+ */
+function readFromLeader({ swarm, host }: Engine, kinds: readonly Kind[]): ControlResult {
   const manager = swarm.managerOf(host);
   const reached = manager && leaderWithinReach(manager);
   const leader = manager?.raft.role === 'leader' ? manager : reached && swarm.managerOf(reached.host);
@@ -122,7 +136,7 @@ function glance({ swarm, host }: Engine, kinds: readonly Kind[]): ControlResult 
   return lookAtTables(leader, kinds);
 }
 
-/** The ID of what a change has made, changed or removed. */
+/** Makes a mutating control API call and returns the ID of the object it created, updated or removed. */
 export function* change(engine: Engine, call: WithoutId<ControlCall>): Fiber<string> {
   const result = yield* control(engine, call);
   assert(result.kind === 'done', 'a change is answered as done');
@@ -134,7 +148,9 @@ export type Tables = RecordLists & {
   readonly managers: Extract<ControlResult, { readonly kind: 'records' }>['managers'];
 };
 
-/** Tables of the cluster state, all of one moment, in ascending ID order. Tables that were not asked for are empty. */
+/**
+ * Reads a consistent snapshot of store tables, each sorted by ID. Tables that were not requested are empty.
+ */
 export function* look(engine: Engine, kind: Kind, ...also: readonly Kind[]): Fiber<Tables> {
   const result = yield* control(engine, { method: 'list', kind, also });
   assert(result.kind === 'records', 'a list is answered with records');

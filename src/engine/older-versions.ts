@@ -1,12 +1,14 @@
-// What engines do for clients of older versions of the API: fields that such a client cannot know are dropped from what it sends, and what it expects is
-// added to what it is told (moby: api/server/router).
+// Compatibility with older API versions: drops request fields that the client's version does not have, and
+// adds the response fields that it expects (moby: api/server/router).
 
 import { info as infoType } from './api/info.ts';
 import type * as api from './api.ts';
 import { encodeAs, readJson } from './json.ts';
 import { isOlder } from './version.ts';
 
-/** A service without what came after a version (swarm/helpers.go, adjustForAPIVersion). */
+/**
+ * Removes the fields of a service spec that are newer than `version` (swarm/helpers.go, adjustForAPIVersion).
+ */
 export function serviceAsOf(spec: api.ServiceSpec, version: string): api.ServiceSpec {
   if (!isOlder(version, '1.46')) return spec;
   const before = (newer: string): boolean => isOlder(version, newer);
@@ -58,7 +60,7 @@ function containerAsOf(spec: api.ContainerSpec, before: (newer: string) => boole
   };
 }
 
-/** An image in a list (image/image_routes.go, getImagesJSON). */
+/** Adjusts an image list entry for `version` (image/image_routes.go, getImagesJSON). */
 export function imageAsOf(image: api.ImageSummary, version: string): api.ImageSummary {
   const isUnnamed = image.RepoTags.length === 0 && image.RepoDigests.length === 0;
   return {
@@ -69,32 +71,37 @@ export function imageAsOf(image: api.ImageSummary, version: string): api.ImageSu
   };
 }
 
-/** What `GET /info` tells (system/system_routes.go, getInfo); with fields that have gone, Go orders all by name. */
+/**
+ * Adjusts `GET /info` for `version` (system/system_routes.go, getInfo). When Docker adds the legacy fields,
+ * it sorts all fields by name.
+ */
 export function infoAsOf(info: api.Info, version: string): unknown {
-  const commit = (of: api.Info['RuncCommit']): unknown =>
-    isOlder(version, '1.49') ? { ...of, Expected: of.ID } : of;
-  const nothing = {
+  const commit = (value: api.Info['RuncCommit']): unknown =>
+    isOlder(version, '1.49') ? { ...value, Expected: value.ID } : value;
+  const legacyRegistryFields = {
     AllowNondistributableArtifactsCIDRs: null,
     AllowNondistributableArtifactsHostnames: null,
   };
-  const told: object = Object(readJson(encodeAs(infoType, info)));
-  return inOrder({
-    ...told,
+  const current: object = Object(readJson(encodeAs(infoType, info)));
+  return sortKeys({
+    ...current,
     BridgeNfIptables: false,
     BridgeNfIp6tables: false,
     ContainerdCommit: commit(info.ContainerdCommit),
     RuncCommit: commit(info.RuncCommit),
     InitCommit: commit(info.InitCommit),
-    RegistryConfig: isOlder(version, '1.47') ? { ...info.RegistryConfig, ...nothing } : info.RegistryConfig,
+    RegistryConfig: isOlder(version, '1.47')
+      ? { ...info.RegistryConfig, ...legacyRegistryFields }
+      : info.RegistryConfig,
     SecurityOptions: isOlder(version, '1.25')
       ? info.SecurityOptions?.map((option) => option.replace(/^name=([^,]*).*$/, '$1'))
       : info.SecurityOptions,
   });
 }
 
-function inOrder(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(inOrder);
+function sortKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeys);
   if (typeof value !== 'object' || value === null) return value;
   const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(entries.map(([key, item]) => [key, inOrder(item)]));
+  return Object.fromEntries(entries.map(([key, item]) => [key, sortKeys(item)]));
 }

@@ -1,20 +1,21 @@
-// Reads JSON as Go's decoder does, with its words for what is wrong. Numbers stay text: what they may be depends on where they stand.
+// A JSON parser that matches Go's decoder, including its error messages. Numbers stay strings, because their
+// valid range depends on the target field.
 
 import { ParseFailure } from '../model/failure.ts';
 
-/** Of objects with one key twice the last counts. */
+/** A parsed value. If an object has a duplicate key, the last one wins. */
 export type Parsed = string | boolean | null | NumberText | readonly Parsed[] | ReadonlyMap<string, Parsed>;
 
 export interface NumberText {
   readonly number: string;
 }
 
-/** As deep as values may lie in each other. Go allows more; its words are kept. */
-const deepest = 1_000;
+/** Go allows deeper nesting; the error message is Go's. */
+const maxDepth = 1_000;
 
 /**
- * The one value that a text holds; undefined when it holds none.
- * @throws ParseFailure with Go's words, without a prefix
+ * Parses a single JSON value; undefined if the text is blank.
+ * @throws ParseFailure with Go's message, without a prefix
  */
 export function parseJson(text: string): Parsed | undefined {
   const source: Source = { text, at: 0, depth: 0 };
@@ -22,14 +23,17 @@ export function parseJson(text: string): Parsed | undefined {
   if (source.at === text.length) return undefined;
   const value = parseValue(source);
   skipSpace(source);
-  // What only closes is not looked at: a stream decoder asks whether more values follow.
+  // A trailing `}` or `]` is ignored: Go's stream decoder only checks whether another value follows.
   if (source.at < text.length && !'}]'.includes(text.charAt(source.at))) {
     throw new ParseFailure(trailingContent);
   }
   return value;
 }
 
-/** All values of a text, one after the other, as a stream decoder reads them. @throws BrokenJson */
+/**
+ * Parses a sequence of JSON values, like Go's stream decoder.
+ * @throws JsonSyntaxError
+ */
 export function parseJsonStream(text: string): readonly Parsed[] {
   const source: Source = { text, at: 0, depth: 0 };
   const values: Parsed[] = [];
@@ -45,7 +49,7 @@ export function parseJsonStream(text: string): readonly Parsed[] {
   }
 }
 
-/** The words of Go's decoder, and where it stopped. */
+/** Go's error message, with the offset at which parsing stopped. */
 export class BrokenJson extends ParseFailure {
   readonly at: number;
 
@@ -55,7 +59,7 @@ export class BrokenJson extends ParseFailure {
   }
 }
 
-/** A second value after the first. */
+/** The error message for a second value after the first. */
 export const trailingContent = 'unexpected content after JSON';
 
 interface Source {
@@ -68,10 +72,10 @@ function skipSpace(source: Source): void {
   while (' \t\r\n'.includes(source.text.charAt(source.at) || 'x')) source.at += 1;
 }
 
-function wrong(source: Source, where: string): ParseFailure {
+function syntaxError(source: Source, context: string): ParseFailure {
   const code = source.text.codePointAt(source.at);
   if (code === undefined) return new ParseFailure('unexpected EOF');
-  return new ParseFailure(`invalid character ${quoteCharacter(code)} ${where}`);
+  return new ParseFailure(`invalid character ${quoteCharacter(code)} ${context}`);
 }
 
 function quoteCharacter(code: number): string {
@@ -92,20 +96,20 @@ function parseValue(source: Source): Parsed {
     case '"':
       return parseString(source);
     case 't':
-      return parseWord(source, 'true', true);
+      return parseLiteral(source, 'true', true);
     case 'f':
-      return parseWord(source, 'false', false);
+      return parseLiteral(source, 'false', false);
     case 'n':
-      return parseWord(source, 'null', null);
+      return parseLiteral(source, 'null', null);
     default:
       if (/[-0-9]/.test(first)) return parseNumber(source);
-      throw wrong(source, 'looking for beginning of value');
+      throw syntaxError(source, 'looking for beginning of value');
   }
 }
 
 function nested(source: Source, parse: (source: Source) => Parsed): Parsed {
   source.depth += 1;
-  if (source.depth > deepest) throw new ParseFailure('exceeded max depth');
+  if (source.depth > maxDepth) throw new ParseFailure('exceeded max depth');
   source.at += 1;
   const value = parse(source);
   source.at += 1;
@@ -120,17 +124,17 @@ function parseObject(source: Source): ReadonlyMap<string, Parsed> {
   for (;;) {
     skipSpace(source);
     if (source.text.charAt(source.at) !== '"')
-      throw wrong(source, 'looking for beginning of object key string');
+      throw syntaxError(source, 'looking for beginning of object key string');
     const key = parseString(source);
     skipSpace(source);
-    if (source.text.charAt(source.at) !== ':') throw wrong(source, 'after object key');
+    if (source.text.charAt(source.at) !== ':') throw syntaxError(source, 'after object key');
     source.at += 1;
     members.delete(key);
     members.set(key, parseValue(source));
     skipSpace(source);
     const next = source.text.charAt(source.at);
     if (next === '}') return members;
-    if (next !== ',') throw wrong(source, 'after object key:value pair');
+    if (next !== ',') throw syntaxError(source, 'after object key:value pair');
     source.at += 1;
   }
 }
@@ -144,15 +148,15 @@ function parseList(source: Source): readonly Parsed[] {
     skipSpace(source);
     const next = source.text.charAt(source.at);
     if (next === ']') return items;
-    if (next !== ',') throw wrong(source, 'after array element');
+    if (next !== ',') throw syntaxError(source, 'after array element');
     source.at += 1;
   }
 }
 
-function parseWord<W>(source: Source, word: string, value: W): W {
+function parseLiteral<W>(source: Source, word: string, value: W): W {
   for (const letter of word) {
     if (source.text.charAt(source.at) !== letter)
-      throw wrong(source, `in literal ${word} (expecting '${letter}')`);
+      throw syntaxError(source, `in literal ${word} (expecting '${letter}')`);
     source.at += 1;
   }
   return value;
@@ -175,7 +179,7 @@ function parseString(source: Source): string {
   for (;;) {
     const character = source.text.charAt(source.at);
     if (character === '"') break;
-    if (character < ' ') throw wrong(source, 'in string literal');
+    if (character < ' ') throw syntaxError(source, 'in string literal');
     if (character === '\\') value += parseEscape(source);
     else {
       value += character;
@@ -190,13 +194,13 @@ function parseEscape(source: Source): string {
   source.at += 1;
   const letter = source.text.charAt(source.at);
   const simple = simpleEscapes.get(letter);
-  if (simple === undefined && letter !== 'u') throw wrong(source, 'in string escape code');
+  if (simple === undefined && letter !== 'u') throw syntaxError(source, 'in string escape code');
   source.at += 1;
   if (simple !== undefined) return simple;
   let code = 0;
   for (let i = 0; i < 4; i++) {
     const digit = source.text.charAt(source.at);
-    if (!/[0-9a-fA-F]/.test(digit)) throw wrong(source, 'in \\u hexadecimal character escape');
+    if (!/[0-9a-fA-F]/.test(digit)) throw syntaxError(source, 'in \\u hexadecimal character escape');
     code = code * 16 + Number.parseInt(digit, 16);
     source.at += 1;
   }
@@ -220,7 +224,7 @@ function parseNumber(source: Source): NumberText {
   return { number: source.text.slice(start, source.at) };
 }
 
-function digits(source: Source, where: string): void {
-  if (!/[0-9]/.test(source.text.charAt(source.at))) throw wrong(source, where);
+function digits(source: Source, context: string): void {
+  if (!/[0-9]/.test(source.text.charAt(source.at))) throw syntaxError(source, context);
   while (/[0-9]/.test(source.text.charAt(source.at))) source.at += 1;
 }

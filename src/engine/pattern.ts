@@ -1,6 +1,6 @@
-// Patterns as Go reads them: regular expressions (regexp) and globs (path.Match).
+// Matches Go's regular expressions (regexp) and globs (path.Match).
 
-/** What JavaScript takes in a regular expression and Go refuses: looking around, back references, escapes that mean nothing. */
+/** Syntax that JavaScript accepts and Go rejects: lookarounds, backreferences and unknown escapes. */
 const notInGo = /\(\?<?[=!]|\\(?![DSWBabdfnrstvwx0])[A-Za-z1-9]/;
 const classes: ReadonlyMap<string, string> = new Map([
   ['alnum', '0-9A-Za-z'],
@@ -14,7 +14,7 @@ const classes: ReadonlyMap<string, string> = new Map([
   ['xdigit', '0-9A-Fa-f'],
 ]);
 
-/** Whether a regular expression of Go matches anywhere in a text; one that is wrong matches nothing. */
+/** Whether a Go regular expression matches anywhere in a string. An invalid expression matches nothing. */
 export function matchesExpression(expression: string, text: string): boolean {
   return compile(expression)?.test(text) ?? false;
 }
@@ -36,8 +36,8 @@ function compile(expression: string): RegExp | undefined {
 }
 
 /**
- * Whether a glob matches a whole text: `*` and `?` stand for anything but a slash, `[a-z]` for one character.
- * @returns undefined for a glob that is wrong
+ * Whether a glob matches a whole string. `*` and `?` do not match a slash; `[a-z]` matches one character.
+ * @returns undefined if the glob is malformed
  */
 export function matchesGlob(glob: string, text: string): boolean | undefined {
   let source = '';

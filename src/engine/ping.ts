@@ -1,10 +1,10 @@
-// `/_ping`: the first request of every docker command, and what this node is in a swarm.
+// `/_ping`: the first request of every docker command. The response includes the node's swarm status.
 
 import { type Engine, memoryOf } from './node.ts';
 import type { Reply } from './route.ts';
 import { swarmState } from './swarm-state.ts';
 
-/** `GET /_ping`; the answer to HEAD loses its body on the way. */
+/** Handles GET and HEAD; the caller drops the body for HEAD. */
 export function ping(engine: Engine): Reply {
   const { state, manager } = swarmState(memoryOf(engine));
   const swarm = state === 'active' ? `active/${manager ? 'manager' : 'worker'}` : state;

@@ -1,11 +1,11 @@
-// The part of a target behind its question mark, and the values in it.
+// Parses query strings and their values.
 
 import { RequestFailure } from './failure.ts';
 
-/** The first value of every name. */
+/** The first value of each parameter. */
 export type Query = ReadonlyMap<string, string>;
 
-/** @throws RequestFailure 400 for an escape that is none */
+/** @throws RequestFailure 400 for an invalid escape or a semicolon */
 export function parseQuery(text: string): Query {
   const query = new Map<string, string>();
   for (const pair of text.split('&')) {
@@ -23,14 +23,14 @@ function unescapeQuery(text: string): string {
   return unescapePart(text.replaceAll('+', ' '));
 }
 
-/** @throws RequestFailure 400 for an escape that is none */
+/** @throws RequestFailure 400 for an invalid escape */
 export function unescapePart(text: string): string {
-  const wrong = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(text);
-  if (wrong !== null) throw new RequestFailure(400, `invalid URL escape ${JSON.stringify(wrong[0])}`);
+  const invalid = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(text);
+  if (invalid !== null) throw new RequestFailure(400, `invalid URL escape ${JSON.stringify(invalid[0])}`);
   try {
     return decodeURIComponent(text);
   } catch {
-    // Bytes that are no UTF-8 are nobody's name.
+    // Invalid UTF-8 cannot match any name, so it is replaced.
     return text
       .replace(/(?:%[89a-fA-F][0-9a-fA-F])+/g, '\ufffd')
       .replace(/%([0-7][0-9a-fA-F])/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
@@ -44,7 +44,7 @@ export function escapeQuery(text: string): string {
     .replaceAll('%20', '+');
 }
 
-/** Switches of the looser kind: whatever does not say no says yes (R-D4). */
+/** A lenient boolean parameter: true unless it is empty or a word for false (R-D4). */
 export function isOn(query: Query, name: string): boolean {
   const value = (query.get(name) ?? '').trim().toLowerCase();
   return !['', '0', 'no', 'false', 'none'].includes(value);
@@ -53,13 +53,16 @@ export function isOn(query: Query, name: string): boolean {
 const trueWords: readonly string[] = ['1', 't', 'T', 'true', 'True', 'TRUE'];
 const falseWords: readonly string[] = ['0', 'f', 'F', 'false', 'False', 'FALSE'];
 
-/** Switches of the stricter kind; undefined for what is neither. */
+/** Go's `strconv.ParseBool`; undefined for an invalid value. */
 export function parseBool(text: string): boolean | undefined {
   if (trueWords.includes(text)) return true;
   return falseWords.includes(text) ? false : undefined;
 }
 
-/** A switch of the stricter kind that tells why. @throws RequestFailure 400 */
+/**
+ * A strict boolean parameter; false if absent.
+ * @throws RequestFailure 400 with Go's parse error
+ */
 export function strictBool(query: Query, name: string): boolean {
   const text = query.get(name) ?? '';
   const value = text === '' ? false : parseBool(text);
@@ -68,11 +71,14 @@ export function strictBool(query: Query, name: string): boolean {
   throw new RequestFailure(400, `invalid value for ${name}: ${text}: ${reason}`);
 }
 
-/** The version of an object that a change was made from. @throws RequestFailure 400 `invalid service version 'x': ...` */
+/**
+ * The `version` parameter: the object version that an update is based on.
+ * @throws RequestFailure 400 `invalid service version 'x': ...`
+ */
 export function parseVersion(query: Query, what: string): number {
   const text = query.get('version') ?? '';
   const isNumber = /^[0-9]+$/.test(text);
-  // No object has a version beyond 2^53, so that it does not matter which of those is meant.
+  // No object has a version beyond 2^53, so losing precision there is harmless.
   if (isNumber && BigInt(text) < 2n ** 64n) return Number(text);
   const reason = isNumber ? 'value out of range' : 'invalid syntax';
   throw new RequestFailure(

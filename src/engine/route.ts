@@ -1,4 +1,4 @@
-// Routes as data: a method, a path with its parameters, and who answers.
+// Route definitions (method, path pattern, handler), route matching and reply helpers.
 
 import type { Schema } from './api/schema.ts';
 import type { Fiber } from './fiber.ts';
@@ -11,7 +11,7 @@ import type { Query } from './query.ts';
 export interface RouteCall {
   readonly request: Request;
   readonly query: Query;
-  /** The values of the parameters in the path, decoded, in their order. */
+  /** The decoded path parameters, in order. */
   readonly params: readonly string[];
   /** The API version in the path, `1.50` when there is none. */
   readonly version: string;
@@ -26,9 +26,9 @@ export interface Reply {
 
 export interface Route {
   readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
-  /** `{}` stands for a part without a slash, `{*}` for one with any. */
+  /** `{}` matches one path segment; `{*}` may also match slashes. */
   readonly path: string;
-  /** What can be answered at once takes no fiber. */
+  /** Returns a fiber only if the reply takes virtual time. */
   readonly handle: (engine: Engine, call: RouteCall) => Reply | Fiber<Reply>;
 }
 
@@ -36,7 +36,7 @@ export function json(value: unknown, status = 200): Reply {
   return { status, type: 'application/json', body: `${encodeJson(value)}\n` };
 }
 
-/** A value of a type of the API. */
+/** A JSON reply encoded with the schema of an API type. */
 export function typed<T>(type: Schema<T>, value: NoInfer<T>, status = 200): Reply {
   return { status, type: 'application/json', body: `${encodeAs(type, value)}\n` };
 }
@@ -45,7 +45,7 @@ export function empty(status = 200): Reply {
   return { status, body: '' };
 }
 
-/** The route of a method and decoded path, with the values of its parameters. */
+/** Finds the first route that matches a method and decoded path, and extracts its parameters. */
 export function findRoute(
   routes: readonly Route[],
   method: string,

@@ -1,6 +1,6 @@
-// Events of the swarm: one for each change of a node, service, network, secret or config that this manager's store has taken, in the order in
-// which they were written (R-R203). What the entries that were applied say is what happened; where they are gone, a snapshot has taken their
-// place, the tables are compared with what they were.
+// Swarm-scoped events: one for each change to a node, service, network, secret or config that this manager's
+// store has applied, in write order (R-R203). Changes are read from the applied Raft entries. If a snapshot
+// has replaced those, the tables are compared with their previous contents instead.
 
 import type { NodeMemory } from '../cluster/types.ts';
 import type { ManagerState } from '../manager/state.ts';
@@ -11,14 +11,14 @@ import type { Engine } from './node.ts';
 import { swarmState } from './swarm-state.ts';
 import { type Attributes, tell } from './tell.ts';
 
-const told = ['node', 'service', 'network', 'secret', 'config'] as const;
-type Told = (typeof told)[number];
+const watchedKinds = ['node', 'service', 'network', 'secret', 'config'] as const;
+type WatchedKind = (typeof watchedKinds)[number];
 
-type Seen = { readonly [K in Told]: Map<string, Records[K]> };
+type SeenRecords = { readonly [K in WatchedKind]: Map<string, Records[K]> };
 
 export class SwarmWatch {
   readonly #engine: Engine;
-  readonly #seen: Seen = {
+  readonly #seen: SeenRecords = {
     node: new Map(),
     service: new Map(),
     network: new Map(),
@@ -32,7 +32,9 @@ export class SwarmWatch {
     this.#engine = engine;
   }
 
-  /** A manager that is not ready yet learns what there is, and tells nothing. */
+  /**
+   * Emits events for the changes since the last poll. A manager that is not ready yet tracks them silently.
+   */
   look(memory: NodeMemory | undefined): void {
     const manager = memory?.manager;
     if (memory === undefined || manager === undefined) return;
@@ -41,42 +43,42 @@ export class SwarmWatch {
     if (from === store.version) return;
     this.#store = store;
     this.#version = store.version;
-    // What a manager begins with is no event.
-    const tells = from !== undefined && swarmState(memory).state === 'active';
+    // The store's initial contents produce no events.
+    const shouldEmit = from !== undefined && swarmState(memory).state === 'active';
     const written = from === undefined ? undefined : changesAfter(manager, from);
-    if (written !== undefined && leadTo(store, written)) {
-      for (const event of written) this.#take(event, tells);
+    if (written !== undefined && matchesStore(store, written)) {
+      for (const event of written) this.#apply(event, shouldEmit);
     } else {
-      for (const kind of told) this.#compare(store, kind, tells);
+      for (const kind of watchedKinds) this.#compare(store, kind, shouldEmit);
     }
   }
 
-  #take<K extends Told>(event: StoreEvent<K>, tells: boolean): void {
+  #apply<K extends WatchedKind>(event: StoreEvent<K>, shouldEmit: boolean): void {
     const seen: Map<string, Records[K]> = this.#seen[event.kind];
     if (event.action === 'remove') seen.delete(event.id);
     else seen.set(event.id, event.after);
-    if (!tells) return;
+    if (!shouldEmit) return;
     const record = event.action === 'remove' ? event.before : event.after;
-    this.#tell(event.kind, event.action, record, event.action === 'update' ? event.before : undefined);
+    this.#emit(event.kind, event.action, record, event.action === 'update' ? event.before : undefined);
   }
 
-  #compare<K extends Told>(store: Store, kind: K, tells: boolean): void {
+  #compare<K extends WatchedKind>(store: Store, kind: K, shouldEmit: boolean): void {
     const seen: Map<string, Records[K]> = this.#seen[kind];
     const now: ReadonlyMap<string, Records[K]> = store.tables[kind];
     for (const [id, before] of seen) {
       if (now.has(id)) continue;
       seen.delete(id);
-      if (tells) this.#tell(kind, 'remove', before, undefined);
+      if (shouldEmit) this.#emit(kind, 'remove', before, undefined);
     }
     for (const [id, after] of now) {
       const before = seen.get(id);
       if (before === after) continue;
       seen.set(id, after);
-      if (tells) this.#tell(kind, before === undefined ? 'create' : 'update', after, before);
+      if (shouldEmit) this.#emit(kind, before === undefined ? 'create' : 'update', after, before);
     }
   }
 
-  #tell<K extends Told>(
+  #emit<K extends WatchedKind>(
     kind: K,
     action: 'create' | 'update' | 'remove',
     record: Records[K],
@@ -90,22 +92,31 @@ export class SwarmWatch {
   }
 }
 
-/** What the entries after index `from` that the store has taken say of the records that events are told of; undefined when one is gone. */
-function changesAfter({ raft: { log }, store }: ManagerState, from: number): StoreEvent<Told>[] | undefined {
+/**
+ * The changes to watched kinds in the applied entries after index `from`; undefined if an entry has been
+ * compacted.
+ */
+function changesAfter(
+  { raft: { log }, store }: ManagerState,
+  from: number,
+): StoreEvent<WatchedKind>[] | undefined {
   if (from < log.baseIndex) return undefined;
   const entries = log.entries.slice(from - log.baseIndex, store.version - log.baseIndex);
   return entries.flatMap((entry) => {
     const data = entry.kind === 'normal' ? entry.data : null;
-    return data?.kind === 'transaction' ? data.actions.filter(isTold) : [];
+    return data?.kind === 'transaction' ? data.actions.filter(isWatched) : [];
   });
 }
 
-function isTold(event: StoreEvent): event is StoreEvent<Told> {
-  return told.some((kind) => kind === event.kind);
+function isWatched(event: StoreEvent): event is StoreEvent<WatchedKind> {
+  return watchedKinds.some((kind) => kind === event.kind);
 }
 
-/** Whether the store is as these changes leave it; it is not where an entry did not fit the state and was dropped (R-R19). */
-function leadTo(store: Store, written: readonly StoreEvent<Told>[]): boolean {
+/**
+ * Whether the store reflects these changes. It does not if an entry conflicted with the state and was dropped
+ * (R-R19).
+ */
+function matchesStore(store: Store, written: readonly StoreEvent<WatchedKind>[]): boolean {
   const last = new Map(written.map((event) => [event.id, event]));
   return [...last.values()].every(
     (event) =>
@@ -115,7 +126,7 @@ function leadTo(store: Store, written: readonly StoreEvent<Told>[]): boolean {
 
 type AnyRecord = Node | Service | Network | Secret | Config;
 
-/** The name, and what an update has changed of what users care about. */
+/** The object's name and, for an update, the old and new values of the fields that Docker reports. */
 function attributesOf(record: AnyRecord, before: AnyRecord | undefined): Attributes {
   if (isNode(record)) {
     const name = record.spec.name || (record.description?.hostname ?? '');
@@ -134,7 +145,7 @@ function attributesOf(record: AnyRecord, before: AnyRecord | undefined): Attribu
     name,
     ...changed('image', before.spec.task.container.image, record.spec.task.container.image),
     ...changed('replicas', replicasOf(before), replicasOf(record)),
-    // A new spec takes the state of the update before it away, without a word.
+    // A new spec clears the previous update state without reporting it.
     ...(updateStatus ? changed('updatestate', before.updateStatus?.state ?? '', updateStatus.state) : []),
   ];
 }
@@ -151,7 +162,7 @@ function replicasOf({ spec: { mode } }: Service): string {
   return mode.kind === 'replicated' ? String(mode.replicas) : '';
 }
 
-/** What is not there has no attribute. */
+/** The `.old` and `.new` attributes of a changed value. An empty value has no attribute. */
 function changed(name: string, before: string, after: string): Attributes {
   if (before === after) return [];
   const attributes = [

@@ -1,4 +1,4 @@
-// What a node says of its own part in a swarm, without asking anybody (R-R217).
+// A node's local view of its swarm membership; no manager is contacted (R-R217).
 
 import type { NodeMemory } from '../cluster/types.ts';
 
@@ -6,11 +6,11 @@ export type LocalNodeState = 'inactive' | 'pending' | 'active' | 'error' | 'lock
 
 export interface SwarmState {
   readonly state: LocalNodeState;
-  /** The control API can be reached here. */
+  /** Whether this node serves the control API. */
   readonly manager: boolean;
 }
 
-/** A node is active from its first session with a manager on, whatever becomes of later ones. */
+/** A node is active from its first session with a manager, even if later sessions fail. */
 export function swarmState({ locked, identity, joining, agent, manager }: NodeMemory): SwarmState {
   if (locked !== undefined) return { state: 'locked', manager: false };
   if (identity === undefined)

@@ -1,4 +1,4 @@
-// Tables that a manager has sent, read in the way of the store.
+// Adapts the tables in a manager's reply to the store's `Reader` interface.
 
 import type { Kind, Records } from '../model/objects.ts';
 import type { Reader } from '../store/reader.ts';

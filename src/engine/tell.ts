@@ -1,11 +1,11 @@
-// One event, put into an engine's log.
+// Adds an event to an engine's event log.
 
 import type { EngineEvent } from './event-log.ts';
 import type { Engine } from './node.ts';
 
 export type Attributes = readonly (readonly [name: string, value: string])[];
 
-interface Told {
+interface EventFields {
   readonly type: string;
   readonly action: string;
   readonly id: string;
@@ -14,17 +14,21 @@ interface Told {
 }
 
 /**
- * Adds an event; attributes in ascending order of their names.
- * @param time when it was, microseconds of virtual time
+ * Adds an event, with its attributes sorted by name.
+ * @param time virtual time in microseconds
  */
-export function tell(engine: Engine, time: number, { type, action, id, scope, attributes }: Told): void {
+export function tell(
+  engine: Engine,
+  time: number,
+  { type, action, id, scope, attributes }: EventFields,
+): void {
   const sorted = [...attributes].sort(([a], [b]) => (a < b ? -1 : 1));
-  const told: EngineEvent = {
+  const event: EngineEvent = {
     Type: type,
     Action: action,
     Actor: { ID: id, Attributes: Object.fromEntries(sorted) },
     scope,
     at: time,
   };
-  engine.events.add(told);
+  engine.events.add(event);
 }

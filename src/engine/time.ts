@@ -1,19 +1,19 @@
-// Moments as an engine tells and takes them: RFC 3339 as Go prints it, and the numbers of seconds that clients send.
-// A moment is an integer count of microseconds since 1970, UTC.
+// Formats and parses API timestamps: RFC 3339 as Go prints it, and the Unix times that clients send. An
+// instant is an integer count of microseconds since 1970, UTC.
 
 import { assert } from '../sim/assert.ts';
 
 const microsecondsPerDay = 86_400_000_000;
-/** Days of 400 years, in which the calendar repeats itself. */
+/** Days in 400 years, the period of the Gregorian calendar. */
 const daysPerEra = 146_097;
 /** From the first of March of year 0 to the first of January 1970. */
 const daysBefore1970 = 719_468;
 
-/** A moment as Go's RFC3339Nano prints it: decimals without trailing zeros, `2026-01-05T10:00:00.1Z`. */
+/** Formats an instant as Go's RFC3339Nano, without trailing zeros: `2026-01-05T10:00:00.1Z`. */
 export function formatInstant(microseconds: number): string {
-  assert(Number.isSafeInteger(microseconds), 'a moment is an integer count of microseconds');
+  assert(Number.isSafeInteger(microseconds), 'an instant is an integer count of microseconds');
   const days = Math.floor(microseconds / microsecondsPerDay);
-  const { year, month, day } = civil(days);
+  const { year, month, day } = civilFromDays(days);
   const rest = microseconds - days * microsecondsPerDay;
   const seconds = Math.floor(rest / 1_000_000);
   const fraction = String(rest % 1_000_000)
@@ -25,7 +25,7 @@ export function formatInstant(microseconds: number): string {
   return `${date}T${time}${fraction === '' ? '' : `.${fraction}`}Z`;
 }
 
-/** The same with all nine decimals, as lines of logs begin. */
+/** Formats an instant with all nine decimals, as in log timestamps. */
 export function formatInstantPadded(microseconds: number): string {
   const text = formatInstant(microseconds);
   const dot = text.indexOf('.');
@@ -36,7 +36,7 @@ export function formatInstantPadded(microseconds: number): string {
 const instantPattern =
   /^(\d{4})-(\d{2})-(\d{2})[Tt](\d{2}):(\d{2}):(\d{2})(?:\.(\d+))?(?:[Zz]|([+-])(\d{2}):(\d{2}))$/;
 
-/** A moment in RFC 3339, cut to microseconds; undefined for what is none. */
+/** Parses RFC 3339, truncated to microseconds; undefined if invalid. */
 export function parseInstant(text: string): number | undefined {
   const match = instantPattern.exec(text);
   if (match === null) return undefined;
@@ -49,7 +49,7 @@ export function parseInstant(text: string): number | undefined {
   return whole * 1_000_000 + Number(fraction.slice(0, 6).padEnd(6, '0'));
 }
 
-/** `1795424242` or `1795424242.000000123`, seconds since 1970 as clients send them; undefined for anything else. */
+/** Parses a Unix time such as `1795424242` or `1795424242.000000123` to an instant; undefined if invalid. */
 export function parseUnixTime(text: string): number | undefined {
   const match = /^(-?\d{1,10})(?:\.(\d{1,9}))?$/.exec(text);
   if (match === null) return undefined;
@@ -57,7 +57,7 @@ export function parseUnixTime(text: string): number | undefined {
   return Number(seconds) * 1_000_000 + Number(fraction.slice(0, 6).padEnd(6, '0'));
 }
 
-/** What an empty moment of Go's prints as. */
+/** Go's zero `time.Time`. */
 export const zeroInstant = '0001-01-01T00:00:00Z';
 
 function digits(value: number, length: number): string {
@@ -69,8 +69,8 @@ function daysIn(year: number, month: number): number {
   return [4, 6, 9, 11].includes(month) ? 30 : 31;
 }
 
-/** The date of a day since 1970. Years are counted from March, so that the leap day is the last of one. */
-function civil(days: number): { year: number; month: number; day: number } {
+/** Converts days since 1970 to a date. Years start in March here, so the leap day comes last. */
+function civilFromDays(days: number): { year: number; month: number; day: number } {
   const since = days + daysBefore1970;
   const era = Math.floor(since / daysPerEra);
   const dayOfEra = since - era * daysPerEra;

@@ -1,4 +1,5 @@
-// Moments as users write them, for `--since` as for the filter `until`, in the form of the API: seconds since 1970.
+// Converts the timestamps that users write in `--since` or the `until` filter to the API's format, seconds
+// since 1970.
 
 import { parseDuration, second } from '../model/duration.ts';
 import { attempt, ParseFailure } from '../model/failure.ts';
@@ -6,10 +7,11 @@ import { quote } from '../model/quote.ts';
 import { parseInstant } from './time.ts';
 
 /**
- * Reads `42m` (that long before now), `2013-01-02T13:23:37Z` and what of it is needed (UTC unless it says otherwise), or seconds since 1970.
+ * Parses a duration before now (`42m`), a full or partial date (`2013-01-02T13:23:37Z`; UTC by default), or
+ * seconds since 1970.
  * @param now microseconds since 1970
- * @returns the seconds, with nine decimals for a date
- * @throws ParseFailure in Go's words
+ * @returns seconds since 1970, with nine decimals for a date
+ * @throws ParseFailure with Go's message
  */
 export function readTimestamp(text: string, now: number): string {
   // A bare 0 is the first second of 1970.
@@ -19,14 +21,14 @@ export function readTimestamp(text: string, now: number): string {
     return readDate(text, layoutOf(text));
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
-    // What has a dash was meant to be a date.
+    // A value with a dash was intended as a date.
     if (text.includes('-')) throw new ParseFailure(`parsing time ${quote(text)}${error.message}`);
   }
   if (/^\+?[0-9]+(?:\.\+?[0-9]+)?$/.test(text)) return text;
   throw new ParseFailure(`failed to parse value as time or duration: ${quote(text)}`);
 }
 
-/** Go's layout that docker takes a text to have, by the punctuation in it. */
+/** The Go time layout that docker infers from a string's punctuation. */
 function layoutOf(text: string): string {
   const hasZone = /[zZ+]/.test(text) || text.split('-').length === 4;
   const zone = hasZone ? 'Z07:00' : '';
@@ -36,7 +38,7 @@ function layoutOf(text: string): string {
   return `2006-01-02T15${colons <= 0 ? '' : colons === 1 ? ':04' : ':04:05'}${zone}`;
 }
 
-/** The parts of layouts; all else in them stands for itself. */
+/** The patterns of layout elements; any other character in a layout is literal. */
 const parts: ReadonlyMap<string, RegExp> = new Map([
   ['2006', /^[0-9]{4}/],
   ['01', /^[0-9]{2}/],
@@ -49,9 +51,9 @@ const parts: ReadonlyMap<string, RegExp> = new Map([
   ['Z07:00', /^(?:Z|[+-][0-9]{2}:[0-9]{2})/],
 ]);
 
-type Range = readonly [noun: string, least: number, greatest: number];
+type Range = readonly [noun: string, min: number, max: number];
 
-/** Between what parts may be; days are looked at with their month. */
+/** The valid ranges of layout elements. Days are checked later, together with the month. */
 const ranges: ReadonlyMap<string, Range> = new Map([
   ['01', ['month', 1, 12]],
   ['15', ['hour', 0, 23]],
@@ -60,9 +62,9 @@ const ranges: ReadonlyMap<string, Range> = new Map([
 ]);
 
 /**
- * Reads a date as Go's time.Parse does.
+ * Parses a date as Go's time.Parse does.
  * @returns seconds since 1970 with nine decimals
- * @throws ParseFailure with what Go says after `parsing time "2026-13-01"`
+ * @throws ParseFailure with the part of Go's message that follows `parsing time "2026-13-01"`
  */
 function readDate(text: string, layout: string): string {
   const found = new Map<string, string>();
@@ -79,15 +81,15 @@ function readDate(text: string, layout: string): string {
     rest = rest.slice(part.length);
   }
   if (rest !== '') throw new ParseFailure(`: extra text: ${quote(rest)}`);
-  const of = (name: string, otherwise: string): string => found.get(name) ?? otherwise;
-  const [seconds = '', decimals = ''] = of('05', '00').split(/[.,]/);
-  const date = `${of('2006', '')}-${of('01', '')}-${of('02', '')}`;
-  const time = `${of('15', '00').padStart(2, '0')}:${of('04', '00')}:${seconds}${of('Z07:00', 'Z')}`;
-  const moment = parseInstant(`${date}T${time}`);
-  if (moment === undefined) throw new ParseFailure(': day out of range');
-  return `${moment / second}.${decimals.slice(0, 9).padEnd(9, '0')}`;
+  const field = (name: string, fallback: string): string => found.get(name) ?? fallback;
+  const [seconds = '', decimals = ''] = field('05', '00').split(/[.,]/);
+  const date = `${field('2006', '')}-${field('01', '')}-${field('02', '')}`;
+  const time = `${field('15', '00').padStart(2, '0')}:${field('04', '00')}:${seconds}${field('Z07:00', 'Z')}`;
+  const instant = parseInstant(`${date}T${time}`);
+  if (instant === undefined) throw new ParseFailure(': day out of range');
+  return `${instant / second}.${decimals.slice(0, 9).padEnd(9, '0')}`;
 }
 
-function checkRange(value: number, [noun, least, greatest]: Range): void {
-  if (value < least || value > greatest) throw new ParseFailure(`: ${noun} out of range`);
+function checkRange(value: number, [noun, min, max]: Range): void {
+  if (value < min || value > max) throw new ParseFailure(`: ${noun} out of range`);
 }

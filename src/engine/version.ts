@@ -1,4 +1,4 @@
-// Which engine this is, and which versions of the API it speaks.
+// The engine's version and the API versions it supports.
 
 import { engineVersion } from '../cluster/shape.ts';
 import { versionResponse } from './api/info.ts';
@@ -7,7 +7,7 @@ import { RequestFailure } from './failure.ts';
 import { configOf, type Engine } from './node.ts';
 import { type Reply, typed } from './route.ts';
 
-/** The newest API version, and that of paths without one. */
+/** The newest API version, and the default for unversioned paths. */
 export const apiVersion = '1.50';
 const oldestApiVersion = '1.24';
 const gitCommit = '45873be';
@@ -31,7 +31,7 @@ export function checkVersion(version: string): void {
   }
 }
 
-/** Part by part, as numbers; negative when `a` is older. */
+/** Compares versions numerically, component by component; negative if `a` is older. */
 function compareVersions(a: string, b: string): number {
   const [left, right] = [a.split('.'), b.split('.')];
   for (let i = 0; i < Math.max(left.length, right.length); i++) {
@@ -41,12 +41,12 @@ function compareVersions(a: string, b: string): number {
   return 0;
 }
 
-/** Whether a client's version is older than the one that brought something. */
+/** Whether `version` is older than `newer`. */
 export function isOlder(version: string, newer: string): boolean {
   return compareVersions(version, newer) < 0;
 }
 
-/** Images and engines name architectures as Go does, nodes as their kernel does. */
+/** Converts a kernel architecture name, which nodes report, to the Go name that images and engines use. */
 export function goArchitecture(architecture: string): string {
   if (architecture === 'x86_64') return 'amd64';
   return architecture === 'aarch64' ? 'arm64' : architecture;

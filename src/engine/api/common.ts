@@ -1,4 +1,4 @@
-// Go's types that the objects of a swarm share.
+// Schemas of the Go types that swarm objects share.
 
 import {
   bytes,
@@ -16,7 +16,7 @@ import {
   uint64,
 } from './schema.ts';
 
-/** A JSON object whose keys are data: labels, options. Its keys are written in ascending order. */
+/** A string map, such as labels or options. It is encoded with sorted keys. */
 export type StringMap = TypeOf<typeof labels>;
 
 export type Nanoseconds = TypeOf<typeof duration>;
@@ -26,7 +26,7 @@ export const version = struct('swarm.Version', { Index: optional(uint64) });
 
 const meta = struct('swarm.Meta', { Version: version, CreatedAt: instant, UpdatedAt: instant });
 
-/** What every object of a swarm begins with. */
+/** The ID and metadata fields of every swarm object. */
 export const identified = { ID: text, Meta: embedded(meta) };
 const head = struct('', identified);
 export type Meta = TypeOf<typeof head>;
@@ -34,7 +34,7 @@ export type Meta = TypeOf<typeof head>;
 export const annotations = struct('swarm.Annotations', { Name: optional(text), Labels: labels });
 export type Annotations = TypeOf<typeof annotations>;
 
-/** A driver of logs, secrets, networks or templates. */
+/** A log, secret, network or templating driver. */
 export const driver = struct('swarm.Driver', { Name: optional(text), Options: optional(labels) });
 export type Driver = TypeOf<typeof driver>;
 
@@ -51,14 +51,14 @@ export const genericResource = struct('swarm.GenericResource', {
 });
 export type GenericResource = TypeOf<typeof genericResource>;
 
-/** What is reserved for a task, and what a node has. */
+/** A task's reservations or a node's capacity. */
 export const resources = struct('swarm.Resources', {
   NanoCPUs: optional(int64),
   MemoryBytes: optional(int64),
   GenericResources: optional(slice(genericResource)),
 });
 
-/** Certificates are base64 of what stands for their bytes. */
+/** The byte fields hold base64 placeholders, not real certificates. */
 export const tlsInfo = struct('swarm.TLSInfo', {
   TrustRoot: optional(text),
   CertIssuerSubject: optional(bytes),
@@ -71,7 +71,7 @@ export interface ErrorResponse {
   readonly message: string;
 }
 
-/** The answer to the creation of a config or secret. */
+/** The response to creating a config or secret. */
 export interface IdResponse {
   readonly ID: string;
 }

@@ -1,4 +1,4 @@
-// What a service asks of its containers: Go's type swarm.ContainerSpec.
+// The container spec of a service: Go's type swarm.ContainerSpec.
 
 import {
   bool,
@@ -105,7 +105,7 @@ const dnsConfig = struct('swarm.DNSConfig', {
 export const ulimit = struct('units.Ulimit', { Name: text, Hard: int64, Soft: int64 });
 export type Ulimit = TypeOf<typeof ulimit>;
 
-/** Where a config or secret lies in a container. */
+/** The file that a config or secret is mounted as. */
 const target = { Name: text, UID: text, GID: text, Mode: fileMode };
 
 const secretReference = struct('swarm.SecretReference', {

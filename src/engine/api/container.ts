@@ -1,4 +1,4 @@
-// Containers, in detail and in lists: Go's types container.InspectResponse and container.Summary.
+// Container details and list entries: Go's types container.InspectResponse and container.Summary.
 
 import type { StringMap } from './common.ts';
 import { healthConfig } from './container-spec.ts';

@@ -1,4 +1,4 @@
-// What happens on an engine: Go's type events.Message.
+// Engine events: Go's type events.Message.
 
 import { int64, labels, optional, struct, type TypeOf, text, textType } from './schema.ts';
 

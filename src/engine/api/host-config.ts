@@ -1,4 +1,4 @@
-// What a container asks of its machine: Go's type container.HostConfig.
+// The host settings of a container: Go's type container.HostConfig.
 
 import { mount, ulimit } from './container-spec.ts';
 import {

@@ -1,4 +1,4 @@
-// Images and the registry that they come from.
+// API types for images and registries.
 
 import type { StringMap } from './common.ts';
 import { optional, struct, type TypeOf, text } from './schema.ts';
@@ -20,7 +20,7 @@ export interface ImageSummary {
   readonly Size: number;
 }
 
-/** A message of `POST /images/create`; one JSON object a line. */
+/** A message of `POST /images/create`; one JSON object per line. */
 export interface PullProgress {
   readonly status?: string | undefined;
   readonly id?: string | undefined;
@@ -44,7 +44,7 @@ export interface AuthResponse {
   readonly Status: string;
 }
 
-/** What `docker rmi` and prunes have done to an image: one of the two. */
+/** One step of `docker rmi` or a prune. Exactly one field is set. */
 export interface ImageDeleteResponse {
   readonly Untagged?: string | undefined;
   readonly Deleted?: string | undefined;

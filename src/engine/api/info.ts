@@ -1,4 +1,4 @@
-// What an engine is: Go's types system.Info and types.Version.
+// Engine information: Go's types system.Info and types.Version.
 
 import { genericResource } from './common.ts';
 import {

@@ -1,4 +1,4 @@
-// Networks, as their own part of the API shows and makes them: Go's types network.Inspect and network.CreateRequest.
+// The types of the `/networks` routes: Go's network.Inspect and network.CreateRequest.
 
 import {
   bool,
@@ -64,7 +64,7 @@ const endpointResource = struct('network.EndpointResource', {
 });
 export type EndpointResource = TypeOf<typeof endpointResource>;
 
-/** With `verbose`. */
+/** Only returned with `verbose`. */
 const serviceInfo = struct('network.ServiceInfo', {
   VIP: text,
   Ports: slice(text),

@@ -1,5 +1,5 @@
-// Go's types as tables, each written once. From a table come its type in TypeScript (`TypeOf`), the reader of requests with Go's errors (`decode`), and
-// what the templates of the docker command see (`docker/template/typed.ts`).
+// Schemas that describe Go's types. Each schema provides a TypeScript type (`TypeOf`), a request decoder with
+// Go's errors (`decode`), and the view that docker's `--format` templates use (`docker/template/typed.ts`).
 
 import { ParseFailure } from '../../model/failure.ts';
 import { type Integer, integerOf } from '../../model/integer.ts';
@@ -7,74 +7,81 @@ import { assert } from '../../sim/assert.ts';
 import type { NumberText, Parsed } from '../parse.ts';
 
 export interface Schema<T, Nil extends boolean = boolean> {
-  /** Its name in Go. */
+  /** The Go type name. */
   readonly type: string;
   readonly form: Form;
-  /** Whether Go has nil for it, null in JSON: pointers, lists and maps. */
+  /** Whether the type can be nil (null in JSON): pointers, slices and maps. */
   readonly nil: Nil;
-  /** What null in a list stands for, and a request without a body. */
+  /** The zero value, used for null list items and for requests without a body. */
   readonly zero: () => T;
   readonly read: (value: Parsed, place: Place) => T;
 }
 
-/** What a type is made of. */
+/** The structure of a type. */
 export type Form =
   | { readonly kind: 'text' | 'bool' | 'integer' | 'float' | 'bytes' | 'instant' | 'any' }
   | { readonly kind: 'pointer' | 'slice' | 'map'; readonly element: Schema<unknown> }
   | {
       readonly kind: 'struct';
       readonly fields: () => readonly NamedField[];
-      /** The fields that its JSON has, with those of embedded structs in their places. */
+      /** The JSON fields, with embedded structs flattened. */
       readonly members: () => readonly Member[];
     };
 
-/** When JSON shows a field: always, or unless it is empty (Go's `omitempty`). The fields of an embedded struct count as those of the struct around it. */
-type Shown = 'always' | 'filled' | 'embedded';
+/**
+ * When a field is encoded: `always`, or only if `filled` (Go's `omitempty`). The fields of an `embedded`
+ * struct are promoted to the enclosing struct.
+ */
+type Presence = 'always' | 'filled' | 'embedded';
 
-export interface Field<S extends Schema<unknown>, W extends Shown> {
+export interface Field<S extends Schema<unknown>, W extends Presence> {
   readonly schema: S;
   readonly shown: W;
-  /** Its name in Go, where JSON has another. */
+  /** The Go field name, if it differs from the JSON name. */
   readonly name: string | undefined;
 }
 
-export interface NamedField extends Field<Schema<unknown>, Shown> {
+export interface NamedField extends Field<Schema<unknown>, Presence> {
   readonly name: string;
   readonly json: string;
 }
 
-/** Its path also names the embedded structs that it lies in. */
+/** A JSON field. `path` includes the embedded structs that contain it. */
 interface Member extends NamedField {
   readonly path: string;
 }
 
-/** By the names that JSON has, in Go's order. A field that is always shown needs its type alone. */
-type Fields = Readonly<Record<string, Schema<unknown> | Field<Schema<unknown>, Shown>>>;
+/** Fields by JSON name, in Go's order. A bare schema is a field that is always encoded. */
+type Fields = Readonly<Record<string, Schema<unknown> | Field<Schema<unknown>, Presence>>>;
 
-/** Where a value stands. */
+/** The location of a value, for error messages. */
 export interface Place {
-  /** The struct around it; empty at the top. */
+  /** The enclosing struct; empty at the top level. */
   readonly struct: string;
-  /** The names of fields from the top, joined by dots. */
+  /** The dotted field path from the top level. */
   readonly path: string;
 }
 
 export type TypeOf<S> = S extends Schema<infer T> ? T : never;
 
-type SchemaOf<F> = F extends Field<infer S, Shown> ? S : F;
-type ShownOf<F> = F extends Field<Schema<unknown>, infer W> ? W : 'always';
+type SchemaOf<F> = F extends Field<infer S, Presence> ? S : F;
+type PresenceOf<F> = F extends Field<Schema<unknown>, infer W> ? W : 'always';
 type OrNull<S> = S extends Schema<infer T, infer Nil> ? (Nil extends true ? T | null : T) : never;
-type All<U> = (U extends unknown ? (each: U) => void : never) extends (all: infer A) => void ? A : never;
+type UnionToIntersection<U> = (U extends unknown ? (each: U) => void : never) extends (all: infer A) => void
+  ? A
+  : never;
 type Embedded<F> = {
-  [K in keyof F]: ShownOf<F[K]> extends 'embedded' ? TypeOf<SchemaOf<F[K]>> : never;
+  [K in keyof F]: PresenceOf<F[K]> extends 'embedded' ? TypeOf<SchemaOf<F[K]>> : never;
 }[keyof F];
 
-/** Written as one object, so that editors and the compiler's messages show its fields. */
+/** Flattened to one object type, so that editors and compiler messages show its fields. */
 type Struct<F> = {
-  readonly [K in keyof F as ShownOf<F[K]> extends 'always' ? K : never]: OrNull<SchemaOf<F[K]>>;
+  readonly [K in keyof F as PresenceOf<F[K]> extends 'always' ? K : never]: OrNull<SchemaOf<F[K]>>;
 } & {
-  readonly [K in keyof F as ShownOf<F[K]> extends 'filled' ? K : never]?: TypeOf<SchemaOf<F[K]>> | undefined;
-} & ([Embedded<F>] extends [never] ? unknown : All<Embedded<F>>) extends infer S
+  readonly [K in keyof F as PresenceOf<F[K]> extends 'filled' ? K : never]?:
+    | TypeOf<SchemaOf<F[K]>>
+    | undefined;
+} & ([Embedded<F>] extends [never] ? unknown : UnionToIntersection<Embedded<F>>) extends infer S
   ? { [K in keyof S]: S[K] }
   : never;
 
@@ -108,7 +115,7 @@ function isList(value: Parsed): value is readonly Parsed[] {
   return Array.isArray(value);
 }
 
-/** A type of Go's that is text. */
+/** A Go type that is encoded as a string. */
 export function textType(type: string, kind: 'text' | 'instant' = 'text'): Schema<string, false> {
   return {
     type,
@@ -123,7 +130,7 @@ export function textType(type: string, kind: 'text' | 'instant' = 'text'): Schem
 }
 
 export const text = textType('string');
-/** RFC 3339 with up to nine decimals, UTC: `2026-01-05T10:00:00.1Z`. Only answers hold one. */
+/** RFC 3339 with up to nine decimals, UTC: `2026-01-05T10:00:00.1Z`. Used only in responses. */
 export const instant = textType('time.Time', 'instant');
 
 export const bool: Schema<boolean, false> = {
@@ -138,9 +145,9 @@ export const bool: Schema<boolean, false> = {
 };
 
 /** Integers of up to 64 bits. */
-function integerType(type: string, least: bigint, most: bigint): Schema<Integer, false> {
-  // Go takes no sign for an unsigned integer, not even in -0.
-  const form = least < 0n ? /^-?[0-9]+$/ : /^[0-9]+$/;
+function integerType(type: string, min: bigint, max: bigint): Schema<Integer, false> {
+  // Go rejects a sign on an unsigned integer, even in -0.
+  const form = min < 0n ? /^-?[0-9]+$/ : /^[0-9]+$/;
   return {
     type,
     form: { kind: 'integer' },
@@ -150,7 +157,7 @@ function integerType(type: string, least: bigint, most: bigint): Schema<Integer,
       if (!isNumber(value)) throw mismatch(kindOf(value), type, place);
       const { number: digits } = value;
       const integer = form.test(digits) ? BigInt(digits) : undefined;
-      if (integer === undefined || integer < least || integer > most) {
+      if (integer === undefined || integer < min || integer > max) {
         throw mismatch(`number ${digits}`, type, place);
       }
       return integerOf(integer);
@@ -158,21 +165,21 @@ function integerType(type: string, least: bigint, most: bigint): Schema<Integer,
   };
 }
 
-/** Integers of 32 bits, which a number always holds. */
+/** Unsigned 32-bit integers, which always fit a number. */
 function unsignedType(type: string): Schema<number, false> {
   const integer = integerType(type, 0n, 2n ** 32n - 1n);
   return { ...integer, zero: () => 0, read: (value, place) => Number(integer.read(value, place)) };
 }
 
-const least = -(2n ** 63n);
-const most = 2n ** 63n - 1n;
-export const int = integerType('int', least, most);
-export const int64 = integerType('int64', least, most);
+const min = -(2n ** 63n);
+const max = 2n ** 63n - 1n;
+export const int = integerType('int', min, max);
+export const int64 = integerType('int64', min, max);
 export const uint64 = integerType('uint64', 0n, 2n ** 64n - 1n);
 export const uint32 = unsignedType('uint32');
 export const fileMode = unsignedType('fs.FileMode');
 /** Nanoseconds. */
-export const duration = integerType('time.Duration', least, most);
+export const duration = integerType('time.Duration', min, max);
 
 export const float32: Schema<number, false> = {
   type: 'float32',
@@ -187,7 +194,7 @@ export const float32: Schema<number, false> = {
   },
 };
 
-/** Bytes in base64, kept as they came. */
+/** Base64 bytes, validated but not decoded. */
 export const bytes: Schema<string, false> = {
   type: '[]uint8',
   form: { kind: 'bytes' },
@@ -196,16 +203,16 @@ export const bytes: Schema<string, false> = {
   read: (value, place) => {
     if (typeof value !== 'string') throw mismatch(kindOf(value), '[]uint8', place);
     const data = value.replace(/[\r\n]/g, '');
-    const good = /^[A-Za-z0-9+/]*/.exec(data)?.[0].length ?? 0;
-    const padding = data.slice(good);
+    const validLength = /^[A-Za-z0-9+/]*/.exec(data)?.[0].length ?? 0;
+    const padding = data.slice(validLength);
     if ((padding !== '' && padding !== '=' && padding !== '==') || data.length % 4 !== 0) {
-      throw new ParseFailure(`illegal base64 data at input byte ${good}`);
+      throw new ParseFailure(`illegal base64 data at input byte ${validLength}`);
     }
     return data;
   },
 };
 
-/** Any JSON, as it comes. */
+/** Any JSON value, unchanged. */
 export const any: Schema<unknown, true> = {
   type: 'interface {}',
   form: { kind: 'any' },
@@ -232,7 +239,7 @@ export function slice<T>(element: Schema<T>): Schema<readonly T[], true> {
   };
 }
 
-/** A map whose keys are text. */
+/** A map with string keys. */
 export function map<T>(element: Schema<T>): Schema<Readonly<Record<string, T>>, true> {
   const type = `map[string]${element.type}`;
   return {
@@ -250,25 +257,28 @@ export function map<T>(element: Schema<T>): Schema<Readonly<Record<string, T>>, 
   };
 }
 
-/** A JSON object whose keys are data: labels, options. */
+/** A string map, such as labels or options. */
 export const labels = map(text);
 
-/** A field that is always shown, whose name in Go is not the one in JSON. */
+/** A field that is always encoded and whose Go name differs from its JSON name. */
 export function named<S extends Schema<unknown>>(name: string, schema: S): Field<S, 'always'> {
   return { schema, shown: 'always', name };
 }
 
-/** A field that JSON leaves out when it is empty. @param name its name in Go, where JSON has another */
+/**
+ * An `omitempty` field.
+ * @param name the Go field name, if it differs from the JSON name
+ */
 export function optional<S extends Schema<unknown>>(schema: S, name?: string): Field<S, 'filled'> {
   return { schema, shown: 'filled', name };
 }
 
-/** A struct whose fields are those of the struct around it. */
+/** An embedded struct, whose fields are promoted to the enclosing struct. */
 export function embedded<S extends Schema<unknown>>(schema: S): Field<S, 'embedded'> {
   return { schema, shown: 'embedded', name: undefined };
 }
 
-/** @param type with its package: `swarm.ServiceSpec` */
+/** @param type the qualified Go name: `swarm.ServiceSpec` */
 export function struct<const F extends Fields>(type: string, table: F): Schema<Struct<F>, false> {
   const name = type.slice(type.lastIndexOf('.') + 1);
   const fields = once(() =>
@@ -286,7 +296,7 @@ export function struct<const F extends Fields>(type: string, table: F): Schema<S
       json,
       shown === 'filled' ? undefined : schema.nil ? null : schema.zero(),
     ]);
-    // The only cast: the compiler cannot follow a loop over the table, which gives each field the type that `Struct` says.
+    // The compiler cannot infer that this loop gives each field the type that `Struct` declares.
     return Object.fromEntries(empty) as Struct<F>;
   });
   return {
@@ -297,7 +307,8 @@ export function struct<const F extends Fields>(type: string, table: F): Schema<S
     read: (value, place) => {
       if (!isObject(value)) throw mismatch(kindOf(value), type, place);
       const found: Record<string, unknown> = {};
-      // In the order of the request, whose first mismatch is told. Names count in any case, and of several the last.
+      // Fields are read in request order, so the first mismatch is reported. Names are case-insensitive, and
+      // the last duplicate wins.
       for (const [key, item] of value) {
         const member = byName().get(key.toLowerCase());
         if (member === undefined || item === null) continue;
@@ -309,12 +320,12 @@ export function struct<const F extends Fields>(type: string, table: F): Schema<S
   };
 }
 
-/** Most runs need few of the tables, so that each is worked out at its first use. */
+/** Computes a value on first use. Most runs need only a few of the schemas. */
 function once<T>(make: () => T): () => T {
-  let made: { readonly value: T } | undefined;
+  let cached: { readonly value: T } | undefined;
   return () => {
-    made ??= { value: make() };
-    return made.value;
+    cached ??= { value: make() };
+    return cached.value;
   };
 }
 

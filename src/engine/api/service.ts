@@ -77,7 +77,7 @@ export const taskSpec = struct('swarm.TaskSpec', {
 });
 export type TaskSpec = TypeOf<typeof taskSpec>;
 
-/** Exactly one of them. */
+/** Exactly one field is set. */
 const serviceMode = struct('swarm.ServiceMode', {
   Replicated: optional(pointer(struct('swarm.ReplicatedService', { Replicas: optional(pointer(uint64)) }))),
   Global: optional(pointer(struct('swarm.GlobalService', {}))),
@@ -124,7 +124,7 @@ export const serviceSpec = struct('swarm.ServiceSpec', {
   Mode: serviceMode,
   UpdateConfig: optional(pointer(updateConfig)),
   RollbackConfig: optional(pointer(updateConfig)),
-  /** The old place of `TaskTemplate.Networks`; never in an answer. */
+  /** The deprecated location of `TaskTemplate.Networks`; never in a response. */
   Networks: optional(slice(networkAttachmentConfig)),
   EndpointSpec: optional(pointer(endpointSpec)),
 });
@@ -160,7 +160,7 @@ export const service = struct('swarm.Service', {
   PreviousSpec: optional(pointer(serviceSpec)),
   Endpoint: endpoint,
   UpdateStatus: optional(pointer(updateStatus)),
-  /** Only in lists that ask for it. */
+  /** Only in lists requested with `status=true`. */
   ServiceStatus: optional(pointer(serviceStatus)),
   JobStatus: optional(
     pointer(struct('swarm.JobStatus', { JobIteration: version, LastExecution: optional(instant) })),
@@ -168,7 +168,7 @@ export const service = struct('swarm.Service', {
 });
 export type Service = TypeOf<typeof service>;
 
-/** The answer to the creation of a service. */
+/** The response to creating a service. */
 export interface ServiceCreateResponse {
   readonly ID: string;
   readonly Warnings: readonly string[] | null;

@@ -1,4 +1,4 @@
-// The swarm itself: its settings, and what makes, joins and unlocks one. Go's type swarm.Swarm.
+// Swarm settings (Go's type swarm.Swarm) and the init, join and unlock requests.
 
 import { annotations, driver, identified, tlsInfo } from './common.ts';
 import {
@@ -94,6 +94,6 @@ export const swarmJoinRequest = struct('swarm.JoinRequest', {
 });
 export type SwarmJoinRequest = TypeOf<typeof swarmJoinRequest>;
 
-/** What `GET /swarm/unlockkey` answers and `POST /swarm/unlock` takes. */
+/** The response of `GET /swarm/unlockkey` and the body of `POST /swarm/unlock`. */
 export const unlockRequest = struct('swarm.UnlockRequest', { UnlockKey: text });
 export type UnlockKey = TypeOf<typeof unlockRequest>;

@@ -1,16 +1,16 @@
-// What takes room on a machine, and what prunes have freed.
+// API types for disk usage and prune reports.
 
 import type { ContainerSummary } from './container.ts';
 import type { ImageSummary } from './image.ts';
 import type { Volume } from './volume.ts';
 
-/** The answer of `GET /system/df`; null for what was not asked for. */
+/** The response of `GET /system/df`. Object types that were not requested are null. */
 export interface DiskUsage {
   readonly LayersSize: number;
   readonly Images: readonly ImageSummary[] | null;
   readonly Containers: readonly ContainerSummary[] | null;
   readonly Volumes: readonly Volume[] | null;
-  /** Nothing is built here. */
+  /** Builds are not simulated. */
   readonly BuildCache: readonly never[] | null;
 }
 

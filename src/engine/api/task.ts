@@ -1,4 +1,4 @@
-// Tasks, with the networks that they carry: Go's type swarm.Task.
+// Tasks and their network attachments: Go's type swarm.Task.
 
 import { annotations, driver, genericResource, identified, version } from './common.ts';
 import {
@@ -25,7 +25,7 @@ const ipamConfig = struct('swarm.IPAMConfig', {
 const ipamOptions = struct('swarm.IPAMOptions', { Driver: driver, Configs: optional(slice(ipamConfig)) });
 export type IpamOptions = TypeOf<typeof ipamOptions>;
 
-/** A network as tasks carry it; the API of networks has another form. */
+/** A network as embedded in a task; the `/networks` routes use a different type. */
 const network = struct('swarm.Network', {
   ...identified,
   Spec: struct('swarm.NetworkSpec', {

@@ -1,4 +1,4 @@
-// Volumes, and the swarm's part of them: Go's type volume.Volume.
+// Local and cluster volumes: Go's type volume.Volume.
 
 import { identified } from './common.ts';
 import {

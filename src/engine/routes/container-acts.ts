@@ -1,5 +1,5 @@
-// What is done to a container by hand: killed, stopped, removed, waited for. Its task finds that it has ended, and the swarm sees to the
-// rest; so what would bring a container back, or make one, is refused.
+// Routes that kill, stop, remove and wait for a container. Its task notices the exit and the swarm reacts.
+// Routes that would create or restart a container are rejected.
 
 import type { Container } from '../../agent/container.ts';
 import { second } from '../../model/duration.ts';
@@ -16,48 +16,49 @@ import { empty, type Reply, type Route, type RouteCall } from '../route.ts';
 import { isOlder } from '../version.ts';
 import { taskName } from '../wire/task.ts';
 
-const ofTasksAlone = 'containers are made by the tasks of services alone: use docker service create';
-const endsItsTask =
+const noCreate = 'standalone containers are not simulated: use docker service create';
+const noRestart =
   'a container that has ended has ended its task, and is not started again: the swarm starts another by the restart policy of the service, or use docker service update --force';
-const noProcesses = 'programs in containers are scripts: nothing can be run, frozen or looked at in there';
+const noProcesses =
+  'container processes are not simulated: they cannot be started, attached to, paused or inspected';
 
 export const containerActRoutes: readonly Route[] = [
   { method: 'POST', path: '/containers/{}/kill', handle: kill },
   { method: 'POST', path: '/containers/{}/stop', handle: stop },
   { method: 'POST', path: '/containers/{}/wait', handle: wait },
   { method: 'DELETE', path: '/containers/{}', handle: remove },
-  { method: 'POST', path: '/containers/create', handle: () => refuse(ofTasksAlone) },
-  ...['start', 'restart'].map((act) => refused('POST', act, endsItsTask)),
-  ...['exec', 'attach', 'pause', 'unpause'].map((act) => refused('POST', act, noProcesses)),
-  ...['top', 'stats'].map((act) => refused('GET', act, noProcesses)),
+  { method: 'POST', path: '/containers/create', handle: () => reject(noCreate) },
+  ...['start', 'restart'].map((action) => rejectedRoute('POST', action, noRestart)),
+  ...['exec', 'attach', 'pause', 'unpause'].map((action) => rejectedRoute('POST', action, noProcesses)),
+  ...['top', 'stats'].map((action) => rejectedRoute('GET', action, noProcesses)),
 ];
 
-function refused(method: 'GET' | 'POST', act: string, why: string): Route {
+function rejectedRoute(method: 'GET' | 'POST', action: string, reason: string): Route {
   return {
     method,
-    path: `/containers/{}/${act}`,
+    path: `/containers/{}/${action}`,
     handle: (engine, { params: [key = ''] }) => {
       findContainer(engine, key);
-      return refuse(why);
+      return reject(reason);
     },
   };
 }
 
-function refuse(why: string): never {
-  throw new RequestFailure(501, why);
+function reject(reason: string): never {
+  throw new RequestFailure(501, reason);
 }
 
-/** A signal, SIGKILL unless another is given; only that one is waited for. */
+/** Sends a signal, SIGKILL by default. Waits for the exit only after SIGKILL. */
 function* kill(engine: Engine, { params: [key = ''], query }: RouteCall): Fiber<Reply> {
-  const failed = `cannot kill container: ${key}`;
-  const written = query.get('signal') ?? '';
-  const signal = written === '' ? killSignal : readSignal(written, failed);
+  const errorPrefix = `cannot kill container: ${key}`;
+  const signalName = query.get('signal') ?? '';
+  const signal = signalName === '' ? killSignal : readSignal(signalName, errorPrefix);
   if (!isSignal(signal)) {
-    throw new RequestFailure(400, `${failed}: the linux daemon does not support signal ${signal}`);
+    throw new RequestFailure(400, `${errorPrefix}: the linux daemon does not support signal ${signal}`);
   }
-  const { container } = yield* foundFor(engine, key, failed);
+  const { container } = yield* findSettled(engine, key, errorPrefix);
   if (container.phase !== 'running') {
-    throw new RequestFailure(409, `${failed}: container ${container.id} is not running`);
+    throw new RequestFailure(409, `${errorPrefix}: container ${container.id} is not running`);
   }
   if (signal === killSignal) yield* killNow(engine, container);
   else command(engine, { kind: 'node.signal', taskId: container.taskId, signal });
@@ -66,70 +67,73 @@ function* kill(engine: Engine, { params: [key = ''], query }: RouteCall): Fiber<
 
 function* killNow(engine: Engine, container: Container): Fiber<void> {
   command(engine, { kind: 'node.kill', taskId: container.taskId });
-  yield* untilEnded(engine, container);
+  yield* waitForExit(engine, container);
 }
 
-/** The stop signal, and after `t` seconds the kill. That it stops is the node's doing, whether or not the client waits for it. */
+/**
+ * Sends the stop signal, then SIGKILL after `t` seconds. The node completes this even if the client
+ * disconnects.
+ */
 function* stop(engine: Engine, { params: [key = ''], query, version }: RouteCall): Fiber<Reply> {
   const grace = graceOf(query);
-  const { container } = yield* foundFor(engine, key);
-  // It is as it should be.
+  const { container } = yield* findSettled(engine, key);
+  // Already stopped.
   if (container.phase !== 'running') return empty(304);
-  const written = isOlder(version, '1.42') ? '' : (query.get('signal') ?? '');
-  const signal = written === '' ? undefined : readSignal(written, `cannot stop container: ${key}`);
+  const signalName = isOlder(version, '1.42') ? '' : (query.get('signal') ?? '');
+  const signal = signalName === '' ? undefined : readSignal(signalName, `cannot stop container: ${key}`);
   command(engine, {
     kind: 'node.stop',
     taskId: container.taskId,
     ...(signal !== undefined && { signal }),
     ...(grace !== undefined && { grace }),
   });
-  yield* untilEnded(engine, container);
+  yield* waitForExit(engine, container);
   return empty(204);
 }
 
-/** Seconds: nobody sees the end of it, and clocks can count so far. */
-const longestGrace = 1_000_000_000;
+/** Longer than any run, but still within the range of the clocks. */
+const maxGraceSeconds = 1_000_000_000;
 
-/** Microseconds, negative for no end; undefined when nothing is said. */
+/** The grace period in microseconds: negative for no limit, undefined if `t` is absent. */
 function graceOf(query: Query): number | undefined {
   const text = query.get('t') ?? '';
   if (text === '') return undefined;
   const seconds = Number(text);
   const isNumber = /^[+-]?[0-9]+$/.test(text);
   if (isNumber && Number.isSafeInteger(seconds))
-    return Math.max(Math.min(seconds, longestGrace), -1) * second;
+    return Math.max(Math.min(seconds, maxGraceSeconds), -1) * second;
   const reason = isNumber ? 'value out of range' : 'invalid syntax';
   throw new RequestFailure(500, `strconv.Atoi: parsing ${JSON.stringify(text)}: ${reason}`);
 }
 
-function readSignal(text: string, failed: string): number {
+function readSignal(text: string, errorPrefix: string): number {
   try {
     return parseSignal(text);
   } catch (error) {
-    if (error instanceof ParseFailure) throw new RequestFailure(400, `${failed}: ${error.message}`);
+    if (error instanceof ParseFailure) throw new RequestFailure(400, `${errorPrefix}: ${error.message}`);
     throw error;
   }
 }
 
 const conditions = ['not-running', 'next-exit', 'removed'];
 
-/** Tells the exit code once the container has ended; the answer begins at once. */
+/** Sends the headers immediately, and the exit code once the condition is met. */
 function wait(engine: Engine, { params: [key = ''], query, version }: RouteCall): Reply {
   const condition = (isOlder(version, '1.30') ? '' : query.get('condition')) || 'not-running';
   if (!conditions.includes(condition)) {
     throw new RequestFailure(400, `invalid condition: ${JSON.stringify(condition)}`);
   }
   const { container } = findContainer(engine, key);
-  // What has ended will not end once more.
+  // An exited container never exits again, so `next-exit` ends only on its removal.
   const untilGone = condition === 'removed' || (condition === 'next-exit' && container.phase === 'exited');
-  const isOver = (): boolean => {
+  const isMet = (): boolean => {
     if (untilGone) return isGone(engine, container);
     return condition === 'next-exit' ? container.phase === 'exited' : !isUp(container);
   };
   let closed = false;
   const body: Stream = {
     *next(): Fiber<Uint8Array | undefined> {
-      if (!closed) yield* waitFor(engine, () => closed || isOver());
+      if (!closed) yield* waitFor(engine, () => closed || isMet());
       if (closed) return undefined;
       closed = true;
       return new TextEncoder().encode(`${encodeJson({ StatusCode: container.exitCode })}\n`);
@@ -141,9 +145,9 @@ function wait(engine: Engine, { params: [key = ''], query, version }: RouteCall)
   return { status: 200, type: 'application/json', body };
 }
 
-/** A container that runs is removed by force alone, which kills it. What its task was, the swarm keeps. */
+/** A running container is removed only with `force`, which kills it. The swarm keeps the task record. */
 function* remove(engine: Engine, { params: [key = ''], query }: RouteCall): Fiber<Reply> {
-  const { container, task } = yield* foundFor(engine, key);
+  const { container, task } = yield* findSettled(engine, key);
   if (isOn(query, 'link')) {
     throw new RequestFailure(500, 'Conflict, cannot remove the default link name of the container');
   }
@@ -161,19 +165,21 @@ function* remove(engine: Engine, { params: [key = ''], query }: RouteCall): Fibe
   );
 }
 
-/** One that is just being started is waited for: until then the engine does nothing else to it. */
-function* foundFor(engine: Engine, key: string, failed = ''): Fiber<LocalContainer> {
-  const found = find(engine, key, failed);
+/**
+ * Finds a container and waits while it is starting, because the daemon does nothing else to it until then.
+ */
+function* findSettled(engine: Engine, key: string, errorPrefix = ''): Fiber<LocalContainer> {
+  const found = find(engine, key, errorPrefix);
   yield* waitFor(engine, () => found.container.phase !== 'starting');
   return found;
 }
 
-function find(engine: Engine, key: string, failed: string): LocalContainer {
+function find(engine: Engine, key: string, errorPrefix: string): LocalContainer {
   try {
     return findContainer(engine, key);
   } catch (error) {
-    if (failed === '' || !(error instanceof RequestFailure)) throw error;
-    throw new RequestFailure(error.status, `${failed}: ${error.message}`);
+    if (errorPrefix === '' || !(error instanceof RequestFailure)) throw error;
+    throw new RequestFailure(error.status, `${errorPrefix}: ${error.message}`);
   }
 }
 
@@ -181,7 +187,7 @@ function isUp({ phase }: Container): boolean {
   return phase === 'starting' || phase === 'running';
 }
 
-function* untilEnded(engine: Engine, container: Container): Fiber<void> {
+function* waitForExit(engine: Engine, container: Container): Fiber<void> {
   yield* waitFor(engine, () => container.phase !== 'running');
 }
 

@@ -15,12 +15,12 @@ export function listContainers(engine: Engine, { query }: RouteCall): Reply {
   if (!/^([+-]?[0-9]+)?$/.test(limit)) {
     throw new RequestFailure(500, `strconv.Atoi: parsing ${JSON.stringify(limit)}: invalid syntax`);
   }
-  const shown = containersHere(engine).map((known) => ({
-    ...known,
-    summary: toContainerSummary(engine, known),
+  const listed = containersHere(engine).map((local) => ({
+    ...local,
+    summary: toContainerSummary(engine, local),
   }));
-  const found = filterContainers(engine, shown, parseFilters(query), isOn(query, 'all'), Number(limit));
-  // What a container and its image take on a disk is not simulated.
+  const found = filterContainers(engine, listed, parseFilters(query), isOn(query, 'all'), Number(limit));
+  // Container and image sizes are not simulated.
   const sizes = isOn(query, 'size') ? { SizeRw: 0, SizeRootFs: 0 } : {};
   return json(found.map(({ summary }): api.ContainerSummary => ({ ...summary, ...sizes })));
 }

@@ -1,4 +1,4 @@
-// The containers of this machine, to look at: lists, details, logs.
+// The container routes. Inspect and logs are handled here.
 
 import { container as containerType } from '../api/container.ts';
 import type * as api from '../api.ts';
@@ -20,21 +20,24 @@ export const containerRoutes: readonly Route[] = [
   ...containerActRoutes,
 ];
 
-/** Containers are named on their networks by their IDs from this version on; before, those were aliases (moby: api/server/router/container/inspect.go). */
+/**
+ * From this API version, a container's short ID is in `DNSNames`; before, it was in `Aliases` (moby:
+ * api/server/router/container/inspect.go).
+ */
 const namesVersion = '1.45';
 
 function inspect(engine: Engine, { query, params: [key = ''], version }: RouteCall): Reply {
-  const known = findContainer(engine, key);
-  const details = detailsOf(engine, known);
+  const local = findContainer(engine, key);
+  const details = detailsOf(engine, local);
   const { NetworkSettings: settings } = details;
   return typed(containerType, {
     ...details,
-    // What a container and its image take on a disk is not simulated.
+    // Container and image sizes are not simulated.
     ...(isOn(query, 'size') && { SizeRw: 0, SizeRootFs: 0 }),
     NetworkSettings:
       settings === null || !isOlder(version, namesVersion)
         ? settings
-        : { ...settings, Networks: withAliases(settings.Networks ?? {}, known) },
+        : { ...settings, Networks: withAliases(settings.Networks ?? {}, local) },
   });
 }
 
@@ -51,7 +54,7 @@ function withAliases(
   );
 }
 
-/** What a container has written so far, and with `follow` what it writes until it ends. */
+/** Returns a container's logs so far and, with `follow`, until it exits. */
 function logs(engine: Engine, call: RouteCall): Reply {
   const [key = ''] = call.params;
   checkStreams(call.query, 400);

@@ -1,4 +1,5 @@
-// `GET /system/df`: what there is on this machine, and what is in use. Images and volumes have no size here, so that counts alone tell something.
+// `GET /system/df`: the machine's objects and which are in use. Sizes are not simulated, so only the counts
+// are meaningful.
 
 import type * as api from '../api.ts';
 import { toContainerSummary } from '../container-summary.ts';
@@ -17,11 +18,11 @@ const types = ['container', 'image', 'volume', 'build-cache'];
 
 function diskUsage(engine: Engine, { request, version }: RouteCall): Reply {
   const given = [...request.target.matchAll(/[?&]type=([^&]*)/g)].map(([, type = '']) => unescapePart(type));
-  const asked = given.length === 0 || isOlder(version, '1.42') ? types : given;
-  const unknown = asked.find((type) => !types.includes(type));
+  const requested = given.length === 0 || isOlder(version, '1.42') ? types : given;
+  const unknown = requested.find((type) => !types.includes(type));
   if (unknown !== undefined) throw new RequestFailure(400, `unknown object type: ${unknown}`);
   const only = <T>(type: string, list: () => readonly T[]): readonly T[] | null =>
-    asked.includes(type) ? list() : null;
+    requested.includes(type) ? list() : null;
   const containers = [...(memoryOf(engine).agent?.containers.values() ?? [])];
   const usage: api.DiskUsage = {
     LayersSize: 0,
@@ -34,7 +35,7 @@ function diskUsage(engine: Engine, { request, version }: RouteCall): Reply {
       }),
     ),
     Containers: only('container', () =>
-      containersHere(engine).map((known) => toContainerSummary(engine, known)),
+      containersHere(engine).map((local) => toContainerSummary(engine, local)),
     ),
     Volumes: only('volume', () =>
       plainVolumes(engine).map((volume) => ({

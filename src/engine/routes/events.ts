@@ -1,4 +1,4 @@
-// `GET /events`: events that are kept, and those to come, one JSON object a line (R-D8).
+// `GET /events`: streams buffered and future events, one JSON object per line (R-D8).
 
 import { attempt, ParseFailure } from '../../model/failure.ts';
 import { repositoryOf } from '../../model/image-behaviour.ts';
@@ -23,8 +23,8 @@ import { parseUnixTime } from '../time.ts';
 export const eventRoutes: readonly Route[] = [{ method: 'GET', path: '/events', handle: follow }];
 
 function follow(engine: Engine, { query }: RouteCall): Reply {
-  const since = momentOf(query, 'since');
-  const until = momentOf(query, 'until');
+  const since = timeParameter(query, 'since');
+  const until = timeParameter(query, 'until');
   if (since !== undefined && until !== undefined && since > until) {
     const [from, to] = [query.get('since') ?? '', query.get('until') ?? ''];
     throw new RequestFailure(400, `\`since\` time (${from}) cannot be after \`until\` time (${to})`);
@@ -40,12 +40,12 @@ function follow(engine: Engine, { query }: RouteCall): Reply {
   return { status: 200, type: 'application/json', body: streamOf(engine, first, range, filters) };
 }
 
-/** Microseconds since 1970; undefined when nothing is said. */
-function momentOf(query: Query, name: string): number | undefined {
+/** A time parameter in microseconds since 1970; undefined if absent. */
+function timeParameter(query: Query, name: string): number | undefined {
   const text = query.get(name) ?? '';
   if (text === '') return undefined;
-  const moment = parseUnixTime(text);
-  if (moment !== undefined) return moment;
+  const instant = parseUnixTime(text);
+  if (instant !== undefined) return instant;
   throw new RequestFailure(400, `strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
 
@@ -55,17 +55,17 @@ interface Range {
   readonly until: number;
 }
 
-/** @param first how many events are not wanted, however they match */
+/** @param first the number of initial events to skip, whether or not they match */
 function streamOf(engine: Engine, first: number, { since, until }: Range, filters: Filters): Stream {
   const { events, swarm } = engine;
   let seen = first;
   let closed = false;
-  const opened = memoryOf(engine);
+  const memoryAtOpen = memoryOf(engine);
   return {
     *next(): Fiber<Uint8Array | undefined> {
       while (!closed) {
-        if (swarm.memoryOf(engine.host) !== opened) throw new ConnectionLost();
-        const found = events.since(seen).filter((event) => isWanted(event, filters, { since, until }));
+        if (swarm.memoryOf(engine.host) !== memoryAtOpen) throw new ConnectionLost();
+        const found = events.since(seen).filter((event) => matches(event, filters, { since, until }));
         seen = events.count;
         if (found.length > 0) return linesOf(engine, found);
         if (swarm.world.now >= until) return undefined;
@@ -81,10 +81,10 @@ function streamOf(engine: Engine, first: number, { since, until }: Range, filter
 
 function linesOf(engine: Engine, events: readonly EngineEvent[]): Uint8Array {
   const lines = events.map(({ Type, Action, Actor, scope, at }) => {
-    const moment = instantOf(engine, at);
-    const time = Math.floor(moment / 1_000_000);
-    // It does not fit a number.
-    const timeNano = BigInt(moment) * 1_000n;
+    const instant = instantOf(engine, at);
+    const time = Math.floor(instant / 1_000_000);
+    // Nanoseconds since 1970 do not fit a number.
+    const timeNano = BigInt(instant) * 1_000n;
     return `${encodeJsonForHtml({ Type, Action, Actor, scope, time, timeNano })}\n`;
   });
   return new TextEncoder().encode(lines.join(''));
@@ -92,18 +92,21 @@ function linesOf(engine: Engine, events: readonly EngineEvent[]): Uint8Array {
 
 const objects = ['container', 'daemon', 'network', 'node', 'plugin', 'secret', 'service', 'volume', 'config'];
 
-/** These are followed by a colon and what they were: each is meant by its beginning. */
-const longActions = ['health_status', 'exec_create', 'exec_start'];
+/** These actions are followed by a colon and details, so filters match them by prefix. */
+const prefixActions = ['health_status', 'exec_create', 'exec_start'];
 
-/** An object is meant by its ID or its name, or the beginning of one, whatever the type of the event. What is no filter is ignored. */
-function isWanted(event: EngineEvent, filters: Filters, range: Range): boolean {
+/**
+ * Object filters match a prefix of the actor's ID or name, regardless of the event type. Unknown filters are
+ * ignored.
+ */
+function matches(event: EngineEvent, filters: Filters, range: Range): boolean {
   const { Type, Action, Actor, scope, at } = event;
   const { ID, Attributes } = Actor;
-  const isLong = valuesFor(filters, 'event').some((action) => longActions.includes(action));
+  const byPrefix = valuesFor(filters, 'event').some((action) => prefixActions.includes(action));
   return (
     at >= range.since &&
     at <= range.until &&
-    (isLong ? matchesPrefix : matchesExactly)(filters, 'event', Action) &&
+    (byPrefix ? matchesPrefix : matchesExactly)(filters, 'event', Action) &&
     matchesExactly(filters, 'type', Type) &&
     matchesExactly(filters, 'scope', scope) &&
     hasLabels(filters, 'label', Attributes) &&

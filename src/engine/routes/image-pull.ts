@@ -1,4 +1,4 @@
-// `POST /images/create`: a pull, and what it says while it is under way.
+// `POST /images/create`: pulls an image and streams its progress.
 
 import { storedReference } from '../../agent/local-images.ts';
 import { canonicalImage, familiarImage, parseImage, withDefaultTag } from '../../model/image.ts';
@@ -11,42 +11,51 @@ import { encodeJson } from '../json.ts';
 import { type Engine, memoryOf, requireTyping, waitFor } from '../node.ts';
 import type { Reply, RouteCall } from '../route.ts';
 
-/** What fails before the registry has shown a manifest is refused; what fails later ends the stream. */
+/** A failure before the registry returns a manifest is an HTTP error; a later failure ends the stream. */
 export function* pull(engine: Engine, { request, query }: RouteCall): Fiber<Reply> {
   const image = (query.get('fromImage') ?? '').replace(/:$/, '');
-  if (image === '') throw new RequestFailure(501, 'images are pulled from the registry alone');
+  if (image === '')
+    throw new RequestFailure(501, 'importing images is not simulated: pull the image from the registry');
   const tag = query.get('tag') ?? '';
-  const written = tag === '' ? image : `${image}${tag.includes(':') ? '@' : ':'}${tag}`;
-  const name = familiarImage(withDefaultTag(parseImage(written)));
+  const reference = tag === '' ? image : `${image}${tag.includes(':') ? '@' : ':'}${tag}`;
+  const name = familiarImage(withDefaultTag(parseImage(reference)));
   const auth = request.headers.get('x-registry-auth') ?? '';
   requireTyping(engine);
-  const before = digestOf(engine, name);
+  const previousDigest = digestOf(engine, name);
   const { swarm, host } = engine;
-  const number = swarm.type(host, { kind: 'node.pull', image: name, auth });
-  const isTransferred = (): boolean =>
-    [...memoryOf(engine).pulls.values()].some(({ command, started }) => command === number && started);
-  let refused = true;
+  const commandId = swarm.type(host, { kind: 'node.pull', image: name, auth });
+  const hasStarted = (): boolean =>
+    [...memoryOf(engine).pulls.values()].some(({ command, started }) => command === commandId && started);
+  let failed = true;
   try {
-    yield* waitFor(engine, () => swarm.isAnswered(number) || isTransferred());
-    const failure = swarm.failureOf(number);
+    yield* waitFor(engine, () => swarm.isAnswered(commandId) || hasStarted());
+    const failure = swarm.failureOf(commandId);
     if (failure !== undefined && !failure.startsWith('no matching manifest')) {
       throw new RequestFailure(/^(pull access denied|manifest for) /.test(failure) ? 404 : 500, failure);
     }
-    refused = false;
+    failed = false;
   } finally {
-    if (refused) swarm.forgetAnswer(number);
+    if (failed) swarm.forgetAnswer(commandId);
   }
-  return { status: 200, type: 'application/json', body: progressOf(engine, name, number, before) };
+  return { status: 200, type: 'application/json', body: progressOf(engine, name, commandId, previousDigest) };
 }
 
-/** One JSON object a line: what is pulled, and how that ended. @param before the digest of what the name meant here */
-function progressOf(engine: Engine, name: string, number: number, before: string | undefined): Stream {
+/**
+ * Streams the start and the result of a pull, one JSON object per line.
+ * @param previousDigest the local digest of `name` before the pull
+ */
+function progressOf(
+  engine: Engine,
+  name: string,
+  commandId: number,
+  previousDigest: string | undefined,
+): Stream {
   const { swarm } = engine;
   const linesOf = (...progress: readonly api.PullProgress[]): Uint8Array =>
     new TextEncoder().encode(progress.map((each) => `${encodeJson(each)}\r\n`).join(''));
   let stage: 'begun' | 'waiting' | 'ended' = 'begun';
   const close = (): void => {
-    if (stage !== 'ended') swarm.forgetAnswer(number);
+    if (stage !== 'ended') swarm.forgetAnswer(commandId);
     stage = 'ended';
   };
   return {
@@ -58,8 +67,8 @@ function progressOf(engine: Engine, name: string, number: number, before: string
         const from = canonicalImage({ domain, path });
         return linesOf({ status: `Pulling from ${from.slice(from.indexOf('/') + 1)}`, id: tag ?? digest });
       }
-      yield* waitFor(engine, () => swarm.isAnswered(number));
-      const answer = swarm.answerTo(number);
+      yield* waitFor(engine, () => swarm.isAnswered(commandId));
+      const answer = swarm.answerTo(commandId);
       stage = 'ended';
       if (answer === undefined) return undefined;
       if ('error' in answer) {
@@ -68,7 +77,7 @@ function progressOf(engine: Engine, name: string, number: number, before: string
       }
       assert('image' in answer, 'a pull is answered with an image');
       const { digest } = answer.image;
-      const done = digest === before ? 'Image is up to date' : 'Downloaded newer image';
+      const done = digest === previousDigest ? 'Image is up to date' : 'Downloaded newer image';
       return linesOf({ status: `Digest: ${digest}` }, { status: `Status: ${done} for ${name}` });
     },
     close,

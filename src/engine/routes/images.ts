@@ -1,5 +1,4 @@
-// Images: what a name stands for at the registry, those on this machine, and what is done to them. Also the credentials for the registry,
-// which nobody checks.
+// The image routes: registry lookups, local images, and login, whose credentials are not verified.
 
 import { imageIdOf, isImageId, type LocalImage, storedReference } from '../../agent/local-images.ts';
 import { parseImage } from '../../model/image.ts';
@@ -47,7 +46,7 @@ function* distribution(engine: Engine, { request, params: [image = ''] }: RouteC
   parseImage(image);
   const auth = request.headers.get('x-registry-auth') ?? '';
   const answer = yield* order(engine, { kind: 'node.look-up', image, auth });
-  if ('error' in answer) throw registryRefused(answer.error.message);
+  if ('error' in answer) throw registryFailure(answer.error.message);
   assert('image' in answer, 'a look-up is answered with an image');
   const { digest, platforms } = answer.image;
   const found: api.Distribution = {
@@ -57,25 +56,25 @@ function* distribution(engine: Engine, { request, params: [image = ''] }: RouteC
   return json(found);
 }
 
-/** By what the registry says: the client shows none of it. */
-function registryRefused(message: string): RequestFailure {
+/** Derives the status from the registry's message, which the client does not print. */
+function registryFailure(message: string): RequestFailure {
   if (message.startsWith('pull access denied')) return new RequestFailure(403, message);
   return new RequestFailure(message.startsWith('manifest for') ? 404 : 500, message);
 }
 
 function list(engine: Engine, { query, version }: RouteCall): Reply {
   const given = parseFilters(query);
-  // The older way to name a repository.
+  // The legacy parameter for filtering by repository.
   const name = isOlder(version, '1.41') ? (query.get('filter') ?? '') : '';
   const filters =
     name === '' ? given : new Map([...given, ['reference', [...valuesFor(given, 'reference'), name]]]);
   acceptFilters(filters, ['before', 'dangling', 'label', 'reference', 'since', 'until']);
   const dangling = switchOf(filters, 'dangling', false);
-  const isInTime = timeFilter(engine, filters);
+  const matchesTime = timeFilter(engine, filters);
   const found = imagesHere(engine).flatMap((image) => {
-    const references = image.references.filter((reference) => isMeant(filters, reference));
+    const references = image.references.filter((reference) => matchesReference(filters, reference));
     const { tags } = referencesOf({ references });
-    if (!isInTime(image) || !hasLabels(filters, 'label', {})) return [];
+    if (!matchesTime(image) || !hasLabels(filters, 'label', {})) return [];
     if (references.length === 0 && (filters.has('reference') || (filters.has('dangling') && !dangling)))
       return [];
     return dangling && tags.length > 0 ? [] : [toImageSummary(engine, { ...image, references })];
@@ -83,8 +82,11 @@ function list(engine: Engine, { query, version }: RouteCall): Reply {
   return json(found.map((image) => imageAsOf(image, version)));
 }
 
-/** A reference is meant by its name or the whole of it, as shells match names of files. @throws RequestFailure 500 */
-function isMeant(filters: Filters, reference: string): boolean {
+/**
+ * The `reference` filter: a glob matched against the whole reference or its repository.
+ * @throws RequestFailure 500
+ */
+function matchesReference(filters: Filters, reference: string): boolean {
   const patterns = valuesFor(filters, 'reference');
   return (
     patterns.length === 0 ||
@@ -96,19 +98,23 @@ function isMeant(filters: Filters, reference: string): boolean {
   );
 }
 
-/** Whether images were built before or after others, or a moment. @throws RequestFailure for those that are not here */
+/**
+ * The `before`, `since` and `until` filters, which compare build times.
+ * @throws RequestFailure if a filter names an image that is not on this machine
+ */
 function timeFilter(engine: Engine, filters: Filters): (image: LocalImage) => boolean {
-  const builtOf = (key: string): number[] =>
+  const buildTimesOf = (key: string): number[] =>
     valuesFor(filters, key).map((other) => {
       imageFor(engine, other);
       return builtAt(engine);
     });
   const now = instantOf(engine, engine.swarm.world.now);
   const until = valuesFor(filters, 'until').map((text) => momentOf(text, now, 500));
-  const before = [...builtOf('before'), ...until];
-  const since = builtOf('since');
+  const before = [...buildTimesOf('before'), ...until];
+  const since = buildTimesOf('since');
   return () =>
-    before.every((moment) => builtAt(engine) < moment) && since.every((moment) => builtAt(engine) > moment);
+    before.every((instant) => builtAt(engine) < instant) &&
+    since.every((instant) => builtAt(engine) > instant);
 }
 
 function inspect(engine: Engine, { params: [key = ''] }: RouteCall): Reply {
@@ -158,7 +164,7 @@ function* remove(engine: Engine, { query, params: [key = ''] }: RouteCall): Fibe
   return json(records);
 }
 
-/** Whoever names themselves gets in: nothing here is secret. */
+/** Accepts any non-empty credentials: authentication is not simulated. */
 function login(_engine: Engine, { request }: RouteCall): Reply {
   const { username = '', password = '', identitytoken = '' } = readBody(request, authConfig);
   if (identitytoken === '' && (username === '' || password === '')) {

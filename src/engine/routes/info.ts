@@ -1,4 +1,4 @@
-// `GET /info`: what this engine is, and its part in the swarm (R-R217).
+// `GET /info`: the engine's properties and its role in the swarm (R-R217).
 
 import { advertisedAddress, advertisedIp } from '../../cluster/address.ts';
 import { engineVersion } from '../../cluster/shape.ts';
@@ -26,7 +26,7 @@ export const infoRoutes: readonly Route[] = [
 ];
 
 /** R-R111, R-R217. */
-const twoManagers =
+const twoManagersWarning =
   'WARNING: Running Swarm in a two-manager configuration. This configuration provides\n' +
   '         no fault tolerance, and poses a high risk to lose control over the cluster.\n' +
   '         Refer to https://docs.docker.com/engine/swarm/admin_guide/ to configure the\n' +
@@ -44,30 +44,30 @@ function* swarmInfo(engine: Engine): Fiber<api.SwarmInfo> {
   const memory = memoryOf(engine);
   const { state, manager } = swarmState(memory);
   const inSwarm = state !== 'inactive' && state !== 'locked';
-  const seen = manager ? yield* clusterInfo(engine) : undefined;
+  const summary = manager ? yield* clusterInfo(engine) : undefined;
   return {
     NodeID: memory.identity?.nodeId ?? '',
     NodeAddr: inSwarm ? advertisedIp(configOf(engine), memory.identity) : '',
     LocalNodeState: state,
     ControlAvailable: manager,
-    Error: seen?.error ?? '',
+    Error: summary?.error ?? '',
     RemoteManagers: inSwarm ? remoteManagers(engine, memory) : null,
-    Nodes: seen?.nodes,
-    Managers: seen?.managers,
-    Cluster: seen?.cluster,
-    Warnings: seen?.managers === 2 ? [twoManagers] : undefined,
+    Nodes: summary?.nodes,
+    Managers: summary?.managers,
+    Cluster: summary?.cluster,
+    Warnings: summary?.managers === 2 ? [twoManagersWarning] : undefined,
   };
 }
 
-interface ClusterSeen {
+interface ClusterSummary {
   readonly error: string;
   readonly nodes?: number;
   readonly managers?: number;
   readonly cluster?: api.ClusterInfo;
 }
 
-/** A swarm that cannot be asked is told of in the info, which does not fail for it. */
-function* clusterInfo(engine: Engine): Fiber<ClusterSeen> {
+/** If the control API fails, the error is reported in the info and the request still succeeds. */
+function* clusterInfo(engine: Engine): Fiber<ClusterSummary> {
   try {
     const { cluster, node, managers } = yield* look(engine, 'cluster', 'node');
     const [own] = cluster;
@@ -107,7 +107,7 @@ function* info(engine: Engine, { version }: RouteCall): Fiber<Reply> {
   const named = (type: string): readonly string[] =>
     plugins.filter((plugin) => plugin.type === type).map(({ name }) => name);
   const warnings = swarm.Warnings ?? [];
-  const answer: api.Info = {
+  const response: api.Info = {
     ...infoType.zero(),
     ID: uuidOf(engine.host),
     Containers: containers.length,
@@ -160,10 +160,10 @@ function* info(engine: Engine, { version }: RouteCall): Fiber<Reply> {
     CDISpecDirs: ['/etc/cdi', '/var/run/cdi'],
     Warnings: warnings.length === 0 ? null : warnings,
   };
-  return isOlder(version, '1.50') ? json(infoAsOf(answer, version)) : typed(infoType, answer);
+  return isOlder(version, '1.50') ? json(infoAsOf(response, version)) : typed(infoType, response);
 }
 
-/** The engine's own ID, which has nothing to do with the swarm. */
+/** The daemon ID, which is unrelated to the swarm node ID. */
 function uuidOf(host: string): string {
   const digits = hexOf(`${host}/engine`, 32);
   return [0, 8, 12, 16, 20].map((at, part) => digits.slice(at, [8, 12, 16, 20, 32][part])).join('-');

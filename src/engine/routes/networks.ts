@@ -1,4 +1,4 @@
-// Networks: those of the swarm, and those that a machine has by itself.
+// The routes for swarm and local networks.
 
 import { lookupLabel } from '../../model/labels.ts';
 import { predefinedLabel } from '../../model/validate.ts';
@@ -28,13 +28,13 @@ export const networkRoutes: readonly Route[] = [
   { method: 'DELETE', path: '/networks/{*}', handle: remove },
 ];
 
-/** Networks of the swarm, if this node can ask for them; a manager that cannot has none to show. */
+/** The tables for swarm networks; undefined if this node is not a manager or the query fails. */
 export function* swarmTables(engine: Engine): Fiber<Tables | undefined> {
   if (memoryOf(engine).manager === undefined) return undefined;
   return yield* attemptFiber(RequestFailure, look(engine, 'network', 'service', 'task', 'node'));
 }
 
-/** What this node has, then what else there is in the swarm. */
+/** The networks present on this node, followed by the remaining swarm networks. */
 function networksOf(engine: Engine, swarm: readonly api.Network[]): readonly api.Network[] {
   const own = localNetworks(engine).map((network) => ({
     ...network,
@@ -44,7 +44,7 @@ function networksOf(engine: Engine, swarm: readonly api.Network[]): readonly api
   return [...here, ...swarm.filter(({ Id }) => !here.some((known) => known.Id === Id))];
 }
 
-/** Those that stand for the machines' own are left out, unless networks of the swarm alone are asked for. */
+/** The swarm networks. Those that represent predefined local networks are included only for scope `swarm`. */
 export function swarmNetworks(
   engine: Engine,
   tables: Tables | undefined,
@@ -61,7 +61,7 @@ function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
   acceptFilters(filters, ['dangling', 'driver', 'id', 'label', 'name', 'scope', 'type']);
   const swarm = swarmNetworks(engine, yield* swarmTables(engine));
   const here = networksOf(engine, []);
-  // Managers look for networks that they do not have themselves by the whole name or the beginning of the ID.
+  // For networks not present on this node, the manager matches the exact name or an ID prefix.
   const elsewhere = swarm.filter(
     ({ Id, Name }) =>
       !here.some((network) => network.Id === Id) &&
@@ -71,14 +71,14 @@ function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
   const networks = filterNetworks([...here, ...elsewhere], filters);
   return typed(
     slice(networkType),
-    // Lists once told who is on a network.
+    // Before API 1.28, lists included each network's containers.
     isOlder(version, '1.28')
       ? networks
       : networks.map((network) => ({ ...network, Containers: network.Containers && {} })),
   );
 }
 
-/** The networks that a name or ID may mean: by ID, else by name, else by the beginning of an ID. */
+/** The networks that match a key: by full ID, else by name, else by ID prefix. */
 function candidates(networks: readonly api.Network[], key: string): readonly api.Network[] {
   const exact = networks.filter(({ Id }) => Id === key);
   if (exact.length > 0) return exact;
@@ -151,7 +151,7 @@ function* create(engine: Engine, { request }: RouteCall): Fiber<Reply> {
 
 const drivers: readonly string[] = ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'];
 
-/** What the daemon refuses before it asks a manager, and before it makes a network itself (moby, libnetwork/controller.go). */
+/** The daemon's checks before it calls a manager or creates a network (moby: libnetwork/controller.go). */
 function checkDriver({ Driver, Scope, Ingress, EnableIPv4 }: api.NetworkCreateRequest): void {
   const driver = Driver === '' ? 'bridge' : Driver;
   if (!drivers.includes(driver)) throw new RequestFailure(404, `plugin "${driver}" not found`);

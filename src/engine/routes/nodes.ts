@@ -1,4 +1,4 @@
-// Nodes of the swarm: shown, listed, changed and removed.
+// The routes that inspect, list, update and remove nodes.
 
 import type { Node } from '../../model/objects.ts';
 import type { NodeRole } from '../../model/state.ts';
@@ -30,13 +30,13 @@ export const nodeRoutes: readonly Route[] = [
   { method: 'DELETE', path: '/nodes/{}', handle: remove },
 ];
 
-/** A node is known by the host name it registered with; the name in its spec plays no part. */
+/** Finds a node by ID or registered hostname. The name in its spec is ignored. */
 export function findNode(key: string, nodes: readonly Node[]): Node {
   return find('node', key, nodes, ({ description }) => description?.hostname);
 }
 
-/** How the API shows nodes. All have the certificates of one swarm, which are made once. */
-function shownBy(engine: Engine, { cluster, managers }: Tables): (node: Node) => api.Node {
+/** Returns a converter to API nodes. All nodes share the swarm's TLS info, which is computed once. */
+function nodeConverter(engine: Engine, { cluster, managers }: Tables): (node: Node) => api.Node {
   const tlsInfo = toTlsInfo(cluster[0]?.rootCaDigest ?? '');
   const views = new Map(managers);
   return (node) => toNode(node, views.get(node.id), tlsInfo, engine.epoch());
@@ -59,7 +59,7 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
       (roles.length === 0 || roles.includes(node.role)) &&
       (memberships.length === 0 || memberships.includes('accepted')),
   );
-  return typed(slice(node), found.map(shownBy(engine, tables)));
+  return typed(slice(node), found.map(nodeConverter(engine, tables)));
 }
 
 function matches({ id, spec, description }: Node, filters: Filters): boolean {
@@ -77,7 +77,7 @@ function roleOf(word: string): NodeRole {
   throw new RequestFailure(500, `Invalid role filter: '${word}'`);
 }
 
-/** Every node here is accepted: nothing else could join. */
+/** Every simulated node is accepted; none is ever pending. */
 function membershipOf(word: string): 'accepted' | 'pending' {
   const membership = word.toLowerCase();
   if (membership === 'accepted' || membership === 'pending') return membership;
@@ -86,7 +86,7 @@ function membershipOf(word: string): 'accepted' | 'pending' {
 
 function* inspect(engine: Engine, { params: [key = ''] }: RouteCall): Fiber<Reply> {
   const tables = yield* look(engine, 'node', 'cluster');
-  return typed(node, shownBy(engine, tables)(findNode(key, tables.node)));
+  return typed(node, nodeConverter(engine, tables)(findNode(key, tables.node)));
 }
 
 function* update(engine: Engine, { request, query, params: [key = ''] }: RouteCall): Fiber<Reply> {

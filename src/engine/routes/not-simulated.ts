@@ -1,4 +1,4 @@
-// What a Docker Engine does and this one does not: each route answers with the reason.
+// Engine API routes that are not simulated. Each responds with the reason.
 
 import { RequestFailure } from '../failure.ts';
 import type { Engine } from '../node.ts';
@@ -6,32 +6,34 @@ import { json, type Route, type RouteCall } from '../route.ts';
 
 type Method = Route['method'];
 
-const noContent = 'images have a name, a digest and a script here, and no content';
+const noContent =
+  'image content is not simulated: an image has only a name, a digest and a behaviour profile';
 const noBuilds =
-  'nothing is built here: an image is there once somebody names it, and lab image says what it does';
+  'builds are not simulated: the registry has an image for any name, and lab image sets its behaviour';
 const noPlugins =
-  'no plugins can be installed here: machines have the drivers of the engine, and one for every cluster volume';
-const noFiles = 'containers have no file systems here';
-const noProcesses = 'programs in containers are scripts: nothing can be run, frozen or looked at in there';
+  'installing plugins is not simulated: machines have the built-in drivers and the driver of every cluster volume';
+const noFiles = 'container file systems are not simulated';
+const noProcesses =
+  'container processes are not simulated: they cannot be started, attached to, paused or inspected';
 
 const reasons: readonly (readonly [reason: string, method: Method, ...paths: readonly string[]])[] = [
   [noBuilds, 'POST', '/build', '/build/cancel', '/session', '/grpc', '/commit'],
   [noContent, 'GET', '/images/get', '/images/{*}/get', '/images/{*}/history'],
   [noContent, 'POST', '/images/load', '/images/{*}/push'],
-  ['the registry cannot be searched: it has every image that somebody names', 'GET', '/images/search'],
+  ['registry search is not simulated: the registry has an image for any name', 'GET', '/images/search'],
   [noFiles, 'HEAD', '/containers/{}/archive'],
   [noFiles, 'GET', '/containers/{}/archive', '/containers/{}/export', '/containers/{}/changes'],
   [noFiles, 'PUT', '/containers/{}/archive'],
   [noProcesses, 'GET', '/containers/{}/attach/ws', '/exec/{}/json'],
   [noProcesses, 'POST', '/containers/{}/resize', '/exec/{}/start', '/exec/{}/resize'],
   [
-    'the containers of tasks keep the names and limits of their services',
+    'renaming or updating a container is not simulated: its name and limits come from its service',
     'POST',
     '/containers/{}/rename',
     '/containers/{}/update',
   ],
   [
-    'networks that are joined by hand are not simulated: name the network in the service',
+    'connecting or disconnecting a container is not simulated: set the networks of its service',
     'POST',
     '/networks/{}/connect',
     '/networks/{}/disconnect',
@@ -40,7 +42,7 @@ const reasons: readonly (readonly [reason: string, method: Method, ...paths: rea
   [noPlugins, 'POST', '/plugins/pull', '/plugins/create'],
 ];
 
-const refused: readonly Route[] = reasons.flatMap(([reason, method, ...paths]) =>
+const rejectedRoutes: readonly Route[] = reasons.flatMap(([reason, method, ...paths]) =>
   paths.map((path) => ({
     method,
     path,
@@ -50,17 +52,17 @@ const refused: readonly Route[] = reasons.flatMap(([reason, method, ...paths]) =
   })),
 );
 
-/** No plugin has been installed, so none is found. */
+/** No plugins are installed, so every lookup fails. */
 function noPlugin(_engine: Engine, { params: [name = ''] }: RouteCall): never {
   throw new RequestFailure(404, `plugin ${JSON.stringify(name)} not found`);
 }
 
 export const notSimulated: readonly Route[] = [
-  ...refused,
+  ...rejectedRoutes,
   { method: 'GET', path: '/plugins', handle: () => json([]) },
   { method: 'GET', path: '/plugins/{*}/json', handle: noPlugin },
   { method: 'DELETE', path: '/plugins/{*}', handle: noPlugin },
   ...['enable', 'disable', 'push', 'upgrade', 'set'].map(
-    (act): Route => ({ method: 'POST', path: `/plugins/{*}/${act}`, handle: noPlugin }),
+    (action): Route => ({ method: 'POST', path: `/plugins/{*}/${action}`, handle: noPlugin }),
   ),
 ];

@@ -1,4 +1,5 @@
-// What nothing uses is removed: containers that have ended, networks, volumes, images. Nothing here has a size, so no room is reclaimed.
+// The prune routes for containers, networks, volumes and images. Sizes are not simulated, so no space is
+// reclaimed.
 
 import { imageIdOf } from '../../agent/local-images.ts';
 import { attempt } from '../../model/failure.ts';
@@ -34,7 +35,7 @@ export const pruneRoutes: readonly Route[] = [
   { method: 'POST', path: '/build/prune', handle: pruneBuilds },
 ];
 
-const ofAge = ['label', 'label!', 'until'];
+const commonFilters = ['label', 'label!', 'until'];
 
 function nowOf(engine: Engine): number {
   return instantOf(engine, engine.swarm.world.now);
@@ -44,14 +45,14 @@ function orNull<T>(list: readonly T[]): readonly T[] | null {
   return list.length === 0 ? null : list;
 }
 
-function tellOf(engine: Engine, what: 'container' | 'image' | 'network' | 'volume'): void {
+function emitPruneEvent(engine: Engine, what: 'container' | 'image' | 'network' | 'volume'): void {
   command(engine, { kind: 'node.pruned', what });
 }
 
-/** Those of tasks that have not started yet go too. */
+/** Removes exited containers, and those of tasks that have not started yet. */
 function* pruneContainers(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
-  acceptFilters(filters, ofAge);
+  acceptFilters(filters, commonFilters);
   const until = untilOf(filters, nowOf(engine));
   const idle = containersHere(engine).filter(
     ({ container, task }) =>
@@ -67,19 +68,19 @@ function* pruneContainers(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   // One may have been started meanwhile.
   yield* waitFor(engine, () =>
     idle.every(
-      (known) => isGone(known) || known.container.phase === 'starting' || known.container.phase === 'running',
+      (local) => isGone(local) || local.container.phase === 'starting' || local.container.phase === 'running',
     ),
   );
-  tellOf(engine, 'container');
+  emitPruneEvent(engine, 'container');
   const deleted = idle.filter(isGone).map(({ container }) => container.id);
   const report: api.ContainersPruneReport = { ContainersDeleted: orNull(deleted), SpaceReclaimed: 0 };
   return json(report);
 }
 
-/** Images without a tag, or with `dangling=false` all that no container uses. */
+/** Removes untagged images or, with `dangling=false`, all unused images. */
 function* pruneImages(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
-  acceptFilters(filters, ['dangling', ...ofAge]);
+  acceptFilters(filters, ['dangling', ...commonFilters]);
   const danglingOnly = switchOf(filters, 'dangling', true);
   const until = untilOf(filters, nowOf(engine), 500);
   const removal = new ImageRemoval(engine);
@@ -88,47 +89,48 @@ function* pruneImages(engine: Engine, { query }: RouteCall): Fiber<Reply> {
     if (builtAt(engine) > until || !isPrunedByLabels(filters, {}) || (danglingOnly && tags.length > 0))
       return [];
     const keys = all.length > 0 ? all : [imageIdOf(image.digest)];
-    // What is in use stays.
+    // Images in use are skipped.
     return keys.flatMap((key) => attempt(RequestFailure, () => removal.remove(key, false)) ?? []);
   });
   yield* removal.finish();
-  tellOf(engine, 'image');
+  emitPruneEvent(engine, 'image');
   const report: api.ImagesPruneReport = { ImagesDeleted: orNull(deleted), SpaceReclaimed: 0 };
   return json(report);
 }
 
-/** First those of the swarm, if this is a manager, then those of the machine. */
+/** Removes unused swarm networks if this node is a manager, then unused local networks. */
 function* pruneNetworks(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
-  acceptFilters(filters, ofAge);
+  acceptFilters(filters, commonFilters);
   const until = untilOf(filters, nowOf(engine));
-  const isMeant = ({ Created, Labels }: api.Network): boolean =>
+  const matches = ({ Created, Labels }: api.Network): boolean =>
     (parseInstant(Created) ?? 0) <= until && isPrunedByLabels(filters, Labels ?? {});
   const deleted: string[] = [];
-  const ofSwarm = swarmNetworks(engine, yield* swarmTables(engine));
-  for (const network of ofSwarm.filter((each) => !each.Ingress && isMeant(each))) {
+  const swarmScoped = swarmNetworks(engine, yield* swarmTables(engine));
+  for (const network of swarmScoped.filter((each) => !each.Ingress && matches(each))) {
     const removal = change(engine, { method: 'network.remove', networkId: network.Id });
-    // One that a service uses stays.
+    // Networks that a service uses are skipped.
     if ((yield* attemptFiber(RequestFailure, removal)) !== undefined) deleted.push(network.Name);
   }
-  const { localNetworks: made } = memoryOf(engine);
+  const { localNetworks: userNetworks } = memoryOf(engine);
   const unused = localNetworks(engine).filter(
-    (network) => made.has(network.Name) && !predefinedNetworks.includes(network.Name) && isMeant(network),
+    (network) =>
+      userNetworks.has(network.Name) && !predefinedNetworks.includes(network.Name) && matches(network),
   );
   for (const network of unused) {
     yield* dropLocalNetwork(engine, network);
     deleted.push(network.Name);
   }
-  tellOf(engine, 'network');
+  emitPruneEvent(engine, 'network');
   const report: api.NetworksPruneReport = { NetworksDeleted: orNull(deleted) };
   return json(report);
 }
 
-/** Those that were made without a name, or with `all` every one. */
+/** Removes unused anonymous volumes or, with `all`, all unused volumes. */
 function* pruneVolumes(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
   const filters = new Map(parseFilters(query));
   if (isOlder(version, '1.42')) filters.set('all', [...new Set([...valuesFor(filters, 'all'), 'true'])]);
-  const all = isForAll(filters);
+  const all = allFilterOf(filters);
   acceptFilters(filters, ['all', 'label', 'label!']);
   const deleted = plainVolumes(engine).filter(
     ({ Name, Labels }) =>
@@ -138,7 +140,7 @@ function* pruneVolumes(engine: Engine, { query, version }: RouteCall): Fiber<Rep
   );
   for (const { Name: name } of deleted) command(engine, { kind: 'node.drop-volume', name });
   yield* waitFor(engine, () => deleted.every(({ Name }) => !memoryOf(engine).volumes.has(Name)));
-  tellOf(engine, 'volume');
+  emitPruneEvent(engine, 'volume');
   const report: api.VolumesPruneReport = {
     VolumesDeleted: deleted.map(({ Name }) => Name),
     SpaceReclaimed: 0,
@@ -146,7 +148,7 @@ function* pruneVolumes(engine: Engine, { query, version }: RouteCall): Fiber<Rep
   return json(report);
 }
 
-function isForAll(filters: Filters): boolean {
+function allFilterOf(filters: Filters): boolean {
   const [value, ...others] = valuesFor(filters, 'all');
   if (value === undefined) return false;
   if (others.length > 0) {
@@ -159,7 +161,7 @@ function isForAll(filters: Filters): boolean {
   throw new RequestFailure(400, `invalid filter 'all': ${reason}`);
 }
 
-/** Nothing is built here, so there is nothing to remove. */
+/** Builds are not simulated, so the build cache is empty. */
 function pruneBuilds(): Reply {
   const report: api.BuildCachePruneReport = { CachesDeleted: null, SpaceReclaimed: 0 };
   return json(report);

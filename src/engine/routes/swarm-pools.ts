@@ -1,4 +1,4 @@
-// The addresses that a new swarm's networks are made of, and the port their traffic takes.
+// Validates a new swarm's default address pools and data path port.
 
 import { defaultDataPathPort } from '../../model/defaults.ts';
 import { parseCidr } from '../../model/ip.ts';
@@ -8,8 +8,8 @@ const defaultSize = 24;
 const smallestSubnet = 29;
 
 /**
- * @param pools null when none are given: then the size has no meaning
- * @throws RequestFailure 500: these errors have no status of their own
+ * @param pools null if none are given, in which case the size is ignored
+ * @throws RequestFailure 500, because the daemon assigns these errors no status
  */
 export function checkAddressPools(pools: readonly string[] | null, subnetSize: number): void {
   if (pools === null) return;
@@ -29,7 +29,10 @@ export function checkAddressPools(pools: readonly string[] | null, subnetSize: n
   }
 }
 
-/** The port, 0 standing for the ordinary one. @throws RequestFailure 500 */
+/**
+ * Validates the port; 0 selects the default.
+ * @throws RequestFailure 500
+ */
 export function dataPathPort(port: number): number {
   if (port === 0) return defaultDataPathPort;
   if (port >= 1_024 && port <= 49_151) return port;

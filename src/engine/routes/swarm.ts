@@ -1,4 +1,4 @@
-// The swarm itself: begun, joined, left, changed, unlocked and shown.
+// The routes that init, join, leave, update, unlock and inspect the swarm.
 
 import { notManagerError, notManagerNode } from '../../cluster/init.ts';
 import type { NodeAnswer } from '../../cluster/types.ts';
@@ -41,26 +41,26 @@ export const swarmRoutes: readonly Route[] = [
   { method: 'POST', path: '/swarm/unlock', handle: unlock },
 ];
 
-/** How long the engine waits for a join; it goes on in the background (R-R123). */
-const joinLimit = 20 * second;
-/** How often and how long a new swarm's own object is looked for. */
-const clusterTries = 10;
-const clusterPause = 200 * millisecond;
+/** How long a join request waits. After that the join continues in the background (R-R123). */
+const joinWait = 20 * second;
+/** Number of attempts, and the delay between them, when polling for a new swarm's cluster object. */
+const clusterAttempts = 10;
+const clusterRetryDelay = 200 * millisecond;
 
 const alreadyInSwarm =
   'This node is already part of a swarm. Use "docker swarm leave" to leave this swarm and join another one.';
-const joinTimeout =
+const joinTimeoutMessage =
   'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
 const notInSwarm = 'This node is not part of a swarm';
 
-function refuseInSwarm(engine: Engine): void {
+function requireNoSwarm(engine: Engine): void {
   const { state } = swarmState(memoryOf(engine));
   if (state !== 'inactive') throw new RequestFailure(503, alreadyInSwarm);
 }
 
 function* init(engine: Engine, { request, version }: RouteCall): Fiber<Reply> {
-  const body = ofVersion(readBody(request, swarmInitRequest), version);
-  if (!body.ForceNewCluster) refuseInSwarm(engine);
+  const body = adjustForVersion(readBody(request, swarmInitRequest), version);
+  if (!body.ForceNewCluster) requireNoSwarm(engine);
   else if (swarmState(memoryOf(engine)).state !== 'inactive' && memoryOf(engine).manager === undefined) {
     throw engineRefused(notManagerNode);
   }
@@ -80,8 +80,8 @@ function* init(engine: Engine, { request, version }: RouteCall): Fiber<Reply> {
   });
   if ('error' in answer) throw engineRefused(answer.error);
   yield* waitFor(engine, () => swarmState(memoryOf(engine)).state === 'active');
-  const cluster = yield* newCluster(engine);
-  // Autolock is the one setting that is not kept when the request is silent about it (R-R152).
+  const cluster = yield* waitForCluster(engine);
+  // Autolock is the only setting that is reset when the request omits it (R-R152).
   const spec = fromSwarmSpec(body.Spec, cluster.spec, cluster.spec);
   try {
     const call = { method: 'cluster.update', version: cluster.meta.version, rotate: [] } as const;
@@ -93,8 +93,8 @@ function* init(engine: Engine, { request, version }: RouteCall): Fiber<Reply> {
   return json(memoryOf(engine).identity?.nodeId ?? '');
 }
 
-/** What an older API did not know is not read. */
-function ofVersion(request: api.SwarmInitRequest, version: string): api.SwarmInitRequest {
+/** Drops the fields that the client's API version does not have. */
+function adjustForVersion(request: api.SwarmInitRequest, version: string): api.SwarmInitRequest {
   return {
     ...request,
     ...(isOlder(version, '1.39') && { DefaultAddrPool: null, SubnetSize: 0 }),
@@ -113,7 +113,7 @@ function seedOf(request: api.SwarmInitRequest, port: number): ClusterSeed {
   };
 }
 
-/** As in requests about nodes, only that the error has no status of its own. */
+/** Like `parseAvailability`, but fails with 500: the daemon assigns no status here. */
 function parseNewAvailability(text: string): Availability {
   try {
     return parseAvailability(text);
@@ -123,12 +123,12 @@ function parseNewAvailability(text: string): Availability {
   }
 }
 
-/** The first leader makes the swarm's object; a node is ready a little earlier. */
-function* newCluster(engine: Engine): Fiber<Cluster> {
-  for (let tries = 0; tries < clusterTries; tries++) {
+/** Waits for the cluster object. The first leader creates it shortly after the node becomes ready. */
+function* waitForCluster(engine: Engine): Fiber<Cluster> {
+  for (let tries = 0; tries < clusterAttempts; tries++) {
     const [cluster] = (yield* look(engine, 'cluster')).cluster;
     if (cluster !== undefined) return cluster;
-    yield* sleepUntil(engine.swarm.world.now + clusterPause);
+    yield* sleepUntil(engine.swarm.world.now + clusterRetryDelay);
   }
   throw new RequestFailure(500, 'empty list of clusters was returned');
 }
@@ -141,18 +141,18 @@ function checkSpecName({ Name = '' }: api.SwarmSpec): void {
 
 function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   const body = readBody(request, swarmJoinRequest);
-  refuseInSwarm(engine);
+  requireNoSwarm(engine);
   const own = configOf(engine).addr;
   const listen = sanitizeAddress('ListenAddr', body.ListenAddr);
   const [remote, ...others] = body.RemoteAddrs ?? [];
   if (remote === undefined) throw new RequestFailure(400, 'at least 1 RemoteAddr is required to join');
   const [manager = ''] = [remote, ...others].map((address) => sanitizeAddress('remoteAddr', address));
   checkListenAddress(listen, own);
-  // Who joins need not say where it can be reached, so what is wrong there is ignored.
+  // The advertise address is optional for a join, so an invalid one is ignored.
   const advertised = attempt(RequestFailure, () => advertisedAddress(body.AdvertiseAddr, listen, own));
   checkDataPathAddress(body.DataPathAddr, own);
   const availability = parseNewAvailability(body.Availability);
-  const end = engine.swarm.world.now + joinLimit;
+  const deadline = engine.swarm.world.now + joinWait;
   const answer = yield* order(engine, {
     kind: 'node.join',
     ...machineAt(engine, manager),
@@ -160,16 +160,17 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
     availability,
     ...(advertised !== undefined && { advertised }),
   });
-  if ('error' in answer) throw joinRefused(answer.error);
+  if ('error' in answer) throw joinFailure(answer.error);
   const isReady = (): boolean => swarmState(memoryOf(engine)).state === 'active';
-  yield* waitFor(engine, isReady, end);
-  if (!isReady()) throw new RequestFailure(503, joinTimeout);
+  yield* waitFor(engine, isReady, deadline);
+  if (!isReady()) throw new RequestFailure(503, joinTimeoutMessage);
   return empty();
 }
 
 /**
- * The machine that has an address or a name, or advertises the address. Nobody answers where there is none, and the join runs into its limit.
- * @returns also the port, if no manager listens there
+ * Resolves a join address to a machine by IP, hostname or advertised address. If there is none, nothing
+ * responds and the join times out.
+ * @returns the machine, plus the port if no manager listens on it
  */
 function machineAt(engine: Engine, address: string): { readonly manager: string; readonly port?: number } {
   const host = hostOf(address) ?? address;
@@ -192,8 +193,8 @@ function advertisedAt({ swarm }: Engine, host: string): string | undefined {
   return state?.role === 'node' ? state.identity?.advertised : undefined;
 }
 
-/** What the swarm refused has its code; what this node found wrong by itself has no status of its own, or 503. */
-function joinRefused(error: CallError): RequestFailure {
+/** Errors from the swarm keep their gRPC code. Errors raised by this node have no status (500), or 503. */
+function joinFailure(error: CallError): RequestFailure {
   if (error.message === 'invalid join token') return new RequestFailure(500, error.message);
   if (error.message.startsWith('connection error')) return callRefused(error);
   const own = error.code === 'Unavailable' || error.message.startsWith('remote CA does not match');
@@ -201,11 +202,11 @@ function joinRefused(error: CallError): RequestFailure {
 }
 
 function* leave(engine: Engine, { query }: RouteCall): Fiber<Reply> {
-  return yield* orderDone(engine, { kind: 'node.leave', force: isOn(query, 'force') });
+  return yield* runCommand(engine, { kind: 'node.leave', force: isOn(query, 'force') });
 }
 
-/** A command that is done, or refused by the node itself. */
-function* orderDone(engine: Engine, command: Parameters<typeof order>[1]): Fiber<Reply> {
+/** Sends a command and replies with an empty body or with the node's error. */
+function* runCommand(engine: Engine, command: Parameters<typeof order>[1]): Fiber<Reply> {
   const answer: NodeAnswer = yield* order(engine, command);
   if ('error' in answer) throw engineRefused(answer.error);
   return empty();
@@ -257,5 +258,5 @@ function* unlock(engine: Engine, { request }: RouteCall): Fiber<Reply> {
     if (memory.manager !== undefined) throw new RequestFailure(409, 'swarm is not locked');
     throw engineRefused(notManagerError(memory));
   }
-  return yield* orderDone(engine, { kind: 'node.unlock', key });
+  return yield* runCommand(engine, { kind: 'node.unlock', key });
 }

@@ -1,4 +1,4 @@
-// Volumes: those of this machine, and those of the swarm.
+// The routes for local and cluster volumes.
 
 import { hexOf } from '../../model/hex.ts';
 import type { Volume } from '../../model/objects.ts';
@@ -31,16 +31,16 @@ export const volumeRoutes: readonly Route[] = [
   { method: 'DELETE', path: '/volumes/{*}', handle: remove },
 ];
 
-/** Only clients from this version on are told of the volumes of the swarm. */
+/** Cluster volumes are visible from this API version. */
 const clusterVersion = '1.42';
 
-/** Volumes of the swarm, as far as this node can ask for them. */
+/** The cluster volumes; empty if this node is not a manager, the client is too old or the query fails. */
 function* clusterVolumes(engine: Engine, version: string): Fiber<readonly Volume[]> {
   if (memoryOf(engine).manager === undefined || isOlder(version, clusterVersion)) return [];
   return (yield* attemptFiber(RequestFailure, look(engine, 'volume')))?.volume ?? [];
 }
 
-/** Filters are for the volumes of the machine; those of the swarm are listed whatever they say. */
+/** Filters apply only to local volumes; cluster volumes are always listed. */
 function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
   acceptFilters(filters, ['dangling', 'driver', 'label', 'name']);
@@ -52,16 +52,16 @@ function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
       hasLabels(filters, 'label', Labels ?? {}) &&
       (dangling === undefined || dangling === (usersOf(engine, Name).length === 0)),
   );
-  const ofSwarm = yield* clusterVolumes(engine, version);
+  const clusterScoped = yield* clusterVolumes(engine, version);
   const response: api.VolumeList = {
-    Volumes: [...here, ...ofSwarm.map((volume) => toClusterVolume(volume, engine.epoch()))],
+    Volumes: [...here, ...clusterScoped.map((volume) => toClusterVolume(volume, engine.epoch()))],
     Warnings: null,
   };
   return typed(volumeList, response);
 }
 
-/** By full ID, by name, or by the only ID that begins so. */
-function findCluster(key: string, volumes: readonly Volume[]): Volume | undefined {
+/** Finds a cluster volume by full ID, name or unique ID prefix. */
+function findClusterVolume(key: string, volumes: readonly Volume[]): Volume | undefined {
   const prefixed = volumes.filter(({ id }) => id.startsWith(key));
   return (
     volumes.find(({ id }) => id === key) ??
@@ -73,7 +73,7 @@ function findCluster(key: string, volumes: readonly Volume[]): Volume | undefine
 function* inspect(engine: Engine, { params: [name = ''], version }: RouteCall): Fiber<Reply> {
   const local = localVolumes(engine).find((volume) => volume.Name === name);
   if (local !== undefined) return typed(volumeType, local);
-  const found = findCluster(name, yield* clusterVolumes(engine, version));
+  const found = findClusterVolume(name, yield* clusterVolumes(engine, version));
   if (found === undefined) throw missing(name);
   return typed(volumeType, toClusterVolume(found, engine.epoch()));
 }
@@ -92,9 +92,9 @@ function* create(engine: Engine, { request, version }: RouteCall): Fiber<Reply> 
     requireManager(engine);
     const spec = fromVolumeRequest(ClusterVolumeSpec, rest);
     const id = yield* change(engine, { method: 'volume.create', spec });
-    const made = (yield* look(engine, 'volume')).volume.find((volume) => volume.id === id);
-    if (made === undefined) throw missing(Name);
-    return typed(volumeType, toClusterVolume(made, engine.epoch()), 201);
+    const created = (yield* look(engine, 'volume')).volume.find((volume) => volume.id === id);
+    if (created === undefined) throw missing(Name);
+    return typed(volumeType, toClusterVolume(created, engine.epoch()), 201);
   }
   if (Driver !== '' && Driver !== 'local') {
     throw new RequestFailure(
@@ -115,8 +115,8 @@ function* create(engine: Engine, { request, version }: RouteCall): Fiber<Reply> 
   }
   memoryOf(engine);
   const labels = { ...Labels, ...(Name === '' && { [anonymousLabel]: '' }) };
-  const made = { name, options: fromMap(DriverOpts), labels: fromMap(labels) };
-  command(engine, { kind: 'node.make-volume', ...made });
+  const created = { name, options: fromMap(DriverOpts), labels: fromMap(labels) };
+  command(engine, { kind: 'node.make-volume', ...created });
   yield* waitFor(engine, () => memoryOf(engine).volumes.has(name));
   const volume = localVolumes(engine).find((each) => each.Name === name);
   return json({ ...volume, Labels: toMap(memoryOf(engine).volumeInfo.get(name)?.labels ?? []) }, 201);
@@ -126,7 +126,7 @@ function* update(engine: Engine, { request, query, params: [key = ''] }: RouteCa
   requireManager(engine);
   const version = parseVersion(query, 'volume');
   const { Spec } = readBody(request, volumeUpdateRequest);
-  const found = findCluster(key, (yield* look(engine, 'volume')).volume);
+  const found = findClusterVolume(key, (yield* look(engine, 'volume')).volume);
   if (found === undefined) throw new RequestFailure(404, `volume ${key} not found`);
   if (Spec === undefined) return empty();
   const { name, labels, driver, driverOptions } = found.spec;
@@ -146,7 +146,7 @@ function* remove(engine: Engine, { query, params: [name = ''], version }: RouteC
     yield* waitFor(engine, () => !memoryOf(engine).volumes.has(name));
     return empty(204);
   }
-  const found = findCluster(name, yield* clusterVolumes(engine, version));
+  const found = findClusterVolume(name, yield* clusterVolumes(engine, version));
   if (found === undefined) {
     if (force) return empty(204);
     throw missing(name);

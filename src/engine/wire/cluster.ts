@@ -1,4 +1,4 @@
-// The swarm's own object on the wire.
+// Converts the cluster object between the model and the API.
 
 import { defaultClusterSpec } from '../../model/defaults.ts';
 import type { Cluster } from '../../model/objects.ts';
@@ -27,9 +27,12 @@ export function toSwarm(cluster: Cluster, epoch: number): api.Swarm {
   return { ...toClusterInfo(cluster, epoch), JoinTokens: { Worker: worker, Manager: manager } };
 }
 
-/** Neither certificates nor keys for signing are shown, nor the log driver of tasks, which the API cannot set (daemon/cluster/convert/swarm.go). */
+/**
+ * Omits the signing certificate and key, and the tasks' default log driver, which the API cannot set
+ * (daemon/cluster/convert/swarm.go).
+ */
 function toSwarmSpec(spec: ClusterSpec): api.SwarmSpec {
-  const made: api.SwarmSpec = {
+  const converted: api.SwarmSpec = {
     Name: spec.name,
     Labels: toMap(spec.labels),
     Orchestration: { TaskHistoryRetentionLimit: spec.taskHistoryLimit },
@@ -54,10 +57,10 @@ function toSwarmSpec(spec: ClusterSpec): api.SwarmSpec {
     TaskDefaults: {},
     EncryptionConfig: { AutoLockManagers: spec.autoLock },
   };
-  return withExact(made, spec.exact);
+  return withExact(converted, spec.exact);
 }
 
-/** What an update begins with: it takes the place of the whole spec. Periods of 0 are those that a swarm has by itself. */
+/** The base for an update, which replaces the whole spec. A period of 0 means the swarm's default. */
 export const emptyClusterSpec: ClusterSpec = {
   name: defaultClusterSpec.name,
   labels: [],
@@ -73,7 +76,8 @@ export const emptyClusterSpec: ClusterSpec = {
 };
 
 /**
- * A spec as a client sends it: what is zero or absent is as in `base`, and the swarm's own root stays unless another is asked for.
+ * Converts a client's spec. Zero or absent fields come from `base`, and the current root CA is kept unless
+ * the spec requests another.
  * @throws RequestFailure 400
  */
 export function fromSwarmSpec(spec: api.SwarmSpec, base: ClusterSpec, current: ClusterSpec): ClusterSpec {
@@ -112,7 +116,7 @@ function fromExternalCa({
   return { url: URL, options: fromMap(Options), certificate: CACert };
 }
 
-/** Without a certificate the root stays as it is, unless a new one is forced. */
+/** Without a signing certificate the root CA is unchanged, unless a rotation is forced. */
 function signingCaOf(
   { SigningCACert = '', SigningCAKey = '', ForceRotate = 0 }: api.CaConfig,
   { signingCa, forceRotate = 0 }: ClusterSpec,

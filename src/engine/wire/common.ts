@@ -1,4 +1,4 @@
-// Between the model and the wire: labels and maps, and what Go leaves out when it is empty.
+// Shared conversions between the model and the API: labels, metadata, drivers and generic resources.
 
 import { makeLabels } from '../../model/labels.ts';
 import type { Meta } from '../../model/objects.ts';
@@ -11,7 +11,7 @@ export function toMap(labels: Labels = []): api.StringMap {
   return Object.fromEntries(labels);
 }
 
-/** Where Go has nil for an empty map, and shows it. */
+/** For fields where Go encodes an empty map as null. */
 export function toMapOrNull(labels: Labels = []): api.StringMap | null {
   return labels.length === 0 ? null : toMap(labels);
 }
@@ -20,7 +20,7 @@ export function fromMap(map: api.StringMap | null | undefined): Labels {
   return makeLabels(Object.entries(map ?? {}));
 }
 
-/** Absent when empty. */
+/** Returns undefined for an empty map. */
 export function fromOptionalMap(map: api.StringMap | undefined): Labels | undefined {
   const labels = fromMap(map);
   return labels.length === 0 ? undefined : labels;

@@ -1,4 +1,4 @@
-// What a task runs, between the model and the wire.
+// Converts container specs between the model and the API.
 
 import type { ContainerSpec, FileReference, Mount, Settings } from '../../model/spec.ts';
 import { containerSpec } from '../api/container-spec.ts';
@@ -106,7 +106,7 @@ function toConfigReference(reference: FileReference): api.ConfigReference {
   };
 }
 
-/** @throws RequestFailure 400 for words that mean nothing */
+/** @throws RequestFailure 400 for an invalid value */
 export function fromContainerSpec(spec: api.ContainerSpec): ContainerSpec {
   const { Healthcheck: health } = spec;
   const grace = fromOptionalNanoseconds(spec.StopGracePeriod);
@@ -159,7 +159,7 @@ function settingsOf(spec: api.ContainerSpec): Settings | undefined {
   return Object.keys(settings).length === 0 ? undefined : settings;
 }
 
-/** Read as they once came. */
+/** Decodes the stored settings back to API fields. */
 function readSettings(settings: Settings | undefined): api.ContainerSpec {
   return settings === undefined ? {} : decode(parseJson(encodeJson(settings)) ?? null, containerSpec);
 }
@@ -213,7 +213,7 @@ function fromMount(mount: api.Mount): Mount {
   };
 }
 
-/** Options that say nothing are as good as none. */
+/** Empty bind options are treated as absent. */
 function fromBindOptions(bind: api.BindOptions | undefined): Mount['bind'] {
   if (bind === undefined) return undefined;
   const { Propagation = '', NonRecursive, CreateMountpoint } = bind;

@@ -1,18 +1,19 @@
-// Integers between the API, which has 64 bits and nanoseconds, and the model, which counts with numbers and microseconds. What a spec has beyond those is
-// kept beside it with its digits, so that it comes back as it was sent.
+// Converts integers between the API (64 bits, nanoseconds) and the model (numbers, microseconds). Values that
+// the model cannot represent are also stored as digit strings in the spec's `exact` field, so they round-trip
+// unchanged.
 
 import { type Integer, integerOf } from '../../model/integer.ts';
 import type { Exact } from '../../model/spec.ts';
 import type { Schema } from '../api/schema.ts';
 import type * as api from '../api.ts';
 
-/** The largest number stands for all that are beyond it. */
+/** Converts to a number, clamped to the safe integer range. */
 export function numberOf(integer: Integer): number {
   if (typeof integer === 'number') return integer;
   return integer < 0n ? Number.MIN_SAFE_INTEGER : Number.MAX_SAFE_INTEGER;
 }
 
-/** SwarmKit keeps what is an `int` in the API in 32 bits. */
+/** Truncates to 32 bits, as SwarmKit stores the API's `int` fields. */
 export function shortOf(integer: Integer): number {
   return Number(BigInt.asIntN(32, BigInt(integer)));
 }
@@ -26,13 +27,16 @@ export function toOptionalNanoseconds(microseconds: number | undefined): api.Nan
   return microseconds === undefined ? undefined : toNanoseconds(microseconds);
 }
 
-/** Longer than anything lasts, and still exact when it is added to a moment. */
-const longest = 2 ** 52;
+/** In microseconds: longer than any run, and still exact when added to a time. */
+const maxDuration = 2 ** 52;
 
-/** Cut to microseconds; but what is less than one and not zero stays so, for there are checks that it must fail. */
+/**
+ * Truncates to microseconds. A non-zero value below 1 µs becomes ±1, so that it still fails minimum-duration
+ * checks.
+ */
 export function fromNanoseconds(nanoseconds: api.Nanoseconds): number {
   const number = Number(nanoseconds);
-  const microseconds = Math.max(-longest, Math.min(longest, Math.trunc(number / 1_000)));
+  const microseconds = Math.max(-maxDuration, Math.min(maxDuration, Math.trunc(number / 1_000)));
   return microseconds === 0 ? Math.sign(number) : microseconds;
 }
 
@@ -40,46 +44,53 @@ export function fromOptionalNanoseconds(nanoseconds: api.Nanoseconds | undefined
   return nanoseconds === undefined ? undefined : fromNanoseconds(nanoseconds);
 }
 
-/** The integers of a value that the model does not hold exactly, as the member of its spec that keeps them. */
+/** Collects the integers that the model cannot represent exactly, as the spec's `exact` field. */
 export function exactOf<T>(type: Schema<T>, value: NoInfer<T>): { readonly exact?: Exact } {
-  const found = [...beyondModel(type, value, [])];
+  const found = [...inexactIntegers(type, value, [])];
   return found.length === 0 ? {} : { exact: found };
 }
 
-function* beyondModel(
+function* inexactIntegers(
   { type, form }: Schema<unknown>,
   value: unknown,
   path: readonly string[],
 ): Generator<readonly [path: string, digits: string]> {
-  if (form.kind === 'pointer') yield* beyondModel(form.element, value, path);
+  if (form.kind === 'pointer') yield* inexactIntegers(form.element, value, path);
   else if (typeof value === 'number' || typeof value === 'bigint') {
-    const isKept = type === 'time.Duration' ? isWhole(value) : type === 'int' || typeof value === 'number';
-    if (!isKept) yield [path.join('.'), String(value)];
+    const isExact =
+      type === 'time.Duration' ? roundTrips(value) : type === 'int' || typeof value === 'number';
+    if (!isExact) yield [path.join('.'), String(value)];
   } else if (form.kind === 'slice' && Array.isArray(value)) {
     for (const [index, item] of value.entries())
-      yield* beyondModel(form.element, item, [...path, String(index)]);
+      yield* inexactIntegers(form.element, item, [...path, String(index)]);
   } else if (form.kind === 'struct' && typeof value === 'object' && value !== null) {
     for (const { json, schema } of form.members()) {
       const member: unknown = Reflect.get(value, json);
-      // What is absent, zero or empty is kept exactly.
-      if (member) yield* beyondModel(schema, member, [...path, json]);
+      // Absent, zero and empty values are always exact.
+      if (member) yield* inexactIntegers(schema, member, [...path, json]);
     }
   }
 }
 
-function isWhole(nanoseconds: api.Nanoseconds): boolean {
+function roundTrips(nanoseconds: api.Nanoseconds): boolean {
   return toNanoseconds(fromNanoseconds(nanoseconds)) === nanoseconds;
 }
 
-/** @param made a value of the API, made anew from the model; it is given the integers that the model does not hold */
-export function withExact<T extends object>(made: T, exact: Exact = []): T {
+/**
+ * Restores the exact integers in place.
+ * @param converted an API value freshly converted from the model
+ */
+export function withExact<T extends object>(converted: T, exact: Exact = []): T {
   for (const [path, digits] of exact) {
     const keys = path.split('.');
     const last = keys.pop() ?? '';
-    const holder = keys.reduce<unknown>((at, key) => (isObject(at) ? Reflect.get(at, key) : undefined), made);
+    const holder = keys.reduce<unknown>(
+      (at, key) => (isObject(at) ? Reflect.get(at, key) : undefined),
+      converted,
+    );
     if (isObject(holder)) Reflect.set(holder, last, integerOf(BigInt(digits)));
   }
-  return made;
+  return converted;
 }
 
 function isObject(value: unknown): value is object {

@@ -1,4 +1,4 @@
-// Configs and secrets on the wire. The data of a secret is never shown.
+// Converts configs and secrets between the model and the API. A secret's data is never returned.
 
 import { fileSpec } from '../../model/defaults.ts';
 import type { Config, Secret } from '../../model/objects.ts';

@@ -1,4 +1,4 @@
-// Networks of the swarm: as the API of networks shows them, as tasks carry them, and as they are asked for.
+// Converts swarm networks: to the `/networks` type, to the type embedded in tasks, and from create requests.
 
 import { networkSpec } from '../../model/defaults.ts';
 import type { Network } from '../../model/objects.ts';
@@ -14,10 +14,10 @@ export function driverOf({ driver }: NetworkSpec): string {
   return driver === '' ? 'overlay' : driver;
 }
 
-/** Drivers that need nothing of the swarm's managers. */
+/** Drivers that need no allocation by the managers. */
 const nodeLocalDrivers: readonly string[] = ['bridge', 'host', 'ipvlan', 'macvlan'];
 
-/** What the driver was given, and once it is allocated what it has. */
+/** The requested driver options, plus the VXLAN ID once the network is allocated. */
 function driverOptions({ spec, ipam }: Network): api.StringMap {
   const vxlan = ipam === undefined ? [] : [[vxlanOption, String(ipam.vxlanId)] as const];
   return toMap(fromMap(Object.fromEntries([...(spec.options ?? []), ...vxlan])));
@@ -38,7 +38,7 @@ export function toNetwork(network: Network, epoch: number): api.Network {
     Id: id,
     Created: formatInstant(epoch + meta.createdAt),
     Scope: 'swarm',
-    // A network that could not be allocated has none (moby, daemon/cluster/convert/network.go).
+    // An unallocated network has no driver (moby: daemon/cluster/convert/network.go).
     Driver: ipam === undefined && !nodeLocalDrivers.includes(driver) ? '' : driver,
     EnableIPv4: true,
     EnableIPv6: spec.ipv6 ?? false,

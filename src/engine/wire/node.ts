@@ -1,4 +1,4 @@
-// Nodes on the wire.
+// Converts nodes between the model and the API.
 
 import type { ManagerView } from '../../model/calls.ts';
 import { nodeSpec as defaultNodeSpec } from '../../model/defaults.ts';
@@ -18,7 +18,7 @@ export function toNode(node: Node, view: ManagerView | undefined, tls: api.TlsIn
       Role: spec.role,
       Availability: spec.availability,
     },
-    Description: description === undefined ? nothingKnown : toDescription(description, tls),
+    Description: description === undefined ? emptyDescription : toDescription(description, tls),
     Status: { State: status.state, Message: status.message, Addr: status.addr },
     ManagerStatus: view && {
       Leader: view.leader,
@@ -28,8 +28,8 @@ export function toNode(node: Node, view: ManagerView | undefined, tls: api.TlsIn
   };
 }
 
-/** A node that has not registered yet. */
-const nothingKnown: api.NodeDescription = { Platform: {}, Resources: {}, Engine: {}, TLSInfo: {} };
+/** The description of a node that has not registered yet. */
+const emptyDescription: api.NodeDescription = { Platform: {}, Resources: {}, Engine: {}, TLSInfo: {} };
 
 function toDescription(description: NodeDescription, tls: api.TlsInfo): api.NodeDescription {
   const { hostname, platform, resources, engineVersion, engineLabels, plugins } = description;
@@ -50,7 +50,7 @@ function toDescription(description: NodeDescription, tls: api.TlsInfo): api.Node
   };
 }
 
-/** @throws RequestFailure 400 for words that mean nothing */
+/** @throws RequestFailure 400 for an invalid role or availability */
 export function fromNodeSpec({ Name = '', Labels, Role = '', Availability = '' }: api.NodeSpec): NodeSpec {
   const role = Role.toLowerCase();
   if (role !== '' && role !== 'worker' && role !== 'manager') {

@@ -1,4 +1,5 @@
-// The specs of services and tasks, between the model and the wire. What a client sends comes back as it was, with what the engine fills in.
+// Converts service and task specs between the model and the API. A client's spec round-trips unchanged, apart
+// from the defaults that the daemon fills in.
 
 import { emptyPlacement, emptyResources } from '../../model/defaults.ts';
 import { second } from '../../model/duration.ts';
@@ -129,7 +130,7 @@ function toMode(mode: ServiceMode): api.ServiceMode {
 }
 
 function toUpdateConfig(config: UpdateConfig): api.UpdateConfig {
-  const made: api.UpdateConfig = {
+  const converted: api.UpdateConfig = {
     Parallelism: config.parallelism,
     Delay: toNanoseconds(config.delay),
     FailureAction: config.failureAction,
@@ -137,7 +138,7 @@ function toUpdateConfig(config: UpdateConfig): api.UpdateConfig {
     MaxFailureRatio: config.maxFailureRatio,
     Order: config.order,
   };
-  return withExact(made, config.exact);
+  return withExact(converted, config.exact);
 }
 
 export function toEndpointSpec({ mode, ports }: EndpointSpec): api.EndpointSpec {
@@ -168,7 +169,7 @@ const defaultUpdateConfig: api.UpdateConfig = {
   Order: 'stop-first',
 };
 
-/** The spec with what an absent field means (`insertDefaults`: D-E29, R-O128). */
+/** Fills absent fields with their defaults (`insertDefaults`: D-E29, R-O128). */
 export function withDefaults(spec: api.ServiceSpec): api.ServiceSpec {
   const { TaskTemplate: task } = spec;
   const container = task.ContainerSpec ?? {};
@@ -197,9 +198,9 @@ function withMonitor(config: api.UpdateConfig | undefined): api.UpdateConfig {
 }
 
 /**
- * A spec as a client sends it, its networks given by ID.
- * @param name the name of a service that has none of its own
- * @throws RequestFailure 400, in the order of the engine's own checks
+ * Converts a client's spec. Its networks must already be resolved to IDs.
+ * @param name used if the spec has no name
+ * @throws RequestFailure 400, in the order of the daemon's checks
  */
 export function fromServiceSpec(spec: api.ServiceSpec, name: string): ServiceSpec {
   const task = fromTaskSpec(spec.TaskTemplate, spec.TaskTemplate.Networks ?? spec.Networks ?? []);
@@ -219,7 +220,7 @@ export function fromServiceSpec(spec: api.ServiceSpec, name: string): ServiceSpe
 
 function fromTaskSpec(spec: api.TaskSpec, networks: readonly api.NetworkAttachmentConfig[]): TaskSpec {
   const { Runtime = '', ContainerSpec, Resources, RestartPolicy, LogDriver } = spec;
-  if (Runtime === 'plugin') throw new RequestFailure(501, 'services of plugins are not simulated');
+  if (Runtime === 'plugin') throw new RequestFailure(501, 'plugin services are not simulated');
   if (Runtime !== '' && Runtime !== 'container') throw invalid('unsupported runtime');
   if (ContainerSpec === undefined) throw invalid('mismatched Runtime and *Spec fields');
   const container = fromContainerSpec(ContainerSpec);
@@ -323,7 +324,7 @@ function fromEndpointSpec({ Mode = '', Ports }: api.EndpointSpec): EndpointSpec 
   return { mode, ports: (Ports ?? []).map(fromPort) };
 }
 
-/** Words that mean nothing are taken for the ordinary ones, as the engine does. */
+/** An unknown protocol or publish mode falls back to the default, as in the daemon. */
 function fromPort({ Name, Protocol, TargetPort, PublishedPort, PublishMode }: api.PortConfig): PortConfig {
   const protocol = Protocol?.toLowerCase();
   return {
@@ -335,8 +336,8 @@ function fromPort({ Name, Protocol, TargetPort, PublishedPort, PublishMode }: ap
   };
 }
 
-/** A swarm would make slots until its memory ends; here that would be the memory of everybody's world. */
-const mostTasks = 10_000;
+/** A real swarm would create slots until it ran out of memory; here that would end the whole simulation. */
+const maxTasks = 10_000;
 
 function fromMode(mode: api.ServiceMode): ServiceMode {
   const { Replicated, Global, ReplicatedJob, GlobalJob } = mode;
@@ -353,8 +354,8 @@ function fromMode(mode: api.ServiceMode): ServiceMode {
 }
 
 function countOfTasks(count: Integer): number {
-  if (count > mostTasks) {
-    throw invalid(`swarmlab has room for ${mostTasks} tasks of a service, not for ${count}`);
+  if (count > maxTasks) {
+    throw invalid(`swarmlab has room for ${maxTasks} tasks of a service, not for ${count}`);
   }
   return Number(count);
 }

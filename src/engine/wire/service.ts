@@ -1,4 +1,4 @@
-// Services on the wire: their records with what has become of them, and the counts of their tasks.
+// Converts services, their status and their task counts to API types.
 
 import type { Endpoint, Service, Task, UpdateStatus } from '../../model/objects.ts';
 import { countTasks } from '../../model/service-counts.ts';
@@ -44,7 +44,9 @@ function toUpdateStatus(
   };
 }
 
-/** What `status=true` counts of a service's own tasks, those of removed ones left out (R-O72). */
+/**
+ * The counts for `status=true`, from the service's own tasks; tasks of removed services are excluded (R-O72).
+ */
 export function toServiceStatus(service: Service, tasks: readonly Task[]): api.ServiceStatus {
   const { running, desired, completed } = countTasks(service, tasks);
   return { RunningTasks: running, DesiredTasks: desired, CompletedTasks: completed };

@@ -1,4 +1,4 @@
-// Tasks on the wire.
+// Converts tasks to API types.
 
 import type { Network, NetworkAttachment, Task, TaskStatus } from '../../model/objects.ts';
 import { taskStateName } from '../../model/state.ts';
@@ -8,7 +8,10 @@ import { toGenericResources, toMap, toMeta } from './common.ts';
 import { toSwarmNetwork } from './network.ts';
 import { toPort, toTaskSpec } from './service-spec.ts';
 
-/** `networks` are those of the swarm: a task carries whole networks. Of one that is gone nothing is shown. */
+/**
+ * @param networks the swarm's networks by ID. The API embeds whole networks in a task; attachments to removed
+ * networks are omitted.
+ */
 export function toTask(task: Task, networks: ReadonlyMap<string, Network>, epoch: number): api.Task {
   return {
     ...toMeta(task, epoch),
@@ -26,7 +29,7 @@ export function toTask(task: Task, networks: ReadonlyMap<string, Network>, epoch
   };
 }
 
-/** The name that users, containers and filters know a task by: `service.slot.id`, in global services `service.node.id`. */
+/** The name of a task and its container: `service.slot.id`, or `service.node.id` for a global service. */
 export function taskName({
   serviceAnnotations,
   slot,

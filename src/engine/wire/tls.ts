@@ -1,18 +1,19 @@
-// What stands for the swarm's certificates. Nothing is signed here: they are texts of the right form that the root's digest decides.
+// Placeholder TLS info. Nothing is signed: the values are well-formed strings derived from the root CA
+// digest.
 
 import { digestInHex } from '../../model/ids.ts';
 import type * as api from '../api.ts';
 
-/** The subject `CN=swarm-ca`, as every swarm has it. */
+/** The subject `CN=swarm-ca`, the same in every swarm. */
 const subject = 'MBMxETAPBgNVBAMTCHN3YXJtLWNh';
-/** How the public key of a P-256 pair begins; the two coordinates follow. */
+/** The header of a P-256 public key; the two coordinates follow. */
 const publicKeyHead = 'MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE';
 const base64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const lineLength = 64;
-/** Of a certificate in base 64. */
+/** In base64 characters. */
 const certificateLength = 5 * lineLength;
 
-/** Equal for equal digests alone. */
+/** The result is the same for equal digests and differs for others. */
 export function toTlsInfo(rootCaDigest: string): api.TlsInfo {
   const lines: string[] = [];
   const certificate = characters(rootCaDigest, 'certificate', certificateLength);
@@ -21,12 +22,12 @@ export function toTlsInfo(rootCaDigest: string): api.TlsInfo {
   return {
     TrustRoot: `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`,
     CertIssuerSubject: subject,
-    // 64 bytes, the last character of which carries 4 bits alone.
+    // 64 bytes; the last character is only partly used.
     CertIssuerPublicKey: `${publicKeyHead}${characters(rootCaDigest, 'key', 85)}A==`,
   };
 }
 
-/** Characters of base 64 that the digest and `what` decide. */
+/** Pseudo-random base64 characters derived from the digest and `what`. */
 function characters(rootCaDigest: string, what: string, length: number): string {
   const digest = `${what}/${digestInHex(rootCaDigest)}`;
   let text = '';

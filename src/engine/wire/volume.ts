@@ -1,4 +1,4 @@
-// Volumes of the swarm on the wire.
+// Converts cluster volumes between the model and the API.
 
 import { volumeSpec } from '../../model/defaults.ts';
 import type { PublishState, Volume } from '../../model/objects.ts';
@@ -24,7 +24,7 @@ export function toClusterVolume(volume: Volume, epoch: number): api.Volume {
           : {
               CapacityBytes: spec.requiredBytes,
               VolumeID: pluginVolumeId,
-              AccessibleTopology: accessible?.map((place) => ({ Segments: toMap(place) })),
+              AccessibleTopology: accessible?.map((topology) => ({ Segments: toMap(topology) })),
             },
     },
     CreatedAt: formatInstant(epoch + meta.createdAt),
@@ -46,8 +46,8 @@ const publishStates: { readonly [S in PublishState]: string } = {
 
 function toClusterVolumeSpec(spec: VolumeSpec): api.ClusterVolumeSpec {
   const { requisite, preferred, requiredBytes, limitBytes } = spec;
-  const places = requisite.length > 0 || preferred.length > 0;
-  const made: api.ClusterVolumeSpec = {
+  const hasTopology = requisite.length > 0 || preferred.length > 0;
+  const converted: api.ClusterVolumeSpec = {
     Group: spec.group,
     AccessMode: {
       Scope: spec.scope,
@@ -55,10 +55,10 @@ function toClusterVolumeSpec(spec: VolumeSpec): api.ClusterVolumeSpec {
       MountVolume: spec.access === 'mount' ? {} : undefined,
       BlockVolume: spec.access === 'block' ? {} : undefined,
     },
-    AccessibilityRequirements: places
+    AccessibilityRequirements: hasTopology
       ? {
-          Requisite: requisite.map((place) => ({ Segments: toMap(place) })),
-          Preferred: preferred.map((place) => ({ Segments: toMap(place) })),
+          Requisite: requisite.map((topology) => ({ Segments: toMap(topology) })),
+          Preferred: preferred.map((topology) => ({ Segments: toMap(topology) })),
         }
       : undefined,
     CapacityRange:
@@ -68,15 +68,15 @@ function toClusterVolumeSpec(spec: VolumeSpec): api.ClusterVolumeSpec {
     Secrets: spec.secrets.map(({ key, secret }) => ({ Key: key, Secret: secret })),
     Availability: spec.availability,
   };
-  return withExact(made, spec.exact);
+  return withExact(converted, spec.exact);
 }
 
-/** A volume as a client asks for it; what the swarm's part does not say is the rest of the request's. */
+/** Converts a client's cluster volume spec. `rest` holds the fields from outside that spec. */
 export function fromVolumeRequest(
   spec: api.ClusterVolumeSpec,
   rest: Pick<VolumeSpec, 'name' | 'labels' | 'driver' | 'driverOptions'>,
 ): VolumeSpec {
-  const { AccessMode, AccessibilityRequirements: places, CapacityRange } = spec;
+  const { AccessMode, AccessibilityRequirements: requirements, CapacityRange } = spec;
   const scope = AccessMode?.Scope ?? '';
   const sharing = AccessMode?.Sharing ?? '';
   return volumeSpec({
@@ -91,8 +91,8 @@ export function fromVolumeRequest(
     ] as const),
     access: AccessMode?.BlockVolume === undefined ? 'mount' : 'block',
     availability: parseAvailability(spec.Availability ?? ''),
-    requisite: (places?.Requisite ?? []).map(({ Segments }) => fromMap(Segments)),
-    preferred: (places?.Preferred ?? []).map(({ Segments }) => fromMap(Segments)),
+    requisite: (requirements?.Requisite ?? []).map(({ Segments }) => fromMap(Segments)),
+    preferred: (requirements?.Preferred ?? []).map(({ Segments }) => fromMap(Segments)),
     requiredBytes: numberOf(CapacityRange?.RequiredBytes ?? 0),
     limitBytes: numberOf(CapacityRange?.LimitBytes ?? 0),
     ...exactOf(clusterVolumeSpec, spec),
