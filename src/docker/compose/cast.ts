@@ -1,4 +1,4 @@
-// Text to numbers and truth values, as the client reads what a variable stands for.
+// Casts interpolated strings to numbers and booleans, with the docker CLI's error messages.
 
 import { ParseFailure } from '../../model/failure.ts';
 import { parseFloat64 } from '../../model/float.ts';

@@ -1,8 +1,8 @@
-// A configuration: what compose files say once they are read, checked and put together.
+// The loaded config: the result of reading, validating and merging compose files.
 
 import { isMapping, type Mapping, type Value } from './value.ts';
 
-/** By name. What each has is written down in shape.ts. */
+/** A top-level section's entries by name. shape.ts defines their fields. */
 export type Section = ReadonlyMap<string, Mapping>;
 
 export interface Config {
@@ -12,7 +12,7 @@ export interface Config {
   readonly volumes: Section;
   readonly secrets: Section;
   readonly configs: Section;
-  /** Keys of the file that begin with `x-`. */
+  /** The file's top-level `x-` keys. */
   readonly extensions: Mapping;
 }
 

@@ -1,4 +1,5 @@
-// Short forms of a compose file to the long ones: `[KEY=value]` to `{KEY: value}`, `80:80` to a port, `data:/var` to a mount.
+// Expands compose short syntax to long syntax: `[KEY=value]` to `{KEY: value}`, `80:80` to a port,
+// `data:/var` to a mount.
 
 import type { PortConfig } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
@@ -18,7 +19,7 @@ import {
   type Value,
 } from './value.ts';
 
-/** The long form; or what is wrong, and in which item if that is known. */
+/** The long form, or an error with the index or key of the item, if known. */
 export type Expanded = { readonly value: Value } | { readonly problem: string; readonly at?: string };
 
 export function expand(expansion: Expansion, value: Value, warn: (message: string) => void): Expanded {
@@ -30,7 +31,7 @@ export function expand(expansion: Expansion, value: Value, warn: (message: strin
     case 'external':
       return { value: expandExternal(value) };
     case 'files':
-      return { value: eachText(value, (source) => new Map([['source', source]])) };
+      return { value: expandStrings(value, (source) => new Map([['source', source]])) };
     case 'health test':
       return { value: typeof value === 'string' ? ['CMD-SHELL', value] : value };
     case 'hosts':
@@ -55,8 +56,10 @@ export function expand(expansion: Expansion, value: Value, warn: (message: strin
   }
 }
 
-function eachText(value: Value, long: (text: string) => Value): Value {
-  return isSequence(value) ? value.map((item) => (typeof item === 'string' ? long(item) : item)) : value;
+function expandStrings(value: Value, toLongForm: (text: string) => Value): Value {
+  return isSequence(value)
+    ? value.map((item) => (typeof item === 'string' ? toLongForm(item) : item))
+    : value;
 }
 
 function expandExternal(value: Value): Value {
@@ -67,7 +70,7 @@ function expandExternal(value: Value): Value {
   ]);
 }
 
-/** @param missing the value of a key that stands alone */
+/** @param missing the value for a key that has none */
 function expandPairs(value: Value, missing: Value): Value {
   if (isMapping(value)) {
     const entries = [...value].map(
@@ -84,7 +87,10 @@ function expandPairs(value: Value, missing: Value): Value {
   );
 }
 
-/** `HOST:IP` of a mapping, or of a list whose items may also have an equals sign; items without either are dropped. */
+/**
+ * Normalizes `extra_hosts` to `HOST:IP` strings. List items may use `=` or `:`; items with neither are
+ * dropped.
+ */
 function expandHosts(value: Value): Value {
   return hostLines(value).map((line) => {
     const colon = line.indexOf(':');
@@ -96,7 +102,7 @@ function expandHosts(value: Value): Value {
 function hostLines(value: Value): readonly string[] {
   if (isMapping(value)) {
     return sortedEntries(value)
-      .flatMap(([host, address]) => (address === null ? [] : [`${host}:${asGoText(address)}`]))
+      .flatMap(([host, address]) => (address === null ? [] : [`${host}:${formatAsGoString(address)}`]))
       .sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   }
   if (!isSequence(value)) return [];
@@ -106,8 +112,8 @@ function hostLines(value: Value): readonly string[] {
   });
 }
 
-/** A number where Go formats a text shows that it is none. */
-function asGoText(value: Value): string {
+/** Go's `%s`, which prints a number as `%!s(int=1)`. */
+function formatAsGoString(value: Value): string {
   return isNumber(value) ? `%!s(${goType(value)}=${printValue(value)})` : printValue(value);
 }
 
@@ -156,7 +162,7 @@ function expandUlimits(value: Value): Expanded {
   if (!isMapping(value)) return { value };
   const limits = new Map<string, Value>();
   for (const [name, limit] of value) {
-    // The schema looks at names in small letters only.
+    // The schema validates only lowercase ulimit names.
     if (!isMapping(limit) && !isNumber(limit)) {
       return { problem: `invalid type ${goType(limit)} for ulimits`, at: `[${name}]` };
     }

@@ -1,4 +1,4 @@
-// The compose files of a command, from their names to checked and decoded configurations.
+// Reads a command's compose files and loads them into a validated, decoded config.
 
 import { CommandFailure } from '../failure.ts';
 import { absolutePath } from '../path.ts';
@@ -14,19 +14,19 @@ import { readYaml } from './yaml/read.ts';
 
 export interface ComposeFile {
   readonly name: string;
-  /** As it was read: neither interpolated nor checked. */
+  /** The parsed YAML, before interpolation and validation. */
   readonly content: Mapping;
 }
 
 export interface ComposeFiles {
   readonly files: readonly ComposeFile[];
-  /** Where relative paths begin: the folder of the first file, or the working directory for standard input. */
+  /** The base for relative paths: the first file's directory, or the working directory for stdin. */
   readonly folder: string;
 }
 
-/** A configuration has keys that no stack may have. */
+/** Thrown when a compose file has keys that are forbidden in a stack. */
 export class RefusedKeys extends CommandFailure {
-  /** What is said about each of them. */
+  /** The explanation for each key. */
   readonly reasons: ReadonlyMap<string, string>;
 
   constructor(reasons: ReadonlyMap<string, string>) {
@@ -35,7 +35,10 @@ export class RefusedKeys extends CommandFailure {
   }
 }
 
-/** Reads the files; `-` is standard input. @throws CommandFailure, FileError */
+/**
+ * Reads the files; `-` is standard input.
+ * @throws CommandFailure, FileError
+ */
 export function readComposeFiles(names: readonly string[], host: DockerHost): ComposeFiles {
   const [first] = names;
   if (first === undefined) throw new CommandFailure('Specify a Compose file (with --compose-file)');
@@ -43,32 +46,32 @@ export function readComposeFiles(names: readonly string[], host: DockerHost): Co
     name,
     content: readYaml(name === '-' ? host.stdin() : host.readFile(name)),
   }));
-  const fromInput = first === '-' && names.length === 1;
-  const folder = fromInput ? host.cwd : absolutePath(`${absolutePath(first, host.cwd)}/..`, host.cwd);
+  const fromStdin = first === '-' && names.length === 1;
+  const folder = fromStdin ? host.cwd : absolutePath(`${absolutePath(first, host.cwd)}/..`, host.cwd);
   return { files, folder };
 }
 
 /**
- * Checks the files and puts them together: later ones add to and override earlier ones.
- * @param literal leave variables as they are written
- * @param warn takes what is to be said on the way
- * @throws CommandFailure for the first thing that is wrong, RefusedKeys
+ * Validates and merges the files. Later files extend and override earlier ones.
+ * @param skipInterpolation leave variables as written
+ * @param warn receives warnings
+ * @throws CommandFailure for the first error, or ForbiddenKeysError
  */
 export function loadConfig(
   { files, folder }: ComposeFiles,
   host: DockerHost,
-  literal: boolean,
+  skipInterpolation: boolean,
   warn: (message: string) => void,
 ): Config {
   const version = statedVersion(files[0]?.content ?? new Map());
   const configs = files.map(({ content }) => {
-    const stated = statedVersion(content);
-    if (stated !== version) {
-      throw new CommandFailure(`version mismatched between two composefiles : ${version} and ${stated}`);
+    const declared = statedVersion(content);
+    if (declared !== version) {
+      throw new CommandFailure(`version mismatched between two composefiles : ${version} and ${declared}`);
     }
-    const refused = refusedKeys(content);
-    if (refused.size > 0) throw new RefusedKeys(refused);
-    const file = literal ? content : interpolate(content, host.env);
+    const forbidden = refusedKeys(content);
+    if (forbidden.size > 0) throw new RefusedKeys(forbidden);
+    const file = skipInterpolation ? content : interpolate(content, host.env);
     validate(file, version);
     return loadSections(file, folder, host, warn);
   });

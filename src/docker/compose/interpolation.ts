@@ -1,5 +1,6 @@
-// Variables in a compose file's values: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME-default}`, `${NAME:?error}`, `${NAME?error}`; `$$` is
-// a dollar. Keys are left alone. Where a number or a truth value belongs, what a variable made is read as one.
+// Interpolates variables in a compose file's values: `$NAME`, `${NAME}`, `${NAME:-default}`,
+// `${NAME-default}`, `${NAME:?error}` and `${NAME?error}`; `$$` is a literal dollar sign. Keys are not
+// interpolated. Results in numeric and boolean fields are cast.
 
 import { quote } from '../../model/quote.ts';
 import { CommandFailure } from '../failure.ts';
@@ -8,14 +9,14 @@ import { isMapping, isSequence, type Mapping, sortedEntries, type Value } from '
 
 export type Variables = ReadonlyMap<string, string>;
 
-/** A template that cannot be filled in; the text is what the complaint quotes. */
+/** A template that cannot be substituted. The message is the part that docker's error quotes. */
 class BadTemplate extends Error {
   override readonly name = 'BadTemplate';
 }
 
 const reference = /\$(?:(\$)|([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)|\{([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)\}|)/gi;
 
-/** @throws CommandFailure that names the place */
+/** @throws CommandFailure with the path of the value */
 export function interpolate(file: Mapping, variables: Variables): Mapping {
   const walk = (value: Value, path: readonly string[]): Value => {
     if (typeof value === 'string') return interpolateText(value, path, variables);
@@ -27,24 +28,24 @@ export function interpolate(file: Mapping, variables: Variables): Mapping {
 }
 
 function interpolateText(text: string, path: readonly string[], variables: Variables): Value {
-  const place = path.join('.');
-  let filled: string;
+  const fieldPath = path.join('.');
+  let substituted: string;
   try {
-    filled = substitute(text, variables);
+    substituted = substitute(text, variables);
   } catch (error) {
     if (!(error instanceof BadTemplate)) throw error;
     throw new CommandFailure(
-      `invalid interpolation format for ${place}: ${quote(error.message)}; ` +
+      `invalid interpolation format for ${fieldPath}: ${quote(error.message)}; ` +
         'you may need to escape any $ with another $',
     );
   }
-  if (filled === text) return text;
+  if (substituted === text) return text;
   const cast = castFor(path);
-  if (cast === undefined) return filled;
-  const value = cast(filled);
+  if (cast === undefined) return substituted;
+  const value = cast(substituted);
   if (typeof value === 'object' && value !== null && 'problem' in value) {
     throw new CommandFailure(
-      `error while interpolating ${place}: failed to cast to expected type: ${value.problem}`,
+      `error while interpolating ${fieldPath}: failed to cast to expected type: ${value.problem}`,
     );
   }
   return value;
@@ -52,39 +53,39 @@ function interpolateText(text: string, path: readonly string[], variables: Varia
 
 /** @throws BadTemplate */
 function substitute(text: string, variables: Variables): string {
-  // The last reference alone decides whether all were right: one that can be filled in makes up for any before it.
+  // As in docker, only the last reference decides: a valid one clears the error of any earlier one.
   let problem: string | undefined;
-  const filled = text.replace(reference, (_, escaped?: string, named?: string, braced?: string) => {
+  const substituted = text.replace(reference, (_, escaped?: string, named?: string, braced?: string) => {
     if (escaped !== undefined) return escaped;
     const name = named ?? braced;
     if (name === undefined) {
       problem = text;
       return '';
     }
-    const result = look(name, variables);
+    const result = resolveReference(name, variables);
     problem = typeof result === 'string' ? undefined : result.problem;
     return typeof result === 'string' ? result : '';
   });
   if (problem !== undefined) throw new BadTemplate(problem);
-  return filled;
+  return substituted;
 }
 
-/** The operators in the order they are looked for, whichever stands first in the text. */
+/** Operators are tried in this order, regardless of their position in the string. */
 const operators = [
-  { sign: ':-', required: false, emptyCounts: false },
-  { sign: '-', required: false, emptyCounts: true },
-  { sign: ':?', required: true, emptyCounts: false },
-  { sign: '?', required: true, emptyCounts: true },
+  { sign: ':-', required: false, allowsEmpty: false },
+  { sign: '-', required: false, allowsEmpty: true },
+  { sign: ':?', required: true, allowsEmpty: false },
+  { sign: '?', required: true, allowsEmpty: true },
 ] as const;
 
-function look(text: string, variables: Variables): string | { readonly problem: string } {
-  for (const { sign, required, emptyCounts } of operators) {
+function resolveReference(text: string, variables: Variables): string | { readonly problem: string } {
+  for (const { sign, required, allowsEmpty } of operators) {
     const at = text.indexOf(sign);
     if (at < 0) continue;
     const name = text.slice(0, at);
     const rest = text.slice(at + sign.length);
     const value = variables.get(name);
-    if (value !== undefined && (value !== '' || emptyCounts)) return value;
+    if (value !== undefined && (value !== '' || allowsEmpty)) return value;
     return required ? { problem: `required variable ${name} is missing a value: ${rest}` } : rest;
   }
   return variables.get(text) ?? '';
@@ -92,7 +93,7 @@ function look(text: string, variables: Variables): string | { readonly problem: 
 
 type Cast = typeof readInteger | typeof readBoolean | typeof readFloat;
 
-/** Where numbers and truth values belong; `*` is any key, `[]` any item. */
+/** The paths of numeric and boolean fields; `*` matches any key and `[]` any list item. */
 const casts: readonly (readonly [string, Cast])[] = [
   ['services.*.configs.[].mode', readInteger],
   ['services.*.secrets.[].mode', readInteger],

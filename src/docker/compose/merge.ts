@@ -1,12 +1,12 @@
-// Several configurations put together: each adds to those before it and overrides them. What is zero or empty overrides nothing.
+// Merges configs: each extends and overrides the earlier ones. Zero and empty values never override.
 
 import { type Config, extensionsOf, type Section } from './config.ts';
 import { type Holding, isZero, type ListMerge, type Shape, serviceShape } from './shape.ts';
 import { isMapping, isSequence, type Mapping, printValue, type Sequence, type Value } from './value.ts';
 
-type MapHolding = Extract<Holding, { readonly kind: 'map' }>;
+type MapType = Extract<Holding, { readonly kind: 'map' }>;
 
-/** The version and the extensions are those of the first. */
+/** The version and the top-level extensions come from the first config. */
 export function merge(configs: readonly Config[]): Config {
   return configs.reduce((base, override) => ({
     version: base.version,
@@ -19,7 +19,7 @@ export function merge(configs: readonly Config[]): Config {
   }));
 }
 
-/** As they are in a single file: docker creates them in any order, and here it is always this one. */
+/** Sorts by name, as for a single file. Docker creates the objects in unspecified order. */
 function byName(section: Section): Section {
   return new Map([...section].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -31,7 +31,7 @@ function mergeServices(base: Section, override: Section): Section {
   });
 }
 
-/** Of what is no service, the last word counts. */
+/** Networks, volumes, secrets and configs are replaced whole. */
 function mergeSection(base: Section, override: Section): Section {
   return new Map([...base, ...override]);
 }
@@ -39,12 +39,12 @@ function mergeSection(base: Section, override: Section): Section {
 function mergeEach<T>(
   base: ReadonlyMap<string, T>,
   override: ReadonlyMap<string, T>,
-  both: (earlier: T, later: T) => T,
+  combine: (earlier: T, later: T) => T,
 ): ReadonlyMap<string, T> {
   const merged = new Map(base);
   for (const [key, later] of override) {
     const earlier = merged.get(key);
-    merged.set(key, earlier === undefined ? later : both(earlier, later));
+    merged.set(key, earlier === undefined ? later : combine(earlier, later));
   }
   return merged;
 }
@@ -64,39 +64,39 @@ function mergePart(shape: Shape, base: Mapping, override: Mapping): Mapping {
   return merged;
 }
 
-/** Extensions add up, at every depth. */
+/** Deep-merges extensions: lists are appended and mappings merged. */
 function mergeAny(base: Value, override: Value): Value {
   if (isSequence(base) && isSequence(override)) return [...base, ...override];
   return isMapping(base) && isMapping(override) ? mergeEach(base, override, mergeAny) : override;
 }
 
-/** @param kept a count that is zero counts all the same */
-function mergeValue(holding: Holding, base: Value, override: Value | undefined, kept: boolean): Value {
-  switch (holding.kind) {
+/** @param keepZero a count of zero also overrides */
+function mergeValue(fieldType: Holding, base: Value, override: Value | undefined, keepZero: boolean): Value {
+  switch (fieldType.kind) {
     case 'list':
       if (!isSequence(base)) return override ?? base;
-      return mergeLists(base, isSequence(override) ? override : [], holding.merge);
+      return mergeLists(base, isSequence(override) ? override : [], fieldType.merge);
     case 'map':
       if (!isMapping(base) || !isMapping(override)) return base;
-      return mergeEach(base, override, (earlier, later) => mergeItem(holding, earlier, later));
+      return mergeEach(base, override, (earlier, later) => mergeItem(fieldType, earlier, later));
     case 'part':
       if (!isMapping(base) || !isMapping(override)) return base;
-      if (holding.merge === 'logging') return mergeLogging(holding.shape, base, override);
-      return mergePart(holding.shape, base, override);
+      if (fieldType.merge === 'logging') return mergeLogging(fieldType.shape, base, override);
+      return mergePart(fieldType.shape, base, override);
     case 'count':
-      return override !== undefined && (kept || !isZero(override)) ? override : base;
+      return override !== undefined && (keepZero || !isZero(override)) ? override : base;
     default:
       return override === undefined || isZero(override) ? base : override;
   }
 }
 
-/** What two mappings have under one key. */
-function mergeItem({ values, nullable }: MapHolding, base: Value, override: Value): Value {
+/** Merges the two values of a key that both mappings have. */
+function mergeItem({ values, nullable }: MapType, base: Value, override: Value): Value {
   if (nullable && isZero(override) && !isZero(base)) return base;
   if (values.kind !== 'part' || values.merge === 'ulimit') return override;
   if (!isMapping(base)) return override;
   if (!isMapping(override)) return base;
-  // A service's attachment to a network: its aliases are replaced, its options stay.
+  // A service's network attachment: aliases are replaced, driver options are kept.
   const merged = new Map(base);
   const aliases = override.get('aliases');
   if (aliases === undefined) merged.delete('aliases');
@@ -108,11 +108,11 @@ function mergeItem({ values, nullable }: MapHolding, base: Value, override: Valu
   return merged;
 }
 
-function mergeLists(base: Sequence, override: Sequence, how: ListMerge | undefined): Sequence {
-  if (how === undefined) return [...base, ...override];
-  if (how === 'replace') return override.length > 0 ? override : base;
+function mergeLists(base: Sequence, override: Sequence, strategy: ListMerge | undefined): Sequence {
+  if (strategy === undefined) return [...base, ...override];
+  if (strategy === 'replace') return override.length > 0 ? override : base;
   const byKey = new Map<string, Value>();
-  for (const item of [...base, ...override]) byKey.set(keyOf(item, how.by), item);
+  for (const item of [...base, ...override]) byKey.set(keyOf(item, strategy.by), item);
   return [...byKey].sort(([a], [b]) => compareByKey(a, b)).map(([, item]) => item);
 }
 
@@ -120,20 +120,20 @@ function keyOf(item: Value, key: string): string {
   return isMapping(item) ? printValue(item.get(key) ?? '') : '';
 }
 
-/** Ports by their number, all else as text. */
+/** Compares ports numerically and other keys as strings. */
 function compareByKey(a: string, b: string): number {
   const numbers = /^[0-9]*$/.test(a) && /^[0-9]*$/.test(b);
   if (numbers) return Number(a) - Number(b);
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Options of the same driver add up; another driver brings its own. */
+/** Options are merged for the same driver and replaced for a different one. */
 function mergeLogging(shape: Shape, base: Mapping, override: Mapping): Mapping {
   const [earlier, later] = [base.get('driver'), override.get('driver')];
   const same = earlier === later || earlier === undefined || later === undefined;
   if (!same) return override;
   const merged = new Map([...mergePart(shape, base, override), ['driver', earlier ?? later ?? ''] as const]);
-  // Where there were no options none are added.
+  // If the base has no options, the override's are dropped.
   if (!base.has('options')) merged.delete('options');
   return merged;
 }

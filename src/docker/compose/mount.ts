@@ -1,4 +1,4 @@
-// Volumes in one text, `[SOURCE:]TARGET[:OPTIONS]`, to their long form.
+// Parses the short volume syntax, `[SOURCE:]TARGET[:OPTIONS]`, to the long form.
 
 import type { Mapping, Value } from './value.ts';
 
@@ -15,7 +15,7 @@ const propagations: ReadonlySet<string> = new Set([
 
 export function readMount(spec: string): Mount {
   if (spec === '') return { problem: 'invalid empty volume spec' };
-  // Too short for anything else.
+  // Too short to hold a source and a target.
   if (new TextEncoder().encode(spec).length <= 2) {
     return { value: new Map([...Object.entries({ type: 'volume', target: spec })]) };
   }
@@ -34,7 +34,7 @@ export function readMount(spec: string): Mount {
   return { value: mount };
 }
 
-/** A colon after a single letter belongs to a drive of Windows. */
+/** Splits at colons, except after a single letter, which is a Windows drive. */
 function splitSections(spec: string): readonly string[] {
   const sections: string[] = [];
   let section = '';

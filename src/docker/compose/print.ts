@@ -1,4 +1,4 @@
-// A configuration as `docker stack config` prints it: what a compose file would say that says the same in full.
+// Prints a config as `docker stack config` does: an equivalent compose file in long syntax.
 
 import { formatNanoseconds } from '../../model/duration.ts';
 import { type Config, extensionsOf, type Section } from './config.ts';
@@ -57,37 +57,37 @@ function printPart(shape: Shape, source: Mapping): Mapping {
   return printed;
 }
 
-/** What has nothing in it to print is left out, unless it makes a difference that it is there. */
+/** Empty values are omitted unless their presence is significant. */
 function isPrinted({ key, holding, kept, shown }: Field, item: Value): boolean {
-  const stays = (kept && holding.kind !== 'list') || shown || key === 'external';
-  return stays || !isZero(item);
+  const isSignificant = (kept && holding.kind !== 'list') || shown || key === 'external';
+  return isSignificant || !isZero(item);
 }
 
-function zeroOf(holding: Holding): Value {
-  return holding.kind === 'text' ? '' : integer(0);
+function zeroOf(fieldType: Holding): Value {
+  return fieldType.kind === 'text' ? '' : integer(0);
 }
 
 function printField(field: Field, value: Value): Value {
   if (field.key === 'external' && isMapping(value)) {
     return value.has('name') ? value : (value.get('external') ?? false);
   }
-  return printHeld(field.holding, value);
+  return printTyped(field.holding, value);
 }
 
-function printHeld(holding: Holding, value: Value): Value {
-  switch (holding.kind) {
+function printTyped(fieldType: Holding, value: Value): Value {
+  switch (fieldType.kind) {
     case 'duration':
       return formatNanoseconds(isNumber(value) && value.kind === 'integer' ? BigInt(value.digits) : 0);
     case 'size':
       return printValue(value);
     case 'list':
-      return isSequence(value) ? value.map((item) => printHeld(holding.items, item)) : value;
+      return isSequence(value) ? value.map((item) => printTyped(fieldType.items, item)) : value;
     case 'map':
-      return isMapping(value) ? mapSorted(value, (item) => printHeld(holding.values, item)) : value;
+      return isMapping(value) ? mapSorted(value, (item) => printTyped(fieldType.values, item)) : value;
     case 'part':
       if (!isMapping(value)) return value;
-      // A limit that is one number is printed as such.
-      return value.get('single') ?? printPart(holding.shape, value);
+      // A single-value ulimit is printed as a number.
+      return value.get('single') ?? printPart(fieldType.shape, value);
     default:
       return value;
   }

@@ -1,4 +1,4 @@
-// What is in a configuration, read as what its shape says it is; the zero of its type when it is not there.
+// Typed accessors for a decoded config. A missing key gives the type's zero value or undefined.
 
 import { type Integer, integerOf } from '../../model/integer.ts';
 import { isMapping, isNumber, isSequence, type Mapping, type Value } from './value.ts';
@@ -12,14 +12,14 @@ export function isOn(source: Mapping, key: string): boolean {
   return source.get(key) === true;
 }
 
-/** An integer of 64 bits; undefined when it is not there. */
+/** A 64-bit integer; undefined if the key is missing. */
 export function integerAt(source: Mapping, key: string): Integer | undefined {
   const value = source.get(key);
   if (!isNumber(value)) return undefined;
   return integerOf(value.kind === 'integer' ? BigInt(value.digits) : BigInt(Math.trunc(value.value)));
 }
 
-/** Undefined when it is not there. */
+/** Undefined if the key is missing. */
 export function numberAt(source: Mapping, key: string): number | undefined {
   const value = source.get(key);
   if (!isNumber(value)) return undefined;
@@ -41,11 +41,11 @@ export function partsAt(source: Mapping, key: string): readonly Mapping[] {
   return isSequence(value) ? value.filter(isMapping) : [];
 }
 
-/** Texts by name. */
+/** The entries of a string map. */
 export function pairsAt(source: Mapping, key: string): readonly (readonly [string, string])[] {
-  return [...(partAt(source, key) ?? [])].map(([name, value]) => [name, asText(value)] as const);
+  return [...(partAt(source, key) ?? [])].map(([name, value]) => [name, asString(value)] as const);
 }
 
-function asText(value: Value): string {
+function asString(value: Value): string {
   return typeof value === 'string' ? value : '';
 }

@@ -1,5 +1,5 @@
-// The sections of one compose file, valid by the schema, decoded and completed: paths made absolute, environments filled, names of what is
-// external settled.
+// Decodes the sections of one schema-valid compose file, makes paths absolute, loads environments and
+// resolves the names of external objects.
 
 import { CommandFailure } from '../failure.ts';
 import { absolutePath } from '../path.ts';
@@ -55,7 +55,10 @@ function loadService(source: Value, context: Context): Mapping {
   return new Map([...service, ...extensionsOf(source)]);
 }
 
-/** The service's own variables come before those of files; one that is empty has the value it has in the client's environment, if any. */
+/**
+ * `environment` overrides `env_file`. An empty variable takes its value from the client's environment, if set
+ * there.
+ */
 function loadEnvironment(service: Mapping, { folder, host }: Context): Mapping {
   const environment = new Map<string, Value>();
   const add = (name: string, value: Value): void => {
@@ -85,14 +88,14 @@ function resolveMount(mount: Value, { folder, host, warn }: Context): Value {
     warn("cannot expand '~', because the environment lacks HOME");
   }
   const expanded = home === undefined ? source : source.replace(/^~/, () => home);
-  // A client may ask for folders of Windows machines.
+  // Windows paths count as absolute too: the daemon may run on Windows.
   const absolute = /^(?:\/|[a-zA-Z]:[\\/]|\\\\)/.test(expanded);
   return new Map([...mount, ['source', absolute ? expanded : absolutePath(expanded, folder)]]);
 }
 
 function loadNetwork(name: string, source: Value, context: Context): Mapping {
   const network = decode(networkShape, source, `[${name}]`, context.warn);
-  return isExternal(network) ? settleName('network', name, network, source, 5, context) : network;
+  return isExternal(network) ? resolveExternalName('network', name, network, source, 5, context) : network;
 }
 
 function loadVolume(name: string, source: Value, context: Context): Mapping {
@@ -105,12 +108,12 @@ function loadVolume(name: string, source: Value, context: Context): Mapping {
       );
     }
   }
-  return settleName('volume', name, volume, source, 4, context);
+  return resolveExternalName('volume', name, volume, source, 4, context);
 }
 
 function loadFileObject(kind: 'secret' | 'config', name: string, source: Value, context: Context): Mapping {
   const object = decode(fileObjectShape, source, `[${name}]`, context.warn);
-  if (isExternal(object)) return settleName(kind, name, object, source, 5, context);
+  if (isExternal(object)) return resolveExternalName(kind, name, object, source, 5, context);
   const completed = new Map([...object, ...extensionsOf(source)]);
   if (object.has('driver')) {
     if (object.has('file')) {
@@ -130,15 +133,15 @@ function isExternal(object: Mapping): boolean {
 }
 
 /**
- * The name of something external is its key in the file, unless it has one of its own, which may stand in either of two places.
- * @param since the minor version in which one of them became the only right one
+ * Resolves an external object's name: `external.name` or `name` (not both), otherwise its key.
+ * @param deprecatedSince the minor version from which `external.name` causes a warning
  */
-function settleName(
+function resolveExternalName(
   kind: string,
   key: string,
   object: Mapping,
   source: Value,
-  since: number,
+  deprecatedSince: number,
   { version, warn }: Context,
 ): Mapping {
   const external = object.get('external');
@@ -148,7 +151,7 @@ function settleName(
       `${kind} ${key}: ${kind}.external.name and ${kind}.name conflict; only use ${kind}.name`,
     );
   }
-  if (oldName !== undefined && Number(version.split('.')[1]) >= since) {
+  if (oldName !== undefined && Number(version.split('.')[1]) >= deprecatedSince) {
     warn(`${kind} ${key}: ${kind}.external.name is deprecated in favor of ${kind}.name`);
   }
   const name = oldName ?? object.get('name') ?? key;

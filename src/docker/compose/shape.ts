@@ -1,11 +1,14 @@
-// What a compose file becomes once it is read: the parts of a configuration, their fields in the order in which `stack config` prints
-// them, and for each field what it holds. Decoding (decode.ts), merging (merge.ts) and printing (print.ts) all follow these tables.
+// The structure of a loaded config: the fields of each struct, in the order `stack config` prints them, and
+// their types. These tables drive decoding (decode.ts), merging (merge.ts) and printing (print.ts).
 
 import type { Value } from './value.ts';
 
-/** What a field holds when decoded. */
+/** The type of a decoded field. */
 export type Holding =
-  /** Durations are integers of nanoseconds, sizes of bytes. Counts are not negative; short ones have 32 bits, and wrap around. */
+  /**
+   * Durations are integer nanoseconds and sizes are bytes. Counts are unsigned; short counts have 32 bits and
+   * wrap around.
+   */
   | {
       readonly kind: 'text' | 'boolean' | 'integer' | 'count' | 'short count' | 'float' | 'duration' | 'size';
     }
@@ -13,28 +16,30 @@ export type Holding =
   | {
       readonly kind: 'map';
       readonly values: Holding;
-      /** A value may be missing; one that is empty overrides none that is there. */
+      /** Values may be null, and an empty value does not override a non-empty one. */
       readonly nullable?: true;
     }
   | { readonly kind: 'part'; readonly shape: Shape; readonly merge?: 'logging' | 'ulimit' };
 
-/** Lists are appended unless they are replaced whole, or their items have a key: then an item takes the place of its like. */
+/**
+ * How lists merge: replaced whole, or item by item on the key `by`. Lists without a strategy are appended.
+ */
 export type ListMerge = 'replace' | { readonly by: string };
 
 export interface Field {
   readonly key: string;
   readonly holding: Holding;
-  /** Named in complaints. */
+  /** The name in error messages. */
   readonly name: string;
-  /** Kept though it is zero or empty: it makes a difference whether the file has it. */
+  /** Kept even if zero or empty, because its presence is significant. */
   readonly kept?: true;
-  /** Printed though the file does not have it. */
+  /** Printed even if the file omits it. */
   readonly shown?: true;
-  /** Short forms to the long one, before it is decoded. */
+  /** The short-syntax expansion to apply before decoding. */
   readonly expand?: Expansion;
 }
 
-/** What the short form of a field stands for; each is a function in expand.ts. */
+/** The short-syntax expansions that expand.ts implements. */
 export type Expansion =
   | 'command'
   | 'external'
@@ -72,10 +77,13 @@ function part(shape: Shape): Holding {
   return { kind: 'part', shape };
 }
 
-/** A field whose name in complaints is its key in capitals: `shm_size` has a name of its own, `deploy` is `Deploy`. */
-function field(key: string, holding: Holding, more: Partial<Field> = {}): Field {
+/**
+ * The default name in error messages is the capitalized key (`Deploy`), or the key itself if it contains `_`
+ * or `-` (`shm_size`).
+ */
+function field(key: string, holding: Holding, overrides: Partial<Field> = {}): Field {
   const name = /[_-]/.test(key) ? key : `${key.slice(0, 1).toUpperCase()}${key.slice(1)}`;
-  return { key, holding, name, ...more };
+  return { key, holding, name, ...overrides };
 }
 
 const textList = { expand: 'text list' } as const;
@@ -339,7 +347,7 @@ export const fileObjectShape: Shape = [
   field('template_driver', text),
 ];
 
-/** Nothing was given: the zero of its type, which printing leaves out and merging passes over. */
+/** Whether a value is the zero value of its type, which printing omits and merging ignores. */
 export function isZero(value: Value | undefined): boolean {
   if (value === undefined || value === null || value === '' || value === false) return true;
   if (value instanceof Map || Array.isArray(value)) return [...value].length === 0;

@@ -1,4 +1,4 @@
-// What the commands of stacks share: flags, names of stacks, warnings.
+// Flags, name validation and warnings shared by the `docker stack` commands.
 
 import { formatInstant } from '../../engine/time.ts';
 import { quote } from '../../model/quote.ts';
@@ -13,7 +13,7 @@ export const composeFileFlag: Flag = {
   usage: 'Path to a Compose file, or "-" to read from stdin',
 };
 
-/** What once said whether Swarm or Kubernetes runs a stack. */
+/** Deprecated; it used to select Swarm or Kubernetes. */
 export const orchestratorFlag: Flag = {
   name: 'orchestrator',
   kind: string,
@@ -22,12 +22,12 @@ export const orchestratorFlag: Flag = {
   deprecated: 'option will be ignored',
 };
 
-/** @throws CommandFailure for a name with nothing in it but blanks and quotes */
+/** @throws CommandFailure for a name that consists only of whitespace and quotes */
 export function checkStackName(name: string): void {
   if (/^[\s'"]*$/.test(name)) throw new CommandFailure(`invalid stack name: ${quote(name)}`);
 }
 
-/** Warnings about compose files, as lines of a log. */
+/** Returns a function that writes a warning to stderr as a log line. */
 export function warner(host: DockerHost): (message: string) => void {
   return (message) => {
     const time = formatInstant(host.now()).replace(/\.\d+/, '');

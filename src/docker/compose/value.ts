@@ -1,5 +1,5 @@
-// The values of a compose file: what its YAML says, in the types Go's decoder gives it. Each step of loading turns a tree of
-// them into another; no step changes one in place.
+// The value tree of a compose file, with the types that Go's YAML decoder produces. Each loading step builds
+// a new tree; none mutates its input.
 
 export type Value = null | boolean | string | Integer | Float | Instant | Sequence | Mapping | OddMapping;
 
@@ -14,18 +14,18 @@ export interface Float {
   readonly value: number;
 }
 
-/** A plain scalar that YAML takes for a date or a time. */
+/** A plain scalar that YAML resolves to a timestamp. */
 export interface Instant {
   readonly kind: 'instant';
-  /** RFC 3339, which is what JSON makes of it. */
+  /** RFC 3339, as it is encoded in JSON. */
   readonly text: string;
 }
 
 export type Sequence = readonly Value[];
-/** Keys keep the order of the file; whoever goes through one sorts it, as Go's order is none. */
+/** Keys are in file order. Go's map order is unspecified, so callers sort them before iterating. */
 export type Mapping = ReadonlyMap<string, Value>;
 
-/** A mapping with a key that is no string. A compose file may not have one anywhere. */
+/** A mapping with a non-string key. These are rejected anywhere in a compose file. */
 export interface OddMapping {
   readonly kind: 'odd mapping';
   readonly entries: readonly (readonly [Value, Value])[];
@@ -48,7 +48,7 @@ export function isNumber(value: Value | undefined): value is Integer | Float {
   return value.kind === 'integer' || value.kind === 'float';
 }
 
-/** The type that Go's decoder gives a value, as complaints name it. */
+/** The Go type of a decoded value, as error messages name it. */
 export function goType(value: Value): string {
   if (value === null) return '<nil>';
   if (typeof value === 'string') return 'string';
@@ -67,7 +67,7 @@ export function goType(value: Value): string {
   }
 }
 
-/** The keys in byte order, which is the order in which everything is done that Go does in any order. */
+/** The entries sorted by key. Used wherever Go iterates over a map in unspecified order. */
 export function sortedEntries<T>(mapping: ReadonlyMap<string, T>): (readonly [string, T])[] {
   return [...mapping].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 }
@@ -95,7 +95,7 @@ function printEntries(entries: readonly (readonly [string, Value])[]): string {
   return `map[${entries.map(([key, item]) => `${key}:${printValue(item)}`).join(' ')}]`;
 }
 
-/** The shortest decimal that is the number, with an exponent if that is below -4 or above 5: Go's `%g`. */
+/** Go's `%g`: the shortest exact decimal, with an exponent if that is below -4 or above 5. */
 export function printFloat(value: number): string {
   if (Number.isNaN(value)) return 'NaN';
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';

@@ -1,8 +1,8 @@
-// Keys of services that a stack may not have, has without effect, or should not have.
+// Service keys that are forbidden, deprecated or unsupported in a stack.
 
 import { isMapping, type Mapping } from './value.ts';
 
-const refused: ReadonlyMap<string, string> = new Map([
+const forbidden: ReadonlyMap<string, string> = new Map([
   ['extends', 'Support for `extends` is not implemented yet.'],
   [
     'volume_driver',
@@ -46,16 +46,16 @@ const unsupported: readonly string[] = [
   'userns_mode',
 ];
 
-/** What a file has that no stack may have, and why. */
+/** The forbidden keys in a file, each with its explanation. */
 export function refusedKeys(file: Mapping): ReadonlyMap<string, string> {
-  return found(refused, [file]);
+  return presentKeys(forbidden, [file]);
 }
 
 export function deprecatedKeys(files: readonly Mapping[]): ReadonlyMap<string, string> {
-  return found(deprecated, files);
+  return presentKeys(deprecated, files);
 }
 
-/** In ascending order. */
+/** The unsupported keys in the files, sorted. */
 export function unsupportedKeys(files: readonly Mapping[]): readonly string[] {
   const services = files.flatMap(servicesOf);
   return unsupported
@@ -63,12 +63,15 @@ export function unsupportedKeys(files: readonly Mapping[]): readonly string[] {
     .sort((a, b) => (a < b ? -1 : 1));
 }
 
-function found(reasons: ReadonlyMap<string, string>, files: readonly Mapping[]): ReadonlyMap<string, string> {
+function presentKeys(
+  reasons: ReadonlyMap<string, string>,
+  files: readonly Mapping[],
+): ReadonlyMap<string, string> {
   const services = files.flatMap(servicesOf);
   return new Map([...reasons].filter(([key]) => services.some((service) => service.has(key))));
 }
 
-/** A file is looked at before it is checked. */
+/** Tolerates any structure, because it runs before schema validation. */
 function servicesOf(file: Mapping): readonly Mapping[] {
   const services = file.get('services');
   return isMapping(services) ? [...services.values()].filter(isMapping) : [];

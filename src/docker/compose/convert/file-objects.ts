@@ -1,4 +1,4 @@
-// The secrets and configs of a stack as requests that create them, and what services ask of them.
+// Converts a stack's secrets and configs to create requests, and resolves the services' references to them.
 
 import type { ConfigSpec, Driver, SecretSpec } from '../../../engine/api.ts';
 import { encodeBase64 } from '../../../model/base64.ts';
@@ -14,9 +14,12 @@ import { isExternal, scopedName, stackLabels } from './namespace.ts';
 /** Readable by all. */
 const defaultMode = 0o444;
 
-/** In the order of their keys. @throws FileError for a file that cannot be read */
+/**
+ * Returns the specs sorted by key.
+ * @throws FileError if a file cannot be read
+ */
 export function convertSecrets(stack: string, secrets: Section, host: DockerHost): readonly SecretSpec[] {
-  return ownObjects(secrets).map(([key, secret]) => {
+  return nonExternal(secrets).map(([key, secret]) => {
     const driver = textAt(secret, 'driver');
     const options = pairsAt(secret, 'driver_opts');
     return {
@@ -32,7 +35,7 @@ export function convertSecrets(stack: string, secrets: Section, host: DockerHost
 }
 
 export function convertConfigs(stack: string, configs: Section, host: DockerHost): readonly ConfigSpec[] {
-  return ownObjects(configs).map(([key, config]) => ({
+  return nonExternal(configs).map(([key, config]) => ({
     Name: scopedName(stack, key, config),
     Labels: stackLabels(stack, pairsAt(config, 'labels')),
     Data: contentOf(config, host),
@@ -40,11 +43,11 @@ export function convertConfigs(stack: string, configs: Section, host: DockerHost
   }));
 }
 
-function ownObjects(section: Section): readonly (readonly [string, Mapping])[] {
+function nonExternal(section: Section): readonly (readonly [string, Mapping])[] {
   return sortedEntries(section).filter(([, object]) => !isExternal(object));
 }
 
-/** Base 64; nothing for an empty file. */
+/** The file's content in base64; undefined for an empty file. */
 function contentOf(object: Mapping, host: DockerHost): string | undefined {
   return encodeBase64(host.readFile(textAt(object, 'file'))) || undefined;
 }
@@ -54,7 +57,10 @@ function templating(object: Mapping): { readonly Templating?: Driver } {
   return driver === '' ? {} : { Templating: { Name: driver } };
 }
 
-/** What a service asks for, with names as the swarm has them. @throws CommandFailure for what the file does not have */
+/**
+ * A service's references, with the objects' names in the swarm.
+ * @throws CommandFailure if the compose file does not define an object
+ */
 export function fileRequests(
   kind: 'secret' | 'config',
   stack: string,
@@ -73,7 +79,7 @@ export function fileRequests(
   });
 }
 
-/** @throws CommandFailure for what the file does not have */
+/** @throws CommandFailure if the compose file does not define the object */
 export function objectName(kind: string, stack: string, key: string, objects: Section): string {
   const object = objects.get(key);
   if (object === undefined) throw new CommandFailure(`undefined ${kind} "${key}"`);

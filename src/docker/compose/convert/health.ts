@@ -1,4 +1,4 @@
-// A health check of a compose file as the spec of a container has it.
+// Converts a compose health check for a container spec.
 
 import type { HealthConfig } from '../../../engine/api.ts';
 import { CommandFailure } from '../../failure.ts';

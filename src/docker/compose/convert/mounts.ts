@@ -1,4 +1,4 @@
-// The volumes of a service as mounts of its containers.
+// Converts a service's volumes to container mounts.
 
 import type { Mount } from '../../../engine/api.ts';
 import { CommandFailure } from '../../failure.ts';
@@ -8,7 +8,7 @@ import { integerAt, isOn, pairsAt, partAt, textAt } from '../read.ts';
 import type { Mapping } from '../value.ts';
 import { isExternal, scopedName, stackLabels } from './namespace.ts';
 
-/** @throws CommandFailure for options that do not fit the type, and for volumes that the file does not have */
+/** @throws CommandFailure for options that do not fit the mount type, and for undefined volumes */
 export function convertMount(stack: string, mount: Mapping, volumes: Section): Mount {
   switch (textAt(mount, 'type')) {
     case '':
@@ -37,22 +37,22 @@ function plainMount(mount: Mapping): Mount {
   };
 }
 
-function refuse(mount: Mapping, type: string, options: readonly string[]): void {
+function rejectOptions(mount: Mapping, type: string, options: readonly string[]): void {
   for (const option of options) {
     if (mount.has(option)) throw new CommandFailure(`${option} options are incompatible with type ${type}`);
   }
 }
 
 function volumeMount(stack: string, mount: Mapping, volumes: Section): Mount {
-  refuse(mount, 'volume', ['tmpfs', 'bind']);
+  rejectOptions(mount, 'volume', ['tmpfs', 'bind']);
   const key = textAt(mount, 'source');
-  // A volume without a name is made for each container.
+  // An anonymous volume, created for each container.
   if (key === '') return plainMount(mount);
   const volume = volumeOf(key, volumes);
   const { NoCopy, Subpath } = volumeOptions(mount);
   const driver = textAt(volume, 'driver');
   const options = pairsAt(volume, 'driver_opts');
-  const own = {
+  const createOptions = {
     Labels: stackLabels(stack, pairsAt(volume, 'labels')),
     ...((driver !== '' || options.length > 0) && {
       DriverConfig: { Name: driver, Options: sortedMap(options) },
@@ -61,7 +61,7 @@ function volumeMount(stack: string, mount: Mapping, volumes: Section): Mount {
   return {
     ...plainMount(mount),
     Source: scopedName(stack, key, volume),
-    VolumeOptions: { NoCopy, Subpath, ...(!isExternal(volume) && own) },
+    VolumeOptions: { NoCopy, Subpath, ...(!isExternal(volume) && createOptions) },
   };
 }
 
@@ -70,11 +70,11 @@ function volumeOptions(mount: Mapping): { readonly NoCopy: boolean; readonly Sub
   return { NoCopy: isOn(options, 'nocopy'), Subpath: textAt(options, 'subpath') };
 }
 
-function bindMount(mount: Mapping, type: 'bind' | 'npipe', refused: readonly string[]): Mount {
+function bindMount(mount: Mapping, type: 'bind' | 'npipe', incompatible: readonly string[]): Mount {
   if (textAt(mount, 'source') === '') {
     throw new CommandFailure(`invalid ${type} source, source cannot be empty`);
   }
-  refuse(mount, type, refused);
+  rejectOptions(mount, type, incompatible);
   const bind = partAt(mount, 'bind');
   return {
     ...plainMount(mount),
@@ -86,7 +86,7 @@ function tmpfsMount(mount: Mapping): Mount {
   if (textAt(mount, 'source') !== '') {
     throw new CommandFailure('invalid tmpfs source, source must be empty');
   }
-  refuse(mount, 'tmpfs', ['bind', 'volume']);
+  rejectOptions(mount, 'tmpfs', ['bind', 'volume']);
   const tmpfs = partAt(mount, 'tmpfs');
   return {
     ...plainMount(mount),
@@ -97,9 +97,9 @@ function tmpfsMount(mount: Mapping): Mount {
 function clusterMount(stack: string, mount: Mapping, volumes: Section): Mount {
   const source = textAt(mount, 'source');
   if (source === '') throw new CommandFailure('invalid cluster source, source cannot be empty');
-  refuse(mount, 'cluster', ['tmpfs', 'bind', 'volume']);
+  rejectOptions(mount, 'cluster', ['tmpfs', 'bind', 'volume']);
   const cluster = { ...plainMount(mount), ClusterOptions: {} };
-  // Any volume of a group will do: there is none to name.
+  // A group selects any of its volumes, so there is no name to resolve.
   if (source.startsWith('group:')) return cluster;
   return { ...cluster, Source: scopedName(stack, source, volumeOf(source, volumes)) };
 }

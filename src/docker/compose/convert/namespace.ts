@@ -1,4 +1,4 @@
-// What marks the objects of a stack: the prefix of their names, and a label.
+// The stack namespace: the name prefix and the label that identify a stack's objects.
 
 import type { StringMap } from '../../../engine/api.ts';
 import type { Filters } from '../../filters.ts';
@@ -8,10 +8,10 @@ import type { Mapping } from '../value.ts';
 
 /** Its value is the name of the stack. */
 export const namespaceLabel = 'com.docker.stack.namespace';
-/** Of services: the image as the compose file has it, before a registry was asked. */
+/** A service label: the image as written in the compose file, before its digest was resolved. */
 export const imageLabel = 'com.docker.stack.image';
 
-/** What something is called in the swarm: the name it was given, else its key in the file, with the stack's name before it. */
+/** An object's name in the swarm: its explicit `name`, otherwise `<stack>_<key>`. */
 export function scopedName(stack: string, key: string, object?: Mapping): string {
   return (object && textAt(object, 'name')) || `${stack}_${key}`;
 }
@@ -20,7 +20,7 @@ export function stackLabels(stack: string, labels: readonly (readonly [string, s
   return sortedMap([...labels, [namespaceLabel, stack]]);
 }
 
-/** What the objects of a stack have in common, and what else is asked for. */
+/** Adds the stack's namespace label to the given filters. */
 export function stackFilters(stack: string, filters: Filters = new Map()): Filters {
   const labels = new Set(filters.get('label')).add(`${namespaceLabel}=${stack}`);
   return new Map([...filters, ['label', labels]]);

@@ -1,4 +1,4 @@
-// The networks of a stack as requests that create them.
+// Converts a stack's networks to create requests.
 
 import type { Ipam, NetworkCreateRequest } from '../../../engine/api.ts';
 import { compareText } from '../../human.ts';
@@ -13,13 +13,16 @@ export const defaultNetwork = 'default';
 const defaultDriver = 'overlay';
 
 export interface StackNetworks {
-  /** In the order of their names. */
+  /** The networks to create, sorted by name. */
   readonly own: readonly NetworkCreateRequest[];
-  /** Names of networks that must be there already, in their order. */
+  /** The names of the networks that must already exist, sorted. */
   readonly external: readonly string[];
 }
 
-/** The networks that services use; those that none uses are left aside, and those that only services name are taken for plain ones. */
+/**
+ * Converts the networks that services use and skips the rest. A network that is used but not declared gets
+ * default settings.
+ */
 export function convertNetworks(stack: string, config: Config): StackNetworks {
   const used = new Set([...config.services.values()].flatMap(networksOf));
   const own: NetworkCreateRequest[] = [];

@@ -1,4 +1,4 @@
-// The resources of a compose file as the spec of a task has them.
+// Converts compose resource limits and reservations for a task spec.
 
 import type { ResourceRequirements } from '../../../engine/api.ts';
 import type { Integer } from '../../../model/integer.ts';
@@ -6,7 +6,7 @@ import { parseCpus } from '../../service/numbers.ts';
 import { integerAt, partAt, partsAt, textAt } from '../read.ts';
 import type { Mapping } from '../value.ts';
 
-/** @throws ParseFailure for CPUs that are no number */
+/** @throws ParseFailure if `cpus` is not a number */
 export function convertResources(resources: Mapping): ResourceRequirements {
   const limits = partAt(resources, 'limits');
   const reservations = partAt(resources, 'reservations');

@@ -1,4 +1,4 @@
-// When the tasks of a service are started again, from `deploy.restart_policy`, or where there is none from `restart`.
+// Derives a service's restart policy from `deploy.restart_policy` or, if that is absent, from `restart`.
 
 import type { RestartPolicy } from '../../../engine/api.ts';
 import { CommandFailure } from '../../failure.ts';

@@ -1,4 +1,4 @@
-// The services of a stack as specs of services.
+// Converts a stack's services to service specs.
 
 import type {
   ConfigReference,
@@ -26,7 +26,7 @@ import { defaultNetwork } from './networks.ts';
 import { convertResources } from './resources.ts';
 import { convertRestart } from './restart.ts';
 
-const nothing: Mapping = new Map();
+const emptyMapping: Mapping = new Map();
 
 export interface FileReferences {
   readonly secrets: readonly SecretReference[];
@@ -34,9 +34,9 @@ export interface FileReferences {
 }
 
 /**
- * @param key the service's name in the file
- * @param references what the engine said of its secrets and configs
- * @throws CommandFailure for what the schema lets pass
+ * @param key the service's name in the compose file
+ * @param references its secrets and configs, already resolved by the engine
+ * @throws CommandFailure for errors that the schema does not catch
  */
 export function convertService(
   stack: string,
@@ -44,17 +44,21 @@ export function convertService(
   config: Config,
   references: FileReferences,
 ): ServiceSpec {
-  const service = config.services.get(key) ?? nothing;
-  const deploy = partAt(service, 'deploy') ?? nothing;
-  const placement = partAt(deploy, 'placement') ?? nothing;
-  // The order of these is that in which docker complains.
+  const service = config.services.get(key) ?? emptyMapping;
+  const deploy = partAt(service, 'deploy') ?? emptyMapping;
+  const placement = partAt(deploy, 'placement') ?? emptyMapping;
+  // This order determines which error is reported first, as in docker.
   const mode = convertMode(textAt(deploy, 'mode'), integerAt(deploy, 'replicas'));
   const mounts = partsAt(service, 'volumes').map((mount) => convertMount(stack, mount, config.volumes));
-  const resources = convertResources(partAt(deploy, 'resources') ?? nothing);
+  const resources = convertResources(partAt(deploy, 'resources') ?? emptyMapping);
   const restart = convertRestart(textAt(service, 'restart'), partAt(deploy, 'restart_policy'));
   const health = convertHealthcheck(partAt(service, 'healthcheck'));
   const networks = convertAttachments(stack, key, service, config);
-  const credentials = convertCredentials(stack, partAt(service, 'credential_spec') ?? nothing, references);
+  const credentials = convertCredentials(
+    stack,
+    partAt(service, 'credential_spec') ?? emptyMapping,
+    references,
+  );
   const capabilities = newCapabilities(textsAt(service, 'cap_add'), textsAt(service, 'cap_drop'));
   const logging = partAt(service, 'logging');
   const image = textAt(service, 'image');
@@ -134,14 +138,16 @@ function convertMode(mode: string, replicas: Integer | undefined): ServiceMode {
   }
 }
 
-/** Sorted by what they are attached to. Where a network has names for its members, a service is known there by its own. */
+/**
+ * The network attachments, sorted by target. On user-defined networks the service's key is added as an alias.
+ */
 function convertAttachments(
   stack: string,
   key: string,
   service: Mapping,
   config: Config,
 ): readonly NetworkAttachmentConfig[] {
-  const named = partAt(service, 'networks') ?? nothing;
+  const named = partAt(service, 'networks') ?? emptyMapping;
   const attachments = named.size > 0 ? named : new Map([[defaultNetwork, null]]);
   return sortedEntries(attachments)
     .map(([name]): NetworkAttachmentConfig => {
@@ -149,7 +155,7 @@ function convertAttachments(
       if (network === undefined && name !== defaultNetwork) {
         throw new CommandFailure(`undefined network "${name}"`);
       }
-      const options = partAt(attachments, name) ?? nothing;
+      const options = partAt(attachments, name) ?? emptyMapping;
       const target = scopedName(stack, name, network);
       const driverOptions = pairsAt(options, 'driver_opts');
       return {
@@ -161,7 +167,7 @@ function convertAttachments(
     .sort((a, b) => compareText(a.Target ?? '', b.Target ?? ''));
 }
 
-/** @throws CommandFailure when more than one source is named, and for a config that is not there */
+/** @throws CommandFailure if more than one source is given, or the config does not exist */
 function convertCredentials(
   stack: string,
   source: Mapping,
@@ -211,7 +217,7 @@ function environmentOf(service: Mapping): readonly string[] {
     .sort(compareText);
 }
 
-/** `host:ip` to the line of a hosts file. */
+/** Converts `host:ip` to a hosts-file line. */
 function hostsLine(entry: string): string {
   const colon = entry.indexOf(':');
   return `${entry.slice(colon + 1)} ${entry.slice(0, colon)}`;
@@ -225,9 +231,9 @@ function dnsOf(
 }
 
 function ulimitsOf(service: Mapping): readonly Ulimit[] {
-  const ulimits = partAt(service, 'ulimits') ?? nothing;
+  const ulimits = partAt(service, 'ulimits') ?? emptyMapping;
   return sortedEntries(ulimits).map(([name]) => {
-    const limit = partAt(ulimits, name) ?? nothing;
+    const limit = partAt(ulimits, name) ?? emptyMapping;
     const single = integerAt(limit, 'single');
     return {
       Name: name,

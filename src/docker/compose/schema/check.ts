@@ -1,5 +1,5 @@
-// A value against a rule: all that is wrong, in the order in which it is found. The order counts, and so does how far each of several
-// alternatives gets: of all complaints, one is shown (complaint.ts).
+// Checks a value against a schema rule and collects every violation. Their order and the score of each
+// `oneOf` alternative matter, because validate.ts uses them to pick the one that docker reports.
 
 import { parseDuration } from '../../../model/duration.ts';
 import { ParseFailure } from '../../../model/failure.ts';
@@ -18,62 +18,68 @@ import type { Format, Rule, TypeName } from './rule.ts';
 export interface Complaint {
   readonly kind: 'type' | 'one of' | 'other';
   readonly path: readonly string[];
-  /** The types that would be right. */
+  /** The allowed types. */
   readonly expected?: readonly TypeName[];
   readonly text: string;
 }
 
-/** What comes of checking: complaints, and how far the value got. */
-interface Outcome {
-  readonly complaints: Complaint[];
+/** The violations, and a score for how closely the value matches. */
+interface CheckResult {
+  readonly violations: Complaint[];
   score: number;
 }
 
-/** @param minor which version of the format: rules that came later do not count */
+/** @param minor the minor version of the compose format; rules for other versions are ignored */
 export function check(rule: Rule, value: Value, minor: number): readonly Complaint[] {
-  return checkAlone(rule, value, [], minor).complaints;
+  return checkSeparately(rule, value, [], minor).violations;
 }
 
-function checkAlone(rule: Rule, value: Value, path: readonly string[], minor: number): Outcome {
-  const outcome: Outcome = { complaints: [], score: 0 };
-  checkInto(outcome, rule, value, path, minor);
-  return outcome;
+function checkSeparately(rule: Rule, value: Value, path: readonly string[], minor: number): CheckResult {
+  const result: CheckResult = { violations: [], score: 0 };
+  checkInto(result, rule, value, path, minor);
+  return result;
 }
 
-function complain(outcome: Outcome, complaint: Complaint): void {
-  outcome.complaints.push(complaint);
-  outcome.score -= 2;
+function addViolation(result: CheckResult, violation: Complaint): void {
+  result.violations.push(violation);
+  result.score -= 2;
 }
 
-function merge(outcome: Outcome, other: Outcome): void {
-  outcome.complaints.push(...other.complaints);
-  outcome.score += other.score;
+function merge(result: CheckResult, other: CheckResult): void {
+  result.violations.push(...other.violations);
+  result.score += other.score;
 }
 
-function checkInto(outcome: Outcome, rule: Rule, value: Value, path: readonly string[], minor: number): void {
+function checkInto(
+  result: CheckResult,
+  rule: Rule,
+  value: Value,
+  path: readonly string[],
+  minor: number,
+): void {
   const type = typeOf(value);
   const { types } = rule;
   if (types !== undefined && !types.includes(type) && !(type === 'integer' && types.includes('number'))) {
     const text = `Invalid type. Expected: ${listTypes(types)}, given: ${type}`;
-    complain(outcome, { kind: 'type', path, expected: types, text });
+    addViolation(result, { kind: 'type', path, expected: types, text });
     return;
   }
-  if (rule.oneOf !== undefined) checkAlternatives(outcome, rule.oneOf, value, path, minor);
-  if (isSequence(value)) checkSequence(outcome, rule, value, path, minor);
-  if (isMapping(value)) checkMapping(outcome, rule, value, path, minor);
-  if (typeof value !== 'boolean' && value !== null) checkScalar(outcome, rule, value, path);
-  // Each aspect that was looked at counts; how many there are depends on the type alone.
-  outcome.score += aspects[type];
+  if (rule.oneOf !== undefined) checkAlternatives(result, rule.oneOf, value, path, minor);
+  if (isSequence(value)) checkSequence(result, rule, value, path, minor);
+  if (isMapping(value)) checkMapping(result, rule, value, path, minor);
+  if (typeof value !== 'boolean' && value !== null) checkScalar(result, rule, value, path);
+  // Each validation step adds to the score, and the number of steps depends only on the type.
+  result.score += stepScores[type];
   if (isMapping(value)) {
     for (const [key, inner] of rule.keys ?? []) {
       const item = value.get(key);
-      if (item === undefined || lacks(minor, inner)) continue;
-      checkInto(outcome, inner, item, [...path, key], minor);
+      if (item === undefined || isExcluded(minor, inner)) continue;
+      checkInto(result, inner, item, [...path, key], minor);
     }
   }
 }
 
-const aspects: Readonly<Record<TypeName, number>> = {
+const stepScores: Readonly<Record<TypeName, number>> = {
   array: 4,
   boolean: 3,
   integer: 5,
@@ -83,33 +89,33 @@ const aspects: Readonly<Record<TypeName, number>> = {
   string: 4,
 };
 
-/** Whether a version of the format does not have a rule. */
-function lacks(minor: number, { since = 0, until = Number.POSITIVE_INFINITY }: Rule): boolean {
+/** Whether a rule does not apply to a format version. */
+function isExcluded(minor: number, { since = 0, until = Number.POSITIVE_INFINITY }: Rule): boolean {
   return minor < since || minor >= until;
 }
 
 function checkAlternatives(
-  outcome: Outcome,
+  result: CheckResult,
   rules: readonly Rule[],
   value: Value,
   path: readonly string[],
   minor: number,
 ): void {
-  let held = 0;
-  let best: Outcome | undefined;
+  let matched = 0;
+  let best: CheckResult | undefined;
   for (const rule of rules) {
-    if (lacks(minor, rule)) continue;
-    const alone = checkAlone(rule, value, path, minor);
-    if (alone.complaints.length === 0) held++;
-    else if (held === 0 && (best === undefined || alone.score > best.score)) best = alone;
+    if (isExcluded(minor, rule)) continue;
+    const candidate = checkSeparately(rule, value, path, minor);
+    if (candidate.violations.length === 0) matched++;
+    else if (matched === 0 && (best === undefined || candidate.score > best.score)) best = candidate;
   }
-  if (held === 1) return;
-  complain(outcome, { kind: 'one of', path, text: 'Must validate one and only one schema (oneOf)' });
-  if (held === 0 && best !== undefined) merge(outcome, best);
+  if (matched === 1) return;
+  addViolation(result, { kind: 'one of', path, text: 'Must validate one and only one schema (oneOf)' });
+  if (matched === 0 && best !== undefined) merge(result, best);
 }
 
 function checkSequence(
-  outcome: Outcome,
+  result: CheckResult,
   rule: Rule,
   sequence: Sequence,
   path: readonly string[],
@@ -118,75 +124,75 @@ function checkSequence(
   const { items } = rule;
   if (items !== undefined) {
     for (const [index, item] of sequence.entries()) {
-      merge(outcome, checkAlone(items, item, [...path, String(index)], minor));
+      merge(result, checkSeparately(items, item, [...path, String(index)], minor));
     }
   }
   if (!rule.unique) return;
   const seen = new Map<string, number>();
   for (const [index, item] of sequence.entries()) {
-    const key = json(item);
+    const key = canonicalJson(item);
     const first = seen.get(key);
     if (first === undefined) seen.set(key, index);
-    else complain(outcome, { kind: 'other', path, text: `array items[${first},${index}] must be unique` });
+    else addViolation(result, { kind: 'other', path, text: `array items[${first},${index}] must be unique` });
   }
 }
 
 function checkMapping(
-  outcome: Outcome,
+  result: CheckResult,
   rule: Rule,
   mapping: Mapping,
   path: readonly string[],
   minor: number,
 ): void {
   for (const key of rule.required ?? []) {
-    if (!mapping.has(key)) complain(outcome, { kind: 'other', path, text: `${key} is required` });
+    if (!mapping.has(key)) addViolation(result, { kind: 'other', path, text: `${key} is required` });
   }
-  const patterns = (rule.patterns ?? []).filter(([, inner]) => !lacks(minor, inner));
+  const patterns = (rule.patterns ?? []).filter(([, inner]) => !isExcluded(minor, inner));
   for (const [key, value] of sortedEntries(mapping)) {
     const matching = patterns.filter(([pattern]) => pattern.test(key));
-    for (const [, inner] of matching) merge(outcome, checkAlone(inner, value, [...path, key], minor));
+    for (const [, inner] of matching) merge(result, checkSeparately(inner, value, [...path, key], minor));
     if (matching.length > 0) {
-      outcome.score++;
+      result.score++;
       continue;
     }
     const known = rule.keys?.get(key);
-    if (!rule.closed || (known !== undefined && !lacks(minor, known))) continue;
-    complain(outcome, { kind: 'other', path, text: `Additional property ${key} is not allowed` });
+    if (!rule.closed || (known !== undefined && !isExcluded(minor, known))) continue;
+    addViolation(result, { kind: 'other', path, text: `Additional property ${key} is not allowed` });
   }
 }
 
-function checkScalar(outcome: Outcome, rule: Rule, value: Value, path: readonly string[]): void {
+function checkScalar(result: CheckResult, rule: Rule, value: Value, path: readonly string[]): void {
   const number = numberOf(value);
   if (rule.minimum !== undefined && number !== undefined && number < rule.minimum) {
-    complain(outcome, { kind: 'other', path, text: `Must be greater than or equal to ${rule.minimum}` });
+    addViolation(result, { kind: 'other', path, text: `Must be greater than or equal to ${rule.minimum}` });
   }
   const text = number === undefined ? value : numerator(number);
   if (rule.words !== undefined && (typeof text !== 'string' || !rule.words.includes(text))) {
     const words = rule.words.map((word) => `"${word}"`).join(', ');
-    complain(outcome, {
+    addViolation(result, {
       kind: 'other',
       path,
       text: `${path.join('.')} must be one of the following: ${words}`,
     });
   }
   if (rule.format !== undefined && !formats[rule.format](text)) {
-    complain(outcome, { kind: 'other', path, text: `Does not match format '${rule.format}'` });
+    addViolation(result, { kind: 'other', path, text: `Does not match format '${rule.format}'` });
   }
 }
 
 const formats: Readonly<Record<Format, (value: Value) => boolean>> = {
-  duration: (value) => isReadable(value, parseDuration),
-  ports: (value) => isReadable(value, parsePorts),
+  duration: (value) => parses(value, parseDuration),
+  ports: (value) => parses(value, parsePorts),
 };
 
-/** A fraction in lowest terms counts by its numerator, whatever that means for a port. */
+/** As in docker, a fractional port is validated by its numerator in lowest terms. */
 function numerator(value: number): string {
   let whole = value;
   while (!Number.isInteger(whole)) whole *= 2;
   return String(whole);
 }
 
-function isReadable(value: Value, read: (text: string) => unknown): boolean {
+function parses(value: Value, read: (text: string) => unknown): boolean {
   if (typeof value !== 'string') return false;
   try {
     read(value);
@@ -224,12 +230,12 @@ function numberOf(value: Value): number | undefined {
   return value.kind === 'integer' ? Number(value.digits) : value.value;
 }
 
-/** JSON of a value, keys sorted: equal for equal values. */
-function json(value: Value): string {
-  if (isSequence(value)) return `[${value.map(json).join()}]`;
+/** Canonical JSON with sorted keys, for comparing values. */
+function canonicalJson(value: Value): string {
+  if (isSequence(value)) return `[${value.map(canonicalJson).join()}]`;
   if (isMapping(value)) {
     return `{${sortedEntries(value)
-      .map(([key, item]) => `${JSON.stringify(key)}:${json(item)}`)
+      .map(([key, item]) => `${JSON.stringify(key)}:${canonicalJson(item)}`)
       .join()}}`;
   }
   const number = numberOf(value);

@@ -1,4 +1,4 @@
-// The compose file format, versions 3.0 to 3.13: what may stand where.
+// The schema of the compose file format, versions 3.0 to 3.13.
 
 import {
   duration,
@@ -19,7 +19,7 @@ import {
 } from './rule.ts';
 
 const name = /^[a-zA-Z0-9._-]+$/;
-const open = { patterns: [extensions] } as const;
+const allowsExtensions = { patterns: [extensions] } as const;
 
 const textOrTexts = oneOf(text, texts);
 const textOrList = oneOf(text, list(text));
@@ -34,7 +34,7 @@ const options = (types: Rule['types']): Rule => ({
 });
 const driverOptions = options(['string', 'number']);
 
-/** A mapping that may have other keys too. */
+/** A mapping that allows additional keys. */
 const loose = (keys: Readonly<Record<string, Rule>>): Rule => ({
   types: ['object'],
   keys: new Map(Object.entries(keys)),
@@ -205,7 +205,7 @@ const service = mapping(
     volumes: list(volumeMount),
     working_dir: text,
   },
-  open,
+  allowsExtensions,
 );
 
 const externalName = mapping({ name: text });
@@ -224,7 +224,7 @@ const network: Rule = {
       attachable: since(2, truth),
       labels: pairs,
     },
-    open,
+    allowsExtensions,
   ),
   types: ['object', 'null'],
 };
@@ -253,7 +253,7 @@ const volume: Rule = {
       labels: pairs,
       'x-cluster-spec': since(10, clusterSpec),
     },
-    open,
+    allowsExtensions,
   ),
   types: ['object', 'null'],
 };
@@ -266,7 +266,7 @@ const config = mapping(
     labels: pairs,
     template_driver: since(8, text),
   },
-  open,
+  allowsExtensions,
 );
 
 const secret = mapping(
@@ -279,7 +279,7 @@ const secret = mapping(
     driver_opts: since(8, driverOptions),
     template_driver: since(8, text),
   },
-  open,
+  allowsExtensions,
 );
 
 export const composeFile: Rule = mapping(

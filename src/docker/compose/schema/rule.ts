@@ -1,30 +1,30 @@
-// How the schema of compose files is written down: rules, as data. A rule says what a value may be; check.ts applies it.
+// The rule type and builders for the compose schema. A rule describes the valid values; check.ts applies it.
 
 export type TypeName = 'array' | 'boolean' | 'integer' | 'null' | 'number' | 'object' | 'string';
 export type Format = 'duration' | 'ports';
 
 export interface Rule {
-  /** In the order in which a complaint lists them. Any type when absent. */
+  /** The allowed types, in the order that error messages list them. Default: any type. */
   readonly types?: readonly TypeName[];
-  /** Of a text or a number. */
+  /** Applies to strings and numbers. */
   readonly format?: Format;
   readonly minimum?: number;
-  /** The texts that are allowed. */
+  /** The allowed strings. */
   readonly words?: readonly string[];
-  /** Exactly one of these must hold. Of those that fail, the one that gets furthest says why. */
+  /** Exactly one must match. If none does, the closest match supplies the error. */
   readonly oneOf?: readonly Rule[];
-  /** Of a list. */
+  /** The rule for a list's items. */
   readonly items?: Rule;
   readonly unique?: true;
-  /** Of a mapping: rules by key, and by what keys match. */
+  /** The rules for a mapping's values, by exact key and (`patterns`) by key pattern. */
   readonly keys?: ReadonlyMap<string, Rule>;
   readonly patterns?: readonly (readonly [RegExp, Rule])[];
   readonly required?: readonly string[];
   /** No other keys are allowed. */
   readonly closed?: true;
-  /** The minor version of the format in which this appeared. Before that, it is as if it were not written down. */
+  /** The minor format version that introduced the rule. It is ignored for earlier versions. */
   readonly since?: number;
-  /** The one in which it disappeared. */
+  /** The minor format version that removed the rule. */
   readonly until?: number;
 }
 
@@ -55,15 +55,15 @@ export function unique(items: Rule): Rule {
   return { types: ['array'], items, unique: true };
 }
 
-/** Keys that begin with `x-` are left to whoever reads the file; from version 3.7 on they may stand in most mappings. */
+/** Extension keys (`x-`) are not validated. From version 3.7 most mappings allow them. */
 export const extensions: readonly [RegExp, Rule] = [/^x-/, { since: 7 }];
 
 /** A mapping with these keys and no others. */
-export function mapping(keys: Readonly<Record<string, Rule>>, more: Partial<Rule> = {}): Rule {
-  return { types: ['object'], keys: new Map(Object.entries(keys)), closed: true, ...more };
+export function mapping(keys: Readonly<Record<string, Rule>>, overrides: Partial<Rule> = {}): Rule {
+  return { types: ['object'], keys: new Map(Object.entries(keys)), closed: true, ...overrides };
 }
 
-/** A mapping whose keys are free, within a pattern. */
+/** A mapping with any keys that match a pattern. */
 export function mappingOf(pattern: RegExp, rule: Rule): Rule {
   return { types: ['object'], patterns: [[pattern, rule]], closed: true };
 }

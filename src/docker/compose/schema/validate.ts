@@ -1,5 +1,5 @@
-// Whether a compose file is right, and if not, the one complaint that docker shows: the most specific, which is the deepest; of equally deep
-// ones a wrong type, else the first.
+// Validates a compose file and reports the one error that docker would: the deepest; among equally deep ones
+// a type error, otherwise the first.
 
 import { CommandFailure } from '../../failure.ts';
 import { isMapping, isSequence, type Mapping, printValue, sortedEntries, type Value } from '../value.ts';
@@ -9,7 +9,7 @@ import type { TypeName } from './rule.ts';
 
 const newestVersion = '3.13';
 
-/** The version a file states, whatever it writes there; the newest when it states none, or `3`. */
+/** The file's `version`, unvalidated; the newest version if it is absent or `3`. */
 export function statedVersion(file: Mapping): string {
   const version = file.get('version');
   return version === undefined ? newestVersion : fullVersion(printValue(version));
@@ -23,28 +23,28 @@ function fullVersion(version: string): string {
 export function validate(file: Mapping, version: string): void {
   const [, minor] = /^3\.([0-9]|1[0-3])$/.exec(version) ?? [];
   if (minor === undefined) throw new CommandFailure(`unsupported Compose file version: ${version}`);
-  refuseWhatIsNoJson(file);
-  const complaints = check(composeFile, file, Number(minor));
-  if (complaints.length > 0) throw new CommandFailure(describe(complaints));
+  requireJsonCompatible(file);
+  const violations = check(composeFile, file, Number(minor));
+  if (violations.length > 0) throw new CommandFailure(describe(violations));
 }
 
-function describe(complaints: readonly Complaint[]): string {
+function describe(violations: readonly Complaint[]): string {
   let chosen = 0;
-  for (const [index, complaint] of complaints.entries()) {
-    const best = complaints[chosen];
-    if (best === undefined || depth(complaint) > depth(best)) chosen = index;
-    else if (depth(complaint) === depth(best) && complaint.kind === 'type' && best.kind !== 'type')
+  for (const [index, violation] of violations.entries()) {
+    const best = violations[chosen];
+    if (best === undefined || depth(violation) > depth(best)) chosen = index;
+    else if (depth(violation) === depth(best) && violation.kind === 'type' && best.kind !== 'type')
       chosen = index;
   }
-  const complaint = complaints[chosen];
-  if (complaint === undefined) return '';
-  const place = complaint.path.length === 0 ? '(root)' : complaint.path.join('.');
-  if (complaint.kind === 'type') return `${place} must be a ${readableTypes(complaint.expected ?? [])}`;
-  const reason = complaint.kind === 'one of' ? complaints[chosen + 1] : undefined;
-  return `${place} ${(reason ?? complaint).text}`;
+  const violation = violations[chosen];
+  if (violation === undefined) return '';
+  const fieldPath = violation.path.length === 0 ? '(root)' : violation.path.join('.');
+  if (violation.kind === 'type') return `${fieldPath} must be a ${readableTypes(violation.expected ?? [])}`;
+  const reason = violation.kind === 'one of' ? violations[chosen + 1] : undefined;
+  return `${fieldPath} ${(reason ?? violation).text}`;
 }
 
-/** Names with dots in them count as several. */
+/** The depth of a violation's path. A key with dots counts as several levels. */
 function depth({ path }: Complaint): number {
   return path.length === 0 ? 1 : path.join('.').split('.').length;
 }
@@ -55,12 +55,12 @@ function readableTypes(types: readonly TypeName[]): string {
   return names.length === 1 ? last : `${names.slice(0, -1).join(', ')} or ${last}`;
 }
 
-/** The schema is checked on JSON, which has no infinity, and no keys but texts. */
-function refuseWhatIsNoJson(value: Value): void {
+/** Docker validates the file as JSON, which has no infinity, NaN or non-string keys. */
+function requireJsonCompatible(value: Value): void {
   if (isSequence(value)) {
-    for (const item of value) refuseWhatIsNoJson(item);
+    for (const item of value) requireJsonCompatible(item);
   } else if (isMapping(value)) {
-    for (const [, item] of sortedEntries(value)) refuseWhatIsNoJson(item);
+    for (const [, item] of sortedEntries(value)) requireJsonCompatible(item);
   } else if (value !== null && typeof value === 'object') {
     if (value.kind === 'odd mapping') {
       throw new CommandFailure('json: unsupported type: map[interface {}]interface {}');

@@ -1,67 +1,73 @@
-// Whether Go's reader of YAML takes a text, and if not, what it says: the grammar of the first document, token by token. The tree itself is
-// read by package yaml, which is content with more in some places and with less in others, and has other words for what is wrong.
+// Checks the grammar of the first YAML document as Go's parser does, with its error messages. The `yaml`
+// package builds the tree, but it accepts a slightly different language and words its errors differently.
 
 import { YamlMistake } from './cursor.ts';
 import { Scanner, type Token, type TokenKind } from './tokens.ts';
 
 /**
- * @returns where lines begin whose indentation means nothing
- * @throws YamlMistake
+ * @returns the offsets of the lines whose indentation is insignificant
+ * @throws YamlSyntaxError
  */
 export function checkYaml(text: string): readonly number[] {
-  const grammar: Grammar = { scanner: new Scanner(text), anchors: new Set() };
-  const { scanner } = grammar;
+  const state: ParserState = { scanner: new Scanner(text), anchors: new Set() };
+  const { scanner } = state;
   let directives = false;
   for (; scanner.peek().kind === 'directive'; directives = true) scanner.take();
   if (scanner.peek().kind === 'stream end') return [];
   if (scanner.peek().kind === 'document start') {
     scanner.take();
-    checkUnless(grammar, ['directive', 'document start', 'document end', 'stream end'], true);
+    checkOptionalNode(state, ['directive', 'document start', 'document end', 'stream end'], true);
   } else if (directives) {
-    throw mistake('did not find expected <document start>', scanner.peek(), scanner.peek());
-  } else checkNode(grammar, true, false);
-  // What comes right after the document counts.
+    throw parserError('did not find expected <document start>', scanner.peek(), scanner.peek());
+  } else checkNode(state, true, false);
+  // A scanner error directly after the document is reported too.
   scanner.peek();
   return scanner.loose;
 }
 
-interface Grammar {
+interface ParserState {
   readonly scanner: Scanner;
-  /** Those that were seen. */
+  /** The anchors defined so far. */
   readonly anchors: Set<string>;
 }
 
-/** The parser's mistakes. @param start the collection or node that is being read; the line that is told, unless it is the first */
-function mistake(problem: string, start: Token, found: Token): YamlMistake {
+/**
+ * Creates a parser error.
+ * @param start the node being parsed; its line is reported, unless that is the first line
+ */
+function parserError(problem: string, start: Token, found: Token): YamlMistake {
   const line = start.line > 0 ? start.line : found.line;
   return new YamlMistake(line > 0 ? `line ${line}: ${problem}` : problem);
 }
 
 /**
- * @param inBlock block collections may stand here
- * @param indentless so may a sequence that is not indented
+ * @param inBlock block collections are allowed here
+ * @param indentless an unindented block sequence is allowed here
  */
-function checkNode(grammar: Grammar, inBlock: boolean, indentless: boolean): void {
-  const { scanner, anchors } = grammar;
+function checkNode(state: ParserState, inBlock: boolean, indentless: boolean): void {
+  const { scanner, anchors } = state;
   const start = scanner.peek();
   if (start.kind === 'alias') {
     const { name = '' } = scanner.take();
     if (!anchors.has(name)) throw new YamlMistake(`unknown anchor '${name}' referenced`);
     return;
   }
-  const properties = takeProperties(grammar);
+  const properties = takeProperties(state);
   const token = scanner.peek();
-  if (token.kind === 'block entry' && indentless) checkIndentless(grammar);
+  if (token.kind === 'block entry' && indentless) checkIndentless(state);
   else if (token.kind === 'scalar') scanner.take();
-  else if (token.kind === 'flow sequence start') checkFlow(grammar, 'flow sequence end', ']');
-  else if (token.kind === 'flow mapping start') checkFlow(grammar, 'flow mapping end', '}');
-  else if (token.kind === 'block sequence start' && inBlock) checkBlockSequence(grammar);
-  else if (token.kind === 'block mapping start' && inBlock) checkBlockMapping(grammar);
-  else if (!properties) throw mistake('did not find expected node content', start, token);
+  else if (token.kind === 'flow sequence start') checkFlow(state, 'flow sequence end', ']');
+  else if (token.kind === 'flow mapping start') checkFlow(state, 'flow mapping end', '}');
+  else if (token.kind === 'block sequence start' && inBlock) checkBlockSequence(state);
+  else if (token.kind === 'block mapping start' && inBlock) checkBlockMapping(state);
+  else if (!properties) throw parserError('did not find expected node content', start, token);
 }
 
-/** An anchor and a tag, in either order. @returns whether there were any */
-function takeProperties({ scanner, anchors }: Grammar): boolean {
+/**
+ * Consumes an anchor and a tag, in either order.
+ * @returns whether either was present
+ */
+function takeProperties({ scanner, anchors }: ParserState): boolean {
   const first = scanner.peek();
   if (first.kind !== 'anchor' && first.kind !== 'tag') return false;
   const taken = [scanner.take()];
@@ -70,76 +76,80 @@ function takeProperties({ scanner, anchors }: Grammar): boolean {
   return true;
 }
 
-/** A node, unless one of these comes, which means that there is nothing. */
-function checkUnless(
-  grammar: Grammar,
+/** Checks a node, unless the next token is one of `ends`, in which case the node is empty. */
+function checkOptionalNode(
+  state: ParserState,
   ends: readonly TokenKind[],
   inBlock: boolean,
   indentless = false,
 ): void {
-  if (!ends.includes(grammar.scanner.peek().kind)) checkNode(grammar, inBlock, indentless);
+  if (!ends.includes(state.scanner.peek().kind)) checkNode(state, inBlock, indentless);
 }
 
-function checkBlockSequence(grammar: Grammar): void {
-  const { scanner } = grammar;
+function checkBlockSequence(state: ParserState): void {
+  const { scanner } = state;
   const start = scanner.take();
   while (scanner.peek().kind === 'block entry') {
     scanner.take();
-    checkUnless(grammar, ['block entry', 'block end'], true);
+    checkOptionalNode(state, ['block entry', 'block end'], true);
   }
   const end = scanner.peek();
-  if (end.kind !== 'block end') throw mistake("did not find expected '-' indicator", start, end);
+  if (end.kind !== 'block end') throw parserError("did not find expected '-' indicator", start, end);
   scanner.take();
 }
 
-function checkIndentless(grammar: Grammar): void {
-  while (grammar.scanner.peek().kind === 'block entry') {
-    grammar.scanner.take();
-    checkUnless(grammar, ['block entry', 'key', 'value', 'block end'], true);
+function checkIndentless(state: ParserState): void {
+  while (state.scanner.peek().kind === 'block entry') {
+    state.scanner.take();
+    checkOptionalNode(state, ['block entry', 'key', 'value', 'block end'], true);
   }
 }
 
-function checkBlockMapping(grammar: Grammar): void {
-  const { scanner } = grammar;
+function checkBlockMapping(state: ParserState): void {
+  const { scanner } = state;
   const start = scanner.take();
   while (scanner.peek().kind === 'key') {
     scanner.take();
-    checkPair(grammar, ['key', 'value', 'block end'], ['key', 'value', 'block end'], true);
+    checkPair(state, ['key', 'value', 'block end'], ['key', 'value', 'block end'], true);
   }
   const end = scanner.peek();
-  if (end.kind !== 'block end') throw mistake('did not find expected key', start, end);
+  if (end.kind !== 'block end') throw parserError('did not find expected key', start, end);
   scanner.take();
 }
 
-/** A key and its value, either of which may be missing. @param noKey what comes when the key is @param noValue when the value is */
+/**
+ * Checks a key and its value; either may be empty.
+ * @param noKey the tokens that indicate an empty key
+ * @param noValue the tokens that indicate an empty value
+ */
 function checkPair(
-  grammar: Grammar,
+  state: ParserState,
   noKey: readonly TokenKind[],
   noValue: readonly TokenKind[],
   inBlock: boolean,
 ): void {
-  checkUnless(grammar, noKey, inBlock, inBlock);
-  if (grammar.scanner.peek().kind !== 'value') return;
-  grammar.scanner.take();
-  checkUnless(grammar, noValue, inBlock, inBlock);
+  checkOptionalNode(state, noKey, inBlock, inBlock);
+  if (state.scanner.peek().kind !== 'value') return;
+  state.scanner.take();
+  checkOptionalNode(state, noValue, inBlock, inBlock);
 }
 
-/** Sequences have pairs among their items, mappings keys without a value. */
-function checkFlow(grammar: Grammar, end: TokenKind, closing: string): void {
-  const { scanner } = grammar;
+/** Checks a flow collection. Sequences may contain pairs, and mappings may contain keys without values. */
+function checkFlow(state: ParserState, end: TokenKind, closing: string): void {
+  const { scanner } = state;
   const start = scanner.take();
   for (let first = true; scanner.peek().kind !== end; first = false) {
     if (!first) {
       const comma = scanner.peek();
       if (comma.kind !== 'flow entry') {
-        throw mistake(`did not find expected ',' or '${closing}'`, start, comma);
+        throw parserError(`did not find expected ',' or '${closing}'`, start, comma);
       }
       scanner.take();
     }
     if (scanner.peek().kind === 'key') {
       scanner.take();
-      checkPair(grammar, ['value', 'flow entry', end], ['flow entry', end], false);
-    } else checkUnless(grammar, [end], false);
+      checkPair(state, ['value', 'flow entry', end], ['flow entry', end], false);
+    } else checkOptionalNode(state, [end], false);
   }
   scanner.take();
 }

@@ -1,6 +1,6 @@
-// A place in a text of YAML, by line and column, and the mistake that is made there.
+// A position in YAML text, and the syntax errors reported at it.
 
-/** A mistake; the message is Go's, line and all. */
+/** A syntax error with Go's message, including the line number. */
 export class YamlMistake extends Error {
   override readonly name = 'YamlMistake';
 }
@@ -8,10 +8,10 @@ export class YamlMistake extends Error {
 export class Cursor {
   readonly text: string;
   at = 0;
-  /** From 0, like columns. */
+  /** Zero-based, as is `column`. */
   line = 0;
   column = 0;
-  /** Where lines begin whose indentation means nothing: within quotes, within brackets. */
+  /** The offsets of lines whose indentation is insignificant: those inside quotes or flow collections. */
   readonly loose: number[] = [];
 
   constructor(text: string) {
@@ -27,7 +27,7 @@ export class Cursor {
     this.column += count;
   }
 
-  /** @param loose the indentation of the next line means nothing */
+  /** @param loose the next line's indentation is insignificant */
   skipBreak(loose = false): void {
     this.at++;
     if (loose) this.loose.push(this.at);
@@ -39,13 +39,16 @@ export class Cursor {
     while (!isBreakOrEnd(this.look())) this.skip();
   }
 
-  /** Three dashes or dots alone at the head of a line. */
+  /** Whether the cursor is at `---` or `...` at the start of a line. */
   atDocumentMark(): boolean {
     const mark = this.text.slice(this.at, this.at + 3);
     return this.column === 0 && (mark === '---' || mark === '...') && isBlankOrEnd(this.look(3));
   }
 
-  /** A mistake of the scanner's. @param start where what is being read began; the line that is told, unless it is the first */
+  /**
+   * Creates a scanner error.
+   * @param start the line on which the current token began; it is reported, unless it is the first line
+   */
   mistake(problem: string, start = this.line): YamlMistake {
     const line = start > 0 ? start : this.line;
     return new YamlMistake(line > 0 ? `line ${line + 1}: ${problem}` : problem);

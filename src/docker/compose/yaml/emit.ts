@@ -1,13 +1,14 @@
-// Values to YAML text, byte for byte as Go's encoder writes it: two spaces a level, sequences indented, no line folded.
+// Writes values as YAML, byte for byte as Go's encoder does: two-space indentation, indented sequences, no
+// line folding.
 
 import { isMapping, isSequence, type Mapping, printFloat, type Value } from '../value.ts';
 import { needsQuotes } from './scalar.ts';
 
-const step = 2;
-/** A key may be this long and stand before its colon; a longer one gets a question mark. */
-const longestSimpleKey = 128;
+const indentStep = 2;
+/** In bytes. A longer key is written as an explicit key (`? key`). */
+const maxSimpleKeyLength = 128;
 
-/** Mappings are written in the order they have. */
+/** Mapping keys are written in insertion order. */
 export function emitYaml(mapping: Mapping): string {
   return mapping.size === 0 ? '{}\n' : emitMapping(mapping, 0);
 }
@@ -17,21 +18,21 @@ function emitMapping(mapping: Mapping, indent: number): string {
   let text = '';
   for (const [key, value] of mapping) {
     const after = emitValue(value, indent);
-    const simple = !key.includes('\n') && !isBreak.test(key) && byteLength(key) <= longestSimpleKey;
-    if (simple) text += `${pad}${emitText(key, indent, true)}:${after}`;
-    else text += `${pad}? ${emitText(key, indent, false)}\n${pad}:${compact(after, indent + step)}`;
+    const simple = !key.includes('\n') && !isBreak.test(key) && byteLength(key) <= maxSimpleKeyLength;
+    if (simple) text += `${pad}${emitString(key, indent, true)}:${after}`;
+    else text += `${pad}? ${emitString(key, indent, false)}\n${pad}:${compact(after, indent + indentStep)}`;
   }
   return text;
 }
 
-/** What follows a key's colon, up to and with the end of the line. */
+/** The text after a key's colon, including the final newline. */
 function emitValue(value: Value, indent: number): string {
-  if (isMapping(value) && value.size > 0) return `\n${emitMapping(value, indent + step)}`;
-  if (isSequence(value) && value.length > 0) return `\n${emitSequence(value, indent + step)}`;
+  if (isMapping(value) && value.size > 0) return `\n${emitMapping(value, indent + indentStep)}`;
+  if (isSequence(value) && value.length > 0) return `\n${emitSequence(value, indent + indentStep)}`;
   return ` ${emitScalar(value, indent)}\n`;
 }
 
-/** A collection that begins on the line of what stands before it. */
+/** Moves a nested collection's first line up onto the line of the preceding indicator. */
 function compact(after: string, indent: number): string {
   return after.startsWith('\n') ? ` ${after.slice(1 + indent)}` : after;
 }
@@ -40,14 +41,14 @@ function emitSequence(sequence: readonly Value[], indent: number): string {
   const pad = ' '.repeat(indent);
   let text = '';
   for (const value of sequence) {
-    text += `${pad}-${compact(emitValue(value, indent), indent + step)}`;
+    text += `${pad}-${compact(emitValue(value, indent), indent + indentStep)}`;
   }
   return text;
 }
 
 function emitScalar(value: Value, indent: number): string {
   if (value === null) return 'null';
-  if (typeof value === 'string') return emitText(value, indent, false);
+  if (typeof value === 'string') return emitString(value, indent, false);
   if (typeof value === 'boolean') return String(value);
   if (isSequence(value)) return '[]';
   if (isMapping(value)) return '{}';
@@ -64,27 +65,27 @@ function emitScalar(value: Value, indent: number): string {
 }
 
 const isBreak = /[\r\n\x85\u2028\u2029]/;
-/** What is written as an escape: control characters, the byte order mark, what has no place in 16 bits. */
+/** Characters that must be escaped: control characters, the byte order mark and code points above U+FFFF. */
 const unprintable = /[^\n\x20-\x7e\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/u;
 
-function emitText(text: string, indent: number, isKey: boolean): string {
+function emitString(text: string, indent: number, isKey: boolean): string {
   const special = unprintable.test(text.replaceAll('\t', ''));
   const spaceBeforeBreak = / [\n\u2028\u2029]/.test(text);
   const spaceAfterBreak = /[\n\u2028\u2029] /.test(text);
   if (text.includes('\n')) {
     const block = !isKey && !text.endsWith(' ') && !special && !spaceBeforeBreak;
-    return block ? emitLiteral(text, indent + step) : emitDouble(text);
+    return block ? emitLiteral(text, indent + indentStep) : emitDouble(text);
   }
   if (needsQuotes(text) || special || spaceBeforeBreak || spaceAfterBreak || text.includes('\t')) {
     return emitDouble(text);
   }
   if (!isBreak.test(text) && !/^ | $/.test(text) && !hasIndicator(text)) return text;
   if (isKey && isBreak.test(text)) return emitDouble(text);
-  const pad = ' '.repeat(indent + step);
+  const pad = ' '.repeat(indent + indentStep);
   return `'${text.replaceAll("'", "''").replace(/([\u2028\u2029]+)(?=[^\u2028\u2029])/g, `$1${pad}`)}'`;
 }
 
-/** Whether plain text would be taken for something else than a scalar. */
+/** Whether a string contains YAML indicators that rule out a plain scalar. */
 function hasIndicator(text: string): boolean {
   return (
     /^(?:---|\.\.\.)/.test(text) ||
@@ -97,11 +98,11 @@ function hasIndicator(text: string): boolean {
 
 function emitLiteral(text: string, indent: number): string {
   const pad = ' '.repeat(indent);
-  const hint = /^[ \n\u2028\u2029]/.test(text) ? String(step) : '';
+  const hint = /^[ \n\u2028\u2029]/.test(text) ? String(indentStep) : '';
   const keep = /^\n$|\n\n$/.test(text) ? '+' : '';
   const chomp = text.endsWith('\n') ? keep : '-';
   const body = text.replace(/[^\n]+/g, (line) => `${pad}${line}`);
-  // Whoever writes the scalar ends its last line; a break that begins it ends the first one, and so is lost.
+  // The caller writes the final newline. A leading newline ends the header line and is lost, as in Go.
   const first = text.startsWith('\n') ? '' : '\n';
   return `|${hint}${chomp}${first}${text.endsWith('\n') ? body.slice(0, -1) : body}`;
 }
@@ -151,7 +152,7 @@ function byteLength(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
-/** Orders keys as Go's encoder does: digits by the number they make, letters after all else. */
+/** Orders keys as Go's encoder does: runs of digits numerically, letters after other characters. */
 export function compareKeys(a: string, b: string): number {
   const left = [...a];
   const right = [...b];
@@ -175,7 +176,9 @@ export function compareKeys(a: string, b: string): number {
   return left.length - right.length;
 }
 
-/** The number whose digits begin at a place, and where they end. Zeros after other digits count. */
+/**
+ * The value and end index of the digit run at `start`. Zeros that follow a non-zero digit are significant.
+ */
 function numberAt(runes: readonly string[], start: number, zero: boolean): readonly [number, number] {
   let number = 0;
   for (let at = start - 1; zero && at >= 0 && isDigit(runes[at] ?? ''); at--) {

@@ -1,14 +1,18 @@
-// The encodings of YAML: UTF-8, with or without a mark, and UTF-16 with one. Any other text is refused, and nothing in it is guessed at.
+// Decodes YAML input: UTF-8 with or without a byte order mark, or UTF-16 with one. Other encodings are
+// rejected, not guessed.
 
 import { bytesOfText, strayByte } from '../../../model/bytes.ts';
 import { YamlMistake } from './cursor.ts';
 
-/** @param file as it was read, with a byte that is not UTF-8 as model/bytes.ts keeps it @throws YamlMistake in the words of Go's reader */
+/**
+ * @param file the file's text, with invalid UTF-8 bytes escaped as in model/bytes.ts
+ * @throws YamlSyntaxError with Go's message
+ */
 export function decodeYaml(file: string): string {
-  const [mark] = /^(?:\udcff\udcfe|\udcfe\udcff)/.exec(file) ?? [];
-  if (mark !== undefined) return utf16(bytesOfText(file), mark === '\udcff\udcfe');
+  const [bom] = /^(?:\udcff\udcfe|\udcfe\udcff)/.exec(file) ?? [];
+  if (bom !== undefined) return utf16(bytesOfText(file), bom === '\udcff\udcfe');
   const stray = strayByte.exec(file);
-  if (stray !== null) throw new YamlMistake(whatIsWrong(bytesOfText(file.slice(stray.index))));
+  if (stray !== null) throw new YamlMistake(utf8ErrorOf(bytesOfText(file.slice(stray.index))));
   return file.replace(/^\ufeff/, '');
 }
 
@@ -20,8 +24,8 @@ function utf16(bytes: Uint8Array, littleEndian: boolean): string {
   return text;
 }
 
-/** What is wrong with a sequence of bytes that begins no character. */
-function whatIsWrong(bytes: Uint8Array): string {
+/** Go's error message for an invalid UTF-8 sequence. */
+function utf8ErrorOf(bytes: Uint8Array): string {
   const [first = 0] = bytes;
   const length = first >= 0xf0 && first < 0xf8 ? 4 : first >= 0xe0 ? 3 : 2;
   if (first < 0xc0 || first >= 0xf8) return 'invalid leading UTF-8 octet';

@@ -1,5 +1,6 @@
-// YAML to values as docker's client reads it: by the rules of Go's decoder, which differ from any schema of ours, so scalars, tags, merge
-// keys and repeated keys are dealt with here, on the nodes that the parser finds. Only the first document of a file counts.
+// Reads YAML as the docker CLI does. Go's decoder matches no standard YAML schema, so scalars, tags, merge
+// keys and duplicate keys are resolved here, on the nodes from the `yaml` package. Only a file's first
+// document is read.
 
 import { Alias, isMap, isScalar, isSeq, LineCounter, type Node, parseAllDocuments, type Scalar } from 'yaml';
 import { decodeBase64 } from '../../../model/base64.ts';
@@ -13,18 +14,18 @@ import { decodeYaml } from './encoding.ts';
 import { resolveScalar } from './scalar.ts';
 
 /**
- * Reads a compose file's text.
- * @throws CommandFailure in the words of Go's reader
+ * Parses a compose file's text.
+ * @throws CommandFailure with Go's message
  */
 export function readYaml(text: string): Mapping {
-  const source = inGo(() => decodeYaml(text)).replace(/\r\n?/g, '\n');
+  const source = withCommandFailure(() => decodeYaml(text)).replace(/\r\n?/g, '\n');
   const unprintable = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ud800-\udfff\ue000-\ufffd]/.exec(source);
   if (unprintable !== null) throw failure('control characters are not allowed');
   const lines = new LineCounter();
   const documents = parseAllDocuments(
-    indented(
+    indentLooseLines(
       source,
-      inGo(() => checkYaml(source)),
+      withCommandFailure(() => checkYaml(source)),
     ),
     {
       schema: 'failsafe',
@@ -35,22 +36,23 @@ export function readYaml(text: string): Mapping {
     },
   );
   const document = Array.isArray(documents) ? documents[0] : undefined;
-  // Go's reader takes this text. What stands after the document, and a comment right after a text, it takes too.
+  // checkYaml has accepted the text. Unlike the `yaml` package, Go allows content after the document and a
+  // comment directly after a scalar.
   const error = document?.errors.find(
     ({ code, message }) => code !== 'UNEXPECTED_TOKEN' && !message.startsWith('Comments must be separated'),
   );
   if (error !== undefined) throw failure(error.message);
   const reader = new Reader(lines);
   const value = document?.contents === undefined ? null : reader.read(document.contents);
-  if (reader.repeated.length > 0) {
-    throw failure(`unmarshal errors:${reader.repeated.map((complaint) => `\n  ${complaint}`).join('')}`);
+  if (reader.duplicateErrors.length > 0) {
+    throw failure(`unmarshal errors:${reader.duplicateErrors.map((message) => `\n  ${message}`).join('')}`);
   }
   if (!isMapping(value)) throw new CommandFailure('top-level object must be a mapping');
   return value;
 }
 
-/** @throws CommandFailure for a mistake in the text */
-function inGo<R>(read: () => R): R {
+/** Converts a syntax error to a CommandFailure. */
+function withCommandFailure<R>(read: () => R): R {
   try {
     return read();
   } catch (error) {
@@ -59,9 +61,12 @@ function inGo<R>(read: () => R): R {
   }
 }
 
-/** Go's reader asks for no indentation within quotes and brackets, where the parser does: these lines get more than any has. */
-function indented(source: string, loose: readonly number[]): string {
-  const widest = source.split('\n').reduce((most, line) => Math.max(most, line.search(/[^ ]|$/)), 0);
+/**
+ * Go ignores indentation inside quotes and flow collections, but the `yaml` package does not. This indents
+ * those lines deeper than any other.
+ */
+function indentLooseLines(source: string, loose: readonly number[]): string {
+  const widest = source.split('\n').reduce((max, line) => Math.max(max, line.search(/[^ ]|$/)), 0);
   const starts = [0, ...loose];
   return starts.map((start, i) => source.slice(start, starts[i + 1])).join(' '.repeat(widest + 1));
 }
@@ -70,7 +75,7 @@ function failure(problem: string): CommandFailure {
   return new CommandFailure(`yaml: ${problem}`);
 }
 
-/** Tags that say what a scalar is; any other leaves it text. */
+/** Tags that set a scalar's type. With any other tag it stays a string. */
 const scalarTags: ReadonlySet<string> = new Set([
   '!!bool',
   '!!int',
@@ -80,22 +85,24 @@ const scalarTags: ReadonlySet<string> = new Set([
   '!!binary',
 ]);
 
-/** Complaints about keys that one file has; Go would tell of each two that are alike. */
-const mostComplaints = 1_000;
+/** The limit on duplicate-key errors per file. Go would report every pair. */
+const maxDuplicateErrors = 1_000;
 
-/** The share of nodes that aliases may stand for: 99% in an ordinary file, and ever less in one that becomes large. */
-function mostFromAliases(count: number): number {
+/**
+ * The share of nodes that may come from aliases: 99% in an ordinary file, falling to 10% in a very large one.
+ */
+function maxAliasRatio(count: number): number {
   const [small, large] = [400_000, 4_000_000];
   return 0.99 - 0.89 * Math.min(1, Math.max(0, (count - small) / (large - small)));
 }
 
-/** Goes through one document, and remembers anchors and complaints. */
+/** Converts one document to values, tracking anchors and duplicate keys. */
 class Reader {
-  readonly repeated: string[] = [];
+  readonly duplicateErrors: string[] = [];
   private readonly lines: LineCounter;
   private readonly anchors = new Map<string, Node>();
-  private readonly within = new Set<Node>();
-  /** Nodes that were read, and how many of them because an alias stands for them. */
+  private readonly ancestors = new Set<Node>();
+  /** The number of nodes read, and how many of them were reached through an alias. */
   private count = 1;
   private fromAliases = 0;
   private aliasDepth = 0;
@@ -109,7 +116,7 @@ class Reader {
     if (node instanceof Alias) {
       const target = this.anchors.get(node.source);
       if (target === undefined) throw failure(`unknown anchor '${node.source}' referenced`);
-      if (this.within.has(target)) throw failure(`anchor '${node.source}' value contains itself`);
+      if (this.ancestors.has(target)) throw failure(`anchor '${node.source}' value contains itself`);
       this.aliasDepth += 1;
       this.countNode();
       const value = this.readAnchored(target);
@@ -121,20 +128,20 @@ class Reader {
     return this.readAnchored(node);
   }
 
-  /** Aliases of aliases may stand for more than any memory holds. */
+  /** Guards against nested aliases that expand exponentially. */
   private countNode(): void {
     this.count += 1;
     if (this.aliasDepth > 0) this.fromAliases += 1;
     if (this.fromAliases <= 100 || this.count <= 1_000) return;
-    if (this.fromAliases / this.count > mostFromAliases(this.count)) {
+    if (this.fromAliases / this.count > maxAliasRatio(this.count)) {
       throw failure('document contains excessive aliasing');
     }
   }
 
   private readAnchored(node: Node): Value {
-    this.within.add(node);
+    this.ancestors.add(node);
     const value = this.readNode(node);
-    this.within.delete(node);
+    this.ancestors.delete(node);
     return value;
   }
 
@@ -143,26 +150,26 @@ class Reader {
     if (isSeq(node)) return node.items.map((item) => this.read(item));
     if (!isMap(node)) return null;
     const pairs = node.items.map(({ key, value }) => ({ key, value }));
-    if (this.complain(pairs.map(({ key }) => key))) return null;
+    if (this.reportDuplicates(pairs.map(({ key }) => key))) return null;
     const entries: [Value, Value][] = [];
     const merged: Mapping[] = [];
     for (const { key, value } of pairs) {
       if (isMergeKey(key)) merged.push(...this.readMerged(value));
       else entries.push([this.read(key), this.read(value)]);
     }
-    const texts: [string, Value][] = [];
+    const stringEntries: [string, Value][] = [];
     for (const [key, value] of entries) {
       if (typeof key !== 'string') return { kind: 'odd mapping', entries };
-      texts.push([key, value]);
+      stringEntries.push([key, value]);
     }
-    const mapping = new Map(texts);
+    const mapping = new Map(stringEntries);
     for (const [key, value] of merged.flatMap((other) => [...other])) {
       if (!mapping.has(key)) mapping.set(key, value);
     }
     return mapping;
   }
 
-  /** What a merge key brings in: one mapping, or several of which the first to have a key wins. */
+  /** The mappings of a merge key (`<<`). If several have the same key, the first wins. */
   private readMerged(node: unknown): Mapping[] {
     const value = this.read(node);
     const mappings = isSequence(value) ? value : [value];
@@ -186,29 +193,29 @@ class Reader {
     throw failure(`cannot decode ${found} \`${text}\` as a ${tag}`);
   }
 
-  /** Whether the same key is there twice. */
-  private complain(keys: readonly unknown[]): boolean {
-    const places = new Map<unknown, Scalar[]>();
+  /** Records an error for each duplicate key, and returns whether there were any. */
+  private reportDuplicates(keys: readonly unknown[]): boolean {
+    const byValue = new Map<unknown, Scalar[]>();
     for (const key of keys) {
       if (!isScalar(key)) continue;
-      const same = places.get(key.value);
-      if (same === undefined) places.set(key.value, [key]);
+      const same = byValue.get(key.value);
+      if (same === undefined) byValue.set(key.value, [key]);
       else same.push(key);
     }
-    if (places.size === keys.length) return false;
-    const known = this.repeated.length;
+    if (byValue.size === keys.length) return false;
+    const previousCount = this.duplicateErrors.length;
     for (const first of keys) {
       if (!isScalar(first)) continue;
-      const same = places.get(first.value) ?? [];
+      const same = byValue.get(first.value) ?? [];
       for (const other of same.slice(same.indexOf(first) + 1)) {
-        if (this.repeated.length >= mostComplaints) return true;
+        if (this.duplicateErrors.length >= maxDuplicateErrors) return true;
         const name = quote(String(other.value));
-        this.repeated.push(
+        this.duplicateErrors.push(
           `line ${this.line(other)}: mapping key ${name} already defined at line ${this.line(first)}`,
         );
       }
     }
-    return this.repeated.length > known;
+    return this.duplicateErrors.length > previousCount;
   }
 
   private line(node: Scalar): number {

@@ -1,9 +1,10 @@
-// What a plain scalar of YAML means to Go's decoder: null, a truth value, a number, an instant, or text. YAML 1.2's core, with
-// some of 1.1: octal with a leading zero, underscores in numbers, dates; `yes` and `no` are text.
+// Resolves a plain YAML scalar as Go's decoder does: to null, a boolean, a number, a timestamp or a string.
+// This is the YAML 1.2 core schema plus parts of 1.1 (leading-zero octal, underscores in numbers, dates);
+// `yes` and `no` are strings.
 
 import type { Float, Integer, Value } from '../value.ts';
 
-const words: ReadonlyMap<string, Value> = new Map<string, Value>([
+const keywords: ReadonlyMap<string, Value> = new Map<string, Value>([
   ...['true', 'True', 'TRUE'].map((word) => [word, true] as const),
   ...['false', 'False', 'FALSE'].map((word) => [word, false] as const),
   ...['', '~', 'null', 'Null', 'NULL'].map((word) => [word, null] as const),
@@ -13,11 +14,11 @@ const words: ReadonlyMap<string, Value> = new Map<string, Value>([
   ...['-.inf', '-.Inf', '-.INF'].map((word) => [word, float(Number.NEGATIVE_INFINITY)] as const),
 ]);
 
-const least = -(2n ** 63n);
-const most = 2n ** 64n - 1n;
+const minInteger = -(2n ** 63n);
+const maxInteger = 2n ** 64n - 1n;
 
 export function resolveScalar(text: string): Value {
-  const word = words.get(text);
+  const word = keywords.get(text);
   if (word !== undefined) return word;
   if (!/^[-+.0-9]/.test(text)) return text;
   if (text.startsWith('.')) return /^\.[0-9]+(?:[eE][-+]?[0-9]+)?$/.test(text) ? float(Number(text)) : text;
@@ -28,13 +29,13 @@ export function resolveScalar(text: string): Value {
   if (number !== undefined) return number;
   if (/^[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?$/.test(plain)) {
     const value = Number(plain);
-    // Go refuses what is out of range.
+    // Go does not resolve an out-of-range float, so it stays a string.
     return Number.isFinite(value) ? float(value) : text;
   }
   return text;
 }
 
-/** Whether text would be read back as something else, now or by a reader of YAML 1.1. */
+/** Whether a string would be read back as another type, by this reader or by a YAML 1.1 one. */
 export function needsQuotes(text: string): boolean {
   return (
     typeof resolveScalar(text) !== 'string' ||
@@ -52,10 +53,10 @@ function readInteger(text: string): Integer | undefined {
   const literal = integerLiteral(digits);
   if (literal === undefined) return undefined;
   const value = sign === '-' ? -BigInt(literal) : BigInt(literal);
-  return value < least || value > most ? undefined : { kind: 'integer', digits: String(value) };
+  return value < minInteger || value > maxInteger ? undefined : { kind: 'integer', digits: String(value) };
 }
 
-/** An unsigned integer of Go, as JavaScript writes it. */
+/** Converts an unsigned Go integer literal to a JavaScript one. */
 function integerLiteral(digits: string): string | undefined {
   if (/^(?:0|[1-9][0-9]*)$/.test(digits)) return digits;
   if (/^0[0-7]+$/.test(digits)) return `0o${digits.slice(1)}`;
@@ -63,7 +64,7 @@ function integerLiteral(digits: string): string | undefined {
   return undefined;
 }
 
-/** RFC 3339 of a date, or of a date and a time, if it is one. */
+/** Normalizes a YAML date or timestamp to RFC 3339; undefined if the text is neither. */
 function readInstant(text: string): string | undefined {
   const match =
     /^([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})(?:(?:([Tt])| )([0-9]{1,2}):([0-9]{1,2}):([0-9]{1,2})(?:\.([0-9]+))?(Z|[-+][0-9]{2}:[0-9]{2})?)?$/.exec(
@@ -72,17 +73,17 @@ function readInstant(text: string): string | undefined {
   if (match === null) return undefined;
   const [, year = '', month = '', day = '', letter, hour = '0', minute = '0', second = '0'] = match;
   const [fraction = '', zone] = match.slice(8);
-  // With a letter between date and time there is a zone; with a space there is none.
+  // A `T` separator requires a time zone; a space separator forbids one.
   if (match[5] !== undefined && (letter === undefined) !== (zone === undefined)) return undefined;
   if (Number(month) < 1 || Number(month) > 12 || Number(day) < 1 || Number(day) > daysOf(year, month)) {
     return undefined;
   }
   if (Number(hour) > 23 || Number(minute) > 59 || Number(second) > 59) return undefined;
-  const two = (part: string) => part.padStart(2, '0');
+  const pad = (part: string) => part.padStart(2, '0');
   const nanoseconds = fraction.slice(0, 9).replace(/0+$/, '');
   const offset = zone === undefined || zone === '+00:00' || zone === '-00:00' ? 'Z' : zone;
   return (
-    `${year}-${two(month)}-${two(day)}T${two(hour)}:${two(minute)}:${two(second)}` +
+    `${year}-${pad(month)}-${pad(day)}T${pad(hour)}:${pad(minute)}:${pad(second)}` +
     `${nanoseconds === '' ? '' : `.${nanoseconds}`}${offset}`
   );
 }

@@ -1,8 +1,8 @@
-// Over the texts of YAML to where they end, as Go's scanner goes over them: quoted, plain and block scalars, names of anchors, tags and directives.
+// Advances a cursor past YAML scalars, anchors, tags and directives as Go's scanner does, without building
+// their values. Every function throws YamlSyntaxError for invalid input.
 
 import { type Cursor, isBlank, isBlankOrEnd, isBreakOrEnd } from './cursor.ts';
 
-/** @throws YamlMistake, as all here do */
 export function skimQuoted(cursor: Cursor, quote: string): void {
   const start = cursor.line;
   cursor.skip();
@@ -44,33 +44,33 @@ function skipEscape(cursor: Cursor, start: number): void {
 }
 
 /**
- * @param indent less than this ends it
+ * @param indent a line with less indentation ends the scalar
  * @returns whether it ended with a line break
  */
 export function skimPlain(cursor: Cursor, indent: number, inFlow: boolean): boolean {
   const start = cursor.line;
-  let broken = false;
+  let afterBreak = false;
   for (;;) {
     if (cursor.atDocumentMark() || cursor.look() === '#') break;
     while (!isBlankOrEnd(cursor.look()) && !endsPlain(cursor, inFlow)) {
-      broken = false;
+      afterBreak = false;
       cursor.skip();
     }
     if (!isBlank(cursor.look()) || cursor.look() === '') break;
     while (isBlank(cursor.look())) {
       if (cursor.look() === '\n') {
-        broken = true;
+        afterBreak = true;
         cursor.skipBreak(inFlow);
         continue;
       }
-      if (broken && cursor.column < indent && cursor.look() === '\t') {
+      if (afterBreak && cursor.column < indent && cursor.look() === '\t') {
         throw cursor.mistake('found a tab character that violates indentation', start);
       }
       cursor.skip();
     }
     if (!inFlow && cursor.column < indent) break;
   }
-  return broken;
+  return afterBreak;
 }
 
 function endsPlain(cursor: Cursor, inFlow: boolean): boolean {
@@ -80,7 +80,7 @@ function endsPlain(cursor: Cursor, inFlow: boolean): boolean {
   return /[,[\]{}]/.test(character) || (character === '?' && isBlankOrEnd(cursor.look(1)));
 }
 
-/** @param parent the indentation of what it is in, -1 for nothing */
+/** @param parent the indentation of the enclosing collection; -1 at the top level */
 export function skimBlock(cursor: Cursor, parent: number): void {
   const start = cursor.line;
   cursor.skip();
@@ -102,22 +102,26 @@ export function skimBlock(cursor: Cursor, parent: number): void {
   }
 }
 
-/** Skips indentation and empty lines. @param known the indentation, 0 for whatever there is @returns the indentation */
-function skipBlockBreaks(cursor: Cursor, known: number, parent: number, start: number): number {
+/**
+ * Skips indentation and empty lines.
+ * @param indent the block's indentation, or 0 to detect it
+ * @returns the indentation
+ */
+function skipBlockBreaks(cursor: Cursor, indent: number, parent: number, start: number): number {
   let widest = 0;
   for (;;) {
-    while ((known === 0 || cursor.column < known) && cursor.look() === ' ') cursor.skip();
+    while ((indent === 0 || cursor.column < indent) && cursor.look() === ' ') cursor.skip();
     widest = Math.max(widest, cursor.column);
-    if ((known === 0 || cursor.column < known) && cursor.look() === '\t') {
+    if ((indent === 0 || cursor.column < indent) && cursor.look() === '\t') {
       throw cursor.mistake('found a tab character where an indentation space is expected', start);
     }
     if (cursor.look() !== '\n') break;
     cursor.skipBreak();
   }
-  return known === 0 ? Math.max(widest, parent + 1, 1) : known;
+  return indent === 0 ? Math.max(widest, parent + 1, 1) : indent;
 }
 
-/** @returns the name */
+/** @returns the anchor's name */
 export function skimAnchor(cursor: Cursor): string {
   const [name = ''] = /^[A-Za-z0-9_-]*/.exec(cursor.text.slice(cursor.at + 1)) ?? [];
   cursor.skip(1 + name.length);

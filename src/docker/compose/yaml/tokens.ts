@@ -1,5 +1,5 @@
-// The tokens of YAML as Go's reader finds them. Its scanner has rules of its own for what may stand where, and stops at the first mistake with
-// words and a line of its own; that is what this one is for (see check.ts). What the tokens say is left aside: package yaml reads that.
+// A YAML scanner that matches Go's: it accepts the same input and reports the first error with the same
+// message and line (see check.ts). Token values are not kept; the `yaml` package reads those.
 
 import { Cursor, isBlankOrEnd } from './cursor.ts';
 import { skimAnchor, skimBlock, skimDirective, skimPlain, skimQuoted, skimTag } from './skim.ts';
@@ -27,39 +27,42 @@ export type TokenKind =
 
 export interface Token {
   readonly kind: TokenKind;
-  /** Where it begins, from 0. */
+  /** The zero-based line on which the token starts. */
   readonly line: number;
-  /** Of an anchor or an alias. */
+  /** The name of an anchor or alias. */
   readonly name?: string;
 }
 
-/** Something that may turn out to be a key, when a colon follows. */
+/** A token that becomes a simple key if a colon follows. */
 interface PossibleKey {
   readonly line: number;
   readonly column: number;
   readonly at: number;
   /** How many tokens come before it. */
   readonly token: number;
-  /** Nothing but a key can stand there. */
+  /** Only a key is valid at this position. */
   readonly required: boolean;
 }
 
-/** How many tokens are found before the first is taken; a mistake in the second is told before any that the first makes. */
-const ahead = 3;
-/** A key and its colon are on one line, and not further apart than this. */
-const longestKey = 1_024;
-/** Collections that may lie in each other. */
-const deepest = 200;
+/**
+ * The number of tokens scanned before the first is consumed. A scanner error in one of them takes precedence
+ * over a parser error at the first.
+ */
+const lookahead = 3;
+/** A simple key and its colon must be on one line, at most this many characters apart. */
+const maxKeyLength = 1_024;
+/** The maximum nesting depth of collections. */
+const maxDepth = 200;
 
 export class Scanner {
   readonly #cursor: Cursor;
-  /** Tokens that are found and not yet taken, and how many were taken. */
-  readonly #found: Token[] = [];
+  /** The tokens scanned but not yet consumed, and the number consumed. */
+  readonly #queue: Token[] = [];
   #taken = 0;
-  /** The indentation of the block collection that is open, and of those around it. */
+  /** The indentation of the current block collection, and of the enclosing ones. */
   #indent = -1;
   readonly #indents: number[] = [];
-  /** One for each flow collection that is open, and one for what is around them. */
+  /** One entry per open flow collection, plus one for the block context. */
   readonly #keys: (PossibleKey | undefined)[] = [undefined];
   #keyAllowed = true;
   #ended = false;
@@ -68,25 +71,28 @@ export class Scanner {
     this.#cursor = new Cursor(text);
   }
 
-  /** Where lines begin whose indentation means nothing, as far as tokens were found. */
+  /** The offsets of the lines scanned so far whose indentation is insignificant. */
   get loose(): readonly number[] {
     return this.#cursor.loose;
   }
 
-  /** The next token, which is not taken. @throws YamlMistake */
+  /**
+   * Returns the next token without consuming it.
+   * @throws YamlSyntaxError
+   */
   peek(): Token {
-    while (!this.#ended && (this.#found.length < ahead || this.#mayBecomeKey())) this.#fetch();
-    return this.#found[0] ?? { kind: 'stream end', line: this.#cursor.line };
+    while (!this.#ended && (this.#queue.length < lookahead || this.#mayBecomeKey())) this.#fetch();
+    return this.#queue[0] ?? { kind: 'stream end', line: this.#cursor.line };
   }
 
   take(): Token {
     const token = this.peek();
-    this.#found.shift();
+    this.#queue.shift();
     this.#taken++;
     return token;
   }
 
-  /** The first token that is found may have a key before it, which only the tokens to come will tell. */
+  /** Whether a key token may still be inserted before the first queued token. */
   #mayBecomeKey(): boolean {
     return this.#keys.some((key, level) => key?.token === this.#taken && this.#isValid(level));
   }
@@ -94,7 +100,7 @@ export class Scanner {
   #isValid(level: number): boolean {
     const key = this.#keys[level];
     if (key === undefined) return false;
-    if (key.line === this.#cursor.line && key.at + longestKey >= this.#cursor.at) return true;
+    if (key.line === this.#cursor.line && key.at + maxKeyLength >= this.#cursor.at) return true;
     this.#dropKey(level);
     return false;
   }
@@ -110,7 +116,7 @@ export class Scanner {
   }
 
   #push(kind: TokenKind): void {
-    this.#found.push({ kind, line: this.#cursor.line });
+    this.#queue.push({ kind, line: this.#cursor.line });
   }
 
   #fetch(): void {
@@ -132,11 +138,14 @@ export class Scanner {
     else this.#fetchByContext(character, isBlankOrEnd(this.#cursor.look(1)), this.#level > 0);
   }
 
-  /** What means one thing here and another there. @param apart a blank comes next */
-  #fetchByContext(character: string, apart: boolean, inFlow: boolean): void {
-    if (character === '-' && apart) this.#fetchBlockEntry();
-    else if (character === '?' && (inFlow || apart)) this.#fetchKey();
-    else if (character === ':' && (inFlow || apart)) this.#fetchValue();
+  /**
+   * Scans a character whose meaning depends on its context.
+   * @param blankFollows the next character is whitespace or the end of the text
+   */
+  #fetchByContext(character: string, blankFollows: boolean, inFlow: boolean): void {
+    if (character === '-' && blankFollows) this.#fetchBlockEntry();
+    else if (character === '?' && (inFlow || blankFollows)) this.#fetchKey();
+    else if (character === ':' && (inFlow || blankFollows)) this.#fetchValue();
     else if (/[|>]/.test(character) && !inFlow) this.#fetchBlockScalar();
     else if (!/[\s|>%@`#]/.test(character)) this.#fetchPlain();
     else throw this.#cursor.mistake('found character that cannot start any token');
@@ -153,7 +162,7 @@ export class Scanner {
     }
   }
 
-  /** Ends the block collections that are indented more than a column. */
+  /** Closes the block collections that are indented more than `column`. */
   #unroll(column: number): void {
     if (this.#level > 0) return;
     while (this.#indent > column) {
@@ -162,12 +171,15 @@ export class Scanner {
     }
   }
 
-  /** Go's reader goes to 10000, which no file that somebody wrote does. */
+  /** Go allows a depth of 10000, far more than any real file has. */
   #checkDepth(depth: number): void {
-    if (depth >= deepest) throw this.#cursor.mistake(`exceeded max depth of ${deepest}`);
+    if (depth >= maxDepth) throw this.#cursor.mistake(`exceeded max depth of ${maxDepth}`);
   }
 
-  /** Begins a block collection where there is none of this indentation, before a token that was found, or after all. */
+  /**
+   * Opens a block collection if none is open at this indentation. Its token is inserted at position `before`,
+   * or appended.
+   */
   #roll(column: number, kind: TokenKind, line: number, before?: number): void {
     if (this.#level > 0 || this.#indent >= column) return;
     this.#indents.push(this.#indent);
@@ -177,10 +189,10 @@ export class Scanner {
   }
 
   #insert(token: Token, before?: number): void {
-    this.#found.splice(before === undefined ? this.#found.length : before - this.#taken, 0, token);
+    this.#queue.splice(before === undefined ? this.#queue.length : before - this.#taken, 0, token);
   }
 
-  /** What comes next may be a key. */
+  /** Records that the next token may be a simple key. */
   #noteKey(): void {
     if (!this.#keyAllowed) return;
     this.#dropKey(this.#level);
@@ -188,7 +200,7 @@ export class Scanner {
       line: this.#cursor.line,
       column: this.#cursor.column,
       at: this.#cursor.at,
-      token: this.#taken + this.#found.length,
+      token: this.#taken + this.#queue.length,
       required: this.#level === 0 && this.#indent === this.#cursor.column,
     };
   }
