@@ -1,4 +1,5 @@
-// The container of a task as `docker inspect` and `docker ps` show it. The right values come from moby 28.2.2, from the files that the tests name.
+// A task's container in `docker inspect` and `docker ps`. Expected values come from the moby 28.2.2 files
+// that the tests cite.
 
 import { describe, expect, test } from 'vitest';
 import { numberOnBridge } from '../../src/agent/bridge.ts';
@@ -25,8 +26,9 @@ function hostPort(TargetPort: number, PublishedPort: number, Protocol = 'tcp'): 
   return { TargetPort, PublishedPort, Protocol, PublishMode: 'host' };
 }
 
-// daemon/cluster/executor/container/container.go (hostConfig, resources, applyPrivileges), daemon/daemon_unix.go (adaptContainerSettings).
-test('what a service says of its containers is what they ask of the machine', () => {
+// daemon/cluster/executor/container/container.go (hostConfig, resources, applyPrivileges),
+// daemon/daemon_unix.go (adaptContainerSettings).
+test("HostConfig reflects the service's container spec", () => {
   const bench = Bench.assembled(1, 0);
   const { HostConfig } = details(
     bench,
@@ -82,17 +84,18 @@ test('what a service says of its containers is what they ask of the machine', ()
   });
 });
 
-// container/container.go (StartLogger): only json-file has a path that is told.
+// container/container.go (StartLogger): only json-file reports a path.
 test.each([
   [undefined, /^\/var\/lib\/docker\/containers\/(\w{64})\/\1-json\.log$/],
   ['local', /^$/],
-])('the log of the driver %s is where the path says', (Name, path) => {
+])('LogPath for the log driver %s', (Name, path) => {
   const task = Name === undefined ? {} : { LogDriver: { Name } };
   expect(details(Bench.assembled(1, 0), service({}, task)).LogPath).toMatch(path);
 });
 
 describe('networks', () => {
-  // daemon/container_operations.go (buildEndpointDNSNames, updateJoinInfo), libnetwork/drivers/overlay/ov_endpoint.go (the hardware address).
+  // daemon/container_operations.go (buildEndpointDNSNames, updateJoinInfo),
+  // libnetwork/drivers/overlay/ov_endpoint.go (the hardware address).
   test('an overlay network gives an address and names, and no gateway', () => {
     const bench = Bench.assembled(1, 0);
     bench.send('manager1', 'POST', '/networks/create', { Name: 'back', Driver: 'overlay' });
@@ -121,7 +124,7 @@ describe('networks', () => {
   });
 
   // api/server/router/container/inspect.go
-  test('up to API 1.44 its names are aliases, but not on the networks of the machine', () => {
+  test('up to API 1.44 DNS names are listed as aliases, except on predefined networks', () => {
     const bench = Bench.assembled(1, 0);
     bench.send('manager1', 'POST', '/networks/create', { Name: 'back', Driver: 'overlay' });
     const old = details(bench, service({ Hostname: 'h' }, { Networks: [{ Target: 'back' }] }), '/v1.44');
@@ -130,8 +133,9 @@ describe('networks', () => {
     expect(plain.NetworkSettings?.Networks?.bridge?.Aliases).toBeNull();
   });
 
-  // daemon/container_operations.go (updateContainerNetworkSettings), daemon/inspect.go (getDefaultNetworkSettings)
-  test('a container without a network is on the bridge, which shows it, and takes the lowest address', () => {
+  // daemon/container_operations.go (updateContainerNetworkSettings), daemon/inspect.go
+  // (getDefaultNetworkSettings)
+  test('a container without a network gets the lowest free address on bridge and is listed there', () => {
     const bench = Bench.assembled(1, 0);
     const first = details(bench, service({}));
     const place = { Gateway: '172.17.0.1', IPAddress: '172.17.0.2', IPPrefixLen: 16 };
@@ -163,7 +167,7 @@ describe('networks', () => {
     expect(agent && local && numberOnBridge({ ...agent, tasks: new Map() }, local.task)).toBe(3);
   });
 
-  test('on the network `host` it has the name of the machine', () => {
+  test("on the `host` network a container has the machine's hostname", () => {
     const host = details(Bench.assembled(1, 0), service({}, { Networks: [{ Target: 'host' }] }));
     expect(host.HostConfig?.NetworkMode).toBe('host');
     expect(host.Config?.Hostname).toBe('manager1');
@@ -174,7 +178,7 @@ describe('networks', () => {
   });
 
   // libnetwork/drivers_linux.go: every engine has the driver, so the scheduler finds it.
-  test('a task runs on a macvlan network, which gives it no address here', () => {
+  test('a task runs on a macvlan network, without an address', () => {
     const bench = Bench.assembled(1, 0);
     bench.send('manager1', 'POST', '/networks/create', { Name: 'lan', Driver: 'macvlan', Scope: 'swarm' });
     const container = details(bench, service({}, { Networks: [{ Target: 'lan' }] }));
@@ -182,8 +186,8 @@ describe('networks', () => {
   });
 });
 
-// libnetwork/drivers/bridge/port_mapping_linux.go: one binding for each family of addresses.
-test('ports of the machine lead to it, in detail and in lists', () => {
+// libnetwork/drivers/bridge/port_mapping_linux.go: one binding each for IPv4 and IPv6.
+test('host ports appear in inspect and in lists', () => {
   const bench = Bench.assembled(1, 0);
   const EndpointSpec = { Ports: [hostPort(80, 8080), hostPort(53, 0, 'udp')] };
   const { NetworkSettings, Config } = details(bench, service({}, {}, { EndpointSpec }));
@@ -203,7 +207,7 @@ test('ports of the machine lead to it, in detail and in lists', () => {
 });
 
 // daemon/commit.go (merge)
-test('its health check is the service`s, filled in by the image`s, to the nanosecond', () => {
+test("the health check is the service's, with defaults from the image's, exact to the nanosecond", () => {
   const bench = Bench.assembled(1, 0);
   const ofImage = { interval: 7 * second, timeout: 0, retries: 4, startPeriod: 0, startInterval: 0 };
   bench.swarm.scriptImage('nginx', { healthCheck: { ...ofImage, test: ['CMD', 'image'] } });
@@ -217,7 +221,7 @@ test('its health check is the service`s, filled in by the image`s, to the nanose
 });
 
 // volume/mounts/linux_parser.go, daemon/volumes_unix.go
-test('its mounts are those of the service, with what the machine makes of them', () => {
+test("mounts are the service's, with the daemon's defaults", () => {
   const bench = Bench.assembled(1, 0);
   const Mounts = [
     { Type: 'volume', Source: 'v', Target: '/v' },
@@ -249,7 +253,7 @@ test('its mounts are those of the service, with what the machine makes of them',
   ]);
 });
 
-test('sizes are there when they are asked for', () => {
+test('sizes are included on request', () => {
   const bench = Bench.assembled(1, 0);
   const { Id, SizeRw } = details(bench, service({}));
   expect(SizeRw).toBeUndefined();

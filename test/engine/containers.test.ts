@@ -1,4 +1,4 @@
-// What is done to containers by hand, as requests; the words are those of docker 28.2.2.
+// Requests that act on a container directly. Error messages are those of docker 28.2.2.
 
 import { describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
@@ -9,7 +9,7 @@ import { type Answer, Bench } from './drive.ts';
 const second = 1_000_000;
 const image = 'app:1';
 
-/** One machine that is a swarm, with a service of one task that runs. */
+/** A single-node swarm with a service that has one running task. */
 function running(
   behaviour: ImageBehaviour = {},
   container: Partial<api.ContainerSpec> = {},
@@ -42,8 +42,8 @@ function post(bench: Bench, act: string, id = first(bench).id): Answer {
   return bench.send('manager1', 'POST', `/containers/${id}/${act}`);
 }
 
-/** The status and the message of a refusal. */
-function said({ status, text }: Answer): readonly [number, string] {
+/** The status and message of an error response. */
+function errorOf({ status, text }: Answer): readonly [number, string] {
   const { message }: { message: string } = JSON.parse(text);
   return [status, message];
 }
@@ -62,7 +62,7 @@ function ends(bench: Bench): readonly string[] {
     .sort();
 }
 
-/** How long an answer takes, in seconds, to the tenth. */
+/** The status of a response and how long it takes, in seconds rounded to a tenth. */
 function timed(bench: Bench, act: () => Answer): readonly [status: number, seconds: number] {
   const from = bench.swarm.world.now;
   const { status } = act();
@@ -70,10 +70,10 @@ function timed(bench: Bench, act: () => Answer): readonly [status: number, secon
 }
 
 const slow: ImageBehaviour = { stop: { kind: 'exit', after: 3 * second, code: 0 } };
-const deaf: ImageBehaviour = { stop: { kind: 'ignore' } };
+const ignoresStop: ImageBehaviour = { stop: { kind: 'ignore' } };
 
-describe('a stop', () => {
-  test('is answered when the program has ended, and the swarm starts another', () => {
+describe('container stop', () => {
+  test('responds after the container exits, and the swarm starts a replacement', () => {
     const bench = running(slow);
     const { id } = first(bench);
     expect(timed(bench, () => post(bench, 'stop'))).toEqual([204, 3]);
@@ -88,8 +88,8 @@ describe('a stop', () => {
     ['stop?t=0', 0],
     ['stop?t=4&signal=HUP', 4],
     ['stop?t=4&signal=SIGKILL', 0],
-  ])('%s kills a program that does not listen after %i s', (act, seconds) => {
-    const bench = running(deaf);
+  ])('%s kills a container that ignores the stop signal after %i s', (act, seconds) => {
+    const bench = running(ignoresStop);
     const { id } = first(bench);
     expect(timed(bench, () => post(bench, act))).toEqual([204, seconds]);
     expect(inspect(bench, id).State.ExitCode).toBe(137);
@@ -98,21 +98,21 @@ describe('a stop', () => {
   });
 
   test.each(['9007199254740991', '-9007199254740991', '5000000000'])(
-    'may be as patient as %s s',
+    'accepts a timeout of %s s',
     (seconds) => {
       const bench = running(slow);
       expect(timed(bench, () => post(bench, `stop?t=${seconds}`))).toEqual([204, 3]);
     },
   );
 
-  test('has no signal of its own before version 1.42', () => {
+  test('ignores the signal parameter before API 1.42', () => {
     const bench = running(slow);
     const path = `/v1.41/containers/${first(bench).id}/stop?signal=KILL`;
     expect(timed(bench, () => bench.send('manager1', 'POST', path))).toEqual([204, 3]);
   });
 
-  test('comes to its end though the client has gone', () => {
-    const bench = running(deaf);
+  test('completes even if the client disconnects', () => {
+    const bench = running(ignoresStop);
     const { id } = first(bench);
     const fibers = new Fibers(bench.swarm);
     const request = fibers.start(bench.start('manager1', 'POST', `/containers/${id}/stop?t=5`));
@@ -124,20 +124,20 @@ describe('a stop', () => {
     expect(inspect(bench, id).State).toMatchObject({ Status: 'exited', ExitCode: 137 });
   });
 
-  test('of what does not run changes nothing', () => {
+  test('changes nothing for a stopped container', () => {
     const bench = running();
     const { id } = first(bench);
     post(bench, 'kill', id);
     expect(post(bench, 'stop', id)).toMatchObject({ status: 304, text: '' });
   });
 
-  test('is refused in the words of docker', () => {
+  test("fails with docker's error messages", () => {
     const bench = running();
     const { id } = first(bench);
-    expect(said(post(bench, 'stop', 'nope'))).toEqual([404, 'No such container: nope']);
-    expect(said(post(bench, 'stop?t=x'))).toEqual([500, 'strconv.Atoi: parsing "x": invalid syntax']);
-    expect(said(post(bench, `stop?t=${'9'.repeat(30)}`))[1]).toContain('value out of range');
-    expect(said(post(bench, 'stop?signal=X'))).toEqual([
+    expect(errorOf(post(bench, 'stop', 'nope'))).toEqual([404, 'No such container: nope']);
+    expect(errorOf(post(bench, 'stop?t=x'))).toEqual([500, 'strconv.Atoi: parsing "x": invalid syntax']);
+    expect(errorOf(post(bench, `stop?t=${'9'.repeat(30)}`))[1]).toContain('value out of range');
+    expect(errorOf(post(bench, 'stop?signal=X'))).toEqual([
       400,
       `cannot stop container: ${id}: invalid signal: X`,
     ]);
@@ -145,8 +145,8 @@ describe('a stop', () => {
   });
 });
 
-describe('a kill', () => {
-  test('by another signal is answered at once, whatever the program makes of it', () => {
+describe('container kill', () => {
+  test('responds immediately for a signal other than SIGKILL', () => {
     const bench = running(slow);
     const { id } = first(bench);
     expect(timed(bench, () => post(bench, 'kill?signal=HUP'))).toEqual([204, 0]);
@@ -159,33 +159,33 @@ describe('a kill', () => {
     expect(inspect(bench, id).State).toMatchObject({ Status: 'exited', ExitCode: 0 });
   });
 
-  test('is refused in the words of docker', () => {
+  test("fails with docker's error messages", () => {
     const bench = running();
     const { id } = first(bench);
-    expect(said(post(bench, 'kill', 'nope'))).toEqual([
+    expect(errorOf(post(bench, 'kill', 'nope'))).toEqual([
       404,
       'cannot kill container: nope: No such container: nope',
     ]);
-    expect(said(post(bench, 'kill?signal=X', 'nope'))).toEqual([
+    expect(errorOf(post(bench, 'kill?signal=X', 'nope'))).toEqual([
       400,
       'cannot kill container: nope: invalid signal: X',
     ]);
-    expect(said(post(bench, 'kill?signal=99'))).toEqual([
+    expect(errorOf(post(bench, 'kill?signal=99'))).toEqual([
       400,
       `cannot kill container: ${id}: the linux daemon does not support signal 99`,
     ]);
     post(bench, 'kill', id);
-    expect(said(post(bench, 'kill', id))).toEqual([
+    expect(errorOf(post(bench, 'kill', id))).toEqual([
       409,
       `cannot kill container: ${id}: container ${id} is not running`,
     ]);
   });
 
-  test('is refused when it may be of several', () => {
+  test('rejects an ambiguous ID prefix', () => {
     const bench = running({}, {}, 17);
     const letters = all(bench).map(({ Id }) => Id.slice(0, 1));
     const twice = letters.find((letter, i) => letters.indexOf(letter) !== i) ?? '';
-    expect(said(post(bench, 'kill', twice))).toEqual([
+    expect(errorOf(post(bench, 'kill', twice))).toEqual([
       400,
       `cannot kill container: ${twice}: multiple IDs found with provided prefix: ${twice}`,
     ]);
@@ -193,10 +193,10 @@ describe('a kill', () => {
 });
 
 describe('a container', () => {
-  test('that runs is removed by force alone', () => {
+  test('is removed only with force while it runs', () => {
     const bench = running();
     const { id, name } = first(bench);
-    expect(said(bench.send('manager1', 'DELETE', `/containers/${id.slice(0, 12)}`))).toEqual([
+    expect(errorOf(bench.send('manager1', 'DELETE', `/containers/${id.slice(0, 12)}`))).toEqual([
       409,
       `cannot remove container "${name}": container is running: stop the container before removing or force remove`,
     ]);
@@ -204,17 +204,17 @@ describe('a container', () => {
     expect(all(bench).map(({ Id }) => Id)).not.toContain(id);
     bench.swarm.advance(10 * second);
     expect(ends(bench)).toEqual(['failed: task: non-zero exit (137)', 'running']);
-    expect(said(bench.send('manager1', 'GET', `/containers/${id}/json`))[0]).toBe(404);
+    expect(errorOf(bench.send('manager1', 'GET', `/containers/${id}/json`))[0]).toBe(404);
   });
 
-  test('that has ended is removed, and its task stays in the history', () => {
+  test('can be removed after it exits, and its task stays in the history', () => {
     const bench = running();
     const { id } = first(bench);
     post(bench, 'kill', id);
-    const link = said(bench.send('manager1', 'DELETE', `/containers/${id}?link=1`));
+    const link = errorOf(bench.send('manager1', 'DELETE', `/containers/${id}?link=1`));
     expect(link).toEqual([500, 'Conflict, cannot remove the default link name of the container']);
     expect(bench.send('manager1', 'DELETE', `/containers/${id}`)).toMatchObject({ status: 204, text: '' });
-    expect(said(bench.send('manager1', 'DELETE', `/containers/${id}`))).toEqual([
+    expect(errorOf(bench.send('manager1', 'DELETE', `/containers/${id}`))).toEqual([
       404,
       `No such container: ${id}`,
     ]);
@@ -222,7 +222,7 @@ describe('a container', () => {
     expect(ends(bench)).toEqual(['failed: task: non-zero exit (137)', 'running']);
   });
 
-  test('that is just being started is waited for before anything is done to it', () => {
+  test('finishes starting before a request acts on it', () => {
     const bench = Bench.assembled(1, 0);
     bench.swarm.scriptImage(image, {
       pull: { kind: 'time', time: 0 },
@@ -250,17 +250,17 @@ describe('a container', () => {
     ['POST', 'ID/unpause'],
     ['GET', 'ID/top'],
     ['GET', 'ID/stats'],
-  ])('is never the worse for %s /containers/%s, which says why not', (method, path) => {
+  ])('is unaffected by %s /containers/%s, which fails with a reason', (method, path) => {
     const bench = running();
     const { id } = first(bench);
-    const [status, why] = said(bench.send('manager1', method, `/containers/${path.replace('ID', id)}`));
+    const [status, why] = errorOf(bench.send('manager1', method, `/containers/${path.replace('ID', id)}`));
     expect([status, why.length > 20]).toEqual([501, true]);
     expect(inspect(bench, id).State.Status).toBe('running');
   });
 });
 
-describe('a wait', () => {
-  /** What has come of an answer after a time. */
+describe('container wait', () => {
+  /** Starts a wait request; `text` returns the body received so far. */
   function waiting(bench: Bench, query = '', id = first(bench).id): { readonly text: () => string } {
     const fibers = new Fibers(bench.swarm);
     let text = '';
@@ -280,7 +280,7 @@ describe('a wait', () => {
   }
 
   test.each(['', '?condition=not-running', '?condition=next-exit'])(
-    '%s tells the code when it ends',
+    '%s returns the exit code when the container exits',
     (query) => {
       const bench = running({ run: { kind: 'exit', after: 60 * second, code: 3 } });
       const wait = waiting(bench, query);
@@ -291,7 +291,7 @@ describe('a wait', () => {
     },
   );
 
-  test('for what has ended is over at once, and for the next end never comes', () => {
+  test('returns immediately for an exited container, but never with next-exit', () => {
     const bench = running();
     const { id } = first(bench);
     post(bench, 'kill', id);
@@ -304,14 +304,14 @@ describe('a wait', () => {
     expect([next.text(), removed.text()]).toEqual(['{"StatusCode":137}\n', '{"StatusCode":137}\n']);
   });
 
-  test('is refused in the words of docker', () => {
+  test("fails with docker's error messages", () => {
     const bench = running();
-    expect(said(post(bench, 'wait', 'nope'))).toEqual([404, 'No such container: nope']);
-    expect(said(post(bench, 'wait?condition=x'))).toEqual([400, 'invalid condition: "x"']);
+    expect(errorOf(post(bench, 'wait', 'nope'))).toEqual([404, 'No such container: nope']);
+    expect(errorOf(post(bench, 'wait?condition=x'))).toEqual([400, 'invalid condition: "x"']);
   });
 });
 
-describe('the logs of a container', () => {
+describe('container logs', () => {
   const talking: ImageBehaviour = {
     logs: [
       { kind: 'once', stream: 'stdout', after: 0, text: 'first' },
@@ -329,12 +329,12 @@ describe('the logs of a container', () => {
     return text.split('\n').flatMap((line) => (line === '' ? [] : [line.slice(8)]));
   }
 
-  /** Seconds since 1970, of that many seconds ago. */
+  /** The Unix time of `seconds` seconds ago. */
   function ago(bench: Bench, seconds: number): string {
     return `${Math.floor((1_767_607_200 * second + bench.swarm.world.now) / second) - seconds}`;
   }
 
-  test('are the last lines, those since a moment, and those until one', () => {
+  test('honour tail, since and until', () => {
     const bench = running(talking);
     bench.swarm.advance(30 * second);
     expect(lines(bench, '')).toEqual(['first', 'again', 'again', 'again']);
@@ -347,21 +347,21 @@ describe('the logs of a container', () => {
     expect(lines(bench, '&until=0')).toHaveLength(4);
   });
 
-  test('until a moment are followed to the first line that is later', () => {
+  test('with until are followed up to the first later line', () => {
     const bench = running(talking);
     const from = bench.swarm.world.now;
     expect(lines(bench, `&follow=1&until=${ago(bench, -25)}`)).toEqual(['first', 'again', 'again', 'again']);
     expect(bench.swarm.world.now - from).toBeGreaterThan(25 * second);
   });
 
-  test('are followed to its end, and not at all when it does not run', () => {
+  test('are followed until the container exits, and not at all if it is stopped', () => {
     const bench = running({ ...talking, run: { kind: 'exit', after: 25 * second, code: 0 } });
     const { id } = first(bench);
     expect(lines(bench, '&follow=1', id)).toEqual(['first', 'again', 'again']);
     expect(lines(bench, '&follow=1', id)).toHaveLength(3);
   });
 
-  test('of what is not started yet are none, and are not waited for', () => {
+  test('are empty and return immediately for a container that has not started', () => {
     const bench = running(talking);
     post(bench, 'kill');
     bench.swarm.advance(second);
@@ -372,7 +372,7 @@ describe('the logs of a container', () => {
     expect(bench.swarm.world.now).toBe(from);
   });
 
-  test('come with what the log driver adds, and nothing of the swarm', () => {
+  test("include the log driver's details but no swarm IDs", () => {
     const bench = Bench.assembled(1, 0);
     bench.swarm.scriptImage(image, talking);
     const spec = {
@@ -390,30 +390,30 @@ describe('the logs of a container', () => {
   });
 
   // moby v28.2.2, daemon/logs.go and daemon/logger/logger.go.
-  test('cannot be read with the log driver `none`, on the machine or through the swarm', () => {
+  test('cannot be read with the log driver `none`, locally or through the swarm', () => {
     const bench = Bench.assembled(1, 0);
     bench.swarm.scriptImage(image, talking);
     const TaskTemplate = { ContainerSpec: { Image: image }, LogDriver: { Name: 'none' } };
     bench.send('manager1', 'POST', '/services/create', { Name: 'web', TaskTemplate, Mode: {} });
     bench.swarm.advance(10 * second);
-    expect(said(bench.send('manager1', 'GET', `/containers/${first(bench).id}/logs?stdout=1`))).toEqual([
+    expect(errorOf(bench.send('manager1', 'GET', `/containers/${first(bench).id}/logs?stdout=1`))).toEqual([
       501,
       'configured logging driver does not support reading',
     ]);
     expect(bench.send('manager1', 'GET', '/services/web/logs?stdout=1').text).toBe('');
   });
 
-  test('need a stream, which is asked for before the container', () => {
+  test('require a stream, which is checked before the container is looked up', () => {
     const bench = running();
-    expect(said(bench.send('manager1', 'GET', '/containers/nope/logs'))).toEqual([
+    expect(errorOf(bench.send('manager1', 'GET', '/containers/nope/logs'))).toEqual([
       400,
       'Bad parameters: you must choose at least one stream',
     ]);
-    expect(said(bench.send('manager1', 'GET', '/containers/nope/logs?stdout=1'))).toEqual([
+    expect(errorOf(bench.send('manager1', 'GET', '/containers/nope/logs?stdout=1'))).toEqual([
       404,
       'No such container: nope',
     ]);
     const { id } = first(bench);
-    expect(said(bench.send('manager1', 'GET', `/containers/${id}/logs?stdout=1&until=x`))[0]).toBe(500);
+    expect(errorOf(bench.send('manager1', 'GET', `/containers/${id}/logs?stdout=1&until=x`))[0]).toBe(500);
   });
 });

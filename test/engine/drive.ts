@@ -1,4 +1,4 @@
-// Runs requests against engines in a swarm of their own, as a client would send them.
+// Test harness that sends client requests to the engines of a simulated swarm.
 
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
@@ -20,7 +20,7 @@ export function drive<R>(swarm: Swarm, fiber: Fiber<R>): R {
     const { world } = swarm;
     while (!until() && world.now < deadline) {
       const limit = Math.min(deadline, world.nextAt ?? deadline);
-      if (!Number.isFinite(limit)) throw new Error('a fiber waits for what will never be');
+      if (!Number.isFinite(limit)) throw new Error('a fiber is waiting, but no event or deadline is left');
       if (!world.step(limit)) world.runUntil(limit);
     }
   }
@@ -29,12 +29,12 @@ export function drive<R>(swarm: Swarm, fiber: Fiber<R>): R {
 export interface Answer {
   readonly status: number;
   readonly headers: Response['headers'];
-  /** Of a stream all that came until its end. */
+  /** The body; for a stream, everything up to its end. */
   readonly text: string;
   readonly bytes: Uint8Array;
 }
 
-/** The status of a refusal, and what it says. */
+/** The status and message of an error response. */
 export function refusal({ status, text }: Pick<Answer, 'status' | 'text'>): readonly [number, string] {
   const { message }: { message: string } = JSON.parse(text);
   return [status, message];
@@ -52,7 +52,7 @@ export class Bench {
     }
   }
 
-  /** Machines in no swarm yet. */
+  /** Machines that have not joined a swarm. */
   static bare(managers: number, workers: number, seed = 'engine'): Bench {
     return new Bench(Swarm.create(seed, ordinaryCluster(managers, workers)));
   }
@@ -69,7 +69,7 @@ export class Bench {
     return engine;
   }
 
-  /** A request without its response. */
+  /** Starts a request without waiting for the response. */
   start(
     host: string,
     method: string,
@@ -108,7 +108,7 @@ export class Bench {
     };
   }
 
-  /** What a stream brings within a time, microseconds, as text. */
+  /** Reads a stream as text for `duration` microseconds. */
   readFor(stream: Stream, duration: number): string {
     const fibers = new Fibers(this.swarm);
     const end = this.swarm.world.now + duration;
@@ -125,7 +125,7 @@ export class Bench {
     return text;
   }
 
-  /** Requests that are all in flight at once. */
+  /** Sends GET requests concurrently. */
   sendAll(host: string, targets: readonly string[]): readonly Response[] {
     const fibers = new Fibers(this.swarm);
     const answers = targets.map((target) => fibers.start(this.start(host, 'GET', target)));
@@ -136,7 +136,7 @@ export class Bench {
     });
   }
 
-  /** The JSON of an answer that must be a success. */
+  /** Sends a GET request and parses the JSON body. Throws unless the status is 200. */
   get<T>(host: string, target: string): T {
     const { status, text } = this.send(host, 'GET', target);
     if (status !== 200) throw new Error(`GET ${target}: ${status} ${text}`);

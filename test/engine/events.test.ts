@@ -1,4 +1,4 @@
-// The stream of events: what a manager tells of the swarm, in order, and what a machine tells of itself.
+// The event stream: a manager's swarm events, in order, and a machine's local events.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -17,8 +17,10 @@ function eventsOf(bench: Bench, host: string, filters: unknown = {}): readonly a
   return lines.filter((line) => line !== '').map((line): api.Event => JSON.parse(line));
 }
 
-/** `network connect back (container=..., type=overlay)`: ID and names of containers are left out. */
-function inWords({ Type, Action, Actor }: api.Event): string {
+/**
+ * Formats an event as `network connect back (container=..., type=overlay)`, without container IDs and names.
+ */
+function formatEvent({ Type, Action, Actor }: api.Event): string {
   const own = Object.entries(Actor.Attributes ?? {}).filter(
     ([name]) => !name.startsWith('com.docker.swarm') && !(Type === 'container' && name === 'name'),
   );
@@ -36,7 +38,7 @@ function service(name: string, more: Partial<api.ServiceSpec['TaskTemplate']>, p
 
 const overlay = (name: string) => ({ Name: name, Driver: 'overlay' });
 
-test('R-R203: every manager tells each change that was written, once and in order', () => {
+test('R-R203: every manager reports each committed change once and in order', () => {
   const deeds = fc.array(
     fc.constantFrom(
       'config',
@@ -96,35 +98,35 @@ test('R-R203: every manager tells each change that was written, once and in orde
       });
       bench.swarm.advance(20 * second);
       for (const name of ['manager1', 'manager2', 'manager3']) {
-        const told = eventsOf(bench, name, { scope: ['swarm'] }).map(
+        const expected = eventsOf(bench, name, { scope: ['swarm'] }).map(
           ({ Type, Action, Actor }) => `${Type} ${Action} ${Actor.ID}`,
         );
-        expect(told.length).toBeLessThan(256);
-        expect(told.slice(told.length - written.length), name).toEqual(written);
+        expect(expected.length).toBeLessThan(256);
+        expect(expected.slice(expected.length - written.length), name).toEqual(written);
       }
     }),
     { numRuns: 25 },
   );
 });
 
-test('networks of the swarm are told with their names alone: created, given what they need, removed', () => {
+test('swarm network events carry only the name: create, allocation update, remove', () => {
   const bench = Bench.assembled(2, 0);
   bench.send('manager1', 'POST', '/networks/create', overlay('back'));
   bench.swarm.advance(second);
   bench.send('manager1', 'DELETE', '/networks/back');
   bench.swarm.advance(second);
   for (const host of ['manager1', 'manager2']) {
-    const told = eventsOf(bench, host, { type: ['network'], network: ['back'] });
-    expect(told.map(inWords)).toEqual([
+    const expected = eventsOf(bench, host, { type: ['network'], network: ['back'] });
+    expect(expected.map(formatEvent)).toEqual([
       'network create (name=back)',
       'network update (name=back)',
       'network remove (name=back)',
     ]);
-    expect(new Set(told.map(({ scope }) => scope))).toEqual(new Set(['swarm']));
+    expect(new Set(expected.map(({ scope }) => scope))).toEqual(new Set(['swarm']));
   }
 });
 
-test('an update tells what it has changed, and a new spec says nothing of the update before', () => {
+test('an update event lists what changed, and a new spec does not report the previous update state', () => {
   const bench = Bench.assembled(1, 0);
   bench.send('manager1', 'POST', '/services/create', service('web', {}));
   bench.swarm.advance(10 * second);
@@ -135,17 +137,17 @@ test('an update tells what it has changed, and a new spec says nothing of the up
     bench.send('manager1', 'POST', path, { ...web?.Spec, TaskTemplate: task });
     bench.swarm.advance(60 * second);
   }
-  const told = eventsOf(bench, 'manager1', { type: ['service'], event: ['update'] }).map(inWords);
+  const expected = eventsOf(bench, 'manager1', { type: ['service'], event: ['update'] }).map(formatEvent);
   const round = (from: string, to: string) => [
     `service update (image.new=${to}, image.old=${from}, name=web)`,
     'service update (name=web, updatestate.new=updating)',
     'service update (name=web, updatestate.new=completed, updatestate.old=updating)',
   ];
-  const changes = told.filter((line) => line !== 'service update (name=web)');
+  const changes = expected.filter((line) => line !== 'service update (name=web)');
   expect(changes).toEqual([...round('nginx:1.25', 'nginx:1.26'), ...round('nginx:1.26', 'nginx:1.27')]);
 });
 
-test('a role is told when the node has it, not when it is to have it', () => {
+test('a role change is reported when it takes effect, not when it is requested', () => {
   const bench = Bench.assembled(1, 1);
   const worker = bench
     .get<readonly api.Node[]>('manager1', '/nodes')
@@ -153,16 +155,16 @@ test('a role is told when the node has it, not when it is to have it', () => {
   const path = `/nodes/${worker?.ID}/update?version=${worker?.Version.Index}`;
   bench.send('manager1', 'POST', path, { ...worker?.Spec, Role: 'manager' });
   bench.swarm.advance(10 * second);
-  const told = eventsOf(bench, 'manager1', { node: ['worker1'], event: ['update'] }).map(inWords);
-  // What the command writes is the wish.
-  expect(told.slice(-2)).toEqual([
+  const expected = eventsOf(bench, 'manager1', { node: ['worker1'], event: ['update'] }).map(formatEvent);
+  // The command writes only the desired role.
+  expect(expected.slice(-2)).toEqual([
     'node update (name=worker1)',
     'node update (name=worker1, role.new=manager, role.old=worker)',
   ]);
 });
 
 /** On worker1: a network, a port in ingress mode, and two volumes. */
-function staged(): { readonly bench: Bench; readonly id: string; readonly network: string } {
+function setUp(): { readonly bench: Bench; readonly id: string; readonly network: string } {
   const bench = Bench.assembled(1, 1);
   bench.send('manager1', 'POST', '/networks/create', overlay('back'));
   const [back] = bench.get<readonly api.Network[]>('manager1', '/networks?filters={"name":["back"]}');
@@ -188,18 +190,18 @@ function staged(): { readonly bench: Bench; readonly id: string; readonly networ
   return { bench, id: container?.Id ?? '', network: back?.Id ?? '' };
 }
 
-test('a container is made, its volumes mounted, its networks connected, and it starts; and all of it the other way round', () => {
-  const { bench, id, network } = staged();
+test('a container emits create, volume mount, network connect and start, and the reverse on removal', () => {
+  const { bench, id, network } = setUp();
   bench.send('worker1', 'POST', `/containers/${id}/kill`);
   bench.swarm.advance(second);
   bench.send('manager1', 'DELETE', '/services/web');
   bench.swarm.advance(10 * second);
-  const told = eventsOf(bench, 'worker1');
+  const expected = eventsOf(bench, 'worker1');
   const of = `container=${id}`;
-  const lines = told.map(inWords);
+  const lines = expected.map(formatEvent);
   expect(lines.map((line) => line.replace(/execDuration=1\d\b/, 'execDuration=1x'))).toEqual([
     'network create (name=ingress, type=overlay)',
-    // moby, daemon/network.go, `createNetwork` and `deleteNetwork`, which the swarm's part of the engine calls too.
+    // moby, daemon/network.go, `createNetwork` and `deleteNetwork`, which the swarm executor also calls.
     'network create (name=back, type=overlay)',
     'volume create (driver=local)',
     'volume create (driver=local)',
@@ -219,20 +221,21 @@ test('a container is made, its volumes mounted, its networks connected, and it s
     'network destroy (name=back, type=overlay)',
     'container destroy (image=nginx:1.25, team=a)',
   ]);
-  expect(new Set(told.map(({ scope }) => scope))).toEqual(new Set(['local']));
-  const ids = (type: string) => told.filter(({ Type }) => Type === type).map(({ Actor }) => Actor.ID);
+  expect(new Set(expected.map(({ scope }) => scope))).toEqual(new Set(['local']));
+  const ids = (type: string) => expected.filter(({ Type }) => Type === type).map(({ Actor }) => Actor.ID);
   expect(ids('volume')).toEqual(['data', 'conf', 'conf', 'data', 'conf', 'data']);
   expect(ids('network').filter((each) => each === network).length).toBe(4);
   expect(new Set(ids('container'))).toEqual(new Set([id]));
-  const labels = told.find(({ Type }) => Type === 'container')?.Actor.Attributes ?? {};
+  const labels = expected.find(({ Type }) => Type === 'container')?.Actor.Attributes ?? {};
   expect(labels['com.docker.swarm.task']).toBe('');
   expect(labels['com.docker.swarm.task.name']).toBe(labels.name);
 });
 
-test('networks and volumes are filtered by name and ID, whatever the type of the event', () => {
-  const { bench, network } = staged();
-  const told = (filters: unknown) => eventsOf(bench, 'worker1', filters).map((event) => inWords(event));
-  const short = (filters: unknown) => told(filters).map((line) => line.split(' (')[0]);
+test('network and volume filters match by name and ID, regardless of the event type', () => {
+  const { bench, network } = setUp();
+  const expected = (filters: unknown) =>
+    eventsOf(bench, 'worker1', filters).map((event) => formatEvent(event));
+  const short = (filters: unknown) => expected(filters).map((line) => line.split(' (')[0]);
   const deeds = ['network create', 'network connect'];
   expect(short({ type: ['network'] })).toEqual(deeds.flatMap((deed) => [deed, deed]));
   expect(short({ network: ['back'] })).toEqual(deeds);
@@ -243,7 +246,7 @@ test('networks and volumes are filtered by name and ID, whatever the type of the
   expect(short({ volume: ['other'] })).toEqual([]);
 });
 
-test('a task without networks is on the bridge of its machine', () => {
+test('a task without networks connects to the local bridge', () => {
   const bench = Bench.assembled(1, 0);
   bench.send('manager1', 'POST', '/services/create', service('web', {}));
   bench.swarm.advance(10 * second);
@@ -252,7 +255,7 @@ test('a task without networks is on the bridge of its machine', () => {
   expect(connect?.Actor).toMatchObject({ ID: bridge?.Id, Attributes: { name: 'bridge', type: 'bridge' } });
 });
 
-test('a task on the network of its machine is told that network, not what stands for it in the swarm', () => {
+test('a task on a predefined network reports the local network, not its swarm counterpart', () => {
   const bench = Bench.assembled(1, 0);
   const [host] = bench.get<readonly api.Network[]>('manager1', '/networks?filters={"name":["host"]}');
   const { Id: swarmId } = bench.get<api.Network>('manager1', '/networks/host?scope=swarm');
@@ -262,11 +265,11 @@ test('a task on the network of its machine is told that network, not what stands
   expect(connect?.Actor).toMatchObject({ ID: host?.Id, Attributes: { name: 'host', type: 'host' } });
 });
 
-describe('how a program is ended', () => {
+describe('a container is ended', () => {
   const quick = { kind: 'exit', after: second, code: 3 } as const;
 
-  /** What worker1 tells of the one container of a service once it has started, in short. */
-  function toldAfter(behaviour: ImageBehaviour, act: (bench: Bench, id: string) => void): string[] {
+  /** A summary of worker1's events for a service's only container after it has started. */
+  function eventsAfter(behaviour: ImageBehaviour, act: (bench: Bench, id: string) => void): string[] {
     const bench = Bench.assembled(1, 1);
     bench.swarm.scriptImage('nginx:1.25', behaviour);
     const template = {
@@ -279,8 +282,8 @@ describe('how a program is ended', () => {
     const [container] = bench.get<readonly api.ContainerSummary[]>('worker1', '/containers/json');
     act(bench, container?.Id ?? '');
     bench.swarm.advance(20 * second);
-    const told = eventsOf(bench, 'worker1', { type: ['container'] });
-    const lines = told.map(({ Action, Actor: { Attributes } }) =>
+    const expected = eventsOf(bench, 'worker1', { type: ['container'] });
+    const lines = expected.map(({ Action, Actor: { Attributes } }) =>
       [Action, Attributes?.signal, Attributes?.exitCode].filter((part) => part !== undefined).join(' '),
     );
     return lines.slice(lines.indexOf('start') + 1);
@@ -292,7 +295,7 @@ describe('how a program is ended', () => {
 
   test.each<[string, ImageBehaviour, (bench: Bench, id: string) => void, readonly string[]]>([
     ['docker kill', { stop: quick }, post('kill'), ['kill 9', 'die 137']],
-    ['a signal that it does not heed', { stop: quick }, post('kill?signal=HUP'), ['kill 1']],
+    ['a signal that it ignores', { stop: quick }, post('kill?signal=HUP'), ['kill 1']],
     ['docker stop', { stop: quick }, post('stop'), ['kill 10', 'die 3', 'stop']],
     ['another signal', { stop: quick }, post('stop?signal=INT'), ['kill 2', 'die 3', 'stop']],
     [
@@ -308,16 +311,17 @@ describe('how a program is ended', () => {
       removeService,
       ['kill 10', 'kill 9', 'die 137', 'stop', 'destroy'],
     ],
-    ['nobody', { run: { kind: 'exit', after: 15 * second, code: 1 } }, () => {}, ['die 1']],
+    ['its own exit', { run: { kind: 'exit', after: 15 * second, code: 1 } }, () => {}, ['die 1']],
     ['the kernel', { run: { kind: 'out-of-memory', after: 15 * second } }, () => {}, ['oom', 'die 137']],
-  ])('by %s', (_, behaviour, act, told) => {
-    expect(toldAfter(behaviour, act)).toEqual(told);
+  ])('by %s', (_, behaviour, act, expected) => {
+    expect(eventsAfter(behaviour, act)).toEqual(expected);
   });
 });
 
-// moby/daemon/health.go, `cmdProbe.run` and `handleProbeResult`; daemon/monitor.go for `exec_die`; daemon/exec.go kills a probe that takes too long.
+// moby/daemon/health.go, `cmdProbe.run` and `handleProbeResult`; daemon/monitor.go for `exec_die`;
+// daemon/exec.go kills a probe that takes too long.
 describe('a health check', () => {
-  /** What worker1 tells of a container with a health check, and its health at the end. */
+  /** worker1's events for a container with a health check, and its final health. */
   function checked(behaviour: ImageBehaviour, test: readonly string[]) {
     const bench = Bench.assembled(1, 1);
     bench.swarm.scriptImage('nginx:1.25', behaviour);
@@ -329,8 +333,8 @@ describe('a health check', () => {
     };
     bench.send('manager1', 'POST', '/services/create', service('web', template));
     bench.swarm.advance(20 * second);
-    const told = eventsOf(bench, 'worker1', { type: ['container'] });
-    const lines = told.map(({ Action, Actor: { Attributes } }) =>
+    const expected = eventsOf(bench, 'worker1', { type: ['container'] });
+    const lines = expected.map(({ Action, Actor: { Attributes } }) =>
       [Action, Attributes?.exitCode].filter((part) => part !== undefined).join(' '),
     );
     const [container] = bench.get<readonly api.ContainerSummary[]>('worker1', '/containers/json?all=1');
@@ -338,18 +342,18 @@ describe('a health check', () => {
       'worker1',
       `/containers/${container?.Id}/json`,
     );
-    return { told, lines: lines.slice(lines.indexOf('start') + 1), health: State.Health };
+    return { expected, lines: lines.slice(lines.indexOf('start') + 1), health: State.Health };
   }
 
-  test('is a command in the container, and tells when the health changes', () => {
-    const { told, lines, health } = checked({}, ['CMD-SHELL', 'curl -f localhost']);
+  test('is an exec in the container, with an event when the health changes', () => {
+    const { expected, lines, health } = checked({}, ['CMD-SHELL', 'curl -f localhost']);
     const probe = [
       'exec_create: /bin/sh -c curl -f localhost',
       'exec_start: /bin/sh -c curl -f localhost',
       'exec_die 0',
     ];
     expect(lines.slice(0, 7)).toEqual([...probe, 'health_status: healthy', ...probe]);
-    const ids = told.flatMap(({ Actor: { Attributes } }) => Attributes?.execID ?? []);
+    const ids = expected.flatMap(({ Actor: { Attributes } }) => Attributes?.execID ?? []);
     expect(new Set(ids).size).toBe(ids.length / 3);
     expect(ids[0]).toMatch(/^[0-9a-f]{64}$/);
     expect(health).toMatchObject({ Status: 'healthy', FailingStreak: 0, Log: [{ ExitCode: 0 }, {}, {}] });
@@ -358,7 +362,7 @@ describe('a health check', () => {
     );
   });
 
-  test('that fails makes a container unhealthy, which is told before it is stopped', () => {
+  test('that fails reports unhealthy before the container is stopped', () => {
     const { lines } = checked({ health: { kind: 'never' }, stop: { kind: 'ignore' } }, ['CMD', 'check']);
     expect(lines).toEqual([
       'exec_create: check ',
@@ -387,25 +391,28 @@ describe('a health check', () => {
   });
 });
 
-test('networks and volumes that somebody makes on a machine, and removes', () => {
+test('creating and removing local networks and volumes', () => {
   const bench = Bench.bare(1, 0);
   bench.send('manager1', 'POST', '/networks/create', { Name: 'own' });
   bench.send('manager1', 'POST', '/volumes/create', { Name: 'data' });
   bench.send('manager1', 'POST', '/volumes/create', { Name: 'data' });
   bench.send('manager1', 'DELETE', '/networks/own');
   bench.send('manager1', 'DELETE', '/volumes/data');
-  const told = eventsOf(bench, 'manager1');
-  expect(told.map((event) => inWords(event))).toEqual([
+  const expected = eventsOf(bench, 'manager1');
+  expect(expected.map((event) => formatEvent(event))).toEqual([
     'network create (name=own, type=bridge)',
     'volume create (driver=local)',
     'network destroy (name=own, type=bridge)',
     'volume destroy (driver=local)',
   ]);
-  expect(told.filter(({ Type }) => Type === 'volume').map(({ Actor }) => Actor.ID)).toEqual(['data', 'data']);
-  expect(told[0]?.Actor.ID).toBe(told[2]?.Actor.ID);
+  expect(expected.filter(({ Type }) => Type === 'volume').map(({ Actor }) => Actor.ID)).toEqual([
+    'data',
+    'data',
+  ]);
+  expect(expected[0]?.Actor.ID).toBe(expected[2]?.Actor.ID);
 });
 
-test('a container that never ran has been on no network, and has no duration', () => {
+test('a container that never ran has no network events and no duration', () => {
   const bench = Bench.assembled(1, 0);
   bench.swarm.scriptImage('nginx:1.25', { start: { kind: 'error', text: 'exec format error' } });
   bench.send(
@@ -415,7 +422,7 @@ test('a container that never ran has been on no network, and has no duration', (
     service('web', { RestartPolicy: { Condition: 'none' } }),
   );
   bench.swarm.advance(10 * second);
-  expect(eventsOf(bench, 'manager1', { scope: ['local'] }).map((event) => inWords(event))).toEqual([
+  expect(eventsOf(bench, 'manager1', { scope: ['local'] }).map((event) => formatEvent(event))).toEqual([
     'network create (name=ingress, type=overlay)',
     'image pull (name=nginx)',
     'container create (image=nginx:1.25)',
@@ -423,22 +430,22 @@ test('a container that never ran has been on no network, and has no duration', (
   ]);
 });
 
-test('an engine that comes up remembers nothing, and what is there is no event, save ingress, which comes anew', () => {
-  const { bench } = staged();
+test('a restarted engine has no old events and none for existing objects, except the recreated ingress', () => {
+  const { bench } = setUp();
   bench.send('worker1', 'POST', '/networks/create', { Name: 'own' });
   bench.swarm.fault({ kind: 'crash', host: 'worker1' });
   bench.swarm.fault({ kind: 'restart', host: 'worker1' });
   const ingress = 'network create (name=ingress, type=overlay)';
-  expect(eventsOf(bench, 'worker1').map(inWords)).toEqual([ingress]);
+  expect(eventsOf(bench, 'worker1').map(formatEvent)).toEqual([ingress]);
   bench.send('worker1', 'POST', '/volumes/create', { Name: 'new' });
-  expect(eventsOf(bench, 'worker1', { type: ['volume', 'network', 'image'] }).map(inWords)).toEqual([
+  expect(eventsOf(bench, 'worker1', { type: ['volume', 'network', 'image'] }).map(formatEvent)).toEqual([
     ingress,
     'volume create (driver=local)',
   ]);
 });
 
-test('an engine made anew tells nothing of what there is', () => {
-  const { bench } = staged();
+test('a new engine reports no events for existing objects', () => {
+  const { bench } = setUp();
   const again = new Bench(bench.swarm);
   for (const host of ['manager1', 'worker1']) {
     expect(eventsOf(bench, host).length).toBeGreaterThan(0);
@@ -446,7 +453,7 @@ test('an engine made anew tells nothing of what there is', () => {
   }
 });
 
-test('a manager that catches up by a snapshot tells what has changed, and goes on entry by entry', () => {
+test('a manager that catches up from a snapshot reports the differences, then continues entry by entry', () => {
   const bench = Bench.assembled(3, 0);
   new Client(bench.swarm, 'manager1').updateCluster((spec) => ({
     ...spec,
@@ -458,21 +465,21 @@ test('a manager that catches up by a snapshot tells what has changed, and goes o
   bench.swarm.fault({ kind: 'partition', groups: [['manager3'], ['manager1', 'manager2']] });
   for (const name of ['a', 'b', 'c']) config(name);
   bench.send('manager1', 'DELETE', '/configs/b');
-  const told = () => eventsOf(bench, 'manager3', { type: ['config'] }).map(inWords);
-  expect(told()).toEqual([]);
+  const expected = () => eventsOf(bench, 'manager3', { type: ['config'] }).map(formatEvent);
+  expect(expected()).toEqual([]);
   bench.swarm.fault({ kind: 'heal' });
   bench.swarm.advance(60 * second);
   config('d');
   bench.swarm.advance(second);
-  // What came and went meanwhile is not told.
-  expect(told().sort()).toEqual([
+  // Objects created and removed in between are not reported.
+  expect(expected().sort()).toEqual([
     'config create (name=a)',
     'config create (name=c)',
     'config create (name=d)',
   ]);
 });
 
-test('D-E54 an event has the date that everything of its moment has, also where the shown dates move', () => {
+test('D-E54 an event has the same date as other timestamps of that instant, even if the epoch moves', () => {
   const bench = Bench.assembled(1, 0);
   let shown = epoch;
   const engine = createEngine(bench.swarm, 'manager1', { epoch: () => shown });

@@ -1,4 +1,4 @@
-// Filters of what a machine has (moby v28.2.2, api/types/filters/parse.go, and where each list applies them).
+// Filters for local objects (moby v28.2.2, api/types/filters/parse.go, and each list's use of it).
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
@@ -9,7 +9,10 @@ type Filters = Readonly<Record<string, readonly string[]>>;
 
 let bench: Bench;
 
-/** Two tasks of web with a label, a volume and a network; one of db, whose image has a health check and whose port is the machine's. */
+/**
+ * Two tasks of web with a label, a volume and a network; one task of db with an image health check and a host
+ * port.
+ */
 beforeAll(() => {
   bench = Bench.assembled(1, 0);
   const send = (path: string, body: unknown): { readonly Id: string } => {
@@ -122,11 +125,11 @@ describe('R-D9 docker ps', () => {
       500,
       'error while looking up for expose x: strconv.ParseUint: parsing "x": invalid syntax',
     ],
-  ])('refuses %j', (filters, status, text) => {
+  ])('rejects %j', (filters, status, text) => {
     expect(refusal(ask('/containers/json', filters))).toEqual([status, text]);
   });
 
-  test('counts from a container on, and up to a number', () => {
+  test('lists relative to a container, and up to a limit', () => {
     const [db] = JSON.parse(ask('/containers/json', { name: ['^db'] }).text);
     expect(listed({ before: [db.Names[0]] })).toEqual(['web', 'web']);
     expect(listed({ since: [db.Id] })).toEqual([]);
@@ -134,7 +137,7 @@ describe('R-D9 docker ps', () => {
     expect(listed({ name: ['^web'] }, '&limit=1')).toEqual(['web']);
   });
 
-  test('shows what has ended by its exit code, if all are asked for', () => {
+  test('filters exited containers by exit code if all are requested', () => {
     const own = Bench.assembled(1, 0);
     own.swarm.scriptImage('job:1', { run: { kind: 'exit', after: 0, code: 3 } });
     const TaskTemplate = { ContainerSpec: { Image: 'job:1' }, RestartPolicy: { Condition: 'none' } };
@@ -147,7 +150,7 @@ describe('R-D9 docker ps', () => {
   });
 });
 
-// daemon/network/filter.go; managers ask for what is not on their machine by daemon/cluster/networks.go.
+// daemon/network/filter.go; for networks not on their machine, managers use daemon/cluster/networks.go.
 describe('docker network ls', () => {
   const names = (filters: Filters): readonly string[] => {
     const networks: readonly api.Network[] = JSON.parse(ask('/networks', filters).text);
@@ -168,7 +171,7 @@ describe('docker network ls', () => {
     expect(names(filters)).toEqual(networks);
   });
 
-  test('finds what this manager does not have by the whole name alone', () => {
+  test('matches a network that is not on this manager only by its full name', () => {
     bench.send('manager1', 'POST', '/networks/create', { Name: 'elsewhere', Driver: 'overlay' });
     expect(names({ name: ['elsewhere'] })).toEqual(['elsewhere']);
     expect(names({ name: ['elsewh'] })).toEqual([]);
@@ -183,7 +186,7 @@ describe('docker network ls', () => {
       `invalid value for filter 'dangling', must be "true" (or "1"), or "false" (or "0")`,
     ],
     [{ dangling: ['0', '1'] }, 400, 'got more than one value for filter key "dangling"'],
-  ])('refuses %j', (filters, status, text) => {
+  ])('rejects %j', (filters, status, text) => {
     expect(refusal(ask('/networks', filters))).toEqual([status, text]);
   });
 });
@@ -206,7 +209,7 @@ describe('docker volume ls', () => {
     [{ nonsense: ['1'] }, "invalid filter 'nonsense'"],
     [{ dangling: ['x'] }, "invalid filter 'dangling=[x]'"],
     [{ dangling: ['0', '1'] }, "invalid filter 'dangling=[0 1]'"],
-  ])('refuses %j', (filters, text) => {
+  ])('rejects %j', (filters, text) => {
     expect(refusal(ask('/volumes', filters))).toEqual([400, text]);
   });
 });
@@ -227,7 +230,7 @@ test.each<[Filters, readonly string[]]>([
   expect(events.map((line) => JSON.parse(line).Action)).toEqual(actions);
 });
 
-// What Go's regexp says of each.
+// Expected values are those of Go's regexp.
 test.each([
   ['^web\\.[0-9]+$', 'web.12', true],
   ['(?i)WEB', 'web', true],
@@ -244,7 +247,7 @@ test.each([
   expect(matchesExpression(expression, text)).toBe(matches);
 });
 
-// What Go's path.Match says of each; undefined for an error.
+// Expected values are those of Go's path.Match; undefined for an error.
 test.each([
   ['*', 'a/b', false],
   ['*/b', 'a/b', true],

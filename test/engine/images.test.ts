@@ -1,4 +1,4 @@
-// The images of a machine, as the daemon's image service treats them (moby v28.2.2, daemon/images/).
+// Local images, as the daemon's image service handles them (moby v28.2.2, daemon/images/).
 
 import { describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
@@ -39,7 +39,7 @@ function idOf(bench: Bench, key: string): string {
   return bench.get<{ readonly Id: string }>('manager1', `/images/${key}/json`).Id;
 }
 
-test('a machine in no swarm has images, which outlive a crash, joining and leaving', () => {
+test('a machine outside a swarm has images, which survive a crash, a join and a leave', () => {
   const bench = pulled();
   const known = [['redis:7', `redis@${redis}`]];
   expect(shown(bench)).toEqual(known);
@@ -52,8 +52,9 @@ test('a machine in no swarm has images, which outlive a crash, joining and leavi
   expect(shown(bench)).toEqual(known);
 });
 
-// distribution/pull_v2.go (pullRef): a pull by digest makes no tag, and a tag that has moved leaves the digest behind.
-test('a tag that means another image leaves the old one with its digest alone', () => {
+// distribution/pull_v2.go (pullRef): a pull by digest makes no tag, and a tag that has moved leaves the
+// digest behind.
+test('when a tag moves, the old image keeps only its digest', () => {
   const bench = pulled();
   const old = idOf(bench, 'redis:7');
   bench.swarm.scriptImage('redis:7', { content: 'new' });
@@ -64,7 +65,8 @@ test('a tag that means another image leaves the old one with its digest alone', 
   expect(pull(bench, 'redis:7').text).toContain('Status: Image is up to date for redis:7');
 });
 
-// distribution/errors.go (translatePullError): what the registry does not have is a 404, before anything is written to the stream.
+// distribution/errors.go (translatePullError): a missing image is a 404, before anything is written to the
+// stream.
 test.each([
   ['unknown', 404, 'manifest for gone:1 not found: manifest unknown: manifest unknown'],
   [
@@ -78,7 +80,7 @@ test.each([
   expect(refusal(pull(bench, 'gone:1'))).toEqual([status, text]);
 });
 
-test('a transfer that breaks off ends the stream with the reason', () => {
+test('an interrupted transfer ends the stream with the error', () => {
   const bench = Bench.bare(1, 0);
   bench.swarm.scriptImage('app:1', { platforms: [{ os: 'linux', architecture: 'arm64' }] });
   const { status, text } = pull(bench, 'app:1');
@@ -87,7 +89,7 @@ test('a transfer that breaks off ends the stream with the reason', () => {
 });
 
 // api/server/router/distribution/distribution_routes.go (getDistributionInfo), and R-O132.
-test('a task runs the image whose ID it names, and no registry is asked', () => {
+test('a task can name an image by ID, without contacting the registry', () => {
   const bench = Bench.assembled(1, 0);
   pull(bench, 'redis:7');
   const id = idOf(bench, 'redis:7');
@@ -105,7 +107,7 @@ test('a task runs the image whose ID it names, and no registry is asked', () => 
 });
 
 describe('docker tag', () => {
-  test('gives an image another name, which takes it from another image', () => {
+  test('adds a name to an image, taking it from any other image', () => {
     const bench = pulled();
     pull(bench, 'nginx:1');
     expect(tag(bench, 'redis:7', 'docker.io/library/nginx', '1').status).toBe(201);
@@ -126,11 +128,11 @@ describe('docker tag', () => {
       'invalid reference format: repository name (library/Mine) must be lowercase',
     ],
     ['redis:7', 'sha256', '1', 400, 'refusing to create an ambiguous tag using digest algorithm as name'],
-  ])('%s as %s:%s is refused', (source, repo, as, status, text) => {
+  ])('%s as %s:%s is rejected', (source, repo, as, status, text) => {
     expect(refusal(tag(pulled(), source, repo, as))).toEqual([status, text]);
   });
 
-  test('the containers of another name do what the image does', () => {
+  test("containers started from the new name have the image's behaviour", () => {
     const bench = Bench.assembled(1, 0);
     bench.swarm.scriptImage('app:1', { run: { kind: 'exit', after: 0, code: 7 } });
     bench.swarm.scriptImage('mine:1', { pull: { kind: 'denied' } });
@@ -148,7 +150,7 @@ describe('docker tag', () => {
   });
 });
 
-// daemon/images/image_delete.go: texts, order of the records, and what is in the way.
+// daemon/images/image_delete.go: messages, order of the records, and conflicts.
 describe('docker rmi', () => {
   test('removes the last tag of a repository with its digests, and then the image', () => {
     const bench = pulled();
@@ -160,7 +162,7 @@ describe('docker rmi', () => {
     expect(remove(bench, 'mine:1')).toEqual([404, 'No such image: mine:1']);
   });
 
-  test('removes an image by its ID if it is known in one repository alone, or by force', () => {
+  test('removes an image by ID only if it is in a single repository, or with force', () => {
     const bench = pulled();
     const id = idOf(bench, 'redis:7');
     const short = id.slice(7, 19);
@@ -184,7 +186,7 @@ describe('docker rmi', () => {
     ]);
   });
 
-  test('leaves what containers use', () => {
+  test('keeps images that containers use', () => {
     const bench = Bench.assembled(1, 0);
     const spec = { Name: 'r', TaskTemplate: { ContainerSpec: { Image: 'redis:7' } } };
     bench.send('manager1', 'POST', '/services/create', spec);
@@ -206,7 +208,7 @@ describe('docker rmi', () => {
       { Untagged: 'redis:7' },
       { Untagged: `redis@${redis}` },
     ]);
-    // daemon/list.go (refreshImage): the name means the image no more.
+    // daemon/list.go (refreshImage): the name no longer refers to the image.
     const [again] = bench.get<readonly api.ContainerSummary[]>('manager1', '/containers/json');
     expect(again?.Image).toBe(id);
     expect(shown(bench)).toEqual([[]]);
@@ -218,7 +220,7 @@ describe('docker rmi', () => {
 });
 
 // daemon/images/image_list.go, and `FamiliarMatch` for references.
-test('docker images filters by reference, and refuses what it does not know', () => {
+test('docker images filters by reference and rejects unknown filters', () => {
   const bench = pulled();
   pull(bench, 'nginx:1');
   const both = [['redis:7', `redis@${redis}`]];
@@ -241,7 +243,7 @@ test('docker images filters by reference, and refuses what it does not know', ()
 });
 
 // daemon/images/image_events.go, distribution/pull.go.
-test('events tell what is pulled, tagged, untagged and deleted', () => {
+test('pull, tag, untag and delete emit events', () => {
   const bench = pulled();
   const id = idOf(bench, 'redis:7');
   tag(bench, 'redis:7', 'mine', '1');

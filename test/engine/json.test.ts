@@ -19,7 +19,7 @@ import {
 import { encodeJson, encodeJsonForHtml } from '../../src/engine/json.ts';
 import { parseJson } from '../../src/engine/parse.ts';
 
-test('keys that are data come in ascending order, fields in the order given, and what is undefined not at all', () => {
+test('map keys are sorted, fields keep their order, and undefined is omitted', () => {
   expect(
     encodeJson({
       Name: 'x',
@@ -33,14 +33,14 @@ test('keys that are data come in ascending order, fields in the order given, and
   ).toBe('{"Name":"x","Labels":{"-":"c","10":"a","2":"b"}}');
 });
 
-test('HTML is escaped where the engine does, and large integers are exact', () => {
+test('HTML is escaped only where the daemon escapes it, and large integers are exact', () => {
   expect(encodeJson({ a: '<&>' })).toBe('{"a":"<&>"}');
   expect(encodeJsonForHtml({ a: '<&>\u2028', t: 1_795_424_242_525_000_001n })).toBe(
     '{"a":"\\u003c\\u0026\\u003e\\u2028","t":1795424242525000001}',
   );
 });
 
-test('what is written is what JSON.parse reads', () => {
+test('encoded values round-trip through JSON.parse', () => {
   fc.assert(
     fc.property(fc.jsonValue({ noUnicodeString: false }), (value) => {
       expect(JSON.parse(encodeJson(value))).toEqual(JSON.parse(JSON.stringify(value)));
@@ -54,7 +54,7 @@ function plain(value: ReturnType<typeof parseJson>): unknown {
   return typeof value === 'object' && value !== null && 'number' in value ? Number(value.number) : value;
 }
 
-test('what JSON.stringify writes is read', () => {
+test('the output of JSON.stringify is parsed', () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(plain(parseJson(JSON.stringify(value)))).toEqual(JSON.parse(JSON.stringify(value)));
@@ -62,7 +62,7 @@ test('what JSON.stringify writes is read', () => {
   );
 });
 
-test('a text is refused just when JSON.parse refuses it', () => {
+test('a text is rejected exactly when JSON.parse rejects it', () => {
   const almost = fc
     .tuple(
       fc.jsonValue({ maxDepth: 2 }),
@@ -83,7 +83,7 @@ test('a text is refused just when JSON.parse refuses it', () => {
   };
   fc.assert(
     fc.property(almost, (json) => {
-      // A closing bracket behind a value is left for whoever reads the next value.
+      // A closing bracket after a value is left for the next read.
       fc.pre(refuses(() => parseJson(json)) || !/[}\]]\s*$/.test(json) || !refuses(() => JSON.parse(json)));
       expect(refuses(() => parseJson(json))).toBe(refuses(() => JSON.parse(json)));
     }),
@@ -100,7 +100,7 @@ test.each([
   ['-x', "invalid character 'x' in numeric literal"],
   ["'", "invalid character '\\'' looking for beginning of value"],
   ['{} {}', 'unexpected content after JSON'],
-])('%s is refused in the words of Go', (json, message) => {
+])("%s is rejected with Go's message", (json, message) => {
   expect(() => parseJson(json)).toThrow(message);
 });
 
@@ -118,7 +118,7 @@ function read(json: string): unknown {
   return value === undefined ? undefined : decode(value, sample);
 }
 
-test('fields are known in any case, null is as good as absent, and strangers are ignored', () => {
+test('field names are case-insensitive, null counts as absent, and unknown fields are ignored', () => {
   expect(
     read('{"name":"a","ON":true,"Stranger":1,"Inner":null,"Names":["x",null],"Parts":[{},null]}'),
   ).toEqual({
@@ -132,8 +132,8 @@ test('fields are known in any case, null is as good as absent, and strangers are
   expect(read('{"Name":"a","name":"b"}')).toMatchObject({ Name: 'b' });
 });
 
-// What Go 1.24 says, by its source (encoding/json/decode.go): the innermost struct, then all fields from the top with the embedded structs among them,
-// but no keys of maps; pointers are named in the types of lists alone.
+// Messages follow Go 1.24's source (encoding/json/decode.go): the innermost struct, then the field path
+// including embedded structs but not map keys. Pointers appear only in slice types.
 test.each([
   ['{"Name":1}', 'number into Go struct field Outer.Head.Name of type string'],
   ['{"Inner":{"Count":"1"}}', 'string into Go struct field Inner.Inner.Count of type int64'],
@@ -149,10 +149,10 @@ test.each([
   ['{"Parts":[{"Size":1},{"Size":"x"}]}', 'string into Go struct field Part.Parts.Size of type int64'],
   ['{"On":"first","Name":1}', 'string into Go struct field Outer.On of type bool'],
   ['[]', 'array into Go value of type pkg.Outer'],
-])('%s is refused by the name of its field', (json, message) => {
+])('%s is rejected with the field path', (json, message) => {
   expect(() => read(json)).toThrow(`json: cannot unmarshal ${message}`);
 });
 
-test('what is no base64 is refused', () => {
+test('invalid base64 is rejected', () => {
   expect(() => read('{"Data":"a=b"}')).toThrow('illegal base64 data at input byte 1');
 });

@@ -1,10 +1,11 @@
-// How a user may write the name of an object. SwarmKit's index folds names; ListServices, ListNodes, ListTasks and ListNetworks compare what
-// it finds once more with the name asked for (`filterContains` in manager/controlapi), ListSecrets and ListConfigs do not.
+// Case sensitivity of object names. SwarmKit's index is case-insensitive. ListServices, ListNodes, ListTasks
+// and ListNetworks compare its results with the requested name again (`filterContains` in
+// manager/controlapi); ListSecrets and ListConfigs do not.
 
 import { expect, test } from 'vitest';
 import { Bench } from './drive.ts';
 
-test('services, nodes and tasks have their exact names; configs and secrets answer to any case', () => {
+test('service, node and task names are case-sensitive; config and secret names are not', () => {
   const bench = Bench.assembled(1, 0);
   const service = { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx' } } };
   expect(bench.send('manager1', 'POST', '/services/create', service)).toMatchObject({ status: 201 });
@@ -25,7 +26,7 @@ test('services, nodes and tasks have their exact names; configs and secrets answ
   ).toEqual([200, 200, 200, 200]);
 });
 
-// `getNetwork` in moby's daemon/cluster/helpers.go gives its "not found" no kind, which is a 500.
+// `getNetwork` in moby's daemon/cluster/helpers.go returns an untyped "not found" error, which becomes a 500.
 test('a service joins a network by its exact name', () => {
   const bench = Bench.assembled(1, 0);
   const network = { Name: 'front', Driver: 'overlay' };

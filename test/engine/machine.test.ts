@@ -1,10 +1,10 @@
-// What an engine has of its own: containers of its tasks, images, volumes, networks, and what it tells of them.
+// An engine's local objects (task containers, images, volumes, networks) and their events.
 
 import { expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
 import { Bench, drive, refusal } from './drive.ts';
 
-/** One machine that is a swarm, with a service that has started. */
+/** A single-node swarm with a started service. */
 function running(container: api.ContainerSpec = { Image: 'nginx:1.25' }, logs = false): Bench {
   const bench = Bench.assembled(1, 0);
   if (logs) {
@@ -29,7 +29,7 @@ function containers(bench: Bench, query = ''): readonly api.ContainerSummary[] {
   return bench.get('manager1', `/containers/json${query}`);
 }
 
-test('docker ps shows the containers of tasks, and all of them when asked', () => {
+test('docker ps lists task containers, including stopped ones on request', () => {
   const bench = running();
   const [container] = containers(bench);
   const [task] = bench.get<readonly api.Task[]>('manager1', '/tasks');
@@ -55,7 +55,7 @@ test('docker ps shows the containers of tasks, and all of them when asked', () =
   expect(containers(bench, filters({ label: { 'com.docker.swarm.service.name=db': true } }))).toEqual([]);
 });
 
-test('a container that is killed, or removed by force, has died for its task', () => {
+test('killing or force-removing a container ends its task', () => {
   const bench = running();
   const [container] = containers(bench);
   expect(refusal(bench.send('manager1', 'DELETE', `/containers/${container?.Id}`))[0]).toBe(409);
@@ -72,7 +72,7 @@ test('a container that is killed, or removed by force, has died for its task', (
   ]);
 });
 
-test('docker inspect tells of a container what its task and its program say', () => {
+test("docker inspect reflects the container's task and program", () => {
   const bench = running({ Image: 'nginx:1.25', Env: ['A=1'], Args: ['x'], TTY: true });
   const [container] = containers(bench);
   expect(bench.get('manager1', `/containers/${container?.Id.slice(0, 10)}/json`)).toMatchObject({
@@ -87,7 +87,7 @@ test('docker inspect tells of a container what its task and its program say', ()
   });
 });
 
-test('docker inspect tells of a container whether the kernel killed it for want of memory', () => {
+test('docker inspect reports OOMKilled', () => {
   const bench = running({ Image: 'nginx:1.25' });
   const killed = () =>
     containers(bench, '?all=1').map(
@@ -102,7 +102,7 @@ test('docker inspect tells of a container whether the kernel killed it for want 
   expect(killed()).toContain(true);
 });
 
-test('docker logs shows what a container has written, and follows it to its end', () => {
+test("docker logs shows a container's output and follows it until the container exits", () => {
   const bench = running({ Image: 'nginx:1.25' }, true);
   const [container] = containers(bench);
   const target = `/containers/${container?.Id}/logs?stdout=1&stderr=1`;
@@ -117,7 +117,7 @@ test('docker logs shows what a container has written, and follows it to its end'
   body.close();
 });
 
-test('images are pulled over the network, once, with the words of the registry', () => {
+test("images are pulled over the network once, with the registry's messages", () => {
   const bench = Bench.assembled(1, 0);
   const pull = (image: string) =>
     bench.send('manager1', 'POST', `/images/create?fromImage=${image}&tag=7`).text;
@@ -140,7 +140,7 @@ test('images are pulled over the network, once, with the words of the registry',
   ]);
 });
 
-test('an image that was pulled is there for tasks', () => {
+test('tasks use an image that was already pulled', () => {
   const bench = Bench.assembled(1, 0);
   bench.send('manager1', 'POST', '/images/create?fromImage=nginx&tag=1.25');
   bench.swarm.setRegistryDown(true);
@@ -154,7 +154,7 @@ test('an image that was pulled is there for tasks', () => {
   expect(bench.get<readonly api.Task[]>('manager1', '/tasks')[0]?.Status.State).toBe('running');
 });
 
-test('volumes are made, shown, used and removed, and survive a crash', () => {
+test('volumes can be created, inspected, used and removed, and survive a crash', () => {
   const bench = running({ Image: 'nginx', Mounts: [{ Type: 'volume', Source: 'used', Target: '/d' }] });
   const created = bench.send('manager1', 'POST', '/volumes/create', {
     Name: 'v1',
@@ -191,7 +191,7 @@ test('volumes are made, shown, used and removed, and survive a crash', () => {
   expect(bench.send('manager1', 'GET', '/volumes/v1').status).toBe(404);
 });
 
-test('volumes of the swarm are made by its managers', () => {
+test('cluster volumes are created by managers', () => {
   const bench = Bench.assembled(1, 0);
   const body = {
     Name: 'data',
@@ -214,7 +214,7 @@ test('volumes of the swarm are made by its managers', () => {
   expect(bench.get<api.Volume>('manager1', '/volumes/data').ClusterVolume?.Spec.Availability).toBe('drain');
 });
 
-test('every machine has its own networks; a member of a swarm has the gateway and ingress too', () => {
+test('every machine has the predefined networks; a swarm node also has docker_gwbridge and ingress', () => {
   const bench = Bench.assembled(1, 1);
   const names = (host: string) =>
     bench.get<readonly api.Network[]>(host, '/networks').map(({ Name }) => Name);
@@ -233,7 +233,7 @@ test('every machine has its own networks; a member of a swarm has the gateway an
   ]);
 });
 
-test('a network of one machine is made, survives a crash, and is no network for services', () => {
+test('a local network can be created, survives a crash, and cannot be used by services', () => {
   const bench = Bench.assembled(1, 1);
   const made = bench.send('manager1', 'POST', '/networks/create', { Name: 'mynet', Labels: { a: 'b' } });
   expect(made.status).toBe(201);
@@ -266,7 +266,7 @@ test('a network of one machine is made, survives a crash, and is no network for 
   expect(bench.send('manager1', 'GET', '/networks/mynet').status).toBe(404);
 });
 
-test('a service on the network of its machines is attached to what stands for it in the swarm', () => {
+test('a service on a predefined network is attached to its swarm counterpart', () => {
   const bench = Bench.assembled(1, 0);
   const spec = {
     Name: 'web',
@@ -285,7 +285,7 @@ test('a service on the network of its machines is attached to what stands for it
   });
 });
 
-test('a network is inspected with the containers of the node, and with its services in detail', () => {
+test("network inspect lists the node's containers, and with verbose the services", () => {
   const bench = Bench.assembled(1, 0);
   bench.send('manager1', 'POST', '/networks/create', {
     Name: 'net1',
@@ -311,7 +311,7 @@ test('a network is inspected with the containers of the node, and with its servi
   expect(network.Services?.web?.Tasks?.[0]?.EndpointIP).toBe(address.split('/')[0]);
 });
 
-test('events tell what becomes of containers and images, and are filtered', () => {
+test('container and image events are emitted and can be filtered', () => {
   const bench = running();
   const [container] = containers(bench);
   bench.send('manager1', 'POST', `/containers/${container?.Id}/kill`);
@@ -338,7 +338,7 @@ test('events tell what becomes of containers and images, and are filtered', () =
   expect(events({ scope: ['swarm'], type: ['service'] })[0]).toBe('service create');
 });
 
-test('a new manager tells of what happens, not of what was there', () => {
+test('a new manager reports new changes, not existing objects', () => {
   const bench = Bench.assembled(2, 0);
   bench.send('manager1', 'POST', '/configs/create', { Name: 'c', Data: 'aGk=' });
   const ofSwarm = encodeURIComponent('{"scope":["swarm"]}');
@@ -350,7 +350,7 @@ test('a new manager tells of what happens, not of what was there', () => {
   expect(told).not.toContain('"Type":"network","Action":"create"');
 });
 
-test('an engine has the drivers that are built into it (moby, daemon/logdrivers_linux.go, libnetwork/drivers_linux.go)', () => {
+test('an engine has the built-in drivers (moby, daemon/logdrivers_linux.go, libnetwork/drivers_linux.go)', () => {
   const { Plugins } = Bench.bare(1, 0).get<api.Info>('manager1', '/info');
   const drivers = [
     'awslogs',
@@ -367,7 +367,7 @@ test('an engine has the drivers that are built into it (moby, daemon/logdrivers_
   expect(Plugins.Network).toEqual(['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay']);
 });
 
-test('whoever logs in is let in, and a bad range of events is refused', () => {
+test('any login succeeds, and an invalid event time range is rejected', () => {
   const bench = Bench.bare(1, 0);
   const login = bench.send('manager1', 'POST', '/auth', { username: 'a', password: 'b' });
   expect(login.text).toBe('{"IdentityToken":"","Status":"Login Succeeded"}\n');

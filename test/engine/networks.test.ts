@@ -1,4 +1,4 @@
-// Networks as the engine of one machine makes and shows them.
+// Creating and inspecting networks through one machine's engine.
 
 import { expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
@@ -32,7 +32,7 @@ test.each([
     "invalid gateway 10.8.0.1: parent subnet 10.9.0.0/24 doesn't contain this address",
   ],
   [{ Subnet: '10.9.0.0/24', Gateway: 'x' }, 'invalid gateway x: invalid address'],
-])('the address plan of a network is checked by its machine: %j', (config, message) => {
+])('the engine validates the IPAM config: %j', (config, message) => {
   const bench = Bench.assembled(1, 0);
   for (const Driver of ['overlay', 'bridge']) {
     const answer = create(bench, { Name: 'n', Driver, IPAM: { Config: [config] } });
@@ -40,7 +40,7 @@ test.each([
   }
 });
 
-test('host bits of an IPv6 subnet count when the network is to have IPv6, and it is printed as Go does', () => {
+test('host bits of an IPv6 subnet are checked if IPv6 is enabled, and printed as in Go', () => {
   const bench = Bench.bare(1, 0);
   const body = { Name: 'n', IPAM: { Config: [{ Subnet: 'FD00:0:0:1::5/64' }] } };
   expect(refusal(create(bench, { ...body, EnableIPv6: true }))).toEqual([
@@ -50,19 +50,19 @@ test('host bits of an IPv6 subnet count when the network is to have IPv6, and it
   expect(create(bench, body).status).toBe(201);
 });
 
-// moby v28.2.2, libnetwork/controller.go, NewNetwork, which managers run before they create a network of the swarm.
+// moby v28.2.2, libnetwork/controller.go, NewNetwork, which managers run before they create a swarm network.
 test.each([
   [{ Driver: 'weave' }, 404, 'plugin "weave" not found'],
   [{ Driver: 'weave', Scope: 'swarm' }, 404, 'plugin "weave" not found'],
   [{ Driver: 'overlay', Scope: 'local' }, 403, 'cannot downgrade network scope for overlay networks'],
   [{ Driver: 'bridge', Ingress: true }, 403, 'Ingress network can only be global scope network'],
   [{ Driver: 'overlay', EnableIPv4: false }, 400, 'IPv4 cannot be disabled in a Swarm scoped network'],
-])('the machine refuses a network that its driver cannot make: %j', (parts, status, message) => {
+])('the engine rejects a network that its driver cannot create: %j', (parts, status, message) => {
   expect(refusal(create(Bench.assembled(1, 0), { Name: 'n', ...parts }))).toEqual([status, message]);
 });
 
 // moby v28.2.2, libnetwork/network.go, ipamAllocateVersion, and libnetwork/ipams/defaultipam.
-test('a network of a machine has the subnet it asked for, if no other there has addresses of it', () => {
+test('a local network gets the requested subnet unless it overlaps another', () => {
   const bench = Bench.bare(1, 0);
   const plan = (name: string, ...Config: object[]) => create(bench, { Name: name, IPAM: { Config } });
   const configOf = (name: string) => bench.get<api.Network>('manager1', `/networks/${name}`).IPAM.Config;
@@ -82,7 +82,7 @@ test('a network of a machine has the subnet it asked for, if no other there has 
     403,
     "bridge driver doesn't support multiple subnets",
   ]);
-  // What nobody asked for comes from the pools of the daemon, the first that is free.
+  // Without a requested subnet, the first free one in the daemon's pools is used.
   plan('free');
   expect(configOf('free')).toEqual([{ Subnet: '172.18.0.0/16', Gateway: '172.18.0.1' }]);
   bench.swarm.advance(1_000_000);
@@ -92,7 +92,7 @@ test('a network of a machine has the subnet it asked for, if no other there has 
 });
 
 // moby v28.2.2, libnetwork/network.go, ipamAllocateVersion: the gateway first, then the auxiliary addresses.
-test('a network of a machine keeps its range and its auxiliary addresses', () => {
+test('a local network keeps its IP range and auxiliary addresses', () => {
   const bench = Bench.bare(1, 0);
   const plan = (name: string, config: object) => create(bench, { Name: name, IPAM: { Config: [config] } });
   const config = {
@@ -116,9 +116,9 @@ test('a network of a machine keeps its range and its auxiliary addresses', () =>
   expect(configOf('office')).toEqual([{ ...config, Gateway: '10.50.8.0' }]);
 });
 
-// moby v28.2.2, libnetwork/cnmallocator/networkallocator.go, allocatePools; daemon/cluster/convert/network.go, BasicNetworkCreateToGRPC, which
-// leaves auxiliary addresses out.
-test('a network of the swarm takes all its addresses from its range', () => {
+// moby v28.2.2, libnetwork/cnmallocator/networkallocator.go, allocatePools;
+// daemon/cluster/convert/network.go, BasicNetworkCreateToGRPC, which leaves auxiliary addresses out.
+test('a swarm network allocates all addresses from its IP range', () => {
   const bench = Bench.assembled(1, 0);
   const range = { Subnet: '10.60.0.0/24', IPRange: '10.60.0.128/29' };
   const config = { ...range, AuxiliaryAddresses: { router: '10.60.0.129' } };
@@ -135,7 +135,7 @@ test('a network of the swarm takes all its addresses from its range', () => {
 });
 
 // moby v28.2.2, daemon/network.go, createNetwork, and libnetwork/controller.go, NewNetwork.
-test('a network of the swarm is made at a manager', () => {
+test('creating a swarm network requires a manager', () => {
   const bench = Bench.assembled(1, 1);
   expect(refusal(create(bench, { Name: 'n', Driver: 'overlay' }, 'worker1'))).toEqual([
     403,
@@ -152,7 +152,7 @@ test('a network of the swarm is made at a manager', () => {
 });
 
 // moby v28.2.2, daemon/cluster/convert/network.go, BasicNetworkFromGRPC.
-test('a network of the swarm that can have no subnet has no driver to show', () => {
+test('a swarm network whose subnet cannot be allocated shows no driver', () => {
   const bench = Bench.assembled(1, 0);
   create(bench, { Name: 'proxy', Driver: 'overlay', IPAM: { Config: [{ Subnet: '10.0.0.0/16' }] } });
   bench.swarm.advance(1_000_000);
@@ -173,7 +173,8 @@ const attached = (target: string, node: string) => ({
   Mode: {},
 });
 
-// moby v28.2.2, daemon/cluster/executor/container/adapter.go, createNetworks and removeNetworks, and libnetwork/network.go, lbSandboxName.
+// moby v28.2.2, daemon/cluster/executor/container/adapter.go, createNetworks and removeNetworks, and
+// libnetwork/network.go, lbSandboxName.
 test('an overlay network is on a node from when a task needs it until its last container there has stopped', () => {
   const bench = Bench.assembled(1, 1);
   const { swarm } = bench;
@@ -195,7 +196,7 @@ test('an overlay network is on a node from when a task needs it until its last c
   expect(Object.keys(shop.Containers ?? {})).toHaveLength(2);
   expect(shop.Peers?.map(({ IP }) => IP)).toEqual(['192.168.99.101']);
 
-  // The swarm has forgotten it, and a container has yet to stop.
+  // The network is removed from the swarm, but a container is still stopping.
   bench.send('manager1', 'DELETE', '/services/s');
   expect(bench.send('manager1', 'DELETE', '/networks/shop').status).toBe(204);
   swarm.advance(3_000_000);
@@ -204,7 +205,7 @@ test('an overlay network is on a node from when a task needs it until its last c
   expect(names('worker1')).toEqual(own);
 });
 
-test('a network that a node still has can be neither made again there nor used', () => {
+test('a network that still exists on a node can be neither recreated nor used there', () => {
   const bench = Bench.assembled(1, 0);
   bench.swarm.scriptImage('nginx', { stop: { kind: 'exit', after: 5_000_000, code: 0 } });
   create(bench, { Name: 'shop', Driver: 'overlay' });
@@ -223,7 +224,7 @@ test('a network that a node still has can be neither made again there nor used',
 });
 
 // moby v28.2.2, daemon/cluster/executor/container/container.go, getEndpointConfig.
-test('a container shows its networks by name, and is found by them', () => {
+test('a container lists its networks by name and can be filtered by them', () => {
   const bench = Bench.assembled(1, 0);
   create(bench, { Name: 'shop', Driver: 'overlay' });
   bench.send('manager1', 'POST', '/services/create', attached('shop', 'manager1'));
@@ -243,7 +244,7 @@ test('a container shows its networks by name, and is found by them', () => {
 });
 
 // moby v28.2.2, libnetwork/default_gateway.go, setupDefaultGW and needDefaultGW.
-test('docker_gwbridge has the containers that reach the outside over it, and the routing mesh', () => {
+test('docker_gwbridge lists the containers that use it as a gateway, and the routing mesh', () => {
   const bench = Bench.assembled(1, 0);
   const gateways = () =>
     Object.values(bench.get<api.Network>('manager1', '/networks/docker_gwbridge').Containers ?? {}).map(
@@ -268,8 +269,9 @@ test('docker_gwbridge has the containers that reach the outside over it, and the
   expect(gateways()).toEqual([[name, expect.stringMatching(/^172\.18\.0\.[34]\/16$/)], mesh]);
 });
 
-// moby v28.2.2, libnetwork/default_gateway_linux.go, createGWNetwork: it names no subnet, so it gets the first that is free.
-test('docker_gwbridge leaves the subnets alone that the machine had given away before it joined', () => {
+// moby v28.2.2, libnetwork/default_gateway_linux.go, createGWNetwork: it names no subnet, so it gets the
+// first that is free.
+test('docker_gwbridge avoids subnets that were in use before the machine joined', () => {
   const bench = Bench.bare(1, 0);
   const subnetOf = (name: string) =>
     bench.get<api.Network>('manager1', `/networks/${name}`).IPAM.Config?.[0]?.Subnet;
@@ -280,7 +282,7 @@ test('docker_gwbridge leaves the subnets alone that the machine had given away b
   expect(['docker_gwbridge', 'two'].map(subnetOf)).toEqual(['172.19.0.0/16', '172.20.0.0/16']);
 });
 
-test('a container on a network of its machine alone is shown without an address', () => {
+test('a container on a node-local network is shown without an address', () => {
   const bench = Bench.assembled(1, 0);
   bench.send('manager1', 'POST', '/services/create', attached('host', 'manager1'));
   bench.swarm.advance(10_000_000);

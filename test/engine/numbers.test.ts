@@ -1,4 +1,4 @@
-// Integers have 64 bits in Go, and durations are nanoseconds: what a client sends comes back as it was, digit by digit.
+// Go's 64-bit integers and nanosecond durations round-trip exactly.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -8,7 +8,7 @@ const large = '9007199254740993';
 const largest = '9223372036854775807';
 const largestUnsigned = '18446744073709551615';
 
-/** JSON with numbers that JavaScript does not have. */
+/** Builds JSON as text, because JavaScript numbers cannot hold these values. */
 function spec(task: string, rest = '"Mode":{"Replicated":{"Replicas":1}}'): string {
   return `{"Name":"a","TaskTemplate":{${task}},${rest}}`;
 }
@@ -22,7 +22,7 @@ function inspected(bench: Bench, target = '/services/a'): string {
   return bench.send('manager1', 'GET', target).text;
 }
 
-test('every integer and duration of a service comes back, also from its tasks and its previous spec', () => {
+test('every integer and duration of a service round-trips, also in its tasks and previous spec', () => {
   const bench = Bench.assembled(1, 0);
   const task = [
     `"ContainerSpec":{"Image":"nginx","Mounts":[{"Type":"tmpfs","Target":"/t","TmpfsOptions":{"SizeBytes":${large}}}]`,
@@ -54,7 +54,7 @@ test('every integer and duration of a service comes back, also from its tasks an
   );
 });
 
-test('a force update by one is another spec, also beyond 2^53', () => {
+test('incrementing ForceUpdate changes the spec, even beyond 2^53', () => {
   const bench = Bench.assembled(1, 0);
   const forced = (count: string): string => spec(`"ContainerSpec":{"Image":"nginx"},"ForceUpdate":${count}`);
   create(bench, forced('9007199254740993'));
@@ -65,7 +65,7 @@ test('a force update by one is another spec, also beyond 2^53', () => {
   expect(bench.get<readonly unknown[]>('manager1', '/tasks')).toHaveLength(2);
 });
 
-test('any duration and any integer comes back', () => {
+test('arbitrary durations and integers round-trip', () => {
   const bench = Bench.assembled(1, 0);
   create(bench, spec('"ContainerSpec":{"Image":"nginx"}'));
   fc.assert(
@@ -89,7 +89,7 @@ test('any duration and any integer comes back', () => {
   );
 });
 
-test('a swarm and a volume keep them as well', () => {
+test('integers in swarm and volume specs round-trip', () => {
   const bench = Bench.assembled(1, 0);
   const { Spec, Version } = JSON.parse(inspected(bench, '/swarm'));
   const body = JSON.stringify(Spec)
@@ -123,14 +123,14 @@ test.each([
     'time.Duration',
   ],
   ['"RestartPolicy":{"Delay":1.5}', 'RestartPolicy.Delay', 'number 1.5', 'RestartPolicy', 'time.Duration'],
-])('%s does not fit', (task, path, value, struct, type) => {
+])('%s is out of range', (task, path, value, struct, type) => {
   const bench = Bench.assembled(1, 0);
   const answer = bench.send('manager1', 'POST', '/services/create', spec(task));
   const message = `invalid JSON: json: cannot unmarshal ${value} into Go struct field ${struct}.TaskTemplate.${path} of type ${type}`;
   expect(refusal(answer)).toEqual([400, message]);
 });
 
-// strconv.ParseUint reads 64 bits; the manager then finds that the version is another one.
+// strconv.ParseUint accepts 64 bits; the manager then rejects the version as out of sequence.
 test('a version has 64 bits', () => {
   const bench = Bench.assembled(1, 0);
   const body = spec('"ContainerSpec":{"Image":"nginx"}');

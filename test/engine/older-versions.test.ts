@@ -1,4 +1,5 @@
-// Clients of older versions of the API: what engines drop from what they send, and add to what they are told (moby 28.2.2, api/server/router).
+// Older API versions: the request fields that the engine drops and the response fields it adds (moby 28.2.2,
+// api/server/router).
 
 import { describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
@@ -32,7 +33,7 @@ const newest: api.ServiceSpec = {
   Mode: { Replicated: { Replicas: 0 } },
 };
 
-/** What is left of the newest fields when a client of a version sends them. */
+/** The newest fields that survive when a client of this version sends them. */
 function kept(version: string): readonly string[] {
   const bench = Bench.assembled(1, 0);
   expect(bench.send('manager1', 'POST', `${version}/services/create`, newest).status).toBe(201);
@@ -55,7 +56,7 @@ function kept(version: string): readonly string[] {
 }
 
 // swarm/helpers.go, adjustForAPIVersion
-test('a service has only what its client can know', () => {
+test("a service keeps only the fields of the client's API version", () => {
   const first = ['sysctls', 'max replicas'];
   const second = ['capabilities', 'ulimits', 'pids', ...first];
   const third = ['seccomp', 'apparmor', 'no new privileges', 'start interval', ...second];
@@ -67,7 +68,7 @@ test('a service has only what its client can know', () => {
   expect(kept('/v1.39')).toEqual([]);
 });
 
-test('a job of a client that knows no jobs is an ordinary service', () => {
+test('a job from a client that predates jobs becomes an ordinary service', () => {
   const bench = Bench.assembled(1, 0);
   const job = { ...newest, Mode: { ReplicatedJob: {} } };
   bench.send('manager1', 'POST', '/v1.40/services/create', job);
@@ -99,7 +100,7 @@ describe('before 1.30 the engine asks the registry for the digest', () => {
 });
 
 // swarm/cluster_routes.go
-test('templates of configs and secrets came with 1.37', () => {
+test('config and secret templating requires 1.37', () => {
   const bench = Bench.assembled(1, 0);
   for (const what of ['config', 'secret']) {
     const file = { Name: 'f', Data: 'YQ==', Templating: { Name: 'golang' } };
@@ -112,7 +113,7 @@ test('templates of configs and secrets came with 1.37', () => {
 });
 
 // swarm/cluster_routes.go, initCluster
-test('address pools came with 1.39, the port of the data path with 1.40', () => {
+test('address pools require 1.39, the data path port 1.40', () => {
   const begun = (version: string): readonly unknown[] => {
     const bench = Bench.bare(1, 0);
     const body = {
@@ -149,7 +150,7 @@ test('info has the fields that a client expects', () => {
 });
 
 // volume/volume_routes.go
-test('volumes of the swarm came with 1.42', () => {
+test('cluster volumes require 1.42', () => {
   const bench = Bench.assembled(1, 0);
   bench.send('manager1', 'POST', '/volumes/create', { Name: 'far', Driver: 'csi', ClusterVolumeSpec: {} });
   const listed = (version: string) =>
@@ -162,7 +163,7 @@ test('volumes of the swarm came with 1.42', () => {
 });
 
 // image/image_routes.go, getImagesJSON
-test('images have a second size before 1.44, and are asked for by `filter` before 1.41', () => {
+test('images have VirtualSize before 1.44, and accept `filter` before 1.41', () => {
   const bench = Bench.assembled(1, 0);
   for (const name of ['nginx', 'redis'])
     bench.send('manager1', 'POST', `/images/create?fromImage=${name}&tag=1`);
@@ -174,7 +175,7 @@ test('images have a second size before 1.44, and are asked for by `filter` befor
 });
 
 // container/container_routes.go and swarm/helpers.go: getContainersLogs, swarmLogs
-test('logs have one type before 1.42', () => {
+test('logs always use the raw stream type before 1.42', () => {
   const bench = Bench.assembled(1, 0);
   bench.send('manager1', 'POST', '/services/create', { ...newest, Mode: { Replicated: {} } });
   bench.swarm.advance(10_000_000);

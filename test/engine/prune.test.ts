@@ -1,5 +1,5 @@
-// What takes room on a machine, and what nothing uses (moby v28.2.2, daemon/prune.go, daemon/images/image_prune.go, volume/service/service.go,
-// daemon/disk_usage.go).
+// Disk usage and prune (moby v28.2.2, daemon/prune.go, daemon/images/image_prune.go,
+// volume/service/service.go, daemon/disk_usage.go).
 
 import { describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
@@ -8,14 +8,14 @@ import { Bench, refusal } from './drive.ts';
 
 type Filters = Readonly<Record<string, readonly string[]>>;
 
-/** The report, or the refusal. */
+/** Returns the prune report or the error. */
 function prune(bench: Bench, what: string, filters: Filters = {}, version = 'v1.50'): unknown {
   const query = encodeURIComponent(JSON.stringify(filters));
   const { status, text } = bench.send('manager1', 'POST', `/${version}/${what}/prune?filters=${query}`);
   return status === 200 ? JSON.parse(text) : refusal({ status, text });
 }
 
-/** A machine that is a swarm, on which web runs with the volume `data`. */
+/** A single-node swarm that runs web with the volume `data`. */
 function running(): Bench {
   const bench = Bench.assembled(1, 0);
   const Mounts = [{ Type: 'volume', Source: 'data', Target: '/data' }];
@@ -32,7 +32,7 @@ function killed(bench: Bench): string {
 }
 
 describe('containers', () => {
-  test('that do not run are removed', () => {
+  test('are removed if they are not running', () => {
     const bench = running();
     expect(prune(bench, 'containers')).toEqual({ ContainersDeleted: null, SpaceReclaimed: 0 });
     const id = killed(bench);
@@ -51,7 +51,7 @@ describe('containers', () => {
     });
   });
 
-  test('go before they have run, too', () => {
+  test('are removed if they have not started yet', () => {
     const bench = running();
     killed(bench);
     bench.swarm.advance(2_000_000);
@@ -73,7 +73,7 @@ describe('containers', () => {
 });
 
 describe('images', () => {
-  test('without a tag go, and all that nothing uses when asked', () => {
+  test('are removed if untagged, or on request if unused', () => {
     const bench = running();
     const pull = (tag: string) => bench.send('manager1', 'POST', `/images/create?fromImage=redis&tag=${tag}`);
     const old = imageDigest('redis:7');
@@ -95,7 +95,7 @@ describe('images', () => {
     expect(left.map(({ RepoTags }) => RepoTags)).toEqual([['nginx:1']]);
   });
 
-  test('are told why a filter is wrong', () => {
+  test('are not pruned with an invalid filter, and the error says why', () => {
     const bench = running();
     expect(prune(bench, 'images', { reference: ['x'] })).toEqual([400, "invalid filter 'reference'"]);
     expect(prune(bench, 'images', { dangling: ['x'] })).toEqual([400, "invalid filter 'dangling=[x]'"]);
@@ -107,7 +107,7 @@ describe('images', () => {
 });
 
 describe('networks', () => {
-  test('of the swarm go first, then those of the machine; what is in use or came with it stays', () => {
+  test('are removed swarm first, then local; used and built-in ones stay', () => {
     const bench = Bench.assembled(1, 0);
     const create = (Name: string, more: object) => {
       const { text } = bench.send('manager1', 'POST', '/networks/create', { Name, ...more });
@@ -139,7 +139,7 @@ describe('volumes', () => {
     return { bench, anonymous: create({}) };
   }
 
-  test('without a name go, and all that nothing uses when asked; those with options stay', () => {
+  test('are removed if anonymous, or on request if unused; those with options stay', () => {
     const { bench, anonymous } = stocked();
     expect(prune(bench, 'volumes')).toEqual({ VolumesDeleted: [anonymous], SpaceReclaimed: 0 });
     expect(prune(bench, 'volumes')).toEqual({ VolumesDeleted: [], SpaceReclaimed: 0 });
@@ -148,7 +148,7 @@ describe('volumes', () => {
     expect(Volumes?.map(({ Name }) => Name)).toEqual(['data', 'nfs']);
   });
 
-  test('all go for clients of API 1.41', () => {
+  test('are all removed for API 1.41 clients', () => {
     const { bench, anonymous } = stocked();
     const gone = [anonymous, 'named'].sort();
     expect(prune(bench, 'volumes', {}, 'v1.41')).toEqual({ VolumesDeleted: gone, SpaceReclaimed: 0 });
@@ -180,7 +180,7 @@ test('each prune is an event', () => {
   expect(events[0]?.Actor).toEqual({ ID: '', Attributes: { reclaimed: '0' } });
 });
 
-test('docker system df counts what there is, and who uses it', () => {
+test('docker system df counts objects and their users', () => {
   const bench = running();
   bench.send('manager1', 'POST', '/volumes/create', { Name: 'named' });
   const usage = bench.get<api.DiskUsage>('manager1', '/system/df');

@@ -1,4 +1,5 @@
-// Whatever is sent to an engine: an answer in its own form, no crash, and no change of the swarm by what is refused.
+// Fuzzes the engine: every request gets a well-formed response, nothing crashes, and a rejected request does
+// not change the swarm.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -59,7 +60,7 @@ const junk = fc.oneof(
   fc.constantFrom(1e21, -1, 2 ** 63, '', 'x'.repeat(99), [null], { a: 1 }),
 );
 
-/** A value with one part of it replaced or gone. */
+/** A value with one part replaced or removed. */
 function mutated(value: unknown): fc.Arbitrary<unknown> {
   if (typeof value !== 'object' || value === null) return junk;
   const entries = Object.entries(value);
@@ -162,13 +163,13 @@ const request = fc.record({
 
 const kinds: readonly Kind[] = ['cluster', 'config', 'network', 'node', 'secret', 'service', 'volume'];
 
-/** All that users have said, whatever the swarm has made of it since. */
+/** All user-supplied specs, without the state that the swarm derives from them. */
 function specs(bench: Bench): unknown {
   const state = bench.swarm.state();
   return kinds.map((kind) => (state?.list(kind) ?? []).map(({ id, spec }) => [id, spec]));
 }
 
-/** One manager, a worker, a machine in no swarm, a network and a service. */
+/** One manager, one worker, a machine outside the swarm, a network and a service. */
 function prepare(): Bench {
   const bench = Bench.bare(1, 2);
   const listen = { ListenAddr: '0.0.0.0:2377' };
@@ -184,7 +185,7 @@ function prepare(): Bench {
   return bench;
 }
 
-test('every request is answered, and what is refused changes nothing', () => {
+test('every request gets a response, and a rejected one changes nothing', () => {
   let bench = prepare();
   fc.assert(
     fc.property(request, ({ route, params, prefix, query: pairs, body: value, type, host }) => {
@@ -225,7 +226,7 @@ test.each([
   ['as many as there are numbers', { Replicated: { Replicas: Number.MAX_SAFE_INTEGER } }],
   ['runs of a job', { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 10_001 } }],
   ['runs of a job at once', { ReplicatedJob: { MaxConcurrent: 10_001, TotalCompletions: 1 } }],
-])('a service for which there is no room is refused: too many %s', (_, Mode) => {
+])('a service beyond the task limit is rejected: too many %s', (_, Mode) => {
   const bench = Bench.assembled(1, 1);
   const { status, text } = bench.send('manager1', 'POST', '/services/create', { ...plain, Mode });
   expect([status, text]).toEqual([

@@ -1,4 +1,5 @@
-// `POST /swarm/update` takes the place of the whole spec (moby 28.2.2, daemon/cluster/swarm.go, Update, and daemon/cluster/convert/swarm.go).
+// `POST /swarm/update` replaces the whole spec (moby 28.2.2, daemon/cluster/swarm.go, Update, and
+// daemon/cluster/convert/swarm.go).
 
 import { expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
@@ -12,7 +13,7 @@ function update(bench: Bench, spec: unknown) {
   return bench.send('manager1', 'POST', `/swarm/update?version=${swarm(bench).Version.Index}`, spec);
 }
 
-test('what a request does not say is nothing, not the default', () => {
+test('omitted fields become zero, not the default', () => {
   const bench = Bench.assembled(1, 1);
   expect(update(bench, { Raft: { SnapshotInterval: 7 } }).status).toBe(200);
   expect(swarm(bench).Spec).toEqual({
@@ -25,13 +26,13 @@ test('what a request does not say is nothing, not the default', () => {
     TaskDefaults: {},
     EncryptionConfig: { AutoLockManagers: false },
   });
-  // Nodes go on with the periods that they have by themselves.
+  // Nodes keep running with their default periods.
   bench.swarm.advance(60_000_000);
   const nodes = bench.get<readonly api.Node[]>('manager1', '/nodes');
   expect(nodes.map(({ Status }) => Status.State)).toEqual(['ready', 'ready']);
 });
 
-test('a period that is given is checked', () => {
+test('a given period is validated', () => {
   const bench = Bench.assembled(1, 0);
   const answer = update(bench, { CAConfig: { NodeCertExpiry: 3_599_999_999_999 } });
   expect(refusal(answer)).toEqual([
@@ -40,7 +41,7 @@ test('a period that is given is checked', () => {
   ]);
 });
 
-test('a root of one`s own is taken once, and neither it nor a log driver for tasks is shown', () => {
+test('a custom root CA is applied once, and neither it nor a task log driver is returned', () => {
   const bench = Bench.assembled(1, 0);
   const { Spec, JoinTokens } = swarm(bench);
   const root = '-----BEGIN CERTIFICATE-----\nAA\n-----END CERTIFICATE-----\n';

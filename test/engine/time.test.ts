@@ -1,4 +1,4 @@
-// Moments as the engine prints and reads them.
+// Formatting and parsing of API timestamps.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -15,7 +15,7 @@ test.each([
   expect(parseInstant(text)).toBe(microseconds);
 });
 
-test('every moment is read as it is printed, and as the host language reads it', () => {
+test("every instant round-trips and agrees with JavaScript's Date", () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 4_102_444_800_000_000 }), (microseconds) => {
       const text = formatInstant(microseconds);
@@ -26,19 +26,19 @@ test('every moment is read as it is printed, and as the host language reads it',
   );
 });
 
-test('lines of logs begin with all nine decimals', () => {
+test('log timestamps have all nine decimals', () => {
   expect(formatInstantPadded(1_767_607_200_100_000)).toBe('2026-01-05T10:00:00.100000000Z');
   expect(formatInstantPadded(0)).toBe('1970-01-01T00:00:00.000000000Z');
 });
 
-test('clients send seconds, with or without decimals', () => {
+test('Unix times are parsed with or without decimals', () => {
   expect(parseUnixTime('1795424242')).toBe(1_795_424_242_000_000);
   expect(parseUnixTime('1795424242.000000123')).toBe(1_795_424_242_000_000);
   expect(parseUnixTime('1795424242.5')).toBe(1_795_424_242_500_000);
   expect(parseUnixTime('yesterday')).toBeUndefined();
 });
 
-test('offsets are taken off, and what is no date is refused', () => {
+test('zone offsets are applied, and invalid dates are rejected', () => {
   expect(parseInstant('2026-01-05T11:00:00+01:00')).toBe(parseInstant('2026-01-05T10:00:00Z'));
   expect(parseInstant('2025-02-29T00:00:00Z')).toBeUndefined();
   expect(parseInstant('2026-01-05 10:00:00')).toBeUndefined();

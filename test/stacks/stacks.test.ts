@@ -1,6 +1,7 @@
-// Stack files as people write them, deployed, deployed again, removed. The real client, docker 28.2.2, was recorded doing so against the same
-// fake engine; ours must send the same requests and print the same. The real one goes through what a file has in any order, so requests and
-// lines are compared as sets; ours has an order, which the last test states.
+// Realistic stack files are deployed, redeployed and removed. The real CLI (docker 28.2.2) was recorded doing
+// this against the same fake engine; the simulated CLI must send the same requests and print the same output.
+// The real CLI processes objects in unspecified order, so requests and lines are compared as sets. The last
+// test checks the simulated CLI's fixed order.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +11,7 @@ import { type Contents, FakeEngine } from '../docker/fake-engine.ts';
 
 interface Recording {
   readonly env: Readonly<Record<string, string>>;
-  /** What the engine kept before. */
+  /** The engine's objects before the first step. */
   readonly paper: Contents;
   readonly steps: readonly Step[];
 }
@@ -19,15 +20,15 @@ interface Step {
   readonly args: readonly string[];
   readonly code: number;
   readonly err: string;
-  /** Lines in ascending order, of `stack config` the text. */
+  /** Sorted lines; for `stack config`, the whole text. */
   readonly out: readonly string[] | string;
   readonly requests: readonly string[];
 }
 
 const recordings = readdirSync(new URL('recordings/', import.meta.url)).sort();
 
-describe('a stack file from life', () => {
-  test.each(recordings)('%s: ours does what docker does', (name) => {
+describe('a realistic stack file', () => {
+  test.each(recordings)('%s: the simulated CLI matches docker', (name) => {
     const recording = readRecording(name);
     const endpoint = new FakeEngine({ contents: recording.paper });
     expect(recording.steps.length).toBeGreaterThan(0);
@@ -46,7 +47,7 @@ describe('a stack file from life', () => {
     }
   });
 
-  test('D-E51: ours goes by name: networks, secrets, configs, services', () => {
+  test('D-E51: objects are deployed by name, in the order networks, secrets, configs, services', () => {
     const endpoint = new FakeEngine({ contents: {} });
     const { out } = runDocker(['stack', 'deploy', '-c', 'voting-app.yml', 'lab'], { files, endpoint });
     expect(out.split('\n')).toEqual([
@@ -62,7 +63,7 @@ describe('a stack file from life', () => {
   });
 });
 
-/** Whatever the stack files refer to lies beside them. */
+/** The files that the stack files refer to are in the same directory. */
 const files = Object.fromEntries(
   readdirSync(new URL('files/', import.meta.url), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())

@@ -1,4 +1,4 @@
-// Stack files and env files as editors save them, and files that would take all memory.
+// Stack files and env files in the encodings that editors produce, and files that would exhaust memory.
 
 import { describe, expect, test } from 'vitest';
 import { textOfBytes } from '../../../src/model/bytes.ts';
@@ -17,11 +17,11 @@ function utf16(text: string, isLittle: boolean): string {
 
 describe('a stack file', () => {
   test.each([
-    ['with a mark', `\ufeff${stack}`],
-    ['with the line ends of Windows', stack.replaceAll('\n', '\r\n')],
+    ['with a byte order mark', `\ufeff${stack}`],
+    ['with CRLF line endings', stack.replaceAll('\n', '\r\n')],
     ['in UTF-16, as Notepad saves it', utf16(stack, true)],
-    ['in UTF-16 the other way round', utf16(stack, false)],
-  ])('%s is the same', (_how, file) => {
+    ['in big-endian UTF-16', utf16(stack, false)],
+  ])('gives the same config %s', (_how, file) => {
     expect(config(file)).toEqual(config(stack));
     expect(config(file).out).toContain('NAME: Grüße');
   });
@@ -30,12 +30,12 @@ describe('a stack file', () => {
     ['\xfc', 'invalid leading UTF-8 octet'],
     ['\xe9t', 'invalid trailing UTF-8 octet'],
     ['\xc0\x80', 'invalid length of a UTF-8 sequence'],
-  ])('in an old code page is refused', (letters, why) => {
+  ])('is rejected in a legacy code page', (letters, why) => {
     const file = textOfBytes(Buffer.from(`services:\n  w:\n    image: ${letters} x\n`, 'latin1'));
     expect(config(file)).toEqual({ out: '', err: `yaml: ${why}\n`, code: 1 });
   });
 
-  test('whose aliases stand for more than it has is refused', () => {
+  test('is rejected for excessive aliasing', () => {
     const levels = Array.from({ length: 12 }, (_, i) => {
       const items = Array.from({ length: 9 }, () => (i === 0 ? 'x' : `*a${i - 1}`));
       return `x-a${i}: &a${i} [${items.join(', ')}]\n`;
@@ -43,20 +43,20 @@ describe('a stack file', () => {
     expect(config(levels.join('') + stack).err).toBe('yaml: document contains excessive aliasing\n');
   });
 
-  test('that is nested without end is refused, and an ordinary depth is not', () => {
+  test('is rejected if nested too deeply, but not at an ordinary depth', () => {
     const nested = (depth: number) => config(`x-a: ${'['.repeat(depth)}${']'.repeat(depth)}\n${stack}`);
     expect(nested(20_000).err).toBe('yaml: exceeded max depth of 200\n');
     expect(nested(150).code).toBe(0);
   });
 
-  test('of 50000 variables is read', () => {
+  test('is read with 50000 variables', () => {
     const variables = Array.from({ length: 50_000 }, (_, i) => `      V${i}: "${i}"\n`).join('');
     const { out, code } = config(stack + variables);
     expect(code).toBe(0);
     expect(out).toContain('V49999: "49999"');
   });
 
-  test('that names a key twice hears of each', () => {
+  test('gets an error for each duplicate key', () => {
     const twice = 'a: 1\nb: 1\na: 2\nb: 2\na: 3\n';
     expect(config(twice).err.match(/line \d.*/g)).toEqual([
       'line 3: mapping key "a" already defined at line 1',

@@ -1,13 +1,13 @@
-// One docker command over files that are given as text, in a process without anything else: what it printed, and how it ended.
+// Runs one docker command over in-memory files and returns its output and exit code.
 
 import { ConnectionLost, type Endpoint } from '../../../src/engine/http.ts';
 import { runProcess } from '../run-process.ts';
 
 export interface Surroundings {
-  /** By name, in the folder that the command runs in; `-` is standard input. */
+  /** File contents by name, relative to the working directory; `-` is stdin. */
   readonly files: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>> | undefined;
-  /** No engine answers when there is none. */
+  /** If absent, the engine is unreachable. */
   readonly endpoint?: Endpoint;
   /** When Ctrl-C is pressed, in microseconds after the command began. */
   readonly interruptedAt?: number;
@@ -19,7 +19,7 @@ export interface Printed {
   readonly code: number;
 }
 
-const nobody: Endpoint = {
+const unreachableEngine: Endpoint = {
   request: () => {
     throw new ConnectionLost();
   },
@@ -27,7 +27,7 @@ const nobody: Endpoint = {
 
 export function runDocker(
   args: readonly string[],
-  { files, env, endpoint = nobody, interruptedAt = Number.POSITIVE_INFINITY }: Surroundings,
+  { files, env, endpoint = unreachableEngine, interruptedAt = Number.POSITIVE_INFINITY }: Surroundings,
 ): Printed {
   const { stdout, stderr, exitCode } = runProcess(args, {
     endpoint,

@@ -1,4 +1,4 @@
-// What holds of every value and every file, whatever is in it.
+// Property tests for the YAML reader and writer and for `docker stack config`.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import { compareKeys, emitYaml } from '../../../src/docker/compose/yaml/emit.ts'
 import { readYaml } from '../../../src/docker/compose/yaml/read.ts';
 import { runDocker } from './process.ts';
 
-/** Texts that YAML has its own ideas about, among others. */
+/** Arbitrary strings, including ones that are special in YAML. */
 const text = fc.oneof(
   fc.string(),
   fc.string({
@@ -43,10 +43,10 @@ const value = fc.letrec<{ value: Value }>((tie) => ({
 })).value;
 
 /**
- * What Go's encoder writes and its decoder reads as something else: a break at the head is lost, a tab there is refused
- * in a text of several lines, `<<` is taken for a merge key.
+ * Excludes strings that Go's own encoder and decoder do not round-trip: a leading line break is lost, a
+ * leading tab in a multi-line string is rejected, and `<<` is read as a merge key.
  */
-const kept = (found: string): boolean =>
+const roundTrips = (found: string): boolean =>
   !/^\n|^\t.*\n|^<<$/s.test(found) && !/[\r\x85\u2028\u2029\ud800-\udfff\ufeff]/.test(found);
 
 function textsOf(found: Value): readonly string[] {
@@ -57,17 +57,17 @@ function textsOf(found: Value): readonly string[] {
 }
 
 describe('YAML', () => {
-  test('what is written is read back', () => {
+  test('emitted values round-trip', () => {
     fc.assert(
       fc.property(value, (found) => {
-        fc.pre(textsOf(found).every(kept));
+        fc.pre(textsOf(found).every(roundTrips));
         const file = new Map([['x-a', found]]);
         expect(readYaml(emitYaml(file))).toEqual(file);
       }),
     );
   });
 
-  test('keys have one order', () => {
+  test('the key order is consistent', () => {
     fc.assert(
       fc.property(text, text, text, (a, b, c) => {
         expect(Math.sign(compareKeys(a, b))).toBe(-Math.sign(compareKeys(b, a)) + 0);
@@ -111,7 +111,7 @@ describe('docker stack config', () => {
   );
   const file = fc.record({ services: fc.dictionary(name, service) });
 
-  test('prints what it reads as the same again', () => {
+  test('is idempotent on its own output', () => {
     fc.assert(
       fc.property(file, (written) => {
         // JSON is YAML.
@@ -125,7 +125,7 @@ describe('docker stack config', () => {
     );
   });
 
-  test('a file over itself changes no scalar', () => {
+  test('merging a file with itself changes no scalar', () => {
     fc.assert(
       fc.property(file, (written) => {
         const scalars = {

@@ -1,5 +1,5 @@
-// Compose files and what docker 28.2.2 made of them: `docker stack config` was run on each, and what it printed is kept in recordings/, one
-// case a line. Left out are files with more than one mistake of the same depth: the real client chooses between them by chance.
+// Compares `docker stack config` with the output of docker 28.2.2, stored in recordings/, one case per line.
+// Files with several errors at the same depth are excluded, because the real CLI picks one at random.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import { runDocker } from './process.ts';
 
 interface Recording {
   readonly files: Readonly<Record<string, string>>;
-  /** `a.yml` alone when it is not said. */
+  /** Default: only `a.yml`. */
   readonly names?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   /** `--skip-interpolation`. */
@@ -17,7 +17,7 @@ interface Recording {
   readonly rc: number;
 }
 
-/** What is in each part, and how many cases it has at least: a list that lost its cases would prove nothing. */
+/** The topic of each recording file and its minimum number of cases, so that an emptied file cannot pass. */
 const parts = [
   ['schema', 'every key of the newest version, with values of every type', 1_500],
   ['versions', 'the keys that appeared from one version to the next', 300],
@@ -56,6 +56,6 @@ function configOf({ files, names = ['a.yml'], env, literal }: Recording): Return
   const flags = names.flatMap((name) => ['-c', name]);
   const args = ['stack', 'config', ...flags, ...(literal ? ['--skip-interpolation'] : [])];
   const printed = runDocker(args, { files, env });
-  // The time of a warning is the client's own.
+  // Warning timestamps vary between runs.
   return { ...printed, err: printed.err.replace(/time="[^"]*"/g, 'time="T"') };
 }

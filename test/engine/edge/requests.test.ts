@@ -1,4 +1,5 @@
-// Edge cases of docs/rules/docker.md (D-E): connections, versions, errors, and what a node answers that is no working manager.
+// Edge cases of docs/rules/docker.md (D-E): connections, versions, errors, and responses from nodes that are
+// not working managers.
 
 import { expect, test } from 'vitest';
 import { callRefused } from '../../../src/engine/failure.ts';
@@ -20,7 +21,7 @@ test('D-E1, D-E2 errors are JSON with a message and exactly that type', () => {
   expect(answer.text).toBe('{"message":"page not found"}\n');
 });
 
-test('D-E3, D-E5 a ping has its headers and no body when it is a HEAD, on every node', () => {
+test('D-E3, D-E5 every node answers a ping with its headers, and HEAD without a body', () => {
   const bench = Bench.bare(1, 0);
   const { status, headers, text } = bench.send('manager1', 'HEAD', '/_ping');
   expect([status, text]).toEqual([200, '']);
@@ -34,7 +35,7 @@ test('D-E3, D-E5 a ping has its headers and no body when it is a HEAD, on every 
   expect(bench.send('manager1', 'GET', '/_ping').text).toBe('OK');
 });
 
-test('D-E4 paths route with any version the engine speaks, and without one', () => {
+test('D-E4 paths route with any supported version, and without one', () => {
   const bench = Bench.bare(1, 0);
   for (const prefix of ['', '/v1.24', '/v1.41', '/v1.50']) {
     expect(bench.send('manager1', 'GET', `${prefix}/version`).status).toBe(200);
@@ -51,13 +52,13 @@ test('D-E4 paths route with any version the engine speaks, and without one', () 
   ]);
 });
 
-test('a method that a path does not have is not found either', () => {
+test('an unsupported method on a known path is not found', () => {
   const bench = Bench.bare(1, 0);
   expect(bench.send('manager1', 'PATCH', '/services').status).toBe(404);
   expect(bench.send('manager1', 'POST', '/version').status).toBe(404);
 });
 
-test('bodies are refused by type, form and field', () => {
+test('bodies with a wrong content type, syntax or field are rejected', () => {
   const bench = Bench.bare(1, 0);
   const send = (body: string, type = 'application/json') =>
     drive(
@@ -87,7 +88,7 @@ test('bodies are refused by type, form and field', () => {
   }
 });
 
-test('escapes that are none are refused, and the others are read', () => {
+test('invalid URL escapes are rejected and valid ones decoded', () => {
   const bench = Bench.assembled(1, 0);
   const bad = bench.send('manager1', 'GET', '/services?filters=%zz');
   expect([bad.status, message(bad)]).toEqual([400, 'invalid URL escape "%zz"']);
@@ -112,7 +113,7 @@ test.each([
   expect([refused.status, refused.message]).toEqual([status, `rpc error: code = ${code} desc = why`]);
 });
 
-test('nodes that are no manager say why', () => {
+test('non-manager nodes explain why they cannot serve a request', () => {
   const bench = Bench.assembled(1, 1);
   const worker = bench.send('worker1', 'GET', '/services');
   expect(worker.status).toBe(503);
@@ -122,7 +123,7 @@ test('nodes that are no manager say why', () => {
   expect(message(stranger)).toMatch(/^This node is not a swarm manager\. Use "docker swarm init"/);
 });
 
-test('without a quorum a manager answers after the limit, later at once', () => {
+test('without a quorum a manager fails after the timeout, and later immediately', () => {
   const bench = Bench.assembled(3, 0);
   bench.swarm.fault({ kind: 'crash', host: 'manager2' });
   bench.swarm.fault({ kind: 'crash', host: 'manager3' });
@@ -139,7 +140,7 @@ test('without a quorum a manager answers after the limit, later at once', () => 
   expect(info.Swarm.Error).toBe(message(late));
 });
 
-test('a machine that is down, or goes down, gives no answer', () => {
+test('a machine that is down, or goes down, does not respond', () => {
   const bench = Bench.assembled(1, 1);
   bench.swarm.fault({ kind: 'crash', host: 'worker1' });
   expect(() => bench.send('worker1', 'GET', '/_ping')).toThrow(ConnectionLost);
@@ -149,7 +150,7 @@ test('a machine that is down, or goes down, gives no answer', () => {
   expect(() => drive(bench.swarm, fiber)).toThrow(ConnectionLost);
 });
 
-test('a machine that is frozen answers when it goes on', () => {
+test('a paused machine responds when it resumes', () => {
   const bench = Bench.assembled(1, 0);
   bench.swarm.fault({ kind: 'pause', host: 'manager1' });
   const waiting = bench.start('manager1', 'GET', '/_ping').next();
@@ -161,7 +162,7 @@ test('a machine that is frozen answers when it goes on', () => {
   expect(bench.send('manager1', 'GET', '/_ping').text).toBe('OK');
 });
 
-test('a client that goes away leaves nothing behind', () => {
+test('a client that disconnects leaves no state behind', () => {
   const bench = Bench.assembled(1, 0);
   const command = bench.swarm.save().lastCommand + 1;
   const fiber = bench.start('manager1', 'GET', '/nodes');
@@ -171,7 +172,7 @@ test('a client that goes away leaves nothing behind', () => {
   expect(bench.swarm.isAnswered(command)).toBe(false);
 });
 
-test('a stream ends with the machine, even one that is up again', () => {
+test('a stream ends when the machine goes down, even if it restarts', () => {
   const bench = Bench.assembled(1, 0);
   const { body } = drive(bench.swarm, bench.start('manager1', 'GET', '/events'));
   if (typeof body === 'string') throw new Error('events are a stream');
@@ -186,7 +187,7 @@ test('D-E53 requests are answered while others are in flight', () => {
   expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
 });
 
-test('D-E54, D-E55 moments are the epoch and virtual time, both ways', () => {
+test('D-E54, D-E55 timestamps are the epoch plus virtual time, in both directions', () => {
   const bench = Bench.bare(1, 0);
   bench.send('manager1', 'POST', '/swarm/init', listen);
   const [node] = bench.get<readonly { CreatedAt: string }[]>('manager1', '/nodes');
@@ -205,7 +206,7 @@ test('D-E54, D-E55 moments are the epoch and virtual time, both ways', () => {
   expect(events(seconds + 61.9).length).toBe(0);
 });
 
-test('D-E67 unknown filters and their bad values', () => {
+test('D-E67 unknown filters and invalid filter values', () => {
   const bench = Bench.assembled(1, 0);
   const list = (path: string, filters: unknown) =>
     bench.send('manager1', 'GET', `${path}?filters=${encodeURIComponent(JSON.stringify(filters))}`);

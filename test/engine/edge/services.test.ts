@@ -56,7 +56,7 @@ class Services extends Bench {
   }
 }
 
-test('a service comes back as it was sent, with what the engine fills in', () => {
+test("a service spec round-trips, with the daemon's defaults", () => {
   const bench = Services.ready();
   const sent = request(
     { Labels: { '10': 'x', '9': 'y' }, RollbackConfig: { Parallelism: 0, MaxFailureRatio: 0.25, Order: '' } },
@@ -123,7 +123,7 @@ test('a service comes back as it was sent, with what the engine fills in', () =>
   expect(text).toContain('"Labels":{"10":"x","9":"y"}');
 });
 
-test('what has no effect here makes tasks dirty all the same', () => {
+test('changing a field that is not simulated still makes tasks dirty', () => {
   const bench = Services.ready();
   bench.create(request());
   bench.settle();
@@ -159,7 +159,7 @@ test('D-E13 slots of a replicated job begin at 0, and 0 is left out', () => {
   expect(bench.tasks()[0]?.JobIteration).toEqual({});
 });
 
-test('D-E14 to D-E16 the status of an update is cleared by the next, and completed at its end', () => {
+test('D-E14 to D-E16 an update status is cleared by the next update and completed when it ends', () => {
   const bench = Services.ready();
   bench.create(request({ Mode: { Replicated: { Replicas: 2 } } }));
   bench.settle();
@@ -179,7 +179,7 @@ test('D-E14 to D-E16 the status of an update is cleared by the next, and complet
   expect(bench.service().UpdateStatus?.State).not.toBe('completed');
 });
 
-test('D-E17 an update that fails is rolled back, and says so', () => {
+test('D-E17 a failed update is rolled back, and the status reports it', () => {
   const bench = Services.ready();
   const UpdateConfig = { Parallelism: 1, FailureAction: 'rollback', MaxFailureRatio: 0, Order: 'stop-first' };
   bench.create(request({ Mode: { Replicated: { Replicas: 2 } }, UpdateConfig }));
@@ -201,7 +201,7 @@ test('D-E17 an update that fails is rolled back, and says so', () => {
   expect(UpdateStatus?.Message).toBe('rollback completed');
 });
 
-test('D-E18 only tasks that are as the service is now count as up to date', () => {
+test('D-E18 only tasks that match the current spec are up to date', () => {
   const bench = Services.ready();
   const id = bench.create(request({ Mode: { Replicated: { Replicas: 2 } } }));
   bench.settle();
@@ -213,7 +213,7 @@ test('D-E18 only tasks that are as the service is now count as up to date', () =
   expect(upToDate()).toBe(2);
 });
 
-test('D-E23 an update that changes nothing takes a version and a previous spec, and restarts nothing', () => {
+test('D-E23 a no-op update bumps the version and sets the previous spec, but restarts nothing', () => {
   const bench = Services.ready();
   bench.create(request());
   bench.settle();
@@ -226,7 +226,7 @@ test('D-E23 an update that changes nothing takes a version and a previous spec, 
   expect(bench.tasks().length).toBe(1);
 });
 
-test('D-E24 of two updates from one version the second is refused', () => {
+test('D-E24 the second of two updates from the same version is rejected', () => {
   const bench = Services.ready();
   bench.create(request());
   bench.settle();
@@ -239,7 +239,7 @@ test('D-E24 of two updates from one version the second is refused', () => {
   ]);
 });
 
-test('D-E25, D-E26 a rollback swaps the specs, whatever valid spec comes with it', () => {
+test('D-E25, D-E26 a rollback swaps the specs and ignores the valid spec sent with it', () => {
   const bench = Services.ready();
   const id = bench.create(request());
   bench.settle();
@@ -267,7 +267,7 @@ test('D-E25, D-E26 a rollback swaps the specs, whatever valid spec comes with it
   ]);
 });
 
-test('D-E27, D-E28, D-E29 placement and container are always there, defaults only when asked for', () => {
+test('D-E27, D-E28, D-E29 placement and container are always present, defaults only on request', () => {
   const bench = Services.ready();
   bench.create({
     Name: 'web',
@@ -310,7 +310,7 @@ test('D-E27, D-E28, D-E29 placement and container are always there, defaults onl
   );
 });
 
-test('D-E31 the digest of an image is looked up over the network, or is not', () => {
+test('D-E31 an image digest is looked up over the network, which can fail', () => {
   const bench = Services.ready();
   const look = () => bench.send('manager1', 'GET', '/distribution/nginx:1.25/json');
   const { Descriptor }: api.Distribution = JSON.parse(look().text);
@@ -333,7 +333,7 @@ test('D-E31 the digest of an image is looked up over the network, or is not', ()
   expect(refusal(bench.send('manager1', 'GET', '/distribution/Bad:Img/json'))[0]).toBe(400);
 });
 
-test('D-E33, D-E35 ports are assigned once, and shown where they belong', () => {
+test('D-E33, D-E35 ports are assigned once and reported in the right fields', () => {
   const bench = Services.ready();
   const Ports = [{ Protocol: 'tcp', TargetPort: 80, PublishMode: 'ingress' }];
   bench.create(request({ EndpointSpec: { Mode: 'vip', Ports } }));
@@ -358,7 +358,7 @@ test('D-E33, D-E35 ports are assigned once, and shown where they belong', () => 
   ]);
 });
 
-test('D-E37 labels and names filter as they should', () => {
+test('D-E37 label and name filters', () => {
   const bench = Services.ready();
   bench.create(request({ Name: 'web', Labels: { a: 'b', c: '' } }));
   bench.create(request({ Name: 'db', Labels: { a: 'x' } }));
@@ -381,7 +381,7 @@ test('D-E37 labels and names filter as they should', () => {
   expect(names({ name: { we: false } })).toEqual(['db', 'web']);
 });
 
-test('D-E43 networks are asked for by name and kept by ID; those of a machine are refused', () => {
+test('D-E43 networks are requested by name and stored by ID; local networks are rejected', () => {
   const bench = Services.ready();
   const created = bench.send('manager1', 'POST', '/networks/create', { Name: 'net1', Driver: 'overlay' });
   const { Id }: api.NetworkCreateResponse = JSON.parse(created.text);
@@ -401,7 +401,7 @@ test('D-E43 networks are asked for by name and kept by ID; those of a machine ar
   ]);
 });
 
-test('D-E44 replicas that are not said are one again', () => {
+test('D-E44 omitted replicas reset to 1', () => {
   const bench = Services.ready();
   bench.create(request({ Mode: { Replicated: { Replicas: 3 } } }));
   bench.update('web', (spec) => ({ ...spec, Mode: { Replicated: {} } }));
@@ -420,7 +420,7 @@ test('D-E48 tasks are found by the labels of their service', () => {
   ]);
 });
 
-test('the counts of a list are those of R-O72', () => {
+test('task counts in a service list follow R-O72', () => {
   const bench = Services.ready();
   bench.create(request({ Mode: { Replicated: { Replicas: 3 } } }));
   bench.create(request({ Name: 'glob', Mode: { Global: {} } }));
@@ -468,7 +468,7 @@ test('tasks of an earlier iteration of a job do not count, though they still run
   expect(atOnce).toBe(4);
 });
 
-describe('specs that are refused, without and with the words of the managers', () => {
+describe('invalid specs, rejected by the engine or by the manager', () => {
   const container = (spec: Partial<api.ContainerSpec>): Partial<api.TaskSpec> => ({
     ContainerSpec: { Image: 'nginx', ...spec },
   });
@@ -551,7 +551,7 @@ describe('specs that are refused, without and with the words of the managers', (
   });
 });
 
-test('the checks of an update come in their order', () => {
+test("update checks run in the daemon's order", () => {
   const bench = Services.ready();
   bench.create(request());
   const update = (key: string, query: string, spec: unknown) =>
@@ -576,7 +576,7 @@ test('the checks of an update come in their order', () => {
   ]);
 });
 
-test('D-E52 every frame is one line with where it comes from, on the stream it was written to', () => {
+test('D-E52 each frame is one line with its origin, on the stream it was written to', () => {
   const bench = Services.ready();
   bench.swarm.scriptImage('nginx:1.25', {
     logs: [
@@ -671,7 +671,7 @@ test('D-E39 to D-E42 configs and secrets: data shown and hidden, changed and rem
   expect(bench.send('manager1', 'DELETE', '/secrets/s1')).toMatchObject({ status: 204, text: '' });
 });
 
-test('a secret of a driver has no data, and a config of the runtime is no file', () => {
+test('a driver-backed secret has no data, and a runtime config has no file', () => {
   const bench = Services.ready();
   const secret = (body: unknown) => bench.send('manager1', 'POST', '/secrets/create', body);
   expect(secret({ Name: 's1', Labels: {}, Driver: { Name: 'vault', Options: { a: 'b' } } }).status).toBe(201);
@@ -698,7 +698,7 @@ test('a secret of a driver has no data, and a config of the runtime is no file',
   expect(bench.tasks()[0]?.Status.State).toBe('running');
 });
 
-test('D-E41 a network in use stays', () => {
+test('D-E41 a network in use cannot be removed', () => {
   const bench = Services.ready();
   const { text } = bench.send('manager1', 'POST', '/networks/create', { Name: 'net1', Driver: 'overlay' });
   const { Id }: api.NetworkCreateResponse = JSON.parse(text);

@@ -7,7 +7,7 @@ import { Bench, refusal } from '../drive.ts';
 const listen = { ListenAddr: '0.0.0.0:2377' };
 const autolock = { AutoLockManagers: true, Spec: { EncryptionConfig: { AutoLockManagers: true } } };
 
-test('D-E56, D-E57 init answers a JSON string, and the node is a manager with an address at once', () => {
+test('D-E56, D-E57 init returns a JSON string, and the node is immediately a manager with an address', () => {
   const bench = Bench.bare(1, 0);
   const { status, text } = bench.send('manager1', 'POST', '/swarm/init', listen);
   expect([status, /^"[0-9a-z]{25}"\n$/.test(text)]).toEqual([200, true]);
@@ -21,7 +21,7 @@ test('D-E56, D-E57 init answers a JSON string, and the node is a manager with an
   expect(bench.send('manager1', 'HEAD', '/_ping').headers.get('swarm')).toBe('active/manager');
 });
 
-test('init takes what it is given, zero standing for the default', () => {
+test('init applies the given settings, with zero meaning the default', () => {
   const bench = Bench.bare(1, 0);
   bench.send('manager1', 'POST', '/swarm/init', {
     ...listen,
@@ -70,7 +70,8 @@ test('init takes what it is given, zero standing for the default', () => {
   ).toEqual([{ Subnet: '10.10.0.0/26', Gateway: '10.10.0.1' }]);
 });
 
-// moby/daemon/cluster/listen_addr.go, `resolveAdvertiseAddr`: an address or the name of an interface; nothing asks whether the machine has it.
+// moby/daemon/cluster/listen_addr.go, `resolveAdvertiseAddr`: an IP or an interface name. The IP need not
+// belong to the machine.
 test.each([
   ['127.0.0.1', '127.0.0.1:2377'],
   ['203.0.113.7', '203.0.113.7:2377'],
@@ -86,14 +87,14 @@ test.each([
   const { RemoteManagers, NodeAddr } = bench.get<api.Info>('manager1', '/info').Swarm;
   expect([RemoteManagers?.[0]?.Addr, NodeAddr]).toEqual([shown, shown.replace(/:.*/, '')]);
 
-  // It says the same after a restart.
+  // The address survives a restart.
   bench.swarm.fault({ kind: 'crash', host: 'manager1' });
   bench.swarm.fault({ kind: 'restart', host: 'manager1' });
   bench.swarm.advance(20_000_000);
   expect(bench.get<readonly api.Node[]>('manager1', '/nodes')[0]?.ManagerStatus?.Addr).toBe(shown);
 });
 
-test('others join where a manager is reached from outside, and lose one that advertises its loopback address', () => {
+test("nodes join at a manager's external address, and lose a manager that advertises loopback", () => {
   const bench = Bench.bare(1, 1);
   const join = (address: string) =>
     bench.send('worker1', 'POST', '/swarm/join', {
@@ -148,18 +149,19 @@ test.each([
   ],
   [{ ...listen, Spec: { Name: 'mine' } }, 400, 'swarm spec must be named "default"'],
   [{ ListenAddr: '' }, 400, 'invalid ListenAddr "": invalid empty address'],
-])('init refuses %j', (body, status, message) => {
+])('init rejects %j', (body, status, message) => {
   const bench = Bench.bare(1, 0);
   expect(refusal(bench.send('manager1', 'POST', '/swarm/init', body))).toEqual([status, message]);
   expect(bench.send('manager1', 'HEAD', '/_ping').headers.get('swarm')).toBe('inactive');
 });
 
-// moby/daemon/cluster/listen_addr.go, `validateDefaultAddrPool`; api/server/router/swarm/cluster_routes.go, `initCluster`.
+// moby/daemon/cluster/listen_addr.go, `validateDefaultAddrPool`; api/server/router/swarm/cluster_routes.go,
+// `initCluster`.
 test.each([
   ['/swarm/init', { SubnetSize: 30 }],
   ['/v1.38/swarm/init', { DefaultAddrPool: ['nonsense'], SubnetSize: 99, DataPathPort: 80 }],
   ['/v1.39/swarm/init', { DataPathPort: 80 }],
-])('POST %s reads nothing that has no meaning: %j', (path, body) => {
+])('POST %s ignores fields that do not apply: %j', (path, body) => {
   const bench = Bench.bare(1, 0);
   expect(bench.send('manager1', 'POST', path, { ...listen, ...body }).status).toBe(200);
   expect(bench.get<api.Swarm>('manager1', '/swarm')).toMatchObject({
@@ -169,7 +171,7 @@ test.each([
   });
 });
 
-test('join is refused by token, address and state', () => {
+test('join is rejected for a wrong token, address or node state', () => {
   const bench = Bench.assembled(1, 2);
   const again = bench.send('worker1', 'POST', '/swarm/join', {
     ...listen,
@@ -198,7 +200,7 @@ test.each([
   ['worker1', '192.168.99.101:2377'],
   ['192.168.99.102:2377', '192.168.99.102:2377'],
   ['manager1:2378', '192.168.99.100:2378'],
-])('who joins at %s, where no manager listens, is refused after 10 s', (remote, dialled) => {
+])('a join to %s, where no manager listens, fails after 10 s', (remote, dialled) => {
   const bench = Bench.assembled(1, 2);
   const JoinToken = bench.get<api.Swarm>('manager1', '/swarm').JoinTokens.Worker;
   bench.send('worker2', 'POST', '/swarm/leave');
@@ -212,7 +214,7 @@ test.each([
   expect(bench.get<api.Info>('worker2', '/info').Swarm.LocalNodeState).toBe('inactive');
 });
 
-test('D-E58 a rotation of the root ends with every node agreeing', () => {
+test('D-E58 all nodes converge after a root CA rotation', () => {
   const bench = Bench.assembled(1, 1);
   const before = bench.get<api.Swarm>('manager1', '/swarm');
   const spec = { ...before.Spec, CAConfig: { ...before.Spec.CAConfig, ForceRotate: 1 } };
@@ -229,7 +231,7 @@ test('D-E58 a rotation of the root ends with every node agreeing', () => {
   expect(after.JoinTokens.Worker.split('-')[2]).toBe(after.JoinTokens.Manager.split('-')[2]);
 });
 
-test('tokens and keys rotate one by one, and the version is looked at', () => {
+test('tokens and keys rotate independently, and the version is checked', () => {
   const bench = Bench.assembled(1, 0);
   const before = bench.get<api.Swarm>('manager1', '/swarm');
   const update = (query: string) => bench.send('manager1', 'POST', `/swarm/update?${query}`, before.Spec);
@@ -256,7 +258,7 @@ test('tokens and keys rotate one by one, and the version is looked at', () => {
   ]);
 });
 
-test('D-E59 a locked manager says so, is unlocked by its key alone, and goes on', () => {
+test('D-E59 a locked manager reports it, and resumes only with the right key', () => {
   const bench = Bench.bare(1, 0);
   bench.send('manager1', 'POST', '/swarm/init', { ...listen, ...autolock });
   bench.swarm.advance(2_000_000);
@@ -291,7 +293,7 @@ const notManager =
   "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager.";
 
 // moby/daemon/cluster/convert/swarm.go, `MergeSwarmSpecToGRPC`.
-test('R-R152 autolock is on only if the spec says so too', () => {
+test('R-R152 autolock is on only if the spec also enables it', () => {
   const bench = Bench.bare(1, 0);
   bench.send('manager1', 'POST', '/swarm/init', { ...listen, AutoLockManagers: true });
   expect(bench.get<api.Swarm>('manager1', '/swarm').Spec.EncryptionConfig).toEqual({
@@ -299,9 +301,9 @@ test('R-R152 autolock is on only if the spec says so too', () => {
   });
 });
 
-// moby/daemon/cluster/swarm.go, `Init`: the node starts anew without its key. If that fails there is no node, and without `ForceNewCluster` its
-// data is deleted.
-test('an autolocked swarm is not rescued by force', () => {
+// moby/daemon/cluster/swarm.go, `Init`: the node restarts without its key. If that fails there is no node,
+// and without `ForceNewCluster` its data is deleted.
+test('force-new-cluster does not recover an autolocked swarm', () => {
   const bench = Bench.bare(1, 0);
   const init = (ForceNewCluster: boolean) =>
     bench.send('manager1', 'POST', '/swarm/init', { ...listen, ForceNewCluster });
@@ -336,7 +338,8 @@ test('an autolocked swarm is not rescued by force', () => {
   expect(init(false).status).toBe(200);
 });
 
-// moby/daemon/cluster/cluster.go, `errNoManager`; swarmkit/node/node.go, `runManager`: the manager is gone before its certificate is.
+// moby/daemon/cluster/cluster.go, `errNoManager`; swarmkit/node/node.go, `runManager`: the manager is gone
+// before its certificate is.
 test('a manager that has just been demoted answers as a worker', () => {
   const bench = Bench.assembled(3, 0);
   const { ID, Version, Spec } = bench.get<api.Node>('manager1', '/nodes/manager2');
@@ -351,12 +354,12 @@ test('a manager that has just been demoted answers as a worker', () => {
   expect([...answers]).toEqual([notManager]);
 });
 
-test('unlocking a worker is answered as any call for a manager', () => {
+test('unlocking a worker fails like any other manager request', () => {
   const bench = Bench.assembled(1, 1);
   expect(refusal(bench.send('worker1', 'POST', '/swarm/unlock', { UnlockKey: 'x' }))[0]).toBe(503);
 });
 
-test('D-E60 the last manager leaves by force alone', () => {
+test('D-E60 the last manager can leave only with force', () => {
   const bench = Bench.assembled(1, 0);
   const [status, message] = refusal(bench.send('manager1', 'POST', '/swarm/leave'));
   expect(status).toBe(503);
@@ -368,7 +371,7 @@ test('D-E60 the last manager leaves by force alone', () => {
   ]);
 });
 
-test('a manager that has lost the others goes on alone when it is told to', () => {
+test('force-new-cluster recovers a manager that has lost the others', () => {
   const bench = Bench.assembled(3, 1);
   bench.send('manager1', 'POST', '/configs/create', { Name: 'c', Data: 'aGk=' });
   bench.swarm.advance(2_000_000);
@@ -401,7 +404,7 @@ test('D-E61 nodes that are in use are not removed', () => {
   expect(bench.send('manager1', 'DELETE', '/nodes/worker1?force=1').status).toBe(200);
 });
 
-test('D-E62, D-E63 an update of a node replaces its whole spec', () => {
+test('D-E62, D-E63 a node update replaces the whole spec', () => {
   const bench = Bench.assembled(1, 1);
   const node = () => bench.get<api.Node>('manager1', '/nodes/worker1');
   const update = (spec: Partial<api.NodeSpec>) =>
@@ -423,7 +426,7 @@ test('D-E62, D-E63 an update of a node replaces its whole spec', () => {
   ]);
 });
 
-test('D-E64 a name wins over the beginning of an ID, which must have only one', () => {
+test('D-E64 a name takes precedence over an ID prefix, which must be unique', () => {
   const bench = Bench.assembled(1, 0);
   const ids = Array.from({ length: 40 }, (_, i) => {
     const { text } = bench.send('manager1', 'POST', '/configs/create', { Name: `c${i}`, Data: 'aGk=' });
@@ -442,7 +445,7 @@ test('D-E64 a name wins over the beginning of an ID, which must have only one', 
   expect(bench.get<api.Config>('manager1', `/configs/${ids[0]}`).Spec.Name).toBe('c0');
 });
 
-test('D-E65 a worker tells nothing of the cluster, and two managers bring a warning', () => {
+test('D-E65 info has no cluster data on a worker, and warns about two managers', () => {
   const bench = Bench.assembled(2, 1);
   const worker = bench.get<api.Info>('worker1', '/info').Swarm;
   expect(worker).toMatchObject({ LocalNodeState: 'active', ControlAvailable: false, Error: '' });
