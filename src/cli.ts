@@ -1,7 +1,6 @@
-#!/usr/bin/env -S node --max-semi-space-size=64
+#!/usr/bin/env node
 
-// The swarmlab command: reads the command line, and nothing else. Part of the rim. A run makes much that is soon garbage: with a young
-// generation of this size (MiB) less of it is copied, and runs take a fifth less time. Each command imports what it needs when it runs,
+// The swarmlab command: reads the command line, and nothing else. Part of the rim. Each command imports what it needs when it runs,
 // so that none waits for the modules of another (test/architecture/start.test.ts).
 
 import process from 'node:process';
