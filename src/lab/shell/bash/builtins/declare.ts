@@ -10,7 +10,7 @@ import { keyOf } from '../names.ts';
 import { attributes } from '../parameters.ts';
 import { shownWord } from '../quote.ts';
 import type { Shell } from '../shell.ts';
-import { type Assignment, type Command, literal, type WordNode } from '../syntax.ts';
+import { type Assignment, type Command, read, type WordNode } from '../syntax.ts';
 import { Items, type Variable } from '../variables.ts';
 
 const names: ReadonlySet<string> = new Set(['declare', 'typeset', 'local', 'export', 'readonly']);
@@ -47,12 +47,18 @@ function plainText({ parts }: WordNode): string {
 
 /** The same words where they come from an expansion. */
 export function declareTexts(name: string): (shell: Shell, args: readonly string[]) => Fiber<number> {
-  return (shell, args) =>
-    declare(
-      shell,
-      name,
-      args.map((arg) => assignmentIn(literal(arg)) ?? arg),
-    );
+  return (shell, args) => declare(shell, name, args);
+}
+
+/** `NAME=value` that came from an expansion or from quotes. The value is not expanded again, except `(...)` for an array. */
+function expandedAssignment(text: string, isArray: boolean): Assignment | undefined {
+  const [, name, plus, value = ''] = /^([A-Za-z_]\w*(?:\[[^\]]*\])?)(\+?)=(.*)$/s.exec(text) ?? [];
+  if (name === undefined) return undefined;
+  if (isArray && /^\(.*\)$/s.test(value)) {
+    const [command] = read(text).statements[0]?.pipelines[0]?.commands ?? [];
+    if (command?.type === 'SimpleCommand') return command.assignments[0];
+  }
+  return { type: 'Assignment', name, append: plus === '+', value: quotedText(value), array: null };
 }
 
 function* declare(shell: Shell, name: string, given: readonly (Assignment | string)[]): Fiber<number> {
@@ -70,14 +76,25 @@ function* declare(shell: Shell, name: string, given: readonly (Assignment | stri
   if (name === 'local' && !shell.isInFunction) throw new Mistake('local: can only be used in a function');
   if (set.has('f') || set.has('F')) return yield* functions(shell, name, set, rest);
   if (set.has('p') || rest.length === 0) return yield* show(shell, name, set, rest);
-  for (const each of rest) {
-    const base = (typeof each === 'string' ? each : each.name).replace(/\[.*/, '');
+  let status = 0;
+  for (const word of rest) {
+    const each =
+      typeof word === 'string' ? (expandedAssignment(word, set.has('a') || set.has('A')) ?? word) : word;
+    const target = typeof each === 'string' ? each : each.name;
+    const base = target.replace(/\[.*\]$/s, '');
     if (!/^[A-Za-z_]\w*$/.test(base)) {
-      yield* shell.complain(`${name}: \`${base}': not a valid identifier`);
-      return 1;
+      yield* shell.complain(`${name}: \`${target}': not a valid identifier`);
+      status = 1;
+      continue;
     }
     const isLocal = (name === 'local' || name === 'declare' || name === 'typeset') && shell.isInFunction;
     const variable = isLocal && !set.has('g') ? shell.variables.local(base) : variableOf(shell, base, set);
+    if (variable.readonly === true && typeof each !== 'string') {
+      const prefix = name === 'export' || name === 'readonly' ? '' : `${name}: `;
+      yield* shell.complain(`${prefix}${base}: readonly variable`);
+      status = 1;
+      continue;
+    }
     if (set.has('A') && !(variable.value instanceof Items)) variable.value = new Items(true);
     if (set.has('a') && !(variable.value instanceof Items)) {
       variable.value = variable.value === undefined ? new Items(false) : Items.list([variable.value]);
@@ -87,7 +104,7 @@ function* declare(shell: Shell, name: string, given: readonly (Assignment | stri
     // Only now, for it may be given its value here.
     if (set.has('r')) variable.readonly = true;
   }
-  return shell.substituted ?? 0;
+  return status;
 }
 
 /** A reference is changed itself, not what it stands for. */
