@@ -7,8 +7,7 @@ import { exitCodes } from '../exit-codes.ts';
 import { ScenarioFailure } from '../failure.ts';
 import { fileText } from '../file-text.ts';
 import { complain } from '../output.ts';
-import { copyFolder } from '../shell/folder.ts';
-import { place } from '../shell/machine-files.ts';
+import { mirrorFolder } from '../shell/folder.ts';
 import { runPrinting } from '../shell/script-command.ts';
 import type { Plan } from './plan.ts';
 import { mostCharacters, readPlan } from './read.ts';
@@ -31,7 +30,7 @@ export async function planCommand(file: string, flags: PlanFlags): Promise<numbe
   }
   const folder = dirname(resolve(file));
   return await runPrinting(file, { ...flags, seed: flags.seed ?? plan.seed }, (options) =>
-    runPlan(plan, { ...options, fill: (files) => copyFolder(folder, files, place) }),
+    runPlan(plan, { ...options, fill: mirrorFolder(folder) }),
   );
 }
 

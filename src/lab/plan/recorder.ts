@@ -5,7 +5,7 @@ import type { SwarmTypes } from '../../cluster/types.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import type { JournalEntry } from '../../sim/event.ts';
 import type { Session } from '../session.ts';
-import { absolute, Device, type FileTree } from '../shell/bash/files.ts';
+import { absolute, Device, type FileTree, Inaccessible } from '../shell/bash/files.ts';
 import type { Call, Program } from '../shell/bash/shell.ts';
 import { Input } from '../shell/bash/streams.ts';
 import { quoted } from '../words.ts';
@@ -98,8 +98,9 @@ function filesOf({ args, shell }: Call): ReadonlyMap<string, string> {
       const node =
         /^\/(?:usr|etc|proc|sys|dev|var\/run)\//.test(path) || path === '' ? undefined : files.find(path);
       if (node?.kind !== 'file' || node instanceof Device || found.has(path)) continue;
+      if (node instanceof Inaccessible || node.size > mostInFile) continue;
       const { text } = node;
-      if (text.length > mostInFile) continue;
+
       found.set(path, text);
       const folder = path.slice(0, path.lastIndexOf('/'));
       look(text.match(/[\w./-]+\.\w+/g) ?? [], files, (name) => absolute(name, folder));

@@ -1,73 +1,170 @@
-// The files a script may read: those of its own folder and the folders in it. Part of the rim: reads the disk, and never writes to it.
+// Makes a folder of the disk visible to scripts. Directories are listed and files are read on first use. Writes stay in memory.
+// I/O boundary: reads the disk, and never writes to it.
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
-import { FileNode, FileProblem, type FileTree } from './bash/files.ts';
-
-/** More files, and larger ones, are not for scripts. */
-const mostFiles = 2_000;
-const mostBytes = 10 * 1024 * 1024;
-const skipped: ReadonlySet<string> = new Set(['node_modules', '.git']);
-
-/** What was copied of each file, by its place: when it was changed, and how long it was. */
-export type Copied = Map<string, string>;
+import {
+  accessSync,
+  constants,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  type Stats,
+} from 'node:fs';
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import {
+  FileNode,
+  FileProblem,
+  type FileTree,
+  Folder,
+  Inaccessible,
+  Link,
+  mostCharacters,
+  type Node,
+} from './bash/files.ts';
+import { place } from './machine-files.ts';
 
 /**
- * Copies a folder: what is written to the copy stays there.
- * @param folder on the disk
- * @param place where it is found in `files`, absolute
- * @param copied what was copied before: what has changed since is copied again, and what is gone is removed
+ * Returns a function that puts the folder's content at `/lab`. Each later call updates what has been listed so far: entries that
+ * changed on the disk are replaced, and deleted ones are removed.
  */
-export function copyFolder(folder: string, files: FileTree, place: string, copied: Copied = new Map()): void {
-  // Breadth first, so that of too many files the nearest are there.
-  const queue: (readonly [from: string, to: string])[] = [[folder, place]];
-  const seen = new Set<string>();
-  for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-    const [from, to] = next;
-    for (const entry of entriesOf(from)) {
-      if (skipped.has(entry.name)) continue;
-      const source = join(from, entry.name);
-      const target = `${to}/${entry.name}`;
-      if (entry.isDirectory() && files.find(target)?.kind !== 'file') {
-        files.makeFolder(target, true);
-        queue.push([source, target]);
-      }
-      // Links may lead out of the folder.
-      const found = entry.isFile() ? statSync(source, { throwIfNoEntry: false }) : undefined;
-      if (found === undefined || found.size > mostBytes) continue;
-      if (seen.size === mostFiles) return;
-      seen.add(target);
-      const { size, mode, mtime } = found;
-      const version = `${mtime.getTime()} ${size}`;
-      if (copied.get(target) === version) continue;
-      copied.set(target, version);
-      files.put(
-        target,
-        new FileNode(() => contentOf(source), mode & 0o777, Math.round(mtime.getTime() * 1_000)),
-      );
+export function mirrorFolder(folder: string): (files: FileTree) => void {
+  let mirror: Mirror | undefined;
+  return (files) => {
+    const target = files.find(place);
+    if (target?.kind !== 'folder') return;
+    if (mirror?.folder !== target) {
+      const root = realPathOf(folder);
+      mirror = new Mirror(root, root, target);
+    }
+    mirror.sync();
+  };
+}
+
+/** One directory of the disk and its counterpart in memory. */
+class Mirror {
+  readonly folder: Folder;
+  readonly #root: string;
+  readonly #path: string;
+  /** The version of each entry at the last `sync`; undefined until the directory is listed. */
+  #versions: ReadonlyMap<string, string> | undefined;
+  readonly #children = new Map<string, Mirror>();
+
+  /** @param root the real path of the mirrored folder @param folder an existing folder to fill, or the time of a new, lazy one */
+  constructor(root: string, path: string, folder: Folder | number) {
+    this.#root = root;
+    this.#path = path;
+    this.folder = folder instanceof Folder ? folder : new Folder(folder, () => this.sync());
+  }
+
+  sync(): void {
+    const before = this.#versions ?? new Map<string, string>();
+    const versions = new Map<string, string>();
+    this.#versions = versions;
+    for (const name of namesIn(this.#path)) {
+      const stats = statsOf(join(this.#path, name));
+      const version = stats?.isDirectory()
+        ? 'directory'
+        : `${stats?.ctimeMs} ${stats?.mtimeMs} ${stats?.size}`;
+      versions.set(name, version);
+      const child = this.#children.get(name);
+      if (before.get(name) !== version) this.folder.entries.set(name, this.#nodeOf(name, stats));
+      else if (child !== undefined && child.#versions !== undefined) child.sync();
+    }
+    for (const name of before.keys()) {
+      if (versions.has(name)) continue;
+      this.folder.entries.delete(name);
+      this.#children.delete(name);
     }
   }
-  for (const target of copied.keys()) {
-    if (seen.has(target)) continue;
-    copied.delete(target);
-    if (files.find(target, false) !== undefined) files.remove(target);
+
+  #nodeOf(name: string, stats: Stats | undefined): Node {
+    const path = join(this.#path, name);
+    const { time } = this.folder;
+    this.#children.delete(name);
+    if (stats?.isSymbolicLink()) return linkOf(this.#root, path, time);
+    if (stats === undefined || !isReadable(path)) return new Inaccessible('Permission denied', time);
+    if (stats.isFile()) return fileOf(path, stats);
+    if (!stats.isDirectory()) return new Inaccessible('Not a regular file or directory', time);
+    // A folder of that name may have been created in memory first: it keeps its files.
+    const existing = this.folder.entries.get(name);
+    const child = new Mirror(this.#root, path, existing?.kind === 'folder' ? existing : time);
+    this.#children.set(name, child);
+    if (child.folder === existing) child.sync();
+    return child.folder;
   }
 }
 
-/** Nothing of a folder that may not be read. */
-function entriesOf(folder: string) {
+function fileOf(path: string, { size, mode, mtime }: Stats): FileNode {
+  const read = (): Uint8Array => {
+    if (size > mostCharacters) {
+      throw new FileProblem(`File too large: scripts can read files of up to ${mostCharacters} bytes`);
+    }
+    try {
+      return readFileSync(path);
+    } catch {
+      throw new FileProblem(statsOf(path) === undefined ? 'No such file or directory' : 'Permission denied');
+    }
+  };
+  return new FileNode({ size, read }, mode & 0o777, mtime.getTime() * 1_000);
+}
+
+/** A link that stays inside the root becomes a link in memory, so no read from the disk follows one. */
+function linkOf(root: string, path: string, time: number): Node {
+  const text = readlinkSync(path);
+  const direct = resolve(dirname(path), text);
+  const target = realPathOf(path, direct);
+  const inRoot = relative(root, target);
+  if (inRoot.split(sep)[0] === '..' || isAbsolute(inRoot)) {
+    return new Inaccessible(
+      'Symbolic link leads outside the folder that scripts can read: copy its target into the folder',
+      time,
+    );
+  }
+  if (isLoop(path)) return new Inaccessible('Too many levels of symbolic links', time);
+  return new Link(relative(dirname(path), target).replaceAll(sep, '/') || '.', time);
+}
+
+/** @param fallback for a path that does not resolve, such as a dangling link */
+function realPathOf(path: string, fallback = path): string {
   try {
-    return readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+    return realpathSync(path);
+  } catch {
+    return fallback;
+  }
+}
+
+function isLoop(path: string): boolean {
+  try {
+    accessSync(path);
+    return false;
+  } catch (error) {
+    return error instanceof Error && 'code' in error && error.code === 'ELOOP';
+  }
+}
+
+function isReadable(path: string): boolean {
+  try {
+    accessSync(path, constants.R_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Sorted, so that listings do not depend on the file system. */
+function namesIn(directory: string): readonly string[] {
+  try {
+    return readdirSync(directory).sort((a, b) => (a < b ? -1 : 1));
   } catch {
     return [];
   }
 }
 
-/** @throws FileProblem when it is gone by now, or not ours to read */
-function contentOf(file: string): Uint8Array {
+function statsOf(path: string): Stats | undefined {
   try {
-    return readFileSync(file);
+    return lstatSync(path);
   } catch {
-    throw new FileProblem('Permission denied');
+    return undefined;
   }
 }

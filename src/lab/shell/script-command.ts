@@ -6,6 +6,7 @@ import process from 'node:process';
 import { bytesOfText } from '../../model/bytes.ts';
 import type { RunFlags } from '../command.ts';
 import { exitCodes } from '../exit-codes.ts';
+import { listOf } from '../explain/explanation.ts';
 import { ScenarioFailure } from '../failure.ts';
 import { complain, outcomeText, Progress, painter, print } from '../output.ts';
 import type { Plan } from '../plan/plan.ts';
@@ -69,8 +70,8 @@ async function runOnce(
   if (descriptor !== undefined) closeSync(descriptor);
   const wall = performance.now() - begun;
   if (!isAtLineStart) process.stderr.write('\n');
-  if (json) print(JSON.stringify({ file, ...summary(outcome, seed), wallMilliseconds: Math.round(wall) }));
-  else complain(outcomeText(basename(file), summary(outcome, seed), wall, painter(process.stderr)));
+  if (json) print(JSON.stringify({ file, ...summary(outcome), wallMilliseconds: Math.round(wall) }));
+  else complain(outcomeText(basename(file), summary(outcome), wall, painter(process.stderr)));
   return outcome.exitCode;
 }
 
@@ -81,6 +82,8 @@ async function runSeeds(
   run: Run,
 ): Promise<number> {
   const progress = new Progress(seeds.length);
+  // A file can set its own seed, so these are the seeds that ran, not the requested ones.
+  const ran = new Set<string>();
   const failed: string[] = [];
   let events = 0;
   const begun = performance.now();
@@ -96,10 +99,11 @@ async function runSeeds(
       },
     });
     events += outcome.events;
-    if (outcome.exitCode !== 0) {
-      failed.push(seed);
+    ran.add(outcome.seed);
+    if (outcome.exitCode !== 0 && !failed.includes(outcome.seed)) {
+      failed.push(outcome.seed);
       if (!json)
-        complain(`${basename(file)}, seed ${seed}: exit code ${outcome.exitCode}\n${said.trimEnd()}`);
+        complain(`${basename(file)}, seed ${outcome.seed}: exit code ${outcome.exitCode}\n${said.trimEnd()}`);
       if (!json)
         complain(`  replay: swarmlab run ${file} --seed ${seed}${invariants ? ' --invariants' : ''}`);
     }
@@ -107,12 +111,17 @@ async function runSeeds(
   }
   progress.end();
   const wall = performance.now() - begun;
-  const passed = seeds.length - failed.length;
+  const passed = ran.size - failed.length;
+  if (ran.size < new Set(seeds).size) {
+    complain(
+      `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf([...ran], 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
+    );
+  }
   if (json) {
     print(
       JSON.stringify({
         file,
-        seeds: seeds.length,
+        seeds: ran.size,
         passed,
         failed,
         events,
@@ -125,16 +134,15 @@ async function runSeeds(
       `${passed} passed, ${failed.length} failed`,
     );
     print(
-      `${basename(file)}: ${seeds.length} seeds: ${verdict} (${(wall / 1000).toFixed(2)} s wall, ${events} events)`,
+      `${basename(file)}: ${ran.size} ${ran.size === 1 ? 'seed' : 'seeds'}: ${verdict} (${(wall / 1000).toFixed(2)} s wall, ${events} events)`,
     );
   }
   return failed.length === 0 ? exitCodes.passed : exitCodes.failed;
 }
 
-function summary({ exitCode, ...outcome }: ScriptOutcome, seed: string) {
+function summary({ exitCode, ...outcome }: ScriptOutcome) {
   return {
     ...outcome,
-    seed,
     passed: exitCode === 0,
     failure: exitCode === 0 ? undefined : `exit code ${exitCode}`,
     stack: undefined,

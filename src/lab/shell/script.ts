@@ -18,8 +18,9 @@ import { live } from './bash/live.ts';
 import type { Process } from './bash/processes.ts';
 import { createShell, runText } from './bash/programs.ts';
 import { Printer, TextInput } from './bash/streams.ts';
-import { copyFolder } from './folder.ts';
+import { mirrorFolder } from './folder.ts';
 import { place } from './machine-files.ts';
+import { stopOnFailedSetup } from './setup-guard.ts';
 import { Interrupt, LabSystem, loginEnvironment } from './system.ts';
 import { Tools } from './tools.ts';
 
@@ -45,6 +46,8 @@ export interface ScriptOptions {
 export interface ScriptOutcome {
   /** As bash gives it. */
   readonly exitCode: number;
+  /** The seed of the last world. `lab cluster --seed`, `lab seed` and `lab load-world` override the requested one. */
+  readonly seed: string;
   /** Virtual time at the end, microseconds. */
   readonly time: number;
   readonly events: number;
@@ -80,7 +83,7 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
     recorder: new Recorder(session),
   });
   const host = session.swarm.machines[0]?.name ?? '';
-  copyFolder(dirname(path), system.filesOf(host), place);
+  mirrorFolder(dirname(path))(system.filesOf(host));
   let isAtLineStart = true;
   const printer = (print: (text: string) => void): Printer =>
     new Printer((text) => {
@@ -90,6 +93,7 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
   const main = system.processes.start((proc) => {
     const start = { name: basename(path), host, cwd: place, env: loginEnvironment };
     const started = createShell(system, proc, start);
+    stopOnFailedSetup(system, started);
     started.descriptors.set(0, new TextInput(''));
     started.descriptors.set(1, printer(out));
     started.descriptors.set(2, printer(err));
@@ -117,8 +121,11 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
   return outcomeOf(session, exitCode);
 }
 
-export function outcomeOf({ swarm: { world }, kept }: Session, exitCode: number): ScriptOutcome {
-  return { exitCode, time: world.now, events: world.handled, digest: world.digest, promises: kept };
+export function outcomeOf(
+  { swarm: { world }, beginning: { seed }, kept }: Session,
+  exitCode: number,
+): ScriptOutcome {
+  return { exitCode, seed, time: world.now, events: world.handled, digest: world.digest, promises: kept };
 }
 
 function readScript(file: string, path: string): string {

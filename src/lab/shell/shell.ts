@@ -8,10 +8,9 @@ import { clusterFromFile } from '../real-swarm/from-file.ts';
 import { type Beginning, Session } from '../session.ts';
 import { checkSavePlace, loadSession, saveSession } from '../session-file.ts';
 import { wrapped } from '../wrap.ts';
-import { type Copied, copyFolder } from './folder.ts';
+import { mirrorFolder } from './folder.ts';
 import { greeting } from './greeting.ts';
 import { HistoryFile } from './history-file.ts';
-import { place } from './machine-files.ts';
 import { inOwnFolder } from './own-folder.ts';
 import { PipedConsole } from './piped-console.ts';
 import { Shell } from './shell-loop.ts';
@@ -47,13 +46,12 @@ export async function runShell(
     ? new TerminalConsole((line) => shell.complete(line), new HistoryFile())
     : new PipedConsole();
   const folder = process.cwd();
-  const copied: Copied = new Map();
   const shell = new Shell({
     session,
     console,
     rate,
     withRealFiles: (terminal) => inOwnFolder(terminal, folder),
-    fill: (files) => copyFolder(folder, files, place, copied),
+    fill: mirrorFolder(folder),
   });
   if (console.screen !== undefined)
     console.out(wrapped(greeting(session, rate, load !== undefined), console.screen.columns()));

@@ -1,24 +1,37 @@
 // The files of the lab's machines, in memory. Contents are text; a byte that is no text is kept as one (model/bytes.ts). Each machine has a
 // tree of its own, in which some folders are shared by all.
 
-import { textOfBytes } from '../../../model/bytes.ts';
+import { bytesOfText, textOfBytes } from '../../../model/bytes.ts';
+
+/** File content that is read on first use. */
+export interface LazyContent {
+  /** Bytes. */
+  readonly size: number;
+  /** @throws FileProblem */
+  readonly read: () => Uint8Array;
+}
 
 export class FileNode {
   readonly kind = 'file';
   mode: number;
   /** Microseconds since 1970. */
   time: number;
-  #text: string | (() => Uint8Array);
+  #text: string | LazyContent;
 
-  /** @param content a text, or what reads the bytes when they are first asked for */
-  constructor(content: string | (() => Uint8Array), mode: number, time: number) {
+  constructor(content: string | LazyContent, mode: number, time: number) {
     this.#text = content;
     this.mode = mode;
     this.time = time;
   }
 
+  /** Bytes. Does not read lazy content. */
+  get size(): number {
+    return typeof this.#text === 'string' ? bytesOfText(this.#text).length : this.#text.size;
+  }
+
+  /** @throws FileProblem */
   get text(): string {
-    if (typeof this.#text !== 'string') this.#text = textOfBytes(this.#text());
+    if (typeof this.#text !== 'string') this.#text = textOfBytes(this.#text.read());
     return this.#text;
   }
 
@@ -30,7 +43,20 @@ export class FileNode {
 }
 
 /** Characters of a file: its script, and whoever reads it, have them in memory. */
-const mostCharacters = 64 * 1024 * 1024;
+export const mostCharacters = 64 * 1024 * 1024;
+
+/** A directory entry that scripts may not open. Reading it, or any path below it, fails with the reason. */
+export class Inaccessible extends FileNode {
+  readonly reason: string;
+
+  constructor(reason: string, time: number) {
+    const read = (): never => {
+      throw new FileProblem(reason);
+    };
+    super({ size: 0, read }, 0o777, time);
+    this.reason = reason;
+  }
+}
 
 /** What is read from it is made anew each time; what is written to it is gone. */
 export class Device extends FileNode {
@@ -50,12 +76,22 @@ export class Device extends FileNode {
 
 export class Folder {
   readonly kind = 'folder';
-  readonly entries = new Map<string, Node>();
   mode = 0o755;
   time: number;
+  readonly #entries = new Map<string, Node>();
+  #load: (() => void) | undefined;
 
-  constructor(time: number) {
+  /** @param load adds the entries on first use */
+  constructor(time: number, load?: () => void) {
     this.time = time;
+    this.#load = load;
+  }
+
+  get entries(): Map<string, Node> {
+    const load = this.#load;
+    this.#load = undefined;
+    load?.();
+    return this.#entries;
   }
 }
 
@@ -80,6 +116,12 @@ export class FileProblem extends Error {
 
 const missing = 'No such file or directory';
 const mostLinks = 40;
+
+/** The error message for a path that was expected to be a folder. */
+export function whyNoFolder(node: Node | undefined): string {
+  if (node === undefined) return missing;
+  return node instanceof Inaccessible ? node.reason : 'Not a directory';
+}
 
 /** The absolute path, without `.` and `..`. */
 export function absolute(path: string, cwd: string): string {
@@ -124,6 +166,7 @@ export class FileTree {
     let node: Node | undefined = this.root;
     let place = '';
     for (const [i, part] of parts.entries()) {
+      if (node instanceof Inaccessible) break;
       if (node?.kind !== 'folder') return undefined;
       const next: Node | undefined = node.entries.get(part);
       const isLast = i === parts.length - 1;
@@ -149,6 +192,7 @@ export class FileTree {
   demand(path: string): FileNode {
     const place = this.#walk(path, true, 0);
     const node = place?.node;
+    if (node instanceof Inaccessible) throw new FileProblem(node.reason);
     if (node?.kind === 'file') {
       node.time = this.#now();
       return node;
@@ -173,8 +217,7 @@ export class FileTree {
   #place(path: string): readonly [folder: Folder, name: string] {
     const at = path.lastIndexOf('/');
     const folder = this.find(path.slice(0, at) || '/');
-    if (folder === undefined) throw new FileProblem(missing);
-    if (folder.kind !== 'folder') throw new FileProblem('Not a directory');
+    if (folder?.kind !== 'folder') throw new FileProblem(whyNoFolder(folder));
     return [folder, path.slice(at + 1)];
   }
 
@@ -193,8 +236,7 @@ export class FileTree {
   /** Names, sorted. @throws FileProblem */
   list(path: string): readonly string[] {
     const node = this.find(path);
-    if (node === undefined) throw new FileProblem(missing);
-    if (node.kind !== 'folder') throw new FileProblem('Not a directory');
+    if (node?.kind !== 'folder') throw new FileProblem(whyNoFolder(node));
     return [...node.entries.keys()].sort((a, b) => (a < b ? -1 : 1));
   }
 

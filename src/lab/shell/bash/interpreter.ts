@@ -4,6 +4,7 @@ import type { Fiber } from '../../../engine/fiber.ts';
 import { conditionHolds } from './conditions.ts';
 import { Exit, Leave, Mistake } from './errors.ts';
 import { fieldsOf, patternOf, textOf } from './expand.ts';
+import { FileProblem } from './files.ts';
 import { live, runTrap, runWaiting, startShell } from './live.ts';
 import { calculateText, elapsed } from './names.ts';
 import { fits } from './pattern.ts';
@@ -195,6 +196,11 @@ export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
     }
     if (command.redirections.length === 0) return yield* runCompound(shell, command);
     return yield* redirected(shell, command.redirections, () => runCompound(shell, command));
+  } catch (error) {
+    // A file error that the command does not report itself fails only that command.
+    if (!(error instanceof FileProblem)) throw error;
+    yield* shell.complain(error.message);
+    return 1;
   } finally {
     if (shell.opened.length > opened) closeOpened(shell, opened);
   }

@@ -1,6 +1,7 @@
 // Programs and scripts that are files: what a name leads to along `PATH`, and a shell that begins anew for a script.
 
 import type { Fiber } from '../../../engine/fiber.ts';
+import { decodeFile } from '../../file-text.ts';
 import { live } from './live.ts';
 import type { Process } from './processes.ts';
 import type { Call, Program, Shell, System } from './shell.ts';
@@ -83,7 +84,7 @@ const nowhere = new (class extends Output {
 const shells = /^(?:ba|da|a|k|z)?sh$/;
 
 function* runFile(shell: Shell, name: string, path: string, args: readonly string[]): Fiber<number> {
-  const text = shell.files.read(path);
+  const text = decodeFile(shell.files.read(path));
   const interpreter = interpreterOf(text);
   if (interpreter !== undefined && !shells.test(interpreter)) {
     yield* shell.complain(`${name}: ${interpreter}: bad interpreter: the lab has no ${interpreter}`);
@@ -135,8 +136,11 @@ export function* runScript(shell: Shell, text: string, start: ScriptStart): Fibe
   inner.tested = 0;
   inner.depth = shell.depth;
   inner.descriptors = shell.descriptors.copy();
-  return yield* live(inner, () => runText(inner, text));
+  return yield* live(inner, () => runText(inner, savedByEditor.test(text) ? decodeFile(text) : text));
 }
+
+/** Tells a script file from a `bash -c` command, whose carriage returns are data: a byte order mark, a leading comment or a final CR. */
+const savedByEditor = /^(?:\ufeff|\udcff\udcfe|\udcfe\udcff|#)|\r$/;
 
 /** A shell as it begins. */
 export function createShell(

@@ -1,6 +1,7 @@
 // What changes the course of a script: `exit`, `return`, `break`, `eval`, `source`, `trap`, and how commands are found.
 
 import type { Fiber } from '../../../../engine/fiber.ts';
+import { decodeFile } from '../../../file-text.ts';
 import { Exit, Leave, Mistake, Return } from '../errors.ts';
 import { FileProblem } from '../files.ts';
 import { evaluateText, nested } from '../live.ts';
@@ -65,7 +66,7 @@ export function* source(shell: Shell, args: readonly string[]): Fiber<number> {
   shell.lineOffset = 0;
   if (positional.length > 0) shell.positional = positional;
   try {
-    return yield* nested(shell, 'source', 'source', () => runText(shell, text));
+    return yield* nested(shell, 'source', 'source', () => runText(shell, decodeFile(text)));
   } catch (error) {
     if (error instanceof Return) return error.status;
     throw error;

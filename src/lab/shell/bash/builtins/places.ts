@@ -1,14 +1,14 @@
 // Where the shell is: `cd`, `pwd`, `pushd`.
 
 import type { Fiber } from '../../../../engine/fiber.ts';
+import { whyNoFolder } from '../files.ts';
 import type { Shell } from '../shell.ts';
 
 function* go(shell: Shell, word: string, name: string): Fiber<boolean> {
   const path = shell.path(word);
   const node = shell.files.find(path);
   if (node?.kind !== 'folder') {
-    const why = node === undefined ? 'No such file or directory' : 'Not a directory';
-    yield* shell.complain(`${name}: ${word}: ${why}`);
+    yield* shell.complain(`${name}: ${word}: ${whyNoFolder(node)}`);
     return false;
   }
   shell.variables.set('OLDPWD', shell.cwd);
