@@ -1,4 +1,5 @@
-// Whole records from the few fields a test is about, as `tx.create` takes them. Names given here stand for what SwarmKit would have filled in.
+// Record builders for tests: whole records, as `tx.create` takes them, from the few fields that a test cares
+// about. Defaults stand for what SwarmKit would have filled in.
 
 import {
   defaultAddressPool,
@@ -20,7 +21,7 @@ const gibibyte = 1024 ** 3;
 
 export interface NodeFields extends Partial<Omit<Fresh<'node'>, 'spec' | 'status'>> {
   readonly id: string;
-  /** The ID when absent. */
+  /** Default: the ID. */
   readonly hostname?: string;
   readonly labels?: Labels;
   readonly engineLabels?: Labels;
@@ -67,7 +68,10 @@ export interface ServiceFields extends Partial<ServiceRequest> {
   readonly record?: Partial<Omit<Fresh<'service'>, 'id' | 'spec'>>;
 }
 
-/** A replicated service of one replica, named like its ID, image `nginx`, and whatever parts of a spec the test gives. */
+/**
+ * A replicated service of one replica, named like its ID, image `nginx`, and whatever parts of a spec the
+ * test gives.
+ */
 export function makeService(fields: ServiceFields): Fresh<'service'> {
   const { id, spec, record, name = id, image = 'nginx', ...request } = fields;
   return { id, spec: spec ?? serviceSpec({ name, image, ...request }), specVersion: 0, ...record };
@@ -75,14 +79,14 @@ export function makeService(fields: ServiceFields): Fresh<'service'> {
 
 export interface TaskFields extends Partial<Omit<Fresh<'task'>, 'status'>> {
   readonly id: string;
-  /** The service the task is of: gives ID, names, spec, spec version and endpoint spec as at creation (R-O10). */
+  /** The task's service: provides ID, names, spec, spec version and endpoint spec as at creation (R-O10). */
   readonly service?: Fresh<'service'>;
   /** The observed state; running by default. */
   readonly state?: TaskStatus['state'];
   readonly status?: Partial<TaskStatus>;
 }
 
-/** A running task of slot 1 that is desired to run, of no service and on no node unless said. */
+/** A running task in slot 1 with desired state running; by default without a service or a node. */
 export function makeTask(fields: TaskFields): Fresh<'task'> {
   const { service, state = TaskState.Running, status, ...record } = fields;
   const name = service?.spec.name ?? '';

@@ -5,7 +5,7 @@ import { CallFailure } from '../../src/model/failure.ts';
 import { makeNode } from './fixtures.ts';
 import { createStage } from './stage.ts';
 
-/** A reactor that does nothing, but for the parts given. */
+/** A reactor that does nothing except for the given handlers. */
 function reactor(parts: Partial<Reactor<string[], string, string>>): Reactor<string[], string, string> {
   return {
     start: () => [],
@@ -18,8 +18,8 @@ function reactor(parts: Partial<Reactor<string[], string, string>>): Reactor<str
   };
 }
 
-/** Notes everything that happens to it in `log`. */
-function witness(name: string, log: string[], parts: Partial<Reactor<string[], string, string>> = {}) {
+/** A reactor that records every call in `log`. */
+function recorder(name: string, log: string[], parts: Partial<Reactor<string[], string, string>> = {}) {
   return reactor({
     change(leader, state, event) {
       log.push(`${name} ${event.action} ${event.id}`);
@@ -41,7 +41,7 @@ function witness(name: string, log: string[], parts: Partial<Reactor<string[], s
 
 test('every reactor sees the events in order, then the commit marker; then the job is written', () => {
   const log: string[] = [];
-  const writes = witness('a', log, {
+  const writes = recorder('a', log, {
     start(leader) {
       leader.request('job');
       return [];
@@ -51,7 +51,7 @@ test('every reactor sees the events in order, then the commit marker; then the j
       return 'done';
     },
   });
-  createStage({ a: writes, b: witness('b', log) });
+  createStage({ a: writes, b: recorder('b', log) });
   expect(log).toEqual([
     'a write job',
     'a create n1',
@@ -64,11 +64,11 @@ test('every reactor sees the events in order, then the commit marker; then the j
   ]);
 });
 
-test('jobs are taken first come, first served; one that goes again waits behind the others', () => {
+test('jobs run in FIFO order; one that returns `again` waits behind the others', () => {
   const log: string[] = [];
   let rounds = 0;
   const stage = createStage({
-    a: witness('a', log, {
+    a: recorder('a', log, {
       timer(leader) {
         for (const job of ['long', 'short']) leader.request(job);
       },
@@ -82,7 +82,7 @@ test('jobs are taken first come, first served; one that goes again waits behind 
         return [];
       },
     }),
-    b: witness('b', log, {
+    b: recorder('b', log, {
       change(leader, _state, event) {
         leader.request(`react to ${event.id}`);
       },
@@ -107,8 +107,8 @@ test('timers fire in order of time, then of setting, each to its own reactor, un
     return [];
   };
   const stage = createStage({
-    a: witness('a', log, { start: start([3, 1, 2]) }),
-    b: witness('b', log, {
+    a: recorder('a', log, { start: start([3, 1, 2]) }),
+    b: recorder('b', log, {
       start: start([1, 9]),
       timer(leader, _state, timer) {
         if (timer === '1s') leader.later(0, 'at once');
@@ -155,11 +155,11 @@ test('450 changes go in batches of 200, 200 and 50 (E-109)', () => {
   expect(stage.commits.map(({ actions }) => actions.length)).toEqual([450, 200, 200, 50]);
 });
 
-test('a refused job leaves nothing but word of its refusal', () => {
+test('a rejected job writes nothing, and its reactor is notified', () => {
   const log: string[] = [];
   const stage = createStage({
     a: {
-      ...witness('a', log, {
+      ...recorder('a', log, {
         start(leader) {
           leader.request('job');
           return [];
@@ -178,7 +178,7 @@ test('a refused job leaves nothing but word of its refusal', () => {
 
 test('a transaction that throws or changes nothing is no commit', () => {
   const log: string[] = [];
-  const stage = createStage({ a: witness('a', log) });
+  const stage = createStage({ a: recorder('a', log) });
   expect(() =>
     stage.write((tx) => {
       tx.create('node', makeNode({ id: 'n1' }));
@@ -190,11 +190,11 @@ test('a transaction that throws or changes nothing is no commit', () => {
   expect(stage.commits).toEqual([]);
 });
 
-test('after a restart the store is the same, and nothing else', () => {
+test('a restart keeps only the store', () => {
   const log: string[] = [];
   let starts = 0;
   const stage = createStage({
-    a: witness('a', log, {
+    a: recorder('a', log, {
       start(leader) {
         leader.later(second, `start ${++starts}`);
         return [];
@@ -209,7 +209,7 @@ test('after a restart the store is the same, and nothing else', () => {
   expect(stage.store.list('node').map(({ id }) => id)).toEqual(['n1']);
 });
 
-test('chance is the same every time, and one stream does not shift another', () => {
+test('random streams are deterministic and independent of each other', () => {
   const draws = (streams: readonly string[]) => {
     const drawn: [string, number][] = [];
     const start = (leader: ReactorContext<string, string>) => {

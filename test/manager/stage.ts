@@ -1,5 +1,5 @@
-// A leading manager without the rest of the world, for tests of its reactors: a store whose transactions commit at once, a clock that moves
-// when told to, timers, and the one writer with its queue.
+// Test harness for reactors: a leader without the rest of the world. It has a store whose transactions commit
+// at once, a manual clock, timers, and the single writer with its queue.
 
 import type { Reactor, ReactorContext } from '../../src/manager/reactor.ts';
 import { CallFailure } from '../../src/model/failure.ts';
@@ -9,7 +9,7 @@ import type { Reader } from '../../src/store/reader.ts';
 import { apply, begin, createStore, type RunningTransaction, reader } from '../../src/store/store.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 
-/** Any reactor: the stage hands each its own state, timers and jobs back without looking at them. */
+/** Any reactor: the harness treats its state, timers and jobs as opaque. */
 type AnyReactor = Reactor<unknown, unknown, unknown>;
 
 /** One committed transaction. */
@@ -21,15 +21,24 @@ export interface Commit {
 
 export interface Stage {
   readonly store: Reader;
-  /** Every transaction that changed something, in order, whoever wrote it. */
+  /** Every transaction that changed something, in order, from any writer. */
   readonly commits: readonly Commit[];
   /** Microseconds. */
   now(): number;
-  /** Commits what `edit` writes as a change from outside, then runs jobs until none waits. Nothing is committed when `edit` throws. */
+  /**
+   * Commits what `edit` writes as a change from outside, then runs jobs until none waits. Nothing is
+   * committed when `edit` throws.
+   */
   write<Result>(edit: (tx: Transaction) => Result): Result;
-  /** Moves the clock on by `duration` microseconds, firing the timers that fall due in order of time, then of setting. */
+  /**
+   * Moves the clock on by `duration` microseconds, firing the timers that fall due in order of time, then of
+   * setting.
+   */
   advance(duration: number): void;
-  /** A change of leadership: what was in memory, timers and jobs are gone, the reactors start anew on the same store. */
+  /**
+   * Simulates a change of leadership: volatile state, timers and jobs are lost, and the reactors restart on
+   * the same store.
+   */
   restart(): void;
   /** A fresh object ID. IDs ascend in order of creation. */
   newId(): string;
@@ -39,8 +48,8 @@ export interface Stage {
 const jobLimit = 10_000;
 
 /**
- * Starts the reactors in the order of the object's keys, at time 0, on the state that `before` writes (nothing by default), and runs
- * the jobs they ask for.
+ * Starts the reactors in the order of the object's keys, at time 0, on the state that `before` writes
+ * (nothing by default), and runs the jobs they ask for.
  */
 export function createStage(
   reactors: { readonly [name: string]: AnyReactor },
@@ -109,7 +118,10 @@ export function createStage(
     return begin(committed, { version: committed.version, now });
   }
 
-  /** A transaction without changes is no commit (R-R200); the version written is one below the entry's own (R-R198). */
+  /**
+   * A transaction without changes is no commit (R-R200); the version written is one below the entry's own
+   * (R-R198).
+   */
   function commit(tx: RunningTransaction): void {
     const actions = tx.actions();
     if (actions.length === 0) return;

@@ -1,16 +1,16 @@
-// What must always hold (paper figure 3), checked from outside after every action of a run.
+// The safety properties of the paper's figure 3, checked from outside after every action of a run.
 
 import type { Configuration, Entry } from '../../src/raft/index.ts';
 import type { Cluster, Host, Packet, Raft } from './cluster.ts';
 
-interface Committed {
+interface CommittedEntry {
   readonly entry: string;
   readonly term: number;
   /** The term of the node that was first seen to have committed it. */
   readonly seenInTerm: number;
 }
 
-interface Course {
+interface NodeSummary {
   readonly raft: Raft;
   readonly durableTerm: number;
   readonly term: number;
@@ -18,7 +18,7 @@ interface Course {
   readonly applied: number;
 }
 
-/** Remembers a run and throws at the first broken promise. */
+/** Keeps the history of a run and throws at the first violation. */
 export class Checker {
   readonly #cluster: Cluster;
   #sentChecked = 0;
@@ -27,10 +27,10 @@ export class Checker {
   /** `node/term` -> the candidate it voted for. */
   readonly #votes = new Map<string, number>();
   /** Index -> what was committed there, for ever. */
-  readonly #history = new Map<number, Committed>();
+  readonly #history = new Map<number, CommittedEntry>();
   /** Index -> the state machine and configuration after it, for ever. */
   readonly #states = new Map<number, string>();
-  readonly #last = new Map<number, Course>();
+  readonly #last = new Map<number, NodeSummary>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -54,7 +54,7 @@ export class Checker {
     for (const a of hosts) for (const b of hosts) if (a.raft.id < b.raft.id) checkLogMatching(a.raft, b.raft);
   }
 
-  /** Election safety, one vote per term, and durability before every promise. */
+  /** Election safety, one vote per term, and durability before every response. */
   #checkMessage(message: Packet): void {
     const { from, to, term } = message;
     if (message.kind === 'append' || message.kind === 'heartbeat' || message.kind === 'snapshot') {
@@ -64,7 +64,7 @@ export class Checker {
     if (message.kind === 'vote-response' && !message.preVote && message.granted)
       this.#onlyVote(from, term, to);
     const durable = this.#cluster.host(from).durable.hardState?.term ?? 0;
-    const ownTerm = speaksInOwnTerm(message);
+    const ownTerm = carriesOwnTerm(message);
     hold(!ownTerm || durable >= term, `node ${from} spoke in term ${term}, durable is ${durable}`);
   }
 
@@ -81,7 +81,7 @@ export class Checker {
     this.#votes.set(key, candidate);
   }
 
-  /** Nothing goes back but what a crash takes. */
+  /** Monotonicity: nothing decreases except what a crash loses. */
   #checkCourse({ raft, durable }: Host): void {
     const { baseIndex, applied, applying, committed, entries } = raft.log;
     const durableTerm = durable.hardState?.term ?? 0;
@@ -134,8 +134,8 @@ export class Checker {
   }
 }
 
-/** Forwarded requests come from somebody else; a pre-vote speaks of a term that may never be (R-R224). */
-function speaksInOwnTerm(message: Packet): boolean {
+/** Forwarded requests come from another node; a pre-vote carries a term that may never exist (R-R224). */
+function carriesOwnTerm(message: Packet): boolean {
   const forwarded = ['propose', 'read-index', 'transfer-leader'].includes(message.kind);
   return !forwarded && !('preVote' in message && message.preVote);
 }
@@ -159,6 +159,6 @@ function checkLogMatching(a: Raft, b: Raft): void {
 }
 
 /** @throws Error unless the condition holds */
-export function hold(condition: boolean, broken: string): void {
-  if (!condition) throw new Error(broken);
+export function hold(condition: boolean, violation: string): void {
+  if (!condition) throw new Error(violation);
 }

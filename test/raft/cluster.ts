@@ -1,5 +1,5 @@
-// A handful of nodes with a network and disks that a test holds in its hands: which message arrives next,
-// when a round is saved, what a crash loses.
+// A small Raft cluster whose network and disks the test controls: which message arrives next, when a round is
+// saved, what a crash loses.
 
 import {
   advance,
@@ -27,7 +27,7 @@ import {
 export type Raft = RaftState<string, string>;
 export type Packet = Message<string, string>;
 
-/** More messages than this in one test are traffic without end. */
+/** More messages than this in one test mean an endless loop. */
 const messageLimit = 100_000;
 
 /** What a disk holds. */
@@ -48,10 +48,10 @@ export interface Host {
   content: string;
 }
 
-/** A test's node settings: the ones of Swarm without quorum check, so that plain Raft is seen. */
+/** The settings of Swarm without the quorum check, to test plain Raft. */
 export const PLAIN: Config = { ...SWARM_CONFIG, checkQuorum: false };
 
-/** The environment of a test that needs no luck: every timeout is drawn the longest, 19 ticks. */
+/** An environment without randomness: every timeout is the longest, 19 ticks. */
 export const LONGEST: Environment<string> = { random: (bound) => bound - 1, sizeOf: (data) => data.length };
 
 export interface ClusterOptions {
@@ -70,7 +70,7 @@ export class Cluster {
   readonly env: Environment<string>;
   readonly config: Config;
   network: Packet[] = [];
-  /** Every message a node ever let out. */
+  /** Every message that a node has ever sent. */
   readonly sent: Packet[] = [];
   #received = 0;
 
@@ -149,8 +149,8 @@ export class Cluster {
   }
 
   /**
-   * Rounds and deliveries in order until nothing is left. What is to or from a node that is cut off, or does
-   * not pass, is lost.
+   * Runs rounds and delivers messages in order until nothing is left. Messages to or from a node in `cut`,
+   * and those that `passes` rejects, are lost.
    */
   settle(cut: readonly number[] = [], passes: (message: Packet) => boolean = () => true): void {
     const arrives = (message: Packet): boolean =>
@@ -176,10 +176,10 @@ export class Cluster {
     if (this.raft(id).role !== 'leader') throw new Error(`node ${id} did not win`);
   }
 
-  /** Crashes and restarts a node. What was written but not durable is lost unless `lucky`. */
-  crash(id: number, lucky = false): void {
+  /** Crashes and restarts a node. What was written but not durable is lost unless `keepUnsynced`. */
+  crash(id: number, keepUnsynced = false): void {
     const host = this.host(id);
-    this.hosts[id - 1] = this.#start(id, lucky ? host.written : host.durable);
+    this.hosts[id - 1] = this.#start(id, keepUnsynced ? host.written : host.durable);
   }
 
   /**

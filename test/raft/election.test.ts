@@ -18,7 +18,7 @@ function candidate(voters: readonly number[]): Raft {
 }
 
 describe('§5.2 leader election', () => {
-  test('a follower that hears nothing becomes candidate at its timeout, not before (E-1)', () => {
+  test('a follower without contact to a leader becomes candidate at its timeout, not before (E-1)', () => {
     const raft = nodeWith([]);
     raft.randomizedElectionTimeout = 13;
     ticks(raft, 12);
@@ -28,7 +28,7 @@ describe('§5.2 leader election', () => {
     expect(raft.randomizedElectionTimeout).toBe(19);
   });
 
-  test('a heartbeat restarts the timer without drawing a new timeout (E-2)', () => {
+  test('a heartbeat restarts the timer without picking a new timeout (E-2)', () => {
     const raft = nodeWith([]);
     raft.randomizedElectionTimeout = 10;
     step(raft, LONGEST, heartbeat({ term: 1 }));
@@ -38,7 +38,7 @@ describe('§5.2 leader election', () => {
     ticks(raft, 9);
     expect(raft.role).toBe('follower');
     ticks(raft, 1);
-    // The leader it followed is none of the new term.
+    // The leader that it followed is not the leader of the new term.
     expect(raft).toMatchObject({ role: 'candidate', leader: 0 });
   });
 
@@ -147,7 +147,7 @@ describe('§5.1 terms', () => {
     }
   });
 
-  test('responses from ids that are no members are refused before their term is looked at (R-R60)', () => {
+  test('responses from non-members are rejected before their term is checked (R-R60)', () => {
     const raft = nodeWith([1]);
     expect(step(raft, LONGEST, vote(7, 9, true))).toBe('peer not found');
     expect(raft.term).toBe(1);
@@ -170,7 +170,7 @@ describe('§5.4.1 the candidate must be up to date', () => {
 });
 
 describe('votes are durable before they are given (E-9, E-10)', () => {
-  test('a vote that left is remembered after a crash', () => {
+  test('a vote that was sent is remembered after a crash', () => {
     const cluster = new Cluster(3);
     cluster.receive(voteRequest({ from: 2, to: 1, lastTerm: 1, lastIndex: 1 }));
     cluster.round(1);
@@ -207,7 +207,7 @@ describe('thesis 4.2.3: leases (checkQuorum)', () => {
     expect(raft.leader).toBe(0);
   });
 
-  test('but not one that the leader itself ordered (E-5)', () => {
+  test('but not one that the leader itself requested (E-5)', () => {
     const raft = nodeWith([4], { config });
     ask(raft, heartbeat({ term: 4 }));
     const request = voteRequest({ from: 3, term: 5, lastTerm: 4, lastIndex: 1, transfer: true });
@@ -272,7 +272,7 @@ describe('thesis 9.6: pre-vote', () => {
     expect(raft.role).toBe('candidate');
   });
 
-  test('granting one changes nothing, and many may get it', () => {
+  test('granting a pre-vote changes no state, and several nodes may get one', () => {
     const raft = nodeWith([1], { config });
     for (const from of [2, 3]) {
       const request = voteRequest({ from, term: 2, preVote: true, lastTerm: 1, lastIndex: 1 });
@@ -281,7 +281,7 @@ describe('thesis 9.6: pre-vote', () => {
     expect(raft).toMatchObject({ term: 1, vote: 0 });
   });
 
-  test('a node that comes back with an old log disturbs nobody', () => {
+  test('a node that rejoins with an old log does not disrupt the cluster', () => {
     const cluster = new Cluster(3, { config });
     cluster.elect(1, [3]);
     for (let round = 0; round < 5; round += 1) {

@@ -1,4 +1,4 @@
-// §6 of the paper and chapter 4 of the thesis: changes of the members, one at a time and joint.
+// §6 of the paper and chapter 4 of the thesis: membership changes, single-server and joint.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -214,7 +214,7 @@ describe('§6: joint consensus', () => {
     cluster.elect(4, [3]);
   });
 
-  test('the leave entry comes after what the own acknowledgements of the round set off (R-R226)', () => {
+  test("the leave entry comes after the effects of the node's own acknowledgements in the round (R-R226)", () => {
     const cluster = new Cluster(1, { learners: [2], spares: 1 });
     cluster.elect(1);
     change(cluster, 'l3', 'implicit');
@@ -232,7 +232,7 @@ describe('§6: joint consensus', () => {
     expect(appends[1]?.entries).toMatchObject([{ kind: 'configuration', change: null, index: 5 }]);
   });
 
-  test('explicitly entered, it stays until somebody asks to leave', () => {
+  test('if entered explicitly, lasts until a leave is proposed', () => {
     const cluster = new Cluster(2, { spares: 1 });
     cluster.elect(1);
     change(cluster, 'v3', 'explicit');
@@ -251,7 +251,7 @@ describe('§6: joint consensus', () => {
     expect(cluster.raft(1).configuration).toEqual(votersOnly([1, 2, 3]));
   });
 
-  test('a running transfer holds up leaving until the next report (R-R226)', () => {
+  test('a transfer in progress delays leaving until the next advance (R-R226)', () => {
     const cluster = new Cluster(3);
     cluster.elect(1);
     change(cluster, 'l3', 'implicit');

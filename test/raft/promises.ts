@@ -1,5 +1,6 @@
-// What a leader may believe, when it may commit and whom a node may follow. These promises of Raft can only be checked while a run is under way:
-// after every message that was handled and every round that was finished. They complete checker.ts, which looks between the actions of a run.
+// Invariants on a leader's progress, on commits and on whom a node follows. They can only be checked during a
+// run: after every handled message and every finished round. They complement checker.ts, which checks between
+// the actions of a run.
 
 import {
   type Configuration,
@@ -12,24 +13,24 @@ import {
 import { hold } from './checker.ts';
 import type { Cluster, Disk, Packet, Raft } from './cluster.ts';
 
-interface Before {
+interface NodeSummary {
   readonly raft: Raft;
   readonly term: number;
   readonly role: Role;
   readonly committed: number;
   readonly configuration: Configuration;
-  /** A live leader protects the node from candidates that it did not order (R-R58). */
+  /** The lease of a live leader makes the node ignore campaigns that this leader did not request (R-R58). */
   readonly leased: boolean;
-  /** A committed change of the members is not applied. */
+  /** A committed membership change is not applied yet. */
   readonly changing: boolean;
 }
 
-/** From now on the cluster throws at the first broken promise. */
+/** Makes the cluster throw at the first violated invariant. */
 export function watchPromises(cluster: Cluster): void {
   /** By term, as far as a leader was seen. */
   const leaders = new Map<number, number>();
   const watched = (id: number, act: () => void, message?: Packet): void => {
-    const before = lookAt(cluster.raft(id));
+    const before = summarize(cluster.raft(id));
     act();
     if (message !== undefined) checkHandling(before, message);
     checkNode(cluster, before);
@@ -40,7 +41,7 @@ export function watchPromises(cluster: Cluster): void {
   cluster.finish = (id) => watched(id, () => finish.call(cluster, id));
 }
 
-function lookAt(raft: Raft): Before {
+function summarize(raft: Raft): NodeSummary {
   const { term, role, log, config, configuration } = raft;
   const { committed, applied } = log;
   const leased = config.checkQuorum && raft.leader !== NONE && raft.electionElapsed < config.electionTimeout;
@@ -50,8 +51,8 @@ function lookAt(raft: Raft): Before {
   return { raft, term, role, committed, configuration, leased, changing };
 }
 
-/** What a message may not bring about. */
-function checkHandling({ raft, term, role, leased, changing }: Before, message: Packet): void {
+/** Checks for state changes that a message must not cause. */
+function checkHandling({ raft, term, role, leased, changing }: NodeSummary, message: Packet): void {
   // I-20.
   const ordered = message.kind === 'vote' && message.transfer;
   const deposed = message.kind === 'vote' && !ordered && leased && raft.term > term;
@@ -61,14 +62,14 @@ function checkHandling({ raft, term, role, leased, changing }: Before, message: 
   hold(!stands || !changing, `node ${raft.id} stands for election before a change of the members is applied`);
 }
 
-/** I-23: whom a node follows has been seen to lead its term. */
+/** I-23: the leader that a node follows has been seen to lead its term. */
 function checkLeader(leaders: Map<number, number>, { id, role, term, leader }: Raft): void {
   if (role === 'leader') leaders.set(term, id);
   const known = leader === NONE || leaders.get(term) === leader;
   hold(known, `${role} ${id} takes ${leader} for the leader of term ${term}`);
 }
 
-function checkNode(cluster: Cluster, before: Before): void {
+function checkNode(cluster: Cluster, before: NodeSummary): void {
   const { raft } = before;
   checkPendingChanges(cluster, raft);
   if (raft.role !== 'leader') return;
@@ -86,12 +87,12 @@ function checkProgress({ id, progress, log }: Raft): void {
     const inOrder = match < next && (next <= lastIndex(log) + 1 || state === 'snapshot');
     hold(
       member.id === id || inOrder,
-      `leader ${id} knows ${match} of member ${member.id} and goes on at ${next}`,
+      `leader ${id} knows ${match} of member ${member.id} and continues at ${next}`,
     );
   }
 }
 
-/** I-12: what a leader believes a member has, the member has, and on its disk. */
+/** I-12: a member has on its disk everything that the leader believes it has. */
 function checkMatches(cluster: Cluster, leader: Raft): void {
   for (const { id, match } of leader.progress) {
     const term = termAt(leader.log, match);
@@ -108,7 +109,10 @@ function checkMatches(cluster: Cluster, leader: Raft): void {
   }
 }
 
-/** The term at an index that is on a disk, as far as one can tell of what a snapshot covers; undefined for one that is not there. */
+/**
+ * The term at an index on a disk, approximated for entries that a snapshot covers; undefined if the entry is
+ * missing.
+ */
 function savedTerm({ snapshot, entries }: Disk, index: number): number | undefined {
   const found = entries.find((entry) => entry.index === index);
   if (found !== undefined) return found.term;
@@ -132,12 +136,9 @@ function checkCommit(cluster: Cluster, leader: Raft, configurations: readonly Co
   hold(agreed, `leader ${leader.id} committed entry ${committed}, which no majority has saved`);
 }
 
-/** I-16: one change of the members at a time. */
+/** I-16: one membership change at a time. */
 function checkPendingChanges({ hosts }: Cluster, { id, log }: Raft): void {
   const committed = Math.max(...hosts.map(({ raft }) => raft.log.committed));
   const pending = log.entries.filter(({ index, kind }) => kind === 'configuration' && index > committed);
-  hold(
-    pending.length <= 1,
-    `the log of ${id} holds ${pending.length} changes of the members that are not committed`,
-  );
+  hold(pending.length <= 1, `the log of ${id} holds ${pending.length} uncommitted membership changes`);
 }

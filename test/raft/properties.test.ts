@@ -1,5 +1,5 @@
-// Figure 3 of the paper under loss, duplication, reordering, partitions, crashes, slow disks and changes of
-// the members; that runs end well once the faults do; and that a state is data.
+// Property tests: figure 3 of the paper under loss, duplication, reordering, partitions, crashes, slow disks
+// and membership changes; convergence once the faults end; and serializability of the state.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -27,7 +27,7 @@ describe('figure 3', () => {
     );
   });
 
-  test('holds in every run without peace', () => {
+  test('holds in every run with constant leader changes', () => {
     fc.assert(
       fc.property(runOf(ROUGH, 3), (run) => {
         checkedRun(run);
@@ -45,7 +45,7 @@ describe('figure 3', () => {
     );
   });
 
-  test('the runs get somewhere: most of them commit, change members and install snapshots', () => {
+  test('the runs make progress: most of them commit, change members and install snapshots', () => {
     const runs = fc.sample(runOf(CHANGING_MEMBERS), { numRuns: 100, seed: 1 });
     const results = runs.map(checkedRun);
     const share = (holds: (cluster: Cluster) => boolean): number =>
@@ -64,7 +64,7 @@ test('after the faults end, one leader is elected and all logs become equal', ()
     fc.property(runOf(FIXED_MEMBERS), (faulty) => {
       const { cluster, checker } = checkedRun(faulty);
       for (const { raft, saving } of cluster.hosts) if (saving !== null) cluster.finish(raft.id);
-      // A leader that sent a snapshot waits until it hears what became of it: whoever lost it owes the report.
+      // A leader that sent a snapshot waits for its outcome, so the transport must report a lost one.
       for (const { raft } of cluster.hosts) {
         if (raft.role === 'leader') for (const { id } of raft.progress) reportSnapshot(raft, id, false);
       }
@@ -85,7 +85,7 @@ test('after the faults end, one leader is elected and all logs become equal', ()
   );
 });
 
-test('a state that went through JSON goes on as if nothing had happened', () => {
+test('a state behaves the same after a JSON round trip', () => {
   fc.assert(
     fc.property(runOf(CHANGING_MEMBERS), fc.nat(119), (run, point) => {
       const [plain, copied] = [start(run), start(run)];

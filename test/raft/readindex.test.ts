@@ -40,7 +40,7 @@ test('an echo confirms all older reads; a repeated context keeps the older index
   ]);
 });
 
-test('a follower forwards its read; without a leader it vanishes (R-R229)', () => {
+test('a follower forwards its read; without a leader it is dropped (R-R229)', () => {
   const cluster = new Cluster(3);
   readIndex(cluster.raft(3), 'lost');
   cluster.elect(1);

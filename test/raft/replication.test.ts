@@ -154,7 +154,7 @@ describe('§5.3 the leader finds the common entry', () => {
   });
 });
 
-test('§5.1 an acknowledgement of an earlier term counts for nothing', () => {
+test('§5.1 an acknowledgement of an earlier term is ignored', () => {
   const leader = leaderWith([1, 1]);
   ask(leader, accepted(2, 1, 3));
   expect(member(leader, 2)).toMatchObject({ match: 0, state: 'probe' });
@@ -171,7 +171,7 @@ describe('§5.4.2 commitment', () => {
     expect(leader.log.committed).toBe(3);
   });
 
-  test('figure 8: so it may be overwritten, and nobody has applied it (E-29)', () => {
+  test('figure 8: so it may be overwritten, and no node has applied it (E-29)', () => {
     const cluster = new Cluster(3);
     const uncommitted = (id: number): void => {
       campaign(cluster.raft(id), LONGEST);
@@ -285,7 +285,7 @@ describe('flow control', () => {
     const leader = leaderWith([1, 1], { voters: [1, 2, 3] });
     ask(leader, accepted(3, 2, 3));
     expect(leader.log.committed).toBe(3);
-    // Node 2 was told commit 0 by its probe; its acceptance shows match 3.
+    // Node 2 was sent commit 0 with its probe; its acceptance shows match 3.
     expect(ask(leader, accepted(2, 2, 3))).toMatchObject([{ to: 2, entries: [], commit: 3 }]);
     expect(member(leader, 2).sentCommit).toBe(3);
     propose(leader, LONGEST, 'a');

@@ -16,7 +16,7 @@ import { Cluster, LONGEST, PLAIN } from './cluster.ts';
 import { append, ask, entriesOf, heartbeat, nodeWith, round, voteRequest } from './single.ts';
 
 describe('the two outboxes (R-R219)', () => {
-  test('responses stand behind everything else of the round, though created first', () => {
+  test('responses come after all other messages of the round, even if created first', () => {
     const raft = nodeWith([1]);
     step(raft, LONGEST, append({ previousIndex: 1, previousTerm: 1 }));
     step(raft, LONGEST, heartbeat({}));
@@ -31,7 +31,7 @@ describe('the two outboxes (R-R219)', () => {
     expect(hasReady(raft)).toBe(false);
   });
 
-  test('what a node says to itself is not sent, but makes a round', () => {
+  test('a message to the node itself is not sent, but makes a round', () => {
     const cluster = new Cluster(1);
     cluster.elect(1);
     cluster
@@ -157,7 +157,7 @@ describe('restart (R-R107)', () => {
     expect(cluster.raft(2).log.committed).toBe(2);
   });
 
-  test('durable state that does not hang together is refused (E-42)', () => {
+  test('inconsistent durable state is rejected (E-42)', () => {
     const snapshot = { index: 5, term: 1, configuration: votersOnly([1]), data: '' };
     const base = { id: 1, config: PLAIN, snapshot, entries: entriesOf([1, 2], 6) };
     const start = (changed: object): unknown =>

@@ -54,7 +54,7 @@ const KINDS = [
   'change',
 ] as const;
 
-/** Something that happens to a node or to the network; `pick` chooses among what is possible. */
+/** An event on a node or on the network; `pick` chooses among the possible targets. */
 export interface Action {
   readonly kind: (typeof KINDS)[number];
   readonly node: number;
@@ -96,12 +96,12 @@ export function runOf(kinds: readonly Action['kind'][], nodes = NODES): fc.Arbit
   });
 }
 
-/** Everything but changes of the members. */
+/** Everything but membership changes. */
 export const FIXED_MEMBERS = KINDS.filter((kind) => kind !== 'change');
 
 /**
- * No moment of peace: leaders come to power and are gone before more than one node hears of it. This is where
- * the cases of §5.4.2 are.
+ * Constant leader changes: leaders are elected and deposed before more than one node has received their
+ * entries. This reaches the cases of §5.4.2.
  */
 export const ROUGH: readonly Action['kind'][] = [
   'usurp',
@@ -114,11 +114,11 @@ export const ROUGH: readonly Action['kind'][] = [
   'crash',
 ];
 
-/** Everything, with more changes of the members. */
+/** Everything, with more membership changes. */
 export const CHANGING_MEMBERS = [...KINDS, 'change', 'change'] as const;
 
-/** Uniform enough draws that a run can repeat. */
-function drawsFrom(seed: number): Environment<string> {
+/** A seeded, roughly uniform random source. */
+function seededEnvironment(seed: number): Environment<string> {
   let state = seed | 1;
   return {
     random: (bound) => {
@@ -131,13 +131,13 @@ function drawsFrom(seed: number): Environment<string> {
 
 /** A cluster at the beginning of a run. */
 export function start({ voters, options, luck }: Run): Cluster {
-  return new Cluster(voters, { ...options, spares: NODES - voters, env: drawsFrom(luck) });
+  return new Cluster(voters, { ...options, spares: NODES - voters, env: seededEnvironment(luck) });
 }
 
-type Act = (cluster: Cluster, action: Action) => void;
+type ActionHandler = (cluster: Cluster, action: Action) => void;
 
-/** What each action does. What cannot be done at the moment is not done. */
-const ACTS: Record<Action['kind'], Act> = {
+/** The handler of each action. An action that is impossible at the moment is skipped. */
+const HANDLERS: Record<Action['kind'], ActionHandler> = {
   run: (cluster, { pick }) => runTicks(cluster, 1 + (pick % 12), []),
   'run isolated': (cluster, { node, pick }) => runTicks(cluster, 1 + (pick % 12), [node, anyNode(pick)]),
   usurp: (cluster, { node }) => {
@@ -147,7 +147,7 @@ const ACTS: Record<Action['kind'], Act> = {
   trickle: (cluster, { pick }) => {
     for (let count = pick % 16; count > 0; count -= 1) {
       for (const { raft } of cluster.hosts) if (hasReady(raft)) cluster.round(raft.id);
-      cluster.deliver(placeIn(cluster.network, pick * count));
+      cluster.deliver(positionIn(cluster.network, pick * count));
     }
   },
   converse: (cluster, { node, pick }) => {
@@ -163,12 +163,12 @@ const ACTS: Record<Action['kind'], Act> = {
     }
   },
   tick: (cluster, { node }) => tick(cluster.raft(node), cluster.env),
-  deliver: (cluster, { pick }) => cluster.deliver(placeIn(cluster.network, pick)),
+  deliver: (cluster, { pick }) => cluster.deliver(positionIn(cluster.network, pick)),
   lose: ({ network }, { pick }) => {
-    network.splice(placeIn(network, pick), 1 + (pick % 4));
+    network.splice(positionIn(network, pick), 1 + (pick % 4));
   },
   duplicate: ({ network }, { pick }) => {
-    const place = placeIn(network, pick);
+    const place = positionIn(network, pick);
     network.push(...network.slice(place, place + 3));
   },
   begin: (cluster, { node }) => {
@@ -200,7 +200,7 @@ function anyNode(pick: number): number {
   return 1 + (pick % NODES);
 }
 
-function placeIn(list: readonly unknown[], pick: number): number {
+function positionIn(list: readonly unknown[], pick: number): number {
   return pick % Math.max(list.length, 1);
 }
 
@@ -236,12 +236,12 @@ function proposeChange(cluster: Cluster, raft: Raft, node: number, pick: number)
   proposeConfigurationChange(raft, cluster.env, isJoint(raft.configuration) ? leaveJoint() : joint);
 }
 
-/** Does one action. */
+/** Performs one action. */
 export function act(cluster: Cluster, action: Action): void {
-  ACTS[action.kind](cluster, action);
+  HANDLERS[action.kind](cluster, action);
 }
 
-/** Does a whole run, checked after every message and after every action. */
+/** Performs a whole run, checked after every message and after every action. */
 export function checkedRun(run: Run): { cluster: Cluster; checker: Checker } {
   const cluster = start(run);
   watchPromises(cluster);

@@ -1,4 +1,5 @@
-// One node on the bench: a log and a hard state as given, messages put in by hand, answers taken out.
+// Test harness for a single node: it starts from a given log and hard state, and the test steps messages and
+// reads the responses.
 
 import {
   advance,
@@ -23,7 +24,7 @@ export interface SingleOptions {
   readonly hardState?: Partial<HardState>;
 }
 
-/** Entries with these terms, from index `first` on; the payloads say where they belong. */
+/** Entries with these terms, from index `first` on; each payload identifies its entry. */
 export function entriesOf(terms: readonly number[], first = 1): Entry<string>[] {
   return terms.map((term, position) => {
     const index = first + position;
@@ -31,7 +32,7 @@ export function entriesOf(terms: readonly number[], first = 1): Entry<string>[] 
   });
 }
 
-/** A node, 1 of 1, 2 and 3 unless said otherwise, whose log has these terms from index 1 on. */
+/** A node, by default 1 of the voters 1, 2 and 3, whose log has these terms from index 1 on. */
 export function nodeWith(terms: readonly number[], options: SingleOptions = {}): Raft {
   const { id = 1, voters = [1, 2, 3], learners = [], config = {}, hardState = {} } = options;
   const snapshot = { index: 0, term: 0, configuration: { ...NO_MEMBERS, voters, learners }, data: '' };

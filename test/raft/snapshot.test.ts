@@ -86,7 +86,7 @@ describe('§7 the follower', () => {
     expect(termsOf(raft)).toEqual(terms);
   });
 
-  test('a snapshot of a lower term is ignored in silence (R-R59)', () => {
+  test('a snapshot of a lower term is ignored without a response (R-R59)', () => {
     const raft = nodeWith(terms, { hardState: { term: 4 }, config: { checkQuorum: true } });
     expect(ask(raft, install(9, 3))).toEqual([]);
   });
@@ -121,7 +121,7 @@ describe('§7 the leader', () => {
     ...{ rejected: true, hintIndex: 2, hintTerm: 1 },
   };
 
-  test('sends a snapshot where entries are gone, then nothing until it arrived (E-34)', () => {
+  test('sends a snapshot for compacted entries, then nothing until it has arrived (E-34)', () => {
     const cluster = leaderBeyond();
     const leader = cluster.raft(1);
     expect(progressOf(cluster, 3)).toMatchObject({ state: 'replicate', match: 2, next: 5 });
@@ -161,7 +161,7 @@ describe('§7 the leader', () => {
     expect(ask(leader, heartbeatResponse(3, 1))).toMatchObject([{ kind: 'snapshot', to: 3 }]);
   });
 
-  test('after a failed transfer it probes from the match, after a good one from behind it (E-38)', () => {
+  test('after a failed transfer it probes from the match, after a successful one from the snapshot (E-38)', () => {
     for (const [arrived, next] of [
       [true, 5],
       [false, 3],

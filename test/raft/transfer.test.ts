@@ -5,7 +5,7 @@ import { campaign, propose, step, tick, transferLeadership } from '../../src/raf
 import { Cluster, LONGEST } from './cluster.ts';
 import { drain, heartbeat, nodeWith } from './single.ts';
 
-function led(options: ConstructorParameters<typeof Cluster>[1] = {}): Cluster {
+function clusterWithLeader(options: ConstructorParameters<typeof Cluster>[1] = {}): Cluster {
   const cluster = new Cluster(3, { learners: [4], ...options });
   cluster.elect(1);
   cluster.settle();
@@ -13,7 +13,7 @@ function led(options: ConstructorParameters<typeof Cluster>[1] = {}): Cluster {
 }
 
 test('a target that is up to date takes over at once, leases or not (E-48)', () => {
-  const cluster = led({ config: { checkQuorum: true } });
+  const cluster = clusterWithLeader({ config: { checkQuorum: true } });
   transferLeadership(cluster.raft(1), LONGEST, 2);
   cluster.settle();
   expect(cluster.raft(2)).toMatchObject({ role: 'leader', term: 2 });
@@ -21,7 +21,7 @@ test('a target that is up to date takes over at once, leases or not (E-48)', () 
 });
 
 test('pre-vote is skipped (R-R55)', () => {
-  const cluster = led({ config: { preVote: true } });
+  const cluster = clusterWithLeader({ config: { preVote: true } });
   transferLeadership(cluster.raft(1), LONGEST, 2);
   cluster.settle();
   expect(
@@ -31,7 +31,7 @@ test('pre-vote is skipped (R-R55)', () => {
 });
 
 test('a target that lags is brought up to date first (E-49)', () => {
-  const cluster = led();
+  const cluster = clusterWithLeader();
   propose(cluster.raft(1), LONGEST, 'x');
   cluster.settle([2]);
   transferLeadership(cluster.raft(1), LONGEST, 2);
@@ -44,7 +44,7 @@ test('a target that lags is brought up to date first (E-49)', () => {
 });
 
 test('proposals are dropped until it ends, at the latest after an election timeout (E-49, E-50)', () => {
-  const cluster = led();
+  const cluster = clusterWithLeader();
   transferLeadership(cluster.raft(1), LONGEST, 3);
   cluster.settle([3]);
   expect(propose(cluster.raft(1), LONGEST, 'x')).toBe('proposal dropped');
@@ -54,8 +54,8 @@ test('proposals are dropped until it ends, at the latest after an election timeo
   expect(propose(cluster.raft(1), LONGEST, 'x')).toBe('ok');
 });
 
-test('requests that mean nothing change nothing; another target replaces, self cancels (E-51)', () => {
-  const cluster = led();
+test('meaningless requests change nothing; another target replaces the transfer, the leader itself cancels it (E-51)', () => {
+  const cluster = clusterWithLeader();
   const leader = cluster.raft(1);
   for (const target of [1, 4, 9]) transferLeadership(leader, LONGEST, target);
   expect(leader.transferTarget).toBe(0);
@@ -71,7 +71,7 @@ test('requests that mean nothing change nothing; another target replaces, self c
 });
 
 test('a follower forwards the request with the target as sender (R-R94)', () => {
-  const cluster = led();
+  const cluster = clusterWithLeader();
   transferLeadership(cluster.raft(3), LONGEST, 2);
   expect(cluster.round(3).messages).toEqual([{ kind: 'transfer-leader', from: 2, to: 1, term: 1 }]);
   cluster.settle();
@@ -88,7 +88,7 @@ test('a candidate ignores TimeoutNow and transfer requests (R-R67, R-R94)', () =
   expect(drain(raft)).toEqual([]);
 });
 
-test('a learner, which is no voter, does not campaign when told to', () => {
+test('a learner does not campaign on TimeoutNow', () => {
   const raft = nodeWith([1], { id: 4, learners: [4] });
   step(raft, LONGEST, heartbeat({ to: 4 }));
   step(raft, LONGEST, { kind: 'timeout-now', from: 2, to: 4, term: 1 });

@@ -19,7 +19,7 @@ function transaction() {
   return tx;
 }
 
-test('records are called what users call them', () => {
+test('records are described by their display names', () => {
   const tx = transaction();
   tx.remove('service', 's1');
   expect(tx.actions().map(describeAction)).toEqual([

@@ -60,7 +60,7 @@ test.each<readonly unknown[]>([
   [{ a: 1, b: 2 }, { a: 2, b: 1 }, { a: { b: 2 } }, { b: { a: 2 } }],
   [2 ** 32, 1, 2 ** 32 + 1, 2 ** 52, -(2 ** 32)],
   [[[], [1]], [[1], []], [[1]], [[], [], 1]],
-])('values that are easily confused are not: %o %o %o', (...values) => {
+])('similar values hash differently: %o %o %o', (...values) => {
   expect(new Set(values.map(hashOf)).size).toBe(values.length);
 });
 
@@ -72,11 +72,11 @@ test('small counters do not collide', () => {
   expect(hashes.size).toBe(100_000);
 });
 
-test('a key that holds undefined is no key', () => {
+test('a key whose value is undefined is ignored', () => {
   expect(hashOf({ a: 1, b: undefined })).toBe(hashOf({ a: 1 }));
 });
 
-test('what is added to a table can be taken away again, in any order', () => {
+test('hashes added to a table can be subtracted again, in any order', () => {
   const hash = fc.integer({ min: 0, max: 2 ** 52 - 1 });
   fc.assert(
     fc.property(fc.array(hash), (hashes) => {

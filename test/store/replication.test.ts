@@ -1,5 +1,5 @@
-// What must always hold of the store, whatever transactions it sees: replicas agree, derived answers equal naive ones, and a saved store goes on
-// as if it had never been away.
+// Store properties under random transactions: replicas agree, indexed queries equal naive ones, and a store
+// behaves the same after save and load.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -56,7 +56,7 @@ const write: fc.Arbitrary<Write> = fc
     }),
   )
   .map(([step, rest]) => ({ ...step, ...rest }));
-/** Transactions, each a list of writes; writes that the store refuses are skipped. */
+/** Transactions, each a list of writes; writes that the store rejects are skipped. */
 const history = fc.array(fc.array(write, { maxLength: 8 }), { maxLength: 12 });
 
 function perform(tx: Transaction, { step, kind, id, name, place, slot }: Write): void {
@@ -116,8 +116,8 @@ function storeAfter(transactions: readonly (readonly Write[])[]): Store {
   return store;
 }
 
-/** Everything a reader can answer about the small world of these tests. */
-function answers(store: Reader) {
+/** The results of every possible query over the IDs and names of these tests. */
+function queryResults(store: Reader) {
   return {
     lists: kinds.map((kind) => store.list(kind)),
     records: kinds.flatMap((kind) => ids.map((id) => store.get(kind, id))),
@@ -128,7 +128,7 @@ function answers(store: Reader) {
   };
 }
 
-/** The same face, worked out anew from the bare records at every question. */
+/** A reference Reader that scans the records for every query. */
 function naiveReader(tables: Store['tables']): Reader {
   const list = <K extends Kind>(kind: K) => [...tables[kind].values()].sort((a, b) => (a.id < b.id ? -1 : 1));
   return {
@@ -154,7 +154,7 @@ function copyOf(tables: Store['tables']): Store['tables'] {
   return copy;
 }
 
-/** Plain tables with the actions done to them one by one. */
+/** Plain tables with the actions applied one by one. */
 function withActions(tables: Store['tables'], actions: readonly StoreEvent[]): Store['tables'] {
   const copy = copyOf(tables);
   const follow = <K extends Kind>(action: StoreEvent<K>) => {
@@ -165,7 +165,7 @@ function withActions(tables: Store['tables'], actions: readonly StoreEvent[]): S
   return copy;
 }
 
-/** Plain tables as a watcher has them who starts with these and believes the events. */
+/** The tables that a watcher gets by applying the events to these. */
 function withEvents(tables: Store['tables'], events: readonly StoreEvent[]): Store['tables'] {
   const copy = copyOf(tables);
   const follow = <K extends Kind>(event: StoreEvent<K>) => {
@@ -178,7 +178,7 @@ function withEvents(tables: Store['tables'], events: readonly StoreEvent[]): Sto
   return copy;
 }
 
-/** Through JSON and back, Maps as their entries. */
+/** A JSON round trip, with Maps as their entries. */
 function reload(store: Store): Store {
   const saved: Store = JSON.parse(
     JSON.stringify(store, (_, value) => (value instanceof Map ? { entries: [...value] } : value)),
@@ -191,7 +191,7 @@ function expectSame(one: Store, other: Store): void {
   expect(hashStore(one)).toEqual(hashStore(other));
   expect(hashStore(one)).toBe(hashStore(other));
   expect(one.version).toBe(other.version);
-  expect(answers(reader(one))).toEqual(answers(reader(other)));
+  expect(queryResults(reader(one))).toEqual(queryResults(reader(other)));
   expect(reader(one).list('task').length).toBe(one.tables.task.size);
 }
 
@@ -214,19 +214,19 @@ test('a follower that applies the actions of a leader is in the same state after
   );
 });
 
-test('committed answers are what a filter over all records gives', () => {
+test('queries of the committed state equal a filter over all records', () => {
   fc.assert(
     fc.property(history, (transactions) => {
       const store = createStore();
       for (const writes of transactions) {
         runAndApply(store, writes);
-        expect(answers(reader(store))).toEqual(answers(naiveReader(store.tables)));
+        expect(queryResults(reader(store))).toEqual(queryResults(naiveReader(store.tables)));
       }
     }),
   );
 });
 
-test('a transaction answers at every moment as if what it wrote were committed, and the store as if nothing were', () => {
+test('a transaction always sees its own writes, and the store never does', () => {
   fc.assert(
     fc.property(
       history,
@@ -235,22 +235,24 @@ test('a transaction answers at every moment as if what it wrote were committed, 
       (before, writes, looks) => {
         const store = storeAfter(before);
         const hash = hashStore(store);
-        const committed = answers(reader(store));
+        const committed = queryResults(reader(store));
         const tx = begin(store, { version: store.version, now: 0 });
         writes.forEach((one, index) => {
           attempt(tx, one);
           // Not after every write: what a read leaves behind must not change what comes later.
           if (looks[index] === false) return;
-          expect(answers(tx)).toEqual(answers(naiveReader(withActions(store.tables, tx.actions()))));
+          expect(queryResults(tx)).toEqual(
+            queryResults(naiveReader(withActions(store.tables, tx.actions()))),
+          );
         });
-        expect(answers(reader(store))).toEqual(committed);
+        expect(queryResults(reader(store))).toEqual(committed);
         expect(hashStore(store)).toBe(hash);
       },
     ),
   );
 });
 
-test('names stay unique and hashes tell different states apart', () => {
+test('names stay unique, and different states have different hashes', () => {
   fc.assert(
     fc.property(history, history, (one, other) => {
       const [left, right] = [storeAfter(one), storeAfter(other)];
@@ -264,7 +266,7 @@ test('names stay unique and hashes tell different states apart', () => {
   );
 });
 
-test('the hash of a store is that of its content, however it came about', () => {
+test('the hash of a store depends only on its content', () => {
   fc.assert(
     fc.property(history, (transactions) => {
       const store = storeAfter(transactions);
@@ -279,7 +281,7 @@ test('the hash of a store is that of its content, however it came about', () => 
   );
 });
 
-test('a snapshot restored into any store makes it the one it was taken from', () => {
+test('restoring a snapshot into any store reproduces the original store', () => {
   fc.assert(
     fc.property(history, history, fc.array(write), (one, other, next) => {
       const source = storeAfter(one);
@@ -290,7 +292,7 @@ test('a snapshot restored into any store makes it the one it was taken from', ()
       const events = restore(target, saved);
       expectSame(target, source);
       // The events lead from the one to the other, a record that stayed the same among them (R-R205, E-115).
-      expect(answers(naiveReader(withEvents(before, events)))).toEqual(answers(reader(source)));
+      expect(queryResults(naiveReader(withEvents(before, events)))).toEqual(queryResults(reader(source)));
       expect(events.filter(({ action }) => action !== 'remove').length).toBe(
         kinds.reduce((sum, kind) => sum + source.tables[kind].size, 0),
       );
@@ -322,7 +324,7 @@ test('a restore goes kind by kind, in each updating, creating, then removing (R-
   );
 });
 
-test('a store that was saved and loaded goes on as the one that was not', () => {
+test('a store behaves the same after save and load', () => {
   fc.assert(
     fc.property(history, history, (before, after) => {
       const store = storeAfter(before);
@@ -337,10 +339,10 @@ test('a store that was saved and loaded goes on as the one that was not', () => 
   );
 });
 
-test('a large store answers like a small one, however much has changed since it was asked', () => {
+test('queries of a large store are correct, however much has changed since the last one', () => {
   const count = 2_000;
   const id = (i: number) => `t${String(i).padStart(5, '0')}`;
-  // A few changes, those that are more than it is worth following, and a few after them.
+  // A few changes, then enough to trigger a rebuild of the index, then a few more.
   for (const amounts of [
     [10, 20],
     [700, 10],

@@ -1,4 +1,4 @@
-// Transactions by rule: what they refuse, what they write, what is seen of them and when.
+// Transactions, rule by rule: what they reject, what they write, and when their writes become visible.
 
 import { describe, expect, test } from 'vitest';
 import { equalAssignments } from '../../src/model/equal.ts';
@@ -27,7 +27,7 @@ function storeWith(edit: (tx: Transaction) => void): Store {
 
 const withWeb = () => storeWith((tx) => tx.create('service', makeService({ id: 's1', name: 'web' })));
 
-describe('what is refused (R-R196, R-R197, R-R199)', () => {
+describe('rejected writes (R-R196, R-R197, R-R199)', () => {
   const exists = 'object already exists';
   const missing = 'object does not exist';
   const conflict = 'name conflicts with an existing object';
@@ -59,8 +59,8 @@ describe('what is refused (R-R196, R-R197, R-R199)', () => {
       },
       conflict,
     ],
-    ['an update of nothing', (tx) => rename(tx, 'none', 'x'), missing],
-    ['a removal of nothing', (tx) => tx.remove('service', 'none'), missing],
+    ['an update of a missing record', (tx) => rename(tx, 'none', 'x'), missing],
+    ['a removal of a missing record', (tx) => tx.remove('service', 'none'), missing],
     [
       'an update of what was just removed',
       (tx) => {
@@ -162,7 +162,7 @@ describe('version and times (R-R198)', () => {
 });
 
 describe('isolation (R-R200, R-R201)', () => {
-  test('a transaction sees its own writes; nobody else does before it is applied', () => {
+  test('a transaction sees its own writes; the store does not until it is applied', () => {
     const store = storeWith((tx) => {
       tx.create('service', makeService({ id: 's1', name: 'web' }));
       tx.create('task', makeTask({ id: 't1', serviceId: 's1', slot: 1, nodeId: 'n1' }));
@@ -216,7 +216,7 @@ describe('isolation (R-R200, R-R201)', () => {
     expect(tx.list('node')).toEqual([]);
   });
 
-  test('what is stored is frozen all the way down, and shared', () => {
+  test('stored records are deeply frozen and shared', () => {
     const store = createStore();
     const follower = createStore();
     const tx = begin(store, { version: 0, now: 0 });
@@ -276,7 +276,7 @@ describe('isolation (R-R200, R-R201)', () => {
     expect(equalAssignments(task, structuredClone(task))).toBe(true);
   });
 
-  test('what is assigned the value it has is no change, and nothing can be assigned to what is not there', () => {
+  test('assigning an unchanged value writes nothing, and assigning to a missing record fails', () => {
     const store = storeWith((tx) => tx.create('task', makeTask({ id: 't1', nodeId: 'n1', slot: 3 })));
     const tx = begin(store, { version: 5, now: 9 });
     const before = tx.get('task', 't1');
@@ -312,7 +312,7 @@ describe('isolation (R-R200, R-R201)', () => {
   });
 });
 
-/** A task with every field there is: those that are copied and sized up by name must not forget one. */
+/** A task with every field, to check that the field-by-field copy and size estimate miss none. */
 function fullTask(): Required<Omit<Task, 'meta'>> {
   const labels = makeLabels([['a', '1']]);
   const ports = [portConfig({ targetPort: 80, publishedPort: 8080 })];
@@ -367,7 +367,7 @@ describe('the size of a batch (R-R202)', () => {
     expect(tx.size).toBeLessThan(1_200_000);
   });
 
-  test('all that a record holds counts, and 32 bytes for the action around it', () => {
+  test('counts every field of a record, plus 32 bytes for the action', () => {
     const records = [
       fullTask(),
       {
@@ -389,7 +389,7 @@ describe('the size of a batch (R-R202)', () => {
     }
   });
 
-  test('an estimate is close to the bytes of its texts and grows with them', () => {
+  test('an estimate is close to the bytes of its strings and grows with them', () => {
     const size = (message: string) => {
       const tx = begin(createStore(), { version: 0, now: 0 });
       tx.create(
@@ -406,7 +406,7 @@ describe('the size of a batch (R-R202)', () => {
   });
 });
 
-/** What a value takes with its tag, spelled out: the reference for the estimate. */
+/** The encoded size of a value with its tag: the reference for the estimate. */
 function encodedSize(value: unknown): number {
   const varint = (number: number): number => (number < 128 ? 1 : 1 + varint(Math.floor(number / 128)));
   if (typeof value === 'number') return value === 0 ? 0 : 1 + varint(value);
@@ -463,8 +463,8 @@ describe('applying an entry (R-R19, R-R203)', () => {
   });
 
   test.each<[string, (tx: Transaction) => void]>([
-    ['creates what is there', (tx) => tx.create('service', makeService({ id: 's1', name: 'new' }))],
-    ['takes a name that is taken', (tx) => tx.create('service', makeService({ id: 's2', name: 'WEB' }))],
+    ['creates an existing record', (tx) => tx.create('service', makeService({ id: 's1', name: 'new' }))],
+    ['uses a name that is taken', (tx) => tx.create('service', makeService({ id: 's2', name: 'WEB' }))],
   ])('so is one that %s', (_, edit) => {
     const store = withWeb();
     const hash = hashStore(store);

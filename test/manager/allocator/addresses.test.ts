@@ -24,25 +24,25 @@ function find(pools: readonly string[], prefix: number, taken: readonly string[]
 }
 
 describe('subnets (R-A12)', () => {
-  test('the lowest free block', () => {
+  test('picks the lowest free block', () => {
     expect(find(['10.0.0.0/8'], 24, [])).toBe('10.0.0.0/24');
     expect(find(['10.0.0.0/8'], 24, ['10.0.2.0/24', '10.0.0.0/24'])).toBe('10.0.1.0/24');
     expect(find(['10.20.0.0/16'], 26, ['10.20.0.0/26'])).toBe('10.20.0.64/26');
   });
 
-  test('overlaps nothing, of whatever size', () => {
+  test('avoids taken subnets of any size', () => {
     expect(find(['10.0.0.0/8'], 24, ['10.0.0.0/16'])).toBe('10.1.0.0/24');
     expect(find(['10.0.0.0/8'], 24, ['10.0.0.128/28', '10.0.1.4/30'])).toBe('10.0.2.0/24');
   });
 
-  test('pools in order of address, the second when the first is used up, overlapping ones ignored', () => {
+  test('uses pools in address order, moves on when one is exhausted, and ignores overlapping pools', () => {
     const pools = ['10.2.0.0/24', '10.1.0.0/24', '10.1.0.0/25'];
     expect(find(pools, 24, [])).toBe('10.1.0.0/24');
     expect(find(pools, 24, ['10.1.0.0/24'])).toBe('10.2.0.0/24');
     expect(find(pools, 24, ['10.1.0.0/24', '10.2.0.0/24'])).toBeUndefined();
   });
 
-  test('is aligned, in a pool and free, for any taken ones', () => {
+  test('the result is aligned, inside a pool and free, for any taken subnets', () => {
     const block = fc
       .tuple(fc.nat(2 ** 16 - 1), fc.integer({ min: 20, max: 30 }))
       .map(([host, prefix]) => subnet(`10.9.${host >>> 8}.${host & 255}/${prefix}`));
@@ -62,7 +62,7 @@ describe('subnets (R-A12)', () => {
 });
 
 describe('addresses (R-A14, R-A15)', () => {
-  test('rise, and freed ones come back only at the end', () => {
+  test('increase, and freed ones are reused only after wrapping around', () => {
     const space = createAddressSpace(subnet('10.0.1.0/29'));
     expect(takeAddress(space)).toBe('10.0.1.1/29');
     expect(takeAddress(space)).toBe('10.0.1.2/29');
@@ -78,8 +78,9 @@ describe('addresses (R-A14, R-A15)', () => {
     ]);
   });
 
-  // moby/libnetwork/ipams/defaultipam/allocator.go, `getAddress`: any address of the child subnet that is not reserved in its parent.
-  test('come from the range of a subnet, from its first to its last', () => {
+  // moby/libnetwork/ipams/defaultipam/allocator.go, `getAddress`: any address of the child subnet that is not
+  // reserved in its parent.
+  test('come from the IP range of a subnet, including its first and last address', () => {
     const space = createAddressSpace(subnet('10.0.1.0/24'), subnet('10.0.1.252/30'));
     expect(claimAddress(space, '10.0.1.1')).toBe('10.0.1.1/24');
     const taken = Array.from({ length: 4 }, () => takeAddress(space));
@@ -87,7 +88,7 @@ describe('addresses (R-A14, R-A15)', () => {
     expect(takeAddress(createAddressSpace(subnet('10.0.1.0/24'), subnet('10.0.1.0/25')))).toBe('10.0.1.1/24');
   });
 
-  test('one in particular does not move the cursor and is skipped', () => {
+  test('a specific address does not move the cursor and is skipped later', () => {
     const space = createAddressSpace(subnet('10.0.1.0/24'));
     expect(claimAddress(space, '10.0.1.2')).toBe('10.0.1.2/24');
     expect(claimAddress(space, '10.0.1.2/24')).toBeUndefined();

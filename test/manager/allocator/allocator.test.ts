@@ -1,4 +1,4 @@
-// The allocator as the rest of a manager sees it: what it writes and when (R-A2, R-A3).
+// The allocator as a reactor: what it writes and when (R-A2, R-A3).
 
 import { describe, expect, test } from 'vitest';
 import { allocatorReactor, retryInterval } from '../../../src/manager/allocator/allocator.ts';
@@ -70,7 +70,7 @@ const attachmentsOf = (stage: Stage, id: string) =>
   stage.store.get('node', id)?.attachments.flatMap(({ addresses }) => addresses);
 
 describe('tasks (R-A1 to R-A3, R-A5, R-A6)', () => {
-  test('with nothing to allocate become pending on the commit that brings them', () => {
+  test('with nothing to allocate become pending on the commit that creates them', () => {
     const stage = start();
     stage.write((tx) => addTask(tx, 't', addService(tx, { id: 'web' })));
     expect(stage.store.get('task', 't')?.status).toEqual({
@@ -82,7 +82,7 @@ describe('tasks (R-A1 to R-A3, R-A5, R-A6)', () => {
     expect(stage.store.get('service', 'web')?.endpoint).toBeUndefined();
   });
 
-  test('get their networks, addresses and a copy of the endpoint, also when they are to be shut down', () => {
+  test('get their networks, addresses and a copy of the endpoint, even with desired state shutdown', () => {
     const stage = start((tx) => addNetwork(tx, 'net'));
     stage.write((tx) => {
       const web = addService(tx, {
@@ -122,7 +122,7 @@ describe('tasks (R-A1 to R-A3, R-A5, R-A6)', () => {
     expect(stateOf(stage, 't')).toBe(TaskState.Pending);
   });
 
-  test('on a network that comes later wait for something to be given back, or for five minutes (S-E82)', () => {
+  test('on a network that is created later wait for a deallocation, or for five minutes (S-E82)', () => {
     const stage = start();
     const networks = [{ networkId: 'net', addresses: [], aliases: [] }];
     stage.write((tx) => addTask(tx, 't', addService(tx, { id: 'web' }), { networks }));
@@ -167,7 +167,7 @@ describe('tasks (R-A1 to R-A3, R-A5, R-A6)', () => {
     expect(addressesOf(stage, 't4')).toEqual(['10.0.1.3/24']);
   });
 
-  test('out of addresses: parked, and woken by the commit that frees one (S-E81, R-A17)', () => {
+  test('are parked when addresses run out, and retried at the commit that frees one (S-E81, R-A17)', () => {
     const stage = start((tx) => addNetwork(tx, 'net', subnets('10.5.0.0/29')));
     const web = makeService({ id: 'web', task: on('net') });
     stage.write((tx) => {
@@ -182,7 +182,7 @@ describe('tasks (R-A1 to R-A3, R-A5, R-A6)', () => {
 });
 
 describe('networks (R-A10 to R-A14)', () => {
-  test('automatic subnets: ingress first, the lowest free one, freed ones at once (S-E72)', () => {
+  test('automatic subnets: ingress first, the lowest free one, freed ones reused at once (S-E72)', () => {
     const stage = start((tx) => {
       addNetwork(tx, 'a');
       addNetwork(tx, 'b');
@@ -198,7 +198,7 @@ describe('networks (R-A10 to R-A14)', () => {
     expect(stage.store.get('network', 'c')?.ipam).toMatchObject({ subnet: '10.0.1.0/24', vxlanId: 4099 });
   });
 
-  test('given subnets are kept clear of (S-E73), and must not overlap', () => {
+  test('explicit subnets are avoided (S-E73), and must not overlap', () => {
     const stage = start((tx) => addNetwork(tx, 'mine', subnets('10.0.1.0/24')));
     stage.write((tx) => addNetwork(tx, 'auto'));
     expect(subnetOf(stage, 'auto')).toBe('10.0.2.0/24');
@@ -208,7 +208,7 @@ describe('networks (R-A10 to R-A14)', () => {
     expect(subnetOf(stage, 'clash')).toBe('10.0.2.128/25');
   });
 
-  test('a given gateway is used and not handed out', () => {
+  test('an explicit gateway is used and not allocated again', () => {
     const stage = start((tx) =>
       addNetwork(tx, 'net', { subnets: [{ subnet: '10.5.0.0/24', gateway: '10.5.0.2' }] }),
     );
@@ -217,7 +217,7 @@ describe('networks (R-A10 to R-A14)', () => {
     expect([virtualIpsOf(stage, 'web'), addressesOf(stage, 't')]).toEqual([['10.5.0.1/24'], ['10.5.0.3/24']]);
   });
 
-  test('the pool of the cluster, also for ingress (S-E74)', () => {
+  test('use the address pool of the cluster, also for ingress (S-E74)', () => {
     const stage = createStage({ allocator: allocatorReactor }, (tx) => {
       tx.create('cluster', { ...makeCluster(), defaultAddressPool: ['10.20.0.0/16'], subnetSize: 26 });
       addNetwork(tx, 'a');
@@ -263,7 +263,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect([virtualIpsOf(stage, 'web'), portsOf(stage, 'web')]).toEqual([[], [8080]]);
   });
 
-  test('dnsrr without ports: no endpoint, but tasks go on (R-A22); vip to dnsrr and back (R-A21)', () => {
+  test('dnsrr without ports: no endpoint, but tasks proceed (R-A22); vip to dnsrr and back (R-A21)', () => {
     const stage = start((tx) => addNetwork(tx, 'net'));
     stage.write((tx) =>
       addTask(tx, 't', addService(tx, { id: 'web', task: on('net'), endpoint: { mode: 'dnsrr' } })),
@@ -278,7 +278,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect(virtualIpsOf(stage, 'web')).toEqual([]);
   });
 
-  test('what comes later is appended, what is no longer wanted goes (R-A20, R-A23)', () => {
+  test('added networks are appended, removed ones are released (R-A20, R-A23)', () => {
     const stage = start((tx) => addNetwork(tx, 'net'));
     stage.write((tx) => addService(tx, { id: 'web', task: on('net') }));
     stage.write((tx) => setSpec(tx, { task: on('net'), endpoint: publish({ targetPort: 80 }) }));
@@ -289,7 +289,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect(virtualIpsOf(stage, 'web')).toEqual(['10.0.1.2/24', '10.0.0.3/24']);
   });
 
-  test('an endpoint spec that is gone: all is released and virtual IPs are given anew (R-A25)', () => {
+  test('removing the endpoint spec releases everything and allocates new virtual IPs (R-A25)', () => {
     const stage = start((tx) => addNetwork(tx, 'net'));
     stage.write((tx) =>
       addService(tx, { id: 'web', task: on('net'), endpoint: publish({ targetPort: 80 }) }),
@@ -311,7 +311,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect([portsOf(stage, 'web'), stateOf(stage, 't')]).toEqual([[30_000], TaskState.Pending]);
   });
 
-  test('more ports than before: fresh automatic ones; as many: the same (S-E78)', () => {
+  test('automatic ports are reallocated when the number of ports changes, and kept otherwise (S-E78)', () => {
     const stage = start();
     stage.write((tx) => addService(tx, { id: 'web', endpoint: publish({ targetPort: 80 }) }));
     stage.write((tx) => setSpec(tx, { endpoint: publish({ targetPort: 80 }, { targetPort: 81 }) }));
@@ -320,7 +320,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect(portsOf(stage, 'web')).toEqual([30_001, 30_003]);
   });
 
-  test('a port that slipped past the checks: parked until the other service is gone (S-E80)', () => {
+  test('a port conflict that passed validation parks the service until the other one is removed (S-E80)', () => {
     const stage = start();
     const fixed = publish({ targetPort: 80, publishedPort: 8080 });
     stage.write((tx) => {
@@ -343,7 +343,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect(['first', 'second', 'third'].map((id) => portsOf(stage, id))).toEqual([[81], undefined, [80]]);
   });
 
-  test('host-mode ports are taken from nobody, and 0 stays 0 (R-A40)', () => {
+  test('host-mode ports are not reserved, and 0 stays 0 (R-A40)', () => {
     const stage = start();
     const host = (publishedPort: number) => publish({ targetPort: 80, publishedPort, publishMode: 'host' });
     stage.write((tx) => {
@@ -355,7 +355,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect(['a', 'b', 'c', 'd'].map((id) => portsOf(stage, id))).toEqual([[8080], [8080], [8080], [0]]);
   });
 
-  test('fixed to automatic changes nothing, not even the remembered spec (S-E84, R-A34)', () => {
+  test('changing a fixed port to automatic changes nothing, not even the spec in the endpoint (S-E84, R-A34)', () => {
     const stage = start();
     stage.write((tx) =>
       addService(tx, { id: 'web', endpoint: publish({ targetPort: 80, publishedPort: 8080 }) }),
@@ -365,7 +365,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect(stage.store.get('service', 'web')?.endpoint).toBe(before);
   });
 
-  test('a changed host port is followed; tasks keep the copy they have (S-E85, R-A41)', () => {
+  test('a changed host port updates the endpoint; tasks keep their copy (S-E85, R-A41)', () => {
     const stage = start();
     const host = (publishedPort: number) =>
       publish({ targetPort: 80, publishedPort, publishMode: 'host' }, { targetPort: 81 });
@@ -377,7 +377,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
     expect(portsOf(stage, 'web')).toEqual([30_000, 9000]);
   });
 
-  test('a new leader hands out nothing that is in use (R-A7)', () => {
+  test('a new leader allocates nothing that is in use (R-A7)', () => {
     const stage = start((tx) => addNetwork(tx, 'net'));
     const web = { task: on('net'), endpoint: publish({ targetPort: 80 }) };
     stage.write((tx) => {
@@ -458,7 +458,7 @@ describe('nodes (R-A50 to R-A52)', () => {
     expect(attachmentsOf(stage, 'n')).toEqual(['10.0.0.2/24', '10.0.1.4/24']);
   });
 
-  test('a network that is deleted leaves all nodes; a new ingress reaches a node at its next event (R-A51)', () => {
+  test('a deleted network is detached from all nodes; a new ingress reaches a node at its next event (R-A51)', () => {
     const stage = start((tx) => tx.create('node', makeNode({ id: 'n' })));
     stage.write((tx) => tx.remove('network', 'ingress'));
     expect(attachmentsOf(stage, 'n')).toEqual([]);

@@ -16,7 +16,7 @@ const port = (targetPort: number, publishedPort = 0, rest: Partial<PortConfig> =
   portConfig({ targetPort, publishedPort, ...rest });
 
 describe('port spaces', () => {
-  test('automatic ports rise per protocol (S-E77)', () => {
+  test('automatic ports increase per protocol (S-E77)', () => {
     const spaces = createPortSpaces();
     expect(takePort(spaces, 'tcp', 0)).toBe(30_000);
     expect(takePort(spaces, 'tcp', 0)).toBe(30_001);
@@ -30,7 +30,7 @@ describe('port spaces', () => {
     expect(takePort(spaces, 'tcp', 0)).toBe(30_001);
   });
 
-  test('freed ports come back only after the whole range has been gone through', () => {
+  test('freed ports are reused only after the range wraps around', () => {
     const spaces = createPortSpaces();
     takePort(spaces, 'tcp', 0);
     freePorts(spaces, [{ protocol: 'tcp', port: firstDynamicPort }]);
@@ -41,7 +41,7 @@ describe('port spaces', () => {
     expect(takePort(spaces, 'tcp', 0)).toBe('no bit available');
   });
 
-  test('why a fixed port cannot be had (R-A31)', () => {
+  test('reports why a fixed port is unavailable (R-A31)', () => {
     const spaces = createPortSpaces();
     expect(takePort(spaces, 'tcp', 8080)).toBe(8080);
     expect(takePort(spaces, 'tcp', 8080)).toBe('requested bit is already allocated');
@@ -57,7 +57,7 @@ describe('reconciliation (R-A32)', () => {
     expect(reconcilePorts(wanted, previous)).toEqual([port(22, 22), port(443, 30_001), port(80, 30_000)]);
   });
 
-  test('another number of ports: all automatic ones are fresh (S-E78)', () => {
+  test('a different number of ports: all automatic ones are reallocated (S-E78)', () => {
     const wanted = [port(80), port(81)];
     expect(reconcilePorts(wanted, [port(80, 30_000)])).toEqual(wanted);
   });
@@ -66,13 +66,13 @@ describe('reconciliation (R-A32)', () => {
     expect(reconcilePorts([port(80)], [port(80, 8080)])).toEqual([port(80, 8080)]);
   });
 
-  test('a fixed port takes its own entry first; then the lowest goes', () => {
+  test('a fixed port matches its own entry first; automatic ones then take the lowest', () => {
     const previous = [port(80, 30_005), port(80, 30_002), port(80, 30_003)];
     const wanted = [port(80), port(80, 30_002), port(80)];
     expect(reconcilePorts(wanted, previous)).toEqual([port(80, 30_002), port(80, 30_003), port(80, 30_005)]);
   });
 
-  test('another name, protocol or target is another port', () => {
+  test('a different name, protocol or target makes a different port', () => {
     for (const other of [port(81), port(80, 0, { name: 'x' }), port(80, 0, { protocol: 'udp' })]) {
       expect(reconcilePorts([other], [port(80, 30_000)])).toEqual([other]);
     }

@@ -1,10 +1,11 @@
-// What must hold however services, tasks and leaders come and go: nothing is given to two, and everything comes from where it should.
+// Allocator properties under random changes of services, tasks and leaders: nothing is allocated twice, and
+// every allocation comes from the right pool.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defects, start, steps, take } from './steps.ts';
 
-test('no address and no port belongs to two', () => {
+test('no address or port is allocated twice', () => {
   fc.assert(
     fc.property(steps, (drawn) => {
       const stage = start();

@@ -1,4 +1,4 @@
-// The dispatcher on a stage, with everything it sends kept for the test to look at.
+// Test harness for the dispatcher. It records everything that the dispatcher sends.
 
 import {
   call,
@@ -26,32 +26,36 @@ export interface Sent {
   readonly reply: ManagerReply;
 }
 
-/** Any call without its number. */
-type Question = DispatcherCall extends infer C ? (C extends { id: number } ? Omit<C, 'id'> : never) : never;
+/** Any call without its ID. */
+type CallWithoutId = DispatcherCall extends infer C
+  ? C extends { id: number }
+    ? Omit<C, 'id'>
+    : never
+  : never;
 
 export interface Desk {
   readonly stage: Stage;
   readonly sent: readonly Sent[];
   managers: readonly ManagerPeer[];
-  /** Sends a call from a host named like the node and returns its number. */
-  call(question: Question): number;
-  /** Passes a call on as it is. */
+  /** Sends a call from a host named like the node and returns its ID. */
+  call(outgoing: CallWithoutId): number;
+  /** Delivers a call unchanged. */
   take(message: DispatcherCall): void;
-  /** Asks for logs as an operator does; returns the number of the call. */
+  /** Subscribes to logs as a user does; returns the ID of the call. */
   logs(request: LogRequest): number;
-  /** Wants no more of them. */
+  /** Closes a log subscription. */
   closeLogs(id: number): void;
-  /** What has been sent for a call so far. */
+  /** The replies to a call so far. */
   answers(id: number): readonly ManagerReply[];
-  /** The only answer so far. */
+  /** The only reply so far. */
   answer(id: number): ManagerReply;
   /** Registers and waits for the batch; returns the session ID. */
   register(nodeId: string, sessionId?: string): string;
   /** One accepted heartbeat; returns the period. */
   beat(nodeId: string, sessionId: string): number;
-  /** The error text of a call, `code: message`; empty when it was not refused. */
+  /** The error of a call as `code: message`; empty when it was not rejected. */
   refusal(id: number): string;
-  /** The members of the Raft group have changed. */
+  /** Changes the members of the Raft group. */
   changeManagers(managers: readonly ManagerPeer[]): void;
   stop(): void;
 }
@@ -104,9 +108,9 @@ export function createDesk(
     get stage() {
       return stage;
     },
-    call(question) {
+    call(outgoing) {
       lastCall += 1;
-      desk.take({ ...question, id: lastCall });
+      desk.take({ ...outgoing, id: lastCall });
       return lastCall;
     },
     take(message) {

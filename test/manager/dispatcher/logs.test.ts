@@ -28,8 +28,8 @@ function createScene(...withSession: string[]): { desk: Desk; sessions: Map<stri
   return { desk, sessions: new Map(withSession.map((id) => [id, desk.register(id)])) };
 }
 
-/** What a node has been told of subscriptions: `+1` to publish for the first, `-1` to stop. */
-function told({ sent }: Desk, nodeId: string): string[] {
+/** The subscription messages sent to a node: `+1` to publish for the first subscription, `-1` to stop. */
+function sentToNode({ sent }: Desk, nodeId: string): string[] {
   return sent
     .filter(({ route }) => route[0] === nodeId)
     .flatMap(({ reply }) => {
@@ -67,8 +67,8 @@ function publish(
   });
 }
 
-/** What the caller has been told: tasks whose lines came, then the end. */
-function heard(desk: Desk, id: number): string[] {
+/** What the caller has received: the tasks whose lines arrived, then the end of the stream. */
+function receivedByCaller(desk: Desk, id: number): string[] {
   return desk.answers(id).flatMap((reply, at) => {
     if (reply.method === 'control.lines') {
       expect(reply.sequence).toBe(at + 1);
@@ -85,77 +85,79 @@ const incomplete =
   'warning: incomplete log stream. some logs could not be retrieved for the following reasons: ';
 
 describe('the log broker', () => {
-  it('asks the nodes of all tasks of a service, passes on what they tell and ends once each has told all', () => {
+  it('subscribes the nodes of all tasks of a service, forwards their lines and ends when all have finished', () => {
     const { desk, sessions } = createScene('n1', 'n2');
     const id = desk.logs(ofService);
     // The caller learns at once that the stream is open.
     expect(desk.answers(id)).toHaveLength(1);
     publish(desk, 'n1', sessions.get('n1'), 't1');
-    // What the network repeats does not count twice.
+    // A duplicated message does not count twice.
     publish(desk, 'n1', sessions.get('n1'), 't1');
-    expect(heard(desk, id)).toEqual(['t1']);
+    expect(receivedByCaller(desk, id)).toEqual(['t1']);
     publish(desk, 'n2', sessions.get('n2'), 't2');
-    expect(heard(desk, id)).toEqual(['t1', 't2', 'end ']);
-    expect(told(desk, 'n1')).toEqual(['+1']);
+    expect(receivedByCaller(desk, id)).toEqual(['t1', 't2', 'end ']);
+    expect(sentToNode(desk, 'n1')).toEqual(['+1']);
   });
 
-  it('asks only the node of a task, and says what is wanted', () => {
+  it('subscribes only the node of a task, and passes the request on', () => {
     const { desk } = createScene('n1', 'n2');
     const request: LogRequest = { ...ofService, of: { kind: 'task', id: 't2' }, since: 3 };
     desk.logs(request);
-    expect(told(desk, 'n1')).toEqual([]);
+    expect(sentToNode(desk, 'n1')).toEqual([]);
     expect(desk.sent.at(-1)?.reply).toMatchObject({ method: 'dispatcher.subscription', request });
   });
 
-  it('ends at once when there is nobody to ask', () => {
+  it('ends at once when there is no node to subscribe', () => {
     const { desk } = createScene('n1');
-    expect(heard(desk, desk.logs({ ...ofService, of: { kind: 'service', id: 'none' } }))).toEqual(['end ']);
+    expect(receivedByCaller(desk, desk.logs({ ...ofService, of: { kind: 'service', id: 'none' } }))).toEqual([
+      'end ',
+    ]);
   });
 
   it('names the nodes that have no session', () => {
     const { desk, sessions } = createScene('n1');
     const id = desk.logs(ofService);
     publish(desk, 'n1', sessions.get('n1'), 't1');
-    expect(heard(desk, id)).toEqual(['t1', `end ${incomplete}node n2 is not available`]);
+    expect(receivedByCaller(desk, id)).toEqual(['t1', `end ${incomplete}node n2 is not available`]);
   });
 
   // swarmkit, manager/logbroker/subscription.go, `match`.
-  it('of a task says that it has no node yet; those of a service say nothing of such tasks', () => {
+  it('reports an unscheduled task in its own logs, but not in those of its service', () => {
     const { desk } = createScene();
     desk.stage.write((tx) =>
       tx.create('task', makeTask({ id: 't3', serviceId: 's3', nodeId: '', state: TaskState.Pending })),
     );
     const of = (kind: 'service' | 'task', id: string) =>
-      heard(desk, desk.logs({ ...ofService, of: { kind, id } }));
+      receivedByCaller(desk, desk.logs({ ...ofService, of: { kind, id } }));
     expect(of('task', 't3')).toEqual([`end ${incomplete}task t3 has not been scheduled`]);
     expect(of('service', 's3')).toEqual(['end ']);
   });
 
-  it('waits no longer for a node whose session ends', () => {
+  it('stops waiting for a node whose session ends', () => {
     const { desk, sessions } = createScene('n1', 'n2');
     const id = desk.logs(ofService);
     publish(desk, 'n1', sessions.get('n1'), 't1');
     desk.register('n2');
-    expect(heard(desk, id)).toEqual(['t1', `end ${incomplete}node n2 disconnected unexpectedly`]);
+    expect(receivedByCaller(desk, id)).toEqual(['t1', `end ${incomplete}node n2 disconnected unexpectedly`]);
   });
 
-  it('waits no longer for a node that falls silent or is removed', () => {
+  it('stops waiting for a node that falls silent or is removed', () => {
     const { desk } = createScene('n1', 'n2');
     const id = desk.logs(ofService);
     desk.stage.write((tx) => tx.remove('node', 'n1'));
     desk.stage.advance(19 * second);
     const reasons = 'node n1 disconnected unexpectedly, node n2 disconnected unexpectedly';
-    expect(heard(desk, id)).toEqual([`end ${incomplete}${reasons}`]);
+    expect(receivedByCaller(desk, id)).toEqual([`end ${incomplete}${reasons}`]);
   });
 
-  it('takes a gap in what a node tells for a broken stream', () => {
+  it('treats a gap in the parts from a node as a broken stream', () => {
     const { desk, sessions } = createScene('n1');
     const id = desk.logs({ ...ofService, of: { kind: 'task', id: 't1' } });
     publish(desk, 'n1', sessions.get('n1'), 't1', { part: 2 });
-    expect(heard(desk, id)).toEqual([`end ${incomplete}node n1 disconnected unexpectedly`]);
+    expect(receivedByCaller(desk, id)).toEqual([`end ${incomplete}node n1 disconnected unexpectedly`]);
   });
 
-  it('takes nothing from a node without a session, and forgets what nobody waits for any more', () => {
+  it('rejects lines from a node without a session, and drops abandoned subscriptions', () => {
     const { desk, sessions } = createScene('n1', 'n2');
     const id = desk.logs(ofService);
     expect(desk.refusal(publish(desk, 'n1', 'wrong', 't1'))).toBe('InvalidArgument: session invalid');
@@ -164,65 +166,65 @@ describe('the log broker', () => {
       for (const [nodeId, sessionId] of sessions) desk.beat(nodeId, sessionId);
     }
     publish(desk, 'n1', sessions.get('n1'), 't1');
-    expect(heard(desk, id)).toEqual([]);
-    expect(told(desk, 'n1')).toEqual(['+1', '-1']);
+    expect(receivedByCaller(desk, id)).toEqual([]);
+    expect(sentToNode(desk, 'n1')).toEqual(['+1', '-1']);
   });
 
-  it('cancels what is under way when the leadership ends', () => {
+  it('cancels open subscriptions when the leadership ends', () => {
     const { desk } = createScene('n1', 'n2');
     const ids = [desk.logs(ofService), desk.logs(followed)];
     desk.stop();
-    for (const id of ids) expect(heard(desk, id)).toEqual(['Canceled: context canceled']);
+    for (const id of ids) expect(receivedByCaller(desk, id)).toEqual(['Canceled: context canceled']);
   });
 });
 
 describe('a subscription that follows', () => {
-  it('goes on until its caller wants no more, and then no agent publishes for it', () => {
+  it('continues until its caller closes it, and then no agent publishes for it', () => {
     const { desk, sessions } = createScene('n1', 'n2');
     const id = desk.logs(followed);
     for (const part of [1, 2, 3]) publish(desk, 'n1', sessions.get('n1'), 't1', { part, last: false });
-    expect(heard(desk, id)).toEqual(['t1', 't1', 't1']);
+    expect(receivedByCaller(desk, id)).toEqual(['t1', 't1', 't1']);
     desk.closeLogs(id);
     publish(desk, 'n1', sessions.get('n1'), 't1', { part: 4, last: false });
-    expect(heard(desk, id)).toHaveLength(3);
-    for (const nodeId of ['n1', 'n2']) expect(told(desk, nodeId)).toEqual(['+1', '-1']);
+    expect(receivedByCaller(desk, id)).toHaveLength(3);
+    for (const nodeId of ['n1', 'n2']) expect(sentToNode(desk, nodeId)).toEqual(['+1', '-1']);
   });
 
-  it('takes in the nodes of new tasks, once they have one, and those that come back', () => {
+  it('adds the nodes of new tasks once they are scheduled, and nodes that reconnect', () => {
     const { desk, sessions } = createScene('n1');
     const id = desk.logs({ ...followed, of: { kind: 'service', id: 's3' } });
-    expect(told(desk, 'n1')).toEqual([]);
+    expect(sentToNode(desk, 'n1')).toEqual([]);
     desk.stage.write((tx) => tx.create('task', makeTask({ id: 't4', serviceId: 's3', nodeId: '' })));
-    expect(told(desk, 'n1')).toEqual([]);
+    expect(sentToNode(desk, 'n1')).toEqual([]);
     desk.stage.write((tx) =>
       tx.update('task', 't4', (draft) => {
         draft.nodeId = 'n1';
       }),
     );
     desk.stage.write((tx) => tx.create('task', makeTask({ id: 't5', serviceId: 's3', nodeId: 'n2' })));
-    expect(told(desk, 'n1')).toEqual(['+1']);
+    expect(sentToNode(desk, 'n1')).toEqual(['+1']);
     publish(desk, 'n1', sessions.get('n1'), 't4', { last: false });
     sessions.set('n2', desk.register('n2'));
-    expect(told(desk, 'n2')).toEqual(['+1']);
+    expect(sentToNode(desk, 'n2')).toEqual(['+1']);
     publish(desk, 'n2', sessions.get('n2'), 't5', { last: false });
-    // A new session begins from the beginning.
+    // A new session starts from the first line.
     sessions.set('n1', desk.register('n1'));
-    expect(told(desk, 'n1')).toEqual(['+1', '+1']);
+    expect(sentToNode(desk, 'n1')).toEqual(['+1', '+1']);
     publish(desk, 'n1', sessions.get('n1'), 't4', { last: false });
-    expect(heard(desk, id)).toEqual(['t4', 't5', 't4']);
+    expect(receivedByCaller(desk, id)).toEqual(['t4', 't5', 't4']);
   });
 
-  it('ends when who reads it is no manager any more', () => {
+  it('ends when the node that relays it is no longer a manager', () => {
     const { desk } = createScene('n1');
     desk.logs(followed);
     desk.changeManagers([{ host: 'm2', nodeId: 'n1', weight: 10 }]);
-    expect(told(desk, 'n1')).toEqual(['+1', '-1']);
+    expect(sentToNode(desk, 'n1')).toEqual(['+1', '-1']);
   });
 
-  it('asks a node once, however many tasks it has', () => {
+  it('subscribes a node once, however many tasks it has', () => {
     const { desk } = createScene('n1');
     desk.logs(followed);
     desk.stage.write((tx) => tx.create('task', makeTask({ id: 't6', serviceId: 's1', nodeId: 'n1' })));
-    expect(told(desk, 'n1')).toEqual(['+1']);
+    expect(sentToNode(desk, 'n1')).toEqual(['+1']);
   });
 });

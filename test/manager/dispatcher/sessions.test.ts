@@ -53,8 +53,9 @@ describe('leader start', () => {
     expect(desk.stage.commits).toHaveLength(2);
   });
 
-  // swarmkit v2, manager/dispatcher/dispatcher.go: `Run` marks the nodes before it lets calls in (`isRunning`).
-  it('answers no agent before the nodes are written as unknown (R-R156)', () => {
+  // swarmkit v2, manager/dispatcher/dispatcher.go: `Run` marks the nodes before it lets calls in
+  // (`isRunning`).
+  it('serves no agent before the nodes are written as unknown (R-R156)', () => {
     let early = 0;
     const desk = createDesk(
       (tx) => tx.create('node', makeNode({ id: 'n1' })),
@@ -75,7 +76,7 @@ describe('leader start', () => {
     expect(desk.stage.store.list('node').every(({ status }) => status.state === 'unknown')).toBe(true);
   });
 
-  it('gives up an unknown node after 27 to 33 s (E-89, R-O48)', () => {
+  it('marks an unknown node as down after 27 to 33 s (E-89, R-O48)', () => {
     const desk = oneNode();
     const waited = untilDown(desk);
     expect(waited).toBeGreaterThanOrEqual(27 * second);
@@ -83,10 +84,10 @@ describe('leader start', () => {
     expect(nodeStatus(desk)).toBe('down: heartbeat failure for node in "unknown" state');
   });
 
-  it('does not give up a node whose registration waits to be written', () => {
+  it('does not mark a node as down whose registration waits to be written', () => {
     const tick = untilDown(oneNode());
     const desk = oneNode();
-    // The grace ends between the call and the tick that answers it.
+    // The grace period ends between the call and the tick that writes it.
     desk.stage.advance(tick - 100 * millisecond + 1);
     desk.register('n1');
     expect(nodeStatus(desk)).toBe('ready: ');
@@ -102,7 +103,7 @@ describe('leader start', () => {
 });
 
 describe('registration', () => {
-  it('answers when the node is written as ready, at the next tick of 100 ms (R-R161)', () => {
+  it('responds when the node is written as ready, at the next tick of 100 ms (R-R161)', () => {
     const desk = oneNode();
     desk.stage.advance(30 * millisecond);
     const id = desk.call({
@@ -124,7 +125,7 @@ describe('registration', () => {
   });
 
   // `processUpdates` calls `UpdateNode` for each, which writes whatever it is given.
-  it('changes the record of the node each time, even with nothing new in it (R-R161)', () => {
+  it('updates the record of the node each time, even if nothing has changed (R-R161)', () => {
     const desk = oneNode();
     const session = desk.register('n1');
     const before = desk.stage.store.get('node', 'n1');
@@ -134,13 +135,13 @@ describe('registration', () => {
     expect(after?.meta.version).toBe((before?.meta.version ?? 0) + 1);
   });
 
-  it('refuses a node that does not exist (R-R161)', () => {
+  it('rejects a node that does not exist (R-R161)', () => {
     const desk = oneNode();
     const id = openSession(desk, 'n9');
     expect(desk.refusal(id)).toBe('Unknown: node not found');
   });
 
-  it('takes three in a row of a node it awaits, four of one it never saw (E-93)', () => {
+  it('accepts three in a row from a known node, four from a new one (E-93)', () => {
     const desk = oneNode();
     join(desk, 'n2');
     for (const [nodeId, taken] of [
@@ -175,7 +176,7 @@ describe('registration', () => {
     expect(desk.beat('n1', second)).toBeGreaterThan(0);
   });
 
-  it('refuses calls without a session (R-R164, E-88)', () => {
+  it('rejects calls without a session (R-R164, E-88)', () => {
     const desk = oneNode();
     join(desk, 'n2');
     const beat = (nodeId: string, sessionId: string) =>
@@ -191,7 +192,7 @@ describe('registration', () => {
     ).toBe(invalid);
   });
 
-  it('knows no session of the leader before (R-R155)', () => {
+  it('does not know the sessions of the previous leader (R-R155)', () => {
     const desk = oneNode();
     const session = desk.register('n1');
     desk.stage.restart();
@@ -201,7 +202,7 @@ describe('registration', () => {
     expect(nodeStatus(desk)).toMatch(/^unknown/);
   });
 
-  it('tells a session of changes to its node and to the managers, numbered (R-R163)', () => {
+  it('sends a session numbered messages for changes to its node and to the managers (R-R163)', () => {
     const desk = oneNode();
     const id = openSession(desk, 'n1');
     desk.stage.advance(second);
@@ -219,7 +220,7 @@ describe('registration', () => {
     expect(desk.sent.at(-1)?.route).toEqual(['n1']);
   });
 
-  it('sends every session away when it stops (R-R157)', () => {
+  it('disconnects every session when it stops (R-R157)', () => {
     const desk = oneNode();
     join(desk, 'n2');
     const id = openSession(desk, 'n1');
@@ -245,7 +246,7 @@ describe('registration', () => {
 });
 
 describe('heartbeats', () => {
-  it('draws a period of 4.5 to 5.5 s for each (R-R158, R-R168)', () => {
+  it('picks a random period of 4.5 to 5.5 s for each (R-R158, R-R168)', () => {
     const desk = oneNode();
     const session = desk.register('n1');
     const periods = Array.from({ length: 200 }, () => desk.beat('n1', session));
@@ -254,7 +255,7 @@ describe('heartbeats', () => {
     expect(new Set(periods).size).toBeGreaterThan(100);
   });
 
-  it('writes a node as down at the tick after three drawn periods (E-86, R-O48)', () => {
+  it('writes a node as down at the tick after three jittered periods (E-86, R-O48)', () => {
     const desk = oneNode();
     const session = desk.register('n1');
     const grace = 3 * desk.beat('n1', session);
@@ -269,7 +270,7 @@ describe('heartbeats', () => {
     ).toBe(gone);
   });
 
-  it('restarts the grace with a new draw, even 1 ms before its end (E-87)', () => {
+  it('restarts the grace period with a new jitter, even 1 ms before its end (E-87)', () => {
     const desk = oneNode();
     const session = desk.register('n1');
     desk.stage.advance(3 * desk.beat('n1', session) - millisecond);
@@ -295,7 +296,7 @@ describe('heartbeats', () => {
     );
   });
 
-  it('uses a changed period from the next draw on, and keeps it when it is taken away (R-R159)', () => {
+  it('uses a changed period from the next heartbeat on, and keeps it when the setting is cleared (R-R159)', () => {
     const desk = oneNode();
     const session = desk.register('n1');
     const set = (period: number) =>
@@ -359,7 +360,7 @@ describe('the orphan timer', () => {
     expect(nodeStatus(desk)).toBe('down: ');
   });
 
-  it('has the last word: what the node reports when it comes back is dropped (O-E35, R-O1)', () => {
+  it('is final: what the node reports when it reconnects is dropped (O-E35, R-O1)', () => {
     const desk = downWithTasks();
     desk.stage.advance(25 * hour);
     const sessionId = desk.register('n1');
@@ -372,7 +373,7 @@ describe('the orphan timer', () => {
     expect(desk.stage.store.get('task', taskId)).toEqual(before);
   });
 
-  it('starts anew with a new leader (E-90)', () => {
+  it('restarts with a new leader (E-90)', () => {
     const desk = downWithTasks();
     desk.stage.advance(23 * hour);
     desk.stage.restart();
@@ -382,7 +383,7 @@ describe('the orphan timer', () => {
     expect(shown(desk)).not.toEqual(states);
   });
 
-  it('is called off when the node returns (E-92)', () => {
+  it('is cancelled when the node returns (E-92)', () => {
     const desk = downWithTasks();
     desk.stage.advance(24 * hour - minute);
     const session = desk.register('n1');
@@ -394,7 +395,7 @@ describe('the orphan timer', () => {
     expect(nodeStatus(desk)).toBe('ready: ');
   });
 
-  it('starts when a node goes down by silence', () => {
+  it('starts when a node is marked down for missed heartbeats', () => {
     const desk = createDesk((tx) => {
       tx.create('node', makeNode({ id: 'n1' }));
       tx.create('task', makeTask({ id: 't', nodeId: 'n1' }));

@@ -77,8 +77,9 @@ describe('assignments', () => {
     ]);
   });
 
-  // swarmkit, manager/dispatcher/assignments.go, `secret`: what its driver does not provide is logged and left out.
-  it('ship no secret that a driver must provide', () => {
+  // swarmkit, manager/dispatcher/assignments.go, `secret`: what its driver does not provide is logged and
+  // left out.
+  it('include no secret that a driver must provide', () => {
     const desk = createTwoNodes();
     desk.stage.write((tx) => {
       tx.update('secret', 's1', ({ spec }) => {
@@ -89,13 +90,13 @@ describe('assignments', () => {
     expect(openStream(desk)()[0]?.message).toMatchObject({ tasks: [{ id: 't1' }], secrets: [] });
   });
 
-  it('ships no secret of a task that has ended', () => {
+  it('include no secret of a task that has ended', () => {
     const desk = createTwoNodes();
     desk.stage.write((tx) => tx.create('task', withFiles('t1', TaskState.Failed)));
     expect(openStream(desk)()[0]?.message).toMatchObject({ tasks: [{ id: 't1' }], secrets: [], configs: [] });
   });
 
-  it('go on with changes, chained by number, 100 ms after the last (R-R175, R-R176)', () => {
+  it('continue with numbered incremental changes, 100 ms after the last change (R-R175, R-R176)', () => {
     const desk = createTwoNodes();
     const sent = openStream(desk);
     desk.stage.write((tx) => tx.create('task', withFiles('t1')));
@@ -118,11 +119,11 @@ describe('assignments', () => {
       },
       { message: { appliesTo: 2, resultsIn: 3, tasks: [{ id: 't1', desiredState: 640 }], secrets: [] } },
     ]);
-    // Numbered like all that goes out on the session's streams.
+    // Numbered like every message on the session's streams.
     expect(desk.sent.at(-1)?.reply).toMatchObject({ sequence: 4 });
   });
 
-  it('stop on a stream whose session is opened again, and begin anew when asked for', () => {
+  it('stop on a stream whose session is reopened, and start over on request', () => {
     const desk = createTwoNodes();
     const session = desk.register('n1');
     const open = () => desk.call({ method: 'dispatcher.assignments', nodeId: 'n1', sessionId: session });
@@ -139,7 +140,7 @@ describe('assignments', () => {
     });
   });
 
-  it('go out at once at the hundredth modification (E-99)', () => {
+  it('are sent immediately at the hundredth modification (E-99)', () => {
     const desk = createTwoNodes();
     const sent = openStream(desk);
     const create = (from: number, to: number) =>
@@ -200,7 +201,7 @@ describe('assignments', () => {
     expect(sent()[1]?.message).toMatchObject({ removedTasks: ['t1'], removedSecrets: ['s1'], tasks: [] });
   });
 
-  it('tell a node in the end what the store says, whatever happens (property)', () => {
+  it('eventually match the store, whatever happens (property)', () => {
     const step = fc.record({
       task: fc.integer({ min: 0, max: 4 }),
       act: fc.constantFrom('create', 'assign', 'report', 'stop', 'remove', 'wait'),
@@ -271,7 +272,7 @@ describe('status reports', () => {
   }
   type Report = (updates: [string, ReturnType<typeof status>][]) => number;
 
-  it('are answered at once and written at the next tick, with who and when (R-R183)', () => {
+  it('are acknowledged at once and written at the next tick, with appliedBy and appliedAt (R-R183)', () => {
     const { desk, report } = withTasks(TaskState.Starting);
     const from = desk.stage.now();
     const id = report([['t1', status(TaskState.Running, 'started')]]);
@@ -309,7 +310,7 @@ describe('status reports', () => {
     expect(desk.stage.store.get('task', 't1')?.status.state).toBe(TaskState.Failed);
   });
 
-  it('never take a state back; an equal one is written, even word for word (E-97)', () => {
+  it('never lower a state; an equal one is written, even if identical (E-97)', () => {
     const { desk, report } = withTasks();
     const writes = () => desk.stage.commits.length;
     const before = writes();
@@ -326,7 +327,7 @@ describe('status reports', () => {
     expect(desk.stage.store.get('task', 't1')?.status.appliedAt).toBeGreaterThan(applied ?? 0);
   });
 
-  it('are lost with the leader that took them (E-98)', () => {
+  it('are lost with the leader that accepted them (E-98)', () => {
     const { desk, report } = withTasks();
     report([['t1', status(TaskState.Failed)]]);
     desk.stage.restart();

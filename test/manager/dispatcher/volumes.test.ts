@@ -1,4 +1,4 @@
-// What a node is told of cluster volumes, and what it says of them (R-R175).
+// Cluster volumes in a node's assignments and status reports (R-R175).
 
 import { expect, it } from 'vitest';
 import { volumeSpec } from '../../../src/model/defaults.ts';
@@ -11,7 +11,7 @@ import { createDesk, type Desk } from './desk.ts';
 interface Scene {
   readonly desk: Desk;
   readonly sessionId: string;
-  /** What node `n1` has been told since this was asked last, as `type +brought -taken`. */
+  /** What node `n1` has been sent since the last call, as `type +added -removed`. */
   readonly told: () => string[];
 }
 
@@ -54,11 +54,11 @@ function publish({ desk }: Scene, state: PublishState | undefined): void {
   desk.stage.advance(second / 5);
 }
 
-function placeOf({ desk }: Scene): PublishState | undefined {
+function publishStateOf({ desk }: Scene): PublishState | undefined {
   return desk.stage.store.get('volume', 'v')?.publish[0]?.state;
 }
 
-it('a volume is brought once it is published, and taken once it is no longer used', () => {
+it('a volume is assigned once it is published, and removed once it is no longer used', () => {
   const scene = createScene();
   expect(scene.told()).toEqual(['complete']);
   publish(scene, 'pending-publish');
@@ -72,14 +72,14 @@ it('a volume is brought once it is published, and taken once it is no longer use
   expect(scene.told()).toEqual([]);
 });
 
-it('a complete set has what is published, and what is to be let go', () => {
+it('a complete set has the published volumes and those to be released', () => {
   expect(createScene('pending-publish').told()).toEqual(['complete']);
   expect(createScene('published').told()).toEqual(['complete +v']);
   expect(createScene('pending-node-unpublish').told()).toEqual(['complete -v']);
   expect(createScene('pending-unpublish').told()).toEqual(['complete']);
 });
 
-it('a volume that is removed by force is taken', () => {
+it('a force-removed volume is removed from the node', () => {
   const scene = createScene('published');
   scene.told();
   scene.desk.stage.write((tx) => tx.remove('volume', 'v'));
@@ -87,7 +87,7 @@ it('a volume that is removed by force is taken', () => {
   expect(scene.told()).toEqual(['incremental -v']);
 });
 
-it('what a node says it has let go is written, if it was told to', () => {
+it("a node's report of an unpublished volume is written only if that was requested", () => {
   for (const [before, after] of [
     ['pending-node-unpublish', 'pending-unpublish'],
     ['published', 'published'],
@@ -98,6 +98,6 @@ it('what a node says it has let go is written, if it was told to', () => {
     const id = desk.call({ method: 'dispatcher.report', nodeId: 'n1', sessionId, updates: [], unpublished });
     expect(desk.answer(id).method).toBe('dispatcher.report');
     desk.stage.advance(second / 5);
-    expect(placeOf(scene)).toBe(after);
+    expect(publishStateOf(scene)).toBe(after);
   }
 });

@@ -1,12 +1,15 @@
-// How many log entries a piece of work becomes.
+// How the writer splits a job into log entries.
 
 import { describe, expect, it } from 'vitest';
 import type { Reactor } from '../../../src/manager/reactor.ts';
 import { makeNode } from '../fixtures.ts';
 import { createStage } from '../stage.ts';
 
-/** The number of changes in each entry of a job that drains `nodes` nodes; `cuts`: it stops when its transaction is full. */
-function entries(nodes: number, cuts: boolean): number[] {
+/**
+ * The number of changes in each entry of a job that drains `nodes` nodes; with `batched` it stops when its
+ * transaction is full.
+ */
+function entries(nodes: number, batched: boolean): number[] {
   const reactor: Reactor<Set<string>, never, 'drain'> = {
     start(leader) {
       leader.request('drain');
@@ -18,7 +21,7 @@ function entries(nodes: number, cuts: boolean): number[] {
     write(_context, done, _job, tx) {
       for (const { id } of tx.list('node')) {
         if (done.has(id)) continue;
-        if (cuts && tx.full) return 'again';
+        if (batched && tx.full) return 'again';
         done.add(id);
         tx.update('node', id, (draft) => {
           draft.spec.availability = 'drain';

@@ -1,11 +1,14 @@
-// Who may leave a group of managers (R-R110, R-R131).
+// The quorum safeguard for removing a manager (R-R110, R-R131).
 
 import { describe, expect, it } from 'vitest';
 import { canRemove } from '../../../src/manager/membership/quorum.ts';
 import { SWARM_CONFIG, votersOnly } from '../../../src/raft/index.ts';
 import { Cluster, upTo } from '../../raft/cluster.ts';
 
-/** Managers, quorum, failures tolerated, and how many others may be unreachable while a reachable one goes. */
+/**
+ * Managers, quorum, failures tolerated, and how many others may be unreachable when a reachable one is
+ * removed.
+ */
 const table: readonly (readonly [number, number, number, number])[] = [
   [2, 2, 0, 0],
   [3, 2, 1, 0],
@@ -20,7 +23,7 @@ const table: readonly (readonly [number, number, number, number])[] = [
 ];
 
 describe.each(table)('R-R110: of %i managers', (managers, quorum, tolerated, mayBeUnreachable) => {
-  it(`${quorum} decide, without ${tolerated}`, () => {
+  it(`the quorum is ${quorum}, and ${tolerated} may fail`, () => {
     const cluster = new Cluster(managers, { config: SWARM_CONFIG });
     expect(cluster.raft(1).configuration).toEqual(votersOnly(upTo(managers)));
     const all = upTo(managers);

@@ -14,7 +14,7 @@ const port = {
   publishMode: 'ingress',
 } as const;
 
-/** A service that has come from `before` to `after`, with a task of the former on node `n1` unless said. */
+/** A service updated from `before` to `after`, with a task of the old spec, by default on node `n1`. */
 function setUp(
   before: Partial<ServiceRequest>,
   after: Partial<ServiceRequest>,
@@ -59,10 +59,10 @@ describe('a task is out of date', () => {
     ['replicas', { replicas: 9 }],
     ['the update config', { update: { parallelism: 3 } }],
     ['the rollback config', { rollback: { parallelism: 3 } }],
-    ['an endpoint block that says the default', { endpoint: {} }],
+    ['an endpoint block equal to the default', { endpoint: {} }],
     ['constraints its node meets (O-E5)', { placement: { constraints: ['node.labels.tier == web'] } }],
     ['the limit of replicas per node (O-E8)', { placement: { maxReplicas: 1 } }],
-    ['a constraint nobody can read (R-O19)', { placement: { constraints: ['nonsense'] } }],
+    ['a constraint with a syntax error (R-O19)', { placement: { constraints: ['nonsense'] } }],
   ])('not after a change of %s (R-O12, R-O14)', (_, after) => {
     expect(dirty({}, after)).toBe(false);
   });
@@ -87,7 +87,7 @@ describe('a task is out of date', () => {
     expect(dirty({}, after, { desiredState: TaskState.Shutdown })).toBe(true);
   });
 
-  it('never with the service version it was made from', () => {
+  it('never with the service version it was created from', () => {
     expect(dirty({}, { image: 'v2' }, { specVersion: 7 })).toBe(false);
   });
 });

@@ -10,7 +10,7 @@ const zoned = { placement: { constraints: ['node.labels.zone == a'] } };
 const inZoneA = (id: string) => ({ id, labels: [['zone', 'a'] as const] });
 
 describe('a node that no longer meets the constraints', () => {
-  it('loses its tasks at once; they go elsewhere after the delay, and stay rejected (O-E55, R-O118)', () => {
+  it('loses its tasks at once; they are replaced elsewhere after the delay, and stay rejected (O-E55, R-O118)', () => {
     const scene = createScene({ nodes: [inZoneA('n1'), inZoneA('n2')], place: () => 'n1', stop: 3_000_000 });
     scene.create({ replicas: 2, ...zoned });
     scene.advance(1);
@@ -28,7 +28,7 @@ describe('a node that no longer meets the constraints', () => {
     expect(scene.tasks(1)[1]?.nodeId).toBe('n2');
   });
 
-  it('loses the task of a global service for good (R-O117)', () => {
+  it('loses the task of a global service permanently (R-O117)', () => {
     const scene = createScene({ nodes: [inZoneA('n1')] });
     scene.create({ mode: { kind: 'global' }, ...zoned });
     scene.node('n1', { labels: { zone: 'b' } });
@@ -46,7 +46,7 @@ describe('a node that no longer meets the constraints', () => {
     expect(scene.running()).toEqual([]);
   });
 
-  it('is judged by the current constraints of the service, not those of the task (O-E57)', () => {
+  it('is checked against the current constraints of the service, not those of the task (O-E57)', () => {
     const scene = createScene({ nodes: [inZoneA('n1')] });
     scene.create();
     scene.update(zoned);
@@ -57,7 +57,7 @@ describe('a node that no longer meets the constraints', () => {
   });
 });
 
-describe('a node with less to offer', () => {
+describe('a node whose resources shrink', () => {
   it('loses the last tasks that no longer fit (O-E58)', () => {
     const scene = createScene({ nodes: ['n1'] });
     scene.create({ replicas: 3, reservations: { memoryBytes: 2 * gibibyte } });
@@ -67,7 +67,7 @@ describe('a node with less to offer', () => {
     expect(scene.tasks(3).map(show)).toEqual(['v1 shutdown/rejected', 'v1 ready/pending']);
   });
 
-  it('does not count what has finished, or is to stop (O-E59)', () => {
+  it('does not count tasks that have finished or are to stop (O-E59)', () => {
     const service = makeService({ id: 'web', reservations: { nanoCpus: 3e9 } });
     const { Complete, Shutdown } = TaskState;
     const stage = createStage({ enforcer: enforcerReactor }, (tx) => {
@@ -83,7 +83,7 @@ describe('a node with less to offer', () => {
     expect(rejected.map(({ id }) => id)).toEqual(['4']);
   });
 
-  it('evicts one holder of a generic resource that is gone at a time', () => {
+  it('evicts the holders of a removed generic resource one at a time', () => {
     const service = makeService({ id: 'web' });
     const gpu = (value: number) => [{ kind: 'gpu', value }];
     const stage = createStage({ enforcer: enforcerReactor }, (tx) => {
@@ -107,7 +107,7 @@ describe('a node with less to offer', () => {
     expect(rejected()).toEqual(['3']);
   });
 
-  it('without a description offers nothing', () => {
+  it('without a description has no resources', () => {
     const service = makeService({ id: 'web', reservations: { memoryBytes: 1 } });
     const { description: _, ...bare } = makeNode({ id: 'n1' });
     const stage = createStage({ enforcer: enforcerReactor }, (tx) => {

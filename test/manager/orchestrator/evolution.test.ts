@@ -22,7 +22,7 @@ function evolve(
 }
 
 describe('a service record', () => {
-  it('moves its spec back on an update, and clears the status', () => {
+  it('keeps its old spec as the previous spec on an update, and clears the status', () => {
     const service = evolve(
       { updateStatus: status, previousSpec: spec('v0'), previousSpecVersion: 0, specVersion: 4 },
       (draft) => applyServiceUpdate(draft, spec('v2'), 9),
@@ -36,7 +36,7 @@ describe('a service record', () => {
     expect(service.updateStatus).toBeUndefined();
   });
 
-  it('exchanges its specs on a manual rollback', () => {
+  it('swaps its specs on a manual rollback', () => {
     const service = evolve({ previousSpec: spec('v0'), previousSpecVersion: 2, specVersion: 4 }, (draft) =>
       applyManualRollback(draft, 7),
     );
@@ -53,7 +53,7 @@ describe('a service record', () => {
     });
   });
 
-  it('uses the previous spec up on an automatic rollback, and keeps the start of the update', () => {
+  it('clears the previous spec on an automatic rollback, and keeps the start time of the update', () => {
     const from = { updateStatus: status, previousSpec: spec('v0'), previousSpecVersion: 2, specVersion: 4 };
     const service = evolve(from, (draft) => applyAutomaticRollback(draft, 'why'));
     expect(service).toMatchObject({ spec: spec('v0'), specVersion: 2 });

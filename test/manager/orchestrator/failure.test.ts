@@ -9,8 +9,8 @@ const states = (scene: Scene, place: number | string = 1) => scene.tasks(place).
 const isNew = (task: Task) => task.spec.container.image === 'v2';
 
 /**
- * Tasks of v2 in these slots fail at their start; `crash` says instead how many seconds they run. Each only
- * `times` times.
+ * Tasks of v2 in these slots fail at start, or after running for `crash` seconds if that is given. Each slot
+ * fails only `times` times.
  */
 function failing(slots: readonly number[], crash?: number, times = 1): SceneOptions {
   const failed = new Map<number, number>();
@@ -33,7 +33,7 @@ function rollOut(options: SceneOptions, replicas: number, update: Partial<Update
 }
 
 describe('failures', () => {
-  it('pause an update that has not gone too far (O-E85, R-O88)', () => {
+  it('pause an update that still has slots left (O-E85, R-O88)', () => {
     const scene = rollOut(failing([1, 2, 3], 2), 4, { delay: seconds(10), maxFailureRatio: 0.5 });
     scene.advance(21);
     expect(scene.history()).toEqual(['0 updating']);
@@ -48,7 +48,7 @@ describe('failures', () => {
     expect(scene.running()).toEqual(['1:v2', '2:v2', '3:v2', '4:v1']);
   });
 
-  it('are held against the ratio as 32-bit floats, strictly greater (O-E86)', () => {
+  it('are compared with the ratio as 32-bit floats, strictly greater (O-E86)', () => {
     const update = { maxFailureRatio: 0.1, delay: seconds(3) };
     const one = rollOut(failing([1]), 10, update);
     one.advance(120);
@@ -73,7 +73,7 @@ describe('failures', () => {
     expect(scene.history()).toEqual(['0 updating', '2 paused']);
   });
 
-  it('after the monitor period are the restart policy’s alone, but for the last slot with its longer watch (O-E88)', () => {
+  it('after the monitor period are left to the restart policy, except in the last slot, which is monitored longer (O-E88)', () => {
     const ignored = rollOut(failing([1], 7), 3, { delay: seconds(10) });
     ignored.advance(60);
     expect(ignored.service().updateStatus?.state).toBe('completed');
@@ -82,7 +82,7 @@ describe('failures', () => {
     expect(counted.history()).toEqual(['0 updating', '30 paused']);
   });
 
-  it('are judged late, and ignored, when another worker is slow (O-E89, R-O89)', () => {
+  it('are evaluated late, and ignored, when another worker is slow (O-E89, R-O89)', () => {
     const prepare = (task: Task) => (isNew(task) && task.slot === 2 ? seconds(60) : 0);
     const scene = rollOut({ ...failing([1], 1), prepare }, 2, { parallelism: 2 });
     scene.advance(100);
@@ -95,7 +95,7 @@ describe('failures', () => {
     expect(scene.service().updateStatus?.state).toBe('completed');
   });
 
-  it('include a good end within the monitor period (O-E91, R-O87)', () => {
+  it('include a successful exit within the monitor period (O-E91, R-O87)', () => {
     const fate = (task: Task, at: string) =>
       at === 'run' && isNew(task) ? ({ at, after: 0, code: 0 } as const) : undefined;
     const scene = rollOut({ fate }, 3, { delay: seconds(10) });
@@ -114,7 +114,7 @@ describe('failures', () => {
     expect(scene.service().updateStatus?.message).toContain(made?.id);
   });
 
-  it('are held against the slots that were dirty, which are fewer when an update goes on (O-E87)', () => {
+  it('are relative to the dirty slots, which are fewer when an update resumes (O-E87)', () => {
     // Slot 2 fails, which pauses the update at once; then slots 5 and 6 are left, and 5 fails too.
     const scene = createScene(failing([2, 5]));
     scene.create({ replicas: 6, update: { delay: seconds(10) } });
@@ -142,7 +142,7 @@ describe('failures', () => {
     expect(last.history()).toEqual(['0 updating', '8 paused']);
   });
 
-  it('do not matter with action continue, and completed says nothing of what runs (O-E93, R-O95)', () => {
+  it('do not matter with action continue, and completed does not imply that tasks run (O-E93, R-O95)', () => {
     const scene = rollOut(failing([1, 2, 3], 0, 100), 3, { failureAction: 'continue' });
     scene.advance(60);
     expect(scene.history()).toEqual(['0 updating', '5 completed']);
@@ -167,7 +167,7 @@ describe('failures', () => {
 });
 
 describe('a paused update', () => {
-  it('spreads through crashes, and goes on with the next update (O-E98, O-E99, R-O92)', () => {
+  it('spreads through crashes, and resumes with the next update (O-E98, O-E99, R-O92)', () => {
     const scene = rollOut(failing([1]), 3, { delay: seconds(10) });
     scene.advance(20);
     expect(scene.running()).toEqual(['1:v2', '2:v1', '3:v1']);
@@ -181,7 +181,7 @@ describe('a paused update', () => {
     expect(scene.history().slice(2)).toEqual(['40 -', '40 updating', '61 completed']);
   });
 
-  it('finishes the slots it is at, and begins no other (R-O92)', () => {
+  it('finishes the slots in progress, and begins no other (R-O92)', () => {
     // Slot 1 crashes while the new task of slot 2 still starts.
     const start = (task: Task) => (isNew(task) && task.slot === 2 ? seconds(3) : 0);
     const update = { parallelism: 2, order: 'start-first', delay: seconds(5) } as const;
@@ -217,7 +217,7 @@ describe('start-first with action continue', () => {
     scene.advance(4.9);
     expect(states(scene)).toEqual(['v1 running/running', 'v2 shutdown/failed', 'v2 ready/ready']);
     scene.advance(0.1);
-    // The parked task is let go now, not after its restart delay.
+    // The parked task is started now, not after its restart delay.
     expect(states(scene)).toEqual([
       'v1 shutdown/shutdown',
       'v2 shutdown/failed',
@@ -228,7 +228,7 @@ describe('start-first with action continue', () => {
     expect(scene.history()).toEqual(['0 updating', '5 completed', '10 completed']);
   });
 
-  it('leaves a slot alone whose old task is shut down by somebody else before its turn (5.3)', () => {
+  it('skips a slot whose old task is shut down by another component before its turn (5.3)', () => {
     const scene = twoInASlot(2, 3);
     scene.advance(12);
     expect(scene.history()).toEqual(['0 updating', '11 completed']);
@@ -265,7 +265,7 @@ describe('an automatic rollback', () => {
     expect(scene.service().previousSpec).toBeUndefined();
   });
 
-  it('is done in proportion to the dirty slots, not the replicas (R-O88)', () => {
+  it('is triggered in proportion to the dirty slots, not the replicas (R-O88)', () => {
     const config = { delay: seconds(10), failureAction: 'rollback', maxFailureRatio: 0.25 } as const;
     const tolerated = rollOut(failing([1], 2), 4, config);
     tolerated.advance(60);
@@ -287,7 +287,7 @@ describe('an automatic rollback', () => {
     expect(scene.history().at(-1)).toBe('5 rollback_completed');
   });
 
-  it('goes back no further than the spec before the last update, but to all of it (O-E103, R-O97)', () => {
+  it('restores the whole spec from before the last update, and nothing older (O-E103, R-O97)', () => {
     const scene = createScene(failing([3], undefined));
     scene.create({ replicas: 3, update: { delay: seconds(10), failureAction: 'rollback' } });
     scene.update({ image: 'v2' });
@@ -310,7 +310,7 @@ describe('an automatic rollback', () => {
     expect(scene.running()).toEqual(['1:v2', '2:v1', '3:v1']);
   });
 
-  it('that fails pauses with the words of an update (O-E106)', () => {
+  it('that fails pauses with the message of an update (O-E106)', () => {
     const scene = createScene({
       fate: (task, at) => (at === 'start' && task.meta.createdAt > 0 ? { at } : undefined),
     });
@@ -326,7 +326,7 @@ describe('an automatic rollback', () => {
     expect(scene.service().updateStatus?.message).toMatch(/^update paused due to failure/);
   });
 
-  it('that fails is not rolled back, but completed all the same, and its other slots rolled anew (O-E107, R-O91)', () => {
+  it('that fails is not rolled back but still completes, and its other slots are updated again (O-E107, R-O91)', () => {
     const fate = (task: Task, at: string) =>
       at === 'start' && task.meta.createdAt > 0 && task.slot === 1 ? ({ at } as const) : undefined;
     const scene = createScene({ fate });
@@ -352,7 +352,7 @@ describe('an automatic rollback', () => {
     expect(scene.running()).toEqual(['2:v1']);
   });
 
-  it('refills dead slots at once, and counts only what it rolls itself (O-E110, R-O99)', () => {
+  it('refills dead slots at once, and counts only the tasks that it replaces itself (O-E110, R-O99)', () => {
     let failures = 0;
     const scene = createScene({
       fate(task, at) {

@@ -52,7 +52,7 @@ describe('a global service', () => {
     expect(states(scene, 'n1')).toEqual(['v1 shutdown/running', 'v1 running/running']);
   });
 
-  it('gets none back under condition none (O-E62)', () => {
+  it('gets no new task on that node with restart condition none (O-E62)', () => {
     const scene = createScene({ nodes: ['n1'] });
     scene.create({ ...global, restart: { condition: 'none' } });
     scene.node('n1', { availability: 'drain' });
@@ -90,7 +90,7 @@ describe('a global service', () => {
     expect(states(scene, 'n1')).toEqual(['v1 shutdown/failed', 'v1 running/running']);
   });
 
-  it('is updated node by node, past a paused one, which catches up alone (O-E64, R-O50)', () => {
+  it('is updated node by node, skipping a paused node, which catches up later (O-E64, R-O50)', () => {
     const scene = globalScene({ nodes: ['n1', 'n2', 'n3'], stop: seconds(1) });
     scene.node('n1', { availability: 'pause' });
     scene.update({ image: 'v2' });
@@ -132,14 +132,14 @@ describe('a global service', () => {
     expect(scene.stage.store.get('task', misplaced.id)?.desiredState).toBe(TaskState.Shutdown);
   });
 
-  it('loses its tasks of a removed node, history and all (R-O52)', () => {
+  it('loses its tasks on a removed node, including their history (R-O52)', () => {
     const scene = globalScene();
     scene.exit(1, 'n1');
     scene.advance(10);
     scene.removeNode('n1');
     expect(scene.tasks('n1')).toEqual([]);
     expect(scene.running()).toEqual(['n2:v1']);
-    // The last of them was made for the node as it went, and deleted again.
+    // The last of them was created as the node was removed, and deleted again.
     const made = scene.stage.commits
       .flatMap(({ actions }) => actions)
       .filter(
@@ -148,7 +148,7 @@ describe('a global service', () => {
     expect(made).toHaveLength(3);
   });
 
-  it('does not notice a task deleted by hand until its next reconcile (O-E26, R-O54)', () => {
+  it('does not notice a manually deleted task until its next reconcile (O-E26, R-O54)', () => {
     const scene = globalScene();
     scene.stage.write((tx) => tx.remove('task', scene.tasks('n1')[0]?.id ?? ''));
     expect(scene.tasks('n1')).toEqual([]);

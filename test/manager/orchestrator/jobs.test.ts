@@ -22,7 +22,7 @@ const shown = (tasks: readonly Task[]) =>
   tasks.map((task) => `${task.jobIteration} ${show(task).replace('v1 ', '')}`);
 
 describe('a replicated job', () => {
-  it('fills the lowest slots, as many at a time as it may, until all are complete (O-E68, R-O59)', () => {
+  it('fills the lowest slots, up to its max concurrency, until all are complete (O-E68, R-O59)', () => {
     const scene = createScene({ fate: forSeconds(10), reload: true });
     scene.create(replicatedJob(5, 2));
     expect(slots(scene, TaskState.Running)).toEqual([0, 1]);
@@ -37,7 +37,7 @@ describe('a replicated job', () => {
     expect(scene.tasks()).toHaveLength(5);
   });
 
-  it('names its first task by the node, which that does not have yet (R-O11)', () => {
+  it('names its first task after the node, which is still empty (R-O11)', () => {
     const scene = createScene();
     scene.create(replicatedJob(2, 2));
     expect(scene.tasks().map(({ annotations, id }) => annotations.name.replace(id, ''))).toEqual([
@@ -56,7 +56,7 @@ describe('a replicated job', () => {
     expect(scene.tasks()).toEqual([]);
   });
 
-  it('makes a task that failed for good again when another one completes (O-E69, R-O63)', () => {
+  it('recreates a permanently failed task when another one completes (O-E69, R-O63)', () => {
     const scene = createScene();
     scene.create({ ...replicatedJob(2, 2), restart: { condition: 'none' } });
     const [first, second] = scene.tasks();
@@ -76,7 +76,7 @@ describe('a replicated job', () => {
     expect(shown(scene.tasks())).toEqual(Array(4).fill('0 shutdown/failed'));
   });
 
-  it('counts attempts that were there before a change of leadership', () => {
+  it('counts attempts from before a change of leadership', () => {
     const scene = createScene({ fate: forSeconds(1, 1) });
     scene.create({ ...replicatedJob(1, 1), restart: { condition: 'on-failure', maxAttempts: 2 } });
     scene.advance(8);
@@ -85,7 +85,7 @@ describe('a replicated job', () => {
     expect(scene.tasks()).toHaveLength(3);
   });
 
-  it('restarts a failed task after the delay, to be completed (R-O68)', () => {
+  it('restarts a failed task after the delay, with desired state complete (R-O68)', () => {
     const scene = createScene();
     scene.create(replicatedJob(1, 1));
     end(scene, scene.tasks()[0], 1);
@@ -96,7 +96,7 @@ describe('a replicated job', () => {
     expect(scene.tasks()).toHaveLength(2);
   });
 
-  it('goes on with a restart that a new leader finds', () => {
+  it('resumes a restart that a new leader finds', () => {
     const scene = createScene();
     scene.create(replicatedJob(1, 1));
     end(scene, scene.tasks()[0], 1);
@@ -107,7 +107,7 @@ describe('a replicated job', () => {
     expect(shown(scene.tasks())).toEqual(['0 shutdown/failed', '0 complete/running']);
   });
 
-  it('begins anew with any update: running tasks go, finished ones stay (O-E71, R-O58)', () => {
+  it('starts a new iteration on any update: running tasks are removed, finished ones stay (O-E71, R-O58)', () => {
     const scene = createScene();
     scene.create(replicatedJob(3, 2));
     end(scene, scene.tasks()[0], 0);
@@ -128,7 +128,7 @@ describe('a replicated job', () => {
     const scene = createScene();
     scene.create(replicatedJob(1, 1));
     const [task] = scene.tasks();
-    // A second task in the only slot, as no orchestrator makes it.
+    // A second task in the only slot, which no orchestrator would create.
     if (task !== undefined)
       scene.stage.write((tx) => tx.create('task', { ...task, id: scene.stage.newId() }));
     end(scene, task, 1);
@@ -136,7 +136,7 @@ describe('a replicated job', () => {
     expect(shown(scene.tasks())).toEqual(['0 complete/failed', '0 complete/running']);
   });
 
-  it('leaves its tasks where they are, whatever becomes of the node, until they are orphaned (O-E74, R-O64)', () => {
+  it('leaves its tasks where they are, whatever happens to the node, until they are orphaned (O-E74, R-O64)', () => {
     const scene = createScene({ nodes: ['n1'] });
     scene.create(replicatedJob(1, 1));
     scene.node('n1', { availability: 'drain' });
@@ -151,7 +151,7 @@ describe('a replicated job', () => {
     expect(shown(scene.tasks())).toEqual(['0 shutdown/orphaned', '0 complete/running']);
   });
 
-  it('is swapped and begun anew by a rollback, whose status never ends (O-E75, R-O70)', () => {
+  it('swaps specs and starts a new iteration on a rollback, whose status never completes (O-E75, R-O70)', () => {
     const scene = createScene({ fate: forSeconds(10) });
     scene.create(replicatedJob(1, 1));
     scene.update({ image: 'v2' });
@@ -165,7 +165,7 @@ describe('a replicated job', () => {
     ]);
   });
 
-  it('takes its tasks along when it is removed', () => {
+  it('removes its tasks when it is removed', () => {
     const scene = createScene({ fate: forSeconds(10) });
     scene.create(replicatedJob(3, 2));
     scene.advance(15);
@@ -181,7 +181,7 @@ describe('a replicated job', () => {
     expect(scene.tasks().length).toBeGreaterThan(10);
   });
 
-  it('makes more tasks than one transaction takes', () => {
+  it('creates more tasks than fit in one transaction', () => {
     const scene = createScene();
     scene.create(replicatedJob(300, 250));
     expect(slots(scene, TaskState.Running)).toEqual(Array.from({ length: 250 }, (_, slot) => slot));
@@ -212,7 +212,7 @@ describe('a global job', () => {
     expect(shown(scene.tasks())).toEqual(Array(3).fill('0 complete/complete'));
   });
 
-  it('restarts a failing task without end, whatever its attempts (O-E72, R-O66)', () => {
+  it('restarts a failing task forever, ignoring max attempts (O-E72, R-O66)', () => {
     const scene = createScene({ nodes: ['n1'], fate: forSeconds(0, 1) });
     scene.create({ ...globalJob, restart: { maxAttempts: 1 } });
     scene.advance(52);
@@ -223,7 +223,7 @@ describe('a global job', () => {
     expect(new Set(nodes(scene))).toEqual(new Set(['n1']));
   });
 
-  it('comes to a node that joins with the next update only (O-E73, R-O60, R-O65)', () => {
+  it('runs on a newly joined node only after the next update (O-E73, R-O60, R-O65)', () => {
     const scene = createScene({ nodes: ['n1'], fate: forSeconds(10) });
     scene.create(globalJob);
     scene.advance(10);
@@ -236,7 +236,7 @@ describe('a global job', () => {
     expect(shown(scene.tasks())).toEqual(Array(2).fill('1 complete/complete'));
   });
 
-  it('comes to a node that joined when one of its tasks ends (R-O65)', () => {
+  it('runs on a newly joined node when one of its tasks ends (R-O65)', () => {
     const scene = createScene({ nodes: ['n1'], fate: forSeconds(10) });
     scene.create(globalJob);
     scene.stage.write((tx) => tx.create('node', makeNode({ id: 'n2' })));
@@ -256,7 +256,7 @@ describe('a global job', () => {
     expect(shown(scene.tasks('n1'))).toEqual(['0 shutdown/orphaned', '0 shutdown/pending']);
   });
 
-  it('removes finished tasks, too, when it begins anew (O-E71)', () => {
+  it('also removes finished tasks when it starts a new iteration (O-E71)', () => {
     const scene = createScene({ nodes: ['n1'], fate: forSeconds(10) });
     scene.create(globalJob);
     scene.advance(10);
@@ -264,7 +264,7 @@ describe('a global job', () => {
     expect(shown(scene.tasks())).toEqual(['0 remove/complete', '1 complete/running']);
   });
 
-  it('shuts down what runs on a lost node when it looks at its nodes again (R-O107)', () => {
+  it('shuts down tasks on a lost node at its next reconcile (R-O107)', () => {
     const scene = createScene({ nodes: ['n1', 'n2', 'n3'] });
     scene.create(globalJob);
     scene.node('n1', { availability: 'drain' });
@@ -287,7 +287,7 @@ describe('whatever happens to a replicated job', () => {
   );
   const condition = fc.constantFrom('any', 'on-failure', 'none');
 
-  it('has no more tasks at a time than allowed, each slot once, and ends when nothing fails any more', () => {
+  it('never exceeds its concurrency, fills each slot once, and completes when failures stop', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 5 }),
@@ -321,7 +321,8 @@ describe('whatever happens to a replicated job', () => {
             else scene.advance(action.seconds);
             holds();
           }
-          // With nothing left to end, what has failed for good stays undone (R-O63): another iteration does it.
+          // With no task left to end, a permanently failed one is not recreated (R-O63): it takes another
+          // iteration.
           if (condition === 'none') scene.update({});
           for (let round = 0; round < total; round++) {
             scene.advance(5);

@@ -18,7 +18,7 @@ const config = fc.record({
 });
 const times = fc.record({ prepare: fc.nat(3), start: fc.nat(3), stop: fc.nat(12) });
 
-/** Whatever users, containers, nodes and managers may do, at most once a second. */
+/** A random action of a user, container, node or manager, at most once a second. */
 const step = fc.oneof(
   fc.record({
     does: fc.constant('image'),
@@ -39,7 +39,7 @@ const step = fc.oneof(
 );
 type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
-function take(scene: Scene, action: Step): void {
+function applyStep(scene: Scene, action: Step): void {
   switch (action.does) {
     case 'image':
       scene.update(action);
@@ -86,13 +86,13 @@ function play(
   });
   scene.create({ replicas: 3 });
   for (const action of steps) {
-    take(scene, action);
+    applyStep(scene, action);
     scene.advance(1);
   }
   return scene;
 }
 
-function calm(scene: Scene): void {
+function recoverAndSettle(scene: Scene): void {
   for (const node of nodeIds) scene.node(node, { availability: 'active', state: 'ready' });
   scene.advance(600);
 }
@@ -105,7 +105,7 @@ function slotsUp(scene: Scene): Set<number | string> {
   return new Set(scene.tasks().filter(isUp).map(placeOf));
 }
 
-/** Neither the observed nor the desired state of any task ever went back (R-O1, R-O2). */
+/** Asserts that neither the observed nor the desired state of any task ever decreased (R-O1, R-O2). */
 function expectForward(scene: Scene): void {
   const last = new Map<string, Task>();
   for (const { actions } of scene.stage.commits) {
@@ -122,11 +122,11 @@ function expectForward(scene: Scene): void {
 }
 
 describe('a replicated service', () => {
-  it('once all is quiet runs as many slots as it asks for, whatever happened', () => {
+  it('converges to its replica count, whatever happened', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), times, (steps, duration) => {
         const scene = play(steps, duration);
-        calm(scene);
+        recoverAndSettle(scene);
         const { mode } = scene.service().spec;
         const up = slotsUp(scene);
         expect(up.size).toBe(mode.kind === 'replicated' ? mode.replicas : undefined);
@@ -150,7 +150,7 @@ describe('a replicated service', () => {
         times,
         (steps, duration) => {
           const scene = play(steps, duration);
-          calm(scene);
+          recoverAndSettle(scene);
           for (const slot of new Set(scene.tasks().map(placeOf))) {
             const live = scene.tasks(slot).filter(isUp).length;
             expect(scene.tasks(slot).length).toBeLessThanOrEqual(Math.max(historyLimit, live));
@@ -166,14 +166,14 @@ describe('a replicated service', () => {
       fc.property(fc.array(step, { maxLength: 15 }), times, (steps, duration) => {
         const scene = play(steps, duration);
         scene.remove();
-        calm(scene);
+        recoverAndSettle(scene);
         expect(scene.tasks()).toEqual([]);
       }),
       { numRuns: 100 },
     );
   });
 
-  it('is handled alike by orchestrators that are saved and loaded at any time', () => {
+  it('behaves the same when the orchestrators are saved and loaded at any time', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 10 }), times, (steps, duration) => {
         expect(play(steps, duration, true).stage.commits).toEqual(play(steps, duration).stage.commits);
@@ -183,7 +183,7 @@ describe('a replicated service', () => {
   });
 });
 
-describe('an update nothing interferes with', () => {
+describe('an undisturbed update', () => {
   const spread = fc.array(fc.nat(9), { minLength: 1, maxLength: 7 });
 
   it('takes down no more slots than its parallelism, or none with start-first, and completes', () => {
@@ -193,7 +193,7 @@ describe('an update nothing interferes with', () => {
         fc.integer({ min: 1, max: 7 }),
         fc.record({ prepare: spread, start: spread, stop: spread }),
         (update, replicas, lasting) => {
-          // Each slot has times of its own, so that lanes get out of step.
+          // Each slot has its own timings, so that the update workers get out of step.
           const own = (of: readonly number[]) => (task: Task) => (of[task.slot % of.length] ?? 0) * second;
           const scene = createScene({
             prepare: own(lasting.prepare),

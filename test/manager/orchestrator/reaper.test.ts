@@ -14,8 +14,9 @@ function crash(scene: Scene, times: number): void {
   }
 }
 
-// swarmkit v2, manager/orchestrator/taskreaper/task_reaper.go, `Run`: changes that come during a pass wait in the watcher, and start the timer.
-it('looks 250 ms later at what came between the transactions of a pass', () => {
+// swarmkit v2, manager/orchestrator/taskreaper/task_reaper.go, `Run`: changes that come during a pass wait in
+// the watcher, and start the timer.
+it('handles events from between the transactions of a pass 250 ms later', () => {
   const late: Reactor<{ asked: boolean }, never, 'remove'> = {
     start: () => ({ asked: false }),
     change(context, state, event) {
@@ -49,7 +50,7 @@ describe('the history of a slot', () => {
     [0, 1],
     [-1, 10],
   ])(
-    'with a limit of %d keeps %d tasks, the live one among them (O-E29, R-O22, R-O26)',
+    'with a limit of %d keeps %d tasks, including the live one (O-E29, R-O22, R-O26)',
     (historyLimit, kept) => {
       const scene = createScene({ historyLimit });
       scene.create({ restart: { delay: 0 } });
@@ -96,7 +97,7 @@ describe('the history of a slot', () => {
     expect(scene.tasks(2)).toHaveLength(5);
   });
 
-  it('is looked at again when a task that was still stopping has stopped (O-E32, R-O25)', () => {
+  it('is checked again when a task that was still stopping has stopped (O-E32, R-O25)', () => {
     const scene = createScene({ historyLimit: 1, stop: 40 * second });
     scene.create();
     scene.update({ image: 'v2' });
@@ -138,7 +139,7 @@ describe('the history of a slot', () => {
 });
 
 describe('a batch', () => {
-  it('of more than a thousand comes at once (R-O23)', () => {
+  it('of more than a thousand starts immediately (R-O23)', () => {
     const stage = createStage({ reaper: reaperReactor });
     const make = (count: number) =>
       stage.write((tx) => {
@@ -167,7 +168,7 @@ describe('a batch', () => {
 });
 
 describe('a new leader', () => {
-  it('deletes what is to be removed and orphans without a service, and no history (R-O30)', () => {
+  it('deletes tasks marked for removal and orphans without a service, but no history (R-O30)', () => {
     const service = makeService({ id: 'web' });
     const stage = createStage({ reaper: reaperReactor }, (tx) => {
       tx.create('cluster', makeCluster({ taskHistoryLimit: 1 }));

@@ -54,7 +54,7 @@ describe('slots', () => {
     expect(scene.history()).toEqual([]);
   });
 
-  it('are left by whole nodes evenly when scaled down, with gaps between (O-E19, R-O41)', () => {
+  it('are removed evenly across nodes on a scale-down, leaving gaps in the numbers (O-E19, R-O41)', () => {
     const scene = createScene({ nodes: ['a', 'b'], place: ({ slot }) => (slot === 5 ? 'b' : 'a') });
     scene.create({ replicas: 5 });
     scene.update({ replicas: 2 });
@@ -76,7 +76,7 @@ describe('slots', () => {
     expect(scene.running()).toEqual(['2:v1']);
   });
 
-  it('with several tasks go first, with all of them (O-E23)', () => {
+  it('with several tasks are removed first, with all their tasks (O-E23)', () => {
     const late = ({ spec }: Task) => (spec.container.image === 'v2' ? 60_000_000 : 0);
     const scene = createScene({ start: late });
     scene.create({ replicas: 3, update: { order: 'start-first' } });
@@ -87,7 +87,7 @@ describe('slots', () => {
     expect(scene.running()).toEqual(['2:v1', '3:v1']);
   });
 
-  it('without a node go first, and at once (O-E21)', () => {
+  it('without a node are removed first, and at once (O-E21)', () => {
     const placement = { maxReplicas: 1 };
     const scene = createScene();
     scene.create({ replicas: 4, placement });
@@ -122,7 +122,7 @@ describe('slots', () => {
     expect(scene.running()).toEqual(['1:v1', '2:v1', '3:v1']);
   });
 
-  it('left behind by a scale-down may cost a running one its place (O-E22, R-O43)', () => {
+  it('left behind by a scale-down may displace a running one (O-E22, R-O43)', () => {
     const scene = createScene({ nodes: ['n1', 'n2'] });
     const service = makeService({ id: 'web', image: 'v1', replicas: 2, restart: { condition: 'none' } });
     scene.stage.write((tx) => {
@@ -152,7 +152,7 @@ describe('slots', () => {
     expect(scene.running()).toEqual(['1:v1', '2:v1']);
   });
 
-  it('all go when scaled to nothing, and come back with the spec of the day (O-E27, O-E118)', () => {
+  it('are all removed when scaled to 0, and come back with the current spec (O-E27, O-E118)', () => {
     const scene = createScene();
     scene.create({ replicas: 20 });
     scene.update({ replicas: 0 });
@@ -177,7 +177,7 @@ describe('slots', () => {
 });
 
 describe('nodes', () => {
-  it('that are drained are left at once; replacements wait for the old tasks to stop (O-E47, R-O45)', () => {
+  it('that are drained lose their tasks at once; replacements wait for the old tasks to stop (O-E47, R-O45)', () => {
     const scene = createScene({ nodes: ['n1', 'n2'], stop: 20_000_000, place: () => 'n1' });
     scene.create({ replicas: 4 });
     scene.node('n1', { availability: 'drain' });
@@ -201,7 +201,7 @@ describe('nodes', () => {
     expect(states(scene, 1)).toEqual(['v1 shutdown/running', 'v1 running/running']);
   });
 
-  it('that are down are left after the restart delay, without waiting; nothing returns to them (O-E49, R-O44, R-O47)', () => {
+  it('that are down have their tasks replaced after the restart delay, without waiting; no task moves back (O-E49, R-O44, R-O47)', () => {
     const scene = createScene({ nodes: ['n1', 'n2'], place: () => 'n1' });
     scene.create();
     scene.node('n1', { state: 'down' });
@@ -236,7 +236,7 @@ describe('nodes', () => {
     expect(states(scene, 1)).toEqual(['v1 shutdown/orphaned', 'v1 running/running']);
   });
 
-  it('that are drained end tasks for good under condition none (O-E48, R-O46)', () => {
+  it('that are drained end their tasks permanently with restart condition none (O-E48, R-O46)', () => {
     const scene = createScene({ nodes: ['n1'] });
     scene.create({ restart: { condition: 'none' } });
     scene.node('n1', { availability: 'drain' });
@@ -258,7 +258,7 @@ describe('nodes', () => {
 });
 
 describe('a deleted service', () => {
-  it('takes all its tasks with it as soon as they have stopped (O-E33)', () => {
+  it('has all its tasks deleted as soon as they have stopped (O-E33)', () => {
     const scene = createScene({ stop: 8_000_000 });
     scene.create({ replicas: 4, placement: { maxReplicas: 1 }, restart: { condition: 'none' } });
     scene.exit(1, 2);

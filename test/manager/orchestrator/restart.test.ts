@@ -20,7 +20,7 @@ describe('a task that ends', () => {
     expect(states(scene)).toEqual(['v1 shutdown/failed', 'v1 running/running']);
   });
 
-  it('well is not replaced under on-failure (O-E39)', () => {
+  it('successfully is not replaced under on-failure (O-E39)', () => {
     const scene = createScene();
     scene.create({ restart: { condition: 'on-failure' } });
     scene.exit(0, 1);
@@ -39,7 +39,7 @@ describe('a task that ends', () => {
     expect(states(scene)).toEqual(['v1 shutdown/failed', 'v2 running/running']);
   });
 
-  it('is replaced at once with delay 0, parked for the moment (O-E46)', () => {
+  it('is replaced at once with delay 0, and only briefly parked (O-E46)', () => {
     const scene = createScene();
     scene.create({ restart: { delay: 0 } });
     scene.exit(1, 1);
@@ -67,7 +67,7 @@ describe('a task that ends', () => {
     ['replicated', { kind: 'replicated', replicas: 2 }],
     ['global', { kind: 'global' }],
   ] as const)(
-    'while the updater parks it, though it runs, is replaced when that is over: %s (R-O113)',
+    'while the updater has parked it, although it runs, is replaced after that delay: %s (R-O113)',
     (_, mode) => {
       const isNew = ({ spec }: Task) => spec.container.image === 'v2';
       const scene = createScene({
@@ -84,8 +84,8 @@ describe('a task that ends', () => {
       scene.update({ image: 'v2' });
       scene.advance(26);
       expect(scene.history().at(-1)).toBe('25 paused');
-      // The second slot has its turn at 46, when the old task of the first has stopped. What is kept there was
-      // parked when the updater looked, and has been starting since 31.
+      // The second slot has its turn at 46, when the old task of the first has stopped. What is kept there
+      // was parked when the updater looked, and has been starting since 31.
       scene.update({ update: { order: 'start-first', parallelism: 1, failureAction: 'continue' } });
       scene.advance(39.9);
       const last = mode.kind === 'global' ? 'b' : 2;
@@ -118,7 +118,7 @@ describe('attempts', () => {
       at === 'run' ? ({ at, after: after * second, code: 1 } as const) : undefined,
   });
 
-  it('without a window are counted for ever, and then nothing more happens (O-E41, R-O111)', () => {
+  it('without a window are counted forever, and restarts stop when they are used up (O-E41, R-O111)', () => {
     const scene = createScene(always(1));
     scene.create({ restart: { maxAttempts: 2, delay: 0 } });
     scene.advance(100);
@@ -138,7 +138,7 @@ describe('attempts', () => {
     expect(created(survives)).toEqual([120, 180]);
   });
 
-  it('used up are not given back by a label (O-E43)', () => {
+  it('that are used up are not reset by a label change (O-E43)', () => {
     const scene = createScene();
     scene.create({ restart: { maxAttempts: 1, delay: 0 } });
     scene.exit(1, 1);
@@ -149,7 +149,7 @@ describe('attempts', () => {
     expect(scene.tasks()).toHaveLength(2);
   });
 
-  it('begin anew with the first replacement of another spec version (O-E44)', () => {
+  it('are reset by the first replacement with another spec version (O-E44)', () => {
     const scene = createScene({ historyLimit: -1 });
     scene.create({ restart: { maxAttempts: 2, delay: 0 } });
     scene.exit(1, 1);
@@ -166,7 +166,7 @@ describe('attempts', () => {
     expect(made).toHaveLength(4);
   });
 
-  it('are counted up to the last report of the task that goes, whenever it goes (6.2)', () => {
+  it('are counted up to the last report of the old task, whenever that task is replaced (6.2)', () => {
     const scene = createScene({ nodes: ['n1', 'n2'] });
     scene.create({ restart: { maxAttempts: 1, window: 60 * second, delay: 0 } });
     scene.exit(1, 1);
@@ -190,7 +190,7 @@ describe('attempts', () => {
 });
 
 describe('a task parked behind one that stops', () => {
-  it.each(['down', 'gone'])('starts as soon as the node of that one is %s (6.3)', (fate) => {
+  it.each(['down', 'gone'])('starts as soon as the node of the old task is %s (6.3)', (fate) => {
     const scene = createScene({ nodes: ['n1', 'n2'], stop: 30 * second, place: () => 'n1' });
     scene.create();
     scene.node('n1', { availability: 'drain' });
@@ -201,7 +201,7 @@ describe('a task parked behind one that stops', () => {
     expect(states(scene)).toEqual(['v1 shutdown/running', 'v1 running/running']);
   });
 
-  it('does not notice that one being deleted, and waits its minute (R-O112)', () => {
+  it('does not notice that the old task is deleted, and waits the full minute (R-O112)', () => {
     const scene = createScene({ nodes: ['n1', 'n2'], stop: 90 * second, place: () => 'n1' });
     scene.create();
     scene.node('n1', { availability: 'drain' });

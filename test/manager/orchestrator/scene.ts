@@ -1,5 +1,5 @@
-// A swarm of nodes under the orchestrators, reaper and enforcer, with the commands and questions the tests
-// need. One service, `web`, unless a test names others.
+// Test fixture: a swarm of nodes under the orchestrators, reaper and enforcer, with the commands and queries
+// that the tests need. It has one service, `web`, unless a test names others.
 
 import { castDraft } from 'immer';
 import { enforcerReactor } from '../../../src/manager/orchestrator/enforcer.ts';
@@ -29,19 +29,19 @@ export interface SceneOptions extends SwarmOptions {
   /** IDs, or whole nodes. Three by default. */
   readonly nodes?: readonly (string | NodeFields)[];
   readonly historyLimit?: number;
-  /** Between any two calls the reactors' state is exchanged for a copy, as if saved and loaded. */
+  /** Replace the reactors' state by a copy between any two calls, as if it were saved and loaded. */
   readonly reload?: boolean;
 }
 
 export interface Scene {
   readonly stage: Stage;
-  /** Creates a service, `web` with the image `v1` unless said. */
+  /** Creates a service, by default `web` with the image `v1`. */
   create(request?: Partial<ServiceRequest>): void;
-  /** Sends a new spec made from the one in force. */
+  /** Sends a new spec derived from the current one. */
   update(change: Partial<ServiceRequest> | ((spec: ServiceSpec) => ServiceSpec), id?: string): void;
   rollback(id?: string): void;
   remove(id?: string): void;
-  /** Changes what is known of a node. */
+  /** Updates the record of a node. */
   node(
     id: string,
     change: {
@@ -57,14 +57,14 @@ export interface Scene {
   exit(code: number, place: number | string): void;
   /** Makes the running container of one task exit. */
   exitTask(code: number, taskId: string): void;
-  /** Seconds. */
+  /** Advances the clock. */
   advance(seconds: number): void;
   service(id?: string): Service;
   /** The stored tasks of `web`, of one slot or node or of all, in order of creation. */
   tasks(place?: number | string): readonly Task[];
   /** Those observed running, as `slot:image` or `node:image`, in order of slot or node. */
   running(): string[];
-  /** What became of the status of the service: `seconds state`, in order; a cleared status is `-`. */
+  /** The update statuses of the service so far, as `seconds state`; a cleared status is `-`. */
   history(id?: string): string[];
 }
 
@@ -77,7 +77,8 @@ export function createScene({
   const swarm = createSwarm(options);
   const wrap = <State, Timer, Job>(reactor: Reactor<State, Timer, Job>) =>
     reload ? reloading(reactor) : reactor;
-  // The enforcer, reaper and orchestrators start before the swarm, as the dispatcher's news would reach them.
+  // The enforcer, reaper and orchestrators start before the fake swarm, in the order in which the
+  // dispatcher's writes would reach them.
   const stage = createStage(
     {
       enforcer: wrap(enforcerReactor),
@@ -209,7 +210,7 @@ export function placeOf(task: Task): number | string {
   return task.slot === 0 ? task.nodeId : task.slot;
 }
 
-/** `image desired/observed`: what a test says of one task. */
+/** Formats a task as `image desired/observed`. */
 export function show(task: Task | undefined): string {
   if (task === undefined) return 'nothing';
   const { spec, desiredState, status } = task;

@@ -1,6 +1,5 @@
-// A stand-in for scheduler, dispatcher and agents: one reactor that places tasks and moves them through their
-// states in given times. Every state is reported in a transaction of its own, at once, unless the node is
-// down.
+// A fake scheduler, dispatcher and agents: one reactor that places tasks and moves them through their states
+// in given times. Every state is reported at once in a transaction of its own, unless the node is down.
 
 import type { Reactor, ReactorContext } from '../../../src/manager/reactor.ts';
 import { matches, parseConstraints } from '../../../src/model/constraint.ts';
@@ -10,19 +9,19 @@ import { assert } from '../../../src/sim/assert.ts';
 import type { Reader } from '../../../src/store/reader.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
 
-/** How a container fares. */
+/** The step at which a container fails or exits. */
 export type Fate =
   | { readonly at: 'prepare' | 'start' }
   | { readonly at: 'run'; readonly after: number; readonly code: number };
 
 type Step = 'prepare' | 'start' | 'stop';
-type Lasting = number | ((task: Task) => number);
+type StepDuration = number | ((task: Task) => number);
 
 export interface SwarmOptions {
   /** Microseconds each step takes, for all tasks or for each; 0 when absent. */
-  readonly prepare?: Lasting;
-  readonly start?: Lasting;
-  readonly stop?: Lasting;
+  readonly prepare?: StepDuration;
+  readonly start?: StepDuration;
+  readonly stop?: StepDuration;
   /**
    * Decides at each step whether the container fails there. Containers run for ever when this is absent or
    * gives undefined.
@@ -36,7 +35,7 @@ interface Container {
   state: TaskState;
   message: string;
   err: string;
-  /** What the agent has been told. */
+  /** The desired state that the agent has received. */
   desired: TaskState;
   busy: 'prepare' | 'start' | 'run' | 'stop' | undefined;
   timer: number | undefined;
@@ -185,7 +184,7 @@ export function createSwarm(options: SwarmOptions = {}): Swarm {
       leader = started;
       for (const task of leader.store.list('task')) {
         const container = state.containers.get(task.id);
-        // Timers died with the leadership; what was under way begins anew.
+        // Timers were lost with the leadership; steps in progress start over.
         if (container?.timer !== undefined && container.busy !== 'run' && container.busy !== undefined) {
           container.timer = leader.later(lastingFor(task, container.busy), {
             taskId: task.id,

@@ -11,7 +11,7 @@ const seconds = (count: number) => count * second;
 const states = (scene: Scene, place: number | string = 1) => scene.tasks(place).map(show);
 
 describe('a new leader', () => {
-  it('goes on with an update, with a fresh count of failures (O-E100, R-O121)', () => {
+  it('resumes an update, with a fresh count of failures (O-E100, R-O121)', () => {
     const scene = createScene();
     scene.create({ replicas: 4, update: { delay: seconds(10) } });
     scene.update({ image: 'v2' });
@@ -22,7 +22,7 @@ describe('a new leader', () => {
     expect(scene.history()).toEqual(['0 updating', `${12 + 20 + 11} completed`]);
   });
 
-  it('completes an update that had only to be watched (R-O121)', () => {
+  it('completes an update that was in its final monitor period (R-O121)', () => {
     const scene = createScene();
     scene.create();
     scene.update({ image: 'v2' });
@@ -43,7 +43,7 @@ describe('a new leader', () => {
     expect(scene.history()).toEqual(['0 updating', '0 paused']);
   });
 
-  it('starts parked tasks by their age, and has forgotten what they waited for (O-E114, R-O107)', () => {
+  it('starts parked tasks by their age, without waiting for their old tasks (O-E114, R-O107)', () => {
     const scene = createScene({ stop: seconds(40) });
     scene.create();
     scene.update({ image: 'v2' });
@@ -64,7 +64,7 @@ describe('a new leader', () => {
     expect(states(scene)).toEqual(['v1 shutdown/running', 'v2 running/running']);
   });
 
-  it('remembers restarts by the tasks that are stored (R-O110)', () => {
+  it('rebuilds the restart history from the stored tasks (R-O110)', () => {
     const scene = createScene();
     scene.create({ restart: { maxAttempts: 2, delay: 0 } });
     scene.exit(1, 1);
@@ -76,7 +76,7 @@ describe('a new leader', () => {
     expect(scene.tasks()).toHaveLength(3);
   });
 
-  it('does not take the first task of a slot for a restart (R-O110)', () => {
+  it('does not count the first task of a slot as a restart (R-O110)', () => {
     const scene = createScene();
     scene.create({ restart: { maxAttempts: 2, delay: 0 } });
     scene.exit(1, 1);
@@ -87,7 +87,7 @@ describe('a new leader', () => {
     expect(scene.running()).toEqual(['1:v1']);
   });
 
-  it('restarts what ended while nobody led, and leaves bad nodes', () => {
+  it('restarts tasks that ended without a leader, and moves tasks off unusable nodes', () => {
     const web = makeService({ id: 'web' });
     const agent = makeService({ id: 'agent', mode: { kind: 'global' } });
     const stage = createStage({ replicated: replicatedReactor, global: globalReactor }, (tx) => {

@@ -34,7 +34,7 @@ describe('a rolling update', () => {
     });
   });
 
-  it('rests in each lane after every slot, and watches longer than the delay (O-E78)', () => {
+  it('waits the delay in each worker after every slot, and monitors longer than the delay (O-E78)', () => {
     const scene = createScene();
     scene.create({ replicas: 4, update: { parallelism: 2, delay: seconds(10) } });
     scene.update({ image: 'v2' });
@@ -55,7 +55,7 @@ describe('a rolling update', () => {
     expect(scene.history()).toEqual(['0 updating', `${end} completed`]);
   });
 
-  it('with parallelism 0 takes all slots at once (O-E80)', () => {
+  it('with parallelism 0 updates all slots at once (O-E80)', () => {
     const scene = createScene({ stop: seconds(1) });
     scene.create({ replicas: 10, update: { parallelism: 0 } });
     scene.update({ image: 'v2' });
@@ -64,7 +64,7 @@ describe('a rolling update', () => {
     expect(scene.history()).toEqual(['0 updating', '6 completed']);
   });
 
-  it('runs lanes, not batches (O-E81)', () => {
+  it('runs independent workers, not batches (O-E81)', () => {
     const late = ({ spec, slot }: Task) => (spec.container.image === 'v2' && slot === 2 ? seconds(4) : 0);
     const scene = createScene({ start: late });
     scene.create({ replicas: 4, update: { parallelism: 2, delay: seconds(10) } });
@@ -98,7 +98,7 @@ describe('a rolling update', () => {
     expect(scene.stage.store.get('task', kept?.id ?? '')).toEqual(kept);
   });
 
-  it('does not rewrite what may stay, not even its version (O-E5, R-O17)', () => {
+  it('does not rewrite a task that may stay, not even its version (O-E5, R-O17)', () => {
     const scene = createScene({ nodes: ['n1', 'n2'].map((id) => ({ id, labels: [['tier', 'web']] })) });
     scene.create({ replicas: 2 });
     const before = scene.tasks();
@@ -113,13 +113,13 @@ describe('a rolling update', () => {
     expect(scene.history()).toEqual([]);
   });
 
-  it('fills a slot without waiting whose task is dead for good (O-E84)', () => {
+  it('fills a slot whose task has ended permanently without waiting (O-E84)', () => {
     const scene = createScene({ stop: seconds(1) });
     scene.create({ replicas: 2, restart: { condition: 'none' } });
     scene.exit(1, 2);
     scene.update({ image: 'v2' });
     scene.advance(1);
-    // Slot 1 has waited for its old task; slot 2 has nobody to wait for.
+    // Slot 1 has waited for its old task; slot 2 has none to wait for.
     expect(states(scene, 2)).toEqual(['v1 shutdown/failed', 'v2 running/running']);
     scene.advance(60);
     expect(scene.history()).toEqual(['0 updating', '6 completed']);
@@ -133,7 +133,7 @@ describe('a rolling update', () => {
     expect(scene.history()).toEqual(['0 updating', '3 completed']);
   });
 
-  it('says nothing when there is nothing to replace (O-E1, R-O77)', () => {
+  it('writes no status when there is nothing to replace (O-E1, R-O77)', () => {
     const scene = createScene();
     scene.create({ replicas: 3 });
     const before = scene.tasks();
@@ -144,7 +144,7 @@ describe('a rolling update', () => {
     expect(scene.tasks().slice(0, 3)).toEqual(before);
   });
 
-  it('waits without end for a task that finds no node, until it is superseded (O-E94, R-O80)', () => {
+  it('waits forever for a task that finds no node, until it is superseded (O-E94, R-O80)', () => {
     const scene = createScene();
     scene.create();
     scene.update({ image: 'v2', reservations: { memoryBytes: 2 ** 50 } });
@@ -202,7 +202,7 @@ describe('stop-first', () => {
   });
 });
 
-describe('another update in the middle', () => {
+describe('another update during an update', () => {
   it('of the image makes the new tasks dirty too (O-E101)', () => {
     const scene = createScene({ stop: seconds(1) });
     scene.create({ replicas: 3 });
@@ -216,7 +216,7 @@ describe('another update in the middle', () => {
     expect(scene.service().previousSpec?.task.container.image).toBe('v2');
   });
 
-  it('of the replicas goes on with the slots that are left, and adds the new ones at once (O-E28, R-O39)', () => {
+  it('of the replicas continues with the remaining slots, and adds the new ones at once (O-E28, R-O39)', () => {
     const scene = createScene();
     scene.create({ replicas: 4, update: { delay: seconds(10) } });
     scene.update({ image: 'v2' });
@@ -229,7 +229,7 @@ describe('another update in the middle', () => {
     expect(begun(scene)).toEqual([0, 10, 12, 22, 12, 12]);
   });
 
-  it('does not mind the failures of the slots it adds (R-O39)', () => {
+  it('ignores the failures of the slots it adds (R-O39)', () => {
     const scene = createScene({
       fate: ({ slot }, at) => (at === 'start' && slot > 2 ? { at } : undefined),
     });
@@ -244,7 +244,7 @@ describe('another update in the middle', () => {
     expect(scene.history()).toEqual(['0 updating', '31 completed']);
   });
 
-  it('leaves what was begun to go on: a parked task starts in its time (R-O106)', () => {
+  it('does not undo started work: a parked task starts on schedule (R-O106)', () => {
     const scene = createScene({ stop: seconds(10) });
     scene.create();
     scene.update({ image: 'v2' });
@@ -272,7 +272,7 @@ describe('another update in the middle', () => {
 });
 
 describe('a manual rollback', () => {
-  it('changes the specs over, and back again (O-E108)', () => {
+  it('swaps the specs, and swaps them back (O-E108)', () => {
     const scene = createScene();
     scene.create({ replicas: 2 });
     scene.update({ image: 'v2' });
@@ -291,7 +291,7 @@ describe('a manual rollback', () => {
     expect(scene.service().updateStatus?.message).toBe('rollback completed');
   });
 
-  it('supersedes an update that is under way (R-O101)', () => {
+  it('supersedes an update in progress (R-O101)', () => {
     const scene = createScene({ stop: seconds(1) });
     scene.create({ replicas: 3, rollback: { parallelism: 0 } });
     scene.update({ image: 'v2' });
@@ -304,7 +304,7 @@ describe('a manual rollback', () => {
     expect(scene.history()).toEqual(['0 updating', '2.5 rollback_started', '8.5 rollback_completed']);
   });
 
-  it('pauses by its own rules, and of a paused update is one as of any (R-O101, R-O90)', () => {
+  it('pauses by its own settings, and also works on a paused update (R-O101, R-O90)', () => {
     // The first task of v2 fails, and then those of v1 that come after it.
     const fate = ({ slot, meta }: Task, at: string) =>
       at === 'start' && slot === 1 && meta.createdAt > 0 ? ({ at } as const) : undefined;
@@ -352,7 +352,7 @@ describe('a manual rollback', () => {
     expect(scene.history()).toEqual(['10 rollback_started', '10 rollback_completed']);
   });
 
-  it('goes by the rollback config of the spec it restores (O-E109, R-O73)', () => {
+  it('uses the rollback config of the spec it restores (O-E109, R-O73)', () => {
     const scene = createScene({ stop: seconds(1) });
     scene.create({ replicas: 3 });
     scene.update({ image: 'v2', rollback: { parallelism: 0 }, update: { parallelism: 0 } });

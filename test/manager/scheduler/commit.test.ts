@@ -1,5 +1,5 @@
-// What happens between a decision and its commit (R-S27, R-S28, R-S29). The stage has no time in between, so these tests call
-// the scheduler by hand, as the one writer would.
+// What happens between a decision and its commit (R-S27, R-S28, R-S29). The harness commits immediately, so
+// these tests call the scheduler directly, as the writer would.
 
 import { expect, test } from 'vitest';
 import type { ReactorContext } from '../../../src/manager/reactor.ts';
@@ -57,14 +57,14 @@ function createLeader() {
     fire() {
       schedulerReactor.timer(leader, running(), { kind: 'debounce' });
     },
-    /** The writer takes the next job, but what that writes is not taken: it is too large. */
+    /** The writer runs the next job, but its transaction is dropped as too large. */
     drop() {
       const job = jobs.shift();
       if (job === undefined) throw new Error('no job waits');
       schedulerReactor.write(leader, running(), job, begin(store, { version: store.version, now: 0 }));
       schedulerReactor.written(leader, running(), job, 'dropped');
     },
-    /** The writer takes the next job; what other writers do between its transactions is up to `between`. */
+    /** The writer runs the next job; `between` plays the other writers between its transactions. */
     turn(between: () => void = () => {}) {
       const job = jobs.shift();
       if (job === undefined) throw new Error('no job waits');
@@ -92,7 +92,7 @@ function decided() {
   return leader;
 }
 
-test('a node that goes down after the decision gets the task all the same (S-E58)', () => {
+test('a node that goes down after the decision still gets the task (S-E58)', () => {
   const leader = decided();
   leader.write((tx) =>
     tx.update('node', 'a', (draft) => {
@@ -121,7 +121,7 @@ test('a task that another writer has changed is left alone and tried again after
   expect(leader.store.get('task', 'web.0.0001')?.nodeId).toBe('a');
 });
 
-test('a task that is gone at commit takes up nothing (R-S27)', () => {
+test('a task that is deleted before the commit reserves nothing (R-S27)', () => {
   const leader = decided();
   leader.write((tx) => tx.remove('task', 'web.0.0001'));
   leader.turn();
@@ -129,7 +129,7 @@ test('a task that is gone at commit takes up nothing (R-S27)', () => {
   expect([queue.size, known.size, nodes.get('a')?.tasks.size]).toEqual([0, 0, 0]);
 });
 
-test('a task placed by someone else is taken over (R-S27)', () => {
+test('a task placed by another writer is adopted (R-S27)', () => {
   const leader = createLeader();
   leader.write((tx) => {
     addNodes(tx, 'a', 'b');
@@ -150,7 +150,7 @@ test('a task placed by someone else is taken over (R-S27)', () => {
   expect([nodes.get('a')?.active, nodes.get('b')?.active]).toEqual([0, 2]);
 });
 
-test('of a batch that failed nothing is done, and all is tried again when something happens (R-S29)', () => {
+test('a failed batch has no effect, and is retried at the next event (R-S29)', () => {
   const leader = createLeader();
   leader.write((tx) => {
     addNodes(tx, 'a');
@@ -172,7 +172,7 @@ test('of a batch that failed nothing is done, and all is tried again when someth
   expect([leader.store.tasksOfNode('a').length, leader.store.tasksOfNode('b').length]).toEqual([125, 126]);
 });
 
-test('between the proposals of one pass others write, and the pass goes by what it decided', () => {
+test('writes between the proposals of one pass do not change its decisions', () => {
   const leader = createLeader();
   leader.write((tx) => {
     addNodes(tx, 'a');

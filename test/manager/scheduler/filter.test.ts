@@ -1,4 +1,4 @@
-// What a node must have, and the words for what it lacks (R-S24, R-S25, R-S31).
+// The scheduler's filters and their error messages (R-S24, R-S25, R-S31).
 
 import { describe, expect, test } from 'vitest';
 import { judgeNodes } from '../../../src/manager/scheduler/verdict.ts';
@@ -24,7 +24,7 @@ const gibibyte = 1024 ** 3;
 const small = { resources: { memoryBytes: 0 } };
 const needsMemory = { reservations: { memoryBytes: gibibyte } };
 
-/** `count` tasks of a service on a swarm of these nodes, after the dust has settled. */
+/** Schedules `count` tasks of a service on these nodes, and waits until the scheduler has settled. */
 function schedule(
   nodes: readonly (string | NodeFields)[],
   service: Partial<ServiceFields>,
@@ -102,7 +102,7 @@ describe('explanation', () => {
     ]);
   });
 
-  test('the first text counts only the nodes since the last that passed (R-S25)', () => {
+  test('the first message counts only the nodes since the last that passed (R-S25)', () => {
     const swarm = createSwarm((tx) =>
       addNodes(tx, { id: 'a', state: 'down' }, { id: 'b', resources: { memoryBytes: gibibyte } }),
     );
@@ -115,7 +115,7 @@ describe('explanation', () => {
     ]);
   });
 
-  test('at rest every node is counted once (S-E18)', () => {
+  test('once settled, every node is counted once (S-E18)', () => {
     const swarm = schedule(
       [
         { id: 'down', state: 'down' },
@@ -139,7 +139,7 @@ describe('resources', () => {
     expect(fits(node, { reservations: { nanoCpus: 1e9 + 1 } })).toBe(false);
   });
 
-  test('a node with less than nothing takes only tasks that reserve nothing (S-E45)', () => {
+  test('a node with negative free resources takes only tasks that reserve nothing (S-E45)', () => {
     const swarm = createSwarm((tx) => {
       addNodes(tx, 'a');
       addRunning(tx, addService(tx, { id: 'old', reservations: { memoryBytes: 4 * gibibyte } }), 'a', 1);
@@ -177,7 +177,7 @@ describe('resources', () => {
 });
 
 describe('max replicas', () => {
-  test('a task that is to be stopped makes room, but keeps what it holds (S-E44, S-E48)', () => {
+  test('a task that is to be stopped no longer counts, but keeps its resources (S-E44, S-E48)', () => {
     const swarm = createSwarm((tx) => {
       addNodes(tx, { id: 'a', resources: { memoryBytes: 1000 } });
       const web = addService(tx, { id: 'web', placement: { maxReplicas: 1 } });
@@ -194,7 +194,7 @@ describe('max replicas', () => {
 });
 
 describe('host ports', () => {
-  test('per protocol and number; any of them taken is one too many (S-E46)', () => {
+  test('are per protocol and number; one taken port rejects the node (S-E46)', () => {
     const taken = { publishedPort: 8080 };
     const swarm = createSwarm((tx) => {
       addNodes(tx, 'a');
@@ -315,7 +315,7 @@ describe('plugins', () => {
 });
 
 describe('constraints', () => {
-  test('one that does not parse switches all of them off; architectures are not mapped (S-E50)', () => {
+  test('one that does not parse disables all of them; architectures are not mapped (S-E50)', () => {
     expect(fits({}, { placement: { constraints: ['node.id==x', 'node.id=y'] } })).toBe(true);
     expect(fits({}, { placement: { constraints: ['node.platform.arch==amd64'] } })).toBe(false);
   });

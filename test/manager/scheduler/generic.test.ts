@@ -1,4 +1,4 @@
-// Generic resources: enough, claim, give back (R-G5 to R-G7).
+// Generic resources: checking, claiming and reclaiming (R-G5 to R-G7).
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -29,13 +29,13 @@ describe('enough', () => {
 });
 
 describe('claim', () => {
-  test('an amount that is used up takes the kind away (S-E54)', () => {
+  test('an amount that is used up removes the kind (S-E54)', () => {
     expect(claim([gpu(4)], [gpu(4)])).toEqual({ left: [], taken: [gpu(4)] });
     expect(claim([gpu(4)], [gpu(3), gpu(3)])).toEqual({ left: [], taken: [gpu(3), gpu(3)] });
     expect(claim([gpu(4)], [gpu(0)])).toEqual({ left: [gpu(4)], taken: [] });
   });
 
-  test('names go in order; 0 takes all (S-E55)', () => {
+  test('names are claimed in order; 0 claims all (S-E55)', () => {
     const two = claim(fpga('x', 'y', 'z'), [{ kind: 'fpga', value: 2 }]);
     expect(two).toEqual({ left: fpga('z'), taken: fpga('x', 'y') });
     expect(claim(fpga('x', 'y'), [{ kind: 'fpga', value: 0 }])).toEqual({ left: [], taken: fpga('x', 'y') });
@@ -47,7 +47,7 @@ describe('claim', () => {
   });
 });
 
-describe('give back', () => {
+describe('reclaim', () => {
   test('an amount is added up, but not above what the node reports (S-E56)', () => {
     expect(giveBack([gpu(1)], [gpu(3)], [gpu(4)])).toEqual([gpu(4)]);
     expect(giveBack([], [gpu(3)], [gpu(4)])).toEqual([gpu(3)]);
@@ -59,7 +59,7 @@ describe('give back', () => {
     expect(giveBack(fpga('z'), fpga('x'), fpga('y', 'z'))).toEqual(fpga('z'));
   });
 
-  test('a kind that has changed is what the node reports', () => {
+  test('a kind whose type has changed is replaced by what the node reports', () => {
     expect(giveBack([], fpga('x', 'y'), [{ kind: 'fpga', value: 7 }])).toEqual([{ kind: 'fpga', value: 7 }]);
     expect(giveBack([], [gpu(2)], [])).toEqual([]);
   });

@@ -1,5 +1,5 @@
-// What becomes of tasks for which there is no node, of groups and ghosts, and of nodes that fail or take no more (R-S23, R-S33, R-S34,
-// R-S36, R-S37, R-S38).
+// Scheduling outcomes: tasks without a suitable node, groups and deleted queued tasks, and nodes that fail or
+// accept no new tasks (R-S23, R-S33, R-S34, R-S36, R-S37, R-S38).
 
 import { describe, expect, test } from 'vitest';
 import { enforcerReactor } from '../../../src/manager/orchestrator/enforcer.ts';
@@ -25,7 +25,7 @@ import {
   touchNode,
 } from './swarm.ts';
 
-describe('left over (R-S23)', () => {
+describe('unplaced tasks (R-S23)', () => {
   function stuckVersion(desiredState: TaskState): Swarm {
     const swarm = createSwarm((tx) => addNodes(tx, { id: 'a', availability: 'drain' }));
     swarm.write((tx) => addPending(tx, addService(tx, { id: 'web' }), 1));
@@ -45,7 +45,7 @@ describe('left over (R-S23)', () => {
     return swarm;
   }
 
-  test('a service that is gone: silently forgotten (S-E21)', () => {
+  test('a service that is gone: its tasks are silently dropped (S-E21)', () => {
     const swarm = createSwarm((tx) => addNodes(tx, { id: 'a', availability: 'drain' }));
     swarm.write((tx) => addPending(tx, addService(tx, { id: 'web' }), 1));
     settle(swarm);
@@ -97,7 +97,7 @@ describe('left over (R-S23)', () => {
     }
     const full = 'no suitable node (insufficient resources on 1 node)';
 
-    test('what stuck before keeps its error and is dropped, the new task waits', () => {
+    test('an already pending task keeps its error and leaves the queue; the new task waits', () => {
       const swarm = scaled();
       expect(errors(swarm, 'web')).toEqual([full]);
       swarm.write((tx) => addNodes(tx, 'big'));
@@ -109,7 +109,7 @@ describe('left over (R-S23)', () => {
       expect(placed(swarm, 'web')).toEqual({ a: 3, big: 3 });
     });
 
-    test('what stuck before is placed when there is room in the pass that follows', () => {
+    test('an already pending task is placed when there is room in the next pass', () => {
       expect(
         placed(
           scaled((tx) => addNodes(tx, 'big')),
@@ -120,7 +120,7 @@ describe('left over (R-S23)', () => {
   });
 
   describe('and to be removed (R-S37)', () => {
-    /** A waiting task of an old or of the current version that is to be removed, with the reaper at work. */
+    /** A pending task of an old or the current version, marked for removal, with the reaper running. */
     function removed(specVersion: number, availability: 'active' | 'drain'): Swarm {
       const swarm = createSwarm((tx) => addNodes(tx, { id: 'a', availability: 'drain' }), {
         reaper: reaperReactor,
@@ -150,7 +150,7 @@ describe('left over (R-S23)', () => {
       expect(gone(swarm)).toBe(true);
     });
 
-    test('the current version goes on waiting until the reaper deletes it (S-E23)', () => {
+    test('the current version stays pending until the reaper deletes it (S-E23)', () => {
       const swarm = removed(0, 'drain');
       expect(errors(swarm, 'web')).toEqual(['no suitable node (1 node not available for new tasks)']);
       expect(swarm.state().queue.size).toBe(1);
@@ -158,7 +158,7 @@ describe('left over (R-S23)', () => {
       expect(gone(swarm)).toBe(true);
     });
 
-    test('either is placed when there is room, and deleted all the same', () => {
+    test('either is placed when there is room, and still deleted', () => {
       const swarm = removed(7, 'active');
       expect(placed(swarm, 'web')).toEqual({ a: 1 });
       swarm.advance(200 * millisecond);
@@ -179,7 +179,7 @@ describe('left over (R-S23)', () => {
   });
 });
 
-describe('groups and ghosts', () => {
+describe('groups and deleted tasks', () => {
   test('two versions of a service are groups of their own, each with its own spec (R-S36, R-S13)', () => {
     const swarm = createSwarm((tx) => addNodes(tx, 'a', 'b'));
     swarm.write((tx) => {
@@ -194,7 +194,7 @@ describe('groups and ghosts', () => {
     expect(placed(swarm, 'web')).toEqual({ a: 2, b: 3 });
   });
 
-  test('tasks without a version come after all groups, and each finds what those before it have left (R-S11, R-S12)', () => {
+  test('tasks without a version come after all groups, and each sees the placements before it (R-S11, R-S12)', () => {
     const swarm = createSwarm((tx) => addNodes(tx, { id: 'a', resources: { memoryBytes: 3 } }));
     swarm.write((tx) => {
       const reservations = { memoryBytes: 1 };
@@ -225,7 +225,7 @@ describe('groups and ghosts', () => {
     expect(placed(swarm, 'web')).toEqual({ a: 225, b: 225 });
   });
 
-  test('a queued task that is deleted stays a ghost for one pass (R-S33, S-E61)', () => {
+  test('a queued task that is deleted stays in the queue for one pass (R-S33, S-E61)', () => {
     const swarm = createSwarm((tx) => {
       addNodes(tx, { id: 'a', availability: 'drain' });
       const web = addService(tx, { id: 'web', placement: { maxReplicas: 1 } });
@@ -244,7 +244,7 @@ describe('groups and ghosts', () => {
   });
 });
 
-describe('nodes that take no more (R-S34)', () => {
+describe('nodes that accept no new tasks (R-S34)', () => {
   test.each([
     { state: 'down' },
     { state: 'unknown' },
@@ -266,7 +266,7 @@ describe('nodes that take no more (R-S34)', () => {
 });
 
 describe('failures (R-S15, R-S20)', () => {
-  test('are also evictions, which only the enforcer does (S-E57)', () => {
+  test('include evictions, which only the enforcer makes (S-E57)', () => {
     const swarm = createSwarm(
       (tx) => {
         addNodes(tx, 'a');

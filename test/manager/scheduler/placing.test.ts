@@ -93,7 +93,7 @@ function counts(swarm: Swarm): readonly number[] {
 const spread = ['node.labels.zone'];
 
 describe('balance', () => {
-  test('level nodes get equal shares, the first ones the rest (S-E24)', () => {
+  test('equally loaded nodes get equal shares, the first ones the remainder (S-E24)', () => {
     expect(counts(place({ nodes: nodes('a', 'b', 'c'), group: 7 }))).toEqual([3, 2, 2]);
   });
 
@@ -113,25 +113,25 @@ describe('balance', () => {
     ]);
   });
 
-  test('far behind nodes get all (S-E28)', () => {
+  test('nodes that are far behind get all tasks (S-E28)', () => {
     expect(counts(place({ nodes: nodes('a', 'b', 'c', 'd'), running: { c: 3, d: 3 }, group: 5 }))).toEqual([
       1, 4, 0, 0,
     ]);
   });
 
-  test('tasks of other services matter among equals (S-E29)', () => {
+  test('tasks of other services break ties (S-E29)', () => {
     expect(counts(place({ nodes: nodes('a', 'b', 'c'), foreign: { a: 2, c: 1 }, group: 5 }))).toEqual([
       1, 2, 2,
     ]);
   });
 
-  test('the count of the service beats the total (S-E30)', () => {
+  test('the task count of the service takes precedence over the total (S-E30)', () => {
     expect(counts(place({ nodes: nodes('a', 'b'), running: { b: 1 }, foreign: { a: 9 }, group: 1 }))).toEqual(
       [1, 0],
     );
   });
 
-  test('tasks of a group go in order of slot, whatever their IDs (R-S45)', () => {
+  test('tasks of a group are placed in order of slot, whatever their IDs (R-S45)', () => {
     const swarm = createSwarm((tx) => {
       addNodes(tx, 'a');
       const web = addService(tx, { id: 'web', placement: { maxReplicas: 1 } });
@@ -159,7 +159,7 @@ describe('failures (R-S14)', () => {
     expect(counts(place({ nodes: nodes('a', 'b'), failed, running, group: 1 }))).toEqual(expected);
   });
 
-  test('a node with five is left out of the first sweep; a new version starts afresh (S-E32)', () => {
+  test('a node with five is left out of the first sweep; a new version resets the count (S-E32)', () => {
     const swarm = place({ nodes: nodes('a', 'b', 'f'), failed: { f: 5 }, group: 6 });
     expect(counts(swarm)).toEqual([1, 5, 0]);
     swarm.write((tx) =>
@@ -171,7 +171,7 @@ describe('failures (R-S14)', () => {
     expect(placed(swarm, 'web').f).toBe(1);
   });
 
-  test('count for five minutes, and exactly then still (R-S15)', () => {
+  test('count for five minutes, inclusive (R-S15)', () => {
     for (const [age, expected] of [
       [5 * minute, [0, 1]],
       [5 * minute + 1, [1, 0]],
@@ -193,7 +193,7 @@ describe('spread preferences', () => {
     expect(counts(place({ nodes: zones, spread, group: 7 }))).toEqual([4, 1, 1, 1]);
   });
 
-  test('no label is a branch, and the same as an empty one (S-E34)', () => {
+  test('a missing label is a branch, the same as an empty label (S-E34)', () => {
     const zones: NodeFields[] = [...labelled({ a: 'e1', b: 'e2', c: '' }), { id: 'd' }];
     expect(counts(place({ nodes: zones, spread, group: 6 }))).toEqual([2, 2, 1, 1]);
   });
@@ -239,7 +239,7 @@ describe('spread preferences', () => {
     expect(counts(place({ nodes: zones, spread, running: { a: 4 }, group: 4 }))).toEqual([0, 0, 4]);
   });
 
-  test('a branch without a usable node is passed over (S-E39)', () => {
+  test('a branch without a usable node is skipped (S-E39)', () => {
     const zones: NodeFields[] = [
       { id: 'a', labels: [['zone', 'e1']], state: 'down' },
       ...labelled({ b: 'e2', c: 'e3' }),
@@ -268,7 +268,7 @@ describe('spread preferences', () => {
     expect(full.state().queue.size).toBe(3);
   });
 
-  test('descriptors: other fields are ignored, the prefix has no case but the key has (S-E41)', () => {
+  test('descriptors: other fields are ignored; the prefix is case-insensitive, the key is not (S-E41)', () => {
     const zones = labelled({ a: 'e1', b: 'e2', c: 'e2', d: 'e2' });
     expect(counts(place({ nodes: zones, spread: ['node.id'], group: 4 }))).toEqual([1, 1, 1, 1]);
     expect(counts(place({ nodes: zones, spread: ['NODE.LABELS.zone'], group: 6 }))).toEqual([3, 1, 1, 1]);
@@ -277,7 +277,7 @@ describe('spread preferences', () => {
     expect(counts(place({ nodes: daemons, spread: ['engine.labels.zone'], group: 6 }))).toEqual([3, 1, 1, 1]);
   });
 
-  test('values are compared with their case (S-E42)', () => {
+  test('values are case-sensitive (S-E42)', () => {
     const zones = labelled({ a: 'East', b: 'east', c: 'east' });
     expect(counts(place({ nodes: zones, spread, group: 4 }))).toEqual([2, 1, 1]);
   });

@@ -1,5 +1,5 @@
-// What must hold for any swarm: nothing is over-committed, every node is explained once, and the order in which tasks were written does
-// not matter.
+// What must hold for any swarm: nothing is over-committed, every node is explained once, and the order in
+// which tasks were written does not matter.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -28,7 +28,7 @@ test('the order in which tasks are written does not matter', () => {
   );
 });
 
-test('a new leader knows what the old one knew', () => {
+test('a new leader rebuilds the state of the old one', () => {
   fc.assert(
     fc.property(plans, (drawn) => {
       const swarm = run(drawn);

@@ -1,4 +1,4 @@
-// A scheduler on a stage, and the few things its tests say again and again: tasks that wait, how many run where, and why one does not.
+// Test harness for the scheduler, with helpers to add pending tasks and to query placements and errors.
 
 import { type SchedulerState, schedulerReactor } from '../../../src/manager/scheduler/scheduler.ts';
 import { millisecond } from '../../../src/model/duration.ts';
@@ -23,7 +23,9 @@ export interface Swarm extends Stage {
   readonly state: () => SchedulerState;
 }
 
-/** Starts a scheduler on what `before` writes, and with it whatever else of a leader the test is about. */
+/**
+ * Starts a scheduler on the state that `before` writes, along with any other reactors that the test needs.
+ */
 export function createSwarm(
   before: (tx: Transaction) => void = () => {},
   others: Parameters<typeof createStage>[0] = {},
@@ -57,7 +59,7 @@ export function addService(tx: Transaction, fields: ServiceFields): Fresh<'servi
   return service;
 }
 
-/** Tasks of `service` that the allocator is done with, from slot `first` on; IDs are service, version and slot. */
+/** Adds allocated (pending) tasks of `service`, from slot `first` on; IDs are service, version and slot. */
 export function addPending(
   tx: Transaction,
   service: Fresh<'service'>,
@@ -98,7 +100,7 @@ export function fail(tx: Transaction, ids: readonly string[]): void {
   }
 }
 
-/** Time for one pass after the last commit. */
+/** Advances the clock far enough for one pass after the last commit. */
 export function settle(stage: Stage): void {
   stage.advance(200 * millisecond);
 }
@@ -113,7 +115,7 @@ export function placed(stage: Stage, serviceId: string): Record<string, number> 
   return Object.fromEntries([...counts].sort());
 }
 
-/** The different errors of tasks of a service that wait. */
+/** The distinct errors of a service's pending tasks. */
 export function errors(stage: Stage, serviceId: string): readonly string[] {
   const waiting = stage.store.tasksOfService(serviceId).filter(isWaiting);
   return [...new Set(waiting.map(({ status }) => status.err))];
@@ -140,7 +142,7 @@ export function setAvailability(
   });
 }
 
-/** A change of a node that means nothing to anybody. */
+/** Updates a node without changing anything that the scheduler uses. */
 export function touchNode(tx: Transaction, id: string): void {
   tx.update('node', id, (draft) => {
     draft.spec.labels = [['touched', String(tx.now)]];

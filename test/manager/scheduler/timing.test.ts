@@ -1,4 +1,4 @@
-// When the scheduler looks and what makes it look again (R-S3 to R-S8, R-S26, table 1.2).
+// When the scheduler runs a pass, and what triggers another (R-S3 to R-S8, R-S26, table 1.2).
 
 import { describe, expect, test } from 'vitest';
 import { millisecond } from '../../../src/model/duration.ts';
@@ -38,7 +38,7 @@ describe('debounce (R-S5)', () => {
     });
   });
 
-  test('every commit of any kind puts the pass off (S-E2)', () => {
+  test('every commit of any kind delays the pass (S-E2)', () => {
     const swarm = createSwarm((tx) => addNodes(tx, 'a'));
     const [id = ''] = swarm.write((tx) => addPending(tx, addService(tx, { id: 'web' }), 1));
     for (const name of ['s1', 's2']) {
@@ -88,7 +88,7 @@ describe('taking over (R-S3, R-S4)', () => {
     expect(placed(swarm, 'web')).toEqual({ a: 1 });
   });
 
-  test('a task on a node that does not exist takes up nothing, nor when that comes, but with its next event (S-E10, R-S19)', () => {
+  test('a task on a missing node reserves nothing, even after the node appears, until its next event (S-E10, R-S19)', () => {
     const swarm = createSwarm((tx) => {
       addNodes(tx, 'a');
       addRunning(tx, addService(tx, { id: 'web' }), 'gone', 1);
@@ -105,7 +105,7 @@ describe('taking over (R-S3, R-S4)', () => {
     expect(active()).toEqual([0, 0, 1]);
   });
 
-  test('what stuck keeps its error, which follows the state of the nodes (S-E63)', () => {
+  test('a pending task keeps its error, which follows the state of the nodes (S-E63)', () => {
     const swarm = createSwarm((tx) => {
       addNodes(tx, { id: 'a', resources: { memoryBytes: 0 } });
       addPending(tx, addService(tx, { id: 'web', reservations: { memoryBytes: gibibyte } }), 1);
@@ -123,7 +123,7 @@ describe('taking over (R-S3, R-S4)', () => {
 });
 
 describe('preassigned tasks (R-S7 to R-S10)', () => {
-  test('go before the queue (S-E6)', () => {
+  test('are handled before the queue (S-E6)', () => {
     const swarm = createSwarm((tx) => addNodes(tx, 'n1'));
     swarm.write((tx) => {
       const reservations = { memoryBytes: 8 * gibibyte };
@@ -140,7 +140,7 @@ describe('preassigned tasks (R-S7 to R-S10)', () => {
     expect(errors(swarm, 'a')).toEqual(['no suitable node (insufficient resources on 1 node)']);
   });
 
-  test('are tested again on every commit, and say why they wait without a prefix (S-E7, S-E17)', () => {
+  test('are tested again on every commit, and their error has no prefix (S-E7, S-E17)', () => {
     const swarm = createSwarm((tx) => addNodes(tx, { id: 'n1', availability: 'pause' }));
     swarm.write((tx) =>
       addPending(tx, addService(tx, { id: 'web', mode: { kind: 'global' } }), 1, { nodeId: 'n1' }),
@@ -183,7 +183,7 @@ describe('preassigned tasks that are to be shut down (R-S10, R-O9)', () => {
   });
 });
 
-describe('what makes it look again (R-S26)', () => {
+describe('what triggers another pass (R-S26)', () => {
   /** One task that fits neither of the nodes. */
   function stuck(): Swarm {
     const swarm = createSwarm((tx) => addNodes(tx, 'a', 'b'));

@@ -26,7 +26,7 @@ interface VolumeFields extends Partial<VolumeSpec> {
   readonly accessible?: readonly Labels[];
 }
 
-/** A volume named like its ID, made by its plugin unless it is said not to be. */
+/** A volume named like its ID, by default already created by its plugin. */
 function addVolume(
   tx: Transaction,
   id: string,
@@ -60,7 +60,7 @@ function scene(volumes: Readonly<Record<string, VolumeFields>>, mounts: readonly
   return swarm;
 }
 
-/** `node: state` of every place a volume is published to. */
+/** `node: state` for every node that a volume is published to. */
 function published(swarm: Swarm, id: string): string[] {
   return (swarm.store.get('volume', id)?.publish ?? []).map(({ nodeId, state }) => `${nodeId}: ${state}`);
 }
@@ -73,13 +73,13 @@ const shared: VolumeFields = { scope: 'multi', sharing: 'all' };
 const refused = 'no suitable node (cannot fulfill requested CSI volume mounts on 2 nodes)';
 
 describe('a mount of a cluster volume', () => {
-  it('gets the volume of its name, which is then wanted on the node', () => {
+  it('gets the volume of its name, which is then to be published to the node', () => {
     const swarm = scene({ v: {} }, [mount('v')]);
     expect(attached(swarm, 's.0.0001')).toEqual(['v at /v']);
     expect(published(swarm, 'v')).toEqual([`${task(swarm, 's.0.0001').nodeId}: pending-publish`]);
   });
 
-  it('waits until there is such a volume and the plugin has made it', () => {
+  it('waits until the volume exists and the plugin has created it', () => {
     const swarm = scene({ other: {} }, [mount('v')]);
     expect(errors(swarm, 's')).toEqual([refused]);
     swarm.write((tx) => addVolume(tx, 'v', { made: false }));
@@ -102,7 +102,7 @@ describe('a mount of a cluster volume', () => {
     expect(attached(swarm, 's.0.0001')).toEqual(['a at /x', 'b at /y']);
   });
 
-  it('is counted in the explanation behind all other reasons', () => {
+  it('is listed in the explanation after all other reasons', () => {
     const swarm = createSwarm((tx) => addNodes(tx, 'n1', { id: 'n2', availability: 'drain' }));
     swarm.write((tx) => addPending(tx, addService(tx, { id: 's', ...withMounts(mount('v')) }), 1));
     settle(swarm);
@@ -111,7 +111,7 @@ describe('a mount of a cluster volume', () => {
     ]);
   });
 
-  it('that can be satisfied carries one that cannot, and then the task gets no volume at all (R-S43)', () => {
+  it('that can be satisfied passes the filter despite one that cannot, and the task gets no volume (R-S43)', () => {
     const swarm = scene({ v: {} }, [mount('v'), mount('missing')]);
     expect(placed(swarm, 's')).toEqual({ n1: 1 });
     expect(attached(swarm, 's.0.0001')).toEqual([]);
@@ -119,7 +119,7 @@ describe('a mount of a cluster volume', () => {
   });
 });
 
-describe('who may use a volume', () => {
+describe('access to a volume', () => {
   const places = (fields: VolumeFields, count: number, readOnly = false) =>
     placed(scene({ v: fields }, [mount('v', readOnly)], count), 's');
 
@@ -133,12 +133,12 @@ describe('who may use a volume', () => {
     expect(places({ ...shared, sharing: 'readonly' }, 4, true)).toEqual({ n1: 2, n2: 2 });
   });
 
-  it('is nobody while it is not active', () => {
+  it('is denied while it is not active', () => {
     expect(places({ availability: 'pause' }, 1)).toEqual({});
     expect(places({ availability: 'drain' }, 1)).toEqual({});
   });
 
-  it('is decided by where it can be reached from', () => {
+  it('is decided by its accessible topology', () => {
     const swarm = createSwarm((tx) => {
       const csi = (zone: string) => [{ plugin: 'csi', topology: [['zone', zone]] as const }];
       const description = { hostname: 'n', platform: { architecture: 'x86_64', os: 'linux' } } as const;
@@ -157,7 +157,7 @@ describe('who may use a volume', () => {
     expect(placed(swarm, 's')).toEqual({ n2: 2 });
   });
 
-  it('has it until its task has ended', () => {
+  it('lasts until the task has ended', () => {
     const swarm = scene({ v: {} }, [mount('v')], 2);
     expect(placed(swarm, 's')).toEqual({ n1: 1 });
     swarm.write((tx) => fail(tx, ['s.0.0001']));
@@ -165,7 +165,7 @@ describe('who may use a volume', () => {
     expect(task(swarm, 's.0.0002').status.state).toBe(TaskState.Assigned);
   });
 
-  it('is known again under a new leader', () => {
+  it('is restored by a new leader', () => {
     const swarm = scene({ v: {} }, [mount('v')]);
     swarm.restart();
     swarm.write((tx) => addPending(tx, addService(tx, { id: 't', ...withMounts(mount('v')) }), 1));
@@ -192,14 +192,14 @@ describe('a decision about volumes', () => {
     expect(errors(swarm, 't')).toEqual([refused]);
   });
 
-  it('does not ask twice for a volume that is on the node', () => {
+  it('does not publish a volume to the same node twice', () => {
     const swarm = scene({ v: { ...shared, scope: 'single' } }, [mount('v')], 3);
     expect(published(swarm, 'v')).toEqual(['n1: pending-publish']);
   });
 });
 
-describe('a volume that nobody uses on a node', () => {
-  it('is to leave it after the next pass, once it is published (R-S44)', () => {
+describe('a volume that is unused on a node', () => {
+  it('is unpublished after the next pass, once it is published (R-S44)', () => {
     const swarm = scene({ v: {} }, [mount('v')]);
     const publish = (tx: Transaction) =>
       tx.update('volume', 'v', (draft) => {
@@ -228,7 +228,7 @@ describe('a volume that nobody uses on a node', () => {
   });
 });
 
-describe('a task with a node of its own', () => {
+describe('a preassigned task', () => {
   function preassigned(volumes: Readonly<Record<string, VolumeFields>>, ...mounts: readonly Mount[]): Swarm {
     const swarm = scene(volumes, []);
     swarm.write((tx) => {
@@ -243,17 +243,17 @@ describe('a task with a node of its own', () => {
     return swarm;
   }
 
-  it('says by itself why it waits', () => {
+  it('has its own error message', () => {
     const swarm = preassigned({}, mount('v'));
     expect(errors(swarm, 'g')).toEqual(['cannot fulfill requested CSI volume mounts on 1 node']);
   });
 
-  it('is not placed with a part of its volumes (R-S9)', () => {
+  it('is not placed with only some of its volumes (R-S9)', () => {
     const swarm = preassigned({ v: {} }, mount('v'), mount('missing'));
     expect(errors(swarm, 'g')).toEqual(['cannot find volume to satisfy mount with source missing']);
   });
 
-  it('does not keep others from its volume, nor the volume on its node (R-S44)', () => {
+  it('neither blocks other users of its volume nor keeps it published (R-S44)', () => {
     const swarm = preassigned({ v: {} }, mount('v'));
     expect(attached(swarm, 'g1')).toEqual(['v at /v']);
     swarm.write((tx) =>
@@ -266,7 +266,7 @@ describe('a task with a node of its own', () => {
   });
 });
 
-it('whatever comes and goes, no volume is used by more than its sharing and scope allow (property)', () => {
+it('no volume ever has more users than its sharing and scope allow (property)', () => {
   const fields = fc.record({
     scope: fc.constantFrom('single' as const, 'multi' as const),
     sharing: fc.constantFrom('none' as const, 'readonly' as const, 'onewriter' as const, 'all' as const),

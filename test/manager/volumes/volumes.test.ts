@@ -1,4 +1,4 @@
-// The volume manager and the volume enforcer, each alone on a stage, and with the scheduler.
+// The volume manager and the volume enforcer, each in isolation and with the scheduler.
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -15,7 +15,7 @@ import type { Transaction } from '../../../src/store/transaction.ts';
 import { makeFile, makeTask } from '../fixtures.ts';
 import { createStage, type Stage } from '../stage.ts';
 
-/** Every operation takes a second, save those said otherwise. */
+/** Every operation takes a second, unless `own` overrides it. */
 function options(...own: Labels): Labels {
   const times = ['create', 'delete', 'publish', 'unpublish'].map((key): readonly [string, string] => [
     key,
@@ -39,7 +39,7 @@ function volume(stage: Stage, id: string): Volume {
   return found;
 }
 
-function places(stage: Stage, id: string): string[] {
+function publishStates(stage: Stage, id: string): string[] {
   return volume(stage, id).publish.map(({ nodeId, state }) => `${nodeId} ${state}`);
 }
 
@@ -52,7 +52,7 @@ function publish(stage: Stage, id: string, nodeId: string, state: PublishState):
   );
 }
 
-function refusal(act: () => unknown): string {
+function errorOf(act: () => unknown): string {
   try {
     act();
     return '';
@@ -63,7 +63,7 @@ function refusal(act: () => unknown): string {
 }
 
 describe('the volume manager', () => {
-  it('makes a volume in the time that takes, with the topology asked for', () => {
+  it('creates a volume in the configured time, with the requested topology', () => {
     const { stage, id } = createScene({ requisite: [[['zone', 'east']]] });
     stage.advance(second - 1);
     expect(volume(stage, id).pluginVolumeId).toBe('');
@@ -74,25 +74,25 @@ describe('the volume manager', () => {
     });
   });
 
-  it('brings it to nodes and takes it away, one after the other', () => {
+  it('publishes and unpublishes it, one node at a time', () => {
     const { stage, id } = createScene();
     publish(stage, id, 'n1', 'pending-publish');
     publish(stage, id, 'n2', 'pending-publish');
     stage.advance(second);
-    expect(places(stage, id)).toEqual(['n1 pending-publish', 'n2 pending-publish']);
+    expect(publishStates(stage, id)).toEqual(['n1 pending-publish', 'n2 pending-publish']);
     stage.advance(second);
-    expect(places(stage, id)).toEqual(['n1 published', 'n2 pending-publish']);
+    expect(publishStates(stage, id)).toEqual(['n1 published', 'n2 pending-publish']);
     stage.advance(second);
-    expect(places(stage, id)).toEqual(['n1 published', 'n2 published']);
+    expect(publishStates(stage, id)).toEqual(['n1 published', 'n2 published']);
     publish(stage, id, 'n1', 'pending-node-unpublish');
     stage.advance(minute);
-    expect(places(stage, id)).toEqual(['n2 published', 'n1 pending-node-unpublish']);
+    expect(publishStates(stage, id)).toEqual(['n2 published', 'n1 pending-node-unpublish']);
     publish(stage, id, 'n1', 'pending-unpublish');
     stage.advance(second);
-    expect(places(stage, id)).toEqual(['n2 published']);
+    expect(publishStates(stage, id)).toEqual(['n2 published']);
   });
 
-  it('tries again what fails, later each time', () => {
+  it('retries a failed operation with backoff', () => {
     const { stage, id } = createScene({ driverOptions: options(['fails', 'create'], ['create', '0s']) });
     stage.advance(10 * second);
     expect(volume(stage, id).pluginVolumeId).toBe('');
@@ -101,14 +101,14 @@ describe('the volume manager', () => {
         draft.spec.driverOptions = [['create', '0s']];
       }),
     );
-    // 200 ms, 400 ms, ... : the try that follows the one at 6.2 s comes at 12.6 s.
+    // 200 ms, 400 ms, ... : the attempt that follows the one at 6.2 s comes at 12.6 s.
     stage.advance(2 * second + 500 * millisecond);
     expect(volume(stage, id).pluginVolumeId).toBe('');
     stage.advance(200 * millisecond);
     expect(volume(stage, id).pluginVolumeId).toBe(`csi-${id}`);
   });
 
-  it('goes on under a new leader', () => {
+  it('continues under a new leader', () => {
     const { stage, id } = createScene();
     stage.advance(second / 2);
     stage.restart();
@@ -125,7 +125,7 @@ describe('the volume manager', () => {
     expect(stage.store.get('volume', id)).toBeUndefined();
   });
 
-  it('brings every volume to where it should be, whatever was asked meanwhile (property)', () => {
+  it('brings every volume to its desired state, whatever was requested meanwhile (property)', () => {
     const ask = fc.record({
       node: fc.constantFrom('n1', 'n2', 'n3'),
       wait: fc.integer({ min: 0, max: 2_500 }),
@@ -150,9 +150,9 @@ describe('the volume manager', () => {
 });
 
 describe('the control API', () => {
-  const write = (stage: Stage, act: (tx: Transaction) => unknown) => refusal(() => stage.write(act));
+  const write = (stage: Stage, act: (tx: Transaction) => unknown) => errorOf(() => stage.write(act));
 
-  it('refuses volumes that make no sense', () => {
+  it('rejects invalid volumes', () => {
     const { stage } = createScene();
     const create = (fields: Partial<VolumeSpec>) =>
       write(stage, (tx) => createVolume({ newId: stage.newId }, tx, spec(fields)));
@@ -168,7 +168,7 @@ describe('the control API', () => {
     expect(create({ name: 'w', secrets })).toBe('InvalidArgument: secret not found: y');
   });
 
-  it('changes availability and labels alone', () => {
+  it('changes only availability and labels', () => {
     const { stage, id } = createScene();
     const update = (fields: Partial<VolumeSpec>, version = volume(stage, id).meta.version) =>
       write(stage, (tx) =>
@@ -186,7 +186,7 @@ describe('the control API', () => {
     expect(volume(stage, id).spec).toMatchObject({ availability: 'drain', labels: [['a', 'b']] });
   });
 
-  it('does not remove what is in use, unless by force', () => {
+  it('does not remove a volume in use, unless forced', () => {
     const { stage, id } = createScene();
     publish(stage, id, 'n1', 'published');
     expect(write(stage, (tx) => removeVolume(tx, id, false))).toBe(
@@ -231,7 +231,7 @@ describe('the volume enforcer (R-O120, O-E60)', () => {
       .map(({ id }) => id);
   }
 
-  it('rejects the live tasks of a drained volume, and nothing else of them', () => {
+  it('rejects the live tasks of a drained volume, and changes nothing else in them', () => {
     const stage = createDrainScene();
     expect(rejected(stage)).toEqual([]);
     stage.write(drain);
@@ -246,7 +246,7 @@ describe('the volume enforcer (R-O120, O-E60)', () => {
     });
   });
 
-  it('does so when it begins to lead', () => {
+  it('also does so at the start of a leadership', () => {
     expect(rejected(createDrainScene(drain))).toEqual(['runs', 'waits']);
   });
 

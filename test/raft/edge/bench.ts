@@ -1,4 +1,4 @@
-// What the edge cases share: nodes with the settings of a Swarm manager, one that has just won, and time.
+// Helpers for the edge cases: nodes with the settings of a Swarm manager, a newly elected leader, and ticks.
 
 import {
   campaign,
@@ -12,7 +12,7 @@ import {
 import { Cluster, type ClusterOptions, LONGEST, type Packet, type Raft } from '../cluster.ts';
 import { drain, nodeWith, type SingleOptions, vote } from '../single.ts';
 
-/** Node 1 of 3 unless said otherwise. */
+/** By default node 1 of 3. */
 export function manager(terms: readonly number[], options: SingleOptions = {}): Raft {
   return nodeWith(terms, { ...options, config: SWARM_CONFIG });
 }
@@ -21,7 +21,7 @@ export function managers(voters: number, options: Omit<ClusterOptions, 'config'>
   return new Cluster(voters, { ...options, config: SWARM_CONFIG });
 }
 
-/** Node 1, elected by everybody in the next term, and what it sent when it won: its empty entry is saved. */
+/** Node 1, elected unanimously in the next term, and what it sent when it won: its empty entry is saved. */
 export function winner(
   terms: readonly number[],
   options: SingleOptions = {},
@@ -49,7 +49,7 @@ export function ticks(raft: RaftState<string, string>, count: number): void {
   for (let passed = 0; passed < count; passed += 1) tick(raft, LONGEST);
 }
 
-/** Ticks of a leader, each with the exchange that follows it among those that are not cut off. */
+/** Ticks a leader, and after each tick exchanges the messages among the nodes that are not cut off. */
 export function exchanges(
   cluster: Cluster,
   leader: number,

@@ -1,4 +1,5 @@
-// Edge cases of elections and terms, with the settings of a Swarm manager. What needs more than Raft is in test/cluster/edge.
+// Edge cases of elections and terms, with the settings of a Swarm manager. What needs more than Raft is in
+// test/cluster/edge.
 
 import { describe, expect, it } from 'vitest';
 import { campaign, step, tick } from '../../../src/raft/index.ts';
@@ -18,7 +19,7 @@ describe('timeouts', () => {
     expect(raft.randomizedElectionTimeout).toBe(19);
   });
 
-  it('E-2: a heartbeat starts the count anew, up to the same timeout', () => {
+  it('E-2: a heartbeat restarts the count, with the same timeout', () => {
     const raft = manager([1]);
     raft.randomizedElectionTimeout = 10;
     ticks(raft, 9);
@@ -56,17 +57,14 @@ describe('votes', () => {
   it.each([
     [1, true],
     [0, false],
-  ])(
-    'E-5: the mark of a transfer breaks the lease; the log decides (last index %i)',
-    (lastIndex, granted) => {
-      const raft = manager([4]);
-      step(raft, LONGEST, heartbeat({ from: 2, term: 4 }));
-      drain(raft);
-      const request = voteRequest({ from: 3, term: 5, lastIndex, lastTerm: 4, transfer: true });
-      expect(ask(raft, request)).toMatchObject([{ to: 3, term: 5, granted }]);
-      expect(raft).toMatchObject({ term: 5, leader: 0 });
-    },
-  );
+  ])('E-5: the transfer flag overrides the lease; the log decides (last index %i)', (lastIndex, granted) => {
+    const raft = manager([4]);
+    step(raft, LONGEST, heartbeat({ from: 2, term: 4 }));
+    drain(raft);
+    const request = voteRequest({ from: 3, term: 5, lastIndex, lastTerm: 4, transfer: true });
+    expect(ask(raft, request)).toMatchObject([{ to: 3, term: 5, granted }]);
+    expect(raft).toMatchObject({ term: 5, leader: 0 });
+  });
 
   it('E-6, R-R89: in a term whose leader is known a request is refused, not ignored', () => {
     const raft = manager([4]);
@@ -96,7 +94,7 @@ describe('votes', () => {
     expect(answers).toMatchObject([{ term: 5, granted }]);
   });
 
-  it('E-9: a vote that left outlives a crash', () => {
+  it('E-9: a vote that was sent survives a crash', () => {
     const cluster = managers(3);
     const request = (from: number): Packet =>
       voteRequest({ from, to: 3, term: 2, lastIndex: 1, lastTerm: 1 });
@@ -106,7 +104,7 @@ describe('votes', () => {
     expect(ask(cluster.raft(3), request(2))).toMatchObject([{ to: 2, term: 2, granted: false }]);
   });
 
-  it('E-10: a vote that was not saved has not left, and may be given to another after a crash', () => {
+  it('E-10: an unsaved vote was not sent, and may go to another candidate after a crash', () => {
     const cluster = managers(3);
     const request = (from: number): Packet =>
       voteRequest({ from, to: 3, term: 2, lastIndex: 1, lastTerm: 1 });
@@ -118,7 +116,7 @@ describe('votes', () => {
     expect(ask(cluster.raft(3), request(2))).toMatchObject([{ to: 2, term: 2, granted: true }]);
   });
 
-  it('E-11: an election is open for as long as the silent could still decide it', () => {
+  it('E-11: an election stays open while the missing votes could still decide it', () => {
     const raft = manager([], { voters: [1, 2, 3, 4, 5] });
     campaign(raft, LONGEST);
     drain(raft);

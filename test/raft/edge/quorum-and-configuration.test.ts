@@ -1,4 +1,5 @@
-// Edge cases of the quorum check, leadership transfer and configuration changes, with the settings of a Swarm manager.
+// Edge cases of the quorum check, leadership transfer and configuration changes, with the settings of a Swarm
+// manager.
 
 import { describe, expect, it } from 'vitest';
 import {
@@ -21,8 +22,8 @@ function single(type: OperationType, id: number): ConfigurationChange<string> {
   return { form: 'single', transition: 'auto', operations: [{ type, id }], context: null };
 }
 
-/** A leader that everybody follows and answers. */
-function led(voters: number, spares = 0): Cluster {
+/** A cluster with an established leader. */
+function clusterWithLeader(voters: number, spares = 0): Cluster {
   const cluster = managers(voters, { spares });
   cluster.elect(1);
   return cluster;
@@ -33,7 +34,7 @@ describe('the quorum check', () => {
     ['E-44: answers up to tick 9 pass the check of tick 10 and fail that of tick 20', 9, 20],
     ['E-45: answers up to tick 12 pass the checks of tick 10 and 20 and fail that of tick 30', 12, 30],
   ])('%s', (_name, answered, deposed) => {
-    const cluster = led(3);
+    const cluster = clusterWithLeader(3);
     exchanges(cluster, 1, answered);
     exchanges(cluster, 1, deposed - answered - 1, [2, 3]);
     expect(cluster.raft(1).role).toBe('leader');
@@ -41,16 +42,16 @@ describe('the quorum check', () => {
     expect(cluster.raft(1)).toMatchObject({ role: 'follower', leader: 0 });
   });
 
-  it('E-46: two followers keep a leader of five for ever, one does not', () => {
-    const cluster = led(5);
+  it('E-46: two followers keep a leader of five in power forever, one does not', () => {
+    const cluster = clusterWithLeader(5);
     exchanges(cluster, 1, 500, [4, 5]);
     expect(cluster.raft(1).role).toBe('leader');
     exchanges(cluster, 1, 20, [3, 4, 5]);
     expect(cluster.raft(1).role).toBe('follower');
   });
 
-  it('E-47: a first follower that never answers is held against the leader from the second check on', () => {
-    const cluster = led(1, 1);
+  it('E-47: a first follower that never responds counts against the leader from the second check on', () => {
+    const cluster = clusterWithLeader(1, 1);
     const leader = cluster.raft(1);
     proposeConfigurationChange(leader, LONGEST, single('add-voter', 2));
     cluster.settle([2]);
@@ -67,8 +68,8 @@ describe('the quorum check', () => {
 });
 
 describe('leadership transfer', () => {
-  it('E-48: a member that has everything campaigns at once, and no lease holds it up', () => {
-    const cluster = led(3);
+  it('E-48: an up-to-date member campaigns at once, despite any lease', () => {
+    const cluster = clusterWithLeader(3);
     exchanges(cluster, 1, 1);
     const { term } = cluster.raft(1);
     transferLeadership(cluster.raft(1), LONGEST, 2);
@@ -100,7 +101,7 @@ describe('leadership transfer', () => {
     expect(ask(leader, accepted(2, 1, 301))).toContainEqual({ kind: 'timeout-now', from: 1, to: 2, term: 1 });
   });
 
-  it('E-49: ten ticks later the transfer is given up, and proposals are taken again', () => {
+  it('E-49: ten ticks later the transfer is aborted, and proposals are accepted again', () => {
     const leader = with300Missing();
     transferLeadership(leader, LONGEST, 2);
     ticks(leader, 9);
@@ -119,7 +120,7 @@ describe('leadership transfer', () => {
     expect(leader.log.entries).toHaveLength(301);
   });
 
-  it('E-51: to oneself, to nobody, and to the same again nothing happens', () => {
+  it('E-51: a transfer to the leader itself, to an unknown node or to the same target does nothing', () => {
     const leader = with300Missing();
     ticks(leader, 5);
     drain(leader);
@@ -137,7 +138,7 @@ describe('leadership transfer', () => {
     expect(leader).toMatchObject({ transferTarget: 2, electionElapsed: 3 });
   });
 
-  it('E-51: to oneself cancels what is pending, to another replaces it', () => {
+  it('E-51: a transfer to the leader itself cancels a pending one; another target replaces it', () => {
     const leader = with300Missing();
     transferLeadership(leader, LONGEST, 2);
     transferLeadership(leader, LONGEST, 1);
@@ -194,7 +195,7 @@ describe('configuration changes', () => {
   });
 
   it('E-55: the quorums before and after a removal have a member in common', () => {
-    const cluster = led(3);
+    const cluster = clusterWithLeader(3);
     const [a, b] = [cluster.raft(1), cluster.raft(2)];
     proposeConfigurationChange(a, LONGEST, single('remove', 3));
     cluster.settle(

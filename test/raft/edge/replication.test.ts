@@ -1,4 +1,5 @@
-// Edge cases of log replication, with the settings of a Swarm manager. Lists of terms are logs from index 1 on.
+// Edge cases of log replication, with the settings of a Swarm manager. Lists of terms are logs from index 1
+// on.
 
 import { describe, expect, it } from 'vitest';
 import {
@@ -56,7 +57,7 @@ describe('the leader finds the common entry', () => {
     expect(termsOf(follower)).toEqual(termsOf(leader));
   });
 
-  it('E-30: in replicate a rejection of what is known to match is old', () => {
+  it('E-30: in replicate a rejection of what is known to match is stale', () => {
     const { leader } = winner(times(8, 1));
     ask(leader, accepted(2, 2, 9));
     const before = structuredClone(memberOf(leader, 2));
@@ -65,7 +66,7 @@ describe('the leader finds the common entry', () => {
     expect(memberOf(leader, 2)).toEqual(before);
   });
 
-  it('E-31: in probe a rejection of anything but the last probe is old', () => {
+  it('E-31: in probe a rejection of anything but the last probe is stale', () => {
     const { leader } = winner(times(6, 1));
     expect(memberOf(leader, 2)).toMatchObject({ state: 'probe', next: 7 });
     const { paused } = memberOf(leader, 2);
@@ -111,7 +112,7 @@ describe('the follower', () => {
 });
 
 describe('commitment', () => {
-  it('E-27: a heartbeat carries no more than the member is known to have', () => {
+  it('E-27: a heartbeat commits no further than the member is known to match', () => {
     const { leader } = winner(times(50, 1), { hardState: { commit: 50 } });
     ask(leader, accepted(2, 2, 51));
     ticks(leader, 1);
@@ -161,7 +162,7 @@ describe('commitment', () => {
 });
 
 describe('flow control', () => {
-  it('E-32: with a full window only a heartbeat answer lets an append out, and that is empty', () => {
+  it('E-32: with a full window only a heartbeat response releases an append, which is empty', () => {
     const { leader } = winner([]);
     ask(leader, accepted(2, 1, 1));
     for (let index = 2; index <= 257; index += 1) {
@@ -179,7 +180,7 @@ describe('flow control', () => {
     expect(memberOf(leader, 2).inflight).toEqual([259]);
   });
 
-  it('E-33: a member that was unreachable, though it has everything, proves itself by an empty append', () => {
+  it('E-33: an up-to-date member that was unreachable is probed with an empty append', () => {
     const { leader } = winner([]);
     ask(leader, accepted(2, 1, 1));
     reportUnreachable(leader, 2);
@@ -192,7 +193,7 @@ describe('flow control', () => {
     expect(memberOf(leader, 2).state).toBe('replicate');
   });
 
-  it('E-40: an entry above the limit goes alone', () => {
+  it('E-40: an entry above the limit is sent alone', () => {
     const { leader } = winner([]);
     for (const data of ['small', 'x'.repeat(70_000), 'small', 'small']) propose(leader, LONGEST, data);
     drain(leader);
@@ -206,7 +207,7 @@ describe('snapshots', () => {
     return { index, term, configuration: raft.configuration, data: 'all' };
   }
 
-  /** A leader of term 2 whose log begins at 501, and node 2 rejecting for want of 400. */
+  /** A leader of term 2 whose log begins at 501, and a rejection from node 2, which needs entry 400. */
   function behind(): { leader: Raft; answer: Packet[] } {
     const { leader } = winner(times(600, 1), { hardState: { commit: 600 } });
     keepSnapshot(leader, snapshotAt(leader, 600, 1));
@@ -215,7 +216,7 @@ describe('snapshots', () => {
     return { leader, answer: ask(leader, rejected(2, 2, 600, 399, 1)) };
   }
 
-  it('E-34: a member that needs what is gone gets a snapshot and nothing else, until it is past the cut', () => {
+  it('E-34: a member that needs compacted entries gets only a snapshot, until it is past the compaction', () => {
     const { leader, answer } = behind();
     expect(answer).toMatchObject([{ kind: 'snapshot', to: 2, snapshot: { index: 600 } }]);
     expect(memberOf(leader, 2)).toMatchObject({ state: 'snapshot', pendingSnapshot: 600 });
