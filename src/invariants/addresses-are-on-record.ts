@@ -1,5 +1,6 @@
-// What the allocator holds is what the records say, as a new leader would load it (R-A7). An address that is held for nobody is lost until the next
-// leader; one that is not held is given twice.
+// The allocator's in-memory addresses and ports match the store, which is what a new leader would load
+// (R-A7). An address with no owner leaks until the next leader; an address that the allocator misses is
+// allocated twice.
 
 import type { HeldAddress } from '../manager/allocator/state.ts';
 import type { NetworkAttachment } from '../model/objects.ts';
@@ -11,40 +12,43 @@ import { listText } from './known.ts';
 
 export const addressesAreOnRecord: Invariant = {
   name: 'the allocator holds the addresses and ports that the records have',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office({ host, state, parts: { allocator } }) {
       function compare(id: string, held: readonly string[], recorded: readonly string[]): void {
         const isSame = held.length === recorded.length && held.every((each) => recorded.includes(each));
-        hold(
+        assert(
           isSame,
-          () => `${host} holds ${listText(held)} for ${id}, and its record has ${listText(recorded)}`,
+          () => `${host} holds ${listText(held)} for ${id}, but its record has ${listText(recorded)}`,
         );
       }
-      /** Addresses of networks that are gone are nobody's. */
-      const isThere = ({ networkId }: { readonly networkId: string }): boolean =>
+      /** Addresses on deleted networks are ignored. */
+      const networkExists = ({ networkId }: { readonly networkId: string }): boolean =>
         allocator.networks.get(networkId)?.space !== undefined;
-      // Loops, because V8 is slow to filter the frozen lists of records.
+      // These use loops because V8 is slow to filter the frozen arrays in records.
       function addressesOf(held: readonly HeldAddress[] = []): string[] {
         const found: string[] = [];
-        for (const each of held) if (isThere(each)) found.push(each.addr);
+        for (const each of held) if (networkExists(each)) found.push(each.addr);
         return found;
       }
       function attachedTo(attachments: readonly NetworkAttachment[] = []): string[] {
         const found: string[] = [];
-        for (const each of attachments) if (isThere(each)) found.push(each.addresses[0] ?? '');
+        for (const each of attachments) if (networkExists(each)) found.push(each.addresses[0] ?? '');
         return found;
       }
-      /** A service that cannot get all it asks for gives back what it had, and its record keeps it (R-A31). Two records may have it after that. */
-      let isMuddled = hasDoubles(state);
-      function notice(): void {
+      /**
+       * A service whose allocation fails releases its addresses and ports, but its record keeps them (R-A31).
+       * Two records may then share one, so the comparison stops.
+       */
+      let mayHaveDuplicates = hasDuplicates(state);
+      function detectFailedAllocations(): void {
         for (const id of allocator.parkedServices.keys())
-          isMuddled ||= state.get('service', id)?.endpoint !== undefined;
+          mayHaveDuplicates ||= state.get('service', id)?.endpoint !== undefined;
       }
       return {
-        applied: notice,
+        applied: detectFailedAllocations,
         settled({ tasks, services, nodes }) {
-          notice();
-          if (isMuddled) return;
+          detectFailedAllocations();
+          if (mayHaveDuplicates) return;
           for (const id of tasks) {
             const task = state.get('task', id);
             compare(
@@ -67,19 +71,16 @@ export const addressesAreOnRecord: Invariant = {
           }
         },
         proposed({ reactor, actions }) {
-          if (reactor !== 'allocator' || isMuddled) return;
+          if (reactor !== 'allocator' || mayHaveDuplicates) return;
           for (const action of actions) {
             if (action.kind !== 'node' || action.action !== 'update') continue;
-            const stays = action.before.attachments.filter(({ networkId }) =>
+            const retained = action.before.attachments.filter(({ networkId }) =>
               action.after.attachments.some((each) => each.networkId === networkId),
             );
-            const lost = attachedTo(stays).find(
+            const lost = attachedTo(retained).find(
               (addr) => !attachedTo(action.after.attachments).includes(addr),
             );
-            hold(
-              lost === undefined,
-              () => `${host} gives node ${action.id} another address in the place of ${lost}`,
-            );
+            assert(lost === undefined, () => `${host} replaces address ${lost} of node ${action.id}`);
           }
         },
       };
@@ -88,7 +89,7 @@ export const addressesAreOnRecord: Invariant = {
 };
 
 /** Whether two records have the same address or port. */
-function hasDoubles(state: Reader): boolean {
+function hasDuplicates(state: Reader): boolean {
   const all: string[] = [];
   for (const { endpoint } of state.list('service'))
     all.push(...ingressOf(endpoint?.ports), ...(endpoint?.virtualIps ?? []).map(({ addr }) => addr));

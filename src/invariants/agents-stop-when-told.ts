@@ -1,5 +1,5 @@
-// An agent stops a container only because an assignment, its own leaving or a forced new cluster tells it to, or because the health check failed. Losing the
-// managers stops nothing (I-46; R-R145).
+// An agent stops a container only because of an assignment, a failed health check, or because its node leaves
+// the swarm or forces a new cluster. Losing contact with the managers stops nothing (I-46; R-R145).
 
 import type { Container } from '../agent/container.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
@@ -9,10 +9,10 @@ import { concerned, taskOf } from './reach.ts';
 
 export const agentsStopWhenTold: Invariant = {
   name: 'an agent stops only what it was told to stop, or what is unhealthy',
-  watch(hold) {
+  watch(assert) {
     const seen = new WeakSet<Container>();
     return {
-      // A container that was already stopping when the watch began is not judged.
+      // Skip containers that were already stopping when watching began.
       found({ agent }) {
         for (const container of agent?.containers.values() ?? []) {
           if (container.stopping !== undefined) seen.add(container);
@@ -25,13 +25,13 @@ export const agentsStopWhenTold: Invariant = {
           seen.add(container);
           const { taskId, leaving, health } = container;
           const { kind } = body;
-          // An agent drops a task because of what a manager sends, or because its node leaves or begins anew.
-          const told = leaving
+          // An agent drops a task on a manager's assignment, or when its node leaves or initializes a swarm.
+          const isRequested = leaving
             ? isDropped(body, taskId) || kind === 'node.leave' || kind === 'node.init'
             : (agent.tasks.get(taskId)?.task.desiredState ?? 0) >= TaskState.Shutdown;
-          hold(
-            told || health.status === 'unhealthy',
-            () => `${host} stops the container of task ${taskId} at ${kind}, and nobody said so`,
+          assert(
+            isRequested || health.status === 'unhealthy',
+            () => `${host} stops the container of task ${taskId} on ${kind} without being asked to`,
           );
         }
       },
@@ -39,7 +39,7 @@ export const agentsStopWhenTold: Invariant = {
   },
 };
 
-/** Whether a manager says that the task is no longer the node's (R-R175). */
+/** Whether a manager's message unassigns the task from the node (R-R175). */
 function isDropped(body: SwarmTypes['body'], taskId: string): boolean {
   if (body.kind !== 'reply' || body.reply.method !== 'dispatcher.assignments') return false;
   const { type, tasks, removedTasks } = body.reply.assignments;

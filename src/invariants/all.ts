@@ -1,5 +1,5 @@
-// The list of all invariants. Those that cover most of Raft come first: what breaks one of them soon breaks others, and the first one
-// broken is the one reported.
+// The list of all invariants. The core Raft invariants come first, because violating one of them soon
+// violates others, and only the first violation is reported.
 
 import { addressesAreOnRecord } from './addresses-are-on-record.ts';
 import { agentsAreServedBySession } from './agents-are-served-by-session.ts';

@@ -1,5 +1,6 @@
-// A task becomes pending only with all its networks and the ports of its service (R-A1, R-A8), and is tried again when an address is given back
-// (R-A3). Automatic ports are given in turn (R-A30), and a service keeps them while it asks for the same (R-A32).
+// A task becomes pending only once it has all its networks and its service's ports (R-A1, R-A8), and its
+// allocation is retried when an address is released (R-A3). Dynamic ports are allocated round-robin (R-A30),
+// and a service keeps them as long as its port spec is unchanged (R-A32).
 
 import { isFull } from '../manager/allocator/addresses.ts';
 import { equalData } from '../model/equal.ts';
@@ -10,33 +11,36 @@ import type { Reader } from '../store/reader.ts';
 import type { Invariant } from './invariant.ts';
 import { holdsNode } from './placement.ts';
 
-/** There are 2,768 automatic ports, so the turn of the last few does not come again at once. */
-const remembered = 8;
+/** There are 2,768 dynamic ports, so the last few allocated are not reused right away. */
+const recentPortCount = 8;
 
 export const allocationsAreWhole: Invariant = {
   name: 'a task gets all its addresses and ports as soon as they are free, and a service keeps its ports',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office({ state, parts: { allocator } }) {
-      /** The automatic ports that this leader has chosen last. */
-      const chosen: string[] = [];
-      /** Whether a task has given an address back, and no service has since: that is no reason to try again. */
+      /** The dynamic ports that this leader allocated most recently. */
+      const recentPorts: string[] = [];
+      /**
+       * Whether a task has released an address since the last service update. Addresses that a service
+       * releases trigger no retry.
+       */
       let isFreed = false;
 
-      function portsGiven(before: Service, after: Service): void {
-        const had = ingressOf(before.endpoint?.ports);
-        const asked = ingressOf(after.spec.endpoint?.ports);
+      function checkPorts(before: Service, after: Service): void {
+        const previous = ingressOf(before.endpoint?.ports);
+        const requested = ingressOf(after.spec.endpoint?.ports);
         for (const port of ingressOf(after.endpoint?.ports)) {
-          if (had.includes(port) || asked.includes(port)) continue;
-          hold(
+          if (previous.includes(port) || requested.includes(port)) continue;
+          assert(
             !equalData(before.endpoint?.spec.ports, after.spec.endpoint?.ports),
-            () => `service ${after.id} asks for the same ports, and gets ${port}`,
+            () => `service ${after.id} gets the new port ${port}, but its port spec is unchanged`,
           );
-          hold(
-            !chosen.includes(port),
-            () => `service ${after.id} gets port ${port}, which has just had its turn`,
+          assert(
+            !recentPorts.includes(port),
+            () => `service ${after.id} gets port ${port}, which was allocated just before`,
           );
-          chosen.unshift(port);
-          chosen.splice(remembered);
+          recentPorts.unshift(port);
+          recentPorts.splice(recentPortCount);
         }
       }
 
@@ -46,22 +50,22 @@ export const allocationsAreWhole: Invariant = {
             if (action.action !== 'update') continue;
             if (action.kind === 'service') {
               isFreed = false;
-              if (reactor === 'allocator') portsGiven(action.before, action.after);
+              if (reactor === 'allocator') checkPorts(action.before, action.after);
             }
             if (action.kind !== 'task') continue;
             const { before, after } = action;
             isFreed ||= before.networks.length > 0 && holdsNode(before) && isTerminal(after.status.state);
             if (reactor !== 'allocator') continue;
-            const lacking = whatLacks(state, after);
-            hold(lacking === undefined, () => `task ${after.id} is pending without ${lacking}`);
+            const missing = missingAllocation(state, after);
+            assert(missing === undefined, () => `task ${after.id} is pending without ${missing}`);
           }
         },
         settled() {
           for (const [id, reason] of isFreed ? allocator.parkedTasks : []) {
             if (reason !== 'could not find an available IP') continue;
-            hold(
+            assert(
               [...allocator.networks.values()].some(({ space }) => space !== undefined && isFull(space)),
-              () => `task ${id} waits for an address, and no network is full`,
+              () => `task ${id} waits for an address, but no network is full`,
             );
           }
           isFreed = false;
@@ -71,19 +75,19 @@ export const allocationsAreWhole: Invariant = {
   }),
 };
 
-/** For example `tcp/8080`. */
+/** The ingress ports, each formatted like `tcp/8080`. */
 export function ingressOf(ports: readonly PortConfig[] = []): readonly string[] {
   return ports
     .filter(({ publishMode }) => publishMode === 'ingress')
     .map(({ protocol, publishedPort }) => `${protocol}/${publishedPort}`);
 }
 
-function whatLacks(state: Reader, { spec, networks, serviceId, endpoint }: Task): string | undefined {
+function missingAllocation(state: Reader, { spec, networks, serviceId, endpoint }: Task): string | undefined {
   const network = spec.networks.find(
     ({ target }) =>
       state.get('network', target) !== undefined && !networks.some(({ networkId }) => networkId === target),
   );
   if (network !== undefined) return `network ${network.target}`;
-  const asked = ingressOf(state.get('service', serviceId)?.spec.endpoint?.ports);
-  return ingressOf(endpoint?.ports).length < asked.length ? 'the ports of its service' : undefined;
+  const requested = ingressOf(state.get('service', serviceId)?.spec.endpoint?.ports);
+  return ingressOf(endpoint?.ports).length < requested.length ? 'the ports of its service' : undefined;
 }

@@ -1,10 +1,10 @@
-// A change that was answered with success is in the history when the answer arrives (I-29, R-R201).
+// A write that was acknowledged as successful is committed by the time the reply arrives (I-29, R-R201).
 
 import type { Invariant } from './invariant.ts';
 
 export const answersAreCommitted: Invariant = {
   name: 'a change that was answered with success is committed',
-  watch(hold) {
+  watch(assert) {
     /** The IDs of all records that ever existed, except tasks: no call creates a task. */
     const known = new Set<string>();
     return {
@@ -15,9 +15,9 @@ export const answersAreCommitted: Invariant = {
         if (reply.method !== 'control.done') return;
         const { result } = reply;
         const id = result.kind === 'done' ? result.recordId : undefined;
-        hold(
+        assert(
           id === undefined || known.has(id),
-          () => `${host} was told that ${id} is done, but no entry makes it`,
+          () => `${host} received a success reply for ${id}, but no committed entry creates it`,
         );
       },
     };

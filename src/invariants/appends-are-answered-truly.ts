@@ -1,13 +1,14 @@
-// What a follower makes of an append (paper figure 2; R-R70): it keeps all entries that do not conflict, and vouches only for those that the
-// append has shown to match. It tells a leader of an earlier term of the new one (R-R59).
+// How a follower handles an append (paper figure 2; R-R70): it keeps every entry that does not conflict, and
+// acknowledges and commits only entries that the append proves to match. It replies to a leader of an earlier
+// term with the current term (R-R59).
 
 import { lastIndex, termAt } from '../raft/index.ts';
 import { fromLeaders, type Invariant } from './invariant.ts';
 
 export const appendsAreAnsweredTruly: Invariant = {
   name: 'a follower acknowledges and commits what an append has shown to match, and cuts only conflicts',
-  watch(hold) {
-    /** The follower before the message. */
+  watch(assert) {
+    /** The follower's state before the message. */
     let last = 0;
     let committed = 0;
     let conflicts = false;
@@ -22,31 +23,33 @@ export const appendsAreAnsweredTruly: Invariant = {
         conflicts = message.entries.some(({ index, term }) => index <= last && termAt(log, index) !== term);
       },
       message(message, { raft, round, members, self: { host } }, sent) {
-        const isLate = message.term < raft.term;
-        if ((message.kind !== 'append' && !isLate) || !members.has(message.from)) return;
-        // An answer waits for the next round, or for the disk, or has left.
-        const answer = (isSaving ? raft.afterSave : (round?.messages ?? sent)).at(-1);
-        if (isLate && !isSaving) {
-          hold(
-            (answer === undefined) === (message.kind === 'snapshot'),
+        const isStale = message.term < raft.term;
+        if ((message.kind !== 'append' && !isStale) || !members.has(message.from)) return;
+        // The response is waiting for the disk, is waiting in the current round, or has been sent.
+        const response = (isSaving ? raft.afterSave : (round?.messages ?? sent)).at(-1);
+        if (isStale && !isSaving) {
+          assert(
+            (response === undefined) === (message.kind === 'snapshot'),
             () =>
-              `${host} ${answer === undefined ? 'ignores' : 'answers'} a late ${message.kind} of term ${message.term}`,
+              `${host} ${response === undefined ? 'ignores' : 'answers'} a stale ${message.kind} of term ${message.term}`,
           );
         }
-        if (isLate || message.kind !== 'append' || raft.leader !== message.from) return;
-        const shown = Math.max(committed, message.previousIndex + message.entries.length);
-        hold(
+        if (isStale || message.kind !== 'append' || raft.leader !== message.from) return;
+        const matchedUpTo = Math.max(committed, message.previousIndex + message.entries.length);
+        assert(
           conflicts || lastIndex(raft.log) >= last,
-          () => `${host} has cut entry ${last} without a conflict`,
+          () => `${host} truncated entry ${last} without a conflict`,
         );
-        hold(
-          raft.log.committed <= shown,
-          () => `${host} commits entry ${raft.log.committed}, and was shown ${shown}`,
+        assert(
+          raft.log.committed <= matchedUpTo,
+          () =>
+            `${host} commits entry ${raft.log.committed}, but the append matches only up to ${matchedUpTo}`,
         );
-        if (answer?.kind !== 'append-response' || answer.rejected) return;
-        hold(
-          answer.index <= shown,
-          () => `${host} acknowledges entry ${answer.index}, and was shown ${shown}`,
+        if (response?.kind !== 'append-response' || response.rejected) return;
+        assert(
+          response.index <= matchedUpTo,
+          () =>
+            `${host} acknowledges entry ${response.index}, but the append matches only up to ${matchedUpTo}`,
         );
       },
     };

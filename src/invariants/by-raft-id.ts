@@ -1,5 +1,5 @@
-// What is remembered of each manager. Checks look it up for every message. There are few managers, so a search among them is
-// quicker than a Map, which has to hash a number of 52 bits.
+// A small map keyed by Raft ID. Checks look up per-manager state on every message. With so few managers, a
+// linear search is faster than a Map, which has to hash a 52-bit number.
 
 export class ByRaftId<Value> {
   readonly #entries: { readonly raftId: number; value: Value }[] = [];

@@ -1,24 +1,26 @@
-// A candidate must know who may elect it (I-25; R-R52, R-R54): it is in its own configuration and has applied every committed change of it.
+// A candidate must know who the voters are (I-25; R-R52, R-R54): it is in its own configuration and has
+// applied every committed membership change.
 
 import type { Invariant } from './invariant.ts';
 
 export const candidatesAreMembers: Invariant = {
   name: 'who stands for election is a member, and has applied all changes of the members',
-  watch(hold) {
+  watch(assert) {
     return {
       only: { manager: ['term', 'role'] },
       manager({ host, manager, now }) {
         if (now.role !== 'candidate' && now.role !== 'pre-candidate') return;
         const { id, log } = manager.raft;
         const { voters, outgoing } = now.configuration;
-        hold(
+        assert(
           voters.includes(id) || outgoing.includes(id),
-          () => `${host} stands for term ${now.term} and is no member`,
+          () => `${host} campaigns for term ${now.term}, but is not a member`,
         );
         for (let index = now.applied + 1; index <= now.committed; index++) {
-          hold(
+          assert(
             log.entries[index - log.baseIndex - 1]?.kind !== 'configuration',
-            () => `${host} stands for term ${now.term} and has not applied the change of members at ${index}`,
+            () =>
+              `${host} campaigns for term ${now.term}, but has not applied the membership change at ${index}`,
           );
         }
       },

@@ -1,5 +1,6 @@
-// The control API writes only what it may: a change of the version that its caller has read (R-R199), the removal of what nobody needs (R-R140).
-// A rotation replaces its token (R-R117). A caller whose write is under way when the leadership ends is told so (R-R26).
+// The control API validates writes: it updates only the version that the caller read (R-R199) and removes
+// only objects that are not in use (R-R140). A rotation replaces the token (R-R117). A caller whose write is
+// in flight when the leadership ends gets a reply (R-R26).
 
 import type { ManagerState } from '../manager/state.ts';
 import type { ControlChange } from '../model/calls.ts';
@@ -8,28 +9,35 @@ import type { Invariant } from './invariant.ts';
 
 export const changesAreChecked: Invariant = {
   name: 'the control API refuses what is out of date or in use, and answers every write',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office: ({ host, manager }) => ({
       proposed({ reactor, job, actions }) {
         if (reactor !== 'control' || job.kind !== 'change') return;
         for (const action of actions) {
-          const wrong = whatIsWrong(job.call, action, manager);
-          hold(wrong === undefined, () => `${host} takes ${job.call.method} for ${action.id}: ${wrong}`);
+          const violation = findViolation(job.call, action, manager);
+          assert(
+            violation === undefined,
+            () => `${host} accepts ${job.call.method} for ${action.id}: ${violation}`,
+          );
         }
       },
       ended(replies, write) {
         if (write?.reactor !== 'control' || write.job.kind !== 'change') return;
         const { id, method } = write.job.call;
-        hold(
+        assert(
           replies.some((reply) => reply.id === id),
-          () => `${host} leads no more, and leaves ${method} without an answer`,
+          () => `${host} lost leadership without replying to ${method}`,
         );
       },
     }),
   }),
 };
 
-function whatIsWrong(call: ControlChange, action: StoreEvent, { members }: ManagerState): string | undefined {
+function findViolation(
+  call: ControlChange,
+  action: StoreEvent,
+  { members }: ManagerState,
+): string | undefined {
   if (action.action === 'create') return undefined;
   const { version } = action.before.meta;
   if ('version' in call && call.version !== version) return `it has version ${version}, not ${call.version}`;
@@ -42,10 +50,10 @@ function whatIsWrong(call: ControlChange, action: StoreEvent, { members }: Manag
   if (call.method === 'volume.remove' && action.kind === 'volume' && action.before.publish.length > 0)
     return 'it is in use';
   if (call.method !== 'cluster.update' || action.kind !== 'cluster') return undefined;
-  const stays = (['worker', 'manager'] as const).find(
+  const unchanged = (['worker', 'manager'] as const).find(
     (role) =>
       call.rotate.includes(`${role}-token`) &&
       action.after.joinTokens[role] === action.before.joinTokens[role],
   );
-  return stays && `the ${stays} token stays`;
+  return unchanged && `the ${unchanged} token is unchanged`;
 }

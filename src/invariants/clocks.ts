@@ -1,15 +1,16 @@
-// How fast the clocks of the machines have run, and which machines stood still. Invariants about durations allow for it.
+// Tracks clock rates and paused machines, so that invariants about durations can allow for them.
 
 import type { Fault } from '../sim/fault.ts';
 
-const ordinary = 1_000_000;
+/** The rate of an accurate clock, in parts per million. */
+const normalRatePpm = 1_000_000;
 
 export class Clocks {
   /** Whether any clock has been set to another time. */
   haveJumped = false;
-  #fastest = ordinary;
-  #slowest = ordinary;
-  /** By host, the virtual time at which it was resumed, or infinity while it is paused; absent unless it has been paused. */
+  #fastest = normalRatePpm;
+  #slowest = normalRatePpm;
+  /** By host: when it was last resumed, or the maximum while it is paused. Absent if it was never paused. */
   readonly #resumed = new Map<string, number>();
 
   follow(fault: Fault, now: number): void {
@@ -22,17 +23,17 @@ export class Clocks {
     if (fault.kind === 'resume') this.#resumed.set(fault.host, now);
   }
 
-  /** The least virtual time in which a timer of `duration` can have run out. */
+  /** The shortest virtual time in which a timer of `duration` can have expired. */
   least(duration: number): number {
-    return Math.floor((duration * ordinary) / this.#fastest);
+    return Math.floor((duration * normalRatePpm) / this.#fastest);
   }
 
-  /** The most virtual time that such a timer can have taken on a machine that was not paused. */
+  /** The longest virtual time that a timer of `duration` can have taken on a machine that was not paused. */
   most(duration: number): number {
-    return Math.ceil((duration * ordinary) / this.#slowest);
+    return Math.ceil((duration * normalRatePpm) / this.#slowest);
   }
 
-  /** Whether the machine has been paused since then. */
+  /** Whether the machine was paused at any time from `since` on. */
   stoodStill(host: string, since: number): boolean {
     return (this.#resumed.get(host) ?? -1) >= since;
   }

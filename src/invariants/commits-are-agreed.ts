@@ -1,12 +1,12 @@
-// State machine safety, the part about the log (paper figure 3; I-9): an index is never committed with two
-// different entries.
+// State machine safety for the log (paper figure 3; I-9): an index is never committed with two different
+// entries.
 
 import { isSameEntry } from './history.ts';
 import type { Invariant } from './invariant.ts';
 
 export const commitsAreAgreed: Invariant = {
   name: 'an index is committed with the same entry everywhere',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     return {
       only: { manager: ['committed'] },
       manager({ host, manager, now, before }) {
@@ -16,7 +16,7 @@ export const commitsAreAgreed: Invariant = {
           const entry = entries[index - baseIndex - 1];
           const agreed = history.entry(index);
           if (entry === undefined || agreed === undefined) continue;
-          hold(
+          assert(
             isSameEntry(agreed.entry, entry),
             () =>
               `${host} committed entry ${index} of term ${entry.term}; it was committed with term ${agreed.term} before`,

@@ -1,4 +1,4 @@
-// The Raft state of a manager that checks compare between two events, and which parts of it an event has changed.
+// A summary of a manager's Raft state, which checks compare before and after an event.
 
 import type { ManagerState } from '../manager/state.ts';
 import { type Configuration, lastIndex, lastTerm, type Role } from '../raft/index.ts';
@@ -18,7 +18,7 @@ export interface Course {
   readonly configuration: Configuration;
 }
 
-/** A set of aspects is the sum of their bits. `last` is the last entry, by index and term. */
+/** One bit per field; a set of fields is the sum of its bits. `last` covers the last index and term. */
 export const aspects = {
   term: 1,
   vote: 2,
@@ -51,7 +51,7 @@ export function courseOf({ raft, store }: ManagerState): Course {
   };
 }
 
-/** The set of aspects in which a manager differs from what it was; 0 after most events. */
+/** The set of fields that differ from `before`, as bits. It is 0 after most events. */
 export function changedSince(before: Course, { raft, store }: ManagerState): number {
   const { log } = raft;
   let changed = 0;

@@ -1,11 +1,11 @@
-// A manager is not demoted while the others need it (I-38; R-R131): of n members, the leader must reach floor((n - 1) / 2) + 1 of the
-// others when it accepts the demotion, and it counts itself among them.
+// A demotion must not cost the quorum (I-38; R-R131). With n members, the leader must reach floor((n - 1) /
+// 2) + 1 of the remaining members, itself included, when it accepts the demotion.
 
 import type { Invariant } from './invariant.ts';
 
 export const demotionsLeaveAMajority: Invariant = {
   name: 'a demotion is accepted only if a majority of the others is reached',
-  watch(hold) {
+  watch(assert) {
     return {
       only: { leader: ['last'] },
       manager({ host, manager, now, before }) {
@@ -16,16 +16,16 @@ export const demotionsLeaveAMajority: Invariant = {
           if (entry?.kind !== 'normal' || entry.data?.kind !== 'transaction') continue;
           for (const action of entry.data.actions) {
             if (action.kind !== 'node' || action.action !== 'update') continue;
-            const was = store.tables.node.get(action.id)?.spec.role;
-            if (was !== 'manager' || action.after.spec.role !== 'worker') continue;
+            const previousRole = store.tables.node.get(action.id)?.spec.role;
+            if (previousRole !== 'manager' || action.after.spec.role !== 'worker') continue;
             const others = [...members.values()].filter(({ nodeId }) => nodeId !== action.id);
             const reached = others.filter(
               ({ raftId }) => raftId === raft.id || peers.get(raftId)?.active === true,
             );
-            hold(
+            assert(
               reached.length >= Math.floor((members.size - 1) / 2) + 1,
               () =>
-                `${host} demotes node ${action.id} and reaches ${reached.length} of ${others.length} others`,
+                `${host} demotes node ${action.id}, but reaches only ${reached.length} of ${others.length} others`,
             );
           }
         }

@@ -1,5 +1,5 @@
-// One cluster as it is watched, from its beginning to the end of the run: its history, its managers and the checks that look at them. A
-// cluster that an operator makes new by force gets an epoch of its own, even while members of the old one still run.
+// One watched cluster: its history, its managers and the checks on them. A cluster created with
+// `--force-new-cluster` is watched separately, even while members of the old one still run.
 
 import type { SwarmWorld } from '../cluster/types.ts';
 import type { ManagerState } from '../manager/state.ts';
@@ -14,31 +14,31 @@ export class Epoch {
   readonly #disks = new ByRaftId<Disk>();
   readonly running = new ByRaftId<ManagerState>();
   observers: Observers;
-  /** The checks that go on after `giveUp`. */
+  /** The per-machine checks, which keep running after `stopManagerChecks`. */
   readonly ofMachines: Pick<Observers['of'], 'fault' | 'found' | 'node' | 'network' | 'handed'>;
   readonly world: SwarmWorld;
-  /** Entries up to this index existed before the watch began. */
-  #old: number;
+  /** Entries up to this index existed before watching began. */
+  #lastUnobservedIndex: number;
 
-  constructor(invariants: readonly Invariant[], world: SwarmWorld, old: number) {
+  constructor(invariants: readonly Invariant[], world: SwarmWorld, lastUnobservedIndex: number) {
     this.world = world;
-    this.#old = old;
-    const records: Records = {
+    this.#lastUnobservedIndex = lastUnobservedIndex;
+    const context: Records = {
       history: this.history,
       world,
       saved: (raftId) => this.#disks.get(raftId)?.saved,
       running: (raftId) => this.running.get(raftId),
     };
     const all = invariants.map(({ name, watch }) =>
-      watch((condition, facts) => {
-        if (!condition) throw new BrokenInvariant(name, facts(), world.now);
-      }, records),
+      watch((condition, describe) => {
+        if (!condition) throw new BrokenInvariant(name, describe(), world.now);
+      }, context),
     );
     this.observers = new Observers(all);
     this.ofMachines = this.observers.of;
   }
 
-  /** From here on only the agents of this cluster are checked. */
+  /** From now on, only this cluster's agents are checked. */
   giveUp(): void {
     this.observers = new Observers([]);
   }
@@ -52,16 +52,16 @@ export class Epoch {
     return disk;
   }
 
-  /** A manager has come up that was down when the watch began: what its log holds up to this index is older. */
+  /** Called when a manager starts that was down when watching began: its entries up to `last` are older. */
   foundLog(last: number): void {
-    this.#old = Math.max(this.#old, last);
+    this.#lastUnobservedIndex = Math.max(this.#lastUnobservedIndex, last);
   }
 
-  /** Tells of the entries that this manager is the first to have committed. */
+  /** Runs the `committed` checks on the entries that this manager is the first to commit. */
   follow(manager: ManagerState): void {
-    for (let news = this.history.next(manager); news !== undefined; news = this.history.next(manager)) {
-      const { index, entry, events } = news;
-      const commit = { index, entry, events, at: this.world.now, fresh: index > this.#old };
+    for (let added = this.history.next(manager); added !== undefined; added = this.history.next(manager)) {
+      const { index, entry, events } = added;
+      const commit = { index, entry, events, at: this.world.now, fresh: index > this.#lastUnobservedIndex };
       for (const check of this.observers.of.committed) check(commit);
     }
   }

@@ -1,18 +1,21 @@
-// State machine safety, the part about the store (I-27): managers that have applied the same index have the same store, to the last byte.
+// State machine safety for the store (I-27): managers that have applied the same index have identical stores.
 
 import { hashStore } from '../store/store.ts';
 import type { Invariant } from './invariant.ts';
 
 export const equalStates: Invariant = {
   name: 'managers with the same applied index have the same store',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     return {
       only: { manager: ['applied'] },
       manager({ host, manager, now }) {
         const agreed = history.stateHash(now.applied);
         if (agreed === undefined) return;
         const hash = hashStore(manager.store);
-        hold(agreed === hash, () => `at applied index ${now.applied} ${host} has a store of its own`);
+        assert(
+          agreed === hash,
+          () => `the store of ${host} differs from the committed history at applied index ${now.applied}`,
+        );
       },
     };
   },

@@ -1,4 +1,5 @@
-// The first group of tasks that a pass of the scheduler has decided. It alone meets the nodes as the records have them, so it can be judged by those.
+// The first task group of a scheduler pass. Only this group is placed against the nodes exactly as the store
+// has them, so only it can be verified from the store.
 
 import type { Decision } from '../manager/scheduler/decision.ts';
 import { demandOf, mayFit } from '../manager/scheduler/filter.ts';
@@ -8,13 +9,16 @@ import { isOpen } from './obstacles.ts';
 import type { OfficeView, Write } from './office.ts';
 
 export interface FirstGroup {
-  /** Its first task. The others have the same spec. */
+  /** The group's first task. The others have the same spec. */
   readonly task: Task;
   readonly placed: readonly Decision[];
   readonly left: readonly Decision[];
 }
 
-/** Undefined for other writes, where the scheduler has unread news, and for tasks that need what `obstacleOf` does not know. */
+/**
+ * Returns undefined if the write is not a whole scheduler pass, if the scheduler has unread events, or if the
+ * tasks need a filter that `findBlocker` does not implement.
+ */
 export function firstGroup(
   { parts: { scheduler }, state }: OfficeView,
   { reactor, job, whole }: Write,

@@ -1,15 +1,16 @@
-// A cluster that is begun anew by force has what its manager knew to be committed, and no other transaction (R-R150).
+// A cluster created with `--force-new-cluster` has the transactions that its manager knew to be committed,
+// and no others (R-R150).
 
 import type { Invariant } from './invariant.ts';
 
 export const forceKeepsWhatIsCommitted: Invariant = {
   name: 'a cluster that is begun by force has no write that was not committed',
-  watch: (hold) => ({
+  watch: (assert) => ({
     forced({ committed }, { raft, self }) {
       const kept = raft.log.entries.find(({ index, kind }) => index > committed && kind === 'normal');
-      hold(
+      assert(
         kept === undefined,
-        () => `${self.host} has kept entry ${kept?.index}, and had committed ${committed}`,
+        () => `${self.host} kept entry ${kept?.index}, but had committed only up to ${committed}`,
       );
     },
   }),

@@ -1,17 +1,18 @@
-// Sender and receiver share a message, where real machines would have a copy each. So neither may change it. Records need no check: they are
-// frozen, and a change throws. Hashing all messages would cost as much as the run, so one in a few is hashed, and again a while later.
+// Messages are immutable. Sender and receiver share one object, where real machines would each have a copy,
+// so neither may modify it. Records need no check: they are frozen, so a modification throws. Hashing every
+// message would cost as much as the run, so a sample is hashed when sent and again a little later.
 
 import { Digest } from '../sim/digest.ts';
 import type { Invariant } from './invariant.ts';
 
-/** How many samples are kept until they are compared. */
-const kept = 4;
-/** Enough to reach the frozen records in assignments and entries. */
-const depth = 5;
+/** How many samples wait before the oldest is hashed again. */
+const maxSamples = 4;
+/** Deep enough to reach the frozen records in assignments and entries. */
+const hashDepth = 5;
 
 export const handedObjectsStay: Invariant = {
   name: 'nobody changes a message once it is sent',
-  watch(hold) {
+  watch(assert) {
     const samples: {
       readonly body: { readonly kind: string };
       readonly host: string;
@@ -20,9 +21,9 @@ export const handedObjectsStay: Invariant = {
     return {
       handed(body, host) {
         samples.push({ body, host, hash: hashOf(body) });
-        const old = samples.length > kept ? samples.shift() : undefined;
+        const old = samples.length > maxSamples ? samples.shift() : undefined;
         if (old === undefined) return;
-        hold(
+        assert(
           hashOf(old.body) === old.hash,
           () => `a message of kind ${old.body.kind} has changed since ${old.host} sent it`,
         );
@@ -33,6 +34,6 @@ export const handedObjectsStay: Invariant = {
 
 function hashOf(body: object): number {
   const digest = new Digest();
-  digest.mixData(body, depth);
+  digest.mixData(body, hashDepth);
   return digest.save()[1];
 }

@@ -1,30 +1,33 @@
-// A follower may hold entries that the leader does not have, and a heartbeat must not commit them (I-14; R-R72). So a heartbeat never tells
-// a commit index above what its recipient is known to have, nor above what is committed.
+// A follower may have entries that the leader does not, and a heartbeat must not commit them (I-14; R-R72).
+// So the commit index in a heartbeat never exceeds the recipient's match index or the real commit index.
 
 import { findProgress } from '../raft/index.ts';
 import type { Invariant } from './invariant.ts';
 
 export const heartbeatsCommitWhatIsThere: Invariant = {
   name: 'a heartbeat commits only what its recipient is known to have',
-  watch(hold, { history, saved, running }) {
+  watch(assert, { history, saved, running }) {
     return {
       only: { message: ['heartbeat'] },
       message(message) {
         if (message.kind !== 'heartbeat' || message.commit === 0) return;
         const { commit, from, to, term } = message;
-        const told = () => `a heartbeat of member ${from} for member ${to} has commit ${commit}`;
-        hold(commit <= history.last, () => `${told()}, committed is ${history.last}`);
+        const describe = () => `a heartbeat from member ${from} to member ${to} has commit index ${commit}`;
+        assert(
+          commit <= history.last,
+          () => `${describe()}, but the last committed index is ${history.last}`,
+        );
         const disk = saved(to);
-        hold(
+        assert(
           disk === undefined || commit <= disk.lastIndex,
-          () => `${told()}, which has saved up to ${disk?.lastIndex}`,
+          () => `${describe()}, but the recipient has saved only up to ${disk?.lastIndex}`,
         );
         const leader = running(from)?.raft;
         if (leader?.role !== 'leader' || leader.term !== term) return;
         const match = findProgress(leader.progress, to)?.match;
-        hold(
+        assert(
           match === undefined || commit <= match,
-          () => `${told()}, which is known to match up to ${match}`,
+          () => `${describe()}, but the recipient's match index is ${match}`,
         );
       },
     };

@@ -1,5 +1,5 @@
-// The reaper shortens the history of a place to the limit of the cluster, or to what is needed to count restart attempts (R-O24 to R-O27). It
-// deletes the oldest tasks first, and none that may still run (R-O29).
+// The task reaper trims the history of a slot to the cluster's limit, or to what it needs to count restart
+// attempts (R-O24 to R-O27). It deletes the oldest tasks first, and none that may still be running (R-O29).
 
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../model/state.ts';
@@ -8,9 +8,12 @@ import { created, tasksAt } from './places.ts';
 
 export const historyKeepsItsLimit: Invariant = {
   name: 'the history of a slot is shortened to its limit, from its oldest task on',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office({ state, parts: { reaper } }) {
-      /** Tasks that may have made the history of their place too long. A changed limit counts only from the next one on (R-O31). */
+      /**
+       * New tasks that may have put their slot over the limit. A changed limit applies from the next new task
+       * on (R-O31).
+       */
       const added = new Set<Task>();
 
       function limitOf({ serviceId }: Task): number {
@@ -18,14 +21,14 @@ export const historyKeepsItsLimit: Invariant = {
         return attempts > 0 ? attempts + 1 : (state.list('cluster')[0]?.spec.taskHistoryLimit ?? 0);
       }
 
-      function deleted(task: Task): void {
-        const left = tasksAt(state, task);
-        hold(
-          left.length >= limitOf(task),
-          () => `the reaper deletes task ${task.id} and leaves ${left.length} of ${limitOf(task)}`,
+      function checkDeletion(task: Task): void {
+        const remaining = tasksAt(state, task);
+        assert(
+          remaining.length >= limitOf(task),
+          () => `the reaper deletes task ${task.id} and leaves ${remaining.length} of ${limitOf(task)}`,
         );
-        const older = left.find((other) => isOver(other) && timeOf(other) < timeOf(task));
-        hold(
+        const older = remaining.find((other) => isReapable(other) && timeOf(other) < timeOf(task));
+        assert(
           older === undefined,
           () => `the reaper deletes task ${task.id} and keeps the older ${older?.id}`,
         );
@@ -36,31 +39,32 @@ export const historyKeepsItsLimit: Invariant = {
           if (reactor === 'control' || job.kind === 'roll back') added.clear();
           for (const task of created(actions)) if (task.jobIteration === undefined) added.add(task);
           if (reactor !== 'reaper' || !whole) return;
-          const gone = actions.flatMap((action) =>
+          const removed = actions.flatMap((action) =>
             action.kind === 'task' && action.action === 'remove' ? action.before : [],
           );
-          for (const { id, status } of gone) {
-            // The scheduler may have assigned one since it was found to be nowhere.
-            hold(
+          for (const { id, status } of removed) {
+            // The scheduler may have assigned the task since the reaper saw it unassigned.
+            assert(
               status.state < TaskState.Starting || isTerminal(status.state),
               () => `the reaper deletes task ${id}, which is ${taskStateName(status.state)}`,
             );
           }
-          // Tasks that are to be removed go whatever the limit is, and count for it in the same pass.
-          if (gone.some(({ desiredState }) => desiredState === TaskState.Remove)) return;
-          for (const task of gone) deleted(task);
+          // Tasks with desired state `remove` are deleted regardless of the limit, but count toward it in
+          // this pass.
+          if (removed.some(({ desiredState }) => desiredState === TaskState.Remove)) return;
+          for (const task of removed) checkDeletion(task);
         },
         idle() {
           if (reaper.timer !== undefined) return;
           for (const task of added) {
             const tasks = tasksAt(state, task);
             const limit = limitOf(task);
-            // Without any history, the reaper does not come back for the last task of a place (R-O25).
+            // With a limit of 0, the reaper does not come back for the last task of a slot (R-O25).
             if (limit < 1 || tasks.length <= limit) added.delete(task);
             else
-              hold(
-                !tasks.some(isOver),
-                () => `the place of task ${task.id} keeps ${tasks.length} tasks, and its limit is ${limit}`,
+              assert(
+                !tasks.some(isReapable),
+                () => `the slot of task ${task.id} keeps ${tasks.length} tasks, but its limit is ${limit}`,
               );
           }
         },
@@ -69,7 +73,7 @@ export const historyKeepsItsLimit: Invariant = {
   }),
 };
 
-function isOver({ status, desiredState }: Task): boolean {
+function isReapable({ status, desiredState }: Task): boolean {
   return isTerminal(status.state) || (status.state < TaskState.Assigned && desiredState > TaskState.Running);
 }
 

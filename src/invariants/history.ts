@@ -1,5 +1,6 @@
-// The one history of a cluster: every entry that was ever committed, and the state and the members that the entries make. It is built from
-// the managers' logs but kept outside of the swarm, so that what each manager does can be compared with it (I-9, I-18, I-27).
+// The reference history of a cluster: every entry ever committed, and the resulting state and members. It is
+// built from the managers' logs but kept outside the swarm, so that each manager can be compared with it
+// (I-9, I-18, I-27).
 
 import type { EntryData } from '../manager/peer.ts';
 import type { ManagerState } from '../manager/state.ts';
@@ -10,20 +11,17 @@ import { hashRecord } from '../store/hash.ts';
 import type { Reader } from '../store/reader.ts';
 import { apply, createStore, hashStore, reader, restore, type Store, snapshot } from '../store/store.ts';
 
-/** What is remembered of a committed entry. */
 export interface CommittedEntry {
   readonly term: number;
   readonly entry: Entry<EntryData>;
-  /**
-   * The term of the manager that was the first seen to have committed the entry. The entry was committed in this term or an earlier one.
-   */
+  /** The term of the first manager seen to commit the entry. It was committed in this term or earlier. */
   readonly seenInTerm: number;
 }
 
-/** An entry that no manager had committed before, or the state that a history begins with. */
+/** An entry that no manager had committed before, or the initial state of a history. */
 export interface News {
   readonly index: number;
-  /** Undefined for the state that a history begins with. */
+  /** Undefined for the initial state. */
   readonly entry: Entry<EntryData> | undefined;
   /** What the entry changed. The history's state already includes it. */
   readonly events: readonly StoreEvent[];
@@ -32,11 +30,11 @@ export interface News {
 export class History {
   readonly #store: Store = createStore();
   readonly #entries = new Map<number, CommittedEntry>();
-  /** By index, the hash of the state after it. */
+  /** By index, the hash of the state after that entry. */
   readonly #states = new Map<number, number>();
   readonly #members = new Map<number, Member>();
   readonly #removed = new Set<number>();
-  /** The Raft IDs of the members after the entry at `index`, ascending; a new one with every change. */
+  /** The members' Raft IDs after the entry at `index`, ascending. Each membership change adds an item. */
   readonly #voters: { readonly index: number; readonly voters: readonly number[] }[] = [];
   /** The state after everything committed so far. */
   readonly state: Reader = reader(this.#store);
@@ -46,12 +44,14 @@ export class History {
     return this.#store.version;
   }
 
-  /** The entry committed at `index`; undefined if it was committed before this history began, or is not committed yet. */
+  /** The entry committed at `index`; undefined if it predates this history or is not committed yet. */
   entry(index: number): CommittedEntry | undefined {
     return this.#entries.get(index);
   }
 
-  /** The hash of the state after the entry at `index`. It is known for the same entries, and for the state that the history began with. */
+  /**
+   * The hash of the state after `index`. Known for the same indexes as `entry`, and for the initial state.
+   */
   stateHash(index: number): number | undefined {
     return this.#states.get(index);
   }
@@ -66,7 +66,7 @@ export class History {
     return this.#removed;
   }
 
-  /** The voters after the entry at `index`, ascending; undefined for entries that were committed before this history began. */
+  /** The voters after the entry at `index`, ascending; undefined for entries that predate this history. */
   votersAt(index: number): readonly number[] | undefined {
     for (let i = this.#voters.length - 1; i >= 0; i--) {
       const known = this.#voters[i];
@@ -75,20 +75,22 @@ export class History {
     return undefined;
   }
 
-  /** The first index from `from` on after which exactly these were the voters, ascending; undefined if there is none yet. */
+  /**
+   * The first index from `from` on at which the voters were exactly `voters` (ascending), if there is one.
+   */
   whenVoters(voters: readonly number[], from: number): number | undefined {
     if (isSameList(this.votersAt(from) ?? [], voters)) return from;
     return this.#voters.find((known) => known.index > from && isSameList(known.voters, voters))?.index;
   }
 
-  /** Adds the next entry that this manager is the first to have committed; undefined if there is none. */
+  /** Adds and returns the next entry that this manager is the first to commit, if there is one. */
   next(manager: ManagerState): News | undefined {
     const { log, term } = manager.raft;
     if (this.#voters.length === 0 && log.baseIndex === 0) this.#voters.push({ index: 0, voters: [] });
     if (this.last >= log.committed) return undefined;
     const entry = this.last >= log.baseIndex ? log.entries[this.last - log.baseIndex] : undefined;
     if (entry !== undefined) return this.#append(entry, term);
-    return manager.store.version > this.last ? this.#begin(manager) : undefined;
+    return manager.store.version > this.last ? this.#resetTo(manager) : undefined;
   }
 
   #append(entry: Entry<EntryData>, seenInTerm: number): News {
@@ -116,27 +118,29 @@ export class History {
         if (change?.context?.kind === 'member') this.#members.set(id, change.context.member);
       }
     }
-    this.#noteVoters(index, voters);
+    this.#recordVoters(index, voters);
   }
 
-  #noteVoters(index: number, voters: Iterable<number>): void {
+  #recordVoters(index: number, voters: Iterable<number>): void {
     this.#voters.push({ index, voters: [...voters].sort((a, b) => a - b) });
   }
 
-  /** The entries before are in no log any more. The history continues from this manager's state. */
-  #begin({ store, raft, members, removed }: ManagerState): News {
+  /**
+   * Restarts the history from this manager's state, because the entries before it are no longer in any log.
+   */
+  #resetTo({ store, raft, members, removed }: ManagerState): News {
     const events = restore(this.#store, snapshot(store));
     const index = this.last;
     this.#states.set(index, hashStore(this.#store));
     this.#members.clear();
     for (const [raftId, member] of members) this.#members.set(raftId, member);
     for (const raftId of removed) this.#removed.add(raftId);
-    this.#noteVoters(index, raft.configuration.voters);
+    this.#recordVoters(index, raft.configuration.voters);
     return { index, entry: undefined, events };
   }
 }
 
-/** Logs share their entries, so most are the same object. */
+/** Logs share their entry objects, so the identity test usually decides. */
 export function isSameEntry(entry: Entry<EntryData>, other: Entry<EntryData>): boolean {
   return entry === other || hashRecord(entry) === hashRecord(other);
 }

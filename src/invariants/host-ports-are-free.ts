@@ -6,7 +6,7 @@ import { holders, newlyAssigned } from './placement.ts';
 
 export const hostPortsAreFree: Invariant = {
   name: 'no two tasks of a node publish the same host port',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     return {
       committed({ index, events }) {
         for (const task of newlyAssigned(events)) {
@@ -15,9 +15,10 @@ export const hostPortsAreFree: Invariant = {
           for (const other of holders(history.state, task.nodeId)) {
             if (other.id === task.id) continue;
             const shared = hostPorts(other).find((port) => wanted.includes(port));
-            hold(
+            assert(
               shared === undefined,
-              () => `entry ${index} puts task ${task.id} beside task ${other.id}, and both publish ${shared}`,
+              () =>
+                `entry ${index} puts task ${task.id} on the node of task ${other.id}, but both publish ${shared}`,
             );
           }
         }

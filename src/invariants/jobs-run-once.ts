@@ -1,5 +1,5 @@
-// Each iteration of a job runs once in each slot or on each open node, no more at a time than it allows, until all are complete (R-O58 to R-O68).
-// Tasks of earlier iterations are stopped.
+// Each iteration of a job runs once per slot or per schedulable node, within its concurrency limit, until all
+// tasks are complete (R-O58 to R-O68). Tasks of earlier iterations are stopped.
 
 import type { Service, Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
@@ -9,7 +9,7 @@ import { created, isWanted, tasksAt } from './places.ts';
 
 export const jobsRunOnce: Invariant = {
   name: 'a job runs once in each of its places, as many at a time as it allows',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office: ({ state }) => ({
       applied({ reactor, actions, whole }) {
         if (reactor !== 'jobs' || !whole) return;
@@ -18,11 +18,11 @@ export const jobsRunOnce: Invariant = {
           const other = tasksAt(state, task).find(
             (each) => each.id !== task.id && each.jobIteration === task.jobIteration && isWanted(each),
           );
-          hold(other === undefined, () => `task ${task.id} is made for the place of task ${other?.id}`);
+          assert(other === undefined, () => `task ${task.id} is created in the slot of task ${other?.id}`);
           const node = state.get('node', task.nodeId);
-          hold(
+          assert(
             node === undefined || isOpen(node),
-            () => `task ${task.id} is made for node ${task.nodeId}, which takes none`,
+            () => `task ${task.id} is created for node ${task.nodeId}, which is not schedulable`,
           );
         }
       },
@@ -30,15 +30,15 @@ export const jobsRunOnce: Invariant = {
         for (const id of services) {
           const service = state.get('service', id);
           if (service?.jobStatus === undefined) continue;
-          const wrong = whatIsWrong(service, state.tasksOfService(id));
-          hold(wrong === undefined, () => `job ${service.spec.name} ${wrong}`);
+          const violation = findViolation(service, state.tasksOfService(id));
+          assert(violation === undefined, () => `job ${service.spec.name} ${violation}`);
         }
       },
     }),
   }),
 };
 
-function whatIsWrong({ spec: { mode }, jobStatus }: Service, tasks: readonly Task[]): string | undefined {
+function findViolation({ spec: { mode }, jobStatus }: Service, tasks: readonly Task[]): string | undefined {
   const isCurrent = ({ jobIteration }: Task): boolean => jobIteration === jobStatus?.iteration;
   const old = tasks.find((task) => !isCurrent(task) && isWanted(task) && !isTerminal(task.status.state));
   if (old !== undefined) return `keeps task ${old.id} of an earlier iteration`;
@@ -46,12 +46,12 @@ function whatIsWrong({ spec: { mode }, jobStatus }: Service, tasks: readonly Tas
   const failed = current.find(
     ({ desiredState, status }) => desiredState === TaskState.Complete && status.state > TaskState.Complete,
   );
-  if (failed !== undefined) return `has not seen to task ${failed.id}, which has failed`;
+  if (failed !== undefined) return `has not handled the failure of task ${failed.id}`;
   if (mode.kind !== 'replicated-job') return undefined;
   const complete = current.filter(({ status }) => status.state === TaskState.Complete).length;
   const active = current.filter((task) => isWanted(task) && task.status.state !== TaskState.Complete).length;
   const wanted = Math.min(mode.maxConcurrent, mode.totalCompletions - complete);
-  // The slot of a task that has failed for good stays empty until another one ends (R-O63).
-  const isRight = current.every(isWanted) ? active === wanted : active <= wanted;
-  return isRight ? undefined : `runs ${active} tasks, not ${wanted}`;
+  // The slot of a task that has failed permanently stays empty until another task ends (R-O63).
+  const isCorrect = current.every(isWanted) ? active === wanted : active <= wanted;
+  return isCorrect ? undefined : `runs ${active} tasks, not ${wanted}`;
 }

@@ -1,4 +1,4 @@
-// What a part of the leader remembers, compared with what it would load from the records. The order in which it was learned does not count.
+// Helpers for comparing a leader component's in-memory state with the store, ignoring order.
 
 /** A Set or a Map. */
 export type Keyed = Pick<ReadonlySet<string>, 'size' | 'has'> & { keys(): Iterable<string> };

@@ -5,14 +5,14 @@ import type { Invariant } from './invariant.ts';
 
 export const leaderAppendsOnly: Invariant = {
   name: 'a leader never removes or replaces an entry of its log',
-  watch(hold) {
+  watch(assert) {
     return {
       only: { leader: ['last'] },
       manager({ host, manager, now, before }) {
         if (before?.role !== 'leader' || before.term !== now.term) return;
         const { lastIndex, lastTerm } = before;
         const found = termAt(manager.raft.log, lastIndex);
-        hold(
+        assert(
           now.lastIndex >= lastIndex && (found === lastTerm || found === UNKNOWN_TERM),
           () => `${host}, leader of term ${now.term}, lost entry ${lastIndex} of term ${lastTerm}`,
         );

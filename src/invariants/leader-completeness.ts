@@ -1,12 +1,12 @@
-// Leader completeness (paper figure 3; I-10): a leader has every entry that was committed in an earlier term. Because logs match, it is
-// enough to look at the last of these entries.
+// Leader completeness (paper figure 3; I-10): a leader has every entry that was committed in an earlier term.
+// Because logs match, it is enough to check the last of these entries.
 
 import { termAt } from '../raft/index.ts';
 import type { Invariant } from './invariant.ts';
 
 export const leaderCompleteness: Invariant = {
   name: 'a new leader has all committed entries',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     return {
       only: { leader: ['term', 'role'] },
       manager({ host, manager, now }) {
@@ -14,10 +14,11 @@ export const leaderCompleteness: Invariant = {
         for (let index = history.last; index > now.baseIndex; index--) {
           const entry = history.entry(index);
           if (entry === undefined) return;
-          // Late votes can still elect a leader for a term that is already over. Such a leader need not have what was committed meanwhile.
+          // Delayed votes can still elect a leader for a term that is already over. Such a leader need not
+          // have what was committed in the meantime.
           if (entry.seenInTerm >= now.term) continue;
           const found = termAt(manager.raft.log, index);
-          hold(
+          assert(
             found === entry.term,
             () => `${host} leads term ${now.term} without entry ${index} of term ${entry.term}`,
           );

@@ -1,12 +1,13 @@
-// The dispatcher, the orchestrators, the scheduler and the other reactors run only on an announced leader (I-34; R-R22, R-R24). There is
-// one announced leader a term, and it is announced only after it has applied everything it inherited and its own first entry. A deposed
-// leader may not know yet that it is deposed, but it belongs to an earlier term.
+// The dispatcher, orchestrators, scheduler and other reactors run only on an announced leader (I-34; R-R22,
+// R-R24). Each term has at most one, and it is announced only after it has applied all inherited entries and
+// its own first entry. A deposed leader may not know yet that it is deposed, but it belongs to an earlier
+// term.
 
 import type { Invariant } from './invariant.ts';
 
 export const leadersAreAnnouncedOnce: Invariant = {
   name: 'reactors run on the leader of a term alone, once it has applied what it inherited',
-  watch(hold) {
+  watch(assert) {
     /** By term, the Raft ID of the leader that was announced. */
     const announced = new Map<number, number>();
     return {
@@ -14,12 +15,12 @@ export const leadersAreAnnouncedOnce: Invariant = {
         const { leadership, raft } = manager;
         if (leadership === undefined) return;
         const { term } = leadership;
-        hold(
+        assert(
           now.role === 'leader' ? term === now.term : term <= now.term,
           () => `${host}, ${now.role} of term ${now.term}, runs the reactors of term ${term}`,
         );
         const other = announced.get(term);
-        hold(
+        assert(
           other === undefined || other === raft.id,
           () => `members ${other} and ${raft.id} both run the reactors of term ${term}`,
         );
@@ -30,9 +31,9 @@ export const leadersAreAnnouncedOnce: Invariant = {
             entry.index > now.applied &&
             (entry.term < term || (entry.kind === 'normal' && entry.data === null)),
         );
-        hold(
+        assert(
           inherited === undefined,
-          () => `${host} is announced in term ${term} and has not applied entry ${inherited?.index}`,
+          () => `${host} is announced in term ${term}, but has not applied entry ${inherited?.index}`,
         );
       },
     };

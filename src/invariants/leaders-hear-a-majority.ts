@@ -1,72 +1,76 @@
-// Check-quorum (thesis 6.2; I-19, R-R88): a leader that does not hear from a majority for two election timeouts steps down. A change of the
-// members and the start of a transfer restart the wait. One that hears from a majority stays, and a new member counts as heard (R-R83).
+// Check-quorum (thesis 6.2; I-19, R-R88): a leader that does not hear from a majority for two election
+// timeouts steps down. A membership change or the start of a leadership transfer restarts the period. A
+// leader that hears from a majority stays leader, and a new member counts as active (R-R83).
 
 import type { Configuration } from '../raft/index.ts';
 import { NONE } from '../raft/index.ts';
 import { ByRaftId } from './by-raft-id.ts';
 import type { Invariant } from './invariant.ts';
 
-interface Reign {
+interface LeaderTerm {
   readonly term: number;
   configuration: Configuration;
-  /** Its own ticks since it was first seen to lead, and how many of them had passed when the wait last restarted. */
+  /** Ticks since it was first seen as leader. `since` is the tick at which the period last restarted. */
   ticks: number;
   since: number;
-  /** By member, the tick of its last answer. */
-  readonly answers: ByRaftId<number>;
+  /** By member, the tick of its last response. */
+  readonly responses: ByRaftId<number>;
 }
 
 export const leadersHearAMajority: Invariant = {
   name: 'a leader hears of a majority at least every two election timeouts',
-  watch(hold) {
-    const reigns = new ByRaftId<Reign>();
+  watch(assert) {
+    const leaderTerms = new ByRaftId<LeaderTerm>();
     return {
       only: { message: ['append-response', 'heartbeat-response'], manager: ['role', 'configuration'] },
       message({ from, term }, { raft }) {
-        const reign = reigns.get(raft.id);
-        if (reign === undefined || reign.term !== term || raft.role !== 'leader') return;
-        reign.answers.set(from, reign.ticks);
+        const leaderTerm = leaderTerms.get(raft.id);
+        if (leaderTerm === undefined || leaderTerm.term !== term || raft.role !== 'leader') return;
+        leaderTerm.responses.set(from, leaderTerm.ticks);
       },
       manager({ host, manager: { raft }, now, before }) {
         if (before?.role !== 'leader' || now.term !== before.term) return;
         const { voters } = before.configuration;
         if (now.role !== 'leader') {
-          const reign = reigns.get(raft.id);
-          if (reign?.term !== now.term) return;
+          const leaderTerm = leaderTerms.get(raft.id);
+          if (leaderTerm?.term !== now.term) return;
           const heard = voters.filter(
-            (voter) => voter === raft.id || reign.answers.get(voter) === reign.ticks,
+            (voter) => voter === raft.id || leaderTerm.responses.get(voter) === leaderTerm.ticks,
           );
-          hold(
+          assert(
             2 * heard.length <= voters.length,
-            () => `${host} steps down, and has just heard of ${heard.length} of ${voters.length}`,
+            () => `${host} steps down, but has just heard from ${heard.length} of ${voters.length}`,
           );
         } else if (now.configuration !== before.configuration) {
-          const silent = raft.progress.find(
+          const inactive = raft.progress.find(
             ({ id, recentlyActive }) => !recentlyActive && !voters.includes(id),
           );
-          hold(silent === undefined, () => `${host} counts the new member ${silent?.id} as silent`);
+          assert(inactive === undefined, () => `${host} counts the new member ${inactive?.id} as inactive`);
         }
       },
       leaderTick({ raft }, host) {
         const { id, term, configuration, transferTarget, config } = raft;
-        let reign = reigns.get(id);
-        if (reign?.term !== term) {
-          reign = { term, configuration, ticks: 0, since: 0, answers: new ByRaftId() };
-          reigns.set(id, reign);
+        let leaderTerm = leaderTerms.get(id);
+        if (leaderTerm?.term !== term) {
+          leaderTerm = { term, configuration, ticks: 0, since: 0, responses: new ByRaftId() };
+          leaderTerms.set(id, leaderTerm);
         }
-        reign.ticks += 1;
-        if (reign.configuration !== configuration || transferTarget !== NONE) {
-          reign.configuration = configuration;
-          reign.since = reign.ticks;
+        leaderTerm.ticks += 1;
+        if (leaderTerm.configuration !== configuration || transferTarget !== NONE) {
+          leaderTerm.configuration = configuration;
+          leaderTerm.since = leaderTerm.ticks;
         }
-        const begin = reign.ticks - 2 * config.electionTimeout;
-        if (reign.since >= begin) return;
-        const { answers } = reign;
+        const periodStart = leaderTerm.ticks - 2 * config.electionTimeout;
+        if (leaderTerm.since >= periodStart) return;
+        const { responses } = leaderTerm;
         const { voters } = configuration;
-        const heard = voters.filter((voter) => voter === id || (answers.get(voter) ?? begin) > begin);
-        hold(
+        const heard = voters.filter(
+          (voter) => voter === id || (responses.get(voter) ?? periodStart) > periodStart,
+        );
+        assert(
           2 * heard.length > voters.length,
-          () => `${host} leads term ${term} and has heard of ${heard.length} of ${voters.length} for so long`,
+          () =>
+            `${host} leads term ${term}, but heard from only ${heard.length} of ${voters.length} voters in two election timeouts`,
         );
       },
     };

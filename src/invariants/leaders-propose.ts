@@ -1,11 +1,11 @@
-// Only an announced leader writes (I-28; R-R22): every transaction was proposed by the leader of its term, after this leader had applied
-// everything it inherited.
+// Only an announced leader writes (I-28; R-R22): every transaction was proposed by the leader of its term,
+// after that leader had applied all inherited entries.
 
 import type { Invariant } from './invariant.ts';
 
 export const leadersPropose: Invariant = {
   name: 'a transaction is proposed by the announced leader of its term',
-  watch(hold) {
+  watch(assert) {
     return {
       only: { leader: ['last'] },
       manager({ host, manager, now, before }) {
@@ -15,7 +15,7 @@ export const leadersPropose: Invariant = {
           const entry = raft.log.entries[index - raft.log.baseIndex - 1];
           if (entry?.kind !== 'normal' || entry.data === null || entry.term !== now.term) continue;
           const { by } = entry.data;
-          hold(
+          assert(
             by === raft.id && leadership?.term === entry.term,
             () => `member ${by} proposed entry ${index} on ${host}, announced in term ${leadership?.term}`,
           );

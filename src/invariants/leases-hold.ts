@@ -1,19 +1,20 @@
-// Candidates cannot disturb a live leader (thesis 4.2.3; I-20, R-R58): a manager that has heard from a leader within an election timeout
-// follows no candidate into another term, unless the leader itself asked the candidate to stand.
+// Candidates cannot disrupt a live leader (thesis 4.2.3; I-20, R-R58): a manager that has heard from a leader
+// within an election timeout does not move to a candidate's term, unless the request is part of a leadership
+// transfer.
 
 import { NONE } from '../raft/index.ts';
 import type { Invariant } from './invariant.ts';
 
 export const leasesHold: Invariant = {
   name: 'who hears of a leader follows no candidate into another term',
-  watch(hold) {
+  watch(assert) {
     return {
       asked({ host, request, term, leader, electionElapsed }, { raft }) {
         if (request.transfer || leader === NONE || electionElapsed >= raft.config.electionTimeout) return;
-        hold(
+        assert(
           raft.term === term,
           () =>
-            `${host} heard of leader ${leader} of term ${term} ${electionElapsed} ticks ago, and followed ${request.from} into term ${raft.term}`,
+            `${host} heard from leader ${leader} of term ${term} ${electionElapsed} ticks ago, but followed ${request.from} into term ${raft.term}`,
         );
       },
     };

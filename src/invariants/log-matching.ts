@@ -1,22 +1,22 @@
-// Log matching (paper figure 3; I-6, I-7): logs that agree on the term at an index agree on everything up to it. By induction this follows
-// if index and term determine an entry and the term of the entry before it. So it is enough to check each entry once per log, when it
-// enters the log.
+// Log matching (paper figure 3; I-6, I-7): logs that agree on the term at an index agree on everything up to
+// it. This follows by induction if index and term determine an entry and the term of the entry before it. So
+// it is enough to check each entry once per log, when it is appended.
 
 import type { EntryData } from '../manager/peer.ts';
 import type { Entry } from '../raft/index.ts';
 import { isSameEntry } from './history.ts';
 import type { Invariant } from './invariant.ts';
 
-interface Known {
+interface SeenEntry {
   readonly entry: Entry<EntryData>;
   readonly termBefore: number;
 }
 
 export const logMatching: Invariant = {
   name: 'entries with the same index and term are the same, and so is everything before them',
-  watch(hold) {
-    /** By index, one for each term. */
-    const known = new Map<number, readonly Known[]>();
+  watch(assert) {
+    /** By index, the entries seen there, one per term. */
+    const seen = new Map<number, readonly SeenEntry[]>();
     return {
       only: { manager: ['last'] },
       manager({ host, manager, now, before }) {
@@ -28,24 +28,24 @@ export const logMatching: Invariant = {
           const entry = entries[index - baseIndex - 1];
           if (entry === undefined) return;
           const { term } = entry;
-          hold(entry.index === index, () => `${host} has entry ${entry.index} at ${index}`);
-          hold(
+          assert(entry.index === index, () => `${host} has entry ${entry.index} at ${index}`);
+          assert(
             term >= termBefore && term <= now.term,
             () =>
               `${host}, in term ${now.term}, has an entry of term ${term} after one of term ${termBefore}`,
           );
-          const rivals = known.get(index) ?? [];
-          const other = rivals.find((rival) => rival.entry.term === term);
-          if (other === undefined) known.set(index, [...rivals, { entry, termBefore }]);
+          const atIndex = seen.get(index) ?? [];
+          const other = atIndex.find((each) => each.entry.term === term);
+          if (other === undefined) seen.set(index, [...atIndex, { entry, termBefore }]);
           else {
-            hold(
+            assert(
               isSameEntry(other.entry, entry),
-              () => `${host} has another entry at ${index} of term ${term} than there was elsewhere`,
+              () => `the entry of ${host} at index ${index} and term ${term} differs from one seen earlier`,
             );
-            hold(
+            assert(
               other.termBefore === termBefore,
               () =>
-                `before entry ${index} of term ${term} ${host} has one of term ${termBefore}, elsewhere ${other.termBefore}`,
+                `on ${host}, entry ${index} of term ${term} follows term ${termBefore}, but elsewhere it follows term ${other.termBefore}`,
             );
           }
           termBefore = term;

@@ -1,4 +1,5 @@
-// `docker service logs` tells each line once, from all nodes that have tasks, or says that it could not. Agents stop when nobody reads any more.
+// `docker service logs` delivers each line once, from all nodes that have tasks, or reports an error. Agents
+// stop publishing when the client stops reading.
 
 import type { OpenLogs } from '../cluster/types.ts';
 import type { Subscription } from '../manager/dispatcher/logs.ts';
@@ -8,58 +9,61 @@ import { holdsNode } from './placement.ts';
 
 export const logsAreWhole: Invariant = {
   name: 'a stream of logs has the lines of all nodes, each once, or breaks',
-  watch(hold) {
-    /** The number of the last message that a reader has taken. */
-    const taken = new WeakMap<OpenLogs, number>();
+  watch(assert) {
+    /** The sequence number of the last message that the client has read. */
+    const lastRead = new WeakMap<OpenLogs, number>();
     return {
       node({ agent, logs }, host, body) {
         if (body.kind !== 'reply') return;
         const { reply } = body;
         if (reply.method === 'dispatcher.unsubscribe' && agent?.session.phase === 'open') {
-          const isTaken = agent.session.call === reply.id && agent.session.sequence === reply.sequence;
-          hold(
-            !isTaken || !agent.followed.has(reply.subscription),
-            () => `${host} sends lines that nobody reads`,
+          const isProcessed = agent.session.call === reply.id && agent.session.sequence === reply.sequence;
+          assert(
+            !isProcessed || !agent.followed.has(reply.subscription),
+            () => `${host} keeps publishing logs after the subscription ended`,
           );
         }
         const stream = reply.method === 'control.lines' ? logs.get(reply.id) : undefined;
         if (stream === undefined) return;
-        const last = taken.get(stream) ?? stream.sequence;
-        hold(
+        const last = lastRead.get(stream) ?? stream.sequence;
+        assert(
           stream.sequence <= last + 1,
           () => `${host} reads message ${stream.sequence} after message ${last}`,
         );
-        taken.set(stream, stream.sequence);
+        lastRead.set(stream, stream.sequence);
       },
       office({ host, state, parts: { dispatcher } }) {
-        /** By number, each with the lines that were passed on, by node. */
+        /** By subscription number: the subscription, and the lines forwarded so far from each node. */
         const open = new Map<
           number,
-          { readonly subscription: Subscription; readonly told: Map<string, Set<LogLine>> }
+          { readonly subscription: Subscription; readonly forwarded: Map<string, Set<LogLine>> }
         >();
         return {
           served(call, replies) {
             if (call.method === 'logs') {
               for (const [number, subscription] of dispatcher.subscriptions) {
-                if (!open.has(number)) open.set(number, { subscription, told: new Map() });
+                if (!open.has(number)) open.set(number, { subscription, forwarded: new Map() });
               }
             }
             if (call.method !== 'dispatcher.publish') return;
             const stream = open.get(call.subscription);
             if (stream === undefined) return;
             if (replies.some(({ method }) => method === 'control.done')) {
-              hold(
+              assert(
                 [...stream.subscription.nodes.values()].every((parts) => parts === undefined),
-                () => `${host} ends a stream while a node has lines to tell`,
+                () => `${host} ends a stream while a node still has lines to send`,
               );
             }
             if (replies[0]?.method !== 'control.lines') return;
-            // In a new session a node tells everything again.
-            const told = (call.part > 1 && stream.told.get(call.nodeId)) || new Set();
-            stream.told.set(call.nodeId, told);
+            // In a new session, a node sends all lines again.
+            const forwarded = (call.part > 1 && stream.forwarded.get(call.nodeId)) || new Set();
+            stream.forwarded.set(call.nodeId, forwarded);
             for (const line of call.logs.flatMap(({ lines }) => lines)) {
-              hold(!told.has(line), () => `node ${call.nodeId} tells the line of ${line.at} us twice`);
-              told.add(line);
+              assert(
+                !forwarded.has(line),
+                () => `node ${call.nodeId} sends the line logged at ${line.at} us twice`,
+              );
+              forwarded.add(line);
             }
           },
           settled() {
@@ -70,7 +74,7 @@ export const logsAreWhole: Invariant = {
                 const missed = state
                   .tasksOfService(request.of.id)
                   .find((task) => holdsNode(task) && !nodes.has(task.nodeId));
-                hold(missed === undefined, () => `${host} does not follow task ${missed?.id}`);
+                assert(missed === undefined, () => `${host} does not follow task ${missed?.id}`);
               }
             }
           },

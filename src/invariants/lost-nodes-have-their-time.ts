@@ -1,24 +1,24 @@
-// A new leader gives each node six heartbeat periods to come back (R-R156). It gives up the tasks of a node that is down for a day, and that day
-// ends when the node returns (R-R172).
+// A new leader gives each node six heartbeat periods to reconnect (R-R156). It orphans the tasks of a node
+// that has been down for 24 hours; that timer is cancelled when the node returns (R-R172).
 
 import { hour, millisecond } from '../model/duration.ts';
 import type { Invariant } from './invariant.ts';
 import { holders } from './placement.ts';
 
-const periodsForInherited = 6;
-/** Periods are drawn from this range around that of the cluster (R-R158). */
+const newLeaderGracePeriods = 6;
+/** Each heartbeat period is random within this distance of the cluster's period (R-R158). */
 const jitter = 500 * millisecond;
 const orphanTimeout = 24 * hour;
 
 export const lostNodesHaveTheirTime: Invariant = {
   name: 'a new leader waits six heartbeat periods for a node, and a day for its tasks',
-  watch: (hold) => ({
-    office(office) {
-      const { host, state } = office;
-      const { dispatcher } = office.parts;
-      const patientUntil = office.now + periodsForInherited * (dispatcher.period - jitter);
-      const heard = new Set<string>();
-      /** By node, when its tasks must have been given up. */
+  watch: (assert) => ({
+    office(leader) {
+      const { host, state } = leader;
+      const { dispatcher } = leader.parts;
+      const graceEnd = leader.now + newLeaderGracePeriods * (dispatcher.period - jitter);
+      const seenReady = new Set<string>();
+      /** By node, the deadline for orphaning its tasks. */
       const down = new Map<string, number>();
       return {
         applied({ reactor, actions }) {
@@ -27,32 +27,32 @@ export const lostNodesHaveTheirTime: Invariant = {
             if (action.kind !== 'node' || action.action !== 'update') continue;
             const { id, status } = action.after;
             down.delete(id);
-            if (status.state === 'ready') heard.add(id);
+            if (status.state === 'ready') seenReady.add(id);
             if (status.state !== 'down') continue;
-            down.set(id, office.now + orphanTimeout);
-            if (!office.fresh || !office.steady || heard.has(id)) continue;
-            hold(
-              office.now >= patientUntil,
-              () => `${host} takes node ${id} for down ${patientUntil - office.now} us too early`,
+            down.set(id, leader.now + orphanTimeout);
+            if (!leader.fresh || !leader.steady || seenReady.has(id)) continue;
+            assert(
+              leader.now >= graceEnd,
+              () => `${host} marks node ${id} down ${graceEnd - leader.now} us too early`,
             );
           }
         },
         settled({ nodes }) {
           for (const id of nodes) {
-            hold(
+            assert(
               !dispatcher.down.has(id) || dispatcher.nodes.get(id)?.session === undefined,
-              () => `${host} has a session with node ${id}, and is going to give up its tasks`,
+              () => `${host} has a session with node ${id}, but still plans to orphan its tasks`,
             );
           }
         },
         idle() {
           for (const [id, due] of down) {
-            if (office.now <= due || !office.steady) continue;
+            if (leader.now <= due || !leader.steady) continue;
             down.delete(id);
             const isBack = dispatcher.batch.queued.nodes.has(id);
-            hold(
+            assert(
               isBack || holders(state, id).length === 0,
-              () => `node ${id} has been down for a day, and still has tasks`,
+              () => `node ${id} has been down for a day, but still has tasks`,
             );
           }
         },

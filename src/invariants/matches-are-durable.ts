@@ -1,5 +1,5 @@
-// A leader counts only what is saved (paper §5.3; I-12): if it believes that a member's log matches up to an index, that member's disk has
-// the log up to there.
+// A leader counts only durable entries (paper §5.3; I-12): a member's disk has the log up to the match index
+// that the leader records for it.
 
 import type { ManagerState } from '../manager/state.ts';
 import { type Configuration, type Progress, termAt, UNKNOWN_TERM } from '../raft/index.ts';
@@ -8,7 +8,7 @@ import type { Invariant } from './invariant.ts';
 
 export const matchesAreDurable: Invariant = {
   name: 'a member has saved what its leader believes it to have',
-  watch(hold, { saved, running }) {
+  watch(assert, { saved, running }) {
     /** By leader, the match indexes that were checked last, in the order of its members. */
     const seen = new ByRaftId<{
       readonly term: number;
@@ -18,18 +18,20 @@ export const matchesAreDurable: Invariant = {
 
     function check(raft: ManagerState['raft'], { id, match }: Progress, host: string): void {
       const disk = saved(id);
-      // A member that is in a later term may have followed another leader since.
+      // A member in a later term may have followed another leader since.
       if (disk === undefined || disk.term > raft.term) return;
-      hold(
+      assert(
         disk.lastIndex >= match,
-        () => `${host} believes member ${id} to have entry ${match}, it has saved up to ${disk.lastIndex}`,
+        () =>
+          `${host} has match index ${match} for member ${id}, which has saved only up to ${disk.lastIndex}`,
       );
       const member = running(id)?.raft;
       if (member?.term !== raft.term) return;
       const [own, other] = [termAt(raft.log, match), termAt(member.log, match)];
-      hold(
+      assert(
         own === UNKNOWN_TERM || other === UNKNOWN_TERM || own === other,
-        () => `${host} believes entry ${match} of member ${id} to be of term ${own}, it is of term ${other}`,
+        () =>
+          `${host} has match index ${match} for member ${id}, but that entry has term ${own} on the leader and ${other} on the member`,
       );
     }
 

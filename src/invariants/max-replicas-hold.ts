@@ -1,4 +1,5 @@
-// `--replicas-max-per-node` is respected, counted as the scheduler counts: only tasks that are meant to run (R-S17).
+// `--replicas-max-per-node` is respected. Like the scheduler, the check counts only tasks that are meant to
+// run (R-S17).
 
 import { TaskState } from '../model/state.ts';
 import type { Invariant } from './invariant.ts';
@@ -6,7 +7,7 @@ import { holders, newlyAssigned } from './placement.ts';
 
 export const maxReplicasHold: Invariant = {
   name: 'a node has no more tasks of a service than its limit per node',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     return {
       committed({ index, events }) {
         for (const { nodeId, serviceId, spec } of newlyAssigned(events)) {
@@ -15,7 +16,7 @@ export const maxReplicasHold: Invariant = {
           const active = holders(history.state, nodeId).filter(
             (task) => task.serviceId === serviceId && task.desiredState <= TaskState.Complete,
           ).length;
-          hold(
+          assert(
             active <= maxReplicas,
             () =>
               `after entry ${index} node ${nodeId} has ${active} tasks of service ${serviceId}, limit ${maxReplicas}`,

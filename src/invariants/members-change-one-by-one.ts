@@ -1,11 +1,11 @@
-// Single-server changes (thesis 4.1; I-16, I-17): a change of the members waits until the one before is committed, and adds or removes one
-// voter. So any majority before a change and any majority after it have a member in common.
+// Single-server changes (thesis 4.1; I-16, I-17): a membership change waits until the previous one is
+// committed, and adds or removes one voter. So any majority before a change overlaps any majority after it.
 
 import type { Invariant } from './invariant.ts';
 
 export const membersChangeOneByOne: Invariant = {
   name: 'members are added and removed one at a time',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     let voters: readonly number[] | undefined;
     return {
       only: { manager: ['last'] },
@@ -17,8 +17,8 @@ export const membersChangeOneByOne: Invariant = {
             ...old.filter((raftId) => !next.includes(raftId)),
             ...next.filter((raftId) => !old.includes(raftId)),
           ];
-          hold(changed.length <= 1, () => `entry ${index} changes the members [${changed}] at once`);
-          hold(next.length > 0, () => `entry ${index} removes the last member`);
+          assert(changed.length <= 1, () => `entry ${index} changes the members [${changed}] at once`);
+          assert(next.length > 0, () => `entry ${index} removes the last member`);
         }
         voters = next;
       },
@@ -28,10 +28,7 @@ export const membersChangeOneByOne: Invariant = {
         for (let index = Math.max(history.last, baseIndex) + 1; index <= now.lastIndex; index++) {
           if (entries[index - baseIndex - 1]?.kind === 'configuration') changes += 1;
         }
-        hold(
-          changes <= 1,
-          () => `the log of ${host} has ${changes} changes of members that are not committed`,
-        );
+        assert(changes <= 1, () => `the log of ${host} has ${changes} uncommitted membership changes`);
       },
     };
   },

@@ -1,12 +1,12 @@
-// No two records of a kind have the same name, in upper or lower case (I-32; R-R196), and no record gets an ID that another one has had
-// (the state invariant of SwarmKit's TLA+ specification). Nodes and tasks need no unique names.
+// No two records of a kind have the same name, ignoring case (I-32; R-R196), and no ID is reused (the state
+// invariant of SwarmKit's TLA+ specification). Node and task names need not be unique.
 
 import type { StoreEvent } from '../store/event.ts';
 import type { Invariant } from './invariant.ts';
 
 export const namesAreUnique: Invariant = {
   name: 'no two records share a name or an ID',
-  watch(hold) {
+  watch(assert) {
     /** By kind and name, the ID. */
     const named = new Map<string, string>();
     const ids = new Set<string>();
@@ -15,7 +15,10 @@ export const namesAreUnique: Invariant = {
         for (const event of events) {
           const { action, kind, id } = event;
           if (action === 'create') {
-            hold(entry === undefined || !ids.has(id), () => `entry ${index} gives ${kind} ${id} an old ID`);
+            assert(
+              entry === undefined || !ids.has(id),
+              () => `entry ${index} reuses the ID ${id} for a ${kind}`,
+            );
             ids.add(id);
           }
           if (event.kind === 'task' || event.kind === 'node') continue;
@@ -24,7 +27,10 @@ export const namesAreUnique: Invariant = {
           if (old !== undefined) named.delete(`${kind} ${old}`);
           if (name === undefined) continue;
           const other = named.get(`${kind} ${name}`);
-          hold(other === undefined, () => `entry ${index} gives ${kind} ${id} the name ${name} of ${other}`);
+          assert(
+            other === undefined,
+            () => `entry ${index} gives ${kind} ${id} the name ${name} of ${other}`,
+          );
           named.set(`${kind} ${name}`, id);
         }
       },
@@ -32,7 +38,7 @@ export const namesAreUnique: Invariant = {
   },
 };
 
-/** The record before and after the event; undefined where it does not exist. */
+/** The record's lowercase name before and after the event; undefined where the record does not exist. */
 function namesOf(
   event: Exclude<StoreEvent, StoreEvent<'task' | 'node'>>,
 ): readonly [string | undefined, string | undefined] {

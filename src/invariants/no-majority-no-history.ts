@@ -1,21 +1,21 @@
-// Without a majority nothing is decided (I-49; R-R143): while no manager reaches a majority of the members, the history does not grow.
-// Entries that a majority had acknowledged before may still be committed.
+// Nothing is committed without a quorum (I-49; R-R143): while no manager can reach a majority of the members,
+// the history does not grow. Entries that a majority had already acknowledged may still be committed.
 
 import type { ManagerState } from '../manager/state.ts';
 import { second } from '../model/duration.ts';
 import type { Invariant, Records } from './invariant.ts';
 
-/** What was under way, or was waiting to be saved, when the majority was lost. */
-const patience = 5 * second;
+/** Time allowed for entries that were in flight or being saved when the quorum was lost. */
+const gracePeriod = 5 * second;
 
 export const noMajorityNoHistory: Invariant = {
   name: 'nothing is committed while no majority of the managers is connected',
-  watch(hold, { history, running, world }) {
+  watch(assert, { history, running, world }) {
     /** The longest time that a message may take on any link so far. */
     let slowest = 0;
     let lostAt: number | undefined;
-    const look = (): void => {
-      // A removed manager may not know that it is removed, and count by the members of before.
+    const updateConnectivity = (): void => {
+      // A removed manager may not know that it was removed, and may still count with the old members.
       const connected = [...history.members.keys(), ...history.removed].some((raftId) => {
         const manager = running(raftId);
         return manager !== undefined && reachesMajority(manager, world);
@@ -25,34 +25,36 @@ export const noMajorityNoHistory: Invariant = {
     return {
       fault(fault) {
         if (fault.kind === 'link') {
-          // One that is overtaken takes up to four latencies more.
+          // A reordered message takes up to four more latencies.
           const { latency = 0, jitter = 0 } = fault.settings;
           slowest = Math.max(slowest, 5 * latency + jitter);
         }
-        look();
-        // A machine that is resumed handles messages that came while it was paused, also from machines that are gone since.
+        updateConnectivity();
+        // A resumed machine handles the messages that arrived while it was paused, even from machines that
+        // have since gone down.
         if (fault.kind === 'resume' && lostAt !== undefined) lostAt = world.now;
       },
       committed({ index, entry, at }) {
         if (lostAt === undefined || entry === undefined) return;
-        // The change may have decided which managers are a majority.
+        // A membership change may have changed which managers form a majority.
         const since = lostAt;
-        look();
-        hold(
-          lostAt === undefined || at - since <= patience + 2 * slowest,
-          () => `entry ${index} is committed, and no majority has been connected since ${since} us`,
+        updateConnectivity();
+        assert(
+          lostAt === undefined || at - since <= gracePeriod + 2 * slowest,
+          () => `entry ${index} is committed, but no majority has been connected since ${since} us`,
         );
       },
     };
   },
 };
 
-/** Whether it reaches a majority of the members that it knows itself. */
+/** Whether the manager can reach a majority of the members that it knows. */
 function reachesMajority({ self, members }: ManagerState, world: Records['world']): boolean {
-  const runs = (host: string): boolean => world.isUp(host) && !world.isPaused(host);
+  const isRunning = (host: string): boolean => world.isUp(host) && !world.isPaused(host);
   const reached = [...members.values()].filter(
     ({ host }) =>
-      runs(host) && (host === self.host || (!world.isCut(self.host, host) && !world.isCut(host, self.host))),
+      isRunning(host) &&
+      (host === self.host || (!world.isCut(self.host, host) && !world.isCut(host, self.host))),
   );
-  return runs(self.host) && 2 * reached.length > members.size;
+  return isRunning(self.host) && 2 * reached.length > members.size;
 }

@@ -13,14 +13,14 @@ const legal: ReadonlyMap<NodeState, readonly NodeState[]> = new Map([
 
 export const nodeStatesFollow: Invariant = {
   name: 'a node changes its state only along the legal transitions',
-  watch(hold) {
+  watch(assert) {
     return {
       committed({ index, events }) {
         for (const event of events) {
           if (event.kind !== 'node' || event.action !== 'update') continue;
           const from = event.before.status.state;
           const to = event.after.status.state;
-          hold(
+          assert(
             legal.get(from)?.includes(to) === true,
             () => `entry ${index} moves node ${event.id} from ${from} to ${to}`,
           );

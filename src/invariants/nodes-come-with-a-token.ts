@@ -1,11 +1,11 @@
-// A node joins with a token that is valid at that moment, and never again after it was removed (I-48; R-R119, R-R140, R-R141). The first
-// manager of a cluster creates its own record.
+// A node joins with a token that is valid at that moment, and never rejoins after it was removed (I-48;
+// R-R119, R-R140, R-R141). The first manager of a cluster creates its own record.
 
 import type { Invariant } from './invariant.ts';
 
 export const nodesComeWithAToken: Invariant = {
   name: 'a node joins with a valid token, and never after it was removed',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     const tokens = new Set<string>();
     return {
       only: { called: ['swarm.join'] },
@@ -14,18 +14,18 @@ export const nodesComeWithAToken: Invariant = {
           if (!fresh || event.kind !== 'node' || event.action !== 'create') continue;
           const [cluster] = history.state.list('cluster');
           const { id, role } = event.after;
-          hold(!cluster?.blacklist.includes(id), () => `entry ${index} brings back node ${id}`);
+          assert(!cluster?.blacklist.includes(id), () => `entry ${index} re-adds the removed node ${id}`);
           const isFirst = [...history.members.values()].some(({ nodeId }) => nodeId === id);
-          hold(
+          assert(
             isFirst || tokens.has(cluster?.joinTokens[role] ?? ''),
-            () => `entry ${index} makes node ${id} a ${role}, and nobody has shown the token`,
+            () => `entry ${index} makes node ${id} a ${role}, but no join request had the token`,
           );
         }
       },
       office: ({ host, state, parts: { dispatcher } }) => ({
         settled({ nodes }) {
           for (const id of nodes) {
-            hold(
+            assert(
               dispatcher.nodes.get(id)?.session === undefined || state.get('node', id) !== undefined,
               () => `${host} keeps a session with node ${id}, which was removed`,
             );
@@ -34,7 +34,7 @@ export const nodesComeWithAToken: Invariant = {
       }),
       sessions({ leadership, store }, host) {
         leadership?.reactors?.dispatcher.nodes.forEach(({ session }, id) => {
-          hold(
+          assert(
             session === undefined || store.tables.node.has(id),
             () => `${host} gives a session to node ${id}, which was removed`,
           );

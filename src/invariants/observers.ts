@@ -1,4 +1,5 @@
-// The checks of all invariants, sorted by what they want to be told, so that an event reaches only those that it concerns.
+// Indexes the checks of all invariants by hook and event filter, so that an event reaches only the checks
+// that asked for it.
 
 import type { RaftMessage } from '../manager/peer.ts';
 import type { ManagerCall } from '../model/calls.ts';
@@ -8,18 +9,18 @@ import type { Checks, Interests } from './invariant.ts';
 type Hook = Exclude<keyof Checks, 'only'>;
 type List<Name extends Hook> = readonly NonNullable<Checks[Name]>[];
 type Lists<Names extends Hook> = { readonly [Name in Names]: List<Name> };
-type OfMessages = 'arriving' | 'sent' | 'message';
-type OfKind = Lists<OfMessages> & { readonly kind: RaftMessage['kind'] };
+type MessageHook = 'arriving' | 'sent' | 'message';
+type MessageChecks = Lists<MessageHook> & { readonly kind: RaftMessage['kind'] };
 
 export class Observers {
   /** All checks of each hook. */
-  readonly of: Lists<Exclude<Hook, OfMessages | 'called'>>;
+  readonly of: Lists<Exclude<Hook, MessageHook | 'called'>>;
   readonly #all: readonly Checks[];
-  readonly #byKind = new Map<RaftMessage['kind'], OfKind>();
-  /** Messages of one kind mostly come in a row. */
-  #last: OfKind | undefined;
+  readonly #byKind = new Map<RaftMessage['kind'], MessageChecks>();
+  /** Caches the last lookup, because messages of one kind usually come in a row. */
+  #last: MessageChecks | undefined;
   readonly #byMethod = new Map<ManagerCall['method'], List<'called'>>();
-  /** By the set of aspects; negative for leaders. */
+  /** By the set of changed fields; the key is negative for leaders. */
   readonly #byChange = new Map<number, List<'manager'>>();
 
   constructor(all: readonly Checks[]) {
@@ -43,22 +44,22 @@ export class Observers {
     };
   }
 
-  ofMessage(kind: RaftMessage['kind']): Lists<OfMessages> {
-    if (this.#last?.kind !== kind) this.#last = this.#byKind.get(kind) ?? this.#sortByKind(kind);
+  ofMessage(kind: RaftMessage['kind']): Lists<MessageHook> {
+    if (this.#last?.kind !== kind) this.#last = this.#byKind.get(kind) ?? this.#indexKind(kind);
     return this.#last;
   }
 
   ofCall(method: ManagerCall['method']): List<'called'> {
-    return this.#byMethod.get(method) ?? this.#sortByMethod(method);
+    return this.#byMethod.get(method) ?? this.#indexMethod(method);
   }
 
-  /** @param changed a set of aspects */
-  ofChange(changed: number, leads: boolean): List<'manager'> {
-    const key = leads ? -changed : changed;
-    return this.#byChange.get(key) ?? this.#sortByChange(key);
+  /** @param changed the changed fields, as a sum of `raftFieldBits` */
+  ofChange(changed: number, isLeader: boolean): List<'manager'> {
+    const key = isLeader ? -changed : changed;
+    return this.#byChange.get(key) ?? this.#indexChange(key);
   }
 
-  #sortByKind(kind: RaftMessage['kind']): OfKind {
+  #indexKind(kind: RaftMessage['kind']): MessageChecks {
     const lists = {
       kind,
       arriving: this.#list('arriving', ({ arriving }) => arriving?.includes(kind)),
@@ -69,14 +70,14 @@ export class Observers {
     return lists;
   }
 
-  #sortByMethod(method: ManagerCall['method']): List<'called'> {
+  #indexMethod(method: ManagerCall['method']): List<'called'> {
     const list = this.#list('called', ({ called }) => called?.includes(method));
     this.#byMethod.set(method, list);
     return list;
   }
 
-  #sortByChange(key: number): List<'manager'> {
-    const hasChanged = (aspect: Aspect): boolean => (Math.abs(key) & aspects[aspect]) !== 0;
+  #indexChange(key: number): List<'manager'> {
+    const hasChanged = (field: Aspect): boolean => (Math.abs(key) & aspects[field]) !== 0;
     const list = this.#list('manager', ({ manager, leader }) =>
       manager === undefined && leader === undefined
         ? undefined
@@ -86,12 +87,12 @@ export class Observers {
     return list;
   }
 
-  /** @param isConcerned undefined where an invariant does not say */
-  #list<Name extends Hook>(name: Name, isConcerned?: (only: Interests) => boolean | undefined): List<Name> {
+  /** @param matches tests an event filter; returns undefined if the filter does not restrict this hook */
+  #list<Name extends Hook>(name: Name, matches?: (only: Interests) => boolean | undefined): List<Name> {
     const list: NonNullable<Checks[Name]>[] = [];
     for (const checks of this.#all) {
       const check = checks[name];
-      if (check !== undefined && (checks.only && isConcerned?.(checks.only)) !== false) list.push(check);
+      if (check !== undefined && (checks.only && matches?.(checks.only)) !== false) list.push(check);
     }
     return list;
   }

@@ -1,12 +1,13 @@
-// Why a node cannot take a task, worked out from the records alone (R-S31). It is slow and plain where the scheduler is fast, and shares little
-// with it, so that the two do not make the same mistake.
+// A reference implementation of the scheduler's filters: why a node cannot run a task, computed from the
+// store alone (R-S31). It is slow and simple, and shares little code with the scheduler, so that the two do
+// not have the same bugs.
 
 import { matches, usableConstraints } from '../model/constraint.ts';
 import { lookupLabel } from '../model/labels.ts';
 import type { Node, Task } from '../model/objects.ts';
 import { isWanted } from './places.ts';
 
-/** In the words of the scheduler's explanation, and in the order of its filters. */
+/** In the wording of the scheduler's error message, and in the order of its filters. */
 export const obstacles = [
   'not available for new tasks',
   'insufficient resources',
@@ -15,32 +16,35 @@ export const obstacles = [
   'max replicas per node limit exceed',
 ] as const;
 
-/** The first thing that keeps a task from a node which has these tasks. Plugins, platforms, generic resources and volumes are not looked at. */
+/**
+ * The first filter that rejects `task` on a node that already has `nodeTasks`. Plugins, platforms, generic
+ * resources and volumes are not considered.
+ */
 export function obstacleOf(
   task: Task,
   node: Node,
-  beside: readonly Task[],
+  nodeTasks: readonly Task[],
 ): (typeof obstacles)[number] | undefined {
   if (!isOpen(node)) return 'not available for new tasks';
   const { reservations, placement } = task.spec;
-  const lacks = (what: 'nanoCpus' | 'memoryBytes'): boolean =>
-    beside.reduce((sum, { spec }) => sum + spec.reservations[what], reservations[what]) >
-    (node.description?.resources[what] ?? 0);
+  const lacks = (resource: 'nanoCpus' | 'memoryBytes'): boolean =>
+    nodeTasks.reduce((sum, { spec }) => sum + spec.reservations[resource], reservations[resource]) >
+    (node.description?.resources[resource] ?? 0);
   if (reservations.nanoCpus + reservations.memoryBytes > 0 && (lacks('nanoCpus') || lacks('memoryBytes')))
     return 'insufficient resources';
   if (!meets(node, placement.constraints)) return 'scheduling constraints not satisfied';
-  if (hostPorts(task).some((port) => beside.some((other) => hostPorts(other).includes(port))))
+  if (hostPorts(task).some((port) => nodeTasks.some((other) => hostPorts(other).includes(port))))
     return 'host-mode port already in use';
   if (placement.maxReplicas === 0) return undefined;
-  const copies = beside.filter((other) => other.serviceId === task.serviceId && isWanted(other));
-  return copies.length >= placement.maxReplicas ? 'max replicas per node limit exceed' : undefined;
+  const replicas = nodeTasks.filter((other) => other.serviceId === task.serviceId && isWanted(other));
+  return replicas.length >= placement.maxReplicas ? 'max replicas per node limit exceed' : undefined;
 }
 
 export function isOpen({ status, spec }: Node): boolean {
   return status.state === 'ready' && spec.availability === 'active';
 }
 
-/** Case does not count in the value of a label, and a label that a node lacks is empty (R-C5). */
+/** Label values are compared ignoring case, and a missing label counts as empty (R-C5). */
 export function meets(node: Node, constraints: readonly string[]): boolean {
   return usableConstraints(constraints).every((constraint) => {
     const { field, label, value, operator } = constraint;
@@ -50,7 +54,7 @@ export function meets(node: Node, constraints: readonly string[]): boolean {
   });
 }
 
-/** For example `tcp/8080`. A port that the node chooses itself never collides. */
+/** The host-mode ports, each formatted like `tcp/8080`. Ports that the node picks itself never collide. */
 export function hostPorts({ endpoint }: Task): string[] {
   return (endpoint?.ports ?? [])
     .filter(({ publishMode, publishedPort }) => publishMode === 'host' && publishedPort !== 0)

@@ -1,5 +1,5 @@
-// One leadership as it is watched, from its announcement to its end. The leader's parts write one transaction at a time, so a check can see
-// who writes what, and the state that the writer saw.
+// Watches one leadership from its announcement to its end. The leader components write one transaction at a
+// time, so a check can see which component writes what, and the state that it read.
 
 import type { SwarmWorld } from '../cluster/types.ts';
 import type { ReactorJob, States } from '../manager/reactors.ts';
@@ -9,42 +9,47 @@ import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import { reader } from '../store/store.ts';
 
-/** A transaction, and the job that has made it. */
+/** A transaction and the job that produced it. */
 export type Write = ReactorJob & {
   readonly actions: readonly StoreEvent[];
-  /** False for a job that needs several transactions: it has decided in another state than it writes in. */
+  /** False for a job that needs several transactions: the state may have changed since it decided. */
   readonly whole: boolean;
 };
 
-/** The IDs of records that have changed. A service and a node count also when one of their tasks or volumes has. */
+/**
+ * The IDs of changed records. A service or node also counts as changed when one of its tasks or volumes has.
+ */
 export interface Changed {
   readonly tasks: ReadonlySet<string>;
   readonly services: ReadonlySet<string>;
   readonly nodes: ReadonlySet<string>;
 }
 
-/** What an invariant can observe of a leadership. All are called after an event, in this order. */
+/** The hooks that an invariant can implement for a leadership. All run after an event, in this order. */
 export interface OfficeChecks {
   /** A write is committed, and the state includes it. */
   applied?(write: Write): void;
-  /** A part has made a write. The state does not include it yet. */
+  /** A component has proposed a write. The state does not include it yet. */
   proposed?(write: Write): void;
-  /** The leader has handled a call, and has sent these replies. */
+  /** The leader has handled a call and sent these replies. */
   served?(call: ManagerCall, replies: readonly ManagerReply[]): void;
-  /** A tick finds that no part wants to write, and this has changed since the last such tick: at the first one, everything. */
+  /**
+   * On a tick with no pending writes, if records have changed since the last such tick. The first call lists
+   * all records.
+   */
   settled?(changed: Changed): void;
-  /** A tick finds that no part wants to write, whether something has changed or not. */
+  /** On every tick with no pending writes. */
   idle?(): void;
-  /** The manager runs on and leads no more. It has sent these replies, and this write was under way. */
+  /** The manager is still running but has lost leadership. It sent `replies`, and `write` was in flight. */
   ended?(replies: readonly ManagerReply[], write: Write | undefined): void;
 }
 
-/** What an invariant may look at of a leadership. */
+/** What an invariant can read of a leadership. */
 export type OfficeView = Readonly<
   Pick<Office, 'host' | 'manager' | 'parts' | 'state' | 'fresh' | 'steady' | 'now'>
 >;
 
-interface Beginning {
+interface LeadershipOptions {
   readonly host: string;
   readonly manager: ManagerState;
   readonly leadership: Leadership;
@@ -59,28 +64,31 @@ export class Office {
   readonly manager: ManagerState;
   readonly leadership: Leadership;
   readonly parts: States;
-  /** What the leader has applied. */
+  /** The state that the leader has applied. */
   readonly state: Reader;
-  /** Whether the leadership began while the swarm was watched, so that all of its writes are known. */
+  /** Whether the leadership began after watching did, so that all its writes are known. */
   readonly fresh: boolean;
-  /** Whether the leader's clock is virtual time and its timers fire on time. Durations are judged only then. */
+  /**
+   * Whether the leader's clock equals virtual time and its timers fire on time. Durations are checked only
+   * then.
+   */
   steady: boolean;
   readonly #world: Pick<SwarmWorld, 'now'>;
   readonly #checks: { readonly [Name in keyof OfficeChecks]-?: NonNullable<OfficeChecks[Name]>[] };
   #inFlight: InFlight | undefined;
   #write: Write | undefined;
-  /** Jobs that have written a part of their work. */
-  readonly #begun = new Set<ReactorJob>();
+  /** Jobs that have written part of their work. */
+  readonly #partialJobs = new Set<ReactorJob>();
   #changed: { readonly [Name in keyof Changed]: Set<string> } | undefined;
 
-  constructor(beginning: Beginning, watchers: readonly ((office: OfficeView) => OfficeChecks)[]) {
-    this.host = beginning.host;
-    this.manager = beginning.manager;
-    this.leadership = beginning.leadership;
-    this.parts = beginning.parts;
-    this.fresh = beginning.fresh;
-    this.steady = beginning.steady;
-    this.#world = beginning.world;
+  constructor(options: LeadershipOptions, watchers: readonly ((leader: OfficeView) => OfficeChecks)[]) {
+    this.host = options.host;
+    this.manager = options.manager;
+    this.leadership = options.leadership;
+    this.parts = options.parts;
+    this.fresh = options.fresh;
+    this.steady = options.steady;
+    this.#world = options.world;
     this.state = reader(this.manager.store);
     const { task, service, node } = this.manager.store.tables;
     this.#changed = {
@@ -98,9 +106,10 @@ export class Office {
       ended: all.flatMap(({ ended }) => ended ?? []),
     };
     if (this.fresh) return;
-    // Nobody knows how far these jobs have come, or when the write under way was made.
-    for (const job of this.leadership.queue) this.#begun.add(job);
-    this.#takeWrite();
+    // The progress of the queued jobs is unknown, and so is the time at which the write in flight was
+    // proposed.
+    for (const job of this.leadership.queue) this.#partialJobs.add(job);
+    this.#readInFlightWrite();
   }
 
   /** Virtual time, microseconds. */
@@ -108,11 +117,11 @@ export class Office {
     return this.#world.now;
   }
 
-  /** After an event of the leader. */
+  /** Called after each event of the leader. */
   follow(): void {
     if (this.leadership.inFlight === this.#inFlight) return;
     if (this.#write !== undefined) this.#apply(this.#write);
-    this.#takeWrite();
+    this.#readInFlightWrite();
     if (this.#write !== undefined) for (const proposed of this.#checks.proposed) proposed(this.#write);
   }
 
@@ -149,7 +158,7 @@ export class Office {
     for (const applied of this.#checks.applied) applied(write);
   }
 
-  #takeWrite(): void {
+  #readInFlightWrite(): void {
     const { inFlight } = this.leadership;
     this.#inFlight = inFlight;
     this.#write = undefined;
@@ -159,8 +168,8 @@ export class Office {
     );
     if (entry?.kind !== 'normal' || entry.data?.kind !== 'transaction') return;
     const { job, again } = inFlight;
-    const whole = !this.#begun.delete(job) && !again;
-    if (again) this.#begun.add(job);
+    const whole = !this.#partialJobs.delete(job) && !again;
+    if (again) this.#partialJobs.add(job);
     this.#write = { actions: entry.data.actions, whole, ...job };
   }
 }

@@ -1,14 +1,14 @@
-// A member votes for one candidate a term, even if it crashes (paper §5.2; I-2). Only votes that were sent count: a vote that was lost in a
-// crash before it was saved was never given.
+// A member votes for one candidate per term, even across crashes (paper §5.2; I-2). Only votes that were sent
+// count: a vote lost in a crash before it was saved was never cast.
 
 import type { Invariant } from './invariant.ts';
 
 export const oneVotePerTerm: Invariant = {
   name: 'a member votes for at most one candidate in a term',
-  watch(hold) {
+  watch(assert) {
     /** By voter, then by term, the candidate. */
     const votes = new Map<number, Map<number, number>>();
-    const voted = (voter: number, term: number, candidate: number): void => {
+    const recordVote = (voter: number, term: number, candidate: number): void => {
       let terms = votes.get(voter);
       if (terms === undefined) {
         terms = new Map();
@@ -17,7 +17,7 @@ export const oneVotePerTerm: Invariant = {
       const other = terms.get(term);
       if (other === undefined) terms.set(term, candidate);
       else {
-        hold(
+        assert(
           other === candidate,
           () => `member ${voter} voted for ${other} and ${candidate} in term ${term}`,
         );
@@ -27,8 +27,8 @@ export const oneVotePerTerm: Invariant = {
       only: { message: ['vote', 'vote-response'] },
       message(message) {
         const { kind, from, to, term } = message;
-        if (kind === 'vote' && !message.preVote) voted(from, term, from);
-        if (kind === 'vote-response' && !message.preVote && message.granted) voted(from, term, to);
+        if (kind === 'vote' && !message.preVote) recordVote(from, term, from);
+        if (kind === 'vote-response' && !message.preVote && message.granted) recordVote(from, term, to);
       },
     };
   },

@@ -1,5 +1,5 @@
-// A task becomes orphaned only because of its node (I-44; R-R140, R-R172): the node was deleted, or one leader has known it to be down for
-// a whole day.
+// A task becomes orphaned only if its node was deleted, or if one leader has seen the node down for 24 hours
+// (I-44; R-R140, R-R172).
 
 import { hour, minute } from '../model/duration.ts';
 import { TaskState } from '../model/state.ts';
@@ -7,14 +7,17 @@ import { Clocks } from './clocks.ts';
 import type { Invariant } from './invariant.ts';
 
 const orphanTimeout = 24 * hour;
-/** The day begins when the leader finds the node down. The check sees only the commit that says so, which comes at most this much later. */
+/**
+ * The 24 hours start when the leader detects that the node is down. The check sees only the resulting commit,
+ * which comes at most this much later.
+ */
 const slack = minute;
 
 export const orphansWereAbandoned: Invariant = {
   name: 'a task becomes orphaned only when its node is deleted or down for a day under one leader',
-  watch(hold, { history, world }) {
+  watch(assert, { history, world }) {
     const clocks = new Clocks();
-    /** By node, the time since which it is down. */
+    /** By node, when it went down. */
     const down = new Map<string, number>();
     let term = 0;
     let termBegan = 0;
@@ -37,10 +40,11 @@ export const orphansWereAbandoned: Invariant = {
           if (after.status.state !== TaskState.Orphaned) continue;
           if (before.status.state === TaskState.Orphaned) continue;
           const since = Math.max(down.get(after.nodeId) ?? at, termBegan);
-          hold(
+          assert(
             history.state.get('node', after.nodeId) === undefined ||
               at - since >= clocks.least(orphanTimeout - slack),
-            () => `entry ${index} orphans task ${after.id} of node ${after.nodeId}, which is there`,
+            () =>
+              `entry ${index} orphans task ${after.id} of node ${after.nodeId}, which exists and has not been down for 24 hours`,
           );
         }
       },

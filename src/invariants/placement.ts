@@ -1,11 +1,11 @@
-// Which tasks a commit has placed on nodes, and which tasks hold resources of a node. The invariants about placement share these functions.
+// Helpers for the placement invariants: which tasks a commit assigned, and which tasks occupy a node.
 
 import type { Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 
-/** The tasks that became assigned in these events, in their present state. */
+/** The tasks that these events assigned to a node, as they are afterwards. */
 export function newlyAssigned(events: readonly StoreEvent[]): Task[] {
   const tasks: Task[] = [];
   for (const event of events) {
@@ -15,7 +15,7 @@ export function newlyAssigned(events: readonly StoreEvent[]): Task[] {
   return tasks;
 }
 
-/** A task holds the resources that it reserves from its assignment until it ends, whatever its desired state is (R-S17). */
+/** A task holds its reserved resources from assignment until it ends, whatever its desired state (R-S17). */
 export function holdsNode({ status, nodeId }: Task): boolean {
   return nodeId !== '' && status.state >= TaskState.Assigned && status.state <= TaskState.Running;
 }

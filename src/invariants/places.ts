@@ -1,22 +1,22 @@
-// The place of a task is its slot, or its node where the service is global. The invariants about orchestration share these functions.
+// Helpers for the orchestration invariants. For a global service, a task's node serves as its slot.
 
 import type { Node, Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 
-/** A key that the tasks of one place have in common. */
+/** A key shared by all tasks of one slot. */
 export function placeOf(state: Reader, task: Task): string {
-  return `${task.serviceId}/${isOnNode(state, task) ? task.nodeId : task.slot}`;
+  return `${task.serviceId}/${isGlobal(state, task) ? task.nodeId : task.slot}`;
 }
 
-/** All tasks of the place of this one, old ones included. */
+/** All tasks in the slot of `task`, including old ones. */
 export function tasksAt(state: Reader, task: Task): readonly Task[] {
-  if (!isOnNode(state, task)) return state.tasksOfSlot(task.serviceId, task.slot);
+  if (!isGlobal(state, task)) return state.tasksOfSlot(task.serviceId, task.slot);
   return state.tasksOfNode(task.nodeId).filter(({ serviceId }) => serviceId === task.serviceId);
 }
 
-function isOnNode(state: Reader, { slot, serviceId }: Task): boolean {
+function isGlobal(state: Reader, { slot, serviceId }: Task): boolean {
   return slot === 0 && state.get('service', serviceId)?.spec.mode.kind !== 'replicated-job';
 }
 
@@ -36,14 +36,14 @@ export function created(actions: readonly StoreEvent[]): readonly Task[] {
   return tasks;
 }
 
-/** The changes of tasks that were there before and are afterwards. */
+/** The before and after of each task that these actions update. */
 export function updated(
   actions: readonly StoreEvent[],
 ): readonly { readonly before: Task; readonly after: Task }[] {
   return actions.filter((action) => action.kind === 'task' && action.action === 'update');
 }
 
-/** The tasks that were wanted and get this desired state, as they were before. */
+/** The tasks that were meant to run and are given `desiredState`, as they were before the update. */
 export function stopped(
   actions: readonly StoreEvent[],
   desiredState: TaskState = TaskState.Shutdown,

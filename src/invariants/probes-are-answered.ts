@@ -1,7 +1,9 @@
-// A leader that does not know how far a member's log matches probes it (I-13; R-R75 to R-R78): it sends one append with entries, then no
-// other until the member has answered something. While it sends the member a snapshot, it sends no appends at all. A message leaves only
-// after its round is saved, and by then the leader may have changed the member's state again. So only messages that leave in the third
-// round of a state were certainly made in it, and the answer that allows one may have come since the round before.
+// A leader probes a member whose match index it does not know (I-13; R-R75 to R-R78): it sends one append
+// with entries, and no other until the member responds. While it sends the member a snapshot, it sends no
+// appends at all.
+// A message is sent only after its round is saved, and by then the member's progress state may have changed
+// again. So only messages sent in the third round of a state or later were definitely created in that state,
+// and the response that allows one may have arrived as early as the round before.
 
 import type { Progress } from '../raft/index.ts';
 import { ByRaftId } from './by-raft-id.ts';
@@ -11,23 +13,23 @@ interface Member {
   state: Progress['state'] | undefined;
   /** The round in which the member was first seen in this state. */
   since: number;
-  /** The leader has sent it entries that were certainly made in probe, and no answer since then allows another append. */
-  due: boolean;
-  /** The rounds in which the member's last answers came, as far as they can still allow an append. */
-  readonly answers: number[];
+  /** Whether the last append was definitely a probe, so that the next one needs a response first. */
+  needsResponse: boolean;
+  /** The rounds of the member's recent responses that can still allow an append. */
+  readonly responses: number[];
 }
 
 interface Leader {
   readonly term: number;
   readonly members: ByRaftId<Member>;
-  /** The number of events in which the leader sent it appends, and the last of these events. */
+  /** The number of events in which the leader sent appends. `event` is the last of them. */
   rounds: number;
   event: number;
 }
 
 export const probesAreAnswered: Invariant = {
   name: 'a member in probe is sent one append with entries per answer, and none while it gets a snapshot',
-  watch(hold, { world }) {
+  watch(assert, { world }) {
     const leaders = new ByRaftId<Leader>();
     return {
       only: { arriving: ['append-response', 'heartbeat-response'], sent: ['append'] },
@@ -35,7 +37,7 @@ export const probesAreAnswered: Invariant = {
         const leader = leaders.get(to);
         const member = leader?.term === term ? leader.members.get(from) : undefined;
         if (member === undefined) return;
-        if (leader !== undefined) member.answers.push(leader.rounds);
+        if (leader !== undefined) member.responses.push(leader.rounds);
         if (kind === 'append-response') member.state = undefined;
       },
       sent(message, { raft, self: { host } }) {
@@ -52,7 +54,7 @@ export const probesAreAnswered: Invariant = {
         }
         let member = leader.members.get(to);
         if (member === undefined) {
-          member = { state: undefined, since: 0, due: false, answers: [] };
+          member = { state: undefined, since: 0, needsResponse: false, responses: [] };
           leader.members.set(to, member);
         }
         const state = raft.progress.find(({ id }) => id === to)?.state;
@@ -61,20 +63,20 @@ export const probesAreAnswered: Invariant = {
           member.since = leader.rounds;
         }
         const { rounds } = leader;
-        const settled = rounds - member.since >= 2;
-        const { answers } = member;
-        while (rounds - (answers[0] ?? rounds) > 2) answers.shift();
-        const excused = !member.due || answers.length > 0;
-        if (member.due) answers.shift();
-        hold(
-          !settled || state !== 'snapshot',
-          () => `${host} sends entries to member ${to}, which gets a snapshot`,
+        const isStateCertain = rounds - member.since >= 2;
+        const { responses } = member;
+        while (rounds - (responses[0] ?? rounds) > 2) responses.shift();
+        const isAllowed = !member.needsResponse || responses.length > 0;
+        if (member.needsResponse) responses.shift();
+        assert(
+          !isStateCertain || state !== 'snapshot',
+          () => `${host} sends entries to member ${to}, which is receiving a snapshot`,
         );
-        hold(
-          !settled || state !== 'probe' || excused,
-          () => `${host} probes member ${to} again before it has answered anything`,
+        assert(
+          !isStateCertain || state !== 'probe' || isAllowed,
+          () => `${host} probes member ${to} again before it has responded`,
         );
-        member.due = settled && state === 'probe';
+        member.needsResponse = isStateCertain && state === 'probe';
       },
     };
   },

@@ -1,25 +1,25 @@
-// What a leader records about a member is consistent (I-13; R-R74 to R-R78): the next entry to send lies after those that match, and at
-// most one beyond the end of the log. Appends are in flight only in the streaming state, and not too many of them.
+// A leader's progress for each member is consistent (I-13; R-R74 to R-R78): `next` is above `match` and at
+// most one past the end of the log. Appends are in flight only in the replicate state, up to `maxInflight`.
 
 import { lastIndex } from '../raft/index.ts';
 import type { Invariant } from './invariant.ts';
 
 export const progressInBounds: Invariant = {
   name: '0 <= match < next <= last + 1 for every member, and its window holds',
-  watch(hold) {
+  watch(assert) {
     return {
       leads({ raft }, host) {
         const last = lastIndex(raft.log);
         for (const { id, state, match, next, inflight } of raft.progress) {
-          hold(
+          assert(
             match >= 0 && match < next && next <= last + 1,
             () => `${host}, whose log ends at ${last}, has match ${match} and next ${next} for member ${id}`,
           );
-          hold(
+          assert(
             (inflight[0] ?? next) > match,
-            () => `${host} counts entry ${inflight[0]} as in flight, and member ${id} has it`,
+            () => `${host} counts entry ${inflight[0]} as in flight, but member ${id} has it`,
           );
-          hold(
+          assert(
             inflight.length <= (state === 'replicate' ? raft.config.maxInflight : 0),
             () => `${host} has ${inflight.length} appends in flight to member ${id} in state ${state}`,
           );

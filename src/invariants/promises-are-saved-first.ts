@@ -1,5 +1,6 @@
-// A manager sends a promise only after it is on its disk (I-3, I-15; R-R105, R-R17): its term, its vote, and that it has entries. A promise
-// of an earlier term than the disk's was kept and is over.
+// A manager sends a message only after the state that it asserts is on disk (I-3, I-15; R-R105, R-R17): its
+// term, its vote, and the entries that it acknowledges. A message from an earlier term than the saved one is
+// obsolete and is not checked.
 
 import type { RaftMessage } from '../manager/peer.ts';
 import type { Invariant } from './invariant.ts';
@@ -7,29 +8,32 @@ import type { Saved } from './saved.ts';
 
 export const promisesAreSavedFirst: Invariant = {
   name: 'a message leaves only after what it promises is saved',
-  watch(hold) {
+  watch(assert) {
     return {
-      sent(message, _manager, sent) {
+      sent(message, _manager, saved) {
         const term = termOf(message);
         if (term === undefined) return;
-        const broken =
-          sent.term < term
-            ? `and had saved term ${sent.term}`
-            : sent.term === term && brokenPromise(message, sent);
-        if (typeof broken !== 'string') return;
+        const unsaved =
+          saved.term < term
+            ? `but had saved term ${saved.term}`
+            : saved.term === term && findUnsaved(message, saved);
+        if (typeof unsaved !== 'string') return;
         const { from, kind } = message;
-        hold(false, () => `member ${from} sent a message of kind ${kind} in term ${message.term} ${broken}`);
+        assert(
+          false,
+          () => `member ${from} sent a message of kind ${kind} in term ${message.term} ${unsaved}`,
+        );
       },
     };
   },
 };
 
-/** The term that the sender was in; undefined for a message that does not tell it. */
+/** The sender's term; undefined for a message that does not reveal it. */
 function termOf(message: RaftMessage): number | undefined {
   switch (message.kind) {
     case 'vote':
     case 'vote-response':
-      // A pre-vote request and the answer that grants it carry the next term.
+      // A pre-vote request and the response that grants it carry the next term.
       return message.preVote ? undefined : message.term;
     case 'propose':
     case 'read-index':
@@ -40,18 +44,18 @@ function termOf(message: RaftMessage): number | undefined {
   }
 }
 
-function brokenPromise(message: RaftMessage, { vote, lastIndex }: Saved): string | undefined {
+function findUnsaved(message: RaftMessage, { vote, lastIndex }: Saved): string | undefined {
   switch (message.kind) {
     case 'vote':
-      return vote === message.from ? undefined : `and had saved a vote for ${vote}`;
+      return vote === message.from ? undefined : `but had saved a vote for ${vote}`;
     case 'vote-response':
       return !message.granted || vote === message.to
         ? undefined
-        : `for ${message.to} and had saved a vote for ${vote}`;
+        : `for ${message.to} but had saved a vote for ${vote}`;
     case 'append-response':
       return message.rejected || message.index <= lastIndex
         ? undefined
-        : `for entry ${message.index} and had saved up to ${lastIndex}`;
+        : `for entry ${message.index} but had saved only up to ${lastIndex}`;
     default:
       return undefined;
   }

@@ -1,8 +1,8 @@
-// Which part of a machine an event can change. The watch looks only there.
+// Classifies events by the part of a machine that they can change, so that only that part is checked.
 
 import type { SwarmTypes } from '../cluster/types.ts';
 
-/** `engine` stands for both its manager and its tasks; `nothing` for nothing that an invariant is about. */
+/** `engine` means both the manager and the tasks; `nothing` means nothing that an invariant checks. */
 export type Reach = 'manager' | 'tasks' | 'network' | 'engine' | 'nothing';
 
 export function reachOf(body: SwarmTypes['body']): Reach {
@@ -15,7 +15,7 @@ export function reachOf(body: SwarmTypes['body']): Reach {
     case 'manager.reactor':
       return 'manager';
     case 'reply':
-      // A reply with a route is only passed on, and that to a report only lets the next report go.
+      // A reply with a route is only forwarded, and the reply to a report only releases the next report.
       if (body.route.length > 0 || body.reply.method === 'dispatcher.report') return 'nothing';
       return body.reply.method === 'dispatcher.heartbeat' ? 'tasks' : 'engine';
     case 'agent.heartbeat':
@@ -42,7 +42,7 @@ export function taskOf(body: SwarmTypes['body']): string | undefined {
   return 'taskId' in body ? body.taskId : undefined;
 }
 
-/** What a node has of this task, or of all tasks if none is named. */
+/** The item for `taskId`, or all items if `taskId` is undefined. */
 export function concerned<Item>(
   byTask: ReadonlyMap<string, Item>,
   taskId: string | undefined,
@@ -52,7 +52,7 @@ export function concerned<Item>(
   return item === undefined ? [] : [item];
 }
 
-/** Most messages of a swarm are heartbeats, of Raft or of agents, and their answers. */
+/** Most messages in a swarm are Raft or agent heartbeats and their responses. */
 export function isHeartbeat(body: SwarmTypes['body']): boolean {
   switch (body.kind) {
     case 'raft':

@@ -1,5 +1,6 @@
-// A replacement starts when the restart delay is over and the old task has stopped, for which it waits a minute at most (R-O112, R-O82). There is
-// no delay in an update or after a drain (R-O45). Until it starts it is not replaced, even if it fails (R-O113).
+// A replacement task starts once the restart delay has passed and the old task has stopped. It waits at most
+// one minute for the old task (R-O112, R-O82). There is no delay during an update or after a drain (R-O45).
+// It is not itself replaced before it starts, even if it fails (R-O113).
 
 import { minute, second } from '../model/duration.ts';
 import type { Task } from '../model/objects.ts';
@@ -8,64 +9,66 @@ import type { Invariant } from './invariant.ts';
 import type { Write } from './office.ts';
 import { created, isWanted, placeOf, stopped, tasksAt, updated } from './places.ts';
 
-const usualDelay = 5 * second;
-const longestWait = minute;
+const defaultDelay = 5 * second;
+const maxWait = minute;
 
-interface Turn {
+interface DelayedStart {
   readonly task: Task;
   readonly since: number;
   readonly delay: number;
-  /** The task that it replaces, as long as that may run. */
+  /** The task that it replaces, as long as that task may be running. */
   old: Task | undefined;
-  /** The updater goes by what it saw at its start, and may wait for a task that has ended since. */
-  readonly isOfUpdate: boolean;
+  /**
+   * The updater uses the state that it read when it started, so it may wait for a task that has since ended.
+   */
+  readonly isUpdate: boolean;
 }
 
 export const replacementsWaitTheirTurn: Invariant = {
   name: 'a replacement starts after its delay and the end of the old task, no sooner and no later',
-  watch: (hold) => ({
-    office(office) {
-      const { state } = office;
+  watch: (assert) => ({
+    office(leader) {
+      const { state } = leader;
       /** By the ID of the replacement. */
-      const turns = new Map<string, Turn>();
+      const delayedStarts = new Map<string, DelayedStart>();
       /** By the ID of the old task, while that may run. */
-      const awaited = new Map<string, Turn>();
+      const awaited = new Map<string, DelayedStart>();
 
-      function ended(oldId: string): void {
-        const turn = awaited.get(oldId);
-        if (turn !== undefined) turn.old = undefined;
+      function markEnded(oldId: string): void {
+        const start = awaited.get(oldId);
+        if (start !== undefined) start.old = undefined;
         awaited.delete(oldId);
       }
 
-      function park(task: Task, old: Task | undefined, isOfUpdate: boolean): void {
+      function trackStart(task: Task, old: Task | undefined, isUpdate: boolean): void {
         const others = tasksAt(state, task).filter((other) => isWanted(other) && other.id !== old?.id);
-        // Where a place has several tasks, an updater may start one of them at any time (R-O79).
-        for (const { id } of others) turns.delete(id);
+        // If a slot has several tasks, an updater may start one of them at any time (R-O79).
+        for (const { id } of others) delayedStarts.delete(id);
         if (others.length > 0 || old === undefined || task.desiredState !== TaskState.Ready) return;
         const node = state.get('node', old.nodeId);
         const delay =
-          isOfUpdate || node?.spec.availability === 'drain' ? 0 : (old.spec.restart?.delay ?? usualDelay);
+          isUpdate || node?.spec.availability === 'drain' ? 0 : (old.spec.restart?.delay ?? defaultDelay);
         const mayRun = !isTerminal(old.status.state) && node?.status.state !== 'down';
-        const turn = { task, since: office.now, delay, old: mayRun ? old : undefined, isOfUpdate };
-        turns.set(task.id, turn);
-        if (mayRun) awaited.set(old.id, turn);
+        const start = { task, since: leader.now, delay, old: mayRun ? old : undefined, isUpdate };
+        delayedStarts.set(task.id, start);
+        if (mayRun) awaited.set(old.id, start);
       }
 
-      function unpark({ task, since, delay, old }: Turn, { reactor, job }: Write): void {
-        const waited = office.now - since;
-        if (job.kind === 'start' && office.steady) {
-          hold(
+      function checkStart({ task, since, delay, old }: DelayedStart, { reactor, job }: Write): void {
+        const waited = leader.now - since;
+        if (job.kind === 'start' && leader.steady) {
+          assert(
             waited >= delay,
-            () => `task ${task.id} starts after ${waited} us, and has a delay of ${delay} us`,
+            () => `task ${task.id} starts after ${waited} us, but its delay is ${delay} us`,
           );
-          hold(
-            old === undefined || waited >= longestWait,
-            () => `task ${task.id} starts while task ${old?.id} may run`,
+          assert(
+            old === undefined || waited >= maxWait,
+            () => `task ${task.id} starts while task ${old?.id} may still be running`,
           );
         }
-        hold(
+        assert(
           reactor !== 'replicated' || job.kind !== 'tick',
-          () => `task ${task.id} is replaced before its start`,
+          () => `task ${task.id} is replaced before it has started`,
         );
       }
 
@@ -74,16 +77,16 @@ export const replacementsWaitTheirTurn: Invariant = {
           const { reactor, job, actions } = write;
           if (reactor !== 'replicated' && reactor !== 'global' && reactor !== 'jobs') return;
           for (const { after } of updated(actions)) {
-            const turn = turns.get(after.id);
-            turns.delete(after.id);
-            if (turn !== undefined && after.desiredState !== TaskState.Remove) unpark(turn, write);
+            const start = delayedStarts.get(after.id);
+            delayedStarts.delete(after.id);
+            if (start !== undefined && after.desiredState !== TaskState.Remove) checkStart(start, write);
           }
           const replaced = new Map(stopped(actions).map((task) => [placeOf(state, task), task]));
           for (const task of created(actions))
-            park(task, replaced.get(placeOf(state, task)), job.kind !== 'tick');
+            trackStart(task, replaced.get(placeOf(state, task)), job.kind !== 'tick');
         },
         applied({ actions }) {
-          if (turns.size === 0) {
+          if (delayedStarts.size === 0) {
             awaited.clear();
             return;
           }
@@ -91,20 +94,20 @@ export const replacementsWaitTheirTurn: Invariant = {
             const { id } = action;
             const isGone = action.action === 'remove';
             if (action.kind === 'task') {
-              if (isGone || action.after.desiredState !== TaskState.Ready) turns.delete(id);
-              // The deletion of its record does not say that a task runs no more.
-              if (!isGone && isTerminal(action.after.status.state)) ended(id);
+              if (isGone || action.after.desiredState !== TaskState.Ready) delayedStarts.delete(id);
+              // Deleting a task's record does not mean that the task has stopped.
+              if (!isGone && isTerminal(action.after.status.state)) markEnded(id);
             } else if (action.kind === 'node' && (isGone || action.after.status.state === 'down')) {
-              for (const [oldId, { old }] of awaited) if (old?.nodeId === id) ended(oldId);
+              for (const [oldId, { old }] of awaited) if (old?.nodeId === id) markEnded(oldId);
             }
           }
         },
         idle() {
-          for (const { task, since, delay, old, isOfUpdate } of turns.values()) {
-            const longest = Math.max(delay, old !== undefined || isOfUpdate ? longestWait : 0);
-            hold(
-              !office.steady || office.now - since <= longest,
-              () => `task ${task.id} has waited for its start for ${office.now - since} us`,
+          for (const { task, since, delay, old, isUpdate } of delayedStarts.values()) {
+            const longest = Math.max(delay, old !== undefined || isUpdate ? maxWait : 0);
+            assert(
+              !leader.steady || leader.now - since <= longest,
+              () => `task ${task.id} has waited to start for ${leader.now - since} us`,
             );
           }
         },

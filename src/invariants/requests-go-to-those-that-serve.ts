@@ -1,5 +1,6 @@
-// A node offers a container to others once its task runs, and until it is told to stop (R-O8, R-N6). The routing mesh takes the containers in
-// turn, under the node's own address (R-N5). No name is known on the ingress network (R-N11).
+// A node advertises a container from the time its task is running until it is asked to stop (R-O8, R-N6). The
+// routing mesh picks containers round-robin and uses the node's own address as the source (R-N5). Service
+// names do not resolve on the ingress network (R-N11).
 
 import { requestKey } from '../agent/network/serve.ts';
 import type { Balancer, NetworkState } from '../agent/network/state.ts';
@@ -11,13 +12,16 @@ import { taskOf } from './reach.ts';
 
 export const requestsGoToThoseThatServe: Invariant = {
   name: 'requests go in turn to the containers that are healthy and not stopping',
-  watch(hold) {
-    /** Whose turn it was last, after the last event. */
-    const turns = new WeakMap<Balancer, string | undefined>();
-    /** By client, its latest request. An earlier one is being sent again, and goes where it went before. */
+  watch(assert) {
+    /** The task that each balancer picked last, as of the previous event. */
+    const lastPicks = new WeakMap<Balancer, string | undefined>();
+    /**
+     * By client, its latest request ID. A lower ID is a retransmission, which goes to the same backend as
+     * before.
+     */
     const latest = new Map<string | undefined, number>();
 
-    function balanced(network: NetworkState, host: string, request: PortRequest): void {
+    function checkBalancing(network: NetworkState, host: string, request: PortRequest): void {
       const [client] = request.route;
       const last = latest.get(client) ?? request.id;
       latest.set(client, Math.max(last, request.id));
@@ -26,18 +30,18 @@ export const requestsGoToThoseThatServe: Invariant = {
       const balancer = network.balancers.get(connection?.balancer ?? '');
       if (request.id <= last || connection === undefined || balancer === undefined) return;
       const serving = [...balancer.backends.values()].filter(({ weight }) => weight > 0).length;
-      hold(
-        serving < 2 || connection.taskId !== turns.get(balancer),
-        () => `${host} chooses task ${connection.taskId} twice in a row, of ${serving}`,
+      assert(
+        serving < 2 || connection.taskId !== lastPicks.get(balancer),
+        () => `${host} chooses task ${connection.taskId} twice in a row, out of ${serving} backends`,
       );
-      hold(
+      assert(
         !network.addresses.has(balancer.networkId) || network.serving.get(key)?.client !== request.client,
-        () => `${host} passes on the address of its client`,
+        () => `${host} forwards a request with the client's source address`,
       );
     }
 
-    function remember({ balancers }: NetworkState): void {
-      if (latest.size > 0) for (const balancer of balancers.values()) turns.set(balancer, balancer.turn);
+    function recordPicks({ balancers }: NetworkState): void {
+      if (latest.size > 0) for (const balancer of balancers.values()) lastPicks.set(balancer, balancer.turn);
     }
 
     return {
@@ -46,37 +50,40 @@ export const requestsGoToThoseThatServe: Invariant = {
         const only = taskOf(body);
         for (const { taskId, disabled } of agent.network.nodes.get(host)?.endpoints ?? []) {
           if (only !== undefined && taskId !== only) continue;
-          const serves =
+          const isServing =
             agent.tasks.get(taskId)?.task.status.state === TaskState.Running &&
             agent.containers.get(taskId)?.stopping === undefined;
-          hold(disabled !== serves, () => `${host} ${serves ? 'withholds' : 'offers'} task ${taskId}`);
+          assert(
+            disabled !== isServing,
+            () => `${host} ${isServing ? 'does not advertise' : 'still advertises'} task ${taskId}`,
+          );
         }
-        remember(agent.network);
+        recordPicks(agent.network);
       },
       network(memory, host, body) {
         if (memory.agent === undefined) return;
         const { network } = memory.agent;
-        if (body.kind === 'request') balanced(network, host, body);
+        if (body.kind === 'request') checkBalancing(network, host, body);
         if (body.kind === 'requests.start' && body.target.kind === 'container') {
-          hold(
-            !asksOnIngress(memory, body.stream, body.target.to),
-            () => `a container on ${host} finds a service on the ingress network`,
+          assert(
+            !resolvedOnIngress(memory, body.stream, body.target.to),
+            () => `a container on ${host} resolves a service on the ingress network`,
           );
         }
-        remember(network);
+        recordPicks(network);
       },
     };
   },
 };
 
-/** Whether the name that a stream of requests asks for has become the virtual IP of a published port. */
-function asksOnIngress({ agent, requests }: NodeMemory, number: number, asked: string): boolean {
+/** Whether the name that a request stream asks for resolved to the virtual IP of a published port. */
+function resolvedOnIngress({ agent, requests }: NodeMemory, streamId: number, name: string): boolean {
   const balancers = [...(agent?.network.balancers.values() ?? [])];
   return [...(requests?.pending.values() ?? [])].some(
     ({ target, stream }) =>
       target.kind === 'container' &&
-      stream === number &&
-      target.to !== asked &&
+      stream === streamId &&
+      target.to !== name &&
       balancers.some(({ ports, virtualIp }) => ports.length > 0 && virtualIp === target.to),
   );
 }

@@ -1,5 +1,5 @@
-// The scheduler never assigns more than a node has (R-S17, R-S18). This is checked when a task is assigned, because a node may shrink
-// later.
+// The scheduler never reserves more than a node has (R-S17, R-S18). This is checked only when a task is
+// assigned, because a node may shrink later.
 
 import { equalData } from '../model/equal.ts';
 import type { Node, Task } from '../model/objects.ts';
@@ -9,8 +9,8 @@ import { holders, holdsNode, newlyAssigned } from './placement.ts';
 
 export const reservationsFit: Invariant = {
   name: 'the tasks on a node reserve no more than it has',
-  watch(hold, { history }) {
-    /** Nodes that have changed what they offer meanwhile. After that, the resources given back there no longer add up (R-G7). */
+  watch(assert, { history }) {
+    /** Nodes whose generic resources have changed. Resources released there no longer add up (R-G7). */
     const changed = new Set<string>();
     /** By node, what its tasks reserve. */
     const sums = new Map<string, { nanoCpus: number; memoryBytes: number }>();
@@ -32,7 +32,7 @@ export const reservationsFit: Invariant = {
           } else if (
             event.kind === 'node' &&
             event.action === 'update' &&
-            hasOtherOffers(event.before, event.after)
+            genericResourcesChanged(event.before, event.after)
           ) {
             changed.add(event.id);
           }
@@ -44,7 +44,7 @@ export const reservationsFit: Invariant = {
           const offered = history.state.get('node', nodeId)?.description?.resources;
           if (offered === undefined) continue;
           const { nanoCpus = 0, memoryBytes = 0 } = sums.get(nodeId) ?? {};
-          hold(
+          assert(
             nanoCpus <= offered.nanoCpus && memoryBytes <= offered.memoryBytes,
             () =>
               `after entry ${index} node ${nodeId} has ${nanoCpus} nano-CPUs and ${memoryBytes} bytes reserved of ${offered.nanoCpus} and ${offered.memoryBytes}`,
@@ -55,10 +55,10 @@ export const reservationsFit: Invariant = {
               (sum, task) => sum + amountReserved(task, kind),
               0,
             );
-            const has = amountOffered(offered.generic, kind);
-            hold(
-              reserved <= has,
-              () => `after entry ${index} node ${nodeId} has ${reserved} ${kind} reserved of ${has}`,
+            const available = amountOffered(offered.generic, kind);
+            assert(
+              reserved <= available,
+              () => `after entry ${index} node ${nodeId} has ${reserved} ${kind} reserved of ${available}`,
             );
           }
         }
@@ -72,7 +72,7 @@ function reserves({ spec }: Task): boolean {
   return nanoCpus > 0 || memoryBytes > 0 || generic.length > 0;
 }
 
-function hasOtherOffers(before: Node, after: Node): boolean {
+function genericResourcesChanged(before: Node, after: Node): boolean {
   const known = before.description?.resources.generic;
   return known !== undefined && !equalData(known, after.description?.resources.generic);
 }
@@ -81,10 +81,12 @@ function kindsOf(tasks: readonly Task[]): ReadonlySet<string> {
   return new Set(tasks.flatMap(({ spec }) => spec.reservations.generic.map(({ kind }) => kind)));
 }
 
-/** If a task asks for the same kind of generic resource twice, SwarmKit judges each request by itself (R-G5). */
+/**
+ * If a task requests the same kind of generic resource twice, SwarmKit checks each request separately (R-G5).
+ */
 function amountReserved({ spec }: Task, kind: string): number {
-  const [asked, ...more] = spec.reservations.generic.filter((resource) => resource.kind === kind);
-  return asked !== undefined && 'value' in asked && more.length === 0 ? asked.value : 0;
+  const [requested, ...more] = spec.reservations.generic.filter((resource) => resource.kind === kind);
+  return requested !== undefined && 'value' in requested && more.length === 0 ? requested.value : 0;
 }
 
 function amountOffered(offered: readonly GenericResource[], kind: string): number {

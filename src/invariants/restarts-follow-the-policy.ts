@@ -1,12 +1,12 @@
-// A task that has ended is replaced if its restart policy allows it, and not otherwise (R-O108 to R-O111). Attempts count for one place and one
-// version of the spec. A new leader counts them from the records (R-O110).
+// A task that has ended is replaced if and only if its restart policy allows it (R-O108 to R-O111). Attempts
+// are counted per slot and spec version. A new leader counts them from the store (R-O110).
 
 import type { Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
 import type { Invariant } from './invariant.ts';
 import { created, placeOf, stopped, tasksAt } from './places.ts';
 
-/** When the replacements in one place were created, by the clocks of the leaders. */
+/** When the replacements in one slot were created, by the leaders' clocks. */
 interface Attempts {
   readonly specVersion: number | undefined;
   readonly times: readonly number[];
@@ -14,16 +14,16 @@ interface Attempts {
 
 export const restartsFollowThePolicy: Invariant = {
   name: 'a task is restarted as its condition and its attempts allow',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office({ state, fresh }) {
       if (!fresh) return {};
       const attempts = new Map<string, Attempts>();
-      for (const task of state.list('task').filter(isCounted))
-        attempts.set(placeOf(state, task), onRecord(tasksAt(state, task)));
+      for (const task of state.list('task').filter(hasAttemptLimit))
+        attempts.set(placeOf(state, task), attemptsInStore(tasksAt(state, task)));
 
       function timesOf(task: Task): readonly number[] {
         const known = attempts.get(placeOf(state, task));
-        // SwarmKit never finds the attempts of a global job again (R-O66).
+        // SwarmKit never finds the earlier attempts of a global job (R-O66).
         const isForgotten = state.get('service', task.serviceId)?.spec.mode.kind === 'global-job';
         return known === undefined || known.specVersion !== task.specVersion || isForgotten
           ? []
@@ -39,21 +39,21 @@ export const restartsFollowThePolicy: Invariant = {
             const next = created(actions.slice(i + 1, i + 2)).find(
               ({ desiredState }) => desiredState === TaskState.Ready,
             );
-            const refusal = refusalOf(old, timesOf(old));
+            const blocker = restartBlocker(old, timesOf(old));
             if (next === undefined) {
-              // Global services and jobs also stop tasks without a successor.
-              hold(
-                reactor !== 'replicated' || refusal !== undefined,
+              // Global services and jobs also stop tasks without replacing them.
+              assert(
+                reactor !== 'replicated' || blocker !== undefined,
                 () => `task ${old.id} is not restarted after ${timesOf(old).length} attempts`,
               );
               continue;
             }
-            // Attempts that have once left a window are forgotten, even for a task that ended earlier.
-            hold(
-              refusal === undefined || refusal === 'window',
-              () => `task ${old.id} is restarted against the ${refusal} of its policy`,
+            // Attempts that have left the window once are forgotten, even for a task that ended earlier.
+            assert(
+              blocker === undefined || blocker === 'window',
+              () => `task ${old.id} is restarted despite the ${blocker} of its policy`,
             );
-            if (isCounted(next))
+            if (hasAttemptLimit(next))
               attempts.set(placeOf(state, next), {
                 specVersion: next.specVersion,
                 times: [...timesOf(next), next.meta.createdAt],
@@ -65,19 +65,19 @@ export const restartsFollowThePolicy: Invariant = {
   }),
 };
 
-function isCounted({ spec }: Task): boolean {
+function hasAttemptLimit({ spec }: Task): boolean {
   return (spec.restart?.maxAttempts ?? 0) > 0;
 }
 
-/** Of the tasks with the highest version, all but the first are attempts. */
-function onRecord(tasks: readonly Task[]): Attempts {
+/** Of the tasks with the highest spec version, all but the first are restart attempts. */
+function attemptsInStore(tasks: readonly Task[]): Attempts {
   const specVersion = Math.max(...tasks.map((task) => task.specVersion ?? 0));
   const times = tasks.filter((task) => task.specVersion === specVersion).map(({ meta }) => meta.createdAt);
   return { specVersion, times: times.sort((a, b) => a - b).slice(1) };
 }
 
-/** The part of its policy that forbids to restart a task. */
-function refusalOf(
+/** The part of the restart policy that forbids restarting the task, if any. */
+function restartBlocker(
   { spec, status }: Task,
   times: readonly number[],
 ): 'condition' | 'attempts' | 'window' | undefined {

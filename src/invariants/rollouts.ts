@@ -1,4 +1,5 @@
-// What each updater has done so far, as its writes and the reports of its tasks show it. The invariants about updates share this record.
+// Tracks the progress of each rolling update from the updater's writes and its tasks' status reports. Shared
+// by the update invariants.
 
 import type { Update } from '../manager/orchestrator/update.ts';
 import { defaultUpdateConfig } from '../model/defaults.ts';
@@ -9,11 +10,11 @@ import { isTerminal, TaskState } from '../model/state.ts';
 import type { OfficeView, Write } from './office.ts';
 import { created, updated } from './places.ts';
 
-const usualMonitor = 5 * second;
+const defaultMonitor = 5 * second;
 
-/** A task that the updater has made. Times are virtual. */
-interface Made {
-  /** The tasks that it is to replace. */
+/** A task that the updater has created. Times are virtual. */
+interface NewTask {
+  /** The tasks that it replaces. */
   readonly old: readonly Task[];
   /** When it was first reported as running or ended. */
   upAt?: number;
@@ -24,25 +25,25 @@ export interface Rollout {
   readonly updater: Update;
   readonly serviceId: string;
   readonly isRollback: boolean;
-  /** Those of the spec in force, for an update or for a rollback (R-O73). */
+  /** The update or rollback config of the current spec (R-O73). */
   readonly config: UpdateConfig;
   readonly monitor: number;
-  /** How long it watches after its last slot: longer than the delay (R-O85, R-O94). */
+  /** How long the updater monitors after its last slot. Always longer than the delay (R-O85, R-O94). */
   readonly lastWatch: number;
-  readonly made: Map<string, Made>;
-  /** Those of them that were not yet seen to be up and past the delay. */
-  readonly busy: Set<Made>;
+  readonly made: Map<string, NewTask>;
+  /** The new tasks that have not yet been seen up and past the update delay. */
+  readonly busy: Set<NewTask>;
   /** Whether it has paused or rolled back. */
   hasFailed: boolean;
 }
 
 export class Rollouts {
-  /** By service, the latest. */
+  /** By service, its latest rollout. */
   readonly #latest = new Map<string, Rollout>();
-  readonly #office: OfficeView;
+  readonly #leader: OfficeView;
 
-  constructor(office: OfficeView) {
-    this.#office = office;
+  constructor(leader: OfficeView) {
+    this.#leader = leader;
   }
 
   /** The rollout that a write belongs to. */
@@ -51,12 +52,12 @@ export class Rollouts {
     const { serviceId } = job;
     const known = this.#latest.get(serviceId);
     if (known?.updater.id === job.update) return known;
-    const updater = this.#office.parts[reactor].updates.active.get(serviceId);
+    const updater = this.#leader.parts[reactor].updates.active.get(serviceId);
     if (updater?.id !== job.update) return undefined;
     const { spec, updateStatus } = updater.service;
     const isRollback = updateStatus?.state === 'rollback_started';
     const config = (isRollback ? spec.rollback : spec.update) ?? defaultUpdateConfig;
-    const { monitor = usualMonitor, delay } = config;
+    const { monitor = defaultMonitor, delay } = config;
     const lastWatch = delay >= monitor ? delay + second : monitor;
     const rollout: Rollout = {
       updater,
@@ -77,13 +78,13 @@ export class Rollouts {
   running(serviceId: string): Rollout | undefined {
     const rollout = this.#latest.get(serviceId);
     if (rollout === undefined) return undefined;
-    const { parts } = this.#office;
+    const { parts } = this.#leader;
     const updater =
       parts.replicated.updates.active.get(serviceId) ?? parts.global.updates.active.get(serviceId);
     return rollout.updater === updater ? rollout : undefined;
   }
 
-  /** Follows a write that is committed. */
+  /** Records a committed write. */
   follow(write: Write): void {
     const { job, actions } = write;
     const rollout = this.of(write);
@@ -92,18 +93,18 @@ export class Rollouts {
       if (job.kind === 'complete') this.#latest.delete(rollout.serviceId);
       if (job.kind === 'update slot') {
         for (const { id } of created(actions)) {
-          const made = { old: rollout.updater.slots[job.lane] ?? [] };
-          rollout.made.set(id, made);
-          rollout.busy.add(made);
+          const newTask = { old: rollout.updater.slots[job.lane] ?? [] };
+          rollout.made.set(id, newTask);
+          rollout.busy.add(newTask);
         }
       }
     }
     if (this.#latest.size === 0) return;
     for (const { after } of updated(actions)) {
-      const made = this.#latest.get(after.serviceId)?.made.get(after.id);
-      if (made === undefined || after.status.state < TaskState.Running) continue;
-      made.upAt ??= this.#office.now;
-      if (isTerminal(after.status.state)) made.endedAt ??= this.#office.now;
+      const newTask = this.#latest.get(after.serviceId)?.made.get(after.id);
+      if (newTask === undefined || after.status.state < TaskState.Running) continue;
+      newTask.upAt ??= this.#leader.now;
+      if (isTerminal(after.status.state)) newTask.endedAt ??= this.#leader.now;
     }
   }
 }

@@ -1,5 +1,6 @@
-// What is safe on the disks of the managers: the promises that a manager would still have after a crash now (I-15). This is learned from
-// the managers' rounds: the term, vote and entries of a round are durable when the round is done, and not before.
+// Tracks each manager's durable state: what it would still have after a crash now (I-15). It is derived from
+// the manager's rounds: the term, vote and entries of a round are durable when the round is done, and not
+// before.
 
 import type { EntryData, SnapshotData } from '../manager/peer.ts';
 import type { ManagerState } from '../manager/state.ts';
@@ -22,21 +23,21 @@ export class Disk {
     return this.#saved;
   }
 
-  /** The manager has restarted. A round that was under way is lost. */
+  /** Called when the manager restarts. A round in progress is lost. */
   boot(): void {
     this.#round = undefined;
   }
 
-  /** Whether a round has begun or ended that waits for the disk. */
+  /** Whether a round that waits for the disk has started or finished since the last `update`. */
   isBehind({ round }: ManagerState): boolean {
     return round !== this.#round;
   }
 
-  /** After an event of the manager. */
+  /** Called after an event of the manager. */
   follow({ raft, round }: ManagerState): void {
     if (round !== this.#round) {
-      // The round that was seen last is done. Any rounds that began and ended since then only raised the commit index, because others would
-      // have waited for the disk.
+      // The last round seen is done. Any rounds that started and finished since then only raised the commit
+      // index, because any other round would have waited for the disk.
       if (this.#round !== undefined) this.#saved = savedBy(this.#round, this.#saved);
       this.#round = round;
     }

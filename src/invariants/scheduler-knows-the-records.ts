@@ -1,5 +1,6 @@
-// What the scheduler remembers is what it would load from the records now (R-S2, R-S3). A task that it counts too often takes room from others until
-// the next leader; one that it forgets is put where there is no room.
+// The scheduler's in-memory state matches what it would load from the store now (R-S2, R-S3). A task that it
+// counts twice takes capacity from others until the next leader; if it forgets a task, it overcommits the
+// node.
 
 import type { NodeInfo } from '../manager/scheduler/nodes.ts';
 import { loadRecords, type SchedulerState } from '../manager/scheduler/state.ts';
@@ -10,47 +11,48 @@ import { haveSameKeys, listText } from './known.ts';
 
 export const schedulerKnowsTheRecords: Invariant = {
   name: 'the scheduler remembers what it would load from the records',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office: ({ host, state, parts: { scheduler } }) => ({
       settled({ nodes, tasks }) {
         const changedNodes: Node[] = [];
-        const concerned: Task[] = [];
+        const affected: Task[] = [];
         for (const id of nodes) {
           const node = state.get('node', id);
           if (node === undefined) continue;
           changedNodes.push(node);
-          for (const task of state.tasksOfNode(id)) concerned.push(task);
+          for (const task of state.tasksOfNode(id)) affected.push(task);
         }
         for (const id of tasks) {
           const task = state.get('task', id);
           if (task === undefined) continue;
-          if (!nodes.has(task.nodeId) || state.get('node', task.nodeId) === undefined) concerned.push(task);
+          if (!nodes.has(task.nodeId) || state.get('node', task.nodeId) === undefined) affected.push(task);
         }
         for (const [volumeId, { uses }] of scheduler.volumes) {
           const stale = [...uses.keys()].find((id) => !scheduler.known.has(id));
-          hold(
+          assert(
             stale === undefined,
             () => `${host} keeps volume ${volumeId} for task ${stale}, which has ended`,
           );
         }
-        const fresh = loadRecords(changedNodes, concerned, new Map());
+        const reloaded = loadRecords(changedNodes, affected, new Map());
         for (const id of nodes) {
-          const [known, recorded] = [scheduler.nodes.get(id), fresh.nodes.get(id)];
-          hold(
+          const [known, recorded] = [scheduler.nodes.get(id), reloaded.nodes.get(id)];
+          assert(
             isSameNode(known, recorded),
             () =>
-              `${host} remembers of node ${id}: ${nodeText(known)}; by the records it has: ${nodeText(recorded)}`,
+              `${host} has this for node ${id}: ${describeNode(known)}; the store has: ${describeNode(recorded)}`,
           );
         }
         for (const id of tasks) {
           const task = state.get('task', id);
-          if (isGivenUp(task)) continue;
-          // One that is older than the spec of its service leaves the queue, and only the next leader takes it up again (R-S38).
+          if (isAbandoned(task)) continue;
+          // A task older than its service's spec leaves the queue, and only the next leader picks it up again
+          // (R-S38).
           if (task?.nodeId === '' && !scheduler.queue.has(id)) continue;
-          hold(
-            isSameTask(scheduler, fresh, id),
+          assert(
+            isSameTask(scheduler, reloaded, id),
             () =>
-              `${host} remembers of task ${id}: ${taskText(scheduler, id)}; by the records it is: ${taskText(fresh, id)}`,
+              `${host} has this for task ${id}: ${describeTask(scheduler, id)}; the store has: ${describeTask(reloaded, id)}`,
           );
         }
       },
@@ -72,37 +74,39 @@ function isSameNode(known: NodeInfo | undefined, recorded: NodeInfo | undefined)
   );
 }
 
-/** A task that nobody wants any more still waits under this leader; the next one does not load it. */
-function isGivenUp(task: Task | undefined): boolean {
+/**
+ * A pending task that is no longer meant to run stays queued under this leader; the next does not load it.
+ */
+function isAbandoned(task: Task | undefined): boolean {
   return task?.status.state === TaskState.Pending && task.desiredState > TaskState.Complete;
 }
 
-function nodeText(info: NodeInfo | undefined): string {
+function describeNode(info: NodeInfo | undefined): string {
   if (info === undefined) return 'nothing';
   const { active, activeByService, nanoCpus, memoryBytes, hostPorts, tasks } = info;
   const services = listText([...activeByService].map(([id, count]) => `${count} of ${id}`));
   return `${active} active tasks, ${services}, among ${listText(tasks.keys())}, free ${nanoCpus} nano-CPUs and ${memoryBytes} bytes, ports ${listText(hostPorts)}`;
 }
 
-function isSameTask(scheduler: SchedulerState, fresh: SchedulerState, id: string): boolean {
+function isSameTask(scheduler: SchedulerState, reloaded: SchedulerState, id: string): boolean {
   const known = scheduler.known.get(id);
-  const recorded = fresh.known.get(id);
-  // A task that is gone stays in the queue until its turn comes (R-S33).
+  const recorded = reloaded.known.get(id);
+  // A deleted task stays in the queue until the scheduler reaches it (R-S33).
   if (known === undefined || recorded === undefined) return known === recorded;
   return (
     known.nodeId === recorded.nodeId &&
     known.state === recorded.state &&
-    placeIn(scheduler, id) === placeIn(fresh, id)
+    schedulingStage(scheduler, id) === schedulingStage(reloaded, id)
   );
 }
 
-function placeIn({ queue, preassigned }: SchedulerState, id: string): string {
-  return queue.has(id) ? 'waiting' : preassigned.has(id) ? 'assigned beforehand' : 'placed';
+function schedulingStage({ queue, preassigned }: SchedulerState, id: string): string {
+  return queue.has(id) ? 'queued' : preassigned.has(id) ? 'preassigned' : 'placed';
 }
 
-function taskText(scheduler: SchedulerState, id: string): string {
+function describeTask(scheduler: SchedulerState, id: string): string {
   const task = scheduler.known.get(id);
   return task === undefined
     ? 'nothing'
-    : `${placeIn(scheduler, id)}, on node "${task.nodeId}" in state ${task.state}`;
+    : `${schedulingStage(scheduler, id)}, on node "${task.nodeId}" in state ${task.state}`;
 }

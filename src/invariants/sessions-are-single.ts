@@ -1,15 +1,16 @@
-// A node has one session with a dispatcher, and a session ID that was replaced is never valid again (I-45; R-R161, R-R164).
+// A node has one session with a dispatcher, and a session ID that was replaced is never valid again (I-45;
+// R-R161, R-R164).
 
 import type { NodeSession } from '../manager/dispatcher/nodes.ts';
 import type { Invariant } from './invariant.ts';
 
 export const sessionsAreSingle: Invariant = {
   name: 'a session is of one node and one dispatcher, and does not come back once another took its place',
-  watch(hold) {
-    /** The session objects that were already checked. A session that is opened again is another object. */
+  watch(assert) {
+    /** The session objects already checked. A reopened session is a new object. */
     const seen = new WeakSet<NodeSession>();
-    /** By session ID, the node and the dispatcher that gave it. */
-    const given = new Map<string, string>();
+    /** By session ID, the node and the dispatcher that issued it. */
+    const issued = new Map<string, string>();
     /** By node and dispatcher, the newest session. */
     const newest = new Map<string, string>();
     return {
@@ -20,12 +21,12 @@ export const sessionsAreSingle: Invariant = {
           seen.add(session);
           const owner = `node ${nodeId} by member ${raft.id} in term ${leadership?.term}`;
           if (newest.get(owner) === session.id) return;
-          const other = given.get(session.id);
-          hold(
+          const other = issued.get(session.id);
+          assert(
             other === undefined,
-            () => `${host} has session ${session.id} of node ${nodeId}, given to ${other} before`,
+            () => `${host} has session ${session.id} of node ${nodeId}, which was already issued to ${other}`,
           );
-          given.set(session.id, owner);
+          issued.set(session.id, owner);
           newest.set(owner, session.id);
         });
       },

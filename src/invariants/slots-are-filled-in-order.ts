@@ -1,4 +1,5 @@
-// A replicated service fills its lowest free slots (R-O38). When it shrinks, the later of two copies on a node goes first (R-O40).
+// A replicated service fills its lowest free slots (R-O38). When it scales down, the higher slot of two
+// replicas on a node is removed first (R-O40).
 
 import type { Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
@@ -7,35 +8,35 @@ import { created, isWanted, stopped, tasksAt } from './places.ts';
 
 export const slotsAreFilledInOrder: Invariant = {
   name: 'a service grows into its lowest free slots, and shrinks from the highest on a node',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office: ({ state }) => ({
       proposed({ reactor, job, actions, whole }) {
         if (reactor !== 'replicated' || job.kind !== 'tick' || !whole) return;
         for (const { serviceId, slot, desiredState } of created(actions)) {
           const mode = state.get('service', serviceId)?.spec.mode;
           if (desiredState !== TaskState.Running || mode?.kind !== 'replicated') continue;
-          hold(
+          assert(
             slot <= mode.replicas,
-            () => `service ${serviceId} has ${mode.replicas} replicas, and gets slot ${slot}`,
+            () => `service ${serviceId} has ${mode.replicas} replicas, but gets slot ${slot}`,
           );
         }
         const runsAlone = (task: Task): boolean =>
           task.status.state === TaskState.Running &&
           tasksAt(state, task).every((other) => isWanted(other) === (other === task));
-        for (const gone of stopped(actions, TaskState.Remove).filter(runsAlone)) {
+        for (const removed of stopped(actions, TaskState.Remove).filter(runsAlone)) {
           const kept = state
-            .tasksOfNode(gone.nodeId)
+            .tasksOfNode(removed.nodeId)
             .find(
               (task) =>
-                task.serviceId === gone.serviceId &&
-                task.slot > gone.slot &&
+                task.serviceId === removed.serviceId &&
+                task.slot > removed.slot &&
                 runsAlone(task) &&
                 !actions.some(({ id }) => id === task.id),
             );
-          hold(
+          assert(
             kept === undefined,
             () =>
-              `service ${gone.serviceId} loses slot ${gone.slot}, and keeps slot ${kept?.slot} on the same node`,
+              `service ${removed.serviceId} loses slot ${removed.slot}, but keeps slot ${kept?.slot} on the same node`,
           );
         }
       },

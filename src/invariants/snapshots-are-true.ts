@@ -1,12 +1,13 @@
-// A snapshot is the state at its index (paper §7; I-22): its term is that of the entry there, and its store is what the history makes. It
-// is checked when it is sent. `equal-states.ts` checks that it is installed correctly. The log keeps some entries before it (R-R20).
+// A snapshot is the state at its index (paper §7; I-22): its term is that of the entry there, and its store
+// matches the history. It is checked when it is sent; `storeEquality` checks that it is installed correctly.
+// The log keeps some entries before the snapshot (R-R20).
 
 import { createStore, hashStore, restore } from '../store/store.ts';
 import type { Invariant } from './invariant.ts';
 
 export const snapshotsAreTrue: Invariant = {
   name: 'a snapshot holds the state at its index',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     /** The snapshots already checked, because most are sent to several members. */
     const seen = new WeakSet<object>();
     return {
@@ -15,15 +16,15 @@ export const snapshotsAreTrue: Invariant = {
         const { newestSnapshot, receivedSnapshot } = raft.log;
         if (newestSnapshot === null) return;
         const { index, data } = newestSnapshot;
-        hold(
+        assert(
           data.store.version === index,
           () => `the snapshot of ${host} at index ${index} holds the state at ${data.store.version}`,
         );
         if (before === undefined || now.baseIndex === before.baseIndex || receivedSnapshot !== null) return;
         for (const { spec } of store.tables.cluster.values()) {
-          hold(
+          assert(
             index - now.baseIndex >= spec.logEntriesForSlowFollowers,
-            () => `${host} keeps ${index - now.baseIndex} entries for slow followers`,
+            () => `${host} keeps only ${index - now.baseIndex} entries for slow followers`,
           );
         }
       },
@@ -32,22 +33,25 @@ export const snapshotsAreTrue: Invariant = {
         const { index, term, data } = message.snapshot;
         if (seen.has(data)) return;
         seen.add(data);
-        const told = `a snapshot of member ${message.from} at index ${index}`;
+        const subject = `a snapshot of member ${message.from} at index ${index}`;
         const entry = history.entry(index);
-        hold(
+        assert(
           entry === undefined || entry.term === term,
-          () => `${told} has term ${term}, not ${entry?.term}`,
+          () => `${subject} has term ${term}, not ${entry?.term}`,
         );
-        hold(data.store.version === index, () => `${told} holds the state at ${data.store.version}`);
-        const agreed = history.stateHash(index);
+        assert(data.store.version === index, () => `${subject} holds the state at ${data.store.version}`);
+        const expected = history.stateHash(index);
         const store = createStore();
         restore(store, data.store);
-        hold(agreed === undefined || agreed === hashStore(store), () => `${told} holds another state`);
+        assert(
+          expected === undefined || expected === hashStore(store),
+          () => `${subject} differs from the committed history`,
+        );
         const voters = history.votersAt(index);
         const members = data.members.map(({ raftId }) => raftId).sort((a, b) => a - b);
-        hold(
+        assert(
           voters === undefined || `${members}` === `${voters}`,
-          () => `${told} lists the members [${members}], they were [${voters}]`,
+          () => `${subject} lists the members [${members}] instead of [${voters}]`,
         );
       },
     };

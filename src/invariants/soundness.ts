@@ -1,4 +1,4 @@
-// Whether a task can run at all. Swarms come to rest in spite of programs that fail, but their tasks never do.
+// Whether a task can run at all. A swarm converges even if some programs fail, but their tasks never do.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import { behaviourOf, type ImageBehaviour } from '../model/image-behaviour.ts';
@@ -6,7 +6,7 @@ import type { Task } from '../model/objects.ts';
 import type { TaskSpec } from '../model/spec.ts';
 import type { Reader } from '../store/reader.ts';
 
-/** Whether the program works on every machine, and everything that its container is given is there. */
+/** Whether the image works on every machine, and all of the task's secrets, configs and networks exist. */
 export function isSound(swarm: Swarm, state: Reader, { container, networks }: TaskSpec): boolean {
   return (
     swarm.machines.every(({ name }) => {
@@ -24,12 +24,12 @@ function isWorking({ pull, start, run, health }: ImageBehaviour): boolean {
     (pull === undefined || pull.kind === 'time') &&
     start?.kind !== 'error' &&
     (run === undefined || run.kind === 'forever') &&
-    // One that is healthy only after a while may be killed before.
+    // A container that becomes healthy only after a while may be killed before then.
     (health === undefined || (health.kind === 'passes' && health.after === 0 && health.until === undefined))
   );
 }
 
-/** Whether all addresses of one of its networks were taken before its node got one: then it never starts. */
+/** Whether one of the task's networks ran out of addresses before its node got one. The task never starts. */
 export function lacksAddress(state: Reader, { nodeId, networks }: Task): boolean {
   const node = state.get('node', nodeId);
   if (node === undefined) return false;
@@ -38,8 +38,9 @@ export function lacksAddress(state: Reader, { nodeId, networks }: Task): boolean
 }
 
 /**
- * SwarmKit's scheduler also gives out a volume that is being deleted, or withdrawn from that very node (`applySchedulingDecisions`). The task
- * then waits for ever.
+ * Whether one of the task's volumes is not published on its node. SwarmKit's scheduler also assigns a volume
+ * that is being deleted, or unpublished from that same node (`applySchedulingDecisions`). The task then waits
+ * forever.
  */
 export function lacksVolume(state: Reader, { nodeId, volumes = [] }: Task): boolean {
   return volumes.some(
@@ -47,7 +48,10 @@ export function lacksVolume(state: Reader, { nodeId, volumes = [] }: Task): bool
   );
 }
 
-/** The scheduler may withdraw a cluster volume under a task that was created for its node, which then waits for ever (R-S44). */
+/**
+ * The scheduler may unpublish a cluster volume that a preassigned task needs, which then waits forever
+ * (R-S44).
+ */
 export function mayLoseVolume({ container }: TaskSpec): boolean {
   return container.mounts.some(({ type }) => type === 'cluster');
 }

@@ -1,12 +1,12 @@
-// A task status that the dispatcher writes was reported by an agent (I-43; R-R182): by the agent of the task's own node, in a session that
-// the dispatcher had given it.
+// Every task status that the dispatcher writes was reported by the agent of the task's own node, in a session
+// that the dispatcher had issued to it (I-43; R-R182).
 
 import type { TaskStatus } from '../model/objects.ts';
 import type { Invariant } from './invariant.ts';
 
 export const statusesComeFromAgents: Invariant = {
   name: 'a status from a report was reported by the node of its task, in a session of its own',
-  watch(hold) {
+  watch(assert) {
     /** By task, the reports that were accepted. */
     const reports = new Map<string, { readonly status: TaskStatus; readonly nodeId: string }[]>();
 
@@ -16,10 +16,10 @@ export const statusesComeFromAgents: Invariant = {
       );
     }
 
-    function taken(taskId: string, status: TaskStatus, nodeId: string): void {
-      const told = reports.get(taskId);
-      if (told === undefined) reports.set(taskId, [{ status, nodeId }]);
-      else if (!isReported(taskId, status, nodeId)) told.push({ status, nodeId });
+    function recordReport(taskId: string, status: TaskStatus, nodeId: string): void {
+      const accepted = reports.get(taskId);
+      if (accepted === undefined) reports.set(taskId, [{ status, nodeId }]);
+      else if (!isReported(taskId, status, nodeId)) accepted.push({ status, nodeId });
     }
 
     return {
@@ -34,18 +34,18 @@ export const statusesComeFromAgents: Invariant = {
           const { status, nodeId, id } = event.after;
           if (!fresh || status.appliedAt === undefined || status === event.before.status) continue;
           if (status.appliedAt === event.before.status.appliedAt) continue;
-          hold(
+          assert(
             isReported(id, status, nodeId),
             () => `entry ${index} gives task ${id} a status that node ${nodeId} has not reported`,
           );
         }
       },
-      /** Reports that a leader had accepted before the watch began are taken as true. */
+      /** Reports that a leader accepted before watching began are trusted. */
       manager({ manager }) {
         const batch = manager.leadership?.reactors?.dispatcher.batch;
         for (const updates of [batch?.queued, batch?.writing]) {
           for (const [taskId, status] of updates?.tasks ?? []) {
-            taken(taskId, status, manager.store.tables.task.get(taskId)?.nodeId ?? '');
+            recordReport(taskId, status, manager.store.tables.task.get(taskId)?.nodeId ?? '');
           }
         }
       },
@@ -53,7 +53,7 @@ export const statusesComeFromAgents: Invariant = {
         if (call.method !== 'dispatcher.report') return;
         const { nodeId, sessionId } = call;
         if (leadership?.reactors?.dispatcher.nodes.get(nodeId)?.session?.id !== sessionId) return;
-        for (const { taskId, status } of call.updates) taken(taskId, status, nodeId);
+        for (const { taskId, status } of call.updates) recordReport(taskId, status, nodeId);
       },
     };
   },

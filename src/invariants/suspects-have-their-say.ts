@@ -1,5 +1,6 @@
-// A node that does not answer is suspected first (R-N2, R-N3). It contradicts when it hears of that, others confirm it, and it is given up when
-// its time is over: after four seconds at the earliest.
+// Gossip failure detection (R-N2, R-N3): a node that does not respond is first suspected. It refutes the
+// suspicion when it learns of it, other nodes confirm the suspicion, and the node is declared failed when the
+// suspicion times out, after at least four seconds.
 
 import type { NetworkState, Suspected } from '../agent/network/state.ts';
 import { second } from '../model/duration.ts';
@@ -7,19 +8,19 @@ import type { Suspicion } from '../model/traffic.ts';
 import { Clocks } from './clocks.ts';
 import type { Invariant } from './invariant.ts';
 
-const shortest = 4 * second;
+const minSuspicionTimeout = 4 * second;
 
 export const suspectsHaveTheirSay: Invariant = {
   name: 'a suspected node may contradict for four seconds at least, and is given up if it does not',
-  watch(hold, { world }) {
+  watch(assert, { world }) {
     const clocks = new Clocks();
-    /** By node, its latest suspicion of each other, and when that began. */
+    /** By node: its latest suspicion of each peer, and when that began. */
     const known = new WeakMap<
       NetworkState,
       Map<string, { readonly suspected: Suspected; readonly since: number }>
     >();
 
-    function follow(network: NetworkState, since: number): void {
+    function recordSuspicions(network: NetworkState, since: number): void {
       for (const [host, suspected] of network.watch?.suspected ?? []) {
         const own = known.get(network);
         if (own?.get(host)?.suspected !== suspected)
@@ -27,41 +28,48 @@ export const suspectsHaveTheirSay: Invariant = {
       }
     }
 
-    function heard({ nodes, watch }: NetworkState, self: string, { host, version, from }: Suspicion): void {
+    function checkSuspicion(
+      { nodes, watch }: NetworkState,
+      self: string,
+      { host, version, from }: Suspicion,
+    ): void {
       const record = nodes.get(host);
-      hold(
+      assert(
         host !== self || (record?.version ?? 0) > version,
-        () => `${self} is suspected, and does not contradict`,
+        () => `${self} is suspected, but does not refute it`,
       );
       const suspected = watch?.suspected.get(host);
       if (suspected === undefined || record?.state !== 'alive' || record.version > version) return;
-      hold(
+      assert(
         suspected.by.has(from) || suspected.by.size > suspected.wanted,
-        () => `${self} does not count that ${from} suspects ${host} too`,
+        () => `${self} does not count the confirmation from ${from} that ${host} is suspect`,
       );
     }
 
-    function timeIsOver(network: NetworkState, self: string, host: string): void {
+    function checkTimeout(network: NetworkState, self: string, host: string): void {
       const { suspected, since = 0 } = known.get(network)?.get(host) ?? {};
       const record = network.nodes.get(host);
       if (suspected === undefined || record === undefined || record.version > suspected.version) return;
-      hold(record.state === 'failed', () => `${self} does not give up ${host}, which has not contradicted`);
-      hold(
-        clocks.haveJumped || world.now - since >= clocks.least(shortest),
-        () => `${self} gives up ${host} after ${world.now - since} us`,
+      assert(
+        record.state === 'failed',
+        () => `${self} does not declare ${host} failed, although the suspicion timed out unrefuted`,
+      );
+      assert(
+        clocks.haveJumped || world.now - since >= clocks.least(minSuspicionTimeout),
+        () => `${self} declares ${host} failed after only ${world.now - since} us`,
       );
     }
 
     return {
       fault: (fault) => clocks.follow(fault, world.now),
-      found: ({ agent }) => agent && follow(agent.network, Number.NEGATIVE_INFINITY),
+      found: ({ agent }) => agent && recordSuspicions(agent.network, Number.NEGATIVE_INFINITY),
       network({ agent }, host, body) {
         if (agent === undefined) return;
         if (body.kind === 'gossip.news')
-          for (const suspicion of body.suspicions) heard(agent.network, host, suspicion);
+          for (const suspicion of body.suspicions) checkSuspicion(agent.network, host, suspicion);
         if (body.kind === 'agent.network' && body.what === 'given-up')
-          timeIsOver(agent.network, host, body.host);
-        follow(agent.network, world.now);
+          checkTimeout(agent.network, host, body.host);
+        recordSuspicions(agent.network, world.now);
       },
     };
   },

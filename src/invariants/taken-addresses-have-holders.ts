@@ -1,18 +1,18 @@
-// The allocator marks as taken exactly the addresses and ports that somebody holds, and the gateways (R-A7, R-A14). A mark too many is lost until
-// the next leader; one too few is given twice.
+// The allocator marks exactly the addresses and ports that have an owner, plus the gateways, as taken (R-A7,
+// R-A14). An extra mark leaks until the next leader; a missing mark leads to a double allocation.
 
 import type { AllocatorState } from '../manager/allocator/state.ts';
 import type { Invariant } from './invariant.ts';
 
 export const takenAddressesHaveHolders: Invariant = {
   name: 'as many addresses and ports are marked as taken as are held',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office: ({ host, parts: { allocator } }) => ({
       settled() {
         for (const [id, { space }] of allocator.networks) {
           if (space === undefined) continue;
           const held = heldOn(allocator, id);
-          hold(
+          assert(
             space.taken.size === held + 1,
             () =>
               `${host} marks ${space.taken.size} addresses of network ${id}, which has a gateway and ${held} others`,
@@ -22,7 +22,7 @@ export const takenAddressesHaveHolders: Invariant = {
         const marked = tcp.taken.size + udp.taken.size + sctp.taken.size;
         let held = 0;
         for (const { ports } of allocator.services.values()) held += ports.length;
-        hold(marked === held, () => `${host} marks ${marked} ports, and services hold ${held}`);
+        assert(marked === held, () => `${host} marks ${marked} ports as taken, but services hold ${held}`);
       },
     }),
   }),

@@ -1,5 +1,6 @@
-// Of the nodes that can take a task, the scheduler prefers those where its spec has not failed five times in five minutes, then those with the
-// fewest tasks of its service, then those with the fewest of all (R-S14, R-S15). A preference shares the tasks out first (R-S21).
+// Of the nodes that can run a task, the scheduler prefers those where its spec has not failed five times in
+// five minutes, then those with the fewest tasks of its service, then those with the fewest tasks overall
+// (R-S14, R-S15). A placement preference spreads the tasks first (R-S21).
 
 import { afterPrefix, nodeLabelPrefix } from '../model/constraint.ts';
 import { minute, second } from '../model/duration.ts';
@@ -13,32 +14,32 @@ import { obstacleOf } from './obstacles.ts';
 import { holders, holdsNode } from './placement.ts';
 import { isWanted, updated } from './places.ts';
 
-const manyFailures = 5;
+const failureThreshold = 5;
 const failureWindow = 5 * minute;
-/** The scheduler dates a failure when it reads of it, at most this much after its commit. */
-const unread = 30 * second;
+/** The scheduler timestamps a failure when it reads the event, at most this long after the commit. */
+const maxReadDelay = 30 * second;
 
-/** By node, when the tasks of one spec have failed there, the oldest first. */
+/** By node, the times at which tasks of one spec failed there, oldest first. */
 type Failures = Map<string, number[]>;
 
 export const tasksGoToTheBestNode: Invariant = {
   name: 'a task goes to a node that can take it, and no other is better',
-  watch: (hold) => ({
-    office(office) {
-      const { state } = office;
-      /** By service and version of its spec. */
+  watch: (assert) => ({
+    office(leader) {
+      const { state } = leader;
+      /** By service and spec version. */
       const failures = new Map<string, Failures>();
 
       function failuresOf(task: Task): Failures {
-        const byNode: Failures = failures.get(specOf(task)) ?? new Map();
-        failures.set(specOf(task), byNode);
+        const byNode: Failures = failures.get(specKey(task)) ?? new Map();
+        failures.set(specKey(task), byNode);
         return byNode;
       }
 
-      const oldestAge = (times: readonly number[]): number => office.now - (times[0] ?? office.now);
+      const oldestAge = (times: readonly number[]): number => leader.now - (times[0] ?? leader.now);
 
       function recent(times: number[] = []): number[] {
-        while (oldestAge(times) > failureWindow + unread) times.shift();
+        while (oldestAge(times) > failureWindow + maxReadDelay) times.shift();
         return times;
       }
 
@@ -50,33 +51,33 @@ export const tasksGoToTheBestNode: Invariant = {
             if (!hasFailed || !holdsNode(before)) continue;
             const byNode = failuresOf(after);
             const times = recent(byNode.get(after.nodeId));
-            times.push(office.now);
+            times.push(leader.now);
             byNode.set(after.nodeId, times);
           }
         },
         proposed(write) {
-          const group = firstGroup(office, write);
+          const group = firstGroup(leader, write);
           const chosen = group && state.get('node', group.placed[0]?.nodeId ?? '');
           if (group === undefined || chosen === undefined) return;
           const { task } = group;
-          const obstacle = obstacleOf(task, chosen, holders(state, chosen.id));
-          hold(obstacle === undefined, () => `task ${task.id} goes to node ${chosen.id}: ${obstacle}`);
+          const blocker = obstacleOf(task, chosen, holders(state, chosen.id));
+          assert(blocker === undefined, () => `task ${task.id} goes to node ${chosen.id}: ${blocker}`);
           if (task.spec.placement.spread.length > 0) {
             const crowded = crowdedValue(state, group);
-            hold(
+            assert(
               crowded === undefined,
               () =>
                 `the nodes with the value "${crowded}" get more than their share of service ${task.serviceId}`,
             );
             return;
           }
-          if (!office.fresh || !office.steady) return;
+          if (!leader.fresh || !leader.steady) return;
           const byNode = failuresOf(task);
           for (const times of byNode.values()) if (oldestAge(recent(times)) >= failureWindow) return;
           const better = betterNode(state, task, chosen, byNode);
-          hold(
+          assert(
             better === undefined,
-            () => `task ${task.id} goes to node ${chosen.id}, and node ${better?.id} is better`,
+            () => `task ${task.id} goes to node ${chosen.id}, but node ${better?.id} is better`,
           );
         },
       };
@@ -84,7 +85,7 @@ export const tasksGoToTheBestNode: Invariant = {
   }),
 };
 
-function specOf({ serviceId, specVersion }: Task): string {
+function specKey({ serviceId, specVersion }: Task): string {
   return `${serviceId}/${specVersion}`;
 }
 
@@ -94,7 +95,7 @@ interface Load {
   readonly byService: ReadonlyMap<string, number>;
 }
 
-/** The store hands out the same list until a task of the node changes. So only nodes that have changed are counted again. */
+/** The store returns the same array until a task of the node changes, so only changed nodes are recounted. */
 const loads = new WeakMap<readonly Task[], Load>();
 
 function loadOf(tasksOfNode: readonly Task[]): Load {
@@ -112,7 +113,7 @@ function betterNode(state: Reader, task: Task, chosen: Node, failures: Failures)
   const rankOf = ({ id }: Node) => {
     const failed = failures.get(id)?.length ?? 0;
     const { all, byService } = loadOf(state.tasksOfNode(id));
-    return { failed: failed < manyFailures ? 0 : failed, own: byService.get(task.serviceId) ?? 0, all };
+    return { failed: failed < failureThreshold ? 0 : failed, own: byService.get(task.serviceId) ?? 0, all };
   };
   const best = rankOf(chosen);
   return state.list('node').find((node) => {
@@ -122,23 +123,28 @@ function betterNode(state: Reader, task: Task, chosen: Node, failures: Failures)
   });
 }
 
-/** The value of a label whose nodes get more than their share, where that is the only preference and each node could take the whole group. */
+/**
+ * A label value whose nodes get more than their share of tasks. Checked only if the label is the only
+ * preference and every node could run the whole group.
+ */
 function crowdedValue(state: Reader, { task, placed }: FirstGroup): string | undefined {
   const [preference = '', ...further] = task.spec.placement.spread;
   const label = afterPrefix(preference, nodeLabelPrefix);
   if (label === undefined || further.length > 0) return undefined;
   const group = placed.map((decision) => decision.task);
   const counts = new Map<string, number>();
-  const gainers = new Set<string>();
+  const valuesWithNewTasks = new Set<string>();
   for (const node of state.list('node')) {
-    const there = holders(state, node.id);
-    if (obstacleOf(task, node, [...there, ...group]) !== undefined) return undefined;
+    const nodeTasks = holders(state, node.id);
+    if (obstacleOf(task, node, [...nodeTasks, ...group]) !== undefined) return undefined;
     const value = lookupLabel(node.spec.labels, label) ?? '';
     const gained = placed.filter(({ nodeId }) => nodeId === node.id).length;
-    const had = there.filter((other) => other.serviceId === task.serviceId && isWanted(other)).length;
-    counts.set(value, (counts.get(value) ?? 0) + had + gained);
-    if (gained > 0) gainers.add(value);
+    const existing = nodeTasks.filter(
+      (other) => other.serviceId === task.serviceId && isWanted(other),
+    ).length;
+    counts.set(value, (counts.get(value) ?? 0) + existing + gained);
+    if (gained > 0) valuesWithNewTasks.add(value);
   }
   const share = Math.ceil([...counts.values()].reduce((sum, count) => sum + count, 0) / counts.size);
-  return [...gainers].find((value) => (counts.get(value) ?? 0) > share);
+  return [...valuesWithNewTasks].find((value) => (counts.get(value) ?? 0) > share);
 }

@@ -1,6 +1,6 @@
-// SwarmKit needs the record of a task to follow and stop its container. It deletes the record of a task whose container may still run only
-// in two cases: when a reconcile meets a slot that is no longer wanted (R-O38), and when a new leader finds tasks of a deleted service
-// (R-O107).
+// SwarmKit needs a task's record to track and stop its container. It deletes the record of a task whose
+// container may still be running in only two cases: when reconciliation finds a slot that is no longer wanted
+// (R-O38), and when a new leader finds tasks of a deleted service (R-O107).
 
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../model/state.ts';
@@ -9,8 +9,8 @@ import type { Invariant } from './invariant.ts';
 
 export const tasksGoWhenEnded: Invariant = {
   name: "a task's record goes only when it has ended or never ran",
-  watch(hold, { history }) {
-    /** The terms in which services were removed. */
+  watch(assert, { history }) {
+    /** By service, the term in which it was removed. */
     const removedIn = new Map<string, number>();
     return {
       committed({ index, entry, events }) {
@@ -21,8 +21,8 @@ export const tasksGoWhenEnded: Invariant = {
           if (event.kind !== 'task' || !mayRun(event.before)) continue;
           const { serviceId, status } = event.before;
           const inherited = entry.term > (removedIn.get(serviceId) ?? entry.term);
-          hold(
-            inherited || isOfDeadSlot(history.state, event.before),
+          assert(
+            inherited || isInDeadSlot(history.state, event.before),
             () => `entry ${index} removes task ${event.id}, which is ${taskStateName(status.state)}`,
           );
         }
@@ -37,7 +37,7 @@ function mayRun({ status }: Task): boolean {
 }
 
 /** Whether neither the task nor any other task of its slot is meant to run. */
-function isOfDeadSlot(state: Reader, { serviceId, slot, desiredState }: Task): boolean {
+function isInDeadSlot(state: Reader, { serviceId, slot, desiredState }: Task): boolean {
   if (state.get('service', serviceId)?.spec.mode.kind !== 'replicated') return false;
   return [desiredState, ...state.tasksOfSlot(serviceId, slot).map((task) => task.desiredState)].every(
     (desired) => desired > TaskState.Running,

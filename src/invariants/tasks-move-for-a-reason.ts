@@ -1,5 +1,5 @@
-// Outside of updates, a task leaves its node only when the node is down, drained or gone (R-O37), or when an active node no longer meets the
-// constraints of its service or has no room for it (R-O117). Then it does leave.
+// Outside of updates, a task is evicted if and only if its node is down, drained or removed (R-O37), or is
+// active but no longer meets the service's constraints or has room for the task (R-O117).
 
 import type { Task } from '../model/objects.ts';
 import { isTerminal } from '../model/state.ts';
@@ -10,13 +10,15 @@ import { isLost, isWanted, stopped, updated } from './places.ts';
 
 export const tasksMoveForAReason: Invariant = {
   name: 'a task leaves its node when the node is lost or no longer fits, and only then',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office({ state, fresh }) {
-      /** Nodes that were lost at some time since all parts were last at rest. */
+      /** Nodes that were lost at some point since the leader was last idle. */
       const wereLost = new Set<string>();
       const constraintsOf = (task: Task) =>
         (state.get('service', task.serviceId)?.spec.task ?? task.spec).placement.constraints;
-      /** Tasks that a change of their node has left in the wrong place, unless an operator has done something since. */
+      /**
+       * Tasks whose node was updated so that it violates their constraints. Reset by the next operator write.
+       */
       let misplaced: Task[] = [];
       return {
         applied({ reactor, actions }) {
@@ -31,9 +33,9 @@ export const tasksMoveForAReason: Invariant = {
         proposed({ reactor, job, actions, whole }) {
           if (reactor === 'replicated' && job.kind === 'tick' && fresh) {
             for (const { id, nodeId, status } of stopped(actions)) {
-              hold(
+              assert(
                 isTerminal(status.state) || wereLost.has(nodeId) || isLost(state.get('node', nodeId)),
-                () => `task ${id} must leave node ${nodeId}, which is not lost`,
+                () => `task ${id} is evicted from node ${nodeId}, which is not lost`,
               );
             }
           }
@@ -42,18 +44,18 @@ export const tasksMoveForAReason: Invariant = {
             const node = state.get('node', task.nodeId);
             const { nanoCpus, memoryBytes, generic } = task.spec.reservations;
             const reserves = nanoCpus + memoryBytes + generic.length > 0;
-            hold(
+            assert(
               node?.spec.availability === 'active' && (reserves || !meets(node, constraintsOf(task))),
-              () => `task ${task.id} is rejected, and may stay on node ${task.nodeId}`,
+              () => `task ${task.id} is rejected, but is allowed to stay on node ${task.nodeId}`,
             );
           }
         },
         settled() {
           for (const task of misplaced.flatMap(({ id }) => state.get('task', id) ?? [])) {
             const node = state.get('node', task.nodeId);
-            hold(
+            assert(
               node === undefined || !isWanted(task) || !holdsNode(task) || meets(node, constraintsOf(task)),
-              () => `task ${task.id} stays on node ${task.nodeId} against its constraints`,
+              () => `task ${task.id} stays on node ${task.nodeId} in violation of its constraints`,
             );
           }
           misplaced = [];

@@ -1,13 +1,14 @@
-// Each term has an election timeout of its own, or two managers that have split a vote would do so for ever (paper §5.2; R-R3).
+// The election timeout is randomized again for each term. Otherwise two managers that split a vote would keep
+// doing so forever (paper §5.2; R-R3).
 
 import type { Invariant } from './invariant.ts';
 
-/** There are ten timeouts to draw from. Chance repeats them so often in a row once in 10^12 times. */
-const mostRepeats = 12;
+/** There are ten possible timeouts, so this many repeats in a row happen by chance once in 10^12. */
+const maxRepeats = 12;
 
 export const timeoutsAreDrawnAnew: Invariant = {
   name: 'election timeouts are drawn anew for each term',
-  watch(hold) {
+  watch(assert) {
     /** By host. */
     const timeouts = new Map<string, number>();
     let repeats = 0;
@@ -17,9 +18,10 @@ export const timeoutsAreDrawnAnew: Invariant = {
         const timeout = manager.raft.randomizedElectionTimeout;
         if (before !== undefined) repeats = timeout === timeouts.get(host) ? repeats + 1 : 0;
         timeouts.set(host, timeout);
-        hold(
-          repeats < mostRepeats,
-          () => `${repeats} times in a row a manager has kept its timeout, the last was ${host}`,
+        assert(
+          repeats < maxRepeats,
+          () =>
+            `the election timeout stayed the same for ${repeats} term changes in a row, most recently on ${host}`,
         );
       },
     };

@@ -1,5 +1,6 @@
-// While a leader hands over leadership it appends nothing to the log, because the target could not catch up otherwise. So a transfer must
-// end soon (thesis 3.10; I-21, R-R92, R-R93). A demoted leader tries it before it removes itself (R-R133).
+// A leader appends nothing during a leadership transfer, because the target could not catch up otherwise. So
+// a transfer must end quickly (thesis 3.10; I-21, R-R92, R-R93). A demoted leader attempts a transfer before
+// it removes itself (R-R133).
 
 import type { ManagerState } from '../manager/state.ts';
 import { NONE } from '../raft/index.ts';
@@ -8,44 +9,45 @@ import type { Invariant } from './invariant.ts';
 
 export const transfersEnd: Invariant = {
   name: 'a leader that hands over appends nothing, and stops trying in time',
-  watch(hold) {
-    /** By Raft ID, the number of ticks for which it has been handing over to its present target. */
-    const trying = new ByRaftId<{ readonly target: number; readonly term: number; ticks: number }>();
-    /** By host, the last term in which it has tried, or was not watched. */
+  watch(assert) {
+    /** By Raft ID, how many ticks the transfer to the current target has taken. */
+    const transfers = new ByRaftId<{ readonly target: number; readonly term: number; ticks: number }>();
+    /** By host, the last term in which it attempted a transfer or was not watched. */
     const mayHaveTried = new Map<string, number>();
     return {
       only: { manager: ['transferTarget'], leader: ['term', 'last'] },
       manager({ host, manager, now, before }) {
         if (before === undefined || now.transferTarget !== NONE) mayHaveTried.set(host, now.term);
         if (now.role === 'leader' && now.lastIndex !== before?.lastIndex && removesItself(manager)) {
-          hold(
+          assert(
             mayHaveTried.get(host) === now.term,
-            () => `${host} removes itself, and has not tried to hand over`,
+            () => `${host} removes itself without attempting a leadership transfer`,
           );
         }
         if (before === undefined || before.transferTarget === NONE) return;
         if (now.term !== before.term || now.transferTarget !== before.transferTarget) return;
-        hold(
+        assert(
           now.lastIndex === before.lastIndex,
-          () => `${host} hands over to ${now.transferTarget} and appended entry ${now.lastIndex}`,
+          () =>
+            `${host} appended entry ${now.lastIndex} while transferring leadership to ${now.transferTarget}`,
         );
       },
       leaderTick({ raft }, host) {
         const { id, term, transferTarget: target, config } = raft;
         if (target === NONE) {
-          trying.delete(id);
+          transfers.delete(id);
           return;
         }
-        let transfer = trying.get(id);
+        let transfer = transfers.get(id);
         if (transfer?.target !== target || transfer.term !== term) {
           transfer = { target, term, ticks: 0 };
-          trying.set(id, transfer);
+          transfers.set(id, transfer);
         }
         transfer.ticks += 1;
         const { ticks } = transfer;
-        hold(
+        assert(
           ticks <= config.electionTimeout,
-          () => `${host} has been handing over to ${target} for ${ticks} ticks`,
+          () => `${host} has been transferring leadership to ${target} for ${ticks} ticks`,
         );
       },
     };

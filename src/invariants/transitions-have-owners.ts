@@ -1,5 +1,6 @@
-// The transitions of SwarmKit's TLA+ specification (R-O123): each step of a task's observed state belongs to one
-// component, which the status message names. Of several steps that an agent takes, a manager may see only the last.
+// The transitions of SwarmKit's TLA+ specification (R-O123): each transition of a task's observed state
+// belongs to one component, which the status message identifies. When an agent makes several transitions, a
+// manager may see only the last.
 
 import type { Task, TaskStatus } from '../model/objects.ts';
 import { TaskState, taskStateName } from '../model/state.ts';
@@ -7,7 +8,7 @@ import type { Invariant } from './invariant.ts';
 
 export const transitionsHaveOwners: Invariant = {
   name: 'every step of a task is one of the component that makes it',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     return {
       committed({ index, entry, events }) {
         if (entry === undefined) return;
@@ -15,21 +16,21 @@ export const transitionsHaveOwners: Invariant = {
           if (event.kind !== 'task' || event.action === 'remove') continue;
           const { after } = event;
           if (event.action === 'create') {
-            hold(
+            assert(
               after.status.state === TaskState.New && after.status.message === 'created',
-              () => `entry ${index} makes task ${after.id} in state ${taskStateName(after.status.state)}`,
+              () => `entry ${index} creates task ${after.id} in state ${taskStateName(after.status.state)}`,
             );
             continue;
           }
           const { before } = event;
           if (before.status === after.status) continue;
-          const owned = isReport(before.status, after.status)
-            ? isStepOfAgent(before.status, after.status)
-            : isStepOfManager(before, after, history.state.get('node', after.nodeId) !== undefined);
-          hold(
-            owned,
+          const isLegal = isReport(before.status, after.status)
+            ? isAgentTransition(before.status, after.status)
+            : isManagerTransition(before, after, history.state.get('node', after.nodeId) !== undefined);
+          assert(
+            isLegal,
             () =>
-              `entry ${index} takes task ${after.id} from ${tell(before.status)} to ${tell(after.status)}, which is nobody's step`,
+              `entry ${index} moves task ${after.id} from ${describeStatus(before.status)} to ${describeStatus(after.status)}, which no component may do`,
           );
         }
       },
@@ -37,7 +38,7 @@ export const transitionsHaveOwners: Invariant = {
   },
 };
 
-function tell({ state, message, err }: TaskStatus): string {
+function describeStatus({ state, message, err }: TaskStatus): string {
   return `${taskStateName(state)} (${[message, err].filter((text) => text !== '').join(': ')})`;
 }
 
@@ -46,7 +47,7 @@ function isReport(before: TaskStatus, after: TaskStatus): boolean {
   return after.appliedAt !== undefined && after.appliedAt !== before.appliedAt;
 }
 
-/** The messages with which an agent reports successful steps. */
+/** The status messages with which an agent reports successful transitions. */
 const messages: ReadonlyMap<TaskState, string> = new Map([
   [TaskState.Accepted, 'accepted'],
   [TaskState.Preparing, 'preparing'],
@@ -57,7 +58,7 @@ const messages: ReadonlyMap<TaskState, string> = new Map([
   [TaskState.Shutdown, 'shutdown'],
 ]);
 
-function isStepOfAgent(before: TaskStatus, after: TaskStatus): boolean {
+function isAgentTransition(before: TaskStatus, after: TaskStatus): boolean {
   if (before.state < TaskState.Assigned) return false;
   if (after.state === before.state) return true;
   if (before.state > TaskState.Running) return false;
@@ -66,11 +67,11 @@ function isStepOfAgent(before: TaskStatus, after: TaskStatus): boolean {
   return messages.get(after.state) === after.message;
 }
 
-function isStepOfManager(before: Task, after: Task, nodeIsThere: boolean): boolean {
+function isManagerTransition(before: Task, after: Task, nodeExists: boolean): boolean {
   const from = before.status.state;
   const { state: to, message, err } = after.status;
   switch (to) {
-    // The allocator makes this step. The scheduler then updates the message while it finds no node.
+    // The allocator makes this transition. The scheduler then updates the message while it finds no node.
     case TaskState.Pending:
       return from === TaskState.New || from === TaskState.Pending;
     case TaskState.Assigned:
@@ -80,7 +81,7 @@ function isStepOfManager(before: Task, after: Task, nodeIsThere: boolean): boole
     case TaskState.Rejected:
       return from < TaskState.Complete && / by (constraint|volume) enforcer$/.test(message);
     case TaskState.Orphaned:
-      if (nodeIsThere) {
+      if (nodeExists) {
         return from >= TaskState.Assigned && from <= TaskState.Running && message === before.status.message;
       }
       return from < TaskState.Complete && message === 'Task belonged to a node that has been deleted';

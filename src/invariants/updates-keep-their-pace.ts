@@ -1,5 +1,6 @@
-// An update works towards the newest spec (R-O104), in its order (R-O79), and spares tasks that meet changed constraints (R-O14). It rests for its
-// delay after each slot (R-O78), and watches the last tasks before it is complete (R-O94).
+// An update converges on the newest spec (R-O104), follows its update order (R-O79), and skips tasks that
+// already meet changed constraints (R-O14). It waits for its delay after each slot (R-O78), and monitors the
+// last tasks before it completes (R-O94).
 
 import { equalData } from '../model/equal.ts';
 import type { Task } from '../model/objects.ts';
@@ -11,44 +12,48 @@ import { type Rollout, Rollouts } from './rollouts.ts';
 
 export const updatesKeepTheirPace: Invariant = {
   name: 'an update replaces what is out of date, in its order and with its delay, and watches before it completes',
-  watch: (hold) => ({
-    office(office) {
-      if (!office.fresh) return {};
-      const { state, parts } = office;
-      const rollouts = new Rollouts(office);
+  watch: (assert) => ({
+    office(leader) {
+      if (!leader.fresh) return {};
+      const { state, parts } = leader;
+      const rollouts = new Rollouts(leader);
 
-      function replaces(
+      function checkReplacement(
         { serviceId, config, busy }: Rollout,
         task: Task,
         slot: readonly Task[],
         stops: readonly Task[],
       ): void {
-        hold(
+        assert(
           config.order === 'stop-first' || stops.length === 0,
           () => `task ${stops[0]?.id} is stopped before task ${task.id} runs`,
         );
-        const spared = slot.find((old) => isWanted(old) && maySpare(state, old, task));
-        hold(spared === undefined, () => `task ${spared?.id} is replaced, and meets the new constraints`);
-        if (config.parallelism === 0 || !office.steady || busy.size < config.parallelism) return;
-        for (const made of busy)
-          if (made.upAt !== undefined && office.now >= made.upAt + config.delay) busy.delete(made);
-        hold(
+        const keepable = slot.find((old) => isWanted(old) && canKeep(state, old, task));
+        assert(
+          keepable === undefined,
+          () => `task ${keepable?.id} is replaced, but already meets the new constraints`,
+        );
+        if (config.parallelism === 0 || !leader.steady || busy.size < config.parallelism) return;
+        for (const newTask of busy)
+          if (newTask.upAt !== undefined && leader.now >= newTask.upAt + config.delay) busy.delete(newTask);
+        assert(
           busy.size < config.parallelism,
-          () => `service ${serviceId} begins another slot while ${busy.size} come up or rest`,
+          () =>
+            `service ${serviceId} begins another slot while ${busy.size} are starting or in their update delay`,
         );
       }
 
-      function completes({ serviceId, config, lastWatch, made }: Rollout): void {
-        for (const [id, { upAt = office.now, endedAt, old }] of made) {
-          const watched = office.now - upAt - config.delay;
-          hold(
-            !office.steady || watched >= lastWatch,
-            () => `the update of service ${serviceId} is complete ${watched} us after its last slot`,
+      function checkCompletion({ serviceId, config, lastWatch, made }: Rollout): void {
+        for (const [id, { upAt = leader.now, endedAt, old }] of made) {
+          const monitored = leader.now - upAt - config.delay;
+          assert(
+            !leader.steady || monitored >= lastWatch,
+            () => `the update of service ${serviceId} is complete ${monitored} us after its last slot`,
           );
-          const stays = old.flatMap((task) => state.get('task', task.id) ?? []).find(isWanted);
-          hold(
-            stays === undefined || endedAt !== undefined,
-            () => `task ${stays?.id} stays beside task ${id}, which has replaced it`,
+          const leftover = old.flatMap((task) => state.get('task', task.id) ?? []).find(isWanted);
+          assert(
+            leftover === undefined || endedAt !== undefined,
+            () => `task ${leftover?.id} is still meant to run after task ${id} replaced it`,
           );
         }
       }
@@ -59,14 +64,14 @@ export const updatesKeepTheirPace: Invariant = {
           const rollout = rollouts.of(write);
           if (rollout === undefined) return;
           const { job, actions } = write;
-          if (job.kind === 'complete' && !rollout.hasFailed) completes(rollout);
+          if (job.kind === 'complete' && !rollout.hasFailed) checkCompletion(rollout);
           if (job.kind !== 'update slot') return;
           const slot = rollout.updater.slots[job.lane] ?? [];
-          for (const task of created(actions)) replaces(rollout, task, slot, stopped(actions));
+          for (const task of created(actions)) checkReplacement(rollout, task, slot, stopped(actions));
         },
         settled() {
           for (const [id, { service }] of parts.replicated.updates.active) {
-            hold(
+            assert(
               equalData(service.spec, state.get('service', id)?.spec),
               () => `service ${id} is updated to a spec that it no longer has`,
             );
@@ -77,8 +82,8 @@ export const updatesKeepTheirPace: Invariant = {
   }),
 };
 
-/** Whether a task differs from its replacement in nothing but the placement, and has a node that fits. */
-function maySpare(state: Reader, old: Task, { spec }: Task): boolean {
+/** Whether a task differs from its replacement only in placement, and its node meets the new constraints. */
+function canKeep(state: Reader, old: Task, { spec }: Task): boolean {
   const node = state.get('node', old.nodeId);
   return (
     node !== undefined &&

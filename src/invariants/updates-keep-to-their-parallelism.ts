@@ -1,6 +1,7 @@
-// An update replaces no more slots at a time than its parallelism allows (R-O78, R-O80). The check counts the slots whose new task the
-// updater has made and which has not come up yet. It counts only what is certainly the updater's work: not what replaces failed tasks or
-// tasks of lost nodes, nor what the updater began before a newer spec or leader.
+// An update replaces no more slots at a time than its parallelism allows (R-O78, R-O80). The check counts the
+// slots whose new task the updater has created but which is not up yet. It counts only what is definitely the
+// updater's work: not replacements of failed tasks or of tasks on lost nodes, and not slots started before a
+// newer spec or leader.
 
 import { defaultUpdateConfig } from '../model/defaults.ts';
 import type { Service, Task } from '../model/objects.ts';
@@ -13,29 +14,29 @@ import { tasksAt, updated } from './places.ts';
 
 export const updatesKeepToTheirParallelism: Invariant = {
   name: 'an update replaces no more slots at a time than its parallelism allows',
-  watch(hold, { history }) {
-    /** By service, the tasks that its updater has made and that are not up yet. */
-    const comingUp = new Map<string, Set<string>>();
+  watch(assert, { history }) {
+    /** By service, the tasks that its updater has created and that are not up yet. */
+    const starting = new Map<string, Set<string>>();
     let term = 0;
     return {
       committed({ index, entry, events }) {
-        if (entry === undefined || entry.term !== term) comingUp.clear();
+        if (entry === undefined || entry.term !== term) starting.clear();
         term = entry?.term ?? 0;
         for (const event of events) {
           if (event.kind === 'service') {
             if (event.action !== 'update' || event.before.specVersion !== event.after.specVersion) {
-              comingUp.delete(event.id);
+              starting.delete(event.id);
             }
           } else if (event.kind !== 'task') continue;
-          else if (event.action === 'remove') comingUp.get(event.before.serviceId)?.delete(event.id);
+          else if (event.action === 'remove') starting.get(event.before.serviceId)?.delete(event.id);
           else if (event.after.status.state >= TaskState.Running) {
-            comingUp.get(event.after.serviceId)?.delete(event.id);
-          } else if (event.action === 'create' && isOfUpdater(history.state, event.after, events)) {
+            starting.get(event.after.serviceId)?.delete(event.id);
+          } else if (event.action === 'create' && isCreatedByUpdater(history.state, event.after, events)) {
             const { id, serviceId } = event.after;
-            const tasks = comingUp.get(serviceId) ?? new Set();
-            comingUp.set(serviceId, tasks.add(id));
+            const tasks = starting.get(serviceId) ?? new Set();
+            starting.set(serviceId, tasks.add(id));
             const { parallelism } = configOf(history.state.get('service', serviceId));
-            hold(
+            assert(
               parallelism === 0 || tasks.size <= parallelism,
               () => `with entry ${index}, ${tasks.size} slots of service ${serviceId} are updated at once`,
             );
@@ -46,19 +47,19 @@ export const updatesKeepToTheirParallelism: Invariant = {
   },
 };
 
-/** The parallelism of the update or rollback that a service is in. The service's status says which of the two it is (R-O73). */
+/** The config of the update or rollback in progress. The service's status says which it is (R-O73). */
 function configOf(service: Service | undefined): UpdateConfig {
   const rollsBack = service?.updateStatus?.state === 'rollback_started';
   return (rollsBack ? service.spec.rollback : service?.spec.update) ?? defaultUpdateConfig;
 }
 
-/** Whether a new task replaces one of another spec that could have stayed. */
-function isOfUpdater(state: Reader, task: Task, events: readonly StoreEvent[]): boolean {
+/** Whether a new task replaces a task with another spec that could have kept running. */
+function isCreatedByUpdater(state: Reader, task: Task, events: readonly StoreEvent[]): boolean {
   if (task.desiredState !== TaskState.Ready) return false;
   const stopped = updated(events)
     .filter(
       ({ before, after }) =>
-        isBeside(after, task) &&
+        sharesSlot(after, task) &&
         before.desiredState <= TaskState.Running &&
         after.desiredState > TaskState.Running,
     )
@@ -69,14 +70,14 @@ function isOfUpdater(state: Reader, task: Task, events: readonly StoreEvent[]): 
   if (configOf(state.get('service', task.serviceId)).order !== 'start-first') return false;
   return tasksAt(state, task).some(
     (other) =>
-      isBeside(other, task) &&
+      sharesSlot(other, task) &&
       other.desiredState <= TaskState.Running &&
       other.specVersion !== task.specVersion &&
       couldStay(state, other),
   );
 }
 
-function isBeside(other: Task, task: Task): boolean {
+function sharesSlot(other: Task, task: Task): boolean {
   const sameNode = task.slot !== 0 || other.nodeId === task.nodeId;
   return other.id !== task.id && other.serviceId === task.serviceId && other.slot === task.slot && sameNode;
 }

@@ -1,11 +1,11 @@
-// No update is lost (I-31; R-R199, R-R200): whoever writes a record has read its newest version, and nobody else wrote in between. The
-// version of a record says up to which index its writer had read (R-R198).
+// No update is lost (I-31; R-R199, R-R200): a writer has read the newest version of the record, and no other
+// write came in between. A record's version is the index up to which its writer had read (R-R198).
 
 import type { Invariant } from './invariant.ts';
 
 export const updatesSeeTheNewest: Invariant = {
   name: 'who writes a record has read its newest state',
-  watch(hold) {
+  watch(assert) {
     /** By ID, the index of the entry that wrote the record last. */
     const written = new Map<string, number>();
     return {
@@ -15,9 +15,10 @@ export const updatesSeeTheNewest: Invariant = {
           if (action === 'update') {
             const last = written.get(id) ?? 0;
             const { version } = event.after.meta;
-            hold(
+            assert(
               entry === undefined || last === index || last <= version,
-              () => `entry ${index} writes ${kind} ${id} as read at ${version}, and entry ${last} wrote it`,
+              () =>
+                `entry ${index} writes ${kind} ${id} as read at ${version}, but entry ${last} has written it since`,
             );
           }
           if (action === 'remove') written.delete(id);

@@ -1,5 +1,6 @@
-// A cluster volume is used as its availability, access mode and topology allow (R-S42), stays on a node while a task needs it there (R-S30), and
-// loses its tasks only by a drain (R-O120). As in SwarmKit, tasks of global services do not count as its users (R-S44).
+// A cluster volume is used as its availability, access mode and topology allow (R-S42), stays published on a
+// node while a task needs it there (R-S30), and loses its tasks only when drained (R-O120). As in SwarmKit,
+// tasks of global services do not count as its users (R-S44).
 
 import { lookupLabel } from '../model/labels.ts';
 import type { Task, Volume } from '../model/objects.ts';
@@ -12,7 +13,7 @@ import { updated } from './places.ts';
 
 export const volumesAreSharedAsAllowed: Invariant = {
   name: 'a cluster volume is used as its access mode allows, and stays while it is needed',
-  watch: (hold) => ({
+  watch: (assert) => ({
     office({ state, manager, fresh, parts: { scheduler } }) {
       const drained = new Set(
         state
@@ -21,14 +22,14 @@ export const volumesAreSharedAsAllowed: Invariant = {
           .map(({ id }) => id),
       );
 
-      function scheduled(action: StoreEvent): void {
+      function checkSchedulerAction(action: StoreEvent): void {
         if (action.action !== 'update') return;
         if (action.kind === 'volume') {
           for (const [i, { nodeId, state: now }] of action.after.publish.entries()) {
             if (now === 'published' || action.before.publish[i]?.state !== 'published') continue;
-            hold(
+            assert(
               usersOf(state, action.after).every((task) => task.nodeId !== nodeId),
-              () => `volume ${action.id} is taken from node ${nodeId}, which uses it`,
+              () => `volume ${action.id} is unpublished from node ${nodeId}, which uses it`,
             );
           }
         }
@@ -37,8 +38,11 @@ export const volumesAreSharedAsAllowed: Invariant = {
         for (const volume of (task.volumes ?? []).flatMap(
           ({ volumeId }) => state.get('volume', volumeId) ?? [],
         )) {
-          const wrong = whatIsWrong(state, volume, task);
-          hold(wrong === undefined, () => `task ${task.id} gets volume ${volume.id}, which ${wrong}`);
+          const violation = findViolation(state, volume, task);
+          assert(
+            violation === undefined,
+            () => `task ${task.id} gets volume ${volume.id}, which ${violation}`,
+          );
         }
       }
 
@@ -47,10 +51,12 @@ export const volumesAreSharedAsAllowed: Invariant = {
           if (reactor !== 'scheduler' || scheduler.volumes.size === 0) return;
           for (const { after: task } of updated(actions)) {
             if (!task.status.err.includes('CSI volume')) continue;
-            const open = [...scheduler.volumes.values()].find(({ volume }) => isOpenTo(volume, task));
-            hold(
-              open === undefined,
-              () => `task ${task.id} waits for volume ${open?.volume.id}, which anybody may read`,
+            const available = [...scheduler.volumes.values()].find(({ volume }) =>
+              isAlwaysAvailableTo(volume, task),
+            );
+            assert(
+              available === undefined,
+              () => `task ${task.id} waits for volume ${available?.volume.id}, which any task may read`,
             );
           }
         },
@@ -59,14 +65,14 @@ export const volumesAreSharedAsAllowed: Invariant = {
           for (const action of actions) {
             if (action.kind === 'volume' && action.action !== 'remove' && isDrained(action.after))
               drained.add(action.id);
-            if (reactor === 'scheduler') scheduled(action);
+            if (reactor === 'scheduler') checkSchedulerAction(action);
           }
           if (reactor !== 'volumeEnforcer' || !fresh) return;
           for (const { before } of updated(actions)) {
             const { id, volumes = [] } = before;
-            hold(
+            assert(
               volumes.some(({ volumeId }) => drained.has(volumeId)),
-              () => `task ${id} is rejected, and none of its volumes was drained`,
+              () => `task ${id} is rejected, but none of its volumes was drained`,
             );
           }
         },
@@ -85,26 +91,29 @@ function usersOf(state: Reader, { id, publish }: Volume): readonly Task[] {
     .filter(({ slot, volumes = [] }) => slot > 0 && volumes.some(({ volumeId }) => volumeId === id));
 }
 
-function whatIsWrong(state: Reader, volume: Volume, task: Task): string | undefined {
+function findViolation(state: Reader, volume: Volume, task: Task): string | undefined {
   const { availability, scope, sharing, driver } = volume.spec;
   if (availability !== 'active') return `has the availability ${availability}`;
   const others = usersOf(state, volume).filter(({ id }) => id !== task.id);
-  if (scope === 'single' && others.some(({ nodeId }) => nodeId !== task.nodeId)) return 'another node has';
-  if (sharing === 'none' && others.length > 0) return 'another task has';
+  if (scope === 'single' && others.some(({ nodeId }) => nodeId !== task.nodeId))
+    return 'is in use on another node';
+  if (sharing === 'none' && others.length > 0) return 'is in use by another task';
   const writes = (each: Task): boolean => mountOf(each, volume)?.readOnly === false;
   if (writes(task) && (sharing === 'readonly' || (sharing === 'onewriter' && others.some(writes))))
-    return 'it may not write';
+    return 'it may not write to';
   const topology = state
     .get('node', task.nodeId)
     ?.description?.csi?.find(({ plugin }) => plugin === driver)?.topology;
-  const isNear =
+  const isAccessible =
     topology === undefined ||
-    volume.accessible?.some((place) => place.every(([key, value]) => lookupLabel(topology, key) === value));
-  return isNear === false ? 'its node cannot reach' : undefined;
+    volume.accessible?.some((segments) =>
+      segments.every(([key, value]) => lookupLabel(topology, key) === value),
+    );
+  return isAccessible === false ? 'its node cannot reach' : undefined;
 }
 
-/** Whether nothing that others do can keep the task from the volume. */
-function isOpenTo(volume: Volume, task: Task): boolean {
+/** Whether the task can use the volume regardless of what other tasks do. */
+function isAlwaysAvailableTo(volume: Volume, task: Task): boolean {
   const { availability, scope, sharing } = volume.spec;
   const isEverywhere = availability === 'active' && scope === 'multi' && volume.accessible === undefined;
   return isEverywhere && sharing !== 'none' && mountOf(task, volume)?.readOnly === true;

@@ -1,5 +1,5 @@
-// Watches a swarm and tells the invariants what happens in it. Most events change nothing that an invariant is about, so finding that out
-// must cost next to nothing.
+// Watches a swarm and passes its events to the invariants. Most events change nothing that an invariant
+// checks, so detecting that must be very cheap.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import type { NodeMemory, SwarmTypes } from '../cluster/types.ts';
@@ -16,12 +16,15 @@ import type { Invariant } from './invariant.ts';
 import { isHeartbeat, reachOf } from './reach.ts';
 import { type Output, WatchedManager } from './watched-manager.ts';
 
-/** One in so many messages is told to `handed`. A prime, so that the samples fall on all parts of an exchange that repeats. */
+/**
+ * One in this many messages goes to `sampledMessage`. A prime, so that samples cover every step of a
+ * repeating exchange.
+ */
 const sampleEvery = 61;
 
 /**
- * Checks `invariants` after every event of the swarm from now on. The first one that does not hold throws a `BrokenInvariant` out of
- * whatever runs the swarm.
+ * Checks `invariants` after every event of the swarm from now on. The first violation throws a
+ * `BrokenInvariant` from the call that is running the swarm.
  */
 export function watchInvariants(swarm: Swarm, invariants: readonly Invariant[] = allInvariants): void {
   const watch = new Watch(swarm, invariants);
@@ -32,72 +35,72 @@ export function watchInvariants(swarm: Swarm, invariants: readonly Invariant[] =
 class Watch implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #invariants: readonly Invariant[];
-  readonly #epochs: Epoch[] = [];
+  readonly #clusters: Epoch[] = [];
   /** The cluster that a manager belongs to, for all managers that ever ran. */
-  readonly #epochOf = new ByRaftId<Epoch>();
+  readonly #clusterOf = new ByRaftId<Epoch>();
   /** By host. */
-  readonly #seen = new Map<string, WatchedManager>();
-  /** How clocks and links were set, also before the watch began: durations depend on it. */
+  readonly #managers = new Map<string, WatchedManager>();
+  /** All clock and link faults, including those from before watching began. Durations depend on them. */
   readonly #settings: Fault[] = [];
-  /** The manager that is handling a Raft message. Half of all events are such. */
+  /** The manager that is handling a Raft message. Half of all events are Raft messages. */
   #receiving: WatchedManager | undefined;
   #unsampled = 0;
-  /** What was sent and answered while the current event was handled. */
+  /** The messages and replies sent while the current event was handled. */
   readonly #output: Output = { messages: [], replies: [] };
   readonly #samples: SwarmTypes['body'][] = [];
-  readonly #answers: { readonly host: string; readonly reply: ControlReply }[] = [];
+  readonly #controlReplies: { readonly host: string; readonly reply: ControlReply }[] = [];
 
   constructor(swarm: Swarm, invariants: readonly Invariant[]) {
     this.#swarm = swarm;
     this.#invariants = invariants;
   }
 
-  /** Records the present state of the swarm, and of what came before only how its clocks and links were set. */
+  /** Records the swarm's current state. Of its past, only the clock and link faults are used. */
   begin(): void {
     for (const { input } of this.#swarm.world.journal) {
-      if (input.kind === 'fault') this.#noteSetting(input.fault);
+      if (input.kind === 'fault') this.#recordSetting(input.fault);
     }
     const managers = this.#swarm.managers();
     if (managers.length === 0) return;
-    const epoch = this.#newEpoch(managers.map(([, manager]) => manager));
+    const cluster = this.#addCluster(managers.map(([, manager]) => manager));
     for (const [host, manager] of managers) {
-      this.#epochOf.set(manager.raft.id, epoch);
-      this.#meet(host, manager).takeOffice(false);
+      this.#clusterOf.set(manager.raft.id, cluster);
+      this.#addManager(host, manager).takeOffice(false);
     }
   }
 
-  #noteSetting(fault: Intervention<SwarmTypes>): void {
+  #recordSetting(fault: Intervention<SwarmTypes>): void {
     if (fault.kind === 'clock' || fault.kind === 'link') this.#settings.push(fault);
   }
 
-  #newEpoch(managers: readonly ManagerState[]): Epoch {
+  #addCluster(managers: readonly ManagerState[]): Epoch {
     const { world, machines } = this.#swarm;
     const old = Math.max(...managers.map(({ raft }) => lastIndex(raft.log)));
-    const epoch = new Epoch(this.#invariants, world, old);
-    this.#epochs.push(epoch);
+    const cluster = new Epoch(this.#invariants, world, old);
+    this.#clusters.push(cluster);
     const faults: Fault[] = [...this.#settings];
     for (const { name: host } of machines) {
       if (world.isPaused(host)) faults.push({ kind: 'pause', host });
       const memory = this.#swarm.memoryOf(host);
-      if (memory?.agent !== undefined) for (const check of epoch.ofMachines.found) check(memory);
+      if (memory?.agent !== undefined) for (const check of cluster.ofMachines.found) check(memory);
     }
-    for (const fault of faults) for (const check of epoch.ofMachines.fault) check(fault);
-    return epoch;
+    for (const fault of faults) for (const check of cluster.ofMachines.fault) check(fault);
+    return cluster;
   }
 
   note(host: string, note: SwarmTypes['note']): void {
-    if (note.kind === 'answer' && 'reply' in note) this.#answers.push({ host, reply: note.reply });
+    if (note.kind === 'answer' && 'reply' in note) this.#controlReplies.push({ host, reply: note.reply });
   }
 
   event({ body, to }: SimEvent<SwarmTypes>): void {
     this.#receiving = undefined;
     switch (body.kind) {
       case 'raft':
-        this.#receiving = this.#seen.get(to);
+        this.#receiving = this.#managers.get(to);
         this.#receiving?.arriving(body.message);
         break;
       case 'raft.healthy':
-        if (body.purpose === 'vote') this.#seen.get(to)?.judging(body.check);
+        if (body.purpose === 'vote') this.#managers.get(to)?.judging(body.check);
     }
   }
 
@@ -116,118 +119,122 @@ class Watch implements Watcher<SwarmTypes> {
   }
 
   handled(event: SimEvent<SwarmTypes>, state: SwarmTypes['state'] | undefined): void {
-    if (event.kind === 'fault') this.#tellFault(event.body);
-    else if (state?.role === 'node') this.#tellDelivery(event, state);
-    // Emptied in this way, the lists keep their room for the next event.
+    if (event.kind === 'fault') this.#onFault(event.body);
+    else if (state?.role === 'node') this.#onDelivery(event, state);
+    // Popping keeps the arrays' capacity for the next event.
     const { messages, replies } = this.#output;
     while (messages.length > 0) messages.pop();
     while (replies.length > 0) replies.pop();
     if (this.#samples.length === 0) return;
     for (const body of this.#samples.splice(0)) {
-      for (const check of this.#epochs[0]?.ofMachines.handed ?? []) check(body, event.to);
+      for (const check of this.#clusters[0]?.ofMachines.handed ?? []) check(body, event.to);
     }
   }
 
-  #tellFault(fault: Intervention<SwarmTypes>): void {
+  #onFault(fault: Intervention<SwarmTypes>): void {
     if (fault.kind !== 'add' && fault.kind !== 'configure') {
-      for (const { ofMachines } of this.#epochs) for (const check of ofMachines.fault) check(fault);
+      for (const { ofMachines } of this.#clusters) for (const check of ofMachines.fault) check(fault);
     }
-    this.#noteSetting(fault);
+    this.#recordSetting(fault);
     if (!('host' in fault)) return;
-    const seen = this.#seen.get(fault.host);
-    if (seen?.office !== undefined && (fault.kind === 'clock' || fault.kind === 'pause'))
-      seen.office.steady = false;
+    const watched = this.#managers.get(fault.host);
+    if (watched?.office !== undefined && (fault.kind === 'clock' || fault.kind === 'pause'))
+      watched.office.steady = false;
     const manager = this.#swarm.managerOf(fault.host);
-    if (manager === undefined) this.#forget(fault.host);
-    else if (manager === seen?.manager) seen.look(undefined);
-    else this.#meet(fault.host, manager);
+    if (manager === undefined) this.#removeManager(fault.host);
+    else if (manager === watched?.manager) watched.look(undefined);
+    else this.#addManager(fault.host, manager);
   }
 
-  #tellDelivery(event: Delivery<SwarmTypes>, node: NodeMemory): void {
+  #onDelivery(event: Delivery<SwarmTypes>, node: NodeMemory): void {
     const { body, to: host } = event;
-    const seen = this.#receiving;
+    const watched = this.#receiving;
     if (
-      seen !== undefined &&
-      seen.manager === node.manager &&
-      !seen.manager.expelled &&
+      watched !== undefined &&
+      watched.manager === node.manager &&
+      !watched.manager.expelled &&
       body.kind === 'raft'
     ) {
       const { message } = body;
-      seen.received(message, this.#epochOf.get(message.from) === seen.epoch, this.#output);
+      watched.received(message, this.#clusterOf.get(message.from) === watched.epoch, this.#output);
       return;
     }
-    const reach = reachOf(body);
-    if (reach === 'nothing') return;
-    if (reach === 'manager' || reach === 'engine') {
+    const scope = reachOf(body);
+    if (scope === 'nothing') return;
+    if (scope === 'manager' || scope === 'engine') {
       const { manager } = node;
-      if (manager === undefined || manager.expelled) this.#forget(host);
-      else this.#watched(body, host, manager).handled(body, this.#output);
+      if (manager === undefined || manager.expelled) this.#removeManager(host);
+      else this.#watcherFor(body, host, manager).handled(body, this.#output);
     }
     // The same rules hold for the agents of all clusters.
-    const checks = this.#epochs[0]?.ofMachines;
-    if (reach !== 'manager' && node.agent !== undefined && checks !== undefined) {
-      for (const check of reach === 'network' ? checks.network : checks.node) check(node, host, body);
+    const checks = this.#clusters[0]?.ofMachines;
+    if (scope !== 'manager' && node.agent !== undefined && checks !== undefined) {
+      for (const check of scope === 'network' ? checks.network : checks.node) check(node, host, body);
     }
-    if (this.#answers.length === 0) return;
-    // A manager may have asked the leader of a cluster other than its own, and received an answer.
-    const epoch = this.#seen.get(event.from === '' ? host : event.from)?.epoch;
-    for (const { reply, host: at } of this.#answers.splice(0)) {
-      for (const check of epoch?.observers.of.answered ?? []) check(reply, at);
+    if (this.#controlReplies.length === 0) return;
+    // A manager may have received a reply from the leader of a cluster other than its own.
+    const cluster = this.#managers.get(event.from === '' ? host : event.from)?.epoch;
+    for (const { reply, host: at } of this.#controlReplies.splice(0)) {
+      for (const check of cluster?.observers.of.answered ?? []) check(reply, at);
     }
   }
 
-  /** The manager of a host, which this event may have started. */
-  #watched(body: SwarmTypes['body'], host: string, manager: ManagerState): WatchedManager {
-    const old = this.#seen.get(host);
+  /** The watcher for the manager on `host`, which this event may have started. */
+  #watcherFor(body: SwarmTypes['body'], host: string, manager: ManagerState): WatchedManager {
+    const old = this.#managers.get(host);
     if (old?.manager === manager) return old;
-    // An operator has made a new cluster, perhaps by force from what was left of another one. That intentionally breaks what Raft promises:
-    // entries are dropped and replaced (R-R150). From here on each of the two clusters must keep its own promises.
+    // An operator has created a new cluster, possibly by force from the remains of another. That
+    // intentionally breaks Raft's guarantees: entries are dropped and replaced (R-R150). From here on, each
+    // of the two clusters is checked separately.
     if (body.kind === 'node.init') {
       if (old !== undefined) for (const check of old.epoch.observers.of.forced) check(old.course, manager);
-      this.#epochOf.set(manager.raft.id, this.#newEpoch([manager]));
+      this.#clusterOf.set(manager.raft.id, this.#addCluster([manager]));
     }
-    return this.#meet(host, manager);
+    return this.#addManager(host, manager);
   }
 
-  #forget(host: string): void {
-    const seen = this.#seen.get(host);
-    if (seen === undefined) return;
-    this.#seen.delete(host);
-    seen.epoch.running.delete(seen.manager.raft.id);
+  #removeManager(host: string): void {
+    const watched = this.#managers.get(host);
+    if (watched === undefined) return;
+    this.#managers.delete(host);
+    watched.epoch.running.delete(watched.manager.raft.id);
   }
 
-  /** A manager has come up. */
-  #meet(host: string, manager: ManagerState): WatchedManager {
-    this.#forget(host);
+  /** Starts watching a manager that has just started. */
+  #addManager(host: string, manager: ManagerState): WatchedManager {
+    this.#removeManager(host);
     const { id, log } = manager.raft;
-    const epoch = this.#epochFor(manager);
-    // A member of the old cluster erases its log when the new cluster tells it that it is removed. Members of the old cluster that do not
-    // know this give it its old Raft ID back (R-R121, R-R151). It has then forgotten its promises, as it would in reality, so nothing
-    // more can be asked of its cluster.
-    const forgot = lastIndex(log) === 0 && epoch.disk(id).saved.lastIndex > 0;
-    if (forgot && epoch !== this.#epochs.at(-1)) epoch.giveUp();
-    const seen = new WatchedManager(host, manager, epoch, () => this.#isSteady(host));
-    this.#seen.set(host, seen);
-    epoch.running.set(id, manager);
-    seen.begin();
-    return seen;
+    const cluster = this.#clusterFor(manager);
+    // A member of the old cluster erases its log when the new cluster says that it was removed. Members of
+    // the old cluster that do not know this give it its old Raft ID back (R-R121, R-R151). It has then lost
+    // its durable state, as it would in a real swarm, so Raft's guarantees no longer hold for its cluster.
+    const lostLog = lastIndex(log) === 0 && cluster.disk(id).saved.lastIndex > 0;
+    if (lostLog && cluster !== this.#clusters.at(-1)) cluster.giveUp();
+    const watched = new WatchedManager(host, manager, cluster, () => this.#hasSteadyClock(host));
+    this.#managers.set(host, watched);
+    cluster.running.set(id, manager);
+    watched.begin();
+    return watched;
   }
 
-  #isSteady(host: string): boolean {
+  #hasSteadyClock(host: string): boolean {
     const isSet = this.#settings.some((fault) => fault.kind === 'clock' && fault.host === host);
     return !isSet && !this.#swarm.world.isPaused(host);
   }
 
-  /** A newcomer belongs to the cluster that has made it a member. In a loaded world the first manager may only now come up from its disk. */
-  #epochFor(manager: ManagerState): Epoch {
+  /**
+   * A new manager belongs to the cluster that made it a member. In a loaded world, the first manager may only
+   * now be starting from its disk.
+   */
+  #clusterFor(manager: ManagerState): Epoch {
     const { id, log } = manager.raft;
-    const itsOwn = this.#epochOf.get(id);
-    if (itsOwn !== undefined) return itsOwn;
+    const assigned = this.#clusterOf.get(id);
+    if (assigned !== undefined) return assigned;
     const known =
-      this.#epochs.find(({ history }) => history.members.has(id)) ??
-      this.#epochs[this.#epochs.length - 1] ??
-      this.#newEpoch([manager]);
-    this.#epochOf.set(id, known);
+      this.#clusters.find(({ history }) => history.members.has(id)) ??
+      this.#clusters[this.#clusters.length - 1] ??
+      this.#addCluster([manager]);
+    this.#clusterOf.set(id, known);
     known.foundLog(lastIndex(log));
     return known;
   }

@@ -1,4 +1,5 @@
-// One manager as it is watched, from its start to its end. After each of its events it finds out what has changed, and tells the checks.
+// Watches one manager from start to stop. After each of its events, it works out what changed and runs the
+// matching checks.
 
 import type { SwarmTypes } from '../cluster/types.ts';
 import type { RaftMessage } from '../manager/peer.ts';
@@ -10,7 +11,7 @@ import type { Candidacy } from './invariant.ts';
 import { Office } from './office.ts';
 import type { Disk } from './saved.ts';
 
-/** What a machine has sent while it handled an event. */
+/** What a machine sent while it handled an event. */
 export interface Output {
   readonly messages: RaftMessage[];
   readonly replies: ManagerReply[];
@@ -20,14 +21,14 @@ export class WatchedManager {
   readonly host: string;
   readonly manager: ManagerState;
   readonly epoch: Epoch;
-  /** As it was after the last event. */
+  /** Its Raft state after the last event. */
   course: Course;
   office: Office | undefined;
   readonly #disk: Disk;
   readonly #isSteady: () => boolean;
-  #candidacy: Candidacy | undefined;
+  #voteRequest: Candidacy | undefined;
 
-  /** @param isSteady whether its clock is virtual time and its timers fire on time */
+  /** @param isSteady whether its clock equals virtual time and its timers fire on time */
   constructor(host: string, manager: ManagerState, epoch: Epoch, isSteady: () => boolean) {
     this.host = host;
     this.manager = manager;
@@ -37,66 +38,69 @@ export class WatchedManager {
     this.#isSteady = isSteady;
   }
 
-  /** It has come up, or the watch has begun. */
+  /** Called when the manager has started, or when watching begins. */
   begin(): void {
     const { host, manager, epoch, course: now } = this;
     const savedBefore = this.#disk.saved;
     this.#disk.boot();
     this.#disk.follow(manager);
     epoch.follow(manager);
-    const sight = { host, manager, now, before: undefined, savedBefore, message: undefined };
-    for (const check of epoch.observers.of.manager) check(sight);
+    const change = { host, manager, now, before: undefined, savedBefore, message: undefined };
+    for (const check of epoch.observers.of.manager) check(change);
   }
 
-  /** Before it handles a Raft message. */
+  /** Called before the manager handles a Raft message. */
   arriving(message: RaftMessage): void {
     const { manager } = this;
     if (message.to !== manager.raft.id) return;
     for (const check of this.epoch.observers.ofMessage(message.kind).arriving) check(message, manager);
   }
 
-  /** Before it judges the vote request that has waited for this health check. */
+  /** Called before the manager decides the vote request that was waiting for this health check. */
   judging(healthCheck: number): void {
     const request = this.manager.checks.get(healthCheck)?.message;
     if (request?.kind !== 'vote') return;
     const { term, vote, leader, electionElapsed } = this.manager.raft;
-    this.#candidacy = { host: this.host, request, term, vote, leader, electionElapsed };
+    this.#voteRequest = { host: this.host, request, term, vote, leader, electionElapsed };
   }
 
-  /** After it has handled a Raft message. @param isOfItsCluster whether the sender is */
-  received(message: RaftMessage, isOfItsCluster: boolean, output: Output): void {
+  /**
+   * Called after the manager has handled a Raft message.
+   * @param isSameCluster whether the sender belongs to the same cluster
+   */
+  received(message: RaftMessage, isSameCluster: boolean, output: Output): void {
     const { manager } = this;
     const { kind } = message;
-    if (isOfItsCluster && message.to === manager.raft.id) {
+    if (isSameCluster && message.to === manager.raft.id) {
       for (const check of this.epoch.observers.ofMessage(kind).message)
         check(message, manager, output.messages);
     }
-    this.#follow(message, output);
-    if (kind !== 'heartbeat' && kind !== 'heartbeat-response') this.#tellLeads();
+    this.#afterEvent(message, output);
+    if (kind !== 'heartbeat' && kind !== 'heartbeat-response') this.#runLeaderChecks();
   }
 
-  /** After it has handled any other event. */
+  /** Called after the manager has handled any other event. */
   handled(body: SwarmTypes['body'], output: Output): void {
-    this.#follow(undefined, output);
+    this.#afterEvent(undefined, output);
     const { manager, host, epoch } = this;
     switch (body.kind) {
       case 'manager.tick':
-        if (body.life === manager.life) this.#tellTick();
+        if (body.life === manager.life) this.#runTickChecks();
         return;
       case 'call': {
         const { call } = body;
         const { method } = call;
-        if (method !== 'dispatcher.heartbeat') this.#tellLeads();
+        if (method !== 'dispatcher.heartbeat') this.#runLeaderChecks();
         for (const check of epoch.observers.ofCall(method)) check(call, manager, host);
         this.office?.serve(call, output.replies);
         return;
       }
       default:
-        this.#tellLeads();
+        this.#runLeaderChecks();
     }
   }
 
-  /** Tells how its Raft state has changed, if it has. */
+  /** Runs the `manager` checks if the Raft state has changed. */
   look(message: RaftMessage | undefined): void {
     const { host, manager, epoch, course: before } = this;
     const savedBefore = this.#disk.saved;
@@ -106,11 +110,14 @@ export class WatchedManager {
     const now = courseOf(manager);
     this.course = now;
     epoch.follow(manager);
-    const sight = { host, manager, now, before, savedBefore, message };
-    for (const check of epoch.observers.ofChange(changed, now.role === 'leader')) check(sight);
+    const change = { host, manager, now, before, savedBefore, message };
+    for (const check of epoch.observers.ofChange(changed, now.role === 'leader')) check(change);
   }
 
-  /** Begins to watch its leadership, if it has one. @param fresh whether that has begun just now */
+  /**
+   * Starts watching the manager's leadership, if it has one.
+   * @param fresh whether the leadership has only just begun
+   */
   takeOffice(fresh: boolean): void {
     const { host, manager, epoch } = this;
     const { leadership } = manager;
@@ -123,7 +130,7 @@ export class WatchedManager {
     for (const check of observers.of.sessions) check(manager, host);
   }
 
-  #follow(message: RaftMessage | undefined, { messages, replies }: Output): void {
+  #afterEvent(message: RaftMessage | undefined, { messages, replies }: Output): void {
     this.look(message);
     const { host, manager } = this;
     const { observers } = this.epoch;
@@ -131,9 +138,9 @@ export class WatchedManager {
       if (sent.from !== manager.raft.id) continue;
       for (const check of observers.ofMessage(sent.kind).sent) check(sent, manager, this.#disk.saved);
     }
-    if (this.#candidacy !== undefined) {
-      for (const check of observers.of.asked) check(this.#candidacy, manager);
-      this.#candidacy = undefined;
+    if (this.#voteRequest !== undefined) {
+      for (const check of observers.of.asked) check(this.#voteRequest, manager);
+      this.#voteRequest = undefined;
     }
     if (manager.leadership !== this.office?.leadership) {
       this.office?.end(replies);
@@ -143,13 +150,13 @@ export class WatchedManager {
     if (replies.some(isSession)) for (const check of observers.of.sessions) check(manager, host);
   }
 
-  #tellLeads(): void {
+  #runLeaderChecks(): void {
     const { host, manager } = this;
     if (manager.raft.role === 'leader')
       for (const check of this.epoch.observers.of.leads) check(manager, host);
   }
 
-  #tellTick(): void {
+  #runTickChecks(): void {
     const { host, manager } = this;
     const { tick, leaderTick } = this.epoch.observers.of;
     for (const check of tick) check(manager, host);

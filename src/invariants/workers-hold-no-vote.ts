@@ -4,16 +4,17 @@ import type { Invariant } from './invariant.ts';
 
 export const workersHoldNoVote: Invariant = {
   name: 'a node that becomes a worker is no member of the Raft group',
-  watch(hold, { history }) {
+  watch(assert, { history }) {
     return {
       committed({ index, events }) {
         for (const event of events) {
           if (event.kind !== 'node' || event.action !== 'update') continue;
           if (event.before.role !== 'manager' || event.after.role !== 'worker') continue;
           const member = [...history.members.values()].find(({ nodeId }) => nodeId === event.id);
-          hold(
+          assert(
             member === undefined,
-            () => `entry ${index} makes node ${event.id} a worker, and it is member ${member?.raftId}`,
+            () =>
+              `entry ${index} makes node ${event.id} a worker, but it is still Raft member ${member?.raftId}`,
           );
         }
       },

@@ -1,4 +1,4 @@
-// What comes true in the end: nothing is missing in a swarm at rest, and what is, is told.
+// Convergence: a settled swarm has converged, and otherwise the first problem is reported.
 
 import { expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
@@ -17,12 +17,12 @@ function settled(managers: number, seed = 'settled'): Swarm {
   return swarm;
 }
 
-test('a swarm at rest has converged', () => {
+test('a settled swarm has converged', () => {
   expect(convergence(settled(3))).toBeUndefined();
 });
 
 test.each<[string, (swarm: Swarm) => void, RegExp]>([
-  ['a manager that is down', (swarm) => swarm.fault({ kind: 'crash', host: 'manager3' }), /does not run/],
+  ['a manager that is down', (swarm) => swarm.fault({ kind: 'crash', host: 'manager3' }), /is not running/],
   [
     'no leader',
     (swarm) => {
@@ -38,7 +38,7 @@ test.each<[string, (swarm: Swarm) => void, RegExp]>([
       new Client(swarm, 'manager1').removeService('web');
       swarm.advance(2 * second);
     },
-    /manager3 has another state/,
+    /manager3 has a different state/,
   ],
   [
     'a node that is unknown',
@@ -52,15 +52,15 @@ test.each<[string, (swarm: Swarm) => void, RegExp]>([
     /is unknown/,
   ],
   [
-    'a role that is not what it is to be',
+    'a node without its desired role',
     (swarm) => {
       new Client(swarm, 'manager1').updateNode('worker1', (spec) => ({ ...spec, role: 'manager' }));
       swarm.runUntil(() => convergence(swarm) !== undefined, second);
     },
-    /is to be a manager|is a manager and no member|has another state/,
+    /desired role is manager|is a manager but not a Raft member|has a different state/,
   ],
   [
-    'a task that still runs',
+    'a removed task that is still running',
     (swarm) => {
       const mode = { kind: 'replicated', replicas: 0 } as const;
       new Client(swarm, 'manager1').updateService('web', (spec) => ({ ...spec, mode }));
@@ -68,13 +68,13 @@ test.each<[string, (swarm: Swarm) => void, RegExp]>([
     },
     /is running, not remove/,
   ],
-])('it tells of %s', (_, disturb, told) => {
+])('reports %s', (_, disturb, expected) => {
   const swarm = settled(3);
   disturb(swarm);
-  expect(convergence(swarm)).toMatch(told);
+  expect(convergence(swarm)).toMatch(expected);
 });
 
-test('nine elections in ten are over within three election timeouts, and all within ten (I-26)', () => {
+test('90% of elections end within three election timeouts, and all within ten (I-26)', () => {
   const election = 10 * second;
   const times = Array.from({ length: 60 }, (_, seed) => {
     const swarm = Swarm.create(`election-${seed}`, ordinaryCluster(3, 0));

@@ -1,4 +1,5 @@
-// Forcing a new cluster breaks what Raft promises, and is meant to: the new one is watched from there on, and the old one goes on as another.
+// `--force-new-cluster` intentionally breaks Raft's guarantees, so the new and the old cluster are checked
+// separately.
 
 import { expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
@@ -12,7 +13,7 @@ import { serviceSpec } from '../model/specs.ts';
 
 const machines = ['m1', 'm2', 'm3'].map((name) => ({ name, role: 'manager' as const }));
 
-test('a new cluster may replace what was not committed, and each is watched by itself', () => {
+test('a forced cluster may replace uncommitted entries, and each cluster is checked separately', () => {
   const heard: string[] = [];
   let clusters = 0;
   const listener: Invariant = {
@@ -37,7 +38,7 @@ test('a new cluster may replace what was not committed, and each is watched by i
     (host) => `${host} ${swarm.managerOf(host)?.raft.id}`,
   );
 
-  // m1 has entries that nobody else has: it wanted to mark nodes down.
+  // m1 has entries that no other manager has, because it tried to mark nodes down.
   for (const host of ['m2', 'm3']) swarm.fault({ kind: 'crash', host });
   swarm.advance(60 * second);
   const { log } = swarm.managerOf('m1')?.raft ?? {};
@@ -52,7 +53,8 @@ test('a new cluster may replace what was not committed, and each is watched by i
   expect(heard).toContain(`2 ${id}`);
   expect(heard.some((each) => each.startsWith('1 '))).toBe(false);
 
-  // The others are the old cluster, until they hear that they were removed (R-R151); then they join the new one, as new members.
+  // The others form the old cluster until they learn that they were removed (R-R151). They then join the new
+  // one as new members.
   heard.length = 0;
   for (const host of ['m2', 'm3']) swarm.fault({ kind: 'restart', host });
   swarm.advance(120 * second);

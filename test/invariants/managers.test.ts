@@ -1,4 +1,5 @@
-// Every invariant of managers beside Raft's own figure 3, broken on purpose: a running swarm is tampered with, and the next look finds it.
+// Violates each manager invariant beyond figure 3 of the Raft paper on purpose: tampers with a running swarm
+// and expects the next check to catch it.
 
 import { describe, expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
@@ -38,19 +39,19 @@ import { ordinaryCluster } from '../cluster/shape.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { breakEach, forge, managerOf, type Tampering, write } from './tampering.ts';
 
-function there<T>(value: T | undefined): T {
+function defined<T>(value: T | undefined): T {
   if (value === undefined) throw new Error('it is there');
   return value;
 }
 
-/** What manager1, the leader, knows of manager3. */
+/** The progress that the leader, manager1, records for manager3. */
 function progressOf(swarm: Swarm): Progress {
   const { id } = managerOf(swarm, 'manager3').raft;
-  return there(findProgress(managerOf(swarm, 'manager1').raft.progress, id));
+  return defined(findProgress(managerOf(swarm, 'manager1').raft.progress, id));
 }
 
-/** An entry that the leader never proposed gets into its log. */
-function slipIn(swarm: Swarm, by: ManagerState, actions: readonly StoreEvent[]): void {
+/** Inserts an entry that the leader never proposed into its log. */
+function insertEntry(swarm: Swarm, by: ManagerState, actions: readonly StoreEvent[]): void {
   const { log, term } = managerOf(swarm, 'manager1').raft;
   const data = { kind: 'transaction', by: by.raft.id, request: 99, actions, bytes: 100 } as const;
   log.entries.push({ kind: 'normal', index: lastIndex(log) + 1, term, data });
@@ -66,9 +67,9 @@ const cases: readonly Tampering[] = [
     invariant: addressesAreOnRecord,
     by: 'a port that is held for a service without ports',
     tamper(swarm) {
-      const { allocator } = there(managerOf(swarm, 'manager1').leadership?.reactors);
+      const { allocator } = defined(managerOf(swarm, 'manager1').leadership?.reactors);
       write(swarm);
-      const { id } = there(swarm.state()?.findByName('service', 'web'));
+      const { id } = defined(swarm.state()?.findByName('service', 'web'));
       allocator.services.set(id, { ports: [{ protocol: 'tcp', port: 80 }], virtualIps: [] });
       new Client(swarm, 'manager1').updateService('web', (spec) => ({ ...spec, labels: [['a', 'b']] }));
     },
@@ -106,14 +107,14 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: matchesAreDurable,
-    by: 'a leader that believes what is not so',
+    by: 'a match index that is too high',
     tamper(swarm) {
       progressOf(swarm).match = 99;
     },
   },
   {
     invariant: progressInBounds,
-    by: 'a next entry that matches already',
+    by: 'a next index that is not above the match index',
     tamper(swarm) {
       const progress = progressOf(swarm);
       progress.next = progress.match;
@@ -149,7 +150,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: membersFollowTheLog,
-    by: 'a configuration that never was',
+    by: 'a configuration that never existed',
     tamper(swarm) {
       const { raft } = managerOf(swarm, 'manager3');
       raft.configuration = votersOnly([raft.id]);
@@ -157,7 +158,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: leadersHearAMajority,
-    by: 'a leader that takes silence for answers',
+    by: 'a leader that counts silent members as active',
     tamper(swarm) {
       isolate(swarm, 'manager1');
       for (let i = 0; i < 40; i++) {
@@ -168,17 +169,17 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: transfersEnd,
-    by: 'an entry that gets in meanwhile',
+    by: 'an entry appended during a transfer',
     tamper(swarm) {
       isolate(swarm, 'manager1');
       managerOf(swarm, 'manager1').raft.transferTarget = managerOf(swarm, 'manager2').raft.id;
       swarm.advance(1.5 * second);
-      slipIn(swarm, managerOf(swarm, 'manager1'), []);
+      insertEntry(swarm, managerOf(swarm, 'manager1'), []);
     },
   },
   {
     invariant: transfersEnd,
-    by: 'a leader that never stops trying',
+    by: 'a transfer that never times out',
     tamper(swarm) {
       isolate(swarm, 'manager1');
       const { raft } = managerOf(swarm, 'manager1');
@@ -191,7 +192,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: snapshotsAreTrue,
-    by: 'a snapshot of another term',
+    by: 'a snapshot with the wrong term',
     tamper(swarm) {
       const { raft, store, members } = managerOf(swarm, 'manager1');
       const data = { store: snapshot(store), members: [...members.values()], removed: [] };
@@ -203,14 +204,14 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: snapshotsAreTrue,
-    by: 'a snapshot of another state',
+    by: 'a snapshot with the wrong state',
     tamper(swarm) {
       const { raft, store, members } = managerOf(swarm, 'manager1');
       const saved = snapshot(store);
       const tables = { ...saved.tables, network: [] };
       const data = { store: { ...saved, tables }, members: [...members.values()], removed: [] };
       const { id: from, term, configuration, log } = raft;
-      const ofTerm = there(log.entries.at(store.version - log.baseIndex - 1)).term;
+      const ofTerm = defined(log.entries.at(store.version - log.baseIndex - 1)).term;
       const taken = { index: store.version, term: ofTerm, configuration, data };
       const to = managerOf(swarm, 'manager3').raft.id;
       forge(swarm, 'manager3', { kind: 'snapshot', from, to, term, snapshot: taken });
@@ -226,7 +227,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: campaignsInTime,
-    by: 'a campaign that does not come',
+    by: 'a campaign that never starts',
     tamper(swarm) {
       isolate(swarm, 'manager3');
       managerOf(swarm, 'manager3').raft.randomizedElectionTimeout = 1000;
@@ -235,7 +236,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: candidatesAreMembers,
-    by: 'a candidate that is no member',
+    by: 'a candidate that is not a member',
     tamper(swarm) {
       const { raft } = managerOf(swarm, 'manager3');
       raft.configuration = votersOnly([managerOf(swarm, 'manager1').raft.id]);
@@ -245,9 +246,9 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: leadersPropose,
-    by: 'an entry of somebody else',
+    by: 'an entry proposed by another member',
     tamper(swarm) {
-      slipIn(swarm, managerOf(swarm, 'manager2'), []);
+      insertEntry(swarm, managerOf(swarm, 'manager2'), []);
     },
   },
   {
@@ -267,14 +268,14 @@ const cases: readonly Tampering[] = [
       const leader = managerOf(swarm, 'manager1');
       for (const peer of leader.peers.values()) peer.active = false;
       const id = managerOf(swarm, 'manager2').self.nodeId;
-      const node = there(leader.store.tables.node.get(id));
+      const node = defined(leader.store.tables.node.get(id));
       const after = { ...node, spec: { ...node.spec, role: 'worker' as const } };
-      slipIn(swarm, leader, [{ action: 'update', kind: 'node', id, before: node, after }]);
+      insertEntry(swarm, leader, [{ action: 'update', kind: 'node', id, before: node, after }]);
     },
   },
   {
     invariant: noMajorityNoHistory,
-    by: 'a manager that decides alone',
+    by: 'a manager that commits alone',
     tamper(swarm) {
       isolate(swarm, 'manager1');
       swarm.fault({ kind: 'crash', host: 'manager2' });
@@ -287,7 +288,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: silenceEndsSessions,
-    by: 'a node that was forgotten',
+    by: 'a node that the dispatcher has lost track of',
     tamper(swarm) {
       const { leadership } = managerOf(swarm, 'manager1');
       leadership?.reactors?.dispatcher.nodes.delete(managerOf(swarm, 'manager3').self.nodeId);
@@ -295,10 +296,10 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: silenceEndsSessions,
-    by: 'a node that is down although it was just heard',
+    by: 'a node marked down right after a heartbeat',
     tamper(swarm) {
-      const leadership = there(managerOf(swarm, 'manager1').leadership);
-      const batch = there(leadership.reactors).dispatcher.batch;
+      const leadership = defined(managerOf(swarm, 'manager1').leadership);
+      const batch = defined(leadership.reactors).dispatcher.batch;
       batch.writing = { ...batch.queued, nodes: new Map(), registrations: [] };
       batch.writing.nodes.set(managerOf(swarm, 'manager3').self.nodeId, { state: 'down', message: '' });
       leadership.queue.push({ reactor: 'dispatcher', job: { kind: 'batch' } });
@@ -306,21 +307,21 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: sessionsAreSingle,
-    by: 'one session of two nodes',
+    by: 'one session shared by two nodes',
     tamper(swarm) {
-      const nodes = there(managerOf(swarm, 'manager1').leadership?.reactors).dispatcher.nodes;
+      const nodes = defined(managerOf(swarm, 'manager1').leadership?.reactors).dispatcher.nodes;
       const [two, three] = ['manager2', 'manager3'].map((host) =>
         nodes.get(managerOf(swarm, host).self.nodeId),
       );
-      there(two).session = { ...there(there(three).session) };
-      // Sessions are looked at when one is given out.
+      defined(two).session = { ...defined(defined(three).session) };
+      // Sessions are checked whenever one is issued.
       swarm.fault({ kind: 'crash', host: 'manager3' });
       swarm.fault({ kind: 'restart', host: 'manager3' });
     },
   },
   {
     invariant: handedObjectsStay,
-    by: 'receivers that write into what they are sent',
+    by: 'receivers that modify their messages',
     tamper(swarm) {
       swarm.watch({ handled: ({ body }) => Object.assign(body, { read: true }) });
       const client = new Client(swarm, 'manager1');
@@ -343,8 +344,8 @@ const cases: readonly Tampering[] = [
 
 breakEach(cases, 6 * second);
 
-/** The checks of an invariant that needs nothing but what it is told, and whether they were broken. */
-function alone(swarm: Swarm, invariant: Invariant) {
+/** The checks of an invariant that needs only its hook arguments, and whether they were violated. */
+function standaloneChecks(swarm: Swarm, invariant: Invariant) {
   const history = new History();
   const result = { broken: false };
   const checks = invariant.watch(
@@ -367,7 +368,7 @@ describe(leasesHold.name, () => {
     assembleSwarm(swarm);
     const manager = managerOf(swarm, 'manager1');
     const { id: to, term } = manager.raft;
-    const { checks, result } = alone(swarm, leasesHold);
+    const { checks, result } = standaloneChecks(swarm, leasesHold);
     const asks = { kind: 'vote', preVote: false, lastIndex: 1, lastTerm: 1 } as const;
     const request = { ...asks, from: 8, to, term, transfer };
     checks.asked?.({ host: 'manager1', request, term: term - 1, vote: 0, leader, electionElapsed }, manager);
@@ -383,7 +384,7 @@ test(removedMembersStayOut.name, () => {
   const { baseIndex, applied, committed } = log;
   const last = { lastIndex: lastIndex(log), lastTerm: term };
   const now = { term, vote, role, leader, transferTarget, baseIndex, applied, committed, ...last };
-  const { checks, result } = alone(swarm, removedMembersStayOut);
+  const { checks, result } = standaloneChecks(swarm, removedMembersStayOut);
   const sight = { host: 'manager1', manager, now: { ...now, configuration } };
   const savedBefore = { term, vote, ...last };
   const message = { kind: 'heartbeat', from: 8, to: id, term, commit: 0, context: '' } as const;

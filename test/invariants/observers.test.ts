@@ -1,4 +1,4 @@
-// Checks are told only of what they ask for. These tests show that this withholds nothing else from them.
+// Checks receive only the events that their filters ask for. These tests show that no matching event is lost.
 
 import { expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
@@ -10,7 +10,7 @@ import { second } from '../../src/model/duration.ts';
 import { ordinaryCluster } from '../cluster/shape.ts';
 import { managerOf, write } from './tampering.ts';
 
-/** Three managers write, lose their leader, and get it back. */
+/** Runs three managers that write, lose their leader and get it back. */
 function run(...all: Checks[]): Swarm {
   const swarm = Swarm.create('observed', ordinaryCluster(3, 0));
   watchInvariants(
@@ -26,7 +26,7 @@ function run(...all: Checks[]): Swarm {
   return swarm;
 }
 
-test('every field of a course belongs to an aspect, and each aspect has a bit of its own', () => {
+test('every field of the Raft summary is covered by a bit, and all bits differ', () => {
   const manager = managerOf(run(), 'manager2');
   const course = courseOf(manager);
   expect(changedSince(course, manager)).toBe(0);
@@ -40,38 +40,38 @@ test('every field of a course belongs to an aspect, and each aspect has a bit of
 });
 
 test.each<Aspect & keyof Course>(['role', 'committed', 'configuration'])(
-  'a check of %s sees its changes and the managers that come up',
+  'a check filtered on %s sees its changes and every manager start',
   (aspect) => {
     const [all, ofAny, ofLeaders]: [Sight[], Sight[], Sight[]] = [[], [], []];
     run(
-      { manager: (sight) => all.push(sight) },
-      { only: { manager: [aspect] }, manager: (sight) => ofAny.push(sight) },
-      { only: { leader: [aspect] }, manager: (sight) => ofLeaders.push(sight) },
+      { manager: (change) => all.push(change) },
+      { only: { manager: [aspect] }, manager: (change) => ofAny.push(change) },
+      { only: { leader: [aspect] }, manager: (change) => ofLeaders.push(change) },
     );
-    const places = (sights: Sight[]) => sights.map((sight) => all.indexOf(sight));
+    const positions = (some: Sight[]) => some.map((change) => all.indexOf(change));
     const changes = all.filter(({ now, before }) => now[aspect] !== before?.[aspect]);
-    expect(places(ofAny)).toEqual(places(changes));
-    expect(places(ofLeaders)).toEqual(
-      places(changes.filter(({ now, before }) => before === undefined || now.role === 'leader')),
+    expect(positions(ofAny)).toEqual(positions(changes));
+    expect(positions(ofLeaders)).toEqual(
+      positions(changes.filter(({ now, before }) => before === undefined || now.role === 'leader')),
     );
     expect(ofLeaders.some(({ before }) => before !== undefined)).toBe(true);
   },
 );
 
-test('messages and calls are told by their kinds, for each hook apart', () => {
-  const noting = (told: string[]): Checks => ({
-    arriving: ({ kind }) => told.push(`arriving ${kind}`),
-    sent: ({ kind }) => told.push(`sent ${kind}`),
-    message: ({ kind }) => told.push(`message ${kind}`),
-    called: ({ method }) => told.push(`called ${method}`),
+test('messages and calls are filtered by kind, separately for each hook', () => {
+  const recording = (received: string[]): Checks => ({
+    arriving: ({ kind }) => received.push(`arriving ${kind}`),
+    sent: ({ kind }) => received.push(`sent ${kind}`),
+    message: ({ kind }) => received.push(`message ${kind}`),
+    called: ({ method }) => received.push(`called ${method}`),
   });
   const all: string[] = [];
   const few: string[] = [];
-  run(noting(all), {
-    ...noting(few),
+  run(recording(all), {
+    ...recording(few),
     only: { arriving: ['append'], sent: ['vote'], message: ['heartbeat'], called: ['swarm.join'] },
   });
   const wanted = ['arriving append', 'sent vote', 'message heartbeat', 'called swarm.join'];
-  expect(few).toEqual(all.filter((told) => wanted.includes(told)));
+  expect(few).toEqual(all.filter((received) => wanted.includes(received)));
   expect(new Set(few)).toEqual(new Set(wanted));
 });

@@ -1,4 +1,5 @@
-// Every invariant of Raft, broken on purpose: a running swarm is tampered with, and the very next look finds it.
+// Violates each Raft invariant on purpose: tampers with a running swarm and expects the next check to catch
+// it.
 
 import { describe, expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
@@ -25,7 +26,7 @@ import { ordinaryCluster } from '../cluster/shape.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { breakEach, forge, managerOf, type Tampering, write } from './tampering.ts';
 
-/** Another entry than the leader's next one, for a follower alone. */
+/** Gives one follower an entry that differs from the leader's next one. */
 function forgeEntry(swarm: Swarm, committed: boolean): void {
   const { raft } = managerOf(swarm, 'manager1');
   const [index, term] = [lastIndex(raft.log) + 1, raft.term];
@@ -44,7 +45,7 @@ function forgeEntry(swarm: Swarm, committed: boolean): void {
 const cases: readonly Tampering[] = [
   {
     invariant: oneLeaderPerTerm,
-    by: 'a heartbeat of somebody else',
+    by: 'a heartbeat from another member',
     tamper(swarm) {
       const [one, two, three] = ['manager1', 'manager2', 'manager3'].map(
         (host) => managerOf(swarm, host).raft,
@@ -63,14 +64,14 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: oneLeaderPerTerm,
-    by: 'a follower that takes itself for the leader',
+    by: 'a follower that claims to be the leader',
     tamper(swarm) {
       managerOf(swarm, 'manager2').raft.role = 'leader';
     },
   },
   {
     invariant: oneVotePerTerm,
-    by: 'two votes of one member',
+    by: 'two votes by one member',
     tamper(swarm) {
       const voter = managerOf(swarm, 'manager3').raft;
       for (const host of ['manager1', 'manager2']) {
@@ -105,7 +106,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: logMatching,
-    by: 'two entries of one index and term',
+    by: 'two entries with the same index and term',
     tamper(swarm) {
       forgeEntry(swarm, false);
       swarm.world.step();
@@ -131,7 +132,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: commitsNeedAQuorum,
-    by: 'a leader that commits what it alone has',
+    by: 'a leader that commits an entry that only it has',
     tamper(swarm) {
       swarm.fault({ kind: 'cut', from: ['manager1'], to: ['manager2', 'manager3'] });
       const spec = serviceSpec({ name: 'web', image: 'nginx' });
@@ -143,7 +144,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: commitsAreAgreed,
-    by: 'a follower that commits another entry',
+    by: 'a follower that commits a different entry',
     tamper(swarm) {
       forgeEntry(swarm, true);
       swarm.world.step();
@@ -152,7 +153,7 @@ const cases: readonly Tampering[] = [
   },
   {
     invariant: equalStates,
-    by: 'a store that somebody has changed',
+    by: 'a modified store',
     tamper(swarm) {
       const { store } = managerOf(swarm, 'manager3');
       apply(
@@ -210,7 +211,7 @@ describe(promisesSurviveRestarts.name, () => {
   });
 });
 
-test('watching changes nothing', () => {
+test('watching does not change the run', () => {
   const course = (watching: boolean): string => {
     const swarm = Swarm.create('watched', ordinaryCluster(3, 1));
     if (watching) watchInvariants(swarm);
@@ -222,7 +223,7 @@ test('watching changes nothing', () => {
   expect(course(true)).toBe(course(false));
 });
 
-test('a swarm can be watched from its middle on', () => {
+test('watching can start in the middle of a run', () => {
   const swarm = Swarm.create('late', ordinaryCluster(3, 1));
   assembleSwarm(swarm);
   write(swarm);
@@ -236,13 +237,14 @@ test('a swarm can be watched from its middle on', () => {
 });
 
 describe('a manager that is off is probed', () => {
-  /** @param before what happens before each of 25 changes */
+  /** @param before runs before each of 25 changes */
   function change(before: (swarm: Swarm) => void): void {
     const swarm = Swarm.create('s56', ordinaryCluster(3, 0));
     watchInvariants(swarm, [probesAreAnswered]);
     assembleSwarm(swarm);
     swarm.fault({ kind: 'crash', host: 'manager3' });
-    // Appends wait for the leader's disk, and manager2 is sent some of them again. This seed makes both meet the first probe.
+    // Appends wait for the leader's disk, and some are resent to manager2. With this seed, both coincide with
+    // the first probe.
     swarm.fault({ kind: 'slow-disk', host: 'manager1', syncLatency: 100_000 });
     const settings = {
       latency: 1_000,
@@ -258,11 +260,11 @@ describe('a manager that is off is probed', () => {
     }
   }
 
-  test('once, while the last appends from before wait for the disk of the leader', () => {
+  test("once, while earlier appends still wait for the leader's disk", () => {
     expect(() => change(() => {})).not.toThrow();
   });
 
-  test('more often by a leader that forgets that it has', () => {
+  test('repeatedly by a leader that forgets its probes', () => {
     const forget = (swarm: Swarm): void => {
       for (const member of managerOf(swarm, 'manager1').raft.progress) member.paused = false;
     };

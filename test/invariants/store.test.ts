@@ -1,4 +1,4 @@
-// Every invariant of the cluster state, broken on purpose by a transaction that must never be committed.
+// Violates each invariant of the cluster state on purpose, with a transaction that must never be committed.
 
 import { describe, expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
@@ -34,7 +34,7 @@ import { makeCluster, makeNode, makeService, type TaskFields } from '../manager/
 import { defaultTaskSpec, portConfig } from '../model/specs.ts';
 import { Told } from './told.ts';
 
-/** That leads a swarm of its own. */
+/** A manager that leads its own swarm. */
 function aManager(): ManagerState {
   const swarm = Swarm.create('one', ordinaryCluster(1, 0));
   assembleSwarm(swarm);
@@ -47,16 +47,16 @@ const assigned: TaskFields = { id: 't1', nodeId: 'n1', state: TaskState.Assigned
 
 describe(tasksGoForward.name, () => {
   test('the observed state', () => {
-    const told = new Told(tasksGoForward).tasks(assigned);
-    expect(told.tasks({ ...assigned, state: TaskState.Running }).broken).toBe(false);
-    expect(told.tasks({ ...assigned, state: TaskState.Running }).broken).toBe(false);
-    expect(told.tasks({ ...assigned, state: TaskState.Starting }).broken).toBe(true);
+    const feed = new Told(tasksGoForward).tasks(assigned);
+    expect(feed.tasks({ ...assigned, state: TaskState.Running }).broken).toBe(false);
+    expect(feed.tasks({ ...assigned, state: TaskState.Running }).broken).toBe(false);
+    expect(feed.tasks({ ...assigned, state: TaskState.Starting }).broken).toBe(true);
   });
 
   test('the desired state', () => {
-    const told = new Told(tasksGoForward).tasks({ ...assigned, desiredState: TaskState.Ready });
-    expect(told.tasks({ ...assigned, desiredState: TaskState.Shutdown }).broken).toBe(false);
-    expect(told.tasks({ ...assigned, desiredState: TaskState.Running }).broken).toBe(true);
+    const feed = new Told(tasksGoForward).tasks({ ...assigned, desiredState: TaskState.Ready });
+    expect(feed.tasks({ ...assigned, desiredState: TaskState.Shutdown }).broken).toBe(false);
+    expect(feed.tasks({ ...assigned, desiredState: TaskState.Running }).broken).toBe(true);
   });
 });
 
@@ -69,9 +69,9 @@ test.each<[string, Partial<Task>, boolean]>([
   ['an equal spec', { spec: defaultTaskSpec('nginx') }, false],
   ['another state', { desiredState: TaskState.Shutdown }, false],
 ])(`${tasksKeepTheirPlace.name}: %s`, (_, change, broken) => {
-  const told = new Told(tasksKeepTheirPlace).tasks({ id: 't1' }).tasks(assigned);
-  expect(told.broken).toBe(false);
-  expect(told.tasks({ ...assigned, ...change, state: TaskState.Running }).broken).toBe(broken);
+  const feed = new Told(tasksKeepTheirPlace).tasks({ id: 't1' }).tasks(assigned);
+  expect(feed.broken).toBe(false);
+  expect(feed.tasks({ ...assigned, ...change, state: TaskState.Running }).broken).toBe(broken);
 });
 
 describe(tasksGoWhenEnded.name, () => {
@@ -79,32 +79,32 @@ describe(tasksGoWhenEnded.name, () => {
   const stopping: TaskFields = { ...running, desiredState: TaskState.Remove };
   const begin = (...tasks: TaskFields[]) => new Told(tasksGoWhenEnded).service(1).tasks(...tasks);
 
-  test('one that runs', () => {
+  test('a running task', () => {
     expect(begin(running).remove('task', 't1').broken).toBe(true);
   });
 
-  test('one that has ended, or has never run', () => {
+  test('a task that has ended or never ran', () => {
     for (const state of [TaskState.Pending, TaskState.Ready, TaskState.Shutdown, TaskState.Failed]) {
       expect(begin({ ...running, state }).remove('task', 't1').broken).toBe(false);
     }
   });
 
-  test('one that still stops, and is history of a slot that lives', () => {
+  test('a task that is still stopping, in the history of a live slot', () => {
     const live: TaskFields = { ...running, id: 't2' };
     expect(begin({ ...running, desiredState: TaskState.Shutdown }, live).remove('task', 't1').broken).toBe(
       true,
     );
   });
 
-  test('one of a slot that nobody wants (R-O38)', () => {
+  test('a task in a slot that is no longer wanted (R-O38)', () => {
     expect(begin(stopping).remove('task', 't1').broken).toBe(false);
   });
 
-  test('one of a service that is gone, under the same leader and under the next (R-O34, R-O107)', () => {
+  test('a task of a removed service, under the same leader and under the next (R-O34, R-O107)', () => {
     expect(begin(stopping).remove('service', 's1').remove('task', 't1').broken).toBe(true);
-    const told = begin(stopping).remove('service', 's1');
-    told.term = 2;
-    expect(told.remove('task', 't1').broken).toBe(false);
+    const feed = begin(stopping).remove('service', 's1');
+    feed.term = 2;
+    expect(feed.remove('task', 't1').broken).toBe(false);
   });
 });
 
@@ -116,11 +116,11 @@ describe(updatesKeepToTheirParallelism.name, () => {
     slot,
     specVersion: 1,
   });
-  /** The update makes a task for a slot, and tells the old one to stop. */
-  const replace = (told: Told, slot: number, fields: Partial<TaskFields> = {}) => {
+  /** The updater creates a task for a slot and stops the old one. */
+  const replace = (feed: Told, slot: number, fields: Partial<TaskFields> = {}) => {
     const stopped = { ...old(slot), desiredState: TaskState.Shutdown };
     const fresh = { ...old(slot), id: `new${slot}`, specVersion: 2, state: TaskState.New };
-    return told.tasks({ ...stopped, ...fields }, { ...fresh, nodeId: '', desiredState: TaskState.Ready });
+    return feed.tasks({ ...stopped, ...fields }, { ...fresh, nodeId: '', desiredState: TaskState.Ready });
   };
   const begin = () =>
     new Told(updatesKeepToTheirParallelism)
@@ -129,27 +129,27 @@ describe(updatesKeepToTheirParallelism.name, () => {
       .tasks(old(1), old(2), old(3));
 
   test('a second slot while the first has not come up', () => {
-    const told = replace(begin(), 1);
-    expect(told.broken).toBe(false);
-    expect(replace(told, 2).broken).toBe(true);
+    const feed = replace(begin(), 1);
+    expect(feed.broken).toBe(false);
+    expect(replace(feed, 2).broken).toBe(true);
   });
 
   test('one after the other', () => {
-    const told = replace(begin(), 1);
-    told.tasks({ ...old(1), id: 'new1', specVersion: 2, state: TaskState.Running });
-    expect(replace(told, 2).broken).toBe(false);
-    expect(replace(told, 3).broken).toBe(true);
+    const feed = replace(begin(), 1);
+    feed.tasks({ ...old(1), id: 'new1', specVersion: 2, state: TaskState.Running });
+    expect(replace(feed, 2).broken).toBe(false);
+    expect(replace(feed, 3).broken).toBe(true);
   });
 
-  test('what has failed is replaced at any time', () => {
-    const told = begin().tasks({ ...old(2), state: TaskState.Failed });
-    expect(replace(replace(told, 1), 2, { state: TaskState.Failed }).broken).toBe(false);
+  test('a failed task may be replaced at any time', () => {
+    const feed = begin().tasks({ ...old(2), state: TaskState.Failed });
+    expect(replace(replace(feed, 1), 2, { state: TaskState.Failed }).broken).toBe(false);
   });
 
-  test('a new leader begins anew', () => {
-    const told = replace(begin(), 1);
-    told.term = 2;
-    expect(replace(told, 2).broken).toBe(false);
+  test('a new leader starts counting again', () => {
+    const feed = replace(begin(), 1);
+    feed.term = 2;
+    expect(replace(feed, 2).broken).toBe(false);
   });
 });
 
@@ -158,37 +158,37 @@ describe(reservationsFit.name, () => {
   const two: TaskFields[] = ['t1', 't2'].map((id) => ({ ...assigned, id, spec }));
 
   test('a third task of 2 CPUs on 4', () => {
-    const told = new Told(reservationsFit).nodes(makeNode({ id: 'n1' })).tasks(...two);
-    expect(told.broken).toBe(false);
-    expect(told.tasks({ ...assigned, id: 't3', spec }).broken).toBe(true);
+    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1' })).tasks(...two);
+    expect(feed.broken).toBe(false);
+    expect(feed.tasks({ ...assigned, id: 't3', spec }).broken).toBe(true);
   });
 
-  test('what has ended reserves nothing, what is only to end does', () => {
-    const told = new Told(reservationsFit).nodes(makeNode({ id: 'n1' })).tasks(...two);
-    told.tasks({ ...assigned, spec, state: TaskState.Failed });
-    expect(told.tasks({ ...assigned, id: 't3', spec }).broken).toBe(false);
-    told.tasks({ ...assigned, id: 't3', spec, desiredState: TaskState.Shutdown });
-    expect(told.tasks({ ...assigned, id: 't4', spec }).broken).toBe(true);
+  test('an ended task reserves nothing, but a stopping task still does', () => {
+    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1' })).tasks(...two);
+    feed.tasks({ ...assigned, spec, state: TaskState.Failed });
+    expect(feed.tasks({ ...assigned, id: 't3', spec }).broken).toBe(false);
+    feed.tasks({ ...assigned, id: 't3', spec, desiredState: TaskState.Shutdown });
+    expect(feed.tasks({ ...assigned, id: 't4', spec }).broken).toBe(true);
   });
 
-  test('a node that shrinks breaks nothing by itself', () => {
-    const told = new Told(reservationsFit).nodes(makeNode({ id: 'n1' })).tasks(...two);
-    expect(told.nodes(makeNode({ id: 'n1', resources: { nanoCpus: 1e9 } })).broken).toBe(false);
+  test('a node that shrinks is not a violation by itself', () => {
+    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1' })).tasks(...two);
+    expect(feed.nodes(makeNode({ id: 'n1', resources: { nanoCpus: 1e9 } })).broken).toBe(false);
   });
 
   test('generic resources count too', () => {
     const gpus = (value: number) => [{ kind: 'gpu', value }];
     const greedy = { ...defaultTaskSpec('nginx'), reservations: { ...emptyResources, generic: gpus(2) } };
-    const told = new Told(reservationsFit).nodes(makeNode({ id: 'n1', resources: { generic: gpus(3) } }));
+    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1', resources: { generic: gpus(3) } }));
     const holding = { ...assigned, spec: greedy };
-    expect(told.tasks(holding).broken).toBe(false);
-    expect(told.tasks({ ...holding, id: 't2' }).broken).toBe(true);
+    expect(feed.tasks(holding).broken).toBe(false);
+    expect(feed.tasks({ ...holding, id: 't2' }).broken).toBe(true);
   });
 
-  test('memory counts as CPUs do', () => {
+  test('memory counts like CPUs', () => {
     const hungry = { ...defaultTaskSpec('nginx'), reservations: { ...emptyResources, memoryBytes: 2 ** 40 } };
-    const told = new Told(reservationsFit).nodes(makeNode({ id: 'n1' }));
-    expect(told.tasks({ ...assigned, spec: hungry }).broken).toBe(true);
+    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1' }));
+    expect(feed.tasks({ ...assigned, spec: hungry }).broken).toBe(true);
   });
 });
 
@@ -204,18 +204,18 @@ describe(hostPortsAreFree.name, () => {
     ['another port', publish(81, 'tcp'), false],
     ['a port of the node’s own choice', publish(0, 'tcp'), false],
   ])('%s', (_, endpoint, broken) => {
-    const told = new Told(hostPortsAreFree).tasks({ ...assigned, ...publish(80, 'tcp') });
-    expect(told.tasks({ ...assigned, id: 't2', ...endpoint }).broken).toBe(broken);
+    const feed = new Told(hostPortsAreFree).tasks({ ...assigned, ...publish(80, 'tcp') });
+    expect(feed.tasks({ ...assigned, id: 't2', ...endpoint }).broken).toBe(broken);
   });
 });
 
 test(maxReplicasHold.name, () => {
   const spec = { ...defaultTaskSpec('nginx'), placement: { ...emptyPlacement, maxReplicas: 1 } };
   const task: TaskFields = { ...assigned, spec, serviceId: 's1' };
-  const told = new Told(maxReplicasHold).tasks(task);
-  expect(told.tasks({ ...task, id: 't2', nodeId: 'n2' }).broken).toBe(false);
-  expect(told.tasks({ ...task, id: 't3', serviceId: 's2' }).broken).toBe(false);
-  expect(told.tasks({ ...task, id: 't4' }).broken).toBe(true);
+  const feed = new Told(maxReplicasHold).tasks(task);
+  expect(feed.tasks({ ...task, id: 't2', nodeId: 'n2' }).broken).toBe(false);
+  expect(feed.tasks({ ...task, id: 't3', serviceId: 's2' }).broken).toBe(false);
+  expect(feed.tasks({ ...task, id: 't4' }).broken).toBe(true);
   const leaving = new Told(maxReplicasHold).tasks({ ...task, desiredState: TaskState.Shutdown });
   expect(leaving.tasks({ ...task, id: 't2' }).broken).toBe(false);
 });
@@ -229,42 +229,42 @@ test.each([
   ['down', 'unknown', true],
   ['ready', 'disconnected', true],
 ] as const)(`${nodeStatesFollow.name}: from %s to %s`, (from, to, broken) => {
-  const told = new Told(nodeStatesFollow).nodes(makeNode({ id: 'n1', state: from }));
-  expect(told.nodes(makeNode({ id: 'n1', state: to })).broken).toBe(broken);
+  const feed = new Told(nodeStatesFollow).nodes(makeNode({ id: 'n1', state: from }));
+  expect(feed.nodes(makeNode({ id: 'n1', state: to })).broken).toBe(broken);
 });
 
 test(versionsGrow.name, () => {
-  const told = new Told(versionsGrow).service(0);
-  expect(told.broken).toBe(false);
-  expect(told.service(1).broken).toBe(false);
-  expect(told.service(1).broken).toBe(true);
-  expect(told.service(0).broken).toBe(true);
-  expect(told.service(5).broken).toBe(true);
+  const feed = new Told(versionsGrow).service(0);
+  expect(feed.broken).toBe(false);
+  expect(feed.service(1).broken).toBe(false);
+  expect(feed.service(1).broken).toBe(true);
+  expect(feed.service(0).broken).toBe(true);
+  expect(feed.service(5).broken).toBe(true);
   // One transaction may write twice.
   expect(new Told(versionsGrow).tasks(assigned, { ...assigned, slot: 2 }).broken).toBe(false);
 });
 
 test(answersAreCommitted.name, () => {
-  const told = new Told(answersAreCommitted).service(0);
-  expect(told.answer('s1').broken).toBe(false);
-  expect(told.answer('s2').broken).toBe(true);
+  const feed = new Told(answersAreCommitted).service(0);
+  expect(feed.answer('s1').broken).toBe(false);
+  expect(feed.answer('s2').broken).toBe(true);
 });
 
 test(updatesSeeTheNewest.name, () => {
-  const told = new Told(updatesSeeTheNewest).service(0);
-  expect(told.service(1).broken).toBe(false);
+  const feed = new Told(updatesSeeTheNewest).service(0);
+  expect(feed.service(1).broken).toBe(false);
   // Entry 2 wrote it.
-  expect(told.service(1).broken).toBe(true);
+  expect(feed.service(1).broken).toBe(true);
 });
 
 test(namesAreUnique.name, () => {
-  const told = new Told(namesAreUnique).service(0, 's1', 'web').service(1, 's2', 'db');
-  expect(told.broken).toBe(false);
+  const feed = new Told(namesAreUnique).service(0, 's1', 'web').service(1, 's2', 'db');
+  expect(feed.broken).toBe(false);
   const after = {
     ...makeService({ id: 's3', name: 'WEB' }),
     meta: { version: 2, createdAt: 0, updatedAt: 0 },
   };
-  expect(told.events({ action: 'create', kind: 'service', id: 's3', after }).broken).toBe(true);
+  expect(feed.events({ action: 'create', kind: 'service', id: 's3', after }).broken).toBe(true);
   expect(new Told(namesAreUnique).service(0, 's1', 'web').remove('service', 's1').broken).toBe(false);
   const again = new Told(namesAreUnique).service(0, 's1', 'web').remove('service', 's1');
   expect(again.service(2, 's2', 'web').broken).toBe(false);
@@ -272,40 +272,40 @@ test(namesAreUnique.name, () => {
 });
 
 test(entriesFit.name, () => {
-  const told = new Told(entriesFit);
-  told.bytes = 1_572_864;
-  expect(told.service(0).broken).toBe(false);
-  told.bytes += 1;
-  expect(told.service(1).broken).toBe(true);
+  const feed = new Told(entriesFit);
+  feed.bytes = 1_572_864;
+  expect(feed.service(0).broken).toBe(false);
+  feed.bytes += 1;
+  expect(feed.service(1).broken).toBe(true);
 });
 
 test(workersHoldNoVote.name, () => {
-  const told = new Told(workersHoldNoVote).nodes(makeNode({ id: 'n1', role: 'manager' }));
-  told.members.set(1, { raftId: 1, nodeId: 'n1', host: 'manager1', addr: '10.0.0.1:2377' });
-  expect(told.nodes(makeNode({ id: 'n1', role: 'worker' })).broken).toBe(true);
-  told.members.clear();
-  told.nodes(makeNode({ id: 'n1', role: 'manager' }));
-  expect(told.nodes(makeNode({ id: 'n1', role: 'worker' })).broken).toBe(false);
+  const feed = new Told(workersHoldNoVote).nodes(makeNode({ id: 'n1', role: 'manager' }));
+  feed.members.set(1, { raftId: 1, nodeId: 'n1', host: 'manager1', addr: '10.0.0.1:2377' });
+  expect(feed.nodes(makeNode({ id: 'n1', role: 'worker' })).broken).toBe(true);
+  feed.members.clear();
+  feed.nodes(makeNode({ id: 'n1', role: 'manager' }));
+  expect(feed.nodes(makeNode({ id: 'n1', role: 'worker' })).broken).toBe(false);
 });
 
 describe(nodesComeWithAToken.name, () => {
   const cluster = { ...makeCluster(), joinTokens: { worker: 'W', manager: 'M' } };
 
-  test('no token, and that of another role', () => {
-    const told = new Told(nodesComeWithAToken).cluster(cluster);
-    expect(told.nodes(makeNode({ id: 'n1' })).broken).toBe(true);
+  test('no token, and the token of another role', () => {
+    const feed = new Told(nodesComeWithAToken).cluster(cluster);
+    expect(feed.nodes(makeNode({ id: 'n1' })).broken).toBe(true);
     const call = { method: 'swarm.join', id: 1, hostname: 'n2', addr: '', availability: 'active' } as const;
-    told.call({ ...call, token: 'W' }, aManager());
-    expect(told.nodes(makeNode({ id: 'n2' })).broken).toBe(false);
-    expect(told.nodes(makeNode({ id: 'n3', role: 'manager' })).broken).toBe(true);
+    feed.call({ ...call, token: 'W' }, aManager());
+    expect(feed.nodes(makeNode({ id: 'n2' })).broken).toBe(false);
+    expect(feed.nodes(makeNode({ id: 'n3', role: 'manager' })).broken).toBe(true);
   });
 
   test('the first manager, and one that was removed', () => {
-    const told = new Told(nodesComeWithAToken).cluster(cluster);
-    told.members.set(1, { raftId: 1, nodeId: 'n1', host: 'manager1', addr: '10.0.0.1:2377' });
-    expect(told.nodes(makeNode({ id: 'n1', role: 'manager' })).broken).toBe(false);
-    told.cluster({ ...cluster, blacklist: ['n1'] }).remove('node', 'n1');
-    expect(told.nodes(makeNode({ id: 'n1', role: 'manager' })).broken).toBe(true);
+    const feed = new Told(nodesComeWithAToken).cluster(cluster);
+    feed.members.set(1, { raftId: 1, nodeId: 'n1', host: 'manager1', addr: '10.0.0.1:2377' });
+    expect(feed.nodes(makeNode({ id: 'n1', role: 'manager' })).broken).toBe(false);
+    feed.cluster({ ...cluster, blacklist: ['n1'] }).remove('node', 'n1');
+    expect(feed.nodes(makeNode({ id: 'n1', role: 'manager' })).broken).toBe(true);
   });
 });
 
@@ -320,21 +320,21 @@ test.each([
   const scheduler = manager.leadership?.reactors?.scheduler;
   if (scheduler === undefined) throw new Error('it leads');
   scheduler.pass = { jobs: [], decisions: undefined, done: 0 };
-  const told = new Told(tasksGoToOpenNodes).nodes(makeNode({ id: 'n1', state, availability }));
-  expect(told.leader(manager).tasks(assigned).broken).toBe(broken);
+  const feed = new Told(tasksGoToOpenNodes).nodes(makeNode({ id: 'n1', state, availability }));
+  expect(feed.leader(manager).tasks(assigned).broken).toBe(broken);
 });
 
 describe(orphansWereAbandoned.name, () => {
   const orphaned: TaskFields = { ...assigned, state: TaskState.Orphaned };
 
   test('a node that is deleted', () => {
-    const told = new Told(orphansWereAbandoned).nodes(makeNode({ id: 'n1' })).tasks(assigned);
-    expect(told.remove('node', 'n1').tasks(orphaned).broken).toBe(false);
+    const feed = new Told(orphansWereAbandoned).nodes(makeNode({ id: 'n1' })).tasks(assigned);
+    expect(feed.remove('node', 'n1').tasks(orphaned).broken).toBe(false);
   });
 
-  test('a node that is there', () => {
-    const told = new Told(orphansWereAbandoned).nodes(makeNode({ id: 'n1' })).tasks(assigned);
-    expect(told.tasks(orphaned).broken).toBe(true);
+  test('a node that still exists', () => {
+    const feed = new Told(orphansWereAbandoned).nodes(makeNode({ id: 'n1' })).tasks(assigned);
+    expect(feed.tasks(orphaned).broken).toBe(true);
   });
 
   test.each([
@@ -342,10 +342,10 @@ describe(orphansWereAbandoned.name, () => {
     ['less than a day', 23 * hour, 1, true],
     ['a day under two leaders', 24 * hour, 2, true],
   ])('a node that is down for %s', (_, time, term, broken) => {
-    const told = new Told(orphansWereAbandoned).nodes(makeNode({ id: 'n1', state: 'down' })).tasks(assigned);
-    told.now = time;
-    told.term = term;
-    expect(told.tasks(orphaned).broken).toBe(broken);
+    const feed = new Told(orphansWereAbandoned).nodes(makeNode({ id: 'n1', state: 'down' })).tasks(assigned);
+    feed.now = time;
+    feed.term = term;
+    expect(feed.tasks(orphaned).broken).toBe(broken);
   });
 });
 
@@ -364,18 +364,18 @@ test(statusesComeFromAgents.name, () => {
     state: TaskState.Running,
     status: { appliedAt: timestamp, timestamp },
   });
-  const told = new Told(statusesComeFromAgents).tasks(task);
-  expect(told.call(report(sessionId, 1), manager).tasks(running(1)).broken).toBe(false);
-  expect(told.tasks(running(2)).broken).toBe(true);
-  expect(told.call(report('another', 3), manager).tasks(running(3)).broken).toBe(true);
-  expect(told.call(report(sessionId, 4), manager).tasks({ ...running(4), nodeId: 'n2' }).broken).toBe(true);
+  const feed = new Told(statusesComeFromAgents).tasks(task);
+  expect(feed.call(report(sessionId, 1), manager).tasks(running(1)).broken).toBe(false);
+  expect(feed.tasks(running(2)).broken).toBe(true);
+  expect(feed.call(report('another', 3), manager).tasks(running(3)).broken).toBe(true);
+  expect(feed.call(report(sessionId, 4), manager).tasks({ ...running(4), nodeId: 'n2' }).broken).toBe(true);
 });
 
 test.each<[string, TaskFields, boolean]>([
-  ['one of no service', { id: 't1', serviceId: 's2' }, true],
-  ['one of a service', { id: 't1', serviceId: 's1', state: TaskState.New }, false],
-  ['one that runs nowhere', { id: 't1', serviceId: 's1', state: TaskState.Running }, true],
-  ['one that failed nowhere', { id: 't1', serviceId: 's1', state: TaskState.Failed }, true],
+  ['a task without a service', { id: 't1', serviceId: 's2' }, true],
+  ['a task with a service', { id: 't1', serviceId: 's1', state: TaskState.New }, false],
+  ['a running task without a node', { id: 't1', serviceId: 's1', state: TaskState.Running }, true],
+  ['a failed task without a node', { id: 't1', serviceId: 's1', state: TaskState.Failed }, true],
   ['one that was given up while it waited', { id: 't1', serviceId: 's1', state: TaskState.Shutdown }, false],
   ['one that is removed', { id: 't1', serviceId: 's1', nodeId: 'n1', state: TaskState.Remove }, true],
 ])(`${tasksAreWellFormed.name}: %s`, (_, task, broken) => {
@@ -402,12 +402,12 @@ describe(transitionsHaveOwners.name, () => {
     ['is allocated', [start], wait, false],
     ['waits', [start, wait], of(Pending, 'pending task scheduling', 'no suitable node'), false],
     ['is placed', [start, wait], place, false],
-    ['is placed by nobody', [start, wait], of(Assigned, 'assigned'), true],
+    ['is placed without the scheduler', [start, wait], of(Assigned, 'assigned'), true],
     ['is placed before it is allocated', [start], place, true],
-    ['runs, as its agent says', [start, wait, place], run, false],
-    ['runs, as nobody says', [start, wait, place], of(Running, 'started'), true],
+    ['runs, as reported by its agent', [start, wait, place], run, false],
+    ['runs without a report', [start, wait, place], of(Running, 'started'), true],
     ['runs before it is placed', [start, wait], run, true],
-    ['runs, and the agent says something else', [start, wait, place], of(Running, 'starting', '', 1), true],
+    ['runs with the wrong status message', [start, wait, place], of(Running, 'starting', '', 1), true],
     ['ends', [start, wait, place, run], of(Complete, 'finished', '', 2), false],
     ['fails', [start, wait, place, run], of(Failed, 'started', 'task: non-zero exit (1)', 2), false],
     ['fails for no reason', [start, wait, place, run], of(Failed, 'started', '', 2), true],
@@ -426,17 +426,17 @@ describe(transitionsHaveOwners.name, () => {
     ],
     ['runs again', [start, wait, place, run, of(Complete, 'finished', '', 2)], of(Failed, '', 'no', 3), true],
   ])('a task %s', (_, before, last, broken) => {
-    const told = new Told(transitionsHaveOwners).nodes(makeNode({ id: 'n1' }));
-    for (const task of before) told.tasks(task);
-    if (told.broken && before[0] === start) throw new Error('the way there is legal');
-    expect(told.tasks(last).broken).toBe(broken);
+    const feed = new Told(transitionsHaveOwners).nodes(makeNode({ id: 'n1' }));
+    for (const task of before) feed.tasks(task);
+    if (feed.broken && before[0] === start) throw new Error('the way there is legal');
+    expect(feed.tasks(last).broken).toBe(broken);
   });
 
-  test('a task is given up with its node', () => {
+  test('a task is orphaned with its node', () => {
     const lost = of(TaskState.Orphaned, 'Task belonged to a node that has been deleted');
-    const told = new Told(transitionsHaveOwners).nodes(makeNode({ id: 'n1' }));
-    for (const task of [start, wait, place, run]) told.tasks(task);
-    expect(told.remove('node', 'n1').tasks(lost).broken).toBe(false);
+    const feed = new Told(transitionsHaveOwners).nodes(makeNode({ id: 'n1' }));
+    for (const task of [start, wait, place, run]) feed.tasks(task);
+    expect(feed.remove('node', 'n1').tasks(lost).broken).toBe(false);
     const there = new Told(transitionsHaveOwners).nodes(makeNode({ id: 'n1' })).tasks(start, wait, place);
     expect(there.tasks(lost).broken).toBe(true);
   });

@@ -1,39 +1,23 @@
-// The table of docs/invariants.md is whole and true: every number, every property of the TLA+ specification, every file, and no file that is not there.
+// The tables in docs/invariants.md are complete and correct: they list every number, every property of the
+// TLA+ specification and every invariant file, and no file that does not exist.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename, sep } from 'node:path';
 import { expect, test } from 'vitest';
 import { allInvariants } from '../../src/invariants/all.ts';
 
 const folder = new URL('../../src/invariants/', import.meta.url);
 const page = readFileSync(new URL('../../docs/invariants.md', import.meta.url), 'utf8');
-const rows = [...page.matchAll(/^\| (?:([^|]+) \| )?([^|]+) \| `([a-z-]+\.ts)` \|$/gm)].map(
+const rows = [...page.matchAll(/^\| (?:([^|]+) \| )?([^|]+) \| `([a-z/-]+\.ts)` \|$/gm)].map(
   ([, number = '', , file = '']) => ({ number, file }),
 );
-/** What all invariants share. */
-const parts = new Set([
-  'all.ts',
-  'by-raft-id.ts',
-  'clocks.ts',
-  'course.ts',
-  'epoch.ts',
-  'first-group.ts',
-  'history.ts',
-  'invariant.ts',
-  'known.ts',
-  'observers.ts',
-  'obstacles.ts',
-  'office.ts',
-  'placement.ts',
-  'places.ts',
-  'reach.ts',
-  'rollouts.ts',
-  'saved.ts',
-  'soundness.ts',
-  'watch.ts',
-  'watched-manager.ts',
-]);
+const sourceOf = (file: string): string => readFileSync(new URL(file, folder), 'utf8');
+const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.ts'))
+  .map((file) => file.replaceAll(sep, '/'));
+const invariantFiles = files.filter((file) => /^export const \w+: Invariant = /m.test(sourceOf(file)));
 
-test('every number and every property has its place', () => {
+test('every number and every TLA+ property is listed, in order', () => {
   const numbers = Array.from({ length: 50 }, (_, i) => `I-${i + 1}`);
   const properties = ['TLA state', 'TLA IDs', 'TLA transitions', 'TLA liveness'];
   expect([...new Set(rows.map(({ number }) => number))].filter((number) => number !== '')).toEqual([
@@ -42,23 +26,19 @@ test('every number and every property has its place', () => {
   ]);
 });
 
-test('every file is in the table, and every file of the table is there', () => {
-  const files = readdirSync(folder).filter((file) => !parts.has(file));
-  expect([...new Set(rows.map(({ file }) => file))].sort()).toEqual(files.sort());
+test('the tables list exactly the invariant files and the convergence check', () => {
+  const expected = [...invariantFiles, ...files.filter((file) => basename(file) === 'convergence.ts')];
+  expect([...new Set(rows.map(({ file }) => file))].sort()).toEqual(expected.sort());
 });
 
-test('every invariant is checked', () => {
-  const named = readdirSync(folder)
-    .map((file) => readFileSync(new URL(file, folder), 'utf8'))
-    .filter((text) => /^export const \w+: Invariant = /m.test(text));
-  expect(allInvariants).toHaveLength(named.length);
+test('every invariant is in allInvariants, under a unique name', () => {
+  expect(allInvariants).toHaveLength(invariantFiles.length);
   expect(new Set(allInvariants.map(({ name }) => name)).size).toBe(allInvariants.length);
 });
 
-test('a number stands in the file that holds it', () => {
+test('each number appears in the file listed for it', () => {
   for (const { number, file } of rows) {
     if (!number.startsWith('I-')) continue;
-    const text = readFileSync(new URL(file, folder), 'utf8');
-    expect(text, `${number} in ${file}`).toMatch(new RegExp(`${number}\\b`));
+    expect(sourceOf(file), `${number} in ${file}`).toMatch(new RegExp(`${number}\\b`));
   }
 });

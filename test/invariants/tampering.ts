@@ -1,4 +1,4 @@
-// A running swarm of three managers that a test tampers with, to see an invariant broken.
+// Harness for tampering with a running swarm of three managers, to provoke invariant violations.
 
 import { describe, expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
@@ -24,7 +24,7 @@ export function managerOf(swarm: Swarm, host: string): ManagerState {
   return manager;
 }
 
-/** Hands a manager a Raft message that nobody sent. */
+/** Delivers a forged Raft message to a manager. */
 export function forge(swarm: Swarm, host: string, message: RaftMessage): void {
   swarm.world.inject({ kind: 'command', host, body: { kind: 'raft', message } });
 }
@@ -33,7 +33,10 @@ export function write(swarm: Swarm): void {
   new Client(swarm, 'manager1').createService(serviceSpec({ name: 'web', image: 'nginx', replicas: 0 }));
 }
 
-/** Each invariant is broken within `wait` of the tampering, and holds in a swarm that only loses a manager for a while. */
+/**
+ * Tests that each invariant is violated within `wait` of the tampering, and holds in a swarm that only loses
+ * a manager for a while.
+ */
 export function breakEach(cases: readonly Tampering[], wait: number): void {
   describe.each(cases)('$invariant.name', ({ invariant, by, tamper }) => {
     function watched(): Swarm {

@@ -1,4 +1,5 @@
-// A store whose transactions an invariant is told of, one after the other: for invariants of the cluster state, whatever manager wrote it.
+// A fake store that feeds its transactions to one invariant, for testing invariants of the cluster state
+// without a swarm.
 
 import type { Checks, Invariant } from '../../src/invariants/invariant.ts';
 import type { ManagerState } from '../../src/manager/state.ts';
@@ -22,21 +23,21 @@ function put<K extends Kind>(kind: K, after: Records[K], before: Records[K] | un
 export class Told {
   readonly #store = createStore();
   readonly #checks: Checks;
-  /** Of the Raft group. */
+  /** The members of the Raft group. */
   readonly members = new Map<number, Member>();
   /** Virtual time, microseconds. */
   now = 0;
-  /** Of the next entry. */
+  /** The term of the next entry. */
   term = 1;
-  /** Who proposed the next entry: a Raft ID. */
+  /** The Raft ID of the next entry's proposer. */
   by = 1;
-  /** Of the next entry, its estimated size. */
+  /** The estimated size of the next entry. */
   bytes = 100;
   #index = 0;
   #broken = false;
 
   constructor(invariant: Invariant) {
-    const told = this;
+    const feed = this;
     this.#checks = invariant.watch(
       (condition) => {
         this.#broken ||= !condition;
@@ -54,7 +55,7 @@ export class Told {
         },
         world: {
           get now() {
-            return told.now;
+            return feed.now;
           },
           handled: 0,
           isUp: () => true,
@@ -67,7 +68,7 @@ export class Told {
     );
   }
 
-  /** Whether it has been broken since it was asked last. */
+  /** Whether the invariant was violated since this was last read. */
   get broken(): boolean {
     const broken = this.#broken;
     this.#broken = false;
@@ -90,7 +91,7 @@ export class Told {
     );
   }
 
-  /** With a version of one's own choice, `s1` unless said. */
+  /** Writes a service with an explicit version. */
   service(version: number, id = 's1', name = id): this {
     const service = stored(makeService({ id, name }), version);
     return this.#commit(() => [this.#apply(put('service', service, this.#store.tables.service.get(id)))]);
@@ -102,7 +103,7 @@ export class Told {
     ]);
   }
 
-  /** What the store itself would refuse. */
+  /** Commits raw events, which the store itself would reject. */
   events(...events: readonly StoreEvent[]): this {
     return this.#commit(() => [[...events]]);
   }
@@ -115,13 +116,13 @@ export class Told {
     });
   }
 
-  /** A call that has come to this manager. */
+  /** Reports a call received by this manager. */
   call(call: ManagerCall, manager: ManagerState): this {
     this.#checks.called?.(call, manager, 'manager1');
     return this;
   }
 
-  /** An event of the manager that leads and proposes what follows. */
+  /** Reports an event of the leader, which then proposes the following entries. */
   leader(manager: ManagerState): this {
     this.by = manager.raft.id;
     this.term = manager.raft.term;
