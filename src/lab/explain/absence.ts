@@ -1,5 +1,5 @@
-// Why a node has no task of a service that has one on every node: the orchestrator asks less of nodes than the scheduler does, and asks
-// first. Also which nodes such a service has tasks on at all.
+// Explains which nodes have a task of a global service, and why the others do not. The orchestrator decides
+// this before the scheduler does, with fewer checks.
 
 import { isUnusable, meetsConstraints } from '../../manager/orchestrator/placement.ts';
 import { judgeNodes } from '../../manager/scheduler/verdict.ts';
@@ -22,7 +22,7 @@ import { activate, dropConstraints, labelNode } from './remedies.ts';
 import { remedyText, rowsOf } from './rows.ts';
 import { sightOf } from './sight.ts';
 
-/** Whether a service has a task on every node, rather than so many in all. */
+/** Whether a service is global or a global job, as opposed to replicated. */
 export function isOnEveryNode({ spec }: Service): boolean {
   return spec.mode.kind === 'global' || spec.mode.kind === 'global-job';
 }
@@ -30,54 +30,61 @@ export function isOnEveryNode({ spec }: Service): boolean {
 /** On which nodes a global service has tasks, and why not on the others. */
 export function explainEveryNode(record: RunRecord, service: Service): Explanation {
   const { name } = service.spec;
-  const seats = seatsOf(record, service);
-  const without = seats.filter(({ seat }) => seat.task === undefined);
-  const lead = `${name} has tasks on ${seats.length - without.length} of ${seats.length} nodes`;
-  const told = listOf(without.map(({ node, seat }) => `${record.nodeName(node.id)} (${seat.reason})`));
+  const statuses = nodeStatuses(record, service);
+  const without = statuses.filter(({ nodeStatus }) => nodeStatus.task === undefined);
+  const summary = `${name} has tasks on ${statuses.length - without.length} of ${statuses.length} nodes`;
+  const skipped = listOf(
+    without.map(({ node, nodeStatus }) => `${record.nodeName(node.id)} (${nodeStatus.reason})`),
+  );
   const created = record.changesOf('service').find(({ event }) => event.id === service.id);
   return {
     subject: name,
     line:
       without.length === 0
-        ? `${lead}.`
-        : inShort(`${lead}, not on ${told}.`, `${lead}; the orchestrator leaves ${without.length} out.`),
+        ? `${summary}.`
+        : inShort(
+            `${summary}, not on ${skipped}.`,
+            `${summary}; the orchestrator leaves ${without.length} out.`,
+          ),
     chain: chainOf([
       ...(created === undefined ? [] : causesOf(record, created)),
-      ...without.slice(0, 4).flatMap(({ node, seat }) => seatLinks(record, service, node, seat)),
+      ...without
+        .slice(0, 4)
+        .flatMap(({ node, nodeStatus }) => absenceLinks(record, service, node, nodeStatus)),
     ]),
-    nodes: seats.map(({ row }) => row),
+    nodes: statuses.map(({ row }) => row),
     rule: ruleOf(service),
   };
 }
 
-/** Why one node has no task of a global service. Undefined when it has one. */
+/** Explains why one node has no task of a global service. Returns undefined if it has one. */
 export function explainAbsent(record: RunRecord, service: Service, nodeId: string): Explanation | undefined {
-  if (record.state()?.get('node', nodeId) === undefined) return explainGone(record, service, nodeId);
-  const found = seatsOf(record, service).find(({ node }) => node.id === nodeId);
-  if (found === undefined || found.seat.task !== undefined) return undefined;
-  const { node, seat, row } = found;
+  if (record.state()?.get('node', nodeId) === undefined) return explainRemovedNode(record, service, nodeId);
+  const found = nodeStatuses(record, service).find(({ node }) => node.id === nodeId);
+  if (found === undefined || found.nodeStatus.task !== undefined) return undefined;
+  const { node, nodeStatus, row } = found;
   const host = record.nodeName(node.id);
   const helps = runsMore(record, service.id);
-  const advice = remediesOf(record, service, node, seat.lack)
+  const advice = remediesOf(record, service, node, nodeStatus.fixable)
     .map((remedy) => remedy && tried(record, [remedy], helps))
     .find((text) => text !== undefined);
   const { name } = service.spec;
   return {
     subject: `${host} for ${name}`,
     line: inShort(
-      `The orchestrator keeps no task of ${name} on ${host}: ${seat.reason}.`,
+      `The orchestrator keeps no task of ${name} on ${host}: ${nodeStatus.reason}.`,
       `The orchestrator keeps no task of ${name} on ${host}.`,
     ),
-    chain: chainOf(seatLinks(record, service, node, seat)),
+    chain: chainOf(absenceLinks(record, service, node, nodeStatus)),
     nodes: [row],
     rule: ruleOf(service),
-    next: seat.next,
+    next: nodeStatus.next,
     ...(row.ifOnly && { ifOnly: `With ${remedyText(row.ifOnly)}, ${host} qualifies for ${name}.` }),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
-function explainGone(record: RunRecord, service: Service, nodeId: string): Explanation {
+function explainRemovedNode(record: RunRecord, service: Service, nodeId: string): Explanation {
   const host = record.nodeName(nodeId);
   const { name } = service.spec;
   const removed = record
@@ -92,33 +99,39 @@ function explainGone(record: RunRecord, service: Service, nodeId: string): Expla
   };
 }
 
-/** Every node with what it has of the service, and what the filters of the scheduler would say of it. */
-function seatsOf(
+/** Every node with its status for the service, and the scheduler's filter results for it. */
+function nodeStatuses(
   record: RunRecord,
   service: Service,
-): readonly { readonly node: Node; readonly seat: Seat; readonly row: NodeRow }[] {
+): readonly { readonly node: Node; readonly nodeStatus: NodeStatus; readonly row: NodeRow }[] {
   const leader = record.leader();
-  const sight = leader && sightOf(record.world, leader[0]);
-  if (sight === undefined) return [];
-  const task = taskOf(service);
-  const verdicts = judgeNodes(sight.scheduler, task, sight.store, sight.now);
-  const rows = rowsOf(record, sight, task, verdicts, '');
+  const view = leader && sightOf(record.world, leader[0]);
+  if (view === undefined) return [];
+  const task = nextTask(service);
+  const verdicts = judgeNodes(view.scheduler, task, view.store, view.now);
+  const rows = rowsOf(record, view, task, verdicts, '');
   return verdicts.flatMap(({ nodeId }, i) => {
-    const node = sight.store.get('node', nodeId);
+    const node = view.store.get('node', nodeId);
     const found = rows[i];
     if (node === undefined || found === undefined) return [];
-    const tasks = [...sight.store.tasksOfService(service.id)].filter((each) => each.nodeId === nodeId);
+    const tasks = [...view.store.tasksOfService(service.id)].filter((each) => each.nodeId === nodeId);
     const constraint = found.rejected.find((reason) => reason.startsWith('constraint ')) ?? 'constraint';
-    const seat = seatOf(service, node, tasks, constraint);
+    const nodeStatus = nodeStatusOf(service, node, tasks, constraint);
     const { ifOnly, ...row } = found;
-    return seat.task === undefined
-      ? [{ node, seat, row: { ...found, rejected: row.rejected.length > 0 ? row.rejected : [seat.reason] } }]
-      : [{ node, seat, row: { ...row, rejected: [] } }];
+    return nodeStatus.task === undefined
+      ? [
+          {
+            node,
+            nodeStatus,
+            row: { ...found, rejected: row.rejected.length > 0 ? row.rejected : [nodeStatus.reason] },
+          },
+        ]
+      : [{ node, nodeStatus, row: { ...row, rejected: [] } }];
   });
 }
 
-/** A task as the orchestrator would make it next. */
-function taskOf({ id, meta, spec, specVersion }: Service): Task {
+/** The task that the orchestrator would create next. */
+function nextTask({ id, meta, spec, specVersion }: Service): Task {
   return {
     id: '',
     meta,
@@ -136,24 +149,24 @@ function taskOf({ id, meta, spec, specVersion }: Service): Task {
   };
 }
 
-/** What a node has of a global service. */
-interface Seat {
-  /** The task that is to run there, or for a job the one that has done its work. */
+/** The status of a global service on one node. */
+interface NodeStatus {
+  /** The task that is meant to run there or, for a job, the task that completed. */
   readonly task?: Task;
-  /** Why there is none; of a task its state. */
+  /** Why there is no task, or else the task's state. */
   readonly reason: string;
   readonly next: string;
-  /** What somebody can do about. */
-  readonly lack?: 'constraints' | 'availability' | 'restarts';
+  /** The cause, if the user can fix it. */
+  readonly fixable?: 'constraints' | 'availability' | 'restarts';
 }
 
 function remediesOf(
   record: RunRecord,
   service: Service,
   node: Node,
-  lack: Seat['lack'],
+  fixable: NodeStatus['fixable'],
 ): readonly (Advice | undefined)[] {
-  switch (lack) {
+  switch (fixable) {
     case 'constraints':
       return [labelNode(record, service, [node]), dropConstraints(record, service, [node])];
     case 'availability':
@@ -165,7 +178,7 @@ function remediesOf(
   }
 }
 
-function seatOf(service: Service, node: Node, tasks: readonly Task[], constraint: string): Seat {
+function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], constraint: string): NodeStatus {
   const { name, mode, task: wanted } = service.spec;
   const job = mode.kind === 'global-job';
   const current = tasks.findLast(
@@ -181,7 +194,7 @@ function seatOf(service: Service, node: Node, tasks: readonly Task[], constraint
     return {
       reason: constraint,
       next: `Nothing, until the node meets the constraints of ${name}.`,
-      lack: 'constraints',
+      fixable: 'constraints',
     };
   }
   if (isUnusable(node) || (job && (state !== 'ready' || availability !== 'active'))) {
@@ -191,14 +204,14 @@ function seatOf(service: Service, node: Node, tasks: readonly Task[], constraint
       next: job
         ? 'The orchestrator looks at the job again when one of its tasks ends or it is updated.'
         : 'The orchestrator creates a task as soon as the node is up and not drained.',
-      ...(up ? {} : { lack: 'availability' }),
+      ...(up ? {} : { fixable: 'availability' }),
     };
   }
   if (availability === 'pause') {
     return {
       reason: 'pause',
       next: 'The orchestrator creates a task when the node is active again.',
-      lack: 'availability',
+      fixable: 'availability',
     };
   }
   const dead = tasks.findLast(({ status }) => isTerminal(status.state));
@@ -206,7 +219,7 @@ function seatOf(service: Service, node: Node, tasks: readonly Task[], constraint
     return {
       reason: 'its last task ended and the restart policy allows no other',
       next: 'Nothing, until the service is updated.',
-      lack: 'restarts',
+      fixable: 'restarts',
     };
   }
   return job
@@ -217,17 +230,19 @@ function seatOf(service: Service, node: Node, tasks: readonly Task[], constraint
     : { reason: 'the orchestrator has not looked yet', next: 'The orchestrator creates a task.' };
 }
 
-/** How it came about: the change of the node or of the service that came last, and what the orchestrator makes of it. */
-function seatLinks(
+/** The causes of the latest relevant change to the node or service, then the orchestrator's decision. */
+function absenceLinks(
   record: RunRecord,
   service: Service,
   node: Node,
-  { reason }: Seat,
+  { reason }: NodeStatus,
 ): readonly ExplanationLink[] {
   const cause: Change | undefined = record.changes.findLast(
     ({ event }) =>
-      (event.kind === 'node' && event.id === node.id && matters(event)) ||
-      (event.kind === 'service' && event.id === service.id && (event.action === 'create' || matters(event))),
+      (event.kind === 'node' && event.id === node.id && affectsPlacement(event)) ||
+      (event.kind === 'service' &&
+        event.id === service.id &&
+        (event.action === 'create' || affectsPlacement(event))),
   );
   if (cause === undefined) return [];
   return [
@@ -242,8 +257,8 @@ function seatLinks(
   ];
 }
 
-/** Whether a change of a node or a service may change who gets a task. */
-function matters(event: Change<'node' | 'service'>['event']): boolean {
+/** Whether a change to a node or service can affect which nodes get a task. */
+function affectsPlacement(event: Change<'node' | 'service'>['event']): boolean {
   if (event.action !== 'update') return event.action === 'create';
   if (event.kind === 'service') return event.before.specVersion !== event.after.specVersion;
   const { before, after } = event;

@@ -1,4 +1,4 @@
-// What a reader can do about it. Each advice is tried on a copy of the world first, and only one that helps there is given.
+// Suggested fixes. Each is tried on a copy of the world first, and is offered only if it works there.
 
 import type { NodeCommand, SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
 import { minute } from '../../model/duration.ts';
@@ -11,51 +11,54 @@ import { awayNow } from './presence.ts';
 import { leaderOf, type RunRecord, stateOf } from './record.ts';
 import { isSameSeat } from './seat.ts';
 
-/** In words, and in fact. */
+/** A suggested fix: its description, and the inputs that carry it out. */
 export interface Advice {
   readonly text: string;
   readonly inputs: readonly Input<SwarmTypes>[];
 }
 
-/** So long an advice may take to help, virtual time. */
-const patience = 3 * minute;
-/** And so many events: a trial must not take longer than people wait for an answer. */
-const mostEvents = 100_000;
+/** How long a fix may take to work, in virtual time. */
+const trialTimeout = 3 * minute;
+/** The event limit of one trial, so that the user does not wait too long for an explanation. */
+const maxTrialEvents = 100_000;
 
-/** Every advice that helps, in one text; undefined when none does, or nothing has to be done. */
+/**
+ * Tries each fix and joins the descriptions of those that work. Returns undefined if none works, or if the
+ * problem resolves itself.
+ */
 export function tried(
   record: RunRecord,
   advice: readonly Advice[],
   helps: (world: SwarmWorld) => boolean,
 ): string | undefined {
-  const isHelped = (inputs: Advice['inputs']): boolean => {
+  const succeedsWith = (inputs: Advice['inputs']): boolean => {
     const world = record.world.fork();
     for (const input of inputs) world.inject(input);
-    const end = { at: world.now + patience, events: world.handled + mostEvents };
-    // What has just been done has had no effect yet.
+    const end = { at: world.now + trialTimeout, events: world.handled + maxTrialEvents };
+    // Step before testing, because the injected inputs have had no effect yet.
     while (world.step(end.at) && world.handled < end.events) if (helps(world)) return true;
     return false;
   };
-  if (advice.length === 0 || isHelped([])) return undefined;
-  const good = advice.filter(({ inputs }) => isHelped(inputs));
-  return good.length === 0 ? undefined : good.map(({ text }) => text).join(' ');
+  if (advice.length === 0 || succeedsWith([])) return undefined;
+  const working = advice.filter(({ inputs }) => succeedsWith(inputs));
+  return working.length === 0 ? undefined : working.map(({ text }) => text).join(' ');
 }
 
-/** What brings machines back, if it does. */
+/** The advice to restore these machines, if a trial shows that it works. */
 export function backAdvice(record: RunRecord, hosts: readonly string[]): string | undefined {
-  const back = bringBack(record, hosts);
-  return back && tried(record, [back], takePart(record, hosts));
+  const restore = bringBack(record, hosts);
+  return restore && tried(record, [restore], takePart(record, hosts));
 }
 
-/** Brings back machines that are off, frozen or cut off. Undefined when all of them take part. */
+/** The fix for machines that are off, paused or unreachable. Undefined if all of them are available. */
 export function bringBack(record: RunRecord, hosts: readonly string[]): Advice | undefined {
-  const away = hosts.flatMap((host) => {
+  const outages = hosts.flatMap((host) => {
     const found = awayNow(record, host);
     return found === undefined ? [] : [{ host, ...found }];
   });
-  const off = away.filter(({ state }) => state === 'off').map(({ host }) => host);
-  const frozen = away.filter(({ state }) => state === 'frozen').map(({ host }) => host);
-  const cut = away.filter(({ state }) => state === 'cut off');
+  const off = outages.filter(({ state }) => state === 'off').map(({ host }) => host);
+  const frozen = outages.filter(({ state }) => state === 'frozen').map(({ host }) => host);
+  const cut = outages.filter(({ state }) => state === 'cut off');
   const closed = cut.flatMap(({ blow }) => (blow?.event.body.kind === 'close' ? [blow.event.body] : []));
   const texts = [
     ...(off.length > 0 ? [`Turn ${listOf(off)} on again.`] : []),
@@ -79,30 +82,30 @@ function fault(given: Extract<Input<SwarmTypes>, { readonly kind: 'fault' }>['fa
   return { kind: 'fault', fault: given };
 }
 
-/** No operator's command has this number. */
+/** A command ID that no operator's command uses. */
 const command = Number.MAX_SAFE_INTEGER;
 
-function typed(host: string, body: NodeCommand): Input<SwarmTypes> {
+function commandInput(host: string, body: NodeCommand): Input<SwarmTypes> {
   return { kind: 'command', host, body };
 }
 
-/** The way back from a quorum that is lost for good. */
+/** The recovery from a permanent loss of quorum. */
 export function forceNewCluster(host: string): Advice {
   return {
     text: `If the others are lost for good, use docker swarm init --force-new-cluster on ${host}.`,
-    inputs: [typed(host, { kind: 'node.init', command, forceNewCluster: true })],
+    inputs: [commandInput(host, { kind: 'node.init', command, forceNewCluster: true })],
   };
 }
 
-/** A directory that a task is to mount. */
+/** Creates a directory that a task bind-mounts. */
 export function makeFolder(host: string, path: string): Advice {
   return {
     text: `Make the directory: lab volume ${host} ${path} KEY VALUE.`,
-    inputs: [typed(host, { kind: 'node.make-volume', name: path, options: [], labels: [] })],
+    inputs: [commandInput(host, { kind: 'node.make-volume', name: path, options: [], labels: [] })],
   };
 }
 
-/** Changes a service, by a command at the manager that leads. */
+/** Updates a service through the leader. */
 export function changeService(
   record: RunRecord,
   text: string,
@@ -119,10 +122,10 @@ export function changeService(
     spec: change(spec),
     ...(rollback && { rollback: 'previous' as const }),
   } as const;
-  return { text, inputs: [typed(leader, { kind: 'node.call', command, call })] };
+  return { text, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
 }
 
-/** Replaces all tasks of a service by a command that changes nothing else. */
+/** Replaces all tasks of a service without changing anything else. */
 export function forceUpdate(record: RunRecord, text: string, service: Service): Advice | undefined {
   return changeService(record, text, service, (spec) => ({
     ...spec,
@@ -130,7 +133,7 @@ export function forceUpdate(record: RunRecord, text: string, service: Service): 
   }));
 }
 
-/** For a service that stands still. */
+/** `forceUpdate` with the default description, for a service that is stuck. */
 export function forceUpdateOf(record: RunRecord, service: Service): Advice | undefined {
   return forceUpdate(record, `Force an update: docker service update --force ${service.spec.name}.`, service);
 }
@@ -144,58 +147,58 @@ export function changeNode(
   const [leader] = record.leader() ?? [];
   if (leader === undefined) return undefined;
   const call = { method: 'node.update', nodeId: id, version, spec: { ...spec, ...change } } as const;
-  return { text, inputs: [typed(leader, { kind: 'node.call', command, call })] };
+  return { text, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
 }
 
 export function isReady(world: SwarmWorld, nodeId: string): boolean {
   return stateOf(world)?.get('node', nodeId)?.status.state === 'ready';
 }
 
-/** Whether a node is ready and may get tasks. */
+/** Whether a node is ready and active. */
 export function isUsable(world: SwarmWorld, nodeId: string): boolean {
   const node = stateOf(world)?.get('node', nodeId);
   return node?.status.state === 'ready' && node.spec.availability === 'active';
 }
 
-/** What tells that a service has gained by something: tasks run in more of its seats. */
+/** Success condition: the service has running tasks in more slots than now. */
 export function runsMore(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
-  const seats = (world: SwarmWorld) =>
-    new Set(runningOf(world, serviceId).map(({ slot, nodeId }) => (slot === 0 ? nodeId : slot))).size;
-  const before = seats(record.world);
-  return (world) => seats(world) > before;
+  const runningSlots = (world: SwarmWorld) =>
+    new Set(runningTasks(world, serviceId).map(({ slot, nodeId }) => (slot === 0 ? nodeId : slot))).size;
+  const before = runningSlots(record.world);
+  return (world) => runningSlots(world) > before;
 }
 
-/** What tells that a task that does not run has been helped: it runs, or another in its seat that did not run before. */
+/** Success condition: a task is running in this task's slot that is not running now. */
 export function runsInSeat(record: RunRecord, task: Task): (world: SwarmWorld) => boolean {
   const running = (world: SwarmWorld) =>
-    runningOf(world, task.serviceId).filter((each) => isSameSeat(each, task));
+    runningTasks(world, task.serviceId).filter((each) => isSameSeat(each, task));
   const before = new Set(running(record.world).map(({ id }) => id));
   return (world) => running(world).some(({ id }) => !before.has(id));
 }
 
-function runningOf(world: SwarmWorld, serviceId: string): readonly Task[] {
+function runningTasks(world: SwarmWorld, serviceId: string): readonly Task[] {
   return (stateOf(world)?.tasksOfService(serviceId) ?? []).filter(
     ({ desiredState, status }) => desiredState <= TaskState.Running && status.state === TaskState.Running,
   );
 }
 
-/** What tells that machines take part again: the manager that leads has heard from them. */
+/** Success condition: the leader has heard from all these machines again. */
 export function takePart(record: RunRecord, hosts: readonly string[]): (world: SwarmWorld) => boolean {
-  // Whoever is heard gets a new grace.
-  const graceOf = (world: SwarmWorld, host: string) => {
+  // Each heartbeat starts a new grace period, so the node's timer changes.
+  const graceTimerOf = (world: SwarmWorld, host: string) => {
     const [, manager] = leaderOf(world) ?? [];
     const known = manager?.leadership?.reactors?.dispatcher.nodes.get(record.nodeId(host) ?? '');
     return known?.session && `${manager?.leadership?.term}/${known.timer}`;
   };
-  const before = new Map(hosts.map((host) => [host, graceOf(record.world, host)]));
+  const before = new Map(hosts.map((host) => [host, graceTimerOf(record.world, host)]));
   return (world) =>
     hosts.every((host) => {
-      const grace = graceOf(world, host);
+      const grace = graceTimerOf(world, host);
       return grace !== undefined && grace !== before.get(host);
     });
 }
 
-/** What tells that a service has got going again: a task runs that did not run before. */
+/** Success condition: the service has a running task that is not running now. */
 export function runsAnew(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
   const running = (world: SwarmWorld) =>
     (stateOf(world)?.tasksOfService(serviceId) ?? []).filter(

@@ -1,5 +1,6 @@
-// From a committed change back to where its chain of causes begins: a command, an injected fault or a timer. The world knows during which event
-// each event was made; this adds what it cannot know: which of the changes that were committed then is the one that mattered.
+// Traces a committed change back to its root cause: a command, an injected fault or a timer. The world
+// records which event scheduled each event. This adds what the world cannot know: which of the changes
+// committed in that event is the relevant one.
 
 import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
@@ -12,9 +13,9 @@ import { isSameSeat } from './seat.ts';
 import { lastSilence } from './silence.ts';
 import { changeLink, rootLink } from './words.ts';
 
-/** The links from the root of a change to the change itself, oldest first. */
+/** The links from the root cause to the change itself, oldest first. */
 export function causesOf(record: RunRecord, change: Change): readonly ExplanationLink[] {
-  // A task that has lived many lives has a long past: it is walked, not recursed into.
+  // A loop instead of recursion, because a task that has restarted many times has a long chain.
   const links: ExplanationLink[] = [];
   for (let at = change; ; ) {
     const link = changeLink(record, at);
@@ -26,7 +27,7 @@ export function causesOf(record: RunRecord, change: Change): readonly Explanatio
   }
 }
 
-/** The change that a change follows from, or the event where its chain begins. */
+/** The change that caused `change`, or the root event of its chain. */
 function stepBefore(
   record: RunRecord,
   change: Change,
@@ -43,7 +44,10 @@ function stepBefore(
   return { root: event };
 }
 
-/** A root; before the end of a timer what silenced the machine that it waited for, if something did. */
+/**
+ * The link of a root event. For a timeout, it is preceded by the fault that silenced the awaited machine, if
+ * any.
+ */
 function rootLinks(record: RunRecord, event: Event): readonly ExplanationLink[] {
   const root = rootLink(record, event);
   const awaited = awaitedBy(record, event);
@@ -51,7 +55,7 @@ function rootLinks(record: RunRecord, event: Event): readonly ExplanationLink[] 
   return silence === undefined ? [root] : [silence.link, root];
 }
 
-/** The machine whose silence let a timer end: a node with its grace, or the leader before the one that was elected then. */
+/** The machine whose silence caused a timeout: a node whose grace period expired, or the previous leader. */
 function awaitedBy(record: RunRecord, { body, seq }: Event): string | undefined {
   if (body.kind === 'manager.reactor' && body.timer.kind === 'expire')
     return record.nodeName(body.timer.nodeId);
@@ -61,11 +65,13 @@ function awaitedBy(record: RunRecord, { body, seq }: Event): string | undefined 
   return elections[won - 1]?.host;
 }
 
-/** The earlier change that a change follows from, where the record says so better than events do. */
+/**
+ * The earlier change that caused `change`, in cases where the changes show this better than the events do.
+ */
 function earlierChange(record: RunRecord, change: Change): Change | undefined {
   const { event, decided } = change;
   if (event.kind === 'node' && event.action === 'update' && event.before.status.state === 'unknown') {
-    // A node that registers with a new leader: it would not have to without the change of leaders.
+    // A node is registering with a new leader, which only the change of leader made necessary.
     return record.lastChange(
       change,
       ({ event: earlier, seq }) => earlier.kind === 'node' && earlier.id === event.id && seq !== change.seq,
@@ -75,46 +81,46 @@ function earlierChange(record: RunRecord, change: Change): Change | undefined {
   const { before, after } = event;
   const last = (test: (earlier: Change) => boolean) =>
     record.lastChange(change, (earlier) => earlier.seq !== change.seq && test(earlier));
-  const ofTask = (earlier: Change) => earlier.event.kind === 'task' && earlier.event.id === after.id;
+  const isSameTask = (earlier: Change) => earlier.event.kind === 'task' && earlier.event.id === after.id;
   switch (decided?.job.reactor) {
     case 'allocator':
-      return last(ofTask);
+      return last(isSameTask);
     case 'scheduler':
-      return last((earlier) => ofTask(earlier) || letsPlace(earlier, after));
+      return last((earlier) => isSameTask(earlier) || mayEnablePlacement(earlier, after));
     case 'dispatcher':
-      if (!isTerminal(after.status.state)) return last(ofTask);
-      // Told to stop, it stops.
+      if (!isTerminal(after.status.state)) return last(isSameTask);
+      // If the task was asked to stop, that request is the cause.
       return after.desiredState > TaskState.Running
-        ? last((earlier) => ofTask(earlier) && stops(earlier))
+        ? last((earlier) => isSameTask(earlier) && isStopRequest(earlier))
         : undefined;
     default:
-      // Its delayed start is over.
+      // The task's delayed start has ended.
       return before.desiredState === TaskState.Ready && after.desiredState === TaskState.Running
-        ? last(ofTask)
+        ? last(isSameTask)
         : undefined;
   }
 }
 
-/** Whether a change may have let a waiting task be placed where it is. */
-function letsPlace({ event }: Change, { nodeId }: Task): boolean {
+/** Whether a change may have made it possible to place a pending task on its node. */
+function mayEnablePlacement({ event }: Change, { nodeId }: Task): boolean {
   if (nodeId === '' || event.action !== 'update') return false;
   if (event.kind === 'node') return event.id === nodeId;
   return event.kind === 'task' && event.after.nodeId === nodeId && isTerminal(event.after.status.state);
 }
 
-function stops({ event }: Change): boolean {
+function isStopRequest({ event }: Change): boolean {
   if (event.kind !== 'task' || event.action !== 'update') return false;
   return event.before.desiredState <= TaskState.Running && event.after.desiredState > TaskState.Running;
 }
 
-/** The event that made somebody want a change. */
+/** The sequence number of the event that triggered a change. */
 function triggerOf(record: RunRecord, change: Change): number {
   const { event, decided, seq } = change;
   if (decided === undefined) return record.eventOf(seq).cause || seq;
   if (decided.job.reactor !== 'dispatcher' || event.action === 'remove') return decided.requested;
   if (event.kind === 'node' && event.after.status.state === 'unknown') return decided.requested;
   const { id, after } = event;
-  const said = record.lastEvent(decided.begun, ({ body }) => {
+  const trigger = record.lastEvent(decided.begun, ({ body }) => {
     if (event.kind === 'node' && event.after.status.state === 'down') {
       return body.kind === 'manager.reactor' && body.timer.kind === 'expire' && body.timer.nodeId === id;
     }
@@ -127,12 +133,12 @@ function triggerOf(record: RunRecord, change: Change): number {
       call.updates.some(({ taskId, status }) => taskId === id && status.state === after.status.state)
     );
   });
-  return said?.seq ?? decided.requested;
+  return trigger?.seq ?? decided.requested;
 }
 
-/** Of the changes committed in one event the one that led to `change`: what is nearest to it. */
+/** Of the changes committed in one event, the one most closely related to `change`. */
 function mostRelevant(change: Change, committed: readonly Change[]): Change | undefined {
-  const nearness = (other: Change): number => {
+  const relevance = (other: Change): number => {
     if (other.event.kind === change.event.kind && other.event.id === change.event.id) return 5;
     const task = taskOf(change);
     const otherTask = taskOf(other);
@@ -147,8 +153,8 @@ function mostRelevant(change: Change, committed: readonly Change[]): Change | un
   };
   let best: Change | undefined;
   for (const other of committed) {
-    const near = nearness(other);
-    if (near > 0 && (best === undefined || near > nearness(best))) best = other;
+    const score = relevance(other);
+    if (score > 0 && (best === undefined || score > relevance(best))) best = other;
   }
   return best;
 }

@@ -1,4 +1,5 @@
-// What decided between the nodes that could take a task: the comparison of their ranks, key by key, or the tree of preferences before it.
+// Explains what decided between the nodes that could run a task: the comparison of their ranks, key by key,
+// or the placement preferences that come before it.
 
 import { failuresThatDownRank } from '../../manager/scheduler/nodes.ts';
 import type { SchedulerState } from '../../manager/scheduler/state.ts';
@@ -13,16 +14,16 @@ import type { Sight } from './sight.ts';
 
 export interface Decision {
   readonly by: Decider;
-  /** The whole in one line. */
+  /** The one-line summary. */
   readonly line: string;
-  /** One for each comparison, in the order in which they are made. */
+  /** One item per comparison, in the order in which the scheduler makes them. */
   readonly comparisons: readonly { readonly sentence: string; readonly facts: Facts }[];
 }
 
-/** @param task as it was before it had a node, or with the node it came with */
+/** @param task the task before it was scheduled; a preassigned task already has its node */
 export function decisionOf(
   record: RunRecord,
-  sight: Sight,
+  view: Sight,
   task: Task,
   verdicts: readonly NodeVerdict[],
   chosenId: string,
@@ -56,15 +57,15 @@ export function decisionOf(
       ],
     };
   }
-  const levels = levelsOf(sight.scheduler, task, chosenId);
-  if (levels.length === 0) return ranked(record, task, fit, chosen, '');
-  // Ranks are compared within the branch alone.
+  const levels = levelsOf(view.scheduler, task, chosenId);
+  if (levels.length === 0) return decideByRank(record, task, fit, chosen, '');
+  // Ranks are compared only within the chosen branch.
   const leaf = levels.at(-1);
   const within = fit.filter(({ nodeId }) => leaf?.nodes.has(nodeId) === true);
   const last =
     within.length === 1
       ? `The scheduler takes ${node}: it alone qualifies there.`
-      : ranked(record, task, within, chosen, ' there').comparisons[0]?.sentence;
+      : decideByRank(record, task, within, chosen, ' there').comparisons[0]?.sentence;
   return {
     by: 'spread',
     line: `The scheduler puts ${name} on ${node}: it spreads ${service} over ${levels[0]?.descriptor ?? ''}.`,
@@ -78,8 +79,8 @@ export function decisionOf(
   };
 }
 
-/** The comparison by rank (R-S14): the first key in which the chosen one is better than the next best. */
-function ranked(
+/** The comparison by rank (R-S14): the first key on which the chosen node beats the runner-up. */
+function decideByRank(
   record: RunRecord,
   task: Task,
   fit: readonly NodeVerdict[],
@@ -110,11 +111,11 @@ function ranked(
       { serviceTasks, totalTasks, better: better.length },
     );
   }
-  const onFailures = rivals.filter(({ rank }) => rank.failures === failures);
-  const onService = onFailures.filter(({ rank }) => rank.serviceTasks === serviceTasks);
-  const onAll = onService.filter(({ rank }) => rank.totalTasks === totalTasks);
+  const tiedOnFailures = rivals.filter(({ rank }) => rank.failures === failures);
+  const tiedOnService = tiedOnFailures.filter(({ rank }) => rank.serviceTasks === serviceTasks);
+  const tiedOnTotal = tiedOnService.filter(({ rank }) => rank.totalTasks === totalTasks);
   const line = `fewest ${service} tasks (${serviceTasks}) among ${count(fit.length, 'node')} that ${fit.length === 1 ? 'qualifies' : 'qualify'}`;
-  if (onFailures.length === 0) {
+  if (tiedOnFailures.length === 0) {
     const least = Math.min(...rivals.map(({ rank }) => rank.failures));
     return decided(
       'failures',
@@ -123,7 +124,7 @@ function ranked(
       { failures, least, limit: failuresThatDownRank },
     );
   }
-  if (onService.length === 0) {
+  if (tiedOnService.length === 0) {
     return decided(
       'tasks of the service',
       line,
@@ -131,32 +132,32 @@ function ranked(
       { serviceTasks, qualify: fit.length },
     );
   }
-  if (onAll.length === 0) {
+  if (tiedOnTotal.length === 0) {
     return decided(
       'tasks in all',
       line,
-      `breaks the tie with ${names(onService)}: ${node} has the fewest tasks in all, ${totalTasks}`,
-      { serviceTasks, totalTasks, tied: onService.length },
+      `breaks the tie with ${names(tiedOnService)}: ${node} has the fewest tasks in all, ${totalTasks}`,
+      { serviceTasks, totalTasks, tied: tiedOnService.length },
     );
   }
   return decided(
     'node ID',
-    `of ${onAll.length + 1} equal nodes it has the lowest ID`,
-    `finds ${node} equal to ${names(onAll)}, and takes the lower ID`,
+    `of ${tiedOnTotal.length + 1} equal nodes it has the lowest ID`,
+    `finds ${node} equal to ${names(tiedOnTotal)}, and takes the lower ID`,
     {
       serviceTasks,
       totalTasks,
-      tied: onAll.length,
+      tied: tiedOnTotal.length,
     },
   );
 }
 
-/** One level of the tree of preferences, as far as it leads to the chosen node (R-S16). */
+/** One level of the preference tree, on the path to the chosen node (R-S16). */
 interface Level {
   readonly descriptor: string;
   /** The branch that was taken. */
   readonly value: string;
-  /** Active tasks of the service by branch; those of nodes that do not qualify count too (R-S21). */
+  /** The service's active tasks per branch, including those on nodes that do not qualify (R-S21). */
   readonly counts: readonly (readonly [value: string, tasks: number])[];
   /** The nodes of that branch. */
   readonly nodes: ReadonlySet<string>;
@@ -168,7 +169,7 @@ function levelsOf(scheduler: SchedulerState, task: Task, chosenId: string): read
   let nodes = [...scheduler.nodes.values()];
   for (const descriptor of task.spec.placement.spread) {
     const valueIn = branchOf(descriptor);
-    // Anything but a label adds no level.
+    // Only label preferences add a level.
     if (valueIn === undefined || chosen === undefined) continue;
     const counts = new Map<string, number>();
     for (const { node, activeByService } of nodes) {
@@ -187,7 +188,7 @@ function levelsOf(scheduler: SchedulerState, task: Task, chosenId: string): read
   return levels;
 }
 
-/** The value of a label, by which nodes are told apart; without the label as with an empty one. */
+/** Returns a function that reads the preference's label from a node. A missing label counts as empty. */
 function branchOf(descriptor: string): ((node: Node) => string) | undefined {
   const nodeLabel = afterPrefix(descriptor, nodeLabelPrefix);
   if (nodeLabel !== undefined) return ({ spec }) => lookupLabel(spec.labels, nodeLabel) ?? '';

@@ -1,4 +1,5 @@
-// Why a manager leads: who fell silent or came back with a higher term, whose timer ended first, and who voted.
+// Explains why a manager is the leader: which manager went silent or returned with a higher term, whose
+// election timer expired first, and who voted.
 
 import type { ManagerState } from '../../manager/state.ts';
 import { SWARM_CONFIG } from '../../raft/index.ts';
@@ -27,7 +28,7 @@ export function electionCount(record: RunRecord): number {
   return raftNotes(record, 'raft.elected').length;
 }
 
-/** Why the manager that leads does, or why none does. */
+/** Explains why the current leader was elected, or why there is no leader. */
 export function explainLeader(record: RunRecord): Explanation {
   const leader = record.leader();
   if (leader === undefined) return explainNoLeader(record);
@@ -35,19 +36,19 @@ export function explainLeader(record: RunRecord): Explanation {
   const won = raftNotes(record, 'raft.elected').findLastIndex(
     (note) => note.host === host && note.term === manager.leadership?.term,
   );
-  const told = tellElection(record, won + 1);
-  if (told === undefined) return explainNoLeader(record);
-  const [elected, because] = told;
+  const described = describeElection(record, won + 1);
+  if (described === undefined) return explainNoLeader(record);
+  const [elected, because] = described;
   const members = manager.members.size;
   const followers = followersOf(record, host, manager);
-  const away = awayNow(record, host);
-  if (away !== undefined || 2 * followers <= members) {
-    const blow = away?.blow ?? lastSilence(record, host, record.last.seq);
+  const outage = awayNow(record, host);
+  if (outage !== undefined || 2 * followers <= members) {
+    const disruption = outage?.blow ?? lastSilence(record, host, record.last.seq);
     const short = `hears ${followers} of ${members} managers`;
     return {
       subject: 'leader',
-      line: `${host} still takes itself for the leader, but ${away?.text ?? short}.`,
-      chain: chainOf([...elected.chain.slice(-1), ...(blow ? [blow.link] : rootsOf(elected))]),
+      line: `${host} still takes itself for the leader, but ${outage?.text ?? short}.`,
+      chain: chainOf([...elected.chain.slice(-1), ...(disruption ? [disruption.link] : rootsOf(elected))]),
       rule: {
         text: 'A leader that has heard no majority for 10 ticks of 1 s steps down.',
         tag: 'src',
@@ -70,14 +71,14 @@ function rootsOf({ chain }: Explanation): readonly ExplanationLink[] {
   return chain.filter(({ root }) => root !== undefined).slice(0, 1);
 }
 
-/** Whether a manager leads that a majority follows: only then is anything written. */
+/** Whether there is a leader that a majority follows. Nothing is written otherwise. */
 export function isLed(record: RunRecord): boolean {
   const [host, manager] = record.leader() ?? [];
   if (host === undefined || manager === undefined || awayNow(record, host) !== undefined) return false;
   return 2 * followersOf(record, host, manager) > manager.members.size;
 }
 
-/** How many managers follow a leader and hear each other with it, itself among them. */
+/** How many managers follow the leader and have a working link to it in both directions, itself included. */
 function followersOf(record: RunRecord, leader: string, { members, raft }: ManagerState): number {
   return [...members.values()].filter(
     ({ host }) =>
@@ -89,25 +90,25 @@ function followersOf(record: RunRecord, leader: string, { members, raft }: Manag
   ).length;
 }
 
-/** An election that was won, with what the record says of it. */
+/** The recorded facts of an election that was won. */
 interface Election {
   readonly subject: string;
   readonly won: RaftNote;
-  /** The election that was won before it. */
+  /** The previous election that was won. */
   readonly previous: RaftNote | undefined;
   readonly members: number;
   readonly voters: readonly string[];
-  /** Where it began: a tick that ended the winner's timer, or what made it campaign at once. */
+  /** The root event: the tick on which the winner's timer expired, or what made it campaign immediately. */
   readonly start: Event;
 }
 
-/** The `number`-th election that was won, from 1; undefined when there were not so many. */
+/** Explains the `number`-th election that was won, counting from 1. Undefined if there were fewer. */
 export function explainElection(record: RunRecord, number: number): Explanation | undefined {
-  return tellElection(record, number)?.[0];
+  return describeElection(record, number)?.[0];
 }
 
-/** An election, and after "leads" why it was won, as something past. */
-function tellElection(
+/** Returns the explanation of an election, and the reason for the win as a past-tense clause. */
+function describeElection(
   record: RunRecord,
   number: number,
 ): readonly [explanation: Explanation, because: string] | undefined {
@@ -123,18 +124,19 @@ function tellElection(
     voters: votersFor(record, won),
     start: rootBefore(record, won.seq),
   };
-  if (election.members === 1) return [explainAlone(record, election), 'it was alone when it was elected'];
-  const handover = handoverTo(record, election);
-  if (handover !== undefined) {
-    return [explainHandover(record, election, handover), `${handover.from} handed over to it`];
+  if (election.members === 1)
+    return [explainSingleManager(record, election), 'it was alone when it was elected'];
+  const transfer = transferTo(record, election);
+  if (transfer !== undefined) {
+    return [explainTransfer(record, election, transfer), `${transfer.from} handed over to it`];
   }
-  const deposed = previous && depositionOf(record, previous, won);
+  const deposed = previous && stepDownOf(record, previous, won);
   return previous !== undefined && deposed !== undefined && deposed.term > previous.term
     ? [explainHigherTerm(record, election, previous, deposed), `it won the votes of term ${won.term}`]
-    : [explainSilence(record, election), becauseOfSilence(record, election)];
+    : [explainSilence(record, election), silenceReason(record, election)];
 }
 
-function winsLink({ won: { at, seq, host, term }, voters, members }: Election): ExplanationLink {
+function victoryLink({ won: { at, seq, host, term }, voters, members }: Election): ExplanationLink {
   return {
     at,
     actor: host,
@@ -144,19 +146,19 @@ function winsLink({ won: { at, seq, host, term }, voters, members }: Election): 
   };
 }
 
-/** What the winner's timer drew, beside those of the others. */
+/** The winner's randomized election timeout, compared with those of the other managers. */
 function drawLinks(record: RunRecord, { won: { host }, start }: Election): ExplanationLink[] {
   const draw = drawBefore(record, host, start.seq);
   if (draw === undefined) return [];
   const others = rivalDraws(record, host, start.seq);
   const { electionTimeout } = SWARM_CONFIG;
   const range = `${electionTimeout}–${2 * electionTimeout - 1} s`;
-  const drew = listOf(others.map(([name, timeout]) => `${name} ${timeout}`));
+  const otherTimeouts = listOf(others.map(([name, timeout]) => `${name} ${timeout}`));
   return [
     {
       at: draw.at,
       actor: host,
-      sentence: `${host}'s election timer draws ${ticks(draw)} of ${range}${others.length === 0 ? '' : `; ${drew}`}.`,
+      sentence: `${host}'s election timer draws ${ticks(draw)} of ${range}${others.length === 0 ? '' : `; ${otherTimeouts}`}.`,
       facts: { drawn: ticks(draw), ...Object.fromEntries(others) },
       event: draw.seq,
       root: 'draw',
@@ -164,42 +166,42 @@ function drawLinks(record: RunRecord, { won: { host }, start }: Election): Expla
   ];
 }
 
-function explainAlone(record: RunRecord, election: Election): Explanation {
+function explainSingleManager(record: RunRecord, election: Election): Explanation {
   const { subject, won, start } = election;
   return {
     subject,
     line: `${won.host} leads in term ${won.term}: it is alone in its list and asks for votes at once.`,
-    chain: chainOf([rootLink(record, start), winsLink(election)]),
+    chain: chainOf([rootLink(record, start), victoryLink(election)]),
     rule: { text: 'A manager that is alone in its list campaigns at once.', tag: 'src', reference: 'R-R108' },
   };
 }
 
-/** The old leader's word to the winner to campaign at once, if there was one. */
-function handoverTo(record: RunRecord, { won, start }: Election): Event | undefined {
-  const word = record.lastEvent(
+/** The old leader's `timeout-now` message to the winner, if the election was a leadership transfer. */
+function transferTo(record: RunRecord, { won, start }: Election): Event | undefined {
+  const timeoutNow = record.lastEvent(
     won.seq,
     ({ kind, to, body }) =>
       kind === 'message' && to === won.host && body.kind === 'raft' && body.message.kind === 'timeout-now',
   );
-  return word === undefined || record.isBefore(word.seq, start.seq) ? undefined : word;
+  return timeoutNow === undefined || record.isBefore(timeoutNow.seq, start.seq) ? undefined : timeoutNow;
 }
 
-function explainHandover(record: RunRecord, election: Election, word: Event): Explanation {
+function explainTransfer(record: RunRecord, election: Election, timeoutNow: Event): Explanation {
   const { subject, won, voters, members, start } = election;
   const { host, term } = won;
   return {
     subject,
-    line: `${host} wins term ${term} with ${voters.length} of ${members} votes: ${word.from} hands over to it.`,
+    line: `${host} wins term ${term} with ${voters.length} of ${members} votes: ${timeoutNow.from} hands over to it.`,
     chain: chainOf([
       rootLink(record, start),
       {
-        at: word.at,
-        actor: word.from,
-        sentence: `${word.from} tells ${host} to campaign at once.`,
+        at: timeoutNow.at,
+        actor: timeoutNow.from,
+        sentence: `${timeoutNow.from} tells ${host} to campaign at once.`,
         facts: { term },
-        event: word.seq,
+        event: timeoutNow.seq,
       },
-      winsLink(election),
+      victoryLink(election),
     ]),
     rule: {
       text: 'A leader that is to stop being a manager hands its leadership over first.',
@@ -209,37 +211,39 @@ function explainHandover(record: RunRecord, election: Election, word: Event): Ex
   };
 }
 
-/** The leader before saw a higher term, which somebody had risen to who could not be heard. */
+/**
+ * The previous leader stepped down on seeing a higher term, which an isolated manager had campaigned up to.
+ */
 function explainHigherTerm(
   record: RunRecord,
   election: Election,
   previous: RaftNote,
-  deposed: Deposition,
+  deposed: StepDown,
 ): Explanation {
   const { subject, won, voters, members } = election;
   const { by } = deposed;
-  // Whoever rose to the term need not be the one who told of it.
-  const risen = firstOfTerm(record, deposed.term);
-  const healed = risen === undefined ? undefined : lastReturn(record, risen, deposed.seq);
+  // The manager that raised the term need not be the one whose message carried it.
+  const disruptor = firstOfTerm(record, deposed.term);
+  const healed = disruptor === undefined ? undefined : lastReturn(record, disruptor, deposed.seq);
   const cut =
-    risen === undefined || healed === undefined
+    disruptor === undefined || healed === undefined
       ? undefined
-      : lastSilence(record, risen, record.previous(healed.event.seq));
+      : lastSilence(record, disruptor, record.previous(healed.event.seq));
   const from = cut?.event.seq ?? previous.seq;
-  const lonely =
-    risen === undefined ? [] : campaignsOf(record, risen, from, healed?.event.seq ?? deposed.seq);
-  const [first] = lonely;
-  const timers = lonely.slice(-5).map(({ timeout }) => timeout);
+  const failedCampaigns =
+    disruptor === undefined ? [] : campaignsOf(record, disruptor, from, healed?.event.seq ?? deposed.seq);
+  const [first] = failedCampaigns;
+  const timers = failedCampaigns.slice(-5).map(({ timeout }) => timeout);
   const winner = previous.host === won.host ? 'it' : won.host;
-  const rises: ExplanationLink[] =
-    risen === undefined || first === undefined
+  const campaignLinks: ExplanationLink[] =
+    disruptor === undefined || first === undefined
       ? []
       : [
           {
             at: first.at,
-            actor: risen,
-            sentence: `${risen} campaigns ${times(lonely.length)} in vain (timers ${timers.join(', ')} s), up to term ${deposed.term}.`,
-            facts: { campaigns: lonely.length, term: deposed.term },
+            actor: disruptor,
+            sentence: `${disruptor} campaigns ${times(failedCampaigns.length)} in vain (timers ${timers.join(', ')} s), up to term ${deposed.term}.`,
+            facts: { campaigns: failedCampaigns.length, term: deposed.term },
             event: first.seq,
           },
         ];
@@ -248,7 +252,7 @@ function explainHigherTerm(
     line: `${previous.host} gives up term ${previous.term} for term ${deposed.term}; ${winner} wins term ${won.term}, ${voters.length} of ${members} votes.`,
     chain: chainOf([
       ...(cut ? [cut.link] : []),
-      ...rises,
+      ...campaignLinks,
       ...(healed ? [healed.link] : []),
       {
         at: deposed.at,
@@ -258,7 +262,7 @@ function explainHigherTerm(
         event: deposed.seq,
       },
       ...drawLinks(record, election),
-      winsLink(election),
+      victoryLink(election),
     ]),
     ...(healed && { since: { at: healed.event.at, what: healed.what } }),
     rule: {
@@ -270,19 +274,22 @@ function explainHigherTerm(
   };
 }
 
-/** What silenced the leader before, if something did, and that the winner was the first to miss it. */
-function becauseOfSilence(record: RunRecord, { previous, start }: Election): string {
-  const blow = previous && lastSilence(record, previous.host, start.seq);
-  return `${blow ? `after ${blow.what} of ${previous.host} ` : ''}its timer ended first`;
+/**
+ * The reason clause: the fault that silenced the previous leader, if any, and that the winner timed out
+ * first.
+ */
+function silenceReason(record: RunRecord, { previous, start }: Election): string {
+  const disruption = previous && lastSilence(record, previous.host, start.seq);
+  return `${disruption ? `after ${disruption.what} of ${previous.host} ` : ''}its timer ended first`;
 }
 
-/** Nobody heard a leader any more. */
+/** The followers stopped hearing from a leader. */
 function explainSilence(record: RunRecord, election: Election): Explanation {
   const { subject, won, previous, voters, members, start } = election;
   const { host, term } = won;
-  const blow = previous && lastSilence(record, previous.host, start.seq);
+  const disruption = previous && lastSilence(record, previous.host, start.seq);
   const heard = lastHeard(record, host, start);
-  const hears: ExplanationLink[] =
+  const lastContactLinks: ExplanationLink[] =
     heard === undefined
       ? []
       : [
@@ -294,7 +301,7 @@ function explainSilence(record: RunRecord, election: Election): Explanation {
             event: heard.seq,
           },
         ];
-  const asks: ExplanationLink = {
+  const campaignLink: ExplanationLink = {
     at: start.at,
     actor: host,
     sentence: `${host} hears no leader for its whole timer and asks for votes in term ${term}.`,
@@ -306,13 +313,13 @@ function explainSilence(record: RunRecord, election: Election): Explanation {
     subject,
     line: `${host} wins term ${term} with ${voters.length} of ${members} votes: its timer ends first.`,
     chain: chainOf([
-      ...(blow ? [blow.link] : []),
-      ...hears,
+      ...(disruption ? [disruption.link] : []),
+      ...lastContactLinks,
       ...drawLinks(record, election),
-      asks,
-      winsLink(election),
+      campaignLink,
+      victoryLink(election),
     ]),
-    ...(blow && { since: { at: blow.event.at, what: blow.what } }),
+    ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
     rule: {
       text: 'A follower that hears no leader for 10 to 19 ticks of 1 s asks for votes; a majority elects.',
       tag: 'src',
@@ -322,13 +329,13 @@ function explainSilence(record: RunRecord, election: Election): Explanation {
   };
 }
 
-interface Deposition extends RaftNote {
-  /** Who sent the higher term, if it came in a message. */
+interface StepDown extends RaftNote {
+  /** The sender of the higher term, if it came in a message. */
   readonly by: string | undefined;
 }
 
-/** How `previous` lost its leadership before `won`, if it learned that it did. */
-function depositionOf(record: RunRecord, previous: RaftNote, won: RaftNote): Deposition | undefined {
+/** How `previous` lost its leadership before `won`, if it noticed. */
+function stepDownOf(record: RunRecord, previous: RaftNote, won: RaftNote): StepDown | undefined {
   const note = raftNotes(record, 'raft.deposed').findLast(
     ({ host, seq }) =>
       host === previous.host && record.isBefore(previous.seq, seq) && record.isBefore(seq, won.seq),

@@ -1,4 +1,5 @@
-// Defects of Docker Engine 28.x that are at work on a node: its load balancer does not follow a service whose ports or aliases have changed.
+// Explains the Docker Engine 28.x bugs that affect a node: its load balancer does not pick up changes to a
+// service's ports or aliases.
 
 import type { Balancer } from '../../agent/network/state.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
@@ -9,18 +10,18 @@ import { causesOf } from './causes.ts';
 import { byText, chainOf, type Explanation, listOf, type Rule } from './explanation.ts';
 import { type RunRecord, stateOf } from './record.ts';
 
-/** What a balancer gets wrong, as nodes have it. */
-interface Defect {
+/** What is stale in the load balancers, and on which hosts. */
+interface EngineBug {
   readonly what: 'ports' | 'aliases';
   readonly hosts: readonly string[];
 }
 
-/** Undefined when every node balances a service as it is. */
+/** Returns undefined if every node's load balancer is up to date for the service. */
 export function explainDefect(record: RunRecord, service: Service): Explanation | undefined {
-  const defect = defectOf(record.world, service);
-  if (defect === undefined) return undefined;
+  const bug = findBug(record.world, service);
+  if (bug === undefined) return undefined;
   const { name } = service.spec;
-  const { what, hosts } = defect;
+  const { what, hosts } = bug;
   const changed = record
     .changesOf('service')
     .findLast(
@@ -33,7 +34,7 @@ export function explainDefect(record: RunRecord, service: Service): Explanation 
     `Go around the defect with docker service update --force ${name}.`,
     service,
   );
-  const advice = force && tried(record, [force], (world) => defectOf(world, service)?.what !== what);
+  const advice = force && tried(record, [force], (world) => findBug(world, service)?.what !== what);
   return {
     subject: name,
     line: `A defect of Docker Engine 28 keeps the old ${what} of ${name} on ${listOf([...hosts].sort(byText), 3)}.`,
@@ -53,7 +54,7 @@ export function explainDefect(record: RunRecord, service: Service): Explanation 
   };
 }
 
-const rules: { readonly [What in Defect['what']]: Rule } = {
+const rules: { readonly [What in EngineBug['what']]: Rule } = {
   ports: {
     text: 'Published ports that change on a running service may stay closed. Docker Engine 29.7.0 mends it.',
     tag: 'src',
@@ -66,7 +67,7 @@ const rules: { readonly [What in Defect['what']]: Rule } = {
   },
 };
 
-function defectOf(world: SwarmWorld, { id }: Service): Defect | undefined {
+function findBug(world: SwarmWorld, { id }: Service): EngineBug | undefined {
   const tasks = (stateOf(world)?.tasksOfService(id) ?? []).filter(
     ({ desiredState, status }) => desiredState <= TaskState.Running && status.state === TaskState.Running,
   );

@@ -1,4 +1,5 @@
-// The door to explanations: a subject in words, an explanation as data. The run is made again for it and stays as it is.
+// The entry point for explanations: takes a subject as a string and returns an explanation as data. It
+// replays the run to do so, and leaves the original run unchanged.
 
 import { ScenarioFailure } from '../failure.ts';
 import { formatTime } from '../time.ts';
@@ -18,26 +19,31 @@ import { explainWhere, explainWhyNot } from './where.ts';
 import { changeLink, rootLink } from './words.ts';
 
 /**
- * Explains a task (`web.3`, or its ID), a node (`worker1`), a service (`web`), `election`, `election 2`, `leader`, `last` or `request`, the last one that failed; why a task is
- * where it is, or nowhere, `placement web.3`; and why it is not elsewhere, `why-not worker2 for web.3`. Of a global service, `placement agent`
- * says which nodes have tasks, and `why-not worker2 for agent` why one has none.
- * Pictures ask what a message was for, by the event in which it was sent, `message vote? 4711 manager2`, and where a request went, `request client/12`.
- * @throws ScenarioFailure when the run knows no such subject
+ * Explains a subject of a run. The subjects are:
+ * - a task (`web.3`, or its ID), a node (`worker1`) or a service (`web`);
+ * - `election`, `election 2`, `leader`, `last` (the last change), or `request` (the last one that failed);
+ * - `placement web.3`: why a task is on its node, or on none;
+ * - `why-not worker2 for web.3`: why it is not on another node;
+ * - for a global service, `placement agent` (which nodes have tasks) and `why-not worker2 for agent`;
+ * - for the playground, `message vote? 4711 manager2` (a message, identified by the event that sent it) and
+ * `request client/12` (the route of a request).
+ * @throws ScenarioFailure if the run has no such subject
  */
 export function explain(run: PlayedRun, subject: string): Explanation {
   return explainIn(RunRecord.of(run), subject);
 }
 
-/** The same of a run that has been recorded: several questions cost one run. */
+/** Like `explain`, for a run that is already recorded, so that several questions cost one replay. */
 export function explainIn(record: RunRecord, subject: string): Explanation {
-  const found = record.since === undefined ? find(record, subject.trim()) : findSince(record, subject.trim());
-  if (found !== undefined) return withPage(found);
+  const found =
+    record.since === undefined ? find(record, subject.trim()) : findInPartialRecord(record, subject.trim());
+  if (found !== undefined) return withRulePage(found);
   throw new ScenarioFailure(
     `at ${formatTime(record.world.now)}: nothing to explain is called ${JSON.stringify(subject)}; there are ${listOf(subjects(record), 40)}`,
   );
 }
 
-function withPage(explanation: Explanation): Explanation {
+function withRulePage(explanation: Explanation): Explanation {
   const { rule } = explanation;
   return rule === undefined
     ? explanation
@@ -45,15 +51,16 @@ function withPage(explanation: Explanation): Explanation {
 }
 
 /**
- * In a world that another release ran at first, what led to something may lie in the part that cannot be looked at.
- * @throws ScenarioFailure when it does
+ * Explains a subject in a world whose first part another release ran. The cause may lie in that part, which
+ * cannot be replayed.
+ * @throws ScenarioFailure if it does
  */
-function findSince(record: RunRecord, subject: string): Explanation {
+function findInPartialRecord(record: RunRecord, subject: string): Explanation {
   let found: Explanation | undefined;
   try {
     found = find(record, subject);
   } catch {
-    // Whatever explains a whole run may miss the beginning of this one.
+    // The explainers assume a complete record, and may throw if its beginning is missing.
   }
   if (found !== undefined) return found;
   throw new ScenarioFailure(
@@ -61,7 +68,7 @@ function findSince(record: RunRecord, subject: string): Explanation {
   );
 }
 
-/** Everything that can be explained by name. */
+/** All subjects that can be explained by name. */
 export function subjects(record: RunRecord): readonly string[] {
   const tasks = new Set<string>();
   for (const { event } of record.changesOf('task')) {
@@ -87,14 +94,14 @@ function find(record: RunRecord, subject: string): Explanation | undefined {
   if (subject === 'leader') return explainLeader(record);
   if (subject === 'last') return explainLast(record);
   if (subject === 'request') return explainRequest(record);
-  const [, journey] = /^request (\S+\/\d+)$/.exec(subject) ?? [];
-  if (journey !== undefined) return explainJourney(record, journey);
+  const [, requestKey] = /^request (\S+\/\d+)$/.exec(subject) ?? [];
+  if (requestKey !== undefined) return explainJourney(record, requestKey);
   const [, kind = '', sent, to = ''] = /^message (\S+) (\d+) (\S+)$/.exec(subject) ?? [];
   if (isMessageKind(kind)) return explainMessage(record, { kind, sent: Number(sent), to });
-  const [, wherefore] = /^placement (.+)$/.exec(subject) ?? [];
-  if (wherefore !== undefined) return explainWhere(record, wherefore);
-  const [, host, whom] = /^why-not (\S+) for (.+)$/.exec(subject) ?? [];
-  if (host !== undefined && whom !== undefined) return explainWhyNot(record, host, whom);
+  const [, placementSubject] = /^placement (.+)$/.exec(subject) ?? [];
+  if (placementSubject !== undefined) return explainWhere(record, placementSubject);
+  const [, host, target] = /^why-not (\S+) for (.+)$/.exec(subject) ?? [];
+  if (host !== undefined && target !== undefined) return explainWhyNot(record, host, target);
   const [, number] = /^election(?: (\d{1,9}))?$/.exec(subject) ?? [];
   if (number !== undefined) return explainElection(record, Number(number));
   if (subject === 'election') return explainElection(record, electionCount(record));
@@ -104,7 +111,7 @@ function find(record: RunRecord, subject: string): Explanation | undefined {
   return explainTask(record, findTask(record, subject)) ?? explainRemoved(record, subject);
 }
 
-/** The last committed change that says anything. */
+/** Explains the last committed change that has a description. */
 function explainLast(record: RunRecord): Explanation {
   const last = record.changes.findLast((change) => changeLink(record, change) !== undefined);
   const link = last && changeLink(record, last);

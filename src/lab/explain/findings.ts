@@ -1,5 +1,5 @@
-// What each filter of the scheduler finds of a node, with the numbers, and what would have to change for it to let the task through. The
-// filters themselves decide; here it is put into words.
+// Describes the result of each scheduler filter for a node, with the numbers, and what would have to change
+// for the task to pass. The real filters decide; this file only produces the text.
 
 import { type Demand, type FilterName, filterNames, rejections } from '../../manager/scheduler/filter.ts';
 import { enough } from '../../manager/scheduler/generic.ts';
@@ -10,28 +10,31 @@ import type { Task } from '../../model/objects.ts';
 import type { GenericResource, Platform } from '../../model/spec.ts';
 import type { FilterCheck } from './explanation.ts';
 
-/** What filters look at: a task and a node. A remedy makes another of it, in which the filter lets the task through. */
+/** The input of a filter: a task and a node. A remedy returns a modified copy that passes the filter. */
 export interface Match {
   readonly task: Task;
   readonly info: NodeInfo;
 }
 
-/** What a filter found. */
+/** The result of one filter. */
 export interface Finding {
   readonly filter: FilterName;
   readonly verdict: FilterCheck['verdict'];
-  /** Everything it compares. */
+  /** Everything that the filter compares. */
   readonly text: string;
-  /** Why it rejects the node, in few words. */
+  /** Why the filter rejects the node, in a few words. */
   readonly reason: string;
-  /** What would have to change, in words and in fact. Empty where nothing can. */
+  /** The changes that would make it pass, each with a description. Empty if no change can. */
   readonly remedies: readonly { readonly what: string; readonly change: (match: Match) => Match }[];
 }
 
-/** A finding, but for what it is of. */
-type Found = Pick<Finding, 'text' | 'reason' | 'remedies'>;
+/** A finding without its filter and verdict. */
+type FindingDetails = Pick<Finding, 'text' | 'reason' | 'remedies'>;
 
-/** What every filter finds, in pipeline order. `holders` names the tasks that hold a host port of the node. */
+/**
+ * The findings of all filters, in pipeline order. `holders` names the tasks that hold a host port on the
+ * node.
+ */
 export function findingsOf(
   match: Match,
   demand: Demand,
@@ -45,34 +48,34 @@ export function findingsOf(
   });
 }
 
-/** Undefined when the task asks nothing of this filter. */
+/** Returns undefined if the filter does not apply to the task. */
 function findingOf(
   filter: FilterName,
   match: Match,
   demand: Demand,
   holders: (port: string) => string,
-): Found | undefined {
+): FindingDetails | undefined {
   const { task, info } = match;
   switch (filter) {
     case 'ready':
-      return readiness(info);
+      return readinessFinding(info);
     case 'resources':
-      return demand.reservations === undefined ? undefined : room(match);
+      return demand.reservations === undefined ? undefined : resourcesFinding(match);
     case 'plugins':
       return demand.plugins === undefined ? undefined : plugins(demand, demand.plugins, info);
     case 'constraints': {
       if (demand.constraints.length === 0) return undefined;
-      const broken = demand.constraints.filter((constraint) =>
+      const failed = demand.constraints.filter((constraint) =>
         rejections({ ...demand, constraints: [constraint] }, info).includes('constraints'),
       );
       const all = demand.constraints.map((constraint) => {
-        const actual = broken.includes(constraint) ? actualText(constraint, info) : '';
+        const actual = failed.includes(constraint) ? actualText(constraint, info) : '';
         return `${constraintText(constraint)}${actual}`;
       });
       return {
         text: all.join(', '),
-        reason: broken.map((constraint) => `constraint ${constraintText(constraint)}`).join(' and '),
-        remedies: broken.map(constraintRemedy),
+        reason: failed.map((constraint) => `constraint ${constraintText(constraint)}`).join(' and '),
+        remedies: failed.map(constraintRemedy),
       };
     }
     case 'platform': {
@@ -121,7 +124,7 @@ function findingOf(
   }
 }
 
-function readiness({ node }: NodeInfo): Found {
+function readinessFinding({ node }: NodeInfo): FindingDetails {
   const { state } = node.status;
   const { availability } = node.spec;
   return {
@@ -150,8 +153,12 @@ function readiness({ node }: NodeInfo): Found {
   };
 }
 
-/** Each plugin is asked for alone, so that the filter itself says which are missing. */
-function plugins(demand: Demand, wanted: NonNullable<Demand['plugins']>, info: NodeInfo): Found | undefined {
+/** Tests each plugin separately, so that the real filter determines which are missing. */
+function plugins(
+  demand: Demand,
+  wanted: NonNullable<Demand['plugins']>,
+  info: NodeInfo,
+): FindingDetails | undefined {
   const none = { volumeDrivers: [], networkDrivers: [], logDriver: '' };
   const { volumeDrivers, networkDrivers, logDriver } = wanted;
   const all = [
@@ -175,8 +182,11 @@ function plugins(demand: Demand, wanted: NonNullable<Demand['plugins']>, info: N
   };
 }
 
-/** Each mount is looked at alone. The filter wants one of them, and so there may be some that do not fit on a node that passes (R-S43). */
-function volumes(demand: Demand, wanted: NonNullable<Demand['volumes']>, info: NodeInfo): Found {
+/**
+ * Tests each mount separately. The filter needs only one to fit, so a node may pass with mounts that do not
+ * (R-S43).
+ */
+function volumes(demand: Demand, wanted: NonNullable<Demand['volumes']>, info: NodeInfo): FindingDetails {
   const unfit = wanted.mounts.filter((mount) =>
     rejections({ ...demand, volumes: { ...wanted, mounts: [mount] } }, info).includes('volumes'),
   );
@@ -189,11 +199,13 @@ function volumes(demand: Demand, wanted: NonNullable<Demand['volumes']>, info: N
   };
 }
 
-/** CPU, memory and generic resources: what is asked for, and what is short though nobody asks. */
-function room({ task, info }: Match): Found {
+/**
+ * CPU, memory and generic resources: those that the task reserves, and any that the node has overcommitted.
+ */
+function resourcesFinding({ task, info }: Match): FindingDetails {
   const wanted = task.spec.reservations;
   const has = info.node.description?.resources;
-  const scarce = [
+  const relevant = [
     {
       unit: cpuUnit,
       needs: wanted.nanoCpus,
@@ -210,14 +222,14 @@ function room({ task, info }: Match): Found {
         withFree(match, { memoryBytes: match.info.memoryBytes + more }),
     },
   ].filter(({ needs, free }) => needs > 0 || free < needs);
-  const short = scarce.filter(({ needs, free }) => free < needs);
+  const short = relevant.filter(({ needs, free }) => free < needs);
   const missing = wanted.generic.filter((resource) => !enough(info.generic, [resource]));
   const needs = [
-    ...scarce.map(({ unit: [name, size], needs: amount }) => `${decimal(amount / size)} ${name}`),
+    ...relevant.map(({ unit: [name, size], needs: amount }) => `${decimal(amount / size)} ${name}`),
     ...wanted.generic.map(genericText),
   ];
   const free = [
-    ...scarce.map(({ unit: [name, size], free: amount }) => `${decimal(amount / size)} ${name}`),
+    ...relevant.map(({ unit: [name, size], free: amount }) => `${decimal(amount / size)} ${name}`),
     ...wanted.generic.map(({ kind }) => freeText(info.generic, kind)),
   ];
   return {
@@ -228,7 +240,7 @@ function room({ task, info }: Match): Found {
     ].join(' and '),
     remedies: [
       ...short.map(({ unit: [name, size], needs: amount, free: left, all, give }) => ({
-        // Of what a machine does not have nothing can be freed.
+        // If the machine does not have that much in total, freeing resources is not enough.
         what: `${Math.ceil(((amount - left) / size) * 100) / 100} ${name} more${amount > all ? '' : ' free'}`,
         change: give(amount - left),
       })),
@@ -247,7 +259,7 @@ function constraintText({ key, operator, value }: Constraint): string {
   return `${key}${operator}${value}`;
 }
 
-/** What a label or a role is instead. */
+/** The node's actual label value or role, for a constraint that it fails. */
 function actualText({ field, label }: Constraint, { node }: NodeInfo): string {
   if (field === 'role') return ` (is ${node.role})`;
   if (field !== 'node label' && field !== 'engine label') return '';
@@ -256,7 +268,9 @@ function actualText({ field, label }: Constraint, { node }: NodeInfo): string {
   return value === undefined ? ` (no ${label})` : ` (${label} is ${value})`;
 }
 
-/** A label can be given and taken away. Nobody becomes another node: of the rest the constraint itself must go. */
+/**
+ * Labels and roles can be changed. Other node properties cannot, so the constraint itself must be removed.
+ */
 function constraintRemedy(constraint: Constraint): Finding['remedies'][number] {
   const { field, label, operator, value } = constraint;
   if (field === 'node label') {
@@ -305,7 +319,7 @@ function withoutPort({ task, info }: Match, port: string): Match {
   return { task, info: { ...info, hostPorts: new Set([...info.hostPorts].filter((each) => each !== port)) } };
 }
 
-/** A node that runs so many tasks of a service, and as many others as before. */
+/** A copy in which the node runs `tasks` tasks of the service, and as many other tasks as before. */
 export function withTasks({ task, info }: Match, serviceId: string, tasks: number): Match {
   const active = info.active - activeOf(info, serviceId) + tasks;
   return {
@@ -334,7 +348,7 @@ function genericText(resource: GenericResource): string {
   return `${resource.kind}=${'value' in resource ? resource.value : resource.named}`;
 }
 
-/** `gpu=1`, `no gpu`; of a set how many. */
+/** Formats a free generic resource like `gpu=1` or `no gpu`. Named resources are counted. */
 function freeText(offer: readonly GenericResource[], kind: string): string {
   const free = offer.filter((resource) => resource.kind === kind);
   const [first] = free;
@@ -342,19 +356,19 @@ function freeText(offer: readonly GenericResource[], kind: string): string {
   return `${kind}=${'value' in first ? first.value : free.length}`;
 }
 
-/** A unit of resources, and how much of it is one. */
+/** A display unit and its size in raw units (nano-CPUs or bytes). */
 type Unit = readonly [name: string, size: number];
 
 export const cpuUnit: Unit = ['CPU', 1e9];
 
 export const memoryUnit: Unit = ['MiB', 2 ** 20];
 
-/** `0.3 of 0.5 CPU`. */
+/** Formats an amount like `0.3 of 0.5 CPU`. */
 function portionText(free: number, wanted: number, [name, size]: Unit): string {
   return `${decimal(free / size)} of ${decimal(wanted / size)} ${name}`;
 }
 
-/** With two decimals at most. */
+/** Formats a number with at most two decimals. */
 export function decimal(value: number): string {
   return String(Math.round(value * 100) / 100);
 }

@@ -1,5 +1,6 @@
-// Troubles of networks that no manager sees: a firewall between machines, links that carry small packets only. Whether one is at work is found out
-// as an operator would: requests are sent in a copy of the world, as it is and with the trouble undone.
+// Explains network faults that the managers cannot see: a firewall between machines, or links with a small
+// MTU. A fault is diagnosed as an operator would do it: by sending requests in a copy of the world, once with
+// the fault and once without.
 
 import type { Target } from '../../cluster/requests.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
@@ -13,14 +14,14 @@ import { byText, chainOf, type Explanation, listOf, type Rule } from './explanat
 import type { Event, RunRecord } from './record.ts';
 import { rootLink } from './words.ts';
 
-/** Something in the network that is in force now. */
+/** A network fault that is currently in effect. */
 export interface Hindrance {
-  /** What was done to the network. */
+  /** The event that injected the fault. */
   readonly cause: Event;
-  /** After "but": `4789/udp is closed on worker1`. */
+  /** A clause to follow "but", such as `4789/udp is closed on worker1`. */
   readonly text: string;
   readonly undo: readonly Input<SwarmTypes>[];
-  /** The same in words. */
+  /** The description of `undo`. */
   readonly youCan: string;
   readonly rule: Rule;
 }
@@ -28,7 +29,7 @@ export interface Hindrance {
 const overlayPort = '4789/udp';
 const gossipPorts = ['7946/udp', '7946/tcp'];
 
-/** All that may keep requests from containers, the latest first. */
+/** All faults that may keep requests from reaching containers, newest first. */
 export function hindrancesOf(record: RunRecord): readonly Hindrance[] {
   const found = new Map<string, Hindrance>();
   for (const event of record.events.toReversed()) {
@@ -40,8 +41,8 @@ export function hindrancesOf(record: RunRecord): readonly Hindrance[] {
     }
     if (body.kind === 'link' && body.settings.mtu !== undefined) {
       const hosts = [...new Set([...body.from, ...body.to])].sort(byText);
-      // What was set last is in force, in both directions alike.
-      if (!found.has(hosts.join())) found.set(hosts.join(), smallPackets(event, hosts, body.settings.mtu));
+      // The latest setting wins, and applies in both directions.
+      if (!found.has(hosts.join())) found.set(hosts.join(), lowMtu(event, hosts, body.settings.mtu));
     }
   }
   return [...found.values()].filter(({ undo }) => undo.length > 0);
@@ -71,7 +72,7 @@ function closedPort(cause: Event, host: string, port: string): Hindrance | undef
   };
 }
 
-function smallPackets(cause: Event, hosts: readonly string[], mtu: number): Hindrance {
+function lowMtu(cause: Event, hosts: readonly string[], mtu: number): Hindrance {
   const settings = { mtu: ordinaryPacket };
   return {
     cause,
@@ -89,43 +90,46 @@ function smallPackets(cause: Event, hosts: readonly string[], mtu: number): Hind
   };
 }
 
-/** Requests of one kind, from one machine. */
+/** A source of test requests: the sending machine and the target. */
 export interface Asking {
   readonly host: string;
   readonly target: Target;
 }
 
-/** What became of requests. */
+/** The outcome of the test requests. */
 interface Outcome {
   readonly failed: number;
-  /** The tasks that answered, for each who asked and every few seconds: nodes that give each other up also take each other back. */
+  /**
+   * One key per client, responding task and sample window. Windows are needed because nodes that declare each
+   * other failed may later reconnect.
+   */
   readonly reached: ReadonlySet<string>;
 }
 
-/** A time in which every task has its turn. */
-const slot = 5 * second;
-const slots = 6;
-/** So long nodes may take to find each other again. */
-const recovery = minute;
-const patience = 5 * second;
-/** No stream of requests has a number from here on. */
+/** A sample window, long enough for every task to get a request. */
+const sampleWindow = 5 * second;
+const windowCount = 6;
+/** How long nodes may take to rediscover each other. */
+const recoveryTime = minute;
+const requestTimeout = 5 * second;
+/** Test requests are numbered from here, above any real request stream. */
 const firstStream = Number.MAX_SAFE_INTEGER - 1_000;
 
-interface AskOptions {
-  /** What is undone a minute before. */
+interface ProbeOptions {
+  /** Inputs to inject one minute before the requests. */
   readonly undo?: readonly Input<SwarmTypes>[];
   /** Microseconds from one request to the next. */
   readonly every?: number;
-  /** One connection carries them all. */
+  /** Send all requests over one connection. */
   readonly keepAlive?: boolean;
 }
 
-/** Sends requests in a copy of the world. */
+/** Sends `count` requests from each source in a copy of the world. */
 export function ask(
   { world }: RunRecord,
-  askings: readonly Asking[],
+  sources: readonly Asking[],
   count: number,
-  { undo = [], every = 100 * millisecond, keepAlive = false }: AskOptions = {},
+  { undo = [], every = 100 * millisecond, keepAlive = false }: ProbeOptions = {},
 ): Outcome {
   const copy = world.fork();
   const reached = new Set<string>();
@@ -135,53 +139,70 @@ export function ask(
       if (note.kind !== 'request.ended' || note.stream < firstStream) return;
       ended += 1;
       if (note.ending.kind === 'response')
-        reached.add(`${note.stream}/${note.ending.by.taskId}/${Math.floor(copy.now / slot)}`);
+        reached.add(`${note.stream}/${note.ending.by.taskId}/${Math.floor(copy.now / sampleWindow)}`);
       else failed += 1;
     },
   });
   const send = (first: number, requests: number): void =>
-    askings.forEach(({ host, target }, i) => {
-      const stream = { stream: first + i, target, every, timeout: patience, keepAlive, count: requests };
+    sources.forEach(({ host, target }, i) => {
+      const stream = {
+        stream: first + i,
+        target,
+        every,
+        timeout: requestTimeout,
+        keepAlive,
+        count: requests,
+      };
       if (copy.isUp(host))
         copy.inject({ kind: 'command', host, body: { kind: 'requests.start', ...stream } });
     });
   for (const input of undo) copy.inject(input);
-  // Nodes look after each other from the first request on.
-  send(firstStream - askings.length, 1);
-  copy.runUntil(copy.now + recovery);
+  // Nodes start monitoring each other only after the first request.
+  send(firstStream - sources.length, 1);
+  copy.runUntil(copy.now + recoveryTime);
   send(firstStream, count);
-  const end = copy.now + 2 * patience + count * every;
-  while (ended < askings.length * count && copy.step(end)) {}
+  const end = copy.now + 2 * requestTimeout + count * every;
+  while (ended < sources.length * count && copy.step(end)) {}
   return { failed, reached };
 }
 
-/** The trouble whose end lets requests arrive that get lost, or reach tasks that get none. @param tasks how many take turns */
+/**
+ * Finds the fault whose removal lets more requests succeed or reach more tasks.
+ * @param tasks how many tasks share the requests
+ */
 export function hindranceOf(
   record: RunRecord,
-  askings: readonly Asking[],
+  sources: readonly Asking[],
   tasks: number,
 ): Hindrance | undefined {
   const all = hindrancesOf(record);
-  if (all.length === 0 || askings.length === 0) return undefined;
-  const turns = 2 * Math.min(Math.max(1, tasks), mostTasks);
-  const every = Math.floor(slot / turns);
-  const now = ask(record, askings, slots * turns, { every });
+  if (all.length === 0 || sources.length === 0) return undefined;
+  const perWindow = 2 * Math.min(Math.max(1, tasks), maxTasks);
+  const every = Math.floor(sampleWindow / perWindow);
+  const now = ask(record, sources, windowCount * perWindow, { every });
   return all.find(({ undo }) => {
-    const then = ask(record, askings, slots * turns, { every, undo });
-    return then.failed < now.failed || then.reached.size > now.reached.size + askings.length;
+    const fixed = ask(record, sources, windowCount * perWindow, { every, undo });
+    return fixed.failed < now.failed || fixed.reached.size > now.reached.size + sources.length;
   });
 }
 
-/** Why a service whose tasks all run is not reached from everywhere. @param lead how many tasks run, as a sentence begins */
-export function explainHindered(record: RunRecord, service: Service, lead: string): Explanation | undefined {
+/**
+ * Explains why a service whose tasks are all running is not reachable from everywhere.
+ * @param summary the start of the line, which says how many tasks are running
+ */
+export function explainHindered(
+  record: RunRecord,
+  service: Service,
+  summary: string,
+): Explanation | undefined {
   if (hindrancesOf(record).length === 0) return undefined;
-  const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(runs);
+  const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(isRunning);
   const found = hindranceOf(record, clientsOf(record, service), tasks.length);
   if (found === undefined) return undefined;
   const { cause, text, rule, youCan } = found;
   return {
     subject: service.spec.name,
-    line: `${lead}, but ${text}.`,
+    line: `${summary}, but ${text}.`,
     chain: chainOf([rootLink(record, cause)]),
     rule,
     next: 'Nothing: the managers see no fault, for they use other ports.',
@@ -189,29 +210,32 @@ export function explainHindered(record: RunRecord, service: Service, lead: strin
   };
 }
 
-/** Of many tasks, machines and containers some tell enough. */
-const mostTasks = 10;
-const mostClients = 5;
+/** A sample of the tasks and clients is enough. */
+const maxTasks = 10;
+const maxClients = 5;
 
-function runs({ desiredState, status }: Task): boolean {
+function isRunning({ desiredState, status }: Task): boolean {
   return desiredState <= TaskState.Running && status.state === TaskState.Running;
 }
 
-/** Who asks a service: its published port on every machine, or containers that share a network with it. */
+/**
+ * The clients of a service: its published port on each machine, or the containers that share a network with
+ * it.
+ */
 function clientsOf(record: RunRecord, service: Service): readonly Asking[] {
   const state = record.state();
   const port = service.endpoint?.ports.find(isIngress);
   if (port !== undefined) {
     const nodes = (state?.list('node') ?? []).map(({ id }) => record.nodeName(id));
-    return nodes.slice(0, mostClients).map((host) => ({
+    return nodes.slice(0, maxClients).map((host) => ({
       host,
       target: { kind: 'port', host, port: port.publishedPort, protocol: port.protocol },
     }));
   }
   const networks = new Set(service.spec.task.networks.map(({ target }) => target));
   return (state?.list('task') ?? [])
-    .filter((task) => runs(task) && task.networks.some(({ networkId }) => networks.has(networkId)))
-    .slice(0, mostClients)
+    .filter((task) => isRunning(task) && task.networks.some(({ networkId }) => networks.has(networkId)))
+    .slice(0, maxClients)
     .map(({ id, nodeId }) => ({
       host: record.nodeName(nodeId),
       target: { kind: 'container', taskId: id, to: service.spec.name, port: 80 },

@@ -1,4 +1,5 @@
-// How far a job has come, and what it waits for: its tasks are to end by themselves, so many times in all or once on each node.
+// Explains a job's progress and what it is waiting for. Its tasks must run to completion, either a total
+// number of times or once on each node.
 
 import type { Service, Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
@@ -6,7 +7,7 @@ import { causesOf } from './causes.ts';
 import { chainOf, count, type Explanation } from './explanation.ts';
 import type { RunRecord } from './record.ts';
 
-/** Of a job, with a manager that leads. */
+/** Explains a job. The swarm must have a leader. */
 export function explainJob(record: RunRecord, service: Service): Explanation {
   const { name, mode } = service.spec;
   const iteration = service.jobStatus?.iteration;
@@ -15,17 +16,17 @@ export function explainJob(record: RunRecord, service: Service): Explanation {
     (task) => task.jobIteration === iteration,
   );
   const complete = tasks.filter(({ status }) => status.state === TaskState.Complete);
-  const underWay = tasks.filter(isUnderWay);
-  const total = mode.kind === 'replicated-job' ? mode.totalCompletions : complete.length + underWay.length;
+  const inProgress = tasks.filter(isInProgress);
+  const total = mode.kind === 'replicated-job' ? mode.totalCompletions : complete.length + inProgress.length;
   const done = `${complete.length} of ${count(total, 'task')} ${total === 1 ? 'is' : 'are'} complete`;
-  const most = mode.kind === 'replicated-job' ? ` of at most ${mode.maxConcurrent}` : '';
+  const limitText = mode.kind === 'replicated-job' ? ` of at most ${mode.maxConcurrent}` : '';
   const finished = complete.length >= total;
   const line =
-    finished && underWay.length === 0
+    finished && inProgress.length === 0
       ? `${name} is done: ${done}.`
-      : underWay.length === 0
+      : inProgress.length === 0
         ? `${name} stands still: ${done}, and none is under way.`
-        : `${name} is under way: ${done}, ${underWay.length} under way${most}.`;
+        : `${name} is under way: ${done}, ${inProgress.length} under way${limitText}.`;
   const ids = new Set(tasks.map(({ id }) => id));
   const last =
     record.changesOf('task').findLast(({ event }) => ids.has(event.id)) ??
@@ -43,12 +44,12 @@ export function explainJob(record: RunRecord, service: Service): Explanation {
         },
     next: finished
       ? 'Nothing, until the job is updated: then all of it runs again.'
-      : underWay.length === 0
+      : inProgress.length === 0
         ? 'Nothing, until the job is updated.'
         : 'The orchestrator creates the next task when one ends, if more are wanted.',
   };
 }
 
-function isUnderWay({ desiredState, status }: Task): boolean {
+function isInProgress({ desiredState, status }: Task): boolean {
   return desiredState <= TaskState.Complete && !isTerminal(status.state);
 }

@@ -1,38 +1,38 @@
-// Where a request went that was answered: the machine that was asked, and the task that it has chosen.
+// Explains the route of a request: the machine that received it, and the task that the machine picked.
 
 import type { OverlayAnswer, OverlayRequest, PortAnswer, PortRequest } from '../../model/traffic.ts';
 import { chainOf, type Explanation, type ExplanationLink } from './explanation.ts';
 import type { Event, RunRecord } from './record.ts';
 import { rootLink } from './words.ts';
 
-/** What is told of a request: not that it has a connection. */
+/** The messages of a request that are described. Connection setup is left out. */
 type TrafficMessage = PortRequest | OverlayRequest | OverlayAnswer | PortAnswer;
 
-interface Stage {
+interface Hop {
   readonly event: Event;
   readonly body: TrafficMessage;
 }
 
-/** @param request its client's machine and its number there, such as `client/12` */
+/** @param request the client's machine and the request's number there, such as `client/12` */
 export function explainJourney(record: RunRecord, request: string): Explanation | undefined {
-  const stages = record.events.flatMap((event): readonly Stage[] =>
+  const hops = record.events.flatMap((event): readonly Hop[] =>
     event.kind === 'message' && isTraffic(event.body) && keyOf(event.body, event.to) === request
       ? [{ event, body: event.body }]
       : [],
   );
-  const [first] = stages;
-  const last = stages.findLast(({ body }) => 'answer' in body);
+  const [first] = hops;
+  const last = hops.findLast(({ body }) => 'answer' in body);
   if (first === undefined) return undefined;
-  const asked = first.event.to;
+  const entryHost = first.event.to;
   const answer = last !== undefined && 'answer' in last.body ? last.body.answer : undefined;
   const by = answer?.kind === 'response' ? answer.by : undefined;
-  const links = stages.flatMap(({ event, body }) => linkOf(record, event, body));
+  const links = hops.flatMap(({ event, body }) => linkOf(record, event, body));
   const line =
     by === undefined
-      ? `${asked} has taken a request, and nothing has come back yet.`
-      : by.host === asked
-        ? `${by.name} answers: it runs on ${asked}, which was asked.`
-        : `${by.name} on ${by.host} answers, though ${asked} was asked.`;
+      ? `${entryHost} has taken a request, and nothing has come back yet.`
+      : by.host === entryHost
+        ? `${by.name} answers: it runs on ${entryHost}, which was asked.`
+        : `${by.name} on ${by.host} answers, though ${entryHost} was asked.`;
   return {
     subject: 'request',
     line,
@@ -60,7 +60,7 @@ function keyOf({ id, route }: TrafficMessage, to: string): string {
   return `${route[0] ?? to}/${id}`;
 }
 
-/** The command that the requests come from. */
+/** The command that started the requests. */
 function rootOfRequest(record: RunRecord, event: Event): Event {
   let root = event;
   while (root.cause > 0) root = record.eventOf(root.cause);

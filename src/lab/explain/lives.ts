@@ -1,5 +1,5 @@
-// The lives that the tasks of one seat have had, a slot of a replicated service or its node of a global one: how they ended, and why no
-// other follows.
+// Explains the history of one slot (or node, for a global service): how its tasks ended, and why no
+// replacement follows.
 
 import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
@@ -12,7 +12,9 @@ import type { Change, RunRecord } from './record.ts';
 import { isSameSeat } from './seat.ts';
 import { quoted } from './words.ts';
 
-/** The ends of a task's predecessors that ended by themselves, with the spec that it has, oldest first. */
+/**
+ * The changes in which earlier tasks with the same slot and spec ended without being asked to, oldest first.
+ */
 export function endsBefore(record: RunRecord, task: Task): readonly Change<'task'>[] {
   return record
     .changesOf('task')
@@ -28,22 +30,23 @@ export function endsBefore(record: RunRecord, task: Task): readonly Change<'task
     );
 }
 
-/** `has ended 3 times: "task: non-zero exit (3)"`. */
+/** Formats a clause like `has ended 3 times: "task: non-zero exit (3)"`. */
 export function endsText(ends: readonly Change<'task'>[]): string {
   const last = ends.at(-1)?.event;
   const err = last?.action === 'update' ? last.after.status.err : '';
   return `has ended ${times(ends.length)}${err === '' ? ' by itself' : `: ${quoted(err)}`}`;
 }
 
-/** A task that runs, and whose predecessors ended again and again, the last not long ago. */
+/** Explains a running task in a crash loop: its predecessors ended repeatedly, the last one recently. */
 export function explainLoop(record: RunRecord, task: Task): Explanation | undefined {
   const since = startOf(record, task.id, record.world.now)?.at ?? record.world.now;
   const ends = endsBefore(record, task);
   const last = ends.at(-1);
-  // Whoever has run longer than the others did has left the loop.
+  // A task that has run more than twice as long as its predecessor is out of the loop.
   const before = last && startOf(record, last.event.id, last.at);
-  const longest = last && before ? last.at - before.at : 0;
-  if (last === undefined || ends.length < 2 || record.world.now - since > 2 * longest) return undefined;
+  const previousRunTime = last && before ? last.at - before.at : 0;
+  if (last === undefined || ends.length < 2 || record.world.now - since > 2 * previousRunTime)
+    return undefined;
   const name = record.taskName(task);
   const runs = `${name} runs for ${seconds(record.world.now - since)}`;
   return {
@@ -58,11 +61,11 @@ export function explainLoop(record: RunRecord, task: Task): Explanation | undefi
       tag: 'src',
       reference: 'R-O115',
     },
-    next: `The one before ran for ${seconds(longest)}. If this one ends too, the restart supervisor replaces it.`,
+    next: `The one before ran for ${seconds(previousRunTime)}. If this one ends too, the restart supervisor replaces it.`,
   };
 }
 
-/** When a task was reported to run. */
+/** The change that reported the task as running, no later than `until`. */
 function startOf(record: RunRecord, id: string, until: number): Change<'task'> | undefined {
   return record
     .changesOf('task')
@@ -76,7 +79,7 @@ function startOf(record: RunRecord, id: string, until: number): Change<'task'> |
     );
 }
 
-/** Its container has ended, and the report is on its way. */
+/** Explains a task whose container has exited while the status report is still in flight. */
 export function explainUnreported(record: RunRecord, task: Task): Explanation | undefined {
   if (isAlive(record, task)) return undefined;
   const name = record.taskName(task);
@@ -90,27 +93,27 @@ export function explainUnreported(record: RunRecord, task: Task): Explanation | 
   };
 }
 
-/** It runs as far as the managers know, and its machine is away: nobody has noticed. */
+/** Explains a task that the managers list as running while its machine is unavailable. */
 export function explainLost(record: RunRecord, task: Task): Explanation | undefined {
   const host = record.nodeName(task.nodeId);
-  const away = record.world.hostNames().includes(host) ? awayNow(record, host) : undefined;
-  if (away === undefined) return undefined;
+  const outage = record.world.hostNames().includes(host) ? awayNow(record, host) : undefined;
+  if (outage === undefined) return undefined;
   const name = record.taskName(task);
-  const { state, told, blow } = away;
-  const known = record.state()?.get('node', task.nodeId)?.status.state === 'down';
+  const { state, told, blow } = outage;
+  const isMarkedDown = record.state()?.get('node', task.nodeId)?.status.state === 'down';
   const runs = isAlive(record, task) ? 'runs on' : 'does not run';
   const placed = record
     .changesOf('task')
     .findLast(({ event }) => event.id === task.id && event.action !== 'remove');
   return {
     subject: name,
-    line: known
+    line: isMarkedDown
       ? `${name} ${runs}: ${host} ${told}.`
       : `${name} ${runs}: ${host} ${told}, and the swarm has not noticed.`,
     chain: chainOf([...(placed ? causesOf(record, placed) : []), ...(blow ? [blow.link] : [])]),
     ...(blow && { since: { at: blow.event.at, what: blow.what } }),
     rule: { text: 'A node has three heartbeat periods of grace.', tag: 'src', reference: 'R-R168' },
-    next: known
+    next: isMarkedDown
       ? 'The orchestrator replaces it, if the service still wants it.'
       : state === 'cut off'
         ? `The orchestrator replaces it when ${host} is marked down. The container here goes on.`
@@ -124,7 +127,7 @@ function youCan(record: RunRecord, host: string): Pick<Explanation, 'youCan'> {
   return advice === undefined ? {} : { youCan: advice };
 }
 
-/** A task whose seat was taken away by a command: its service was scaled down, or removed. */
+/** Explains a task whose slot a command removed, by scaling down or removing the service. */
 export function explainUnwanted(record: RunRecord, task: Task): Explanation | undefined {
   const changes = record.changesOf('task').filter(({ event }) => event.id === task.id);
   const stopped = changes.find(
@@ -139,9 +142,12 @@ export function explainUnwanted(record: RunRecord, task: Task): Explanation | un
     .changesOf('service')
     .findLast(
       ({ event, index }) =>
-        event.id === task.serviceId && index < stopped.index && event.action !== 'create' && isByHand(event),
+        event.id === task.serviceId &&
+        index < stopped.index &&
+        event.action !== 'create' &&
+        isSpecChangeOrRemoval(event),
     );
-  const text = decided && takenAway(decided);
+  const text = decided && removalReason(decided);
   if (decided === undefined || text === undefined) return undefined;
   const isReplaced = record
     .changesOf('task')
@@ -168,13 +174,13 @@ export function explainUnwanted(record: RunRecord, task: Task): Explanation | un
   };
 }
 
-/** Whether the spec of a service was changed, or the service removed. */
-function isByHand(event: Change<'service'>['event']): boolean {
+/** Whether the change updates the service's spec or removes the service. */
+function isSpecChangeOrRemoval(event: Change<'service'>['event']): boolean {
   return event.action === 'remove' || (event.action === 'update' && event.before.spec !== event.after.spec);
 }
 
-/** What a change of a service took away tasks by; undefined when it did not. */
-function takenAway({ event }: Change<'service'>): string | undefined {
+/** Describes how a service change removed tasks; undefined if it did not. */
+function removalReason({ event }: Change<'service'>): string | undefined {
   if (event.action === 'remove') return `${event.before.spec.name} was removed`;
   if (event.action === 'create') return undefined;
   const before = event.before.spec.mode;

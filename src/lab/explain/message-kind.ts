@@ -1,4 +1,4 @@
-// What a message between two machines is, for people.
+// Classifies a message between two machines for display.
 
 import type { SwarmTypes } from '../../cluster/types.ts';
 import type { FlightKind } from '../picture.ts';

@@ -1,4 +1,4 @@
-// Why one machine said something to another: what it means, and what led to it.
+// Explains a message between two machines: what it means and what caused it.
 
 import type { FlightKind } from '../picture.ts';
 import { chainOf, type Explanation, type ExplanationLink, type Rule, seconds } from './explanation.ts';
@@ -9,7 +9,7 @@ import { rootOf } from './root.ts';
 import { lastSilence } from './silence.ts';
 import { rootLink } from './words.ts';
 
-/** A message, by the event during which it was sent. */
+/** Identifies a message. `sent` is the sequence number of the event that sent it. */
 export interface Message {
   readonly kind: FlightKind;
   readonly sent: number;
@@ -26,7 +26,7 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: Message): 
     subject: `message from ${from} to ${to}`,
     line: silence === undefined ? line : `${line.slice(0, -1)}, and is not heard.`,
     chain: chainOf([
-      ...reasonsOf(record, kind, event),
+      ...electionLinks(record, kind, event),
       ...causesBefore(record, event),
       ...(silence === undefined ? [] : [silence.link]),
       { at: event.at, actor: from, sentence: line, facts: {}, event: event.seq },
@@ -36,8 +36,8 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: Message): 
   };
 }
 
-/** What has made the sender one who says such things. */
-function reasonsOf(record: RunRecord, kind: FlightKind, event: Event): readonly ExplanationLink[] {
+/** For a message that only leaders send, the election that the sender won. */
+function electionLinks(record: RunRecord, kind: FlightKind, event: Event): readonly ExplanationLink[] {
   const from = event.to;
   if (kind === 'heartbeat' || kind === 'entries' || kind === 'snapshot') {
     const won = raftNotes(record, 'raft.elected').findLast(
@@ -50,9 +50,9 @@ function reasonsOf(record: RunRecord, kind: FlightKind, event: Event): readonly 
   return [];
 }
 
-/** Where a chain of messages begins. A tick at which somebody asks for votes has a reason of its own: it has heard no leader. */
-function beginningOf(record: RunRecord, event: Event): readonly ExplanationLink[] {
-  // Whose election clock ends draws the next one in the same tick.
+/** The root of a chain of messages. A tick that starts a campaign gets its own cause: no leader was heard. */
+function rootLinks(record: RunRecord, event: Event): readonly ExplanationLink[] {
+  // A manager whose election timer expires picks its next timeout on the same tick.
   const isCampaign =
     event.body.kind === 'manager.tick' &&
     record.draws.some(({ seq, stream }) => seq === event.seq && stream === `election/${event.to}`);
@@ -77,7 +77,7 @@ function beginningOf(record: RunRecord, event: Event): readonly ExplanationLink[
 function causesBefore(record: RunRecord, event: Event): readonly ExplanationLink[] {
   const links: ExplanationLink[] = [];
   for (let at = event; ; at = record.eventOf(at.cause)) {
-    if (rootOf(at) !== undefined || at.cause === 0) return [...beginningOf(record, at), ...links.reverse()];
+    if (rootOf(at) !== undefined || at.cause === 0) return [...rootLinks(record, at), ...links.reverse()];
     if (at.kind !== 'message' || at.from === at.to) continue;
     const kind = messageKind(at.body);
     if (kind === 'other') continue;

@@ -1,4 +1,4 @@
-// Why a node is what the swarm takes it for: down (its heartbeats), ready and empty (nothing is moved for balance), or ready.
+// Explains a node's status: down (missed heartbeats), ready but empty (tasks are not rebalanced), or ready.
 
 import { graceNormal, graceUnknown, periodJitter } from '../../manager/dispatcher/nodes.ts';
 import { demandOf, rejections } from '../../manager/scheduler/filter.ts';
@@ -24,7 +24,7 @@ import { activate } from './remedies.ts';
 import { sightOf } from './sight.ts';
 import { lastReturn, lastSilence } from './silence.ts';
 
-/** Undefined when the machine was never part of the swarm. */
+/** Returns undefined if the machine was never part of the swarm. */
 export function explainNode(record: RunRecord, host: string): Explanation | undefined {
   const id = record.nodeId(host);
   if (id === undefined) return undefined;
@@ -38,47 +38,47 @@ export function explainNode(record: RunRecord, host: string): Explanation | unde
       chain: chainOf(causesOf(record, last)),
     };
   }
-  // What a leader decided and did not live to apply has been told by nobody.
+  // Prefer the store: a change that a leader proposed but never applied is missing from the record.
   const node = record.state()?.get('node', id) ?? last.event.after;
-  const became = changes.findLast(
+  const stateChange = changes.findLast(
     ({ event }) =>
       event.action === 'create' ||
       (event.action === 'update' && event.before.status.state !== event.after.status.state),
   );
-  if (became === undefined) return undefined;
-  const away = awayNow(record, host);
-  if (away !== undefined && node.status.state !== 'down')
-    return explainUnnoticed(record, host, node, away, became);
+  if (stateChange === undefined) return undefined;
+  const outage = awayNow(record, host);
+  if (outage !== undefined && node.status.state !== 'down')
+    return explainUnnoticed(record, host, node, outage, stateChange);
   if (record.leader() === undefined) {
     const line = `The last record says ${host} is ${node.status.state}; no manager leads, so nobody knows.`;
     return { ...explainLeader(record), subject: host, line };
   }
   switch (node.status.state) {
     case 'down':
-      return explainDown(record, host, node, became);
+      return explainDown(record, host, node, stateChange);
     case 'ready':
-      return explainReady(record, host, node, became);
+      return explainReady(record, host, node, stateChange);
     default:
-      return explainAwaited(record, host, node, became);
+      return explainAwaited(record, host, node, stateChange);
   }
 }
 
-/** It is away, and no manager has noticed. */
+/** The machine is unavailable, but no manager has noticed yet. */
 function explainUnnoticed(
   record: RunRecord,
   host: string,
   node: Node,
   { told, blow }: Away,
-  became: Change<'node'>,
+  stateChange: Change<'node'>,
 ): Explanation {
-  const grace = graceNow(record, node);
+  const grace = currentGrace(record, node);
   const left = grace && grace.begun.at + grace.periods * grace.period - record.world.now;
-  const leads = record.leader() !== undefined;
+  const hasLeader = record.leader() !== undefined;
   const advice = backAdvice(record, [host]);
   return {
     subject: host,
-    line: `${host} ${told}; ${leads ? 'the swarm still calls it' : 'by the last record it is'} ${node.status.state}.`,
-    chain: chainOf([...(grace?.links ?? causesOf(record, became)), ...(blow ? [blow.link] : [])]),
+    line: `${host} ${told}; ${hasLeader ? 'the swarm still calls it' : 'by the last record it is'} ${node.status.state}.`,
+    chain: chainOf([...(grace?.links ?? causesOf(record, stateChange)), ...(blow ? [blow.link] : [])]),
     ...(blow && { since: { at: blow.event.at, what: blow.what } }),
     rule: ruleOf(grace?.periods ?? graceNormal),
     next:
@@ -89,8 +89,8 @@ function explainUnnoticed(
   };
 }
 
-/** A grace: from the last sign of life that the dispatcher took to the timer that ends it. */
-interface Grace {
+/** A grace period: from the last heartbeat that the dispatcher accepted to the timer's expiry. */
+interface GracePeriod {
   readonly host: string;
   readonly begun: Event;
   readonly period: number;
@@ -99,8 +99,8 @@ interface Grace {
   readonly links: readonly ExplanationLink[];
 }
 
-/** The grace that the leader gives a node now: a longer one while it awaits the node. */
-function graceNow(record: RunRecord, node: Node): Grace | undefined {
+/** The node's current grace period. It is longer while a new leader waits for the node. */
+function currentGrace(record: RunRecord, node: Node): GracePeriod | undefined {
   const [leader, manager] = record.leader() ?? [];
   const known = manager?.leadership?.reactors?.dispatcher.nodes.get(node.id);
   if (known?.timer === undefined) return undefined;
@@ -122,8 +122,8 @@ function ruleOf(periods: number): Rule {
     : { text: 'A node has three heartbeat periods of grace.', tag: 'src', reference: 'R-R169' };
 }
 
-/** The grace that began in event `seq`. */
-function graceFrom(record: RunRecord, node: Node, seq: number, periods: number): Grace | undefined {
+/** The grace period that began in event `seq`. */
+function graceFrom(record: RunRecord, node: Node, seq: number, periods: number): GracePeriod | undefined {
   const begun = record.eventOf(seq);
   const draw = record.lastDraw(`heartbeat/${node.id}`, seq);
   if (draw === undefined || draw.seq !== seq) return undefined;
@@ -131,7 +131,7 @@ function graceFrom(record: RunRecord, node: Node, seq: number, periods: number):
   const base = record.clusterSpec(seq).dispatcherHeartbeat || defaultClusterSpec.dispatcherHeartbeat;
   const period = Math.max(0, base - periodJitter + draw.drawn);
   const heartbeat = begun.body.kind === 'call' && begun.body.call.method === 'dispatcher.heartbeat';
-  const sign = heartbeat ? `accepts a heartbeat of ${host}` : `starts the grace of ${host}`;
+  const action = heartbeat ? `accepts a heartbeat of ${host}` : `starts the grace of ${host}`;
   const range = { from: base - periodJitter, to: base + periodJitter };
   return {
     host,
@@ -140,7 +140,7 @@ function graceFrom(record: RunRecord, node: Node, seq: number, periods: number):
     base,
     periods,
     links: [
-      { at: begun.at, actor: 'dispatcher', sentence: `The dispatcher ${sign}.`, facts: {}, event: seq },
+      { at: begun.at, actor: 'dispatcher', sentence: `The dispatcher ${action}.`, facts: {}, event: seq },
       {
         at: begun.at,
         actor: 'dispatcher',
@@ -153,9 +153,9 @@ function graceFrom(record: RunRecord, node: Node, seq: number, periods: number):
   };
 }
 
-function explainDown(record: RunRecord, host: string, node: Node, became: Change<'node'>): Explanation {
+function explainDown(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Explanation {
   const expired = record.lastEvent(
-    became.seq,
+    stateChange.seq,
     ({ body }) =>
       body.kind === 'manager.reactor' && body.timer.kind === 'expire' && body.timer.nodeId === node.id,
   );
@@ -164,20 +164,20 @@ function explainDown(record: RunRecord, host: string, node: Node, became: Change
   if (expired === undefined || grace === undefined) {
     return {
       subject: host,
-      line: `${host} is down since ${formatTime(became.at)}.`,
-      chain: chainOf(causesOf(record, became)),
+      line: `${host} is down since ${formatTime(stateChange.at)}.`,
+      chain: chainOf(causesOf(record, stateChange)),
     };
   }
   const blow = lastSilence(record, host, expired.seq);
-  const back = bringBack(record, [host]);
-  const advice = back && tried(record, [back], (world) => isReady(world, node.id));
+  const recovery = bringBack(record, [host]);
+  const advice = recovery && tried(record, [recovery], (world) => isReady(world, node.id));
   const limit = periods * grace.period;
   const silent = expired.at - grace.begun.at;
   const replaced = record
     .changesOf('task')
     .filter(
       ({ event, seq }) =>
-        event.action === 'create' && seq !== became.seq && !record.isBefore(seq, became.seq),
+        event.action === 'create' && seq !== stateChange.seq && !record.isBefore(seq, stateChange.seq),
     );
   const chain: ExplanationLink[] = [
     ...(blow ? [blow.link] : []),
@@ -191,16 +191,16 @@ function explainDown(record: RunRecord, host: string, node: Node, became: Change
       root: 'timer',
     },
     {
-      at: became.at,
+      at: stateChange.at,
       actor: 'dispatcher',
       sentence: `The dispatcher marks ${host} down.`,
       facts: { message: node.status.message },
-      event: became.seq,
+      event: stateChange.seq,
     },
   ];
   return {
     subject: host,
-    line: `${host} is down since ${formatTime(became.at)}: no heartbeat for ${seconds(silent)}, limit ${seconds(limit)}.`,
+    line: `${host} is down since ${formatTime(stateChange.at)}: no heartbeat for ${seconds(silent)}, limit ${seconds(limit)}.`,
     chain: chainOf(chain),
     ...(blow && { since: { at: blow.event.at, what: blow.what } }),
     rule: ruleOf(periods),
@@ -212,24 +212,30 @@ function explainDown(record: RunRecord, host: string, node: Node, became: Change
   };
 }
 
-function explainAwaited(record: RunRecord, host: string, node: Node, became: Change<'node'>): Explanation {
-  const [leader] = record.leader() ?? [became.host];
+function explainAwaited(
+  record: RunRecord,
+  host: string,
+  node: Node,
+  stateChange: Change<'node'>,
+): Explanation {
+  const [leader] = record.leader() ?? [stateChange.host];
   return {
     subject: host,
     line: `${leader} leads anew and awaits ${host}: its state is ${node.status.state}.`,
-    chain: chainOf(causesOf(record, became)),
+    chain: chainOf(causesOf(record, stateChange)),
     rule: ruleOf(graceUnknown),
     next: `The dispatcher marks ${host} ready when its agent registers, or down when the grace ends.`,
   };
 }
 
-function explainReady(record: RunRecord, host: string, node: Node, became: Change<'node'>): Explanation {
+function explainReady(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Explanation {
   const state = record.state();
   const tasks = (state?.tasksOfNode(node.id) ?? []).filter(isMeantToRun);
-  if (node.spec.availability !== 'active') return explainSetAside(record, host, node, became, tasks.length);
-  const back = lastReturn(record, host, became.seq);
+  if (node.spec.availability !== 'active')
+    return explainInactive(record, host, node, stateChange, tasks.length);
+  const recovery = lastReturn(record, host, stateChange.seq);
   const services = (state?.list('service') ?? []).filter((service) => couldRun(record, service, node));
-  // Of use again: ready once more, or active once more.
+  // The node may have become usable again by reconnecting, or by no longer being drained.
   const activated = record
     .changesOf('node')
     .findLast(
@@ -239,12 +245,18 @@ function explainReady(record: RunRecord, host: string, node: Node, became: Chang
         event.before.spec.availability === 'drain' &&
         event.after.spec.availability !== 'drain',
     );
-  const wasAway = became.event.action === 'update' && back !== undefined;
-  if (tasks.length === 0 && services.length > 0 && (wasAway || activated !== undefined)) {
-    return explainEmpty(record, host, activated ?? became, wasAway ? back : undefined, services);
+  const wasUnavailable = stateChange.event.action === 'update' && recovery !== undefined;
+  if (tasks.length === 0 && services.length > 0 && (wasUnavailable || activated !== undefined)) {
+    return explainEmpty(
+      record,
+      host,
+      activated ?? stateChange,
+      wasUnavailable ? recovery : undefined,
+      services,
+    );
   }
-  const grace = graceNow(record, node);
-  if (grace?.periods === graceUnknown) return explainAwaited(record, host, node, became);
+  const grace = currentGrace(record, node);
+  if (grace?.periods === graceUnknown) return explainAwaited(record, host, node, stateChange);
   const silent = record.world.now - (grace?.begun.at ?? 0);
   const limit = graceNormal * (grace?.period ?? 0);
   return {
@@ -252,7 +264,7 @@ function explainReady(record: RunRecord, host: string, node: Node, became: Chang
     line: grace
       ? `${host} is ready: its last heartbeat is ${seconds(silent)} old, limit ${seconds(limit)}.`
       : `${host} is ready: its agent has registered.`,
-    chain: chainOf([...causesOf(record, became), ...(grace?.links ?? [])]),
+    chain: chainOf([...causesOf(record, stateChange), ...(grace?.links ?? [])]),
     rule: { text: 'A node has three heartbeat periods of grace.', tag: 'src', reference: 'R-R168' },
     next: `${host} runs ${count(tasks.length, 'task')}; the dispatcher marks it down when a grace ends.`,
   };
@@ -262,22 +274,22 @@ function isMeantToRun({ status, desiredState }: Task): boolean {
   return !isTerminal(status.state) && desiredState <= TaskState.Running;
 }
 
-/** Whether the scheduler would let the node have one more task of a service. */
+/** Whether the scheduler's filters would accept one more task of the service on this node. */
 function couldRun(record: RunRecord, service: Service, node: Node): boolean {
   const leader = record.leader();
-  const sight = leader && sightOf(record.world, leader[0]);
-  const info = sight?.scheduler.nodes.get(node.id);
-  const [task] = sight?.store.tasksOfService(service.id) ?? [];
-  if (sight === undefined || info === undefined || task === undefined) return false;
-  return rejections(demandOf(task, sight.store), info).length === 0;
+  const view = leader && sightOf(record.world, leader[0]);
+  const info = view?.scheduler.nodes.get(node.id);
+  const [task] = view?.store.tasksOfService(service.id) ?? [];
+  if (view === undefined || info === undefined || task === undefined) return false;
+  return rejections(demandOf(task, view.store), info).length === 0;
 }
 
-/** Drained or paused, by an operator. */
-function explainSetAside(
+/** Explains a node that an operator has drained or paused. */
+function explainInactive(
   record: RunRecord,
   host: string,
   node: Node,
-  became: Change<'node'>,
+  stateChange: Change<'node'>,
   tasks: number,
 ): Explanation {
   const { availability } = node.spec;
@@ -290,7 +302,7 @@ function explainSetAside(
           event.id === node.id &&
           event.action === 'update' &&
           event.before.spec.availability !== event.after.spec.availability,
-      ) ?? became;
+      ) ?? stateChange;
   const active = activate(record, node);
   const advice = active && tried(record, [active], (world) => isUsable(world, node.id));
   return {
@@ -308,12 +320,12 @@ function explainSetAside(
   };
 }
 
-/** Nothing happened when the node came back, and why. */
+/** Explains why a node got no tasks when it came back. */
 function explainEmpty(
   record: RunRecord,
   host: string,
   change: Change<'node'>,
-  back: ReturnType<typeof lastReturn>,
+  recovery: ReturnType<typeof lastReturn>,
   services: readonly Service[],
 ): Explanation {
   const state = record.state();
@@ -346,7 +358,7 @@ function explainEmpty(
   const advice =
     force && tried(record, [force], (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun));
   const { at, seq } = change;
-  const said = (actor: string, sentence: string, facts: ExplanationLink['facts']): ExplanationLink => ({
+  const linkOf = (actor: string, sentence: string, facts: ExplanationLink['facts']): ExplanationLink => ({
     at,
     actor,
     sentence,
@@ -360,14 +372,14 @@ function explainEmpty(
         ? `${host} is ready and stays empty: all ${running} ${counts.length === 1 ? `${name} tasks` : 'tasks'} run elsewhere.`
         : `${host} is ready and empty: ${running} of ${wanted} tasks run elsewhere.`,
     chain: chainOf([
-      ...(back ? [back.link] : []),
+      ...(recovery ? [recovery.link] : []),
       ...causesOf(record, change),
-      said(
+      linkOf(
         'orchestrator',
         `The orchestrator compares wanted ${wanted} with running ${running} for ${listOf(names)}.`,
         { wanted, running },
       ),
-      said(
+      linkOf(
         'scheduler',
         waiting === 0
           ? `The scheduler has nothing to place: ${waiting} tasks wait.`
@@ -375,7 +387,7 @@ function explainEmpty(
         { waiting },
       ),
     ]),
-    ...(back && { since: { at: back.event.at, what: back.what } }),
+    ...(recovery && { since: { at: recovery.event.at, what: recovery.what } }),
     rule: { text: 'Running tasks are not moved for balance.', tag: 'docs', reference: 'R-O47' },
     next: `The next new task of ${name} prefers ${host}, which runs 0 of them.`,
     ...(advice !== undefined && { youCan: advice }),

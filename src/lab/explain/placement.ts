@@ -1,4 +1,5 @@
-// Why a task is where it is: all nodes with all reasons, what decided between those that qualify, and what would change it.
+// Explains why a task is on its node: every node with its filter results, what decided between the qualifying
+// nodes, and what would change the outcome.
 
 import { untrackTask } from '../../manager/scheduler/nodes.ts';
 import type { SchedulerState } from '../../manager/scheduler/state.ts';
@@ -18,22 +19,22 @@ import type { Change, RunRecord } from './record.ts';
 import { remedyText, rowsOf } from './rows.ts';
 import { sightOf } from './sight.ts';
 
-/** Why a task was put on its node; undefined when nobody saw the scheduler decide it. */
+/** Explains a task's assignment. Returns undefined if the scheduler's decision was not recorded. */
 export function explainPlaced(record: RunRecord, change: Change<'task'>): Explanation | undefined {
   const { event, decided } = change;
   if (event.action !== 'update' || decided === undefined) return undefined;
   const task = event.after;
-  const sight = sightOf(record.worldAfter(decided.begun), decided.host);
-  if (sight === undefined) return undefined;
-  takeBackFrom(sight.scheduler, task.id);
-  const all = judgeNodes(sight.scheduler, event.before, sight.store, sight.now);
-  // A task that comes with its node is looked at there alone.
+  const view = sightOf(record.worldAfter(decided.begun), decided.host);
+  if (view === undefined) return undefined;
+  undoDecisionsFrom(view.scheduler, task.id);
+  const all = judgeNodes(view.scheduler, event.before, view.store, view.now);
+  // A preassigned task is checked only against its own node.
   const verdicts =
     event.before.nodeId === '' ? all : all.filter(({ nodeId }) => nodeId === event.before.nodeId);
-  const rows = rowsOf(record, sight, event.before, verdicts, task.nodeId);
+  const rows = rowsOf(record, view, event.before, verdicts, task.nodeId);
   const service = task.serviceAnnotations.name;
   const fit = verdicts.filter(({ failing }) => failing.length === 0);
-  const decision = decisionOf(record, sight, event.before, verdicts, task.nodeId);
+  const decision = decisionOf(record, view, event.before, verdicts, task.nodeId);
   const begun = record.eventOf(decided.begun);
   const link = (sentence: string, facts: ExplanationLink['facts']): ExplanationLink => ({
     at: begun.at,
@@ -101,7 +102,10 @@ function ruleOf(by: Decider): NonNullable<Explanation['rule']> {
   }
 }
 
-/** `manager1 and manager2 (drain); worker1 (down)`: by the first reason, the most frequent two. */
+/**
+ * Groups nodes by their first rejection reason and formats the two largest groups, like `manager1 and
+ * manager2 (drain); worker1 (down)`.
+ */
 function rejectedText(rows: readonly NodeRow[]): string {
   const groups = new Map<string, string[]>();
   for (const { node, rejected } of rows) {
@@ -109,16 +113,19 @@ function rejectedText(rows: readonly NodeRow[]): string {
     groups.set(why, [...(groups.get(why) ?? []), node]);
   }
   const shown = [...groups].sort(([, a], [, b]) => b.length - a.length).slice(0, 2);
-  const told = shown.map(([why, nodes]) => `${listOf(nodes.sort(byText), 3)} (${why})`);
+  const parts = shown.map(([why, nodes]) => `${listOf(nodes.sort(byText), 3)} (${why})`);
   const others = rows.length - shown.reduce((sum, [, nodes]) => sum + nodes.length, 0);
-  return [...told, ...(others > 0 ? [`${others} more`] : [])].join('; ');
+  return [...parts, ...(others > 0 ? [`${others} more`] : [])].join('; ');
 }
 
-/** Takes back what the pass at work decided from `taskId` on, so that the nodes are as they were when the task's turn came. */
-function takeBackFrom(scheduler: SchedulerState, taskId: string): void {
+/**
+ * Undoes the current pass's decisions from `taskId` on, so that the nodes are as the scheduler saw them for
+ * that task.
+ */
+function undoDecisionsFrom(scheduler: SchedulerState, taskId: string): void {
   const decisions = scheduler.pass?.decisions ?? [];
-  const turn = decisions.findIndex(({ task }) => task.id === taskId);
-  for (const { task, nodeId } of turn < 0 ? [] : decisions.slice(turn).reverse()) {
+  const position = decisions.findIndex(({ task }) => task.id === taskId);
+  for (const { task, nodeId } of position < 0 ? [] : decisions.slice(position).reverse()) {
     const info = scheduler.nodes.get(nodeId);
     if (info !== undefined) untrackTask(info, task.id);
   }

@@ -1,4 +1,5 @@
-// Whether a machine takes part in the swarm at this moment. The managers learn only later that it does not.
+// Determines whether a machine is actually available to the swarm right now. The managers notice an outage
+// only later.
 
 import { managersPort } from '../../cluster/ports.ts';
 import type { Task } from '../../model/objects.ts';
@@ -8,57 +9,59 @@ import { seconds } from './explanation.ts';
 import { managerOn, type RunRecord } from './record.ts';
 import { type Blow, lastSilence } from './silence.ts';
 
-/** Why a machine takes no part. */
+/** Why a machine is unavailable. */
 export interface Away {
   readonly state: 'off' | 'frozen' | 'cut off';
-  /** After its name: `has lost power`. */
+  /** A clause to follow the host name, such as `has lost power`. */
   readonly text: string;
-  /** The same with the time: `has been frozen for 2.0 s`. */
+  /** Like `text`, with the duration: `has been frozen for 2.0 s`. */
   readonly told: string;
   readonly blow: Blow | undefined;
 }
 
-const blows: { readonly [State in Away['state']]: readonly Fault['kind'][] } = {
+const faultKinds: { readonly [State in Away['state']]: readonly Fault['kind'][] } = {
   off: ['crash', 'stop'],
   frozen: ['pause'],
   'cut off': ['cut', 'partition', 'close'],
 };
 
-/** Undefined for a machine that runs and is heard. */
+/** Returns undefined if the machine is running and can reach the leader. */
 export function awayNow(record: RunRecord, host: string): Away | undefined {
   const { world } = record;
   const state = !world.isUp(host)
     ? 'off'
     : world.isPaused(host)
       ? 'frozen'
-      : isHeard(record, host)
+      : reachesLeader(record, host)
         ? undefined
         : 'cut off';
   if (state === undefined) return undefined;
-  const blow = lastSilence(record, host, record.last.seq, blows[state]);
+  const blow = lastSilence(record, host, record.last.seq, faultKinds[state]);
   const time = blow && seconds(world.now - blow.event.at);
-  const [text, lasting] =
+  const [text, withDuration] =
     state !== 'off'
       ? [`is ${state}`, `has been ${state} for ${time}`]
       : blow?.event.body.kind === 'stop'
         ? ['has no engine running', `has had no engine for ${time}`]
         : ['has lost power', `has lost power, ${time} ago`];
-  return { state, text, told: time === undefined ? text : lasting, blow };
+  return { state, text, told: time === undefined ? text : withDuration, blow };
 }
 
-/** Whether two machines hear each other on the port of managers. A machine always hears itself. */
+/** Whether `host` can connect to `manager` on the management port. A machine can always reach itself. */
 export function areLinked(record: RunRecord, host: string, manager: string): boolean {
   const { world } = record;
   if (host === manager) return true;
   return !world.isCut(host, manager) && !world.isCut(manager, host) && !world.isClosed(manager, managersPort);
 }
 
-/** Whether the leader hears a machine: an agent's calls may pass through another manager. Nobody is cut off from a leader that is not there. */
-function isHeard(record: RunRecord, host: string): boolean {
+/**
+ * Whether a machine can reach the leader, directly or through another manager. True if there is no leader.
+ */
+function reachesLeader(record: RunRecord, host: string): boolean {
   const { world } = record;
   const leader = record.leader()?.[0];
   if (leader === undefined || host === leader) return true;
-  // On a manager's machine the agent turns to that manager, which has to hear the leader as well.
+  // The agent on a manager uses the local manager, which needs a link to the leader in both directions.
   if (managerOn(world, host) !== undefined) {
     return areLinked(record, host, leader) && areLinked(record, leader, host);
   }
@@ -73,7 +76,7 @@ function isHeard(record: RunRecord, host: string): boolean {
     );
 }
 
-/** Whether the container of a task runs now, whatever the managers know of it. */
+/** Whether the task's container is actually running, whatever the managers believe. */
 export function isAlive(record: RunRecord, { id, nodeId }: Task): boolean {
   const host = record.nodeName(nodeId);
   return record.world.hostNames().includes(host) && runsOn(record.world, host, id);

@@ -1,4 +1,5 @@
-// Why nobody leads: how many managers reach each other, what was answered meanwhile, and when.
+// Explains why there is no leader: how many managers can reach each other, and how commands were answered in
+// the meantime.
 
 import { managersPort } from '../../cluster/ports.ts';
 import { bringBack, forceNewCluster, tried } from './advice.ts';
@@ -9,7 +10,6 @@ import { leaderOf, managerOn, type RunRecord } from './record.ts';
 import { type Blow, lastSilence } from './silence.ts';
 import { quoted, rootLink } from './words.ts';
 
-/** Why nobody leads: how many managers reach each other, what was answered, and when. */
 export function explainNoLeader(record: RunRecord): Explanation {
   const { world } = record;
   const running = world.hostNames().filter((host) => managerOn(world, host) !== undefined);
@@ -28,34 +28,35 @@ export function explainNoLeader(record: RunRecord): Explanation {
   const needed = Math.floor(members / 2) + 1;
   const hears = (host: string, other: string) =>
     !world.isCut(other, host) && !world.isClosed(host, managersPort);
-  const reach = (host: string) =>
+  const reachableFrom = (host: string) =>
     running.filter(
       (other) => other === host || (hears(host, other) && hears(other, host) && !world.isPaused(other)),
     );
-  // Of equal groups one that could have a leader: who is deaf behind a firewall has fallen silent.
-  const isDeaf = (host: string) => Number(world.isClosed(host, managersPort));
+  // Among groups of equal size, prefer one that could elect a leader: a manager whose port is closed counts
+  // as silent.
+  const isFirewalled = (host: string) => Number(world.isClosed(host, managersPort));
   const group =
     [...running]
-      .sort((a, b) => isDeaf(a) - isDeaf(b))
-      .map(reach)
+      .sort((a, b) => isFirewalled(a) - isFirewalled(b))
+      .map(reachableFrom)
       .sort((a, b) => b.length - a.length)[0] ?? [];
   const subject = 'leader';
   const end = record.last.seq;
   const silent = hosts
     .filter((host) => !group.includes(host))
     .flatMap((host) => {
-      const blow = lastSilence(record, host, end);
-      return blow === undefined ? [] : [{ host, blow }];
+      const disruption = lastSilence(record, host, end);
+      return disruption === undefined ? [] : [{ host, disruption }];
     })
-    .sort((a, b) => a.blow.event.at - b.blow.event.at);
-  const newest = silent.at(-1)?.blow;
-  // In the term in which it led: no higher one took its place.
-  const steps = raftNotes(record, 'raft.deposed').findLast(
+    .sort((a, b) => a.disruption.event.at - b.disruption.event.at);
+  const newest = silent.at(-1)?.disruption;
+  // A step-down within the leader's own term, so caused by check-quorum and not by a higher term.
+  const stepDown = raftNotes(record, 'raft.deposed').findLast(
     ({ host, term: left, seq }) =>
       (newest === undefined || !record.isBefore(seq, newest.event.seq)) &&
       elections.some((won) => won.host === host && won.term === left),
   );
-  const from = steps?.seq ?? newest?.event.seq;
+  const from = stepDown?.seq ?? newest?.event.seq;
   const campaigns =
     from === undefined
       ? []
@@ -64,15 +65,15 @@ export function explainNoLeader(record: RunRecord): Explanation {
           .sort((a, b) => a.at - b.at);
   const [firstCampaign] = campaigns;
   const term = Math.max(0, ...group.map((host) => managerOn(world, host)?.raft.term ?? 0));
-  const asking = [...new Set(campaigns.map(({ host }) => host))];
-  const askers = `${listOf(asking)} ${asking.length === 1 ? 'asks' : 'ask'}`;
-  const there = group.length === 1 ? `${group[0]} alone is 1` : `${group.length}`;
+  const candidates = [...new Set(campaigns.map(({ host }) => host))];
+  const candidatesText = `${listOf(candidates)} ${candidates.length === 1 ? 'asks' : 'ask'}`;
+  const available = group.length === 1 ? `${group[0]} alone is 1` : `${group.length}`;
   const together = group.length === 0 ? ' run' : group.length === 1 ? '' : ' reach each other';
-  const enough = group.length >= needed;
-  const away = last && awayNow(record, last.host);
-  const lost = last && away && { host: last.host, text: away.text };
+  const hasQuorum = group.length >= needed;
+  const outage = last && awayNow(record, last.host);
+  const lost = last && outage && { host: last.host, text: outage.text };
   const [survivor] = group;
-  const advice = enough
+  const advice = hasQuorum
     ? undefined
     : tried(
         record,
@@ -87,23 +88,23 @@ export function explainNoLeader(record: RunRecord): Explanation {
       );
   return {
     subject,
-    line: enough
+    line: hasQuorum
       ? lost === undefined
         ? `No manager leads yet: ${group.length} of ${members} are there, and an election is due.`
         : `${lost.host}, which led, ${lost.text}; ${group.length} of ${members} managers are left and elect another.`
-      : `No manager leads: ${there} of ${members} managers${together}; ${needed} are needed.`,
+      : `No manager leads: ${available} of ${members} managers${together}; ${needed} are needed.`,
     chain: chainOf([
       ...silenceLinks(silent),
-      ...staleAnswer(record, newest, steps),
-      ...(steps === undefined
+      ...staleAnswer(record, newest, stepDown),
+      ...(stepDown === undefined
         ? []
         : [
             {
-              at: steps.at,
-              actor: steps.host,
-              sentence: `${steps.host} finds too few of ${members} managers at its quorum check and steps down; ${needed} are needed.`,
-              facts: { members, needed, term: steps.term },
-              event: steps.seq,
+              at: stepDown.at,
+              actor: stepDown.host,
+              sentence: `${stepDown.host} finds too few of ${members} managers at its quorum check and steps down; ${needed} are needed.`,
+              facts: { members, needed, term: stepDown.term },
+              event: stepDown.seq,
             } satisfies ExplanationLink,
           ]),
       ...(firstCampaign === undefined
@@ -112,16 +113,16 @@ export function explainNoLeader(record: RunRecord): Explanation {
             {
               at: firstCampaign.at,
               actor: firstCampaign.host,
-              sentence: `${askers} for votes ${times(campaigns.length)} in vain, up to term ${term}.`,
+              sentence: `${candidatesText} for votes ${times(campaigns.length)} in vain, up to term ${term}.`,
               facts: { campaigns: campaigns.length, term },
               event: firstCampaign.seq,
             } satisfies ExplanationLink,
           ]),
-      ...refusals(record, newest),
-      ...(newest === undefined ? [rootLink(record, rootBefore(record, (steps ?? last)?.seq ?? end))] : []),
+      ...commandErrors(record, newest),
+      ...(newest === undefined ? [rootLink(record, rootBefore(record, (stepDown ?? last)?.seq ?? end))] : []),
     ]),
     ...(newest && { since: { at: newest.event.at, what: newest.what } }),
-    ...(enough
+    ...(hasQuorum
       ? {
           rule: {
             text: 'A follower that hears no leader for 10 to 19 ticks of 1 s asks for votes; a majority elects.',
@@ -142,18 +143,21 @@ export function explainNoLeader(record: RunRecord): Explanation {
   };
 }
 
-function silenceLinks(silent: readonly { readonly host: string; readonly blow: Blow }[]): ExplanationLink[] {
+function silenceLinks(
+  silent: readonly { readonly host: string; readonly disruption: Blow }[],
+): ExplanationLink[] {
   const last = silent.at(-1);
   if (last === undefined) return [];
-  const roots = new Map(silent.map(({ blow }) => [blow.event.seq, blow.event.kind]));
+  const roots = new Map(silent.map(({ disruption }) => [disruption.event.seq, disruption.event.kind]));
   const faults = [...roots.values()].filter((kind) => kind === 'fault').length;
   const commands = roots.size - faults;
-  const isAtOnce = silent.every(({ blow }) => blow.event.at === last.blow.event.at);
-  if (silent.length === 1 || (silent.length === 2 && !isAtOnce)) return silent.map(({ blow }) => blow.link);
+  const isAtOnce = silent.every(({ disruption }) => disruption.event.at === last.disruption.event.at);
+  if (silent.length === 1 || (silent.length === 2 && !isAtOnce))
+    return silent.map(({ disruption }) => disruption.link);
   const names = listOf(silent.map(({ host }) => host));
   return [
     {
-      ...last.blow.link,
+      ...last.disruption.link,
       actor: silent[0]?.host ?? last.host,
       sentence: `${names} fall silent: ${listOf([...(faults > 0 ? [count(faults, 'injected fault')] : []), ...(commands > 0 ? [count(commands, 'command')] : [])])}.`,
       facts: { managers: silent.length, faults, commands },
@@ -161,22 +165,22 @@ function silenceLinks(silent: readonly { readonly host: string; readonly blow: B
   ];
 }
 
-/** A list that the old leader still gave from its own copy. */
+/** A list request that the old leader still answered from its local store. */
 function staleAnswer(
   record: RunRecord,
-  blow: Blow | undefined,
-  steps: RaftNote | undefined,
+  disruption: Blow | undefined,
+  stepDown: RaftNote | undefined,
 ): ExplanationLink[] {
-  if (blow === undefined || steps === undefined) return [];
+  if (disruption === undefined || stepDown === undefined) return [];
   const answer = record.notes.findLast(
     ({ note, host, seq }) =>
       note.kind === 'answer' &&
       'reply' in note &&
       note.reply.method === 'control.done' &&
       note.reply.result.kind === 'records' &&
-      host === steps.host &&
-      record.isBefore(blow.event.seq, seq) &&
-      record.isBefore(seq, steps.seq),
+      host === stepDown.host &&
+      record.isBefore(disruption.event.seq, seq) &&
+      record.isBefore(seq, stepDown.seq),
   );
   if (answer === undefined) return [];
   return [
@@ -190,11 +194,12 @@ function staleAnswer(
   ];
 }
 
-/** The different errors that operators were given since, each quoted once. */
-function refusals(record: RunRecord, blow: Blow | undefined): ExplanationLink[] {
+/** The last two distinct errors that operators received since the disruption. */
+function commandErrors(record: RunRecord, disruption: Blow | undefined): ExplanationLink[] {
   const links = new Map<string, ExplanationLink>();
   for (const { note, host, at, seq } of record.notes) {
-    if (note.kind !== 'answer' || (blow !== undefined && !record.isBefore(blow.event.seq, seq))) continue;
+    if (note.kind !== 'answer' || (disruption !== undefined && !record.isBefore(disruption.event.seq, seq)))
+      continue;
     const error =
       'error' in note
         ? note.error

@@ -1,4 +1,4 @@
-// What a record says of Raft: campaigns, votes, timers and who was heard.
+// Raft queries on a run record: campaigns, votes, election timers and the last contact with a leader.
 
 import type { ManagerNote } from '../../manager/context.ts';
 import { second } from '../../model/duration.ts';
@@ -22,14 +22,14 @@ export function raftNotes(record: RunRecord, kind: RaftNoteKind): readonly RaftN
   );
 }
 
-/** Where a chain of events begins: a command, a fault or a timer. */
+/** The root of an event's chain of causes: a command, a fault or a timer. */
 export function rootBefore(record: RunRecord, seq: number): Event {
   let event = record.eventOf(seq);
   while (rootOf(event) === undefined && event.cause > 0) event = record.eventOf(event.cause);
   return event;
 }
 
-/** The managers that voted for the winner, itself first. */
+/** The managers that voted for the winner, starting with the winner itself. */
 export function votersFor(record: RunRecord, { host, term, seq }: RaftNote): readonly string[] {
   const voters = new Set([host]);
   for (const event of record.events) {
@@ -41,21 +41,21 @@ export function votersFor(record: RunRecord, { host, term, seq }: RaftNote): rea
   return [...voters];
 }
 
-/** The manager whose message was the first of a term. */
+/** The manager that sent the first message of a term. */
 export function firstOfTerm(record: RunRecord, term: number): string | undefined {
   return record.events.find(
     ({ kind, body }) => kind === 'message' && body.kind === 'raft' && body.message.term === term,
   )?.from;
 }
 
-/** A campaign: its event, and the ticks that the timer took which ended then. */
+/** A campaign: its event, and the length in ticks of the election timeout that expired. */
 interface Campaign {
   readonly seq: number;
   readonly at: number;
   readonly timeout: number;
 }
 
-/** The campaigns of a manager that does not lead, between two events. Each draws a new timer when the old one ends, at a tick. */
+/** A manager's campaigns between two events. Each one is a tick on which it picked a new election timeout. */
 export function campaignsOf(
   record: RunRecord,
   host: string,
@@ -73,14 +73,14 @@ export function campaignsOf(
   });
 }
 
-/** The draw that set the election timer which ended in event `seq`. */
+/** The random draw that set the election timer that expired in event `seq`. */
 export function drawBefore(record: RunRecord, host: string, seq: number): Draw | undefined {
   return record.draws.findLast(
     (draw) => draw.stream === `election/${host}` && record.isBefore(draw.seq, seq),
   );
 }
 
-/** The timers that the other running managers had drawn. */
+/** The election timeouts of the other running managers. */
 export function rivalDraws(
   record: RunRecord,
   host: string,
@@ -99,12 +99,12 @@ export function rivalDraws(
   });
 }
 
-/** Ticks of 1 s that an election timer takes. */
+/** The length of an election timeout, in ticks of 1 s. */
 export function ticks({ drawn }: Draw): number {
   return SWARM_CONFIG.electionTimeout + drawn;
 }
 
-/** The last message of a leader that `host` got before `start`. */
+/** The last message from a leader that `host` received within 60 s before `start`. */
 export function lastHeard(record: RunRecord, host: string, start: Event): Event | undefined {
   return record.lastEvent(start.seq, (event) => {
     if (event.kind !== 'message' || event.to !== host || event.body.kind !== 'raft') return false;

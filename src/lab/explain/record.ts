@@ -1,5 +1,6 @@
-// The record of a run: every event, note, draw and committed change, who decided each change, and when. Explanations are made from this
-// alone, so they say the same whenever they are asked for. Holds the world of the run made again; nothing of the run itself.
+// The record of a run: every event, note, random draw and committed change, and which component decided each
+// change and when. Explanations use only this record, so they are the same whenever they are requested. It
+// holds the replayed world, never the original.
 
 import type { SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
 import type { Update } from '../../manager/orchestrator/update.ts';
@@ -18,7 +19,7 @@ import { type PlayedRun, runAgain, runOtherwise } from './rerun.ts';
 
 export type Event = SimEvent<SwarmTypes>;
 
-/** A transaction of the leader: whose it is, and the events in which it was asked for and decided. */
+/** The origin of a transaction: the leader and job, and the events in which it was queued and proposed. */
 export interface Decided {
   readonly host: string;
   readonly job: ReactorJob;
@@ -30,11 +31,11 @@ export interface Decided {
 export interface Change<K extends Kind = Kind> {
   readonly at: number;
   readonly seq: number;
-  /** Its place among all changes. */
+  /** Its position in `RunRecord.changes`. */
   readonly index: number;
   readonly host: string;
   readonly event: StoreEvent<K>;
-  /** Undefined when nobody saw who decided it. */
+  /** Undefined if the transaction's origin was not recorded. */
   readonly decided: Decided | undefined;
 }
 
@@ -54,18 +55,18 @@ export interface Note {
   readonly seq: number;
 }
 
-/** An updater at work, from when it was first seen. What it held when it ended, it still holds. */
+/** An updater, and when it was first seen. It keeps its final state after it has finished. */
 export interface SeenUpdate {
   readonly update: Update;
   readonly seq: number;
   readonly at: number;
-  /** The events in which it counted tasks as failed, by task. */
+  /** By task ID, the event in which the updater counted the task as failed. */
   readonly counted: Map<string, number>;
 }
 
 export class RunRecord implements Watcher<SwarmTypes> {
   readonly world: SwarmWorld;
-  /** When the record begins, if that is not the beginning of the world: another release ran it until then. */
+  /** When the record begins, if another release ran the world until then. */
   readonly since: number | undefined;
   /** In the order in which they were handled. */
   readonly events: Event[] = [];
@@ -74,13 +75,13 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly changes: Change[] = [];
   readonly updates: SeenUpdate[] = [];
   readonly #positions = new Map<number, number>();
-  readonly #vain = new Set<number>();
+  readonly #noOpFaults = new Set<number>();
   readonly #changesBySeq = new Map<number, Change[]>();
   readonly #run: PlayedRun;
-  /** The moment of the past that was asked for last: the next question is often about the same. */
+  /** Caches the last past state requested, because the next question is often about the same moment. */
   #past: { readonly seq: number; readonly world: SwarmWorld } | undefined;
-  /** How many events had been handled before the first of these. */
-  readonly #earlier: number;
+  /** How many events were handled before the record begins. */
+  readonly #skippedEvents: number;
   /** When each waiting job was first seen in the writer's queue. */
   readonly #requested = new Map<ReactorJob, number>();
   /** The transaction in flight, by manager. */
@@ -91,14 +92,14 @@ export class RunRecord implements Watcher<SwarmTypes> {
   private constructor(run: PlayedRun, world: SwarmWorld) {
     this.#run = run;
     this.world = world;
-    this.#earlier = world.handled;
+    this.#skippedEvents = world.handled;
     this.since = world.handled === 0 ? undefined : world.now;
     for (const { id, description } of stateOf(world)?.list('node') ?? []) {
       this.#nodeNames.set(id, description?.hostname ?? id);
     }
   }
 
-  /** Runs `run` again, to where it is now, and records it. */
+  /** Replays `run` up to its current time and records it. */
   static of(run: PlayedRun): RunRecord {
     let record: RunRecord | undefined;
     runAgain(run, {
@@ -111,12 +112,12 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return record;
   }
 
-  // Watching.
+  // Recording.
 
   event(event: Event): void {
     this.#positions.set(event.seq, this.events.length);
     this.events.push(event);
-    if (event.kind === 'fault' && changesNothing(this.world, event.body)) this.#vain.add(event.seq);
+    if (event.kind === 'fault' && changesNothing(this.world, event.body)) this.#noOpFaults.add(event.seq);
   }
 
   draw(stream: string, bound: number, drawn: number, seq: number): void {
@@ -170,18 +171,18 @@ export class RunRecord implements Watcher<SwarmTypes> {
     }
   }
 
-  // Looking.
+  // Queries.
 
-  /** @throws Error when no event of that number was handled */
+  /** @throws Error if no event with that sequence number was handled */
   eventOf(seq: number): Event {
     const event = this.events[this.#positions.get(seq) ?? -1];
     assert(event !== undefined, `event ${seq} was handled in the run`);
     return event;
   }
 
-  /** Whether an event is a fault that changed nothing, such as the crash of a machine that was off. */
+  /** Whether an event is a fault that changed nothing, such as crashing a machine that was already off. */
   isVain({ seq }: Event): boolean {
-    return this.#vain.has(seq);
+    return this.#noOpFaults.has(seq);
   }
 
   /** The changes that were committed while an event was handled. */
@@ -194,7 +195,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return this.changes.filter((change): change is Change<K> => change.event.kind === kind);
   }
 
-  /** The last handled event, not later than event `seq`, for which `test` holds. */
+  /** The last event up to and including `seq` that satisfies `test`. */
   lastEvent(seq: number, test: (event: Event) => boolean): Event | undefined {
     for (let i = this.#positions.get(seq) ?? -1; i >= 0; i--) {
       const event = this.events[i];
@@ -203,7 +204,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return undefined;
   }
 
-  /** The last change before `change` for which `test` holds. */
+  /** The last change before `change` that satisfies `test`. */
   lastChange(change: Change, test: (change: Change) => boolean): Change | undefined {
     for (let i = change.index - 1; i >= 0; i--) {
       const earlier = this.changes[i];
@@ -212,7 +213,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return undefined;
   }
 
-  /** The number of the event that was handled before event `seq`. */
+  /** The sequence number of the event handled before event `seq`. */
   previous(seq: number): number {
     return this.events[(this.#positions.get(seq) ?? 0) - 1]?.seq ?? 0;
   }
@@ -222,22 +223,22 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return (this.#positions.get(a) ?? -1) < (this.#positions.get(b) ?? -1);
   }
 
-  /** The last draw of a stream that was made in event `seq`, or before it. */
+  /** The last draw from a random stream in event `seq` or earlier. */
   lastDraw(stream: string, seq: number): Draw | undefined {
     return this.draws.findLast((draw) => draw.stream === stream && !this.isBefore(seq, draw.seq));
   }
 
-  /** The world as it was right after event `seq`: the run made again up to there. Whoever asks may do with it what they like. */
+  /** Replays the run and returns a copy of the world right after event `seq`. The caller may modify it. */
   worldAfter(seq: number): SwarmWorld {
     const position = this.#positions.get(seq);
     assert(position !== undefined, `event ${seq} was handled in the run`);
     if (this.#past?.seq !== seq) {
-      this.#past = { seq, world: runAgain(this.#run, { events: this.#earlier + position + 1 }) };
+      this.#past = { seq, world: runAgain(this.#run, { events: this.#skippedEvents + position + 1 }) };
     }
     return this.#past.world.fork();
   }
 
-  /** Another run, in which one input is changed, until `test` holds or to the time at which this one ends. */
+  /** Replays the run with modified inputs, until `test` is true or the end time of this run is reached. */
   worldIf(
     change: (input: Input<SwarmTypes>) => Input<SwarmTypes>,
     test: (world: SwarmWorld) => boolean,
@@ -252,12 +253,12 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return event;
   }
 
-  /** The state that the most advanced running manager has committed, at the end; undefined when none runs. */
+  /** The final store of the running manager that has applied the most; undefined if no manager is running. */
   state(): Reader | undefined {
     return stateOf(this.world);
   }
 
-  /** The manager that leads at the end, and of the highest term if several believe so. */
+  /** The leader at the end of the run. If several managers claim to lead, the one with the highest term. */
   leader(): Leader | undefined {
     return leaderOf(this.world);
   }
@@ -267,32 +268,35 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return this.#nodeNames.get(nodeId) ?? nodeId;
   }
 
-  /** The ID of the node that a machine was last, when it was one. */
+  /** The ID of the latest node on this machine, if it was ever one. */
   nodeId(host: string): string | undefined {
     return [...this.#nodeNames].findLast(([, name]) => name === host)?.[0];
   }
 
-  /** `web.3`; without a slot, as in global services and for the first task of a job, with the name of the node it is on or will be. */
+  /**
+   * A name like `web.3`. Tasks without a slot (global services, and the first task of a job) use the name of
+   * their current or future node.
+   */
   taskName({ id, serviceAnnotations: { name }, slot, nodeId }: Task): string {
     if (slot !== 0) return `${name}.${slot}`;
-    return `${name}.${this.nodeName(nodeId === '' ? this.#laterNode(id) : nodeId)}`;
+    return `${name}.${this.nodeName(nodeId === '' ? this.#eventualNode(id) : nodeId)}`;
   }
 
-  /** The node that a task came to; empty when it never had one. */
-  #laterNode(taskId: string): string {
+  /** The node that a task was eventually assigned to; empty if it never had one. */
+  #eventualNode(taskId: string): string {
     const change = this.changesOf('task').findLast(({ event }) => event.id === taskId);
     if (change === undefined) return '';
     return change.event.action === 'remove' ? change.event.before.nodeId : change.event.after.nodeId;
   }
 
-  /** The name of a task by its ID, whether it still is or not. */
+  /** The name of a task by ID, even if it has been deleted. */
   taskNameOf(id: string): string {
     const { event } = this.changesOf('task').find((change) => change.event.id === id) ?? {};
     if (event === undefined) return id;
     return this.taskName(event.action === 'remove' ? event.before : event.after);
   }
 
-  /** The name of something by its ID, whether it still is or not; the ID when it was never there. */
+  /** The name of an object by ID, even if it has been deleted; the ID itself if it never existed. */
   nameOf(kind: 'service' | 'config' | 'secret' | 'network' | 'volume', id: string): string {
     const { event } = this.changesOf(kind).find((change) => change.event.id === id) ?? {};
     if (event === undefined) return id;
@@ -341,7 +345,7 @@ function changesNothing(world: SwarmWorld, fault: Event['body']): boolean {
 
 type Leader = readonly [host: string, manager: ManagerState];
 
-/** The manager that leads, and of the highest term if several believe so. */
+/** The leader. If several managers claim to lead, the one with the highest term. */
 export function leaderOf(world: SwarmWorld): Leader | undefined {
   let found: Leader | undefined;
   for (const host of world.hostNames()) {
@@ -353,13 +357,13 @@ export function leaderOf(world: SwarmWorld): Leader | undefined {
   return found;
 }
 
-/** A running manager; undefined where there is none. */
+/** The manager running on `host`, if any. */
 export function managerOn(world: SwarmWorld, host: string): ManagerState | undefined {
   const state = world.stateOf(host);
   return state?.role === 'node' && state.manager?.expelled === false ? state.manager : undefined;
 }
 
-/** The state that the most advanced running manager has committed; undefined when none runs. */
+/** The store of the running manager that has applied the most; undefined if no manager is running. */
 export function stateOf(world: SwarmWorld): Reader | undefined {
   let best: ManagerState | undefined;
   for (const host of world.hostNames()) {

@@ -1,4 +1,4 @@
-// What would let a waiting task run, as commands: for each filter of the scheduler those that may help. Whether they do is tried afterwards.
+// Candidate fixes for a pending task, as commands, for each scheduler filter. The caller verifies them.
 
 import { isUnusable, meetsConstraints } from '../../manager/orchestrator/placement.ts';
 import type { FilterName } from '../../manager/scheduler/filter.ts';
@@ -12,16 +12,16 @@ import { decimal } from './findings.ts';
 import type { RunRecord } from './record.ts';
 import type { Sight } from './sight.ts';
 
-/** @param rejecting the nodes that this filter alone keeps the task from */
+/** @param rejecting the nodes that only this filter rejects */
 export function remediesFor(
   record: RunRecord,
-  sight: Sight,
+  view: Sight,
   task: Task,
   filter: FilterName,
   rejecting: readonly NodeVerdict[],
 ): readonly Advice[] {
-  const service = sight.store.get('service', task.serviceId);
-  const nodes = rejecting.flatMap(({ nodeId }) => sight.store.get('node', nodeId) ?? []);
+  const service = view.store.get('service', task.serviceId);
+  const nodes = rejecting.flatMap(({ nodeId }) => view.store.get('node', nodeId) ?? []);
   if (service === undefined) return [];
   const advice = (): readonly (Advice | undefined)[] => {
     switch (filter) {
@@ -33,11 +33,11 @@ export function remediesFor(
       case 'constraints':
         return [labelNode(record, service, nodes)];
       case 'resources':
-        return [lowerReservation(record, sight, service, nodes)];
+        return [lowerReservation(record, view, service, nodes)];
       case 'host ports':
-        return [otherPort(record, sight, service)];
+        return [publishFreePort(record, view, service)];
       case 'max replicas':
-        return [allowMore(record, service)];
+        return [raiseMaxReplicas(record, service)];
       default:
         return [];
     }
@@ -52,8 +52,8 @@ export function activate(record: RunRecord, node: Node): Advice | undefined {
   return changeNode(record, text, node, { availability: 'active' });
 }
 
-/** The usable node that meets most of the constraints of a service, with those that it does not meet. */
-function nearestOf(
+/** The usable node that meets the most constraints of a service, and the constraints that it fails. */
+function closestNode(
   { spec }: Service,
   nodes: readonly Node[],
 ): { readonly node: Node; readonly lacking: readonly string[] } | undefined {
@@ -65,10 +65,10 @@ function nearestOf(
   return found;
 }
 
-/** Gives a node the labels that constraints ask for. */
+/** Gives a node the labels that the constraints require. */
 export function labelNode(record: RunRecord, service: Service, nodes: readonly Node[]): Advice | undefined {
-  const { node, lacking } = nearestOf(service, nodes) ?? {};
-  const labels = lacking && labelsFor(lacking);
+  const { node, lacking } = closestNode(service, nodes) ?? {};
+  const labels = lacking && labelConstraints(lacking);
   if (node === undefined || labels === undefined) return undefined;
   const words = labels.map(({ label, operator, value }) =>
     operator === '==' ? `--label-add ${label}=${value}` : `--label-rm ${label}`,
@@ -83,13 +83,15 @@ export function labelNode(record: RunRecord, service: Service, nodes: readonly N
   });
 }
 
-/** Takes away the constraints that keep a service from the nearest node: what is left where no node can be made to meet them. */
+/**
+ * Removes the constraints that the closest node fails. The last resort when no node can be made to meet them.
+ */
 export function dropConstraints(
   record: RunRecord,
   service: Service,
   nodes: readonly Node[],
 ): Advice | undefined {
-  const { lacking = [] } = nearestOf(service, nodes) ?? {};
+  const { lacking = [] } = closestNode(service, nodes) ?? {};
   if (lacking.length === 0) return undefined;
   const words = lacking.map((constraint) => `--constraint-rm '${constraint}'`).join(' ');
   const text = `Ask for less with docker service update ${words} ${service.spec.name}.`;
@@ -101,8 +103,8 @@ export function dropConstraints(
   }));
 }
 
-/** The labels of a node that constraints speak of; undefined when one speaks of something else. */
-function labelsFor(expressions: readonly string[]): readonly Constraint[] | undefined {
+/** Parses node label constraints. Returns undefined if any is invalid or is about something else. */
+function labelConstraints(expressions: readonly string[]): readonly Constraint[] | undefined {
   try {
     const constraints = parseConstraints(expressions);
     return constraints.every(({ field }) => field === 'node label') ? constraints : undefined;
@@ -114,7 +116,7 @@ function labelsFor(expressions: readonly string[]): readonly Constraint[] | unde
 
 const mebibyte = 2 ** 20;
 
-/** To what is free on the node with most room. */
+/** Lowers the reservations to what is free on the node with the most capacity. */
 function lowerReservation(
   record: RunRecord,
   { scheduler }: Sight,
@@ -134,7 +136,7 @@ function lowerReservation(
             has.kind === wanted.kind && (!('value' in has && 'value' in wanted) || has.value >= wanted.value),
         ),
       );
-      const gone = reservations.generic.filter((wanted) => !generic.includes(wanted));
+      const dropped = reservations.generic.filter((wanted) => !generic.includes(wanted));
       return {
         nanoCpus,
         memoryBytes,
@@ -144,7 +146,7 @@ function lowerReservation(
           ...(memoryBytes < reservations.memoryBytes
             ? [`--reserve-memory ${Math.floor(memoryBytes / mebibyte)}m`]
             : []),
-          ...gone.map(({ kind }) => `--generic-resource-rm ${kind}`),
+          ...dropped.map(({ kind }) => `--generic-resource-rm ${kind}`),
         ],
       };
     })
@@ -156,8 +158,8 @@ function lowerReservation(
   return changeTask(record, text, service, () => ({ reservations: lower }));
 }
 
-/** The next port that nobody holds on any node. */
-function otherPort(record: RunRecord, { scheduler }: Sight, service: Service): Advice | undefined {
+/** Publishes the next host port that is free on every node. */
+function publishFreePort(record: RunRecord, { scheduler }: Sight, service: Service): Advice | undefined {
   const { endpoint, name } = service.spec;
   const port = endpoint?.ports.find(
     ({ publishMode, publishedPort }) => publishMode === 'host' && publishedPort > 0,
@@ -179,11 +181,11 @@ function otherPort(record: RunRecord, { scheduler }: Sight, service: Service): A
   }));
 }
 
-function allowMore(record: RunRecord, service: Service): Advice | undefined {
-  const most = service.spec.task.placement.maxReplicas + 1;
-  const text = `Allow more on a node with docker service update --replicas-max-per-node ${most} ${service.spec.name}.`;
+function raiseMaxReplicas(record: RunRecord, service: Service): Advice | undefined {
+  const limit = service.spec.task.placement.maxReplicas + 1;
+  const text = `Allow more on a node with docker service update --replicas-max-per-node ${limit} ${service.spec.name}.`;
   return changeTask(record, text, service, ({ placement }) => ({
-    placement: { ...placement, maxReplicas: most },
+    placement: { ...placement, maxReplicas: limit },
   }));
 }
 

@@ -1,4 +1,5 @@
-// What became of the last request that failed, or of the last one at all: the network, the service, or a connection that was forgotten.
+// Explains the last request that failed, or the last request if none did. The cause is the network, the
+// service, or an expired idle connection.
 
 import type { Ending, RequestsCommand, Target } from '../../cluster/requests.ts';
 import { minute, second } from '../../model/duration.ts';
@@ -11,26 +12,26 @@ import { explainService } from './service.ts';
 import { addressOf } from './typed.ts';
 import { rootLink } from './words.ts';
 
-/** After so long without a packet a connection to a virtual IP is forgotten (R-N7). */
+/** A connection to a virtual IP expires after this long without a packet (R-N7). */
 const idleLimit = 900 * second;
-/** Requests that are sent again to find out. */
+/** How many test requests are sent for a diagnosis. */
 const trials = 8;
 
 interface Request extends Asking {
   readonly ended: Note;
   readonly ending: Ending;
   readonly time: number;
-  /** The command that it comes from. */
+  /** The command that sent the request. */
   readonly start: Event;
   readonly command: Extract<RequestsCommand, { readonly kind: 'requests.start' }>;
 }
 
-/** Undefined when nobody has sent any. */
+/** Returns undefined if no request has finished. */
 export function explainRequest(record: RunRecord): Explanation | undefined {
   const requests = requestsOf(record);
-  const request = requests.findLast(({ ending }) => !isGood(ending)) ?? requests.at(-1);
+  const request = requests.findLast(({ ending }) => !isSuccess(ending)) ?? requests.at(-1);
   if (request === undefined) return undefined;
-  return explainIdle(record, request) ?? explainAgain(record, request);
+  return explainIdle(record, request) ?? explainByRetrying(record, request);
 }
 
 function requestsOf(record: RunRecord): readonly Request[] {
@@ -50,12 +51,12 @@ function requestsOf(record: RunRecord): readonly Request[] {
   });
 }
 
-function isGood(ending: Ending): boolean {
+function isSuccess(ending: Ending): boolean {
   return ending.kind === 'response' && ending.status < 500;
 }
 
-/** `was refused`. */
-function fateOf({ ending }: Request): string {
+/** The outcome as a clause, such as `was refused`. */
+function outcomeText({ ending }: Request): string {
   switch (ending.kind) {
     case 'silent':
       return 'timed out';
@@ -70,7 +71,7 @@ function fateOf({ ending }: Request): string {
   }
 }
 
-/** The first request after a long pause went to a connection that was forgotten. */
+/** Explains a request that timed out because its connection had expired while idle. */
 function explainIdle(record: RunRecord, request: Request): Explanation | undefined {
   const { command, ended, ending, host, start, target, time } = request;
   if (!command.keepAlive || ending.kind !== 'silent') return undefined;
@@ -81,7 +82,7 @@ function explainIdle(record: RunRecord, request: Request): Explanation | undefin
   if (before === undefined || sent - before.at < idleLimit) return undefined;
   const idle = Math.floor((sent - before.at) / minute);
   const every = idleLimit - minute;
-  const isSpared = ask(record, [{ host, target }], 2, { every, keepAlive: true }).failed === 0;
+  const keepaliveHelps = ask(record, [{ host, target }], 2, { every, keepAlive: true }).failed === 0;
   return {
     subject: 'request',
     line: `The request to ${addressOf(target)} timed out: its connection had been idle for ${idle} minutes.`,
@@ -92,7 +93,7 @@ function explainIdle(record: RunRecord, request: Request): Explanation | undefin
       reference: 'R-N7',
     },
     next: 'The client opens another connection for its next request.',
-    ...(isSpared && {
+    ...(keepaliveHelps && {
       youCan: `Send something on it every ${every / minute} minutes, as keepalives of TCP do.`,
     }),
   };
@@ -100,23 +101,23 @@ function explainIdle(record: RunRecord, request: Request): Explanation | undefin
 
 function endLink(request: Request): ExplanationLink {
   const { ended, host, target, time } = request;
-  const sentence = `The request to ${addressOf(target)} ${fateOf(request)} after ${seconds(time, 2)}.`;
+  const sentence = `The request to ${addressOf(target)} ${outcomeText(request)} after ${seconds(time, 2)}.`;
   return { at: ended.at, actor: 'request', sentence, facts: { from: host }, event: ended.seq };
 }
 
-/** What would become of it now tells what was in its way. */
-function explainAgain(record: RunRecord, request: Request): Explanation {
+/** Diagnoses a failed request by sending it again in a copy of the world. */
+function explainByRetrying(record: RunRecord, request: Request): Explanation {
   const { start, ending, target } = request;
-  const fate = `The request to ${addressOf(target)} ${fateOf(request)}`;
-  const told = { subject: 'request', chain: chainOf([rootLink(record, start), endLink(request)]) };
-  if (isGood(ending)) return { ...told, line: `${fate}.` };
-  const hindrance = hindranceOf(record, [request], trials);
-  if (hindrance !== undefined) {
-    const { cause, text, rule, youCan } = hindrance;
+  const outcome = `The request to ${addressOf(target)} ${outcomeText(request)}`;
+  const base = { subject: 'request', chain: chainOf([rootLink(record, start), endLink(request)]) };
+  if (isSuccess(ending)) return { ...base, line: `${outcome}.` };
+  const fault = hindranceOf(record, [request], trials);
+  if (fault !== undefined) {
+    const { cause, text, rule, youCan } = fault;
     return {
-      ...told,
-      line: inShort(`${fate}: ${text}.`, `${fate}.`),
-      chain: chainOf([rootLink(record, cause), ...told.chain]),
+      ...base,
+      line: inShort(`${outcome}: ${text}.`, `${outcome}.`),
+      chain: chainOf([rootLink(record, cause), ...base.chain]),
       rule,
       next: 'Nothing: the managers see no fault, for they use other ports.',
       youCan,
@@ -126,19 +127,19 @@ function explainAgain(record: RunRecord, request: Request): Explanation {
   const isAnswered = ask(record, [request], trials).failed === 0;
   if (service === undefined || isAnswered) {
     return {
-      ...told,
-      line: isAnswered ? `${fate}; sent now, it would be answered.` : `${fate}, and would be again.`,
+      ...base,
+      line: isAnswered ? `${outcome}; sent now, it would be answered.` : `${outcome}, and would be again.`,
       chain: chainOf([
         ...(service === undefined ? [] : changesBefore(record, service, request)),
-        ...told.chain,
+        ...base.chain,
       ]),
     };
   }
   const why = explainService(record, service);
-  return { ...why, subject: 'request', line: inShort(`${fate}: ${why.line}`, `${fate}.`) };
+  return { ...why, subject: 'request', line: inShort(`${outcome}: ${why.line}`, `${outcome}.`) };
 }
 
-/** The last thing that happened to the tasks of a service before a request ended. */
+/** The causes of the last change to the service's tasks before the request ended. */
 function changesBefore(record: RunRecord, { id }: Service, { ended }: Request): readonly ExplanationLink[] {
   const last = record
     .changesOf('task')

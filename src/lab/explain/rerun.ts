@@ -1,4 +1,5 @@
-// A run made again from its seed and its journal, in a world of its own: how explanations look at the past. The run itself is not touched.
+// Replays a run from its seed and journal in a separate world, which is how explanations inspect the past.
+// The original run is not changed.
 
 import { swarmProgram } from '../../cluster/program.ts';
 import type { SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
@@ -6,68 +7,71 @@ import { assert } from '../../sim/assert.ts';
 import type { Input } from '../../sim/event.ts';
 import { type SavedWorld, type Watcher, World, WorldError } from '../../sim/world.ts';
 
-interface RerunOptions {
-  /** Makes the one who watches, who may look at the world while it runs. */
+interface ReplayOptions {
+  /** Creates a watcher, which can inspect the world during the replay. */
   readonly watcher?: (world: SwarmWorld) => Watcher<SwarmTypes>;
-  /** Ends after so many events; without it where the run itself is now. */
+  /** Stop after this many events. Default: the run's current position. */
   readonly events?: number;
 }
 
-/** What a run is made again from: a world, or this part of it in another thread. */
+/** What a replay needs: a world, or these fields of it sent to another thread. */
 export type PlayedRun = Pick<SwarmWorld, 'seed' | 'origin' | 'journal' | 'handled' | 'now' | 'digest'>;
 
-/** Runs `run` again, to where it is now or to an earlier moment. */
-export function runAgain(run: PlayedRun, { watcher, events }: RerunOptions = {}): SwarmWorld {
-  const world = beginningOf(run)();
+/** Replays `run` up to its current position or an earlier event. */
+export function runAgain(run: PlayedRun, { watcher, events }: ReplayOptions = {}): SwarmWorld {
+  const world = startingPointOf(run)();
   if (watcher !== undefined) world.watch(watcher(world));
   const end = events ?? run.handled;
-  repeat(world, run, end);
+  feedInputs(world, run, end);
   if (events === undefined) {
-    // What is due at this very moment and not handled yet stays so.
+    // Events that are due at this exact time but were not handled yet stay pending.
     if (world.now < run.now) world.runUntil(run.now);
     assert(world.digest === run.digest, 'a run made again is the same run');
   }
   return world;
 }
 
-/** Gives a world the inputs of a run that it has not had yet, until it has handled so many events. */
-function repeat(world: SwarmWorld, { journal }: PlayedRun, end: number): void {
+/** Feeds a world the run's remaining inputs until it has handled `end` events. */
+function feedInputs(world: SwarmWorld, { journal }: PlayedRun, end: number): void {
   for (const entry of journal.slice(world.journal.length)) {
     if (entry.after > end) break;
     while (world.handled < entry.after && world.step()) {}
-    // Time has passed without events: none is due before it.
+    // Time passed without events: none is due before the input was given.
     if (world.now < entry.given) world.runUntil(entry.given);
     world.schedule([entry]);
   }
   while (world.handled < end && world.step()) {}
 }
 
-type Beginning = () => SwarmWorld;
+type WorldFactory = () => SwarmWorld;
 
-/** By the world that was loaded. */
-const beginnings = new WeakMap<object, Beginning>();
+/** A cache, keyed by the saved world that was loaded. */
+const factories = new WeakMap<object, WorldFactory>();
 
-/** Where a run is made again from: its seed, or where it was loaded, if another release ran it until then and ours runs otherwise. */
-function beginningOf({ seed, origin }: PlayedRun): Beginning {
+/**
+ * Where a replay starts: at the seed, or at the saved world if another release produced it and this release
+ * does not reproduce its digest.
+ */
+function startingPointOf({ seed, origin }: PlayedRun): WorldFactory {
   if (origin === undefined) return atSeed(seed);
-  let beginning = beginnings.get(origin);
-  if (beginning === undefined) {
-    beginning = findBeginning(seed, origin);
-    beginnings.set(origin, beginning);
+  let factory = factories.get(origin);
+  if (factory === undefined) {
+    factory = findStartingPoint(seed, origin);
+    factories.set(origin, factory);
   }
-  return beginning;
+  return factory;
 }
 
-function atSeed(seed: string): Beginning {
+function atSeed(seed: string): WorldFactory {
   return () => new World<SwarmTypes>(swarmProgram, seed);
 }
 
-function findBeginning(seed: string, origin: SavedWorld<SwarmTypes>): Beginning {
+function findStartingPoint(seed: string, origin: SavedWorld<SwarmTypes>): WorldFactory {
   const atOrigin = (): SwarmWorld => World.load(swarmProgram, origin);
   const loaded = atOrigin();
   const world = atSeed(seed)();
   try {
-    repeat(world, loaded, loaded.handled);
+    feedInputs(world, loaded, loaded.handled);
   } catch (error) {
     if (error instanceof WorldError) return atOrigin;
     throw error;
@@ -75,13 +79,16 @@ function findBeginning(seed: string, origin: SavedWorld<SwarmTypes>): Beginning 
   return world.digest === loaded.digest ? atSeed(seed) : atOrigin;
 }
 
-/** Another run: the same seed and the same inputs at the same times, but for one, which is changed. Runs until `test` holds or `run` ends. */
+/**
+ * Replays `run` with the same seed and timing, but with its inputs mapped through `change`. Stops when `test`
+ * is true or at the end time of `run`.
+ */
 export function runOtherwise(
   run: PlayedRun,
   change: (input: Input<SwarmTypes>) => Input<SwarmTypes>,
   test: (world: SwarmWorld) => boolean,
 ): SwarmWorld {
-  const world = beginningOf(run)();
+  const world = startingPointOf(run)();
   const inputs = run.journal.slice(world.journal.length);
   world.schedule(inputs.map(({ at, input }) => ({ at, input: change(input) })));
   while (world.step(run.now) && !test(world)) {}

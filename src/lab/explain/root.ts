@@ -1,9 +1,12 @@
-// Where a chain of causes may begin.
+// Identifies the events at which a chain of causes can begin.
 
 import type { Root } from './explanation.ts';
 import type { Event } from './record.ts';
 
-/** The kind of root an event is: nothing came before, or it is a timer that runs for its own sake. */
+/**
+ * The kind of root cause that an event is, if any: an external input, or a timer that counts as its own
+ * cause.
+ */
 export function rootOf({ kind, body }: Event): Root | undefined {
   if (kind === 'command' || kind === 'fault') return kind;
   if (kind !== 'timer') return undefined;

@@ -1,5 +1,6 @@
-// The matrix of nodes and filters for a task: what every filter finds of every node, and what would have to change for another node to get
-// the task. Each change is tried on a copy of what the scheduler knew, and told only if it works.
+// Builds the node table for a task: the result of every filter on every node, and what would have to change
+// for another node to get the task. Each change is tried on a copy of the scheduler's state, and is reported
+// only if it works.
 
 import { demandOf } from '../../manager/scheduler/filter.ts';
 import { failuresThatDownRank, type NodeInfo } from '../../manager/scheduler/nodes.ts';
@@ -11,30 +12,30 @@ import { findingsOf, type Match, withTasks } from './findings.ts';
 import type { RunRecord } from './record.ts';
 import { portHolders, type Sight } from './sight.ts';
 
-/** @param chosenId the node that got the task; empty when none did */
+/** @param chosenId the node that got the task; empty if none did */
 export function rowsOf(
   record: RunRecord,
-  sight: Sight,
+  view: Sight,
   task: Task,
   verdicts: readonly NodeVerdict[],
   chosenId: string,
 ): readonly NodeRow[] {
   const chosen = verdicts.find(({ nodeId }) => nodeId === chosenId);
-  const demand = demandOf(task, sight.store, volumesWithout(sight.scheduler.volumes, task.id));
+  const demand = demandOf(task, view.store, volumesWithout(view.scheduler.volumes, task.id));
   return verdicts.map((verdict): NodeRow => {
     const { nodeId, rank } = verdict;
-    const info = sight.scheduler.nodes.get(nodeId);
+    const info = view.scheduler.nodes.get(nodeId);
     const findings =
       info === undefined
         ? []
-        : findingsOf({ task, info }, demand, (port) => listOf(portHolders(record, sight, nodeId, port)));
+        : findingsOf({ task, info }, demand, (port) => listOf(portHolders(record, view, nodeId, port)));
     const remedies = findings.filter(({ verdict: found }) => found === 'rejects');
     const ifOnly =
       info === undefined || nodeId === chosenId
         ? undefined
         : remedies.length > 0
-          ? remedyOf(sight, { task, info }, remedies, chosen)
-          : chosen && firstOf(record, sight, { task, info }, verdict, chosen);
+          ? remedyOf(view, { task, info }, remedies, chosen)
+          : chosen && rankingRemedy(record, view, { task, info }, verdict, chosen);
     return {
       node: record.nodeName(nodeId),
       checks: findings.map(({ filter, verdict: found, text }) => ({ filter, verdict: found, finding: text })),
@@ -48,63 +49,67 @@ export function rowsOf(
   });
 }
 
-/** What would let a rejected node through all filters. */
+/** The changes that would let a rejected node pass all filters. */
 function remedyOf(
-  sight: Sight,
+  view: Sight,
   match: Match,
   rejecting: ReturnType<typeof findingsOf>,
   chosen: NodeVerdict | undefined,
 ): Remedy | undefined {
   const remedies = rejecting.flatMap((finding) => finding.remedies);
   const changed = remedies.reduce((before, { change }) => change(before), match);
-  const verdict = judge(sight, changed);
+  const verdict = evaluate(view, changed);
   if (verdict === undefined || verdict.failing.length > 0) return undefined;
   const first = chosen !== undefined && isRanked(match.task) && compareVerdicts(verdict, chosen) < 0;
   return { changes: remedies.map(({ what }) => what), outcome: first ? 'comes first' : 'qualifies' };
 }
 
-/** What would make a node that qualifies rank before the one that was chosen: the fewest tasks less that do it, or more on the other. */
-function firstOf(
+/**
+ * The smallest change that would rank a qualifying node above the chosen one: fewer failures or tasks on it,
+ * or more tasks on the chosen node.
+ */
+function rankingRemedy(
   record: RunRecord,
-  sight: Sight,
+  view: Sight,
   match: Match,
   { rank }: NodeVerdict,
   chosen: NodeVerdict,
 ): Remedy | undefined {
   if (!isRanked(match.task)) return undefined;
   const { serviceId, serviceAnnotations } = match.task;
-  const most = chosen.rank;
-  const failing = rank.failures > most.failures;
-  const forgiven = failing ? forgive(match) : match;
-  const few = Math.min(rank.serviceTasks, most.serviceTasks);
-  const fewer = withTasks(forgiven, serviceId, few);
-  const tries: {
+  const chosenRank = chosen.rank;
+  const failing = rank.failures > chosenRank.failures;
+  const withoutPenalty = failing ? clearFailures(match) : match;
+  const targetTasks = Math.min(rank.serviceTasks, chosenRank.serviceTasks);
+  const fewer = withTasks(withoutPenalty, serviceId, targetTasks);
+  const candidates: {
     readonly changes: readonly string[];
     readonly match: Match;
     readonly rival?: NodeVerdict;
   }[] = [];
-  const lessFailures = failing ? [`fewer than ${failuresThatDownRank} failures`] : [];
-  const lessTasks = few < rank.serviceTasks ? [`${count(few, 'task')} of ${serviceAnnotations.name}`] : [];
-  tries.push({ changes: [...lessFailures, ...lessTasks], match: fewer });
-  for (const total of [most.totalTasks, most.totalTasks - 1]) {
-    if (total < few || total >= fewer.info.active) continue;
-    tries.push({
-      changes: [...lessFailures, ...lessTasks, `${count(total, 'task')} in all`],
+  const fewerFailures = failing ? [`fewer than ${failuresThatDownRank} failures`] : [];
+  const fewerTasks =
+    targetTasks < rank.serviceTasks ? [`${count(targetTasks, 'task')} of ${serviceAnnotations.name}`] : [];
+  candidates.push({ changes: [...fewerFailures, ...fewerTasks], match: fewer });
+  for (const total of [chosenRank.totalTasks, chosenRank.totalTasks - 1]) {
+    if (total < targetTasks || total >= fewer.info.active) continue;
+    candidates.push({
+      changes: [...fewerFailures, ...fewerTasks, `${count(total, 'task')} in all`],
       match: { ...fewer, info: { ...fewer.info, active: total } },
     });
   }
-  const more = fewer.info.active - most.totalTasks + (match.info.node.id < chosen.nodeId ? 0 : 1);
-  tries.push({
+  const more = fewer.info.active - chosenRank.totalTasks + (match.info.node.id < chosen.nodeId ? 0 : 1);
+  candidates.push({
     changes: [
-      ...lessFailures,
-      ...lessTasks,
+      ...fewerFailures,
+      ...fewerTasks,
       `${count(more, 'task')} more on ${record.nodeName(chosen.nodeId)}`,
     ],
     match: fewer,
-    rival: { ...chosen, rank: { ...most, totalTasks: most.totalTasks + more } },
+    rival: { ...chosen, rank: { ...chosenRank, totalTasks: chosenRank.totalTasks + more } },
   });
-  for (const { changes, match: changed, rival = chosen } of tries) {
-    const verdict = judge(sight, changed);
+  for (const { changes, match: changed, rival = chosen } of candidates) {
+    const verdict = evaluate(view, changed);
     if (changes.length > 0 && verdict?.failing.length === 0 && compareVerdicts(verdict, rival) < 0) {
       return { changes, outcome: 'comes first' };
     }
@@ -112,22 +117,22 @@ function firstOf(
   return undefined;
 }
 
-/** Whether nodes compete for a task: not when it came with its node, nor when a tree of preferences comes before ranks. */
+/** Whether nodes are ranked for a task. They are not if it is preassigned or has placement preferences. */
 function isRanked(task: Task): boolean {
   return task.nodeId === '' && task.spec.placement.spread.length === 0;
 }
 
-function forgive({ task, info }: Match): Match {
+function clearFailures({ task, info }: Match): Match {
   return { task, info: { ...info, failures: new Map() } };
 }
 
-/** What the scheduler would say of one node as it has been changed. */
-function judge({ scheduler, store, now }: Sight, { task, info }: Match): NodeVerdict | undefined {
+/** The scheduler's verdict on one modified node. */
+function evaluate({ scheduler, store, now }: Sight, { task, info }: Match): NodeVerdict | undefined {
   const nodes = new Map<string, NodeInfo>([[info.node.id, info]]);
   return judgeNodes({ ...scheduler, nodes }, task, store, now)[0];
 }
 
-/** The order of nodes that qualify (R-S14): below 0 when `a` comes first. */
+/** Orders qualifying nodes (R-S14): negative if `a` ranks first. */
 export function compareVerdicts(a: NodeVerdict, b: NodeVerdict): number {
   return (
     a.rank.failures - b.rank.failures ||
@@ -137,7 +142,7 @@ export function compareVerdicts(a: NodeVerdict, b: NodeVerdict): number {
   );
 }
 
-/** `1.5 CPU more free and label zone=b`. */
+/** Formats a remedy like `1.5 CPU more free and label zone=b`. */
 export function remedyText({ changes }: Remedy): string {
   return listOf(changes, 3);
 }

@@ -1,11 +1,11 @@
-// Where the rule behind an explanation can be read: the pages of docs/rules/ come with the package.
+// Locates the documentation of a rule. The pages in docs/rules/ ship with the package.
 
-/** The address of a rule within the package: `docs/rules/managers.md#r-r3` of `R-R3`. */
+/** A rule's path within the package: `docs/rules/managers.md#r-r3` for `R-R3`. */
 export function pageOf(reference: string): string {
   return `docs/rules/${pageName(reference.charAt(2))}.md#${reference.toLowerCase()}`;
 }
 
-/** The letter in the middle of a number says what the rule is about. */
+/** The letter after `R-` identifies the rule's topic. */
 function pageName(letter: string): string {
   switch (letter) {
     case 'R':

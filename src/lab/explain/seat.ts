@@ -1,8 +1,8 @@
-// The seat of a task: a slot of a replicated service, or a node of a global one.
+// Compares the slots of tasks. For a global service, a task's node serves as its slot.
 
 import type { Task } from '../../model/objects.ts';
 
-/** Whether two tasks of a service have the same seat. */
+/** Whether two tasks belong to the same service and slot. */
 export function isSameSeat(a: Task, b: Task): boolean {
   return a.serviceId === b.serviceId && (a.slot === 0 ? a.nodeId === b.nodeId : a.slot === b.slot);
 }

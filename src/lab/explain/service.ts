@@ -1,4 +1,4 @@
-// What keeps a service from running all its tasks, and if nothing does what its last update has come to.
+// Explains why a service is not running all its tasks or, if it is, the outcome of its last update.
 
 import { isJob } from '../../model/job.ts';
 import { setLabel } from '../../model/labels.ts';
@@ -23,7 +23,6 @@ import { explainTask, findTask, isWanted } from './task.ts';
 import { awaitedNetwork } from './unattached.ts';
 import { explainUpdate, isFaultOfUpdate } from './update.ts';
 
-/** What a service lacks, or what has become of its update. */
 export function explainService(record: RunRecord, service: Service): Explanation {
   const { name, mode } = service.spec;
   const state = record.state();
@@ -41,46 +40,46 @@ export function explainService(record: RunRecord, service: Service): Explanation
   }
   if (isJob(mode)) return explainJob(record, service);
   const running = reported.filter((task) => isAlive(record, task));
-  const lead = `${name} runs ${running.length} of ${wanted} tasks`;
+  const summary = `${name} runs ${running.length} of ${wanted} tasks`;
   const missing = tasks.filter((task) => !running.some((other) => isSameSeat(task, other)));
   const lost = missing.filter((task) => reported.includes(task));
-  if (lost.length > 0) return explainMissing(record, name, lead, lost);
-  const defect = explainDefect(record, service);
-  if (defect !== undefined) return defect;
-  const update = () => explainUpdate(record, service, lead);
-  if (isUpdated(record, service) || isFaultOfUpdate(record, service, missing)) {
+  if (lost.length > 0) return explainMissing(record, name, summary, lost);
+  const engineBug = explainDefect(record, service);
+  if (engineBug !== undefined) return engineBug;
+  const update = () => explainUpdate(record, service, summary);
+  if (isUpdating(record, service) || isFaultOfUpdate(record, service, missing)) {
     const why = update();
     if (why !== undefined) return why;
   }
-  if (missing.length > 0) return explainMissing(record, name, lead, missing);
-  const resting = tasks.length < wanted ? restingTask(record, service) : undefined;
-  const ended = resting && explainTask(record, findTask(record, resting.id));
-  if (resting !== undefined && ended !== undefined) {
-    return { ...ended, subject: name, line: `${lead}: ${record.taskName(resting)} is not replaced.` };
+  if (missing.length > 0) return explainMissing(record, name, summary, missing);
+  const unreplaced = tasks.length < wanted ? unreplacedTask(record, service) : undefined;
+  const ended = unreplaced && explainTask(record, findTask(record, unreplaced.id));
+  if (unreplaced !== undefined && ended !== undefined) {
+    return { ...ended, subject: name, line: `${summary}: ${record.taskName(unreplaced)} is not replaced.` };
   }
-  const double = running.find((task) =>
+  const duplicate = running.find((task) =>
     running.some((other) => other.id < task.id && isSameSeat(other, task)),
   );
-  if (double !== undefined && !isUpdated(record, service))
-    return explainOverfull(record, service, double, running.length);
-  if (wanted === 0) return explainNone(record, service, lead);
-  if (tasks.length < wanted) return explainYoung(record, service, lead, wanted - tasks.length);
+  if (duplicate !== undefined && !isUpdating(record, service))
+    return explainDuplicateSlot(record, service, duplicate, running.length);
+  if (wanted === 0) return explainNoTasks(record, service, summary);
+  if (tasks.length < wanted) return explainNotCreatedYet(record, service, summary, wanted - tasks.length);
   return (
-    explainLoops(record, name, lead, running) ??
-    explainHindered(record, service, lead) ??
+    explainCrashLoops(record, name, summary, running) ??
+    explainHindered(record, service, summary) ??
     update() ??
-    explainWhole(record, service, lead)
+    explainConverged(record, service, summary)
   );
 }
 
-/** Why a task does not run, in a few words: of one, and of several. */
+/** Why a task is not running, as a short clause in the singular and the plural. */
 type Cause = readonly [one: string, several: string];
 
-/** The tasks that do not run, and why the first of those that share the commonest cause does not. */
+/** Groups the tasks that are not running by cause, and explains the first task of the largest group. */
 function explainMissing(
   record: RunRecord,
   name: string,
-  lead: string,
+  summary: string,
   missing: readonly Task[],
 ): Explanation {
   const groups = new Map<string, { readonly cause: Cause; readonly tasks: Task[] }>();
@@ -90,26 +89,26 @@ function explainMissing(
     groups.set(cause[0], group);
     group.tasks.push(task);
   }
-  const [most] = [...groups.values()].sort((a, b) => b.tasks.length - a.tasks.length);
-  const [first] = most?.tasks ?? [];
-  assert(most !== undefined && first !== undefined, 'a task is missing');
+  const [largest] = [...groups.values()].sort((a, b) => b.tasks.length - a.tasks.length);
+  const [first] = largest?.tasks ?? [];
+  assert(largest !== undefined && first !== undefined, 'a task is missing');
   const why = explainTask(record, findTask(record, first.id));
-  const [one, several] = most.cause;
-  const what = most.tasks.length === 1 ? one : several;
-  const names = listOf(most.tasks.map((task) => record.taskName(task)).sort(byText), 3);
+  const [one, several] = largest.cause;
+  const what = largest.tasks.length === 1 ? one : several;
+  const names = listOf(largest.tasks.map((task) => record.taskName(task)).sort(byText), 3);
   return {
     chain: [],
     ...why,
     subject: name,
-    line: inShort(`${lead}: ${names} ${what}.`, `${lead}: ${most.tasks.length} ${what}.`),
+    line: inShort(`${summary}: ${names} ${what}.`, `${summary}: ${largest.tasks.length} ${what}.`),
   };
 }
 
 function causeOf(record: RunRecord, task: Task): Cause {
   const host = record.nodeName(task.nodeId);
-  const away = task.nodeId === '' ? undefined : awayNow(record, host);
-  if (away !== undefined) {
-    const where = `on ${host}, which ${away.text}`;
+  const outage = task.nodeId === '' ? undefined : awayNow(record, host);
+  if (outage !== undefined) {
+    const where = `on ${host}, which ${outage.text}`;
     return [`is ${where}`, `are ${where}`];
   }
   const { state } = task.status;
@@ -130,15 +129,15 @@ function causeOf(record: RunRecord, task: Task): Cause {
   return [`is ${taskStateName(state)}`, `are ${taskStateName(state)}`];
 }
 
-/** Nothing is wanted: of a global service since no node is fit for it. */
-function explainNone(record: RunRecord, service: Service, lead: string): Explanation {
+/** The service wants no tasks: it is scaled to 0, or it is global and no node qualifies. */
+function explainNoTasks(record: RunRecord, service: Service, summary: string): Explanation {
   const { name, mode } = service.spec;
   if (mode.kind === 'global') {
     const { line: _, ...everywhere } = explainEveryNode(record, service);
     const { constraints } = service.spec.task.placement;
     return {
       ...everywhere,
-      line: `${lead}: no node ${constraints.length > 0 ? 'meets its constraints' : 'may run it'}.`,
+      line: `${summary}: no node ${constraints.length > 0 ? 'meets its constraints' : 'may run it'}.`,
     };
   }
   const scaled = record
@@ -151,39 +150,44 @@ function explainNone(record: RunRecord, service: Service, lead: string): Explana
   const advice = up && tried(record, [up], runsMore(record, service.id));
   return {
     subject: name,
-    line: `${lead}: it is scaled to 0.`,
+    line: `${summary}: it is scaled to 0.`,
     chain: chainOf(scaled === undefined ? [] : causesOf(record, scaled)),
     next: 'Nothing, until it is scaled up.',
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
-/** All tasks run, and one of them has not for long: those before it ended again and again. */
-function explainLoops(record: RunRecord, name: string, lead: string, running: readonly Task[]) {
+/** All tasks are running, but one of them is in a crash loop. */
+function explainCrashLoops(record: RunRecord, name: string, summary: string, running: readonly Task[]) {
   for (const task of running) {
     const loop = explainLoop(record, task);
     if (loop === undefined) continue;
     const ends = endsBefore(record, task);
-    const but = `${lead}, but ${record.taskName(task)}`;
-    const line = inShort(`${but} ${endsText(ends)}.`, `${but} has ended ${times(ends.length)}.`);
+    const prefix = `${summary}, but ${record.taskName(task)}`;
+    const line = inShort(`${prefix} ${endsText(ends)}.`, `${prefix} has ended ${times(ends.length)}.`);
     return { ...loop, subject: name, line };
   }
   return undefined;
 }
 
-/** It was created or changed a moment ago. */
-function explainYoung(record: RunRecord, service: Service, lead: string, missing: number): Explanation {
+/** The service was just created or changed, and the orchestrator has not created all its tasks yet. */
+function explainNotCreatedYet(
+  record: RunRecord,
+  service: Service,
+  summary: string,
+  missing: number,
+): Explanation {
   const changed = record.changesOf('service').findLast(({ event }) => event.id === service.id);
   return {
     subject: service.spec.name,
-    line: `${lead}: the orchestrator has not created ${count(missing, 'task')} yet.`,
+    line: `${summary}: the orchestrator has not created ${count(missing, 'task')} yet.`,
     chain: chainOf(changed === undefined ? [] : causesOf(record, changed)),
     next: 'The orchestrator creates what is missing, if a majority of the managers writes it down.',
   };
 }
 
-/** Nothing is amiss. */
-function explainWhole(record: RunRecord, service: Service, lead: string): Explanation {
+/** The service has converged. */
+function explainConverged(record: RunRecord, service: Service, summary: string): Explanation {
   const ofService = ({ event }: Change<'task'>) =>
     (event.action === 'remove' ? event.before : event.after).serviceId === service.id;
   const change: Change | undefined =
@@ -191,7 +195,7 @@ function explainWhole(record: RunRecord, service: Service, lead: string): Explan
     record.changesOf('service').findLast(({ event }) => event.id === service.id);
   return {
     subject: service.spec.name,
-    line: `${lead}: nothing is left to do.`,
+    line: `${summary}: nothing is left to do.`,
     chain: chainOf(change === undefined ? [] : causesOf(record, change)),
     rule: {
       text: 'The orchestrator compares what is wanted with what is there, at every change.',
@@ -201,7 +205,7 @@ function explainWhole(record: RunRecord, service: Service, lead: string): Explan
   };
 }
 
-/** A service that was removed, by the name that it had. */
+/** Explains a removed service, looked up by its former name. */
 export function explainRemoved(record: RunRecord, name: string): Explanation | undefined {
   const removed = record
     .changesOf('service')
@@ -215,11 +219,19 @@ export function explainRemoved(record: RunRecord, name: string): Explanation | u
   };
 }
 
-/** A slot has kept two tasks from a start-first update that ended without a word: nobody looks at slots of its own accord. */
-function explainOverfull(record: RunRecord, service: Service, double: Task, running: number): Explanation {
+/**
+ * A start-first update ended silently and left two tasks in a slot. Nothing reconciles that until the next
+ * update.
+ */
+function explainDuplicateSlot(
+  record: RunRecord,
+  service: Service,
+  duplicate: Task,
+  running: number,
+): Explanation {
   const { name } = service.spec;
-  const seat = record.taskName(double);
-  const created = findTask(record, double.id)[0];
+  const slotName = record.taskName(duplicate);
+  const created = findTask(record, duplicate.id)[0];
   const label = changeService(
     record,
     `Update the service: docker service update --label-add trim=1 ${name}.`,
@@ -234,7 +246,7 @@ function explainOverfull(record: RunRecord, service: Service, double: Task, runn
     });
   return {
     subject: name,
-    line: `${name} runs ${count(running, 'task')}, for ${seat} runs twice, and nobody trims it.`,
+    line: `${name} runs ${count(running, 'task')}, for ${slotName} runs twice, and nobody trims it.`,
     chain: chainOf(created === undefined ? [] : causesOf(record, created)),
     rule: {
       text: 'A slot with several tasks that are to run is trimmed to one by the next updater.',
@@ -246,24 +258,24 @@ function explainOverfull(record: RunRecord, service: Service, double: Task, runn
   };
 }
 
-/** Whether an updater is at work, be it without a status. */
-function isUpdated(record: RunRecord, { id }: Service): boolean {
+/** Whether an updater is running for the service, even if it has written no status. */
+function isUpdating(record: RunRecord, { id }: Service): boolean {
   const reactors = record.leader()?.[1].leadership?.reactors;
   if (reactors === undefined) return false;
   return reactors.replicated.updates.active.has(id) || reactors.global.updates.active.has(id);
 }
 
-/** The task that ended last of those that hold their slots, or nodes, and that nobody replaces (R-O21). */
-function restingTask(record: RunRecord, service: Service): Task | undefined {
+/** The most recently ended task whose slot or node has no replacement (R-O21). */
+function unreplacedTask(record: RunRecord, service: Service): Task | undefined {
   const state = record.state();
   if (state === undefined) return undefined;
   const stored = state.tasksOfService(service.id);
   const isGlobal = service.spec.mode.kind === 'global';
-  const seats = new Set(isGlobal ? seatsOf(state, service).map(({ id }) => id) : []);
-  const placeOf = ({ slot, nodeId }: Task) => (isGlobal ? nodeId : slot);
-  const served = new Set(stored.filter(isWanted).map(placeOf));
+  const eligibleNodes = new Set(isGlobal ? seatsOf(state, service).map(({ id }) => id) : []);
+  const slotOf = ({ slot, nodeId }: Task) => (isGlobal ? nodeId : slot);
+  const filled = new Set(stored.filter(isWanted).map(slotOf));
   return stored
-    .filter((task) => isTerminal(task.status.state) && !served.has(placeOf(task)))
-    .filter(({ nodeId }) => !isGlobal || seats.has(nodeId))
+    .filter((task) => isTerminal(task.status.state) && !filled.has(slotOf(task)))
+    .filter(({ nodeId }) => !isGlobal || eligibleNodes.has(nodeId))
     .sort((a, b) => b.status.timestamp - a.status.timestamp)[0];
 }

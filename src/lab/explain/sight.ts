@@ -1,4 +1,4 @@
-// What the scheduler knew when it looked at a task: the nodes with what was free on them, and who held what.
+// Read access to the scheduler's state: the nodes, their free resources, and the tasks that hold them.
 
 import type { SwarmWorld } from '../../cluster/types.ts';
 import type { SchedulerState } from '../../manager/scheduler/state.ts';
@@ -7,14 +7,14 @@ import { reader } from '../../store/store.ts';
 import { cpuUnit, decimal, memoryUnit } from './findings.ts';
 import { managerOn, type RunRecord } from './record.ts';
 
-/** What the scheduler knew when it looked at a task. */
+/** The scheduler's state and the store at one moment. */
 export interface Sight {
   readonly scheduler: SchedulerState;
   readonly store: Reader;
   readonly now: number;
 }
 
-/** What the scheduler of a leading manager knows. */
+/** The scheduler view of the leader on `host`; undefined if no scheduler runs there. */
 export function sightOf(world: SwarmWorld, host: string): Sight | undefined {
   const manager = managerOn(world, host);
   const scheduler = manager?.leadership?.reactors?.scheduler;
@@ -22,7 +22,7 @@ export function sightOf(world: SwarmWorld, host: string): Sight | undefined {
   return { scheduler, store: reader(manager.store), now: world.now };
 }
 
-/** The tasks that reserve CPU, or memory, on a node, with how much. */
+/** Describes the tasks that reserve CPU or memory on a node, with the amounts. */
 export function reservers(
   record: RunRecord,
   { scheduler, store }: Sight,
@@ -39,7 +39,7 @@ export function reservers(
   });
 }
 
-/** `edge.1 on worker1`, for the tasks that hold a host port there. */
+/** Describes the tasks that hold a host port on a node, like `edge.1 on worker1`. */
 export function portHolders(
   record: RunRecord,
   { scheduler, store }: Sight,

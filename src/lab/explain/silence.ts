@@ -1,4 +1,5 @@
-// The last thing done from outside that silenced a machine, or brought it back: a fault, or the command to leave the swarm.
+// Finds the last external input that made a machine unreachable or restored it: a fault, or `docker swarm
+// leave`.
 
 import { managersPort } from '../../cluster/ports.ts';
 import type { Fault } from '../../sim/fault.ts';
@@ -6,17 +7,17 @@ import type { ExplanationLink } from './explanation.ts';
 import type { Event, RunRecord } from './record.ts';
 import { rootLink } from './words.ts';
 
-/** What was done, and what to call it. */
+/** An external input that disconnected or restored a machine. */
 export interface Blow {
   readonly event: Event;
   readonly link: ExplanationLink;
-  /** Such as `the crash`. */
+  /** Its name in a sentence, such as `the crash`. */
   readonly what: string;
 }
 
 /**
- * Before event `seq` the last thing that silenced `host`, of those that were not undone since.
- * @param kinds the faults that are looked for; default all, and the command to leave
+ * The last input up to event `seq` that made `host` unreachable and has not been undone.
+ * @param kinds the fault kinds to consider; default: all, and `docker swarm leave`
  */
 export function lastSilence(
   record: RunRecord,
@@ -27,9 +28,9 @@ export function lastSilence(
   const manager = managerBefore(record, host, seq);
   const nameOf = (event: Event) =>
     kinds === undefined || kinds.some((kind) => event.kind === 'fault' && event.body.kind === kind)
-      ? silenceName(event, host, manager)
+      ? disruptionName(event, host, manager)
       : undefined;
-  return blowOf(
+  return toDisruption(
     record,
     record.lastEvent(
       seq,
@@ -39,18 +40,18 @@ export function lastSilence(
   );
 }
 
-/** Before event `seq` the last fault that brought `host` back. */
+/** The last fault up to event `seq` that restored `host`. */
 export function lastReturn(record: RunRecord, host: string, seq: number): Blow | undefined {
   const manager = managerBefore(record, host, seq);
-  const nameOf = (event: Event) => returnName(event, host, manager);
-  return blowOf(
+  const nameOf = (event: Event) => recoveryName(event, host, manager);
+  return toDisruption(
     record,
     record.lastEvent(seq, (event) => nameOf(event) !== undefined && !record.isVain(event)),
     nameOf,
   );
 }
 
-function blowOf(
+function toDisruption(
   record: RunRecord,
   event: Event | undefined,
   nameOf: (event: Event) => string | undefined,
@@ -62,8 +63,9 @@ function blowOf(
 }
 
 /**
- * The manager that last heard the agent of `host` before event `seq`: on a machine with a manager its own (R-R187). What closes that manager's
- * port silences the agent, or, on the manager's own machine, all of it: its manager hears the others no more. A worker's own ports do not matter.
+ * The manager that the agent of `host` last called up to event `seq`. On a manager node, that is the local
+ * manager (R-R187). Closing that manager's port disconnects the agent; on the manager's own machine, it also
+ * cuts the manager off from its peers. A worker's own ports do not matter.
  */
 function managerBefore(record: RunRecord, host: string, seq: number): string | undefined {
   return record.lastEvent(
@@ -77,7 +79,7 @@ function managerBefore(record: RunRecord, host: string, seq: number): string | u
   )?.to;
 }
 
-function silenceName(event: Event, host: string, manager: string | undefined): string | undefined {
+function disruptionName(event: Event, host: string, manager: string | undefined): string | undefined {
   if (event.kind === 'command') {
     return event.to === host && event.body.kind === 'node.leave' ? 'the leave' : undefined;
   }
@@ -100,7 +102,7 @@ function silenceName(event: Event, host: string, manager: string | undefined): s
   }
 }
 
-function returnName(event: Event, host: string, manager: string | undefined): string | undefined {
+function recoveryName(event: Event, host: string, manager: string | undefined): string | undefined {
   if (event.kind !== 'fault') return undefined;
   const { body: fault } = event;
   switch (fault.kind) {
@@ -119,7 +121,7 @@ function returnName(event: Event, host: string, manager: string | undefined): st
   }
 }
 
-/** The links of a machine that a fault cuts or mends. */
+/** The directed links of a machine that a fault cuts or restores. */
 function linksOf(fault: Event['body'], host: string): readonly string[] {
   const sides =
     fault.kind === 'partition'
@@ -136,34 +138,34 @@ function linksOf(fault: Event['body'], host: string): readonly string[] {
   );
 }
 
-/** Whether what silenced `host` has been undone at event `seq`. */
-function isUndone(record: RunRecord, silence: Event, host: string, seq: number): boolean {
+/** Whether the input that disconnected `host` has been undone by event `seq`. */
+function isUndone(record: RunRecord, disruption: Event, host: string, seq: number): boolean {
   const since = record.events.filter(
     (event) =>
       (event.kind === 'fault' || event.kind === 'command') &&
-      record.isBefore(silence.seq, event.seq) &&
+      record.isBefore(disruption.seq, event.seq) &&
       !record.isBefore(seq, event.seq),
   );
-  const cut = linksOf(silence.body, host);
-  const mended = new Set(since.flatMap(({ body }) => (body.kind === 'mend' ? linksOf(body, host) : [])));
+  const cut = linksOf(disruption.body, host);
+  const restored = new Set(since.flatMap(({ body }) => (body.kind === 'mend' ? linksOf(body, host) : [])));
   return (
-    since.some((event) => undoes(event, silence, host)) ||
-    (cut.length > 0 && cut.every((link) => mended.has(link)))
+    since.some((event) => undoes(event, disruption, host)) ||
+    (cut.length > 0 && cut.every((link) => restored.has(link)))
   );
 }
 
-function undoes(event: Event, silence: Event, host: string): boolean {
-  if (silence.kind !== 'fault') {
+function undoes(event: Event, disruption: Event, host: string): boolean {
+  if (disruption.kind !== 'fault') {
     return event.kind === 'command' && event.to === host && event.body.kind === 'node.join';
   }
   if (event.kind !== 'fault') return false;
   const { body: fault } = event;
-  switch (silence.body.kind) {
+  switch (disruption.body.kind) {
     case 'crash':
     case 'stop':
       return fault.kind === 'restart' && fault.host === host;
     case 'pause':
-      // Whoever turns a frozen machine off has ended that as well.
+      // Turning off a paused machine also ends the pause.
       return (
         (fault.kind === 'resume' || fault.kind === 'crash' || fault.kind === 'stop') && fault.host === host
       );
@@ -171,7 +173,7 @@ function undoes(event: Event, silence: Event, host: string): boolean {
     case 'partition':
       return fault.kind === 'heal';
     case 'close':
-      return fault.kind === 'open' && fault.host === silence.body.host && fault.port === managersPort;
+      return fault.kind === 'open' && fault.host === disruption.body.host && fault.port === managersPort;
     default:
       return false;
   }

@@ -1,4 +1,4 @@
-// Why an update does not go on: it waits for a task that waits for a node, and that is no failure.
+// Explains a stuck update: the updater waits for a pending task, which does not count as a failure.
 
 import type { Service, Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
@@ -10,24 +10,27 @@ import { portHolders, sightOf } from './sight.ts';
 import { explainWaiting } from './waiting.ts';
 
 /**
- * Why an updater that is at work stands still; undefined when it does not.
- * @param beginning the command that began the update
+ * Explains why a running updater makes no progress; undefined if it is not stuck.
+ * @param startLinks the command that started the update
  */
 export function explainStuck(
   record: RunRecord,
   service: Service,
-  seen: SeenUpdate,
-  beginning: readonly ExplanationLink[],
+  recorded: SeenUpdate,
+  startLinks: readonly ExplanationLink[],
 ): Explanation | undefined {
-  return explainCircle(record, service, seen, beginning) ?? explainPending(record, service, seen, beginning);
+  return (
+    explainDeadlock(record, service, recorded, startLinks) ??
+    explainPending(record, service, recorded, startLinks)
+  );
 }
 
-/** A new task without a node: nobody waits for it but the updater, and that without end. */
+/** A new task has no node, and the updater waits for it indefinitely. */
 function explainPending(
   record: RunRecord,
   service: Service,
   { update }: SeenUpdate,
-  beginning: readonly ExplanationLink[],
+  startLinks: readonly ExplanationLink[],
 ): Explanation | undefined {
   const state = record.state();
   const waiting = [...update.lanes.values()]
@@ -49,7 +52,7 @@ function explainPending(
         ? long
         : `The update of ${name} waits for ${task}, which waits for a node.`,
     chain: chainOf([
-      ...beginning,
+      ...startLinks,
       ...why.chain.filter(({ root }) => root === undefined).slice(-3),
       link(at, seq, `The updater waits until ${task} runs or has ended, with no time limit.`),
     ]),
@@ -67,16 +70,16 @@ function link(at: number, event: number, sentence: string): ExplanationLink {
 }
 
 /** Start-first with a host port: the new task waits for the old one, which waits for the new one. */
-function explainCircle(
+function explainDeadlock(
   record: RunRecord,
   service: Service,
   { update, at: seenAt, seq }: SeenUpdate,
-  beginning: readonly ExplanationLink[],
+  startLinks: readonly ExplanationLink[],
 ): Explanation | undefined {
   const state = record.state();
   const leader = record.leader();
-  const sight = leader && sightOf(record.world, leader[0]);
-  if (update.config.order !== 'start-first' || state === undefined || sight === undefined) return undefined;
+  const view = leader && sightOf(record.world, leader[0]);
+  if (update.config.order !== 'start-first' || state === undefined || view === undefined) return undefined;
   const waiting = [...update.made.keys()]
     .map((id) => state.get('task', id))
     .find(
@@ -87,8 +90,8 @@ function explainCircle(
   const name = record.taskName(waiting);
   const port = waiting.endpoint?.ports.find(({ publishMode }) => publishMode === 'host');
   const text = port === undefined ? '' : `${port.protocol}/${port.publishedPort}`;
-  const holders = [...sight.scheduler.nodes.keys()].flatMap((nodeId) =>
-    portHolders(record, sight, nodeId, text),
+  const holders = [...view.scheduler.nodes.keys()].flatMap((nodeId) =>
+    portHolders(record, view, nodeId, text),
   );
   const pending = record.changesOf('task').findLast(({ event }) => event.id === waiting.id);
   const at = pending?.at ?? record.last.at;
@@ -104,7 +107,7 @@ function explainCircle(
     subject: service.spec.name,
     line: `The update of ${service.spec.name} waits for ${name} (new), which waits for a port held by ${name} (old).`,
     chain: chainOf([
-      ...beginning,
+      ...startLinks,
       link(seenAt, seq, `The updater goes start-first: it stops ${name} (old) only when ${name} (new) runs.`),
       {
         at,

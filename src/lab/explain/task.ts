@@ -1,4 +1,4 @@
-// What a task does, waits for or came to.
+// Explains a task: what it is doing, what it is waiting for, or how it ended.
 
 import type { SwarmWorld } from '../../cluster/types.ts';
 import { defaultRestartDelay } from '../../model/defaults.ts';
@@ -33,12 +33,15 @@ import { explainUnattached } from './unattached.ts';
 import { explainWaiting } from './waiting.ts';
 import { quoted } from './words.ts';
 
-/** The task of the last change of an ID. */
-function lastRecord({ event }: Change<'task'>): Task {
+/** The task as of this change. */
+function taskOf({ event }: Change<'task'>): Task {
   return event.action === 'remove' ? event.before : event.after;
 }
 
-/** The task of an ID, or of a name such as `web.3` the newest: of those that are not to stop, if there are any. Its changes in order. */
+/**
+ * The changes of a task, in order. `subject` is an ID or a name such as `web.3`. A name selects the newest
+ * task that is meant to run, or else the newest task.
+ */
 export function findTask(record: RunRecord, subject: string): readonly Change<'task'>[] {
   const changes = record.changesOf('task');
   const state = record.state();
@@ -59,23 +62,23 @@ export function isWanted(task: Task | undefined): boolean {
 export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Explanation | undefined {
   const last = changes.at(-1);
   if (last === undefined) return undefined;
-  // What a leader decided and did not live to apply has been told by nobody.
-  const task = record.state()?.get('task', last.event.id) ?? lastRecord(last);
+  // Prefer the store: a change that a leader proposed but never applied is missing from the record.
+  const task = record.state()?.get('task', last.event.id) ?? taskOf(last);
   return (
-    explainTwoInOneSeat(record, task) ??
+    explainDuplicateContainers(record, task) ??
     explainUnwanted(record, task) ??
-    explainOne(record, task, changes, last)
+    explainByState(record, task, changes, last)
   );
 }
 
-/** Why a task is on its node, whatever has become of it since, or why it waits for one. */
+/** Explains why a task was assigned to its node, whatever happened to it since, or why it is pending. */
 export function explainPlacement(
   record: RunRecord,
   changes: readonly Change<'task'>[],
 ): Explanation | undefined {
   const last = changes.at(-1);
   if (last === undefined) return undefined;
-  const task = lastRecord(last);
+  const task = taskOf(last);
   const placed = placementOf(changes);
   if (placed !== undefined) return explainPlaced(record, placed) ?? explainTask(record, changes);
   return task.status.state === TaskState.Pending && last.event.action !== 'remove'
@@ -83,7 +86,7 @@ export function explainPlacement(
     : explainTask(record, changes);
 }
 
-/** The change that gave a task its node, or confirmed it there. One that never was may have ended all the same. */
+/** The change that assigned a task or confirmed its node. A task may end without ever being assigned. */
 function placementOf(changes: readonly Change<'task'>[]): Change<'task'> | undefined {
   return changes.findLast(
     ({ event }) =>
@@ -93,7 +96,7 @@ function placementOf(changes: readonly Change<'task'>[]): Change<'task'> | undef
   );
 }
 
-function explainOne(
+function explainByState(
   record: RunRecord,
   task: Task,
   changes: readonly Change<'task'>[],
@@ -110,7 +113,7 @@ function explainOne(
       next: 'Nothing.',
     };
   }
-  if (task.desiredState === TaskState.Ready) return explainParked(record, task, last);
+  if (task.desiredState === TaskState.Ready) return explainDelayedStart(record, task, last);
   if (state === TaskState.New) return explainNew(record, task, last);
   if (state === TaskState.Pending) return explainWaiting(record, task);
   const unattached = explainUnattached(record, task, last);
@@ -118,9 +121,9 @@ function explainOne(
   const placed = placementOf(changes);
   const placement = placed && explainPlaced(record, placed);
   if (state === TaskState.Running) {
-    const life =
+    const explanation =
       explainLost(record, task) ?? explainUnreported(record, task) ?? explainLoop(record, task) ?? placement;
-    if (life !== undefined) return life;
+    if (explanation !== undefined) return explanation;
   }
   const node = record.nodeName(task.nodeId);
   return {
@@ -131,7 +134,7 @@ function explainOne(
   };
 }
 
-/** It has ended: how, and whether another takes its place. */
+/** Explains how a task ended and whether it is replaced. */
 function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Explanation {
   const name = record.taskName(task);
   const { err, state } = task.status;
@@ -146,37 +149,38 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Expl
           !isTerminal(event.before.status.state) &&
           isTerminal(event.after.status.state),
       ) ?? last;
-  const lives = record
+  const slotTasks = record
     .changesOf('task')
     .flatMap(({ event }) =>
       event.action === 'create' && record.taskName(event.after) === name ? [event.after] : [],
     );
-  const made = lives.filter(({ specVersion }) => specVersion === task.specVersion).length;
-  const most = policy?.maxAttempts ?? 0;
-  const isLatest = lives.at(-1)?.id === task.id;
-  const spent = isLatest && most > 0 && made - 1 >= most && task.desiredState > TaskState.Running;
+  const createdCount = slotTasks.filter(({ specVersion }) => specVersion === task.specVersion).length;
+  const maxAttempts = policy?.maxAttempts ?? 0;
+  const isLatest = slotTasks.at(-1)?.id === task.id;
+  const isExhausted =
+    isLatest && maxAttempts > 0 && createdCount - 1 >= maxAttempts && task.desiredState > TaskState.Running;
   const how = `${name} is ${taskStateName(state)} on ${record.nodeName(task.nodeId) || 'no node'}`;
   const why = err === '' ? `${how}.` : `${how}: ${quoted(err)}.`;
   const [, path] = /bind source path does not exist: (.*)$/.exec(err) ?? [];
-  const folder = path === undefined ? undefined : makeFolder(record.nodeName(task.nodeId), path);
-  const advice = folder && tried(record, [folder], runsInSeat(record, task));
+  const mkdir = path === undefined ? undefined : makeFolder(record.nodeName(task.nodeId), path);
+  const advice = mkdir && tried(record, [mkdir], runsInSeat(record, task));
   return {
     subject: name,
-    line: spent
-      ? `${name} stays down: its ${count(most, 'restart attempt')} of ${most} are used up.`
-      : // A long error is told in the chain alone.
+    line: isExhausted
+      ? `${name} stays down: its ${count(maxAttempts, 'restart attempt')} of ${maxAttempts} are used up.`
+      : // A long error appears only in the chain.
         why.split(' ').length <= 18
         ? why
         : `${how}.`,
     chain: chainOf([
       ...causesOf(record, ended),
-      ...(spent
+      ...(isExhausted
         ? [
             {
               at: last.at,
               actor: 'restart supervisor',
-              sentence: `The restart supervisor counts ${most} of ${most} attempts, and makes no more.`,
-              facts: { attempts: made - 1, most },
+              sentence: `The restart supervisor counts ${maxAttempts} of ${maxAttempts} attempts, and makes no more.`,
+              facts: { attempts: createdCount - 1, most: maxAttempts },
               event: last.seq,
             } satisfies ExplanationLink,
           ]
@@ -185,9 +189,9 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Expl
     rule: {
       text: 'The restart policy of the ended task decides whether another takes its place.',
       tag: 'src',
-      reference: spent ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
+      reference: isExhausted ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
     },
-    next: spent ? 'Nothing, until the service is updated.' : nextAfterEnd(task),
+    next: isExhausted ? 'Nothing, until the service is updated.' : nextAfterEnd(task),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -208,8 +212,8 @@ function nextAfterEnd({ spec: { restart }, status, desiredState, jobIteration }:
     : 'Nothing: the task is history.';
 }
 
-/** It waits in its delayed start. */
-function explainParked(record: RunRecord, task: Task, last: Change<'task'>): Explanation {
+/** Explains a task that is waiting for its delayed start. */
+function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>): Explanation {
   const name = record.taskName(task);
   const created = record
     .changesOf('task')
@@ -245,7 +249,7 @@ function explainParked(record: RunRecord, task: Task, last: Change<'task'>): Exp
   };
 }
 
-/** The containers that run for a seat, whatever the managers know of them. */
+/** The containers that are actually running for a slot, whatever the managers believe. */
 function containersOf(
   record: RunRecord,
   world: SwarmWorld,
@@ -260,32 +264,34 @@ function containersOf(
   });
 }
 
-/** A machine that no manager reaches keeps its container, and another runs for the same seat. */
-function explainTwoInOneSeat(record: RunRecord, task: Task): Explanation | undefined {
+/**
+ * Explains a slot with two containers: an unreachable machine keeps the old one while the replacement runs.
+ */
+function explainDuplicateContainers(record: RunRecord, task: Task): Explanation | undefined {
   const name = record.taskName(task);
   const running = task.slot === 0 ? [] : containersOf(record, record.world, name);
   const state = record.state();
-  const isMeant = (id: string) =>
+  const isMeantToRun = (id: string) =>
     (state?.get('task', id)?.desiredState ?? TaskState.Remove) <= TaskState.Running;
   const old = running.find(({ task: each, host }) => {
     const node = state?.get('node', each.nodeId);
-    return !isMeant(each.id) && node?.status.state === 'down' && record.world.isUp(host);
+    return !isMeantToRun(each.id) && node?.status.state === 'down' && record.world.isUp(host);
   });
-  const fresh = running.find(({ task: each }) => isMeant(each.id));
-  if (old === undefined || fresh === undefined) return undefined;
+  const replacement = running.find(({ task: each }) => isMeantToRun(each.id));
+  if (old === undefined || replacement === undefined) return undefined;
   const { host } = old;
-  const blow = lastSilence(record, host, record.last.seq);
+  const disruption = lastSilence(record, host, record.last.seq);
   const runs = record
     .changesOf('task')
     .findLast(
       ({ event }) =>
-        event.id === fresh.task.id &&
+        event.id === replacement.task.id &&
         event.action === 'update' &&
         event.after.status.state === TaskState.Running,
     );
   const created = record
     .changesOf('task')
-    .find(({ event }) => event.id === fresh.task.id && event.action === 'create');
+    .find(({ event }) => event.id === replacement.task.id && event.action === 'create');
   const down = record
     .changesOf('node')
     .findLast(
@@ -293,17 +299,17 @@ function explainTwoInOneSeat(record: RunRecord, task: Task): Explanation | undef
         event.id === old.task.nodeId && event.action === 'update' && event.after.status.state === 'down',
     );
   const advice = backAdvice(record, [host]);
-  const said = (change: Change | undefined) =>
+  const lastLinkOf = (change: Change | undefined) =>
     change === undefined ? [] : causesOf(record, change).slice(-1);
   return {
     subject: name,
-    // It may be back already.
+    // The machine may already be reachable again.
     line: `${name} runs twice: ${host} ${awayNow(record, host) ? 'cannot hear the managers' : 'has not heard the managers yet'} and keeps its copy.`,
     chain: chainOf([
-      ...(blow ? [blow.link] : down ? causesOf(record, down) : []),
-      ...said(down),
-      ...said(created),
-      ...said(runs),
+      ...(disruption ? [disruption.link] : down ? causesOf(record, down) : []),
+      ...lastLinkOf(down),
+      ...lastLinkOf(created),
+      ...lastLinkOf(runs),
       {
         at: record.world.now,
         actor: 'agent',
@@ -312,7 +318,7 @@ function explainTwoInOneSeat(record: RunRecord, task: Task): Explanation | undef
         event: record.last.seq,
       },
     ]),
-    ...(blow && { since: { at: blow.event.at, what: blow.what } }),
+    ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
     rule: {
       text: 'A slot may have two containers during a partition: guard unique work in the data store.',
       tag: 'docs',

@@ -1,4 +1,5 @@
-// What was done from outside, in words: the command line that an operator types, as far as its effect tells it.
+// Describes external commands: reconstructs the command line that the operator typed, as far as its effect
+// reveals it.
 
 import type { Target } from '../../cluster/requests.ts';
 import type { NodeCommand } from '../../cluster/types.ts';
@@ -9,10 +10,10 @@ import type { ServiceSpec } from '../../model/spec.ts';
 import type { Facts } from './explanation.ts';
 import type { Event, RunRecord } from './record.ts';
 
-/** Who does something, what, and its numbers. */
+/** An actor, a sentence about it, and the raw values behind the sentence. */
 export type Said = readonly [actor: string, sentence: string, facts?: Facts];
 
-/** A command from outside: mostly somebody types it. */
+/** Describes an external command. Most are typed by an operator. */
 export function commandSaid(record: RunRecord, { body, to, seq }: Event): Said {
   switch (body.kind) {
     case 'node.write':
@@ -35,7 +36,7 @@ export function commandSaid(record: RunRecord, { body, to, seq }: Event): Said {
   }
 }
 
-/** What an operator types, as far as the command's effect tells. */
+/** The command line, as far as the command's effect reveals it. */
 function commandText(record: RunRecord, body: Event['body'], seq: number): string {
   switch (body.kind) {
     case 'node.init':
@@ -118,7 +119,7 @@ function callText(
 
 type ClusterUpdate = Omit<Extract<ControlChange, { readonly method: 'cluster.update' }>, 'id'>;
 
-/** What is given a new secret; of the settings the command may have changed any. */
+/** Names the secret that is rotated, if any. Changed settings are not reconstructed. */
 function clusterUpdateText({ rotate }: ClusterUpdate): string {
   const [secret] = rotate;
   if (secret === undefined) return 'docker swarm update';
@@ -131,33 +132,33 @@ type ServiceUpdate = Omit<Extract<ControlChange, { readonly method: 'service.upd
 
 function serviceUpdateText({ spec, rollback }: ServiceUpdate, before: ServiceSpec | undefined): string {
   if (rollback !== undefined) return `docker service rollback ${spec.name}`;
-  const words: string[] = [];
+  const flags: string[] = [];
   const image = spec.task.container.image;
-  if (before?.task.container.image !== image) words.push(`--image ${shortImage(image)}`);
-  if (before !== undefined && before.task.forceUpdate !== spec.task.forceUpdate) words.push('--force');
+  if (before?.task.container.image !== image) flags.push(`--image ${shortImage(image)}`);
+  if (before !== undefined && before.task.forceUpdate !== spec.task.forceUpdate) flags.push('--force');
   const replicas = spec.mode.kind === 'replicated' ? spec.mode.replicas : undefined;
-  const had = before?.mode.kind === 'replicated' ? before.mode.replicas : undefined;
-  if (replicas !== had) {
-    if (words.length === 0) return `docker service scale ${spec.name}=${replicas}`;
-    words.push(`--replicas ${replicas}`);
+  const previous = before?.mode.kind === 'replicated' ? before.mode.replicas : undefined;
+  if (replicas !== previous) {
+    if (flags.length === 0) return `docker service scale ${spec.name}=${replicas}`;
+    flags.push(`--replicas ${replicas}`);
   }
-  return ['docker service update', ...words, spec.name].join(' ');
+  return ['docker service update', ...flags, spec.name].join(' ');
 }
 
 type NodeUpdate = Omit<Extract<ControlChange, { readonly method: 'node.update' }>, 'id'>;
 
 function nodeUpdateText({ spec }: NodeUpdate, before: Node | undefined, name: string): string {
-  const words: string[] = [];
-  if (before?.spec.availability !== spec.availability) words.push(`--availability ${spec.availability}`);
-  const had = new Map(before?.spec.labels);
+  const flags: string[] = [];
+  if (before?.spec.availability !== spec.availability) flags.push(`--availability ${spec.availability}`);
+  const previous = new Map(before?.spec.labels);
   const has = new Map(spec.labels);
-  for (const [key, value] of has) if (had.get(key) !== value) words.push(`--label-add ${key}=${value}`);
-  for (const key of had.keys()) if (!has.has(key)) words.push(`--label-rm ${key}`);
-  if (before !== undefined && before.spec.role !== spec.role) words.push(`--role ${spec.role}`);
-  return ['docker node update', ...words, name].join(' ');
+  for (const [key, value] of has) if (previous.get(key) !== value) flags.push(`--label-add ${key}=${value}`);
+  for (const key of previous.keys()) if (!has.has(key)) flags.push(`--label-rm ${key}`);
+  if (before !== undefined && before.spec.role !== spec.role) flags.push(`--role ${spec.role}`);
+  return ['docker node update', ...flags, name].join(' ');
 }
 
-/** `db`, `worker1:8080`. */
+/** Formats a request target like `db` or `worker1:8080`. */
 export function addressOf(target: Target): string {
   if (target.kind === 'port') return `${target.host}:${target.port}`;
   return target.port === 80 ? target.to : `${target.to}:${target.port}`;

@@ -1,5 +1,5 @@
-// Why a task is still new: the allocator has not dealt with it, and says so nowhere but in its log. What it lacks may be its own address,
-// or something that its service lacks.
+// Explains why a task is still new: the allocator has not allocated it, and reports that only in its log.
+// What is missing may be the task's own address, or something that its service needs.
 
 import { isFull, overlap } from '../../manager/allocator/addresses.ts';
 import type { AllocatorState } from '../../manager/allocator/allocator.ts';
@@ -17,8 +17,8 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
   const links = causesOf(record, last);
   const leader = record.leader();
   const allocator = leader && managerOn(record.world, leader[0])?.leadership?.reactors?.allocator;
-  const lack = allocator && lackOf(record, allocator, task);
-  if (lack === undefined) {
+  const shortage = allocator && findShortage(record, allocator, task);
+  if (shortage === undefined) {
     return {
       subject: name,
       line: `${name} is new: the allocator has not looked at it yet.`,
@@ -31,31 +31,31 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
       next: allocator === undefined ? 'Nothing, until a manager leads.' : 'The allocator looks at it.',
     };
   }
-  const advice = lack.remedy && tried(record, [lack.remedy], runsInSeat(record, task));
+  const advice = shortage.remedy && tried(record, [shortage.remedy], runsInSeat(record, task));
   const missing: ExplanationLink = {
     at: record.world.now,
     actor: 'allocator',
-    sentence: lack.sentence,
+    sentence: shortage.sentence,
     facts: {},
     event: record.last.seq,
   };
   return {
     subject: name,
-    line: `${name} is new: the allocator has ${lack.what}.`,
+    line: `${name} is new: the allocator has ${shortage.what}.`,
     chain: chainOf([...links, missing]),
     rule: {
       text: 'The allocator tries again when something is given back, or after five minutes.',
       tag: 'src',
       reference: 'R-A3',
     },
-    next: lack.next,
+    next: shortage.next,
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
-/** What the allocator lacks. */
-interface Lack {
-  /** After "the allocator has". */
+/** What the allocator is missing. */
+interface Shortage {
+  /** A phrase to follow "the allocator has". */
   readonly what: string;
   readonly sentence: string;
   readonly next: string;
@@ -66,27 +66,29 @@ const untilAddress =
   'Nothing, until an address is freed there, or the service uses a network with more of them.';
 const untilSubnet = 'Nothing, until the service uses a network with a subnet of its own.';
 
-/** A network that has no address to give. */
-interface ShortNetwork {
-  /** Its name, and what is wrong with it. */
+/** A network that has no address to allocate. */
+interface ExhaustedNetwork {
+  /** Its name and its problem. */
   readonly text: string;
   /** It has no subnet at all. */
-  readonly bare: boolean;
+  readonly hasNoSubnet: boolean;
 }
 
-function untilThere(networks: readonly ShortNetwork[]): string {
-  return networks.some(({ bare }) => bare) ? untilSubnet : untilAddress;
+function nextStepFor(networks: readonly ExhaustedNetwork[]): string {
+  return networks.some(({ hasNoSubnet }) => hasNoSubnet) ? untilSubnet : untilAddress;
 }
 
-/** What keeps the allocator from a task that it has looked at; undefined when it has not, or lacks nothing. */
-function lackOf(record: RunRecord, allocator: AllocatorState, task: Task): Lack | undefined {
+/**
+ * What blocks the allocation of a task; undefined if the allocator has not tried yet or nothing is missing.
+ */
+function findShortage(record: RunRecord, allocator: AllocatorState, task: Task): Shortage | undefined {
   if (!allocator.parkedTasks.has(task.id)) return undefined;
   const service = record.state()?.get('service', task.serviceId);
   const problem = allocator.parkedServices.get(task.serviceId);
   if (service !== undefined && problem !== undefined)
-    return lackOfService(record, allocator, service, problem);
+    return serviceShortage(record, allocator, service, problem);
   const name = record.taskName(task);
-  // The one lack for which a service is not parked (R-A24).
+  // The only shortage for which a service is not parked (R-A24).
   if (service !== undefined && needsIngress(service) && allocator.ingressId === '') {
     return {
       what: `no ingress network for ${service.spec.name}`,
@@ -94,22 +96,22 @@ function lackOf(record: RunRecord, allocator: AllocatorState, task: Task): Lack 
       next: 'Nothing, until there is one whose subnet is free, and the service is updated.',
     };
   }
-  const full = shortNetworks(record, allocator, networksOf(allocator, task, service));
+  const full = exhaustedNetworks(record, allocator, networksOf(allocator, task, service));
   if (full.length === 0) return undefined;
   return {
     what: `no address for it on ${count(full.length, 'network')}`,
     sentence: `The allocator needs an address for ${name} on ${listOf(full.map(({ text }) => text))}, and has none.`,
-    next: untilThere(full),
+    next: nextStepFor(full),
   };
 }
 
-/** A service without its ports or virtual IPs keeps all its new tasks waiting (R-A1, R-A31). */
-function lackOfService(
+/** A service without its ports or virtual IPs blocks all its new tasks (R-A1, R-A31). */
+function serviceShortage(
   record: RunRecord,
   allocator: AllocatorState,
   service: Service,
   problem: string,
-): Lack {
+): Shortage {
   const { name } = service.spec;
   const taken = takenPorts(record, allocator, service);
   const [first] = taken;
@@ -118,7 +120,7 @@ function lackOfService(
       what: `no port ${first.port} for ${name}, since ${first.holder} has it`,
       sentence: `The allocator needs ${listOf(taken.map(({ port }) => port))} for ${name}, and ${first.holder} has ${first.port}.`,
       next: `Nothing, until ${first.holder} gives the port back.`,
-      remedy: otherPorts(record, allocator, service, taken),
+      remedy: publishFreePorts(record, allocator, service, taken),
     };
   }
   if (problem === 'no bit available') {
@@ -130,16 +132,16 @@ function lackOfService(
   }
   const wanted = service.spec.task.networks.map(({ target }) => target);
   const networks = needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
-  const short = shortNetworks(record, allocator, networks);
+  const exhausted = exhaustedNetworks(record, allocator, networks);
   return {
     what: `no virtual IP for ${name}`,
-    sentence: `The allocator needs a virtual IP for ${name} on ${listOf(short.map(({ text }) => text))}, and has none.`,
-    next: untilThere(short),
+    sentence: `The allocator needs a virtual IP for ${name} on ${listOf(exhausted.map(({ text }) => text))}, and has none.`,
+    next: nextStepFor(exhausted),
   };
 }
 
-/** For each port that somebody else has the next one that nobody has. */
-function otherPorts(
+/** Replaces each port that another service holds with the next free one. */
+function publishFreePorts(
   record: RunRecord,
   { services }: AllocatorState,
   service: Service,
@@ -150,17 +152,17 @@ function otherPorts(
   const held = new Set(
     [...services.values()].flatMap(({ ports }) => ports.map((each) => `${each.protocol}/${each.port}`)),
   );
-  const words: string[] = [];
+  const flags: string[] = [];
   const ports = endpoint.ports.map((port) => {
     const { protocol, publishedPort, targetPort } = port;
     if (!taken.some((each) => each.port === `${protocol}/${publishedPort}`)) return port;
     let free = publishedPort + 1;
     while (held.has(`${protocol}/${free}`)) free += 1;
     held.add(`${protocol}/${free}`);
-    words.push(`--publish-rm ${publishedPort}:${targetPort} --publish-add ${free}:${targetPort}`);
+    flags.push(`--publish-rm ${publishedPort}:${targetPort} --publish-add ${free}:${targetPort}`);
     return { ...port, publishedPort: free };
   });
-  const text = `Publish another port with docker service update ${words.join(' ')} ${name}.`;
+  const text = `Publish another port with docker service update ${flags.join(' ')} ${name}.`;
   return changeService(record, text, service, (spec) => ({ ...spec, endpoint: { ...endpoint, ports } }));
 }
 
@@ -185,36 +187,40 @@ function takenPorts(
   });
 }
 
-/** The networks that a task is to have an address on (R-A8). */
+/** The networks on which a task needs an address (R-A8). */
 function networksOf(allocator: AllocatorState, task: Task, service: Service | undefined): readonly string[] {
   const wanted = task.spec.networks.map(({ target }) => target);
   return service !== undefined && needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
 }
 
-/** Those of the networks that have no address left, or no subnet. */
-function shortNetworks(
+/** The networks among `networks` that have no free address or no subnet. */
+function exhaustedNetworks(
   record: RunRecord,
   allocator: AllocatorState,
   networks: readonly string[],
-): readonly ShortNetwork[] {
-  return networks.flatMap((id): readonly ShortNetwork[] => {
+): readonly ExhaustedNetwork[] {
+  return networks.flatMap((id): readonly ExhaustedNetwork[] => {
     const network = record.state()?.get('network', id);
     if (network === undefined) return [];
     const known = allocator.networks.get(id);
     const { name } = network.spec;
     if (known === undefined) {
-      const holder = holderOf(record, allocator, network.spec.subnets[0]?.subnet ?? '');
+      const holder = overlappingNetwork(record, allocator, network.spec.subnets[0]?.subnet ?? '');
       const why = holder === undefined ? 'without a subnet' : `its subnet overlaps that of ${holder}`;
-      return [{ text: `${name} (${why})`, bare: true }];
+      return [{ text: `${name} (${why})`, hasNoSubnet: true }];
     }
     return known.space !== undefined && isFull(known.space)
-      ? [{ text: `${name} (${network.ipam?.subnet})`, bare: false }]
+      ? [{ text: `${name} (${network.ipam?.subnet})`, hasNoSubnet: false }]
       : [];
   });
 }
 
-/** The network that has addresses of a subnet already. */
-function holderOf(record: RunRecord, { networks }: AllocatorState, wanted: string): string | undefined {
+/** The name of the network whose subnet overlaps `wanted`. */
+function overlappingNetwork(
+  record: RunRecord,
+  { networks }: AllocatorState,
+  wanted: string,
+): string | undefined {
   const subnet = parseSubnet(wanted);
   if (subnet === undefined) return undefined;
   for (const [id, { space }] of networks) {

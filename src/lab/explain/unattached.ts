@@ -1,4 +1,5 @@
-// Why a task is still being prepared: its node waits for an address of its own on one of the task's networks, and no command says so.
+// Explains why a task is still preparing: its node is waiting for its own address on one of the task's
+// networks, which no docker command shows.
 
 import { attachmentLimit, unattached } from '../../agent/task.ts';
 import { isFull } from '../../manager/allocator/addresses.ts';
@@ -10,7 +11,7 @@ import { causesOf } from './causes.ts';
 import { chainOf, count, type Explanation, type ExplanationLink, listOf, seconds } from './explanation.ts';
 import type { Change, RunRecord } from './record.ts';
 
-/** The network on which the node of a task waits for an address before it prepares the task; undefined when it waits for none. */
+/** The network on which the task's node is waiting for an address, if any. */
 export function awaitedNetwork(record: RunRecord, task: Task): Network | undefined {
   const state = record.world.stateOf(record.nodeName(task.nodeId));
   const agent = state?.role === 'node' ? state.agent : undefined;
@@ -64,7 +65,7 @@ export function explainUnattached(
   };
 }
 
-/** Who has the addresses of a network, in numbers. */
+/** Counts the owners of a network's addresses. */
 function holdersOf({ services, tasks, nodes }: AllocatorState, networkId: string): string {
   const on = (held: Iterable<readonly { readonly networkId: string }[]>) =>
     [...held].filter((addresses) => addresses.some((each) => each.networkId === networkId)).length;
@@ -77,7 +78,7 @@ function holdersOf({ services, tasks, nodes }: AllocatorState, networkId: string
   return listOf([...several, 'the gateway']);
 }
 
-/** Half of the tasks leave an address for the node of each of the others. */
+/** Suggests halving the replicas, which frees one address for the node of each remaining task. */
 function scaleDown(
   record: RunRecord,
   { tasks }: AllocatorState,

@@ -1,4 +1,5 @@
-// Why an update goes as it does: what the updater counts, what it compares, and what it waits for.
+// Explains a rolling update: which failures the updater counts, what it compares them with, and what it is
+// waiting for.
 
 import type { SwarmWorld } from '../../cluster/types.ts';
 import { second } from '../../model/duration.ts';
@@ -12,20 +13,20 @@ import { type Change, type RunRecord, type SeenUpdate, stateOf } from './record.
 import { isSameSeat } from './seat.ts';
 import { explainStuck } from './stuck.ts';
 
-/** An updater with what became of the tasks it made. */
-interface Work {
+/** An updater's progress and the outcome of its tasks. */
+interface UpdateProgress {
   readonly seen: SeenUpdate;
   readonly slots: number;
-  /** The tasks that it made so far. */
+  /** How many tasks it has created so far. */
   readonly updated: number;
   readonly counted: number;
-  /** The ends of tasks it made, with failure, oldest first. */
+  /** The changes in which its tasks failed or were rejected, oldest first. */
   readonly crashes: readonly Change<'task'>[];
   readonly ratio: number;
   readonly limit: number;
 }
 
-/** The updater that the status of a service is about; undefined when none was seen at work. */
+/** The updater that the service's update status refers to; undefined if none was recorded. */
 function updaterOf(record: RunRecord, service: Service): SeenUpdate | undefined {
   const state = service.updateStatus?.state;
   const all = record.updates.filter(({ update }) => update.service.id === service.id);
@@ -35,11 +36,11 @@ function updaterOf(record: RunRecord, service: Service): SeenUpdate | undefined 
   return (isRollback ? all.findLast(failed) : undefined) ?? all.at(-1);
 }
 
-/** Whether tasks do not run because those that the last update made in their seats have crashed. */
+/** Whether any missing task is missing because the last update's task in its slot crashed. */
 export function isFaultOfUpdate(record: RunRecord, service: Service, missing: readonly Task[]): boolean {
   const seen = updaterOf(record, service);
   if (seen === undefined || service.updateStatus === undefined) return false;
-  const crashed = workOf(record, seen).crashes.map(({ event }) => taskOf(event));
+  const crashed = progressOf(record, seen).crashes.map(({ event }) => taskOf(event));
   return missing.some((task) =>
     crashed.some((old) => isSameSeat(task, old) && old.specVersion === task.specVersion),
   );
@@ -50,38 +51,38 @@ function taskOf(event: Change<'task'>['event']): Task {
 }
 
 /**
- * Undefined when no updater was seen at work for this service, or its status says nothing.
- * @param lead how many tasks run, as a sentence begins
+ * Returns undefined if no updater was recorded for the service, or if it has no update status.
+ * @param summary the start of the line, which says how many tasks are running
  */
-export function explainUpdate(record: RunRecord, service: Service, lead: string): Explanation | undefined {
+export function explainUpdate(record: RunRecord, service: Service, summary: string): Explanation | undefined {
   const state = service.updateStatus?.state;
   const seen = updaterOf(record, service);
   if (seen === undefined || state === undefined) return undefined;
-  const work = workOf(record, seen);
+  const progress = progressOf(record, seen);
   switch (state) {
     case 'completed':
-      return explainCompleted(record, service, work, lead);
+      return explainCompleted(record, service, progress, summary);
     case 'updating':
-      return explainUpdating(record, service, work);
+      return explainUpdating(record, service, progress);
     case 'rollback_completed':
     case 'rollback_started': {
-      // Asked for by a command, nothing has failed.
-      if (work.counted === 0) return undefined;
-      const why = explainStopped(record, service, work, `rolls ${service.spec.name} back`);
-      const past = `its last update failed (${work.counted} of ${work.updated} tasks) and was rolled back`;
-      return state === 'rollback_started' ? why : { ...why, line: `${lead}: ${past}.` };
+      // The rollback was requested by a command, not caused by failures.
+      if (progress.counted === 0) return undefined;
+      const why = explainStopped(record, service, progress, `rolls ${service.spec.name} back`);
+      const past = `its last update failed (${progress.counted} of ${progress.updated} tasks) and was rolled back`;
+      return state === 'rollback_started' ? why : { ...why, line: `${summary}: ${past}.` };
     }
     default:
       return explainStopped(
         record,
         service,
-        work,
+        progress,
         `pauses ${state === 'rollback_paused' ? 'the rollback of ' : ''}${service.spec.name}`,
       );
   }
 }
 
-function workOf(record: RunRecord, seen: SeenUpdate): Work {
+function progressOf(record: RunRecord, seen: SeenUpdate): UpdateProgress {
   const { update } = seen;
   const crashes = record
     .changesOf('task')
@@ -106,17 +107,17 @@ function workOf(record: RunRecord, seen: SeenUpdate): Work {
   };
 }
 
-function comparison({ counted, slots, ratio, limit }: Work): string {
+function comparison({ counted, slots, ratio, limit }: UpdateProgress): string {
   const greater = Math.fround(ratio) > Math.fround(limit);
   return `${counted} failed of ${count(slots, 'slot')} = ${ratio.toFixed(2)}, ${greater ? 'greater' : 'not greater'} than ${limit.toFixed(2)}`;
 }
 
-function factsOf({ counted, slots, ratio, limit, crashes, seen }: Work): ExplanationLink['facts'] {
+function factsOf({ counted, slots, ratio, limit, crashes, seen }: UpdateProgress): ExplanationLink['facts'] {
   return { counted, slots, ratio, limit, crashes: crashes.length, monitor: seen.update.window };
 }
 
-/** The command that began the update. */
-function beginning(record: RunRecord, { seen }: Work): readonly ExplanationLink[] {
+/** The causes of the spec change that started the update. */
+function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly ExplanationLink[] {
   const began = record
     .changesOf('service')
     .findLast(
@@ -128,13 +129,13 @@ function beginning(record: RunRecord, { seen }: Work): readonly ExplanationLink[
   return began === undefined ? [] : causesOf(record, began);
 }
 
-/** How the tasks that failed came to their ends, told of the first. */
+/** The causes of the first task failure. */
 function crashLinks(record: RunRecord, crashes: readonly Change<'task'>[]): readonly ExplanationLink[] {
   const [first] = crashes;
   return first === undefined ? [] : causesOf(record, first);
 }
 
-/** When the updater was last seen to act: its status was written. */
+/** The last change of the service's update status. */
 function statusChange(record: RunRecord, service: Service): Change<'service'> | undefined {
   return record
     .changesOf('service')
@@ -146,8 +147,11 @@ function statusChange(record: RunRecord, service: Service): Change<'service'> | 
     );
 }
 
-/** The event in which the updater counted a failure last. */
-function countedIn(record: RunRecord, { seen }: Work): { readonly at: number; readonly event: number } {
+/** The event in which the updater last counted a failure. */
+function lastCountedFailure(
+  record: RunRecord,
+  { seen }: UpdateProgress,
+): { readonly at: number; readonly event: number } {
   const event = [...seen.counted.values()].at(-1) ?? seen.seq;
   return { at: record.eventOf(event).at, event };
 }
@@ -161,30 +165,35 @@ function updaterLink(
   return { at, actor: 'updater', sentence, facts, event };
 }
 
-function explainCompleted(record: RunRecord, service: Service, work: Work, lead: string): Explanation {
+function explainCompleted(
+  record: RunRecord,
+  service: Service,
+  progress: UpdateProgress,
+  summary: string,
+): Explanation {
   const { name } = service.spec;
-  const { crashes, counted, slots, seen } = work;
+  const { crashes, counted, slots, seen } = progress;
   const { window, config } = seen.update;
   const written = statusChange(record, service);
   const at = written?.at ?? seen.at;
   const event = written?.seq ?? seen.seq;
   const monitor = seconds(window);
-  const facts = factsOf(work);
+  const facts = factsOf(progress);
   const late = crashes.length - counted;
-  const otherwise = late > 0 ? withLongerMonitor(record, service, work) : undefined;
+  const counterfactual = late > 0 ? withLongerMonitor(record, service, progress) : undefined;
   const outcome =
     config.failureAction === 'continue' && crashes.length > 0
       ? `its update counts no crashes, by failure action continue (${crashes.length} so far)`
       : counted > 0
-        ? `its update completed, for ${work.ratio.toFixed(2)} is not greater than ${work.limit.toFixed(2)}`
+        ? `its update completed, for ${progress.ratio.toFixed(2)} is not greater than ${progress.limit.toFixed(2)}`
         : late > 0
           ? `the ${late === 1 ? 'crash' : `${late} crashes`} came after the monitor period of its update`
           : `its last update completed, ${count(slots, 'slot')} in all`;
   return {
     subject: name,
-    line: `${lead}: ${outcome}.`,
+    line: `${summary}: ${outcome}.`,
     chain: chainOf([
-      ...beginning(record, work).slice(0, 1),
+      ...startLinks(record, progress).slice(0, 1),
       ...crashLinks(record, crashes),
       updaterLink(
         at,
@@ -192,7 +201,7 @@ function explainCompleted(record: RunRecord, service: Service, work: Work, lead:
         `The updater counts failures within its monitor period of ${monitor}: ${counted} of ${slots}.`,
         facts,
       ),
-      updaterLink(at, event, `The updater compares ${comparison(work)}, and completes.`, facts),
+      updaterLink(at, event, `The updater compares ${comparison(progress)}, and completes.`, facts),
     ]),
     rule: {
       text: 'Only failures before a task runs, or within the monitor period after, count.',
@@ -203,15 +212,22 @@ function explainCompleted(record: RunRecord, service: Service, work: Work, lead:
       late > 0
         ? 'The restart supervisor restarts what ends. The update is over and does not pause or roll back.'
         : 'Nothing: the update is over.',
-    ...(otherwise !== undefined && { ifOnly: otherwise }),
-    ...(otherwise !== undefined && {
+    ...(counterfactual !== undefined && { ifOnly: counterfactual }),
+    ...(counterfactual !== undefined && {
       youCan: 'Watch longer than the tasks take to end, with docker service update --update-monitor.',
     }),
   };
 }
 
-/** What becomes of the update when it is watched until its first task has ended: tried in another run, and told if it is another end. */
-function withLongerMonitor(record: RunRecord, service: Service, { seen, crashes }: Work): string | undefined {
+/**
+ * The counterfactual for a monitor period long enough to cover the first crash. It is tried in a replay, and
+ * reported only if the update then stops.
+ */
+function withLongerMonitor(
+  record: RunRecord,
+  service: Service,
+  { seen, crashes }: UpdateProgress,
+): string | undefined {
   const { update } = seen;
   const [first] = crashes;
   const upAt = first && update.made.get(first.event.id)?.upAt;
@@ -233,8 +249,8 @@ function withLongerMonitor(record: RunRecord, service: Service, { seen, crashes 
     (world) => isStopped(world, service.id),
   );
   if (!changed || !isStopped(other, service.id)) return undefined;
-  const does = update.config.failureAction === 'pause' ? 'pauses' : 'rolls back';
-  return `With --update-monitor ${monitor / second}s the updater ${does} at ${formatTime(other.now)}.`;
+  const verb = update.config.failureAction === 'pause' ? 'pauses' : 'rolls back';
+  return `With --update-monitor ${monitor / second}s the updater ${verb} at ${formatTime(other.now)}.`;
 }
 
 /** Whether the failure action of an update has fired. */
@@ -243,22 +259,22 @@ function isStopped(world: SwarmWorld, serviceId: string): boolean {
   return state === 'paused' || state === 'rollback_started' || state === 'rollback_paused';
 }
 
-function explainUpdating(record: RunRecord, service: Service, work: Work): Explanation {
-  const stuck = explainStuck(record, service, work.seen, beginning(record, work).slice(0, 1));
+function explainUpdating(record: RunRecord, service: Service, progress: UpdateProgress): Explanation {
+  const stuck = explainStuck(record, service, progress.seen, startLinks(record, progress).slice(0, 1));
   if (stuck !== undefined) return stuck;
   const { name } = service.spec;
-  const { counted, slots, updated, seen, ratio, limit, crashes } = work;
+  const { counted, slots, updated, seen, ratio, limit, crashes } = progress;
   const { update } = seen;
   const dealt = update.next - update.lanes.size;
-  const facts = { ...factsOf(work), dealt };
+  const facts = { ...factsOf(progress), dealt };
   if (counted > 0) {
-    const { at, event } = countedIn(record, work);
+    const { at, event } = lastCountedFailure(record, progress);
     const action = update.config.failureAction;
     return {
       subject: name,
       line: `${counted} of ${updated} updated tasks failed; the updater goes on: ${ratio.toFixed(2)} is not greater than ${limit.toFixed(2)}.`,
       chain: chainOf([
-        ...beginning(record, work).slice(0, 1),
+        ...startLinks(record, progress).slice(0, 1),
         ...crashLinks(
           record,
           crashes.filter(({ event: { id } }) => update.failed.has(id)),
@@ -269,7 +285,7 @@ function explainUpdating(record: RunRecord, service: Service, work: Work): Expla
           `The updater counts it: within the monitor period of ${seconds(update.window)}.`,
           facts,
         ),
-        updaterLink(at, event, `The updater compares ${comparison(work)}, and goes on.`, facts),
+        updaterLink(at, event, `The updater compares ${comparison(progress)}, and goes on.`, facts),
       ]),
       rule: {
         text: 'The failure action needs a ratio greater than the limit.',
@@ -283,7 +299,7 @@ function explainUpdating(record: RunRecord, service: Service, work: Work): Expla
     subject: name,
     line: `The updater of ${name} has dealt with ${dealt} of ${slots} slots, ${update.lanes.size} at work.`,
     chain: chainOf([
-      ...beginning(record, work),
+      ...startLinks(record, progress),
       updaterLink(
         record.last.at,
         record.last.seq,
@@ -300,26 +316,31 @@ function explainUpdating(record: RunRecord, service: Service, work: Work): Expla
   };
 }
 
-function explainStopped(record: RunRecord, service: Service, work: Work, does: string): Explanation {
-  const { seen, crashes, ratio, limit, counted, updated } = work;
+function explainStopped(
+  record: RunRecord,
+  service: Service,
+  progress: UpdateProgress,
+  verb: string,
+): Explanation {
+  const { seen, crashes, ratio, limit, counted, updated } = progress;
   const { update } = seen;
   const written = statusChange(record, service);
-  const facts = factsOf(work);
+  const facts = factsOf(progress);
   const deciding = crashes.filter(({ event }) => update.failed.has(event.id)).at(-1);
-  const { at, event } = countedIn(record, work);
+  const { at, event } = lastCountedFailure(record, progress);
   const { name } = service.spec;
-  const paused = does.startsWith('pauses');
-  const advice = paused ? backAdvice(record, service) : undefined;
+  const paused = verb.startsWith('pauses');
+  const advice = paused ? rollbackAdvice(record, service) : undefined;
   return {
     subject: name,
-    line: `The updater ${does}: ${counted} of ${updated} updated tasks failed, ${ratio.toFixed(2)} > ${limit.toFixed(2)}.`,
+    line: `The updater ${verb}: ${counted} of ${updated} updated tasks failed, ${ratio.toFixed(2)} > ${limit.toFixed(2)}.`,
     chain: chainOf([
-      ...beginning(record, work).slice(0, 1),
+      ...startLinks(record, progress).slice(0, 1),
       ...(deciding === undefined ? [] : causesOf(record, deciding)),
       updaterLink(
         at,
         event,
-        `The updater compares ${comparison(work)}: failure action ${update.config.failureAction}.`,
+        `The updater compares ${comparison(progress)}: failure action ${update.config.failureAction}.`,
         facts,
       ),
       ...(written === undefined ? [] : causesOf(record, written).slice(-1)),
@@ -334,8 +355,8 @@ function explainStopped(record: RunRecord, service: Service, work: Work, does: s
   };
 }
 
-/** Back to the spec before, if its tasks run. */
-function backAdvice(record: RunRecord, service: Service): string | undefined {
+/** Suggests a rollback, if the previous spec's tasks would run. */
+function rollbackAdvice(record: RunRecord, service: Service): string | undefined {
   if (service.previousSpec === undefined) return undefined;
   const { name } = service.spec;
   const text = `Go back with docker service rollback ${name}, or update it to a version that works.`;

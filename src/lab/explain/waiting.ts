@@ -1,4 +1,4 @@
-// Why a task waits for a node: every filter that stands in its way, with the numbers, and what would let it through.
+// Explains why a task is pending: every filter that blocks it, with the numbers, and what would let it pass.
 
 import { demandOf, type FilterName } from '../../manager/scheduler/filter.ts';
 import type { NodeInfo } from '../../manager/scheduler/nodes.ts';
@@ -15,15 +15,15 @@ import { dropConstraints, remediesFor } from './remedies.ts';
 import { remedyText, rowsOf } from './rows.ts';
 import { portHolders, reservers, type Sight, sightOf } from './sight.ts';
 
-/** Why a task waits for a node, or to be let onto the one that it came with. */
+/** Explains why a task is waiting for a node, or for admission to its preassigned node. */
 export function explainWaiting(record: RunRecord, task: Task): Explanation {
   const name = record.taskName(task);
   const changes = record.changesOf('task').filter(({ event }) => event.id === task.id);
   const last = changes.at(-1);
   const leader = record.leader();
   const links = last === undefined ? [] : causesOf(record, last);
-  const sight = leader === undefined ? undefined : sightOf(record.world, leader[0]);
-  if (sight === undefined) {
+  const view = leader === undefined ? undefined : sightOf(record.world, leader[0]);
+  if (view === undefined) {
     return {
       subject: name,
       line: `${name} waits: no manager leads, so nobody places tasks.`,
@@ -31,11 +31,11 @@ export function explainWaiting(record: RunRecord, task: Task): Explanation {
       next: 'Nothing, until a manager leads.',
     };
   }
-  const all = judgeNodes(sight.scheduler, task, sight.store, sight.now);
-  // A task of a global service has nowhere else to go.
+  const all = judgeNodes(view.scheduler, task, view.store, view.now);
+  // A task of a global service can run only on its own node.
   const verdicts = task.nodeId === '' ? all : all.filter(({ nodeId }) => nodeId === task.nodeId);
-  const rows = rowsOf(record, sight, task, verdicts, '');
-  if (isForgotten(sight, task)) {
+  const rows = rowsOf(record, view, task, verdicts, '');
+  if (isUnqueued(view, task)) {
     const toStop = task.desiredState > TaskState.Complete;
     return {
       subject: name,
@@ -64,8 +64,8 @@ export function explainWaiting(record: RunRecord, task: Task): Explanation {
     .sort((a, b) => (a.ifOnly?.changes.length ?? 0) - (b.ifOnly?.changes.length ?? 0))[0];
   const ifOnly = nearest?.ifOnly && `With ${remedyText(nearest.ifOnly)}, ${nearest.node} takes ${name}.`;
   const { err } = task.status;
-  const details = obstacles(record, sight, task, verdicts);
-  const advice = adviceFor(record, sight, task, details, verdicts);
+  const details = findBlockers(record, view, task, verdicts);
+  const advice = adviceFor(record, view, task, details, verdicts);
   const at = last?.at ?? record.world.now;
   const event = last?.seq ?? record.last.seq;
   const line = `${name} waits: ${err === '' ? 'the scheduler has not looked at it yet' : err}.`;
@@ -99,33 +99,33 @@ export function explainWaiting(record: RunRecord, task: Task): Explanation {
 
 function adviceFor(
   record: RunRecord,
-  sight: Sight,
+  view: Sight,
   task: Task,
-  details: readonly Obstacle[],
+  details: readonly Blocker[],
   verdicts: readonly NodeVerdict[],
 ): string | undefined {
   const helps = runsInSeat(record, task);
   const remedies = details.flatMap(({ filter }) => {
-    // Who passes one filter still fails the next: only what stands alone in the way of a node is worth mending alone.
+    // Fixing one filter helps only on nodes that no other filter rejects.
     const alone = verdicts.filter(({ failing }) => failing.every((each) => each === filter));
-    return remediesFor(record, sight, task, filter, alone);
+    return remediesFor(record, view, task, filter, alone);
   });
   const found = tried(record, remedies, helps);
-  const service = sight.store.get('service', task.serviceId);
+  const service = view.store.get('service', task.serviceId);
   if (found !== undefined || service === undefined) return found;
-  const drop = dropConstraints(record, service, [...sight.store.list('node')]);
+  const drop = dropConstraints(record, service, [...view.store.list('node')]);
   return drop && tried(record, [drop], helps);
 }
 
 /**
- * Whether a waiting task is in no queue: an update had made it one of an older spec when there was no node for it, were it rolled back
- * since; or the leader has never taken it up.
+ * Whether a pending task is in no scheduler queue. Either an update made its spec outdated while it had no
+ * node (even if the update was rolled back since), or this leader never loaded it.
  */
-function isForgotten({ scheduler }: Sight, task: Task): boolean {
+function isUnqueued({ scheduler }: Sight, task: Task): boolean {
   return task.nodeId === '' && scheduler.pass === undefined && !scheduler.queue.has(task.id);
 }
 
-/** An update by force, if it makes a new task run. */
+/** Suggests a forced update, if that gets a new task running. */
 function forceAdvice(record: RunRecord, serviceId: string): Pick<Explanation, 'youCan'> {
   const service = record.state()?.get('service', serviceId);
   if (service === undefined) return {};
@@ -134,15 +134,17 @@ function forceAdvice(record: RunRecord, serviceId: string): Pick<Explanation, 'y
   return youCan === undefined ? {} : { youCan };
 }
 
-interface Obstacle {
+interface Blocker {
   readonly filter: FilterName;
   readonly sentence: string;
   readonly facts: ExplanationLink['facts'];
-  /** Who has what is lacking. */
+  /** A sentence that names the tasks holding the missing resource. */
   readonly held?: string;
 }
 
-/** Of the nodes without enough room the one that lacks least, and nothing else if there is such a one. */
+/**
+ * Of the nodes with too few resources, the one that fails the fewest filters, and then is closest to fitting.
+ */
 function nearest(
   { scheduler }: Sight,
   { spec: { reservations } }: Task,
@@ -162,19 +164,21 @@ function nearest(
   return found;
 }
 
-const lacking = {
+const blockerPhrases = {
   plugins: 'a plugin missing',
   platform: 'another platform',
   volumes: 'no cluster volume that fits',
 } as const;
 
-/** The filters that stand in the way, each with its numbers, the one that rejects most nodes first. */
-function obstacles(
+/**
+ * The filters that block the task, with their numbers. The filter that rejects the most nodes comes first.
+ */
+function findBlockers(
   record: RunRecord,
-  sight: Sight,
+  view: Sight,
   task: Task,
   verdicts: readonly NodeVerdict[],
-): readonly Obstacle[] {
+): readonly Blocker[] {
   const byFilter = new Map<FilterName, NodeVerdict[]>();
   for (const verdict of verdicts) {
     for (const filter of verdict.failing) {
@@ -184,17 +188,20 @@ function obstacles(
   return [...byFilter]
     .sort(([, a], [, b]) => b.length - a.length)
     .map(
-      ([filter, rejecting]): Obstacle => ({ filter, ...obstacle(record, sight, task, filter, rejecting) }),
+      ([filter, rejecting]): Blocker => ({
+        filter,
+        ...describeBlocker(record, view, task, filter, rejecting),
+      }),
     );
 }
 
-function obstacle(
+function describeBlocker(
   record: RunRecord,
-  sight: Sight,
+  view: Sight,
   task: Task,
   filter: FilterName,
   rejecting: readonly NodeVerdict[],
-): Omit<Obstacle, 'filter'> {
+): Omit<Blocker, 'filter'> {
   const names = listOf(rejecting.map(({ nodeId }) => record.nodeName(nodeId)).sort(byText));
   const facts = { nodes: rejecting.length };
   switch (filter) {
@@ -213,13 +220,13 @@ function obstacle(
     }
     case 'resources': {
       const { nanoCpus, memoryBytes } = task.spec.reservations;
-      const { nodeId, info } = nearest(sight, task, rejecting);
-      const short = findingsOf({ task, info }, demandOf(task, sight.store), () => '').find(
+      const { nodeId, info } = nearest(view, task, rejecting);
+      const short = findingsOf({ task, info }, demandOf(task, view.store), () => '').find(
         (finding) => finding.filter === filter,
       );
       const holders = [
-        ...(nanoCpus > info.nanoCpus ? reservers(record, sight, nodeId, 'cpu') : []),
-        ...(memoryBytes > info.memoryBytes ? reservers(record, sight, nodeId, 'memory') : []),
+        ...(nanoCpus > info.nanoCpus ? reservers(record, view, nodeId, 'cpu') : []),
+        ...(memoryBytes > info.memoryBytes ? reservers(record, view, nodeId, 'memory') : []),
       ];
       return {
         sentence: `The scheduler finds ${short?.reason} on ${record.nodeName(nodeId)}.`,
@@ -236,8 +243,8 @@ function obstacle(
       };
     }
     case 'host ports': {
-      const [port = ''] = demandOf(task, sight.store).hostPorts;
-      const holders = rejecting.flatMap(({ nodeId }) => portHolders(record, sight, nodeId, port));
+      const [port = ''] = demandOf(task, view.store).hostPorts;
+      const holders = rejecting.flatMap(({ nodeId }) => portHolders(record, view, nodeId, port));
       return {
         sentence: `The scheduler finds host port ${port} held by ${listOf(holders, 3)}.`,
         facts: { ...facts, port },
@@ -250,7 +257,7 @@ function obstacle(
       };
     default:
       return {
-        sentence: `The scheduler finds ${lacking[filter]} on ${names}.`,
+        sentence: `The scheduler finds ${blockerPhrases[filter]} on ${names}.`,
         facts,
       };
   }

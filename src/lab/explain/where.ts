@@ -1,4 +1,5 @@
-// Why here, and why not there: the placement of a task or of a service's tasks, and one node's part in it.
+// Answers the `placement` and `why-not` subjects: where a task or a service's tasks are placed, and why not
+// on a given node.
 
 import { demandOf, rejections } from '../../manager/scheduler/filter.ts';
 import type { Service } from '../../model/objects.ts';
@@ -11,7 +12,10 @@ import { explainService } from './service.ts';
 import { sightOf } from './sight.ts';
 import { explainPlacement, findTask } from './task.ts';
 
-/** Why a task is where it is; of a service the nodes of its tasks, or the placement of its latest one. Undefined for what is neither. */
+/**
+ * Explains the placement of a task, of a global service's tasks, or of a replicated service's latest task.
+ * Returns undefined if `subject` is neither a task nor a service.
+ */
 export function explainWhere(record: RunRecord, subject: string): Explanation | undefined {
   const service = record.state()?.findByName('service', subject);
   if (service === undefined) return explainPlacement(record, findTask(record, subject));
@@ -20,14 +24,17 @@ export function explainWhere(record: RunRecord, subject: string): Explanation | 
   return explainPlacement(record, task) ?? explainService(record, service);
 }
 
-/** Why a task, or a service's, is not on a node. Undefined when there is no such node, task or service. */
+/**
+ * Explains why a task, or a service's task, is not on a node. Undefined if the node, task or service is
+ * unknown.
+ */
 export function explainWhyNot(record: RunRecord, host: string, subject: string): Explanation | undefined {
   const nodeId = record.nodeId(host);
   if (nodeId === undefined) return undefined;
   const service = record.state()?.findByName('service', subject);
   if (service !== undefined && isOnEveryNode(service)) {
-    const seat = explainAbsent(record, service, nodeId) ?? explainWhere(record, `${subject}.${host}`);
-    return seat ?? explainService(record, service);
+    const onNode = explainAbsent(record, service, nodeId) ?? explainWhere(record, `${subject}.${host}`);
+    return onNode ?? explainService(record, service);
   }
   const explanation = explainWhere(record, subject);
   const row = explanation?.nodes?.find(({ node }) => node === host);
@@ -45,20 +52,20 @@ export function explainWhyNot(record: RunRecord, host: string, subject: string):
   };
 }
 
-/** Whether the filters would let a task onto a node now. */
+/** Whether the filters would accept the task on the node now. */
 function fitsNow(record: RunRecord, nodeId: string, { subject }: Explanation): boolean {
   const [leader] = record.leader() ?? [];
-  const sight = leader === undefined ? undefined : sightOf(record.world, leader);
-  const info = sight?.scheduler.nodes.get(nodeId);
+  const view = leader === undefined ? undefined : sightOf(record.world, leader);
+  const info = view?.scheduler.nodes.get(nodeId);
   const change = findTask(record, subject).at(-1);
-  if (sight === undefined || info === undefined || change === undefined || change.event.action === 'remove') {
+  if (view === undefined || info === undefined || change === undefined || change.event.action === 'remove') {
     return false;
   }
-  return rejections(demandOf(change.event.after, sight.store), info).length === 0;
+  return rejections(demandOf(change.event.after, view.store), info).length === 0;
 }
 
-/** What a node was, for which an operator has another word. */
-const past: ReadonlyMap<string, string> = new Map([
+/** The past participles of availabilities, for use in sentences. */
+const participles: ReadonlyMap<string, string> = new Map([
   ['drain', 'drained'],
   ['pause', 'paused'],
 ]);
@@ -74,11 +81,11 @@ function whyNot(
     return `The orchestrator made ${name} for ${chosen?.node}, and for no other node.`;
   if (row === undefined) return `${host} was no node of the swarm when the scheduler looked at ${name}.`;
   if (row.rejected.length > 0 && chosen !== undefined) {
-    const reasons = row.rejected.map((reason) => past.get(reason) ?? reason).join('; ');
-    const then = `${host} was passed over for ${name}: ${reasons} then`;
-    const told = now ? `${then}, and it qualifies now.` : `${then}.`;
-    return told.split(' ').length <= 18
-      ? told
+    const reasons = row.rejected.map((reason) => participles.get(reason) ?? reason).join('; ');
+    const prefix = `${host} was passed over for ${name}: ${reasons} then`;
+    const line = now ? `${prefix}, and it qualifies now.` : `${prefix}.`;
+    return line.split(' ').length <= 18
+      ? line
       : `${host} was passed over for ${name}: ${row.rejected.length} filters of the scheduler rejected it then.`;
   }
   if (row.rejected.length > 0) {
@@ -91,7 +98,7 @@ function whyNot(
   return `${host} qualified for ${name}, but ${chosen.node} came first: ${comparison(row, chosen, decidedBy)}.`;
 }
 
-/** The first key in which the chosen node is better, unless ranks did not decide. */
+/** The first key on which the chosen node is better, unless something other than rank decided. */
 function comparison(row: NodeRow, chosen: NodeRow, by: Decider | undefined): string {
   if (by === 'spread') return 'preferences are spread over before tasks are counted';
   if (by === 'turn') return 'the group is dealt out in turn';
@@ -103,7 +110,7 @@ function comparison(row: NodeRow, chosen: NodeRow, by: Decider | undefined): str
   return 'it has the lower ID';
 }
 
-/** The newest task of a service that is meant to run, by ID: one without a node before one that has one. */
+/** The ID of the service's newest task that is meant to run. Unassigned tasks take precedence. */
 function latestTask(record: RunRecord, { id }: Service): string {
   const tasks = [...(record.state()?.tasksOfService(id) ?? [])].filter(
     ({ desiredState }) => desiredState <= TaskState.Complete,

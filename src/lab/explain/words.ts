@@ -1,4 +1,5 @@
-// Events and committed changes in words, one sentence each: the actor first, the present tense, the numbers as they are in the run.
+// Turns events and committed changes into the links of a chain. Each is one sentence in the present tense
+// that starts with the actor and uses the run's actual numbers.
 
 import { shortImage } from '../../docker/tasks.ts';
 import type { Node, Task } from '../../model/objects.ts';
@@ -9,7 +10,7 @@ import { type ExplanationLink, type Facts, listOf, type Root, seconds } from './
 import type { Change, Event, Note, RunRecord } from './record.ts';
 import { commandSaid, type Said } from './typed.ts';
 
-/** The link of an event where a chain begins. */
+/** The link for the root event of a chain. */
 export function rootLink(record: RunRecord, event: Event): ExplanationLink {
   const { at, seq, to } = event;
   const link = (root: Root, actor: string, sentence: string, facts: Facts = {}): ExplanationLink => ({
@@ -67,7 +68,7 @@ function timerText({ body, to }: Event): readonly [actor: string, sentence: stri
   }
 }
 
-/** A machine alone against all others is cut off; the others need not be named. */
+/** Like `faultText`, but a partition that isolates one machine names only that machine. */
 function shortFaultText(fault: Fault): string {
   if (fault.kind !== 'partition') return faultText(fault);
   const alone = fault.groups.find((group) => group.length === 1);
@@ -75,11 +76,11 @@ function shortFaultText(fault: Fault): string {
   return `the network splits: ${fault.groups.map((group) => listOf(group)).join(' | ')}`;
 }
 
-/** The link of a committed change; undefined for one that nobody needs to be told. */
+/** The link for a committed change; undefined if the change is not worth reporting. */
 export function changeLink(record: RunRecord, change: Change): ExplanationLink | undefined {
-  const said = changeText(record, change);
-  if (said === undefined) return undefined;
-  const [actor, sentence, facts = {}] = said;
+  const statement = changeText(record, change);
+  if (statement === undefined) return undefined;
+  const [actor, sentence, facts = {}] = statement;
   return { at: change.at, actor, sentence, facts, event: change.seq };
 }
 
@@ -89,7 +90,7 @@ function changeText(record: RunRecord, change: Change): Said | undefined {
   switch (event.kind) {
     case 'task':
       if (event.action === 'remove') {
-        // Slots that are dead go with the orchestrator's own plan (R-O38).
+        // The orchestrator deletes dead slots itself (R-O38).
         const actor = reactor === 'replicated' || reactor === 'global' ? 'orchestrator' : 'task reaper';
         return [actor, `The ${actor} deletes ${record.taskName(event.before)}.`];
       }
@@ -145,7 +146,7 @@ function taskText(
     ];
   }
   if (before.desiredState !== after.desiredState && !isTerminal(state)) {
-    // A task of a job is to complete.
+    // A job's task has the desired state complete.
     if (after.desiredState <= TaskState.Complete) {
       return ['restart supervisor', `The restart supervisor lets ${name} start.`];
     }
@@ -166,7 +167,7 @@ function taskText(
     case TaskState.Rejected: {
       const [, enforcer] = /^task rejected by (.*)$/.exec(message) ?? [];
       if (enforcer !== undefined) return [enforcer, `The ${enforcer} rejects ${name}: ${quoted(err)}.`];
-      // Nobody runs it, so nobody stops it: the scheduler writes it off (R-O9).
+      // No agent has the task, so the scheduler marks it as shut down (R-O9).
       if (node === '')
         return ['scheduler', `The scheduler writes off ${name}: it is to stop and has no node.`];
       const why = err === '' ? '' : `: ${quoted(err)}`;
@@ -183,7 +184,7 @@ function taskText(
   }
 }
 
-/** Why a task has no image; its node tells nobody. */
+/** Why the image pull failed, which the node does not report to the managers. */
 function pullText(record: RunRecord, { nodeId, spec, status }: Task, seq: number): string {
   if (!status.err.startsWith('No such image: ')) return '';
   const failed = record.notes.findLast(
@@ -200,7 +201,7 @@ function nodeName(node: Node): string {
   return node.description?.hostname ?? node.id;
 }
 
-/** Somebody else's words; between other marks when they have such marks themselves. */
+/** Quotes external text, with curly quotes if it contains straight ones. */
 export function quoted(text: string): string {
   return text.includes('"') ? `“${text}”` : `"${text}"`;
 }

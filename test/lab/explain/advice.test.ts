@@ -1,4 +1,4 @@
-// Advice is a command that was tried on a copy of the world and helped there. What does not help is not said.
+// Advice is offered only if its command worked on a copy of the world.
 
 import { expect, test } from 'vitest';
 import type { ClusterRequest } from '../../../src/lab/cluster.ts';
@@ -73,7 +73,7 @@ test.each<[string, string, (lab: Lab) => void, string | undefined]>([
   expect(explained(small, script, subject).youCan).toBe(youCan);
 });
 
-test('a machine that is missed is told to come back only when that is all it takes', () => {
+test('restoring a machine is advised only if that alone fixes the problem', () => {
   const crash =
     (...hosts: string[]) =>
     (lab: Lab) => {

@@ -1,15 +1,16 @@
-// What is wrong with an explanation as the page tells it in Chinese: each sentence must be known there, and keep its names and numbers.
+// Checks the Chinese translation of an explanation: every sentence must be translated and keep its names and
+// numbers.
 
 import type { Explanation } from '../../../src/lab/explain/explanation.ts';
 import type { RunRecord } from '../../../src/lab/explain/record.ts';
 import { told } from '../../../src/web/page/texts/reasons.zh.ts';
 
-/** Words that no name is, and that a sentence which was left in English has. */
+/** Common English words, which reveal a sentence that was left untranslated. */
 const english =
   /\b(the|of|is|are|was|has|have|had|and|or|to|in|on|it|its|for|with|not|no|than|that|which)\b/i;
-/** Services of tests that are called by a word which sentences have too. */
+/** Service names in tests that are also ordinary words in sentences. */
 const ordinary = new Set(['job', 'other', 'old']);
-/** What stays as it is: whatever stands between quotation marks, and command lines. */
+/** Text that is not translated: quotations and command lines. */
 const kept = [/“[^”]*”|"[^"]*"/g, /\b(docker|lab) [^。，]*/g];
 
 export function faultsInChinese(record: RunRecord, explanation: Explanation): readonly string[] {

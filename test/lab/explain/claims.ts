@@ -1,5 +1,5 @@
-// What an explanation claims, held against the world and the record of the run: counts, names, states, times, and what it says will come. Each
-// claim that is not so is told in words.
+// Checks the claims of an explanation against the world and the run record: counts, names, states, times and
+// predictions. Returns a message for each false claim.
 
 import type { SwarmWorld } from '../../../src/cluster/types.ts';
 import type { Explanation, ExplanationLink } from '../../../src/lab/explain/explanation.ts';
@@ -17,7 +17,7 @@ import { isTerminal, TaskState, taskStateName } from '../../../src/model/state.t
 
 type Claim = readonly [pattern: RegExp, isTrue: (record: RunRecord, ...words: string[]) => boolean];
 
-/** Of a machine that has joined again the newest node counts. */
+/** If a machine has rejoined, its newest node is used. */
 function nodeOf({ world }: RunRecord, host: string): Node | undefined {
   const nodes = (stateOf(world)?.list('node') ?? []).filter((node) => node.description?.hostname === host);
   return nodes.sort((a, b) => b.meta.createdAt - a.meta.createdAt)[0];
@@ -27,14 +27,14 @@ function serviceOf({ world }: RunRecord, name: string): Service | undefined {
   return stateOf(world)?.findByName('service', name);
 }
 
-/** All tasks that a seat such as `web.1` has now. */
-function tasksOf(record: RunRecord, seat: string): readonly Task[] {
+/** All current tasks of a slot such as `web.1`. */
+function tasksOf(record: RunRecord, slotName: string): readonly Task[] {
   return (stateOf(record.world)?.list('task') ?? lastTasks(record)).filter(
-    (task) => record.taskName(task) === seat,
+    (task) => record.taskName(task) === slotName,
   );
 }
 
-/** As they were when the last manager stopped. */
+/** The tasks as they were when the last manager stopped. */
 function lastTasks(record: RunRecord): readonly Task[] {
   const tasks = new Map<string, Task>();
   for (const { event } of record.changesOf('task')) {
@@ -48,21 +48,21 @@ function isWanted({ desiredState }: Task): boolean {
   return desiredState <= TaskState.Running;
 }
 
-/** The machines on which a container of a seat runs. */
-function hostsThatRun(record: RunRecord, seat: string): readonly string[] {
+/** The machines that run a container for the slot. */
+function hostsThatRun(record: RunRecord, slotName: string): readonly string[] {
   const { world } = record;
   return world.hostNames().filter((host) => {
     const memory = world.stateOf(host);
     if (memory?.role !== 'node' || world.isPaused(host)) return false;
     return [...(memory.agent?.containers.values() ?? [])].some(({ phase, taskId }) => {
       const task = memory.agent?.tasks.get(taskId)?.task;
-      return phase === 'running' && task !== undefined && record.taskName(task) === seat;
+      return phase === 'running' && task !== undefined && record.taskName(task) === slotName;
     });
   });
 }
 
-/** The tasks of a service that are meant to run, and whose containers do. */
-function thoseThatRun({ world }: RunRecord, name: string): readonly Task[] {
+/** The tasks of a service that are meant to run and whose containers are running. */
+function runningTasks({ world }: RunRecord, name: string): readonly Task[] {
   const state = stateOf(world);
   const service = state?.findByName('service', name);
   return (state?.tasksOfService(service?.id ?? '') ?? []).filter((task) => {
@@ -74,13 +74,13 @@ function thoseThatRun({ world }: RunRecord, name: string): readonly Task[] {
   });
 }
 
-function runsSoMany(record: RunRecord, name: string, count: string, wanted: string): boolean {
+function runsCount(record: RunRecord, name: string, count: string, wanted: string): boolean {
   const mode = serviceOf(record, name)?.spec.mode;
   const isAsked = mode?.kind !== 'replicated' || mode.replicas === Number(wanted);
-  return isAsked && thoseThatRun(record, name).length === Number(count);
+  return isAsked && runningTasks(record, name).length === Number(count);
 }
 
-/** Whether a node has been in a state, and in no other, from a time on. */
+/** Whether a node has been in one state continuously since `time`. */
 function isSince(record: RunRecord, host: string, time: string, read: (node: Node) => string): boolean {
   const id = nodeOf(record, host)?.id;
   const changed = record
@@ -94,7 +94,7 @@ function isSince(record: RunRecord, host: string, time: string, read: (node: Nod
   return changed !== undefined && formatTime(changed.at) === time;
 }
 
-/** Whether a fault of a machine happened so many seconds ago. */
+/** Whether a fault hit the machine `ago` seconds ago. */
 function wasAgo(record: RunRecord, host: string, ago: string): boolean {
   return record.events.some(
     (event) =>
@@ -105,15 +105,15 @@ function wasAgo(record: RunRecord, host: string, ago: string): boolean {
   );
 }
 
-/** Whether clocks, disks and links are as usual: what is said to come in so many seconds may come later otherwise. */
-function isPunctual({ events }: RunRecord): boolean {
+/** Whether clocks, disks and links are normal. Otherwise a predicted event may come late. */
+function hasNormalTiming({ events }: RunRecord): boolean {
   return events.every(
     ({ kind, body }) =>
       kind !== 'fault' || !['clock', 'slow-disk', 'link', 'cut', 'partition'].includes(body.kind),
   );
 }
 
-/** What is so some time later, if nobody does anything. */
+/** The world after `seconds` more, with no further inputs. */
 function later({ world }: RunRecord, seconds: number): SwarmWorld {
   const copy = world.fork();
   copy.runUntil(copy.now + Math.ceil(seconds * second));
@@ -122,18 +122,18 @@ function later({ world }: RunRecord, seconds: number): SwarmWorld {
 
 const host = String.raw`(\w+\d)`;
 const time = String.raw`(\d[\d:.]*\d)`;
-const seat = String.raw`([\w-]+\.[\w-]+)`;
+const slotName = String.raw`([\w-]+\.[\w-]+)`;
 const claim = (text: string, isTrue: Claim[1]): Claim => [new RegExp(text), isTrue];
 
 const claims: readonly Claim[] = [
   // Services.
-  claim(String.raw`^(\S+) runs (\d+) of (\d+) tasks`, runsSoMany),
-  claim(`${seat} waits for a node`, (record, name) =>
+  claim(String.raw`^(\S+) runs (\d+) of (\d+) tasks`, runsCount),
+  claim(`${slotName} waits for a node`, (record, name) =>
     tasksOf(record, name).some(({ status }) => status.state === TaskState.Pending),
   ),
   claim(String.raw`^(\S+) runs .*: nothing is left to do\.`, (record, name) => {
     const mode = serviceOf(record, name)?.spec.mode;
-    return mode?.kind !== 'replicated' || thoseThatRun(record, name).length === mode.replicas;
+    return mode?.kind !== 'replicated' || runningTasks(record, name).length === mode.replicas;
   }),
   claim(String.raw`^(\S+) is no service any more`, (record, name) => serviceOf(record, name) === undefined),
   claim(
@@ -150,29 +150,32 @@ const claims: readonly Claim[] = [
       Number(done) + Number(now) <= Number(all),
   ),
   claim(
-    String.raw`^The update of (\S+) waits for ${seat}`,
+    String.raw`^The update of (\S+) waits for ${slotName}`,
     (record, name, task) =>
       serviceOf(record, name)?.updateStatus?.state === 'updating' &&
       tasksOf(record, task).some(({ status }) => status.state === TaskState.Pending),
   ),
   // Tasks.
-  claim(`^${seat} waits: `, (record, name) =>
+  claim(`^${slotName} waits: `, (record, name) =>
     tasksOf(record, name).some(({ status }) => status.state === TaskState.Pending),
   ),
-  claim(`^${seat} is new: `, (record, name) =>
+  claim(`^${slotName} is new: `, (record, name) =>
     tasksOf(record, name).some(({ status }) => status.state === TaskState.New),
   ),
-  claim(`^${seat} is gone: `, (record, name) =>
+  claim(`^${slotName} is gone: `, (record, name) =>
     tasksOf(record, name).every((task) => !isWanted(task) || task.status.state !== TaskState.Running),
   ),
-  claim(`^${seat} does not run: ${host}`, (record, name, node) => !hostsThatRun(record, name).includes(node)),
-  claim(`^${seat} runs (?:on|for) `, (record, name) => hostsThatRun(record, name).length > 0),
-  claim(`^${seat} runs twice: `, (record, name) => hostsThatRun(record, name).length > 1),
-  claim(String.raw`^${seat} is (\w+) on ${host}`, (record, name, state, node) => {
+  claim(
+    `^${slotName} does not run: ${host}`,
+    (record, name, node) => !hostsThatRun(record, name).includes(node),
+  ),
+  claim(`^${slotName} runs (?:on|for) `, (record, name) => hostsThatRun(record, name).length > 0),
+  claim(`^${slotName} runs twice: `, (record, name) => hostsThatRun(record, name).length > 1),
+  claim(String.raw`^${slotName} is (\w+) on ${host}`, (record, name, state, node) => {
     const told = record
       .changesOf('task')
       .map(({ event }) => (event.action === 'remove' ? event.before : event.after));
-    // What a leader decided and did not live to apply is in the state alone.
+    // A change that a leader proposed but never applied is only in the store.
     return [...told, ...tasksOf(record, name)].some(
       (task) =>
         record.taskName(task) === name &&
@@ -180,7 +183,7 @@ const claims: readonly Claim[] = [
         record.nodeName(task.nodeId) === node,
     );
   }),
-  claim(`^The scheduler (?:puts|confirms) ${seat} on ${host}`, (record, name, node) =>
+  claim(`^The scheduler (?:puts|confirms) ${slotName} on ${host}`, (record, name, node) =>
     record
       .changesOf('task')
       .some(
@@ -190,8 +193,8 @@ const claims: readonly Claim[] = [
           record.nodeName(event.after.nodeId) === node,
       ),
   ),
-  claim(String.raw`^${seat} .*; it starts again in (\d+\.\d) s`, (record, name, left) => {
-    if (!isPunctual(record)) return true;
+  claim(String.raw`^${slotName} .*; it starts again in (\d+\.\d) s`, (record, name, left) => {
+    if (!hasNormalTiming(record)) return true;
     const then = later(record, Number(left) + 0.5);
     const waits = (record.state()?.list('task') ?? []).filter(
       (task) => record.taskName(task) === name && task.desiredState === TaskState.Ready,
@@ -267,14 +270,14 @@ function wonTerm({ notes }: RunRecord, name: string, term: string): boolean {
   );
 }
 
-/** The tasks that are to run on a machine. */
+/** The tasks that are meant to run on a machine. */
 function meantFor(record: RunRecord, name: string): readonly Task[] {
   const tasks = stateOf(record.world)?.tasksOfNode(nodeOf(record, name)?.id ?? '') ?? [];
   return tasks.filter((task) => isWanted(task) && !isTerminal(task.status.state));
 }
 
-/** What a sentence of a chain says of the event that it tells. */
-const deeds: readonly (readonly [
+/** What each kind of sentence in a chain claims about its event. */
+const eventClaims: readonly (readonly [
   RegExp,
   (record: RunRecord, changes: readonly Change[], ...words: string[]) => boolean,
 ])[] = [
@@ -319,8 +322,8 @@ const deeds: readonly (readonly [
   ],
 ];
 
-function falseDeeds(record: RunRecord, { event, sentence }: ExplanationLink): readonly string[] {
-  return deeds.flatMap(([pattern, isTrue]) => {
+function falseEventClaims(record: RunRecord, { event, sentence }: ExplanationLink): readonly string[] {
+  return eventClaims.flatMap(([pattern, isTrue]) => {
     const found = pattern.exec(sentence);
     const changes = record.changesIn(event);
     return found === null || isTrue(record, changes, ...found.slice(1))
@@ -329,8 +332,8 @@ function falseDeeds(record: RunRecord, { event, sentence }: ExplanationLink): re
   });
 }
 
-/** Machines and tasks that nobody has ever had. */
-function strangers(record: RunRecord, text: string): readonly string[] {
+/** Names in the text of machines and tasks that never existed. */
+function unknownNames(record: RunRecord, text: string): readonly string[] {
   const hosts = record.world.hostNames();
   const seats = new Set(
     record
@@ -344,7 +347,7 @@ function strangers(record: RunRecord, text: string): readonly string[] {
   );
 }
 
-/** Everything that an explanation says and that is not so. */
+/** All false claims of an explanation. */
 export function falseClaims(record: RunRecord, explanation: Explanation): readonly string[] {
   const { chain, ifOnly = '', line, next = '', youCan = '' } = explanation;
   const wrong = claims.flatMap(([pattern, isTrue]) => {
@@ -354,27 +357,27 @@ export function falseClaims(record: RunRecord, explanation: Explanation): readon
   const forces = youCan.includes('force-new-cluster');
   return [
     ...new Set(wrong),
-    ...chain.flatMap((link) => falseDeeds(record, link)),
+    ...chain.flatMap((link) => falseEventClaims(record, link)),
     ...[line, next, ifOnly, youCan, ...chain.map(({ sentence }) => sentence)].flatMap((text) =>
-      strangers(record, text),
+      unknownNames(record, text),
     ),
     ...falsePrediction(record, explanation),
     ...(forces && hasMajority(record.world) ? [`a majority lives: ${youCan}`] : []),
   ];
 }
 
-/** When a machine that nobody misses will be marked down. */
+/** Checks the predicted time at which an unavailable machine is marked down. */
 function falsePrediction(record: RunRecord, { subject, next = '' }: Explanation): readonly string[] {
   const [, left] = /marks it down in (\d+\.\d) s/.exec(next) ?? [];
-  if (left === undefined || !isPunctual(record)) return [];
+  if (left === undefined || !hasNormalTiming(record)) return [];
   const then = later(record, Number(left) + 0.5);
-  // Another leader gives it another grace.
+  // A new leader would start a new grace period.
   if (leaderOf(then)?.[1].leadership?.term !== leaderOf(record.world)?.[1].leadership?.term) return [];
   const node = stateOf(then)?.get('node', nodeOf(record, subject)?.id ?? '');
   return node?.status.state === 'down' ? [] : [`it does not come: ${next}`];
 }
 
-/** Whether the managers of some list run, can be reached, and are more than half of it. */
+/** Whether a majority of some manager's member list is running and reachable. */
 function hasMajority(world: SwarmWorld): boolean {
   const running = world
     .hostNames()

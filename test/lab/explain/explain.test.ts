@@ -1,4 +1,4 @@
-// The worked explanations, each staged: what they say, and the numbers, which are compared with the run itself.
+// Worked examples of explanations: their wording, and their numbers compared with the run itself.
 
 import { expect, test } from 'vitest';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
@@ -13,7 +13,7 @@ function webOnWorkers(lab: Lab): void {
   lab.untilConverged();
 }
 
-test('E1: a node is down after three of the periods it was given, counted from its last heartbeat', () => {
+test('E1: a node is down three heartbeat periods after its last heartbeat', () => {
   const swarm = play({ managers: 1, workers: 3 }, (lab) => {
     webOnWorkers(lab);
     lab.wait('20s');
@@ -50,7 +50,7 @@ test('E1: a node is down after three of the periods it was given, counted from i
   );
 });
 
-test('E2: a task is where the fewest tasks of its service are, and where there is a tie the fewest in all', () => {
+test('E2: a task goes to the node with the fewest tasks of its service, then the fewest overall', () => {
   const explanation = explained(
     { managers: 1, workers: 4 },
     (lab) => {
@@ -91,7 +91,7 @@ test('E2: a task is where the fewest tasks of its service are, and where there i
   expect(explanation.rule?.reference).toBe('R-S14');
 });
 
-test('E2: a tie is broken by all tasks, and what would have broken it otherwise has been tried', () => {
+test('E2: total tasks break a tie, and the counterfactual is verified', () => {
   const explanation = explained(
     { managers: 1, workers: 2 },
     (lab) => {
@@ -110,7 +110,7 @@ test('E2: a tie is broken by all tasks, and what would have broken it otherwise 
   expect(explanation.ifOnly).toBe('With 1 task in all, worker2 comes first.');
 });
 
-test('E3: a task that waits is told every filter that stands in its way, with numbers', () => {
+test('E3: a pending task lists every filter that blocks it, with numbers', () => {
   const explanation = explained(
     { managers: 1, workers: 3, nodes: { worker3: { labels: { rack: 'b' }, cpus: 1 } } },
     (lab) => {
@@ -142,7 +142,7 @@ test.each([
   [{ reserveCpus: 0.5, genericResources: ['gpu=2'] }, 'no gpu=2 on manager1', '--generic-resource-rm gpu'],
   [{ reserveMemory: '6g' }, '4096 of 6144 MiB unreserved on manager1', '--reserve-memory 4096m'],
   [{ reserveMemory: '20g' }, '4096 of 20480 MiB unreserved on manager1', '--reserve-memory 4096m'],
-])('E3: a task that waits is told what is short, and what helps: %j', (options, short, help) => {
+])('E3: a pending task names the missing resource and a fix: %j', (options, short, help) => {
   const explanation = explained(
     { managers: 1, workers: 0 },
     (lab) => {
@@ -157,7 +157,7 @@ test.each([
   expect(explanation.youCan).toBe(`Reserve less with docker service update ${help} api.`);
 });
 
-test('the first task of a job is called by the node that it came to', () => {
+test('the first task of a job is named after its node', () => {
   const explanation = explained(
     { managers: 1, workers: 0 },
     (lab) => {
@@ -170,7 +170,7 @@ test('the first task of a job is called by the node that it came to', () => {
   expect(sentences(explanation)).toContain('backup.manager1 ends 2.0 s after its start.');
 });
 
-test('E4: a node that is back stays empty, for nothing is left to place', () => {
+test('E4: a node that returns stays empty, because nothing is left to place', () => {
   const explanation = explained(
     { managers: 1, workers: 3 },
     (lab) => {
@@ -197,7 +197,7 @@ test('E4: a node that is back stays empty, for nothing is left to place', () => 
   expect(explanation.youCan).toContain('docker service update --force web');
 });
 
-test('E4: of a node that may not run a service nobody says that tasks prefer it', () => {
+test('E4: a node that cannot run a service is not said to be preferred by its tasks', () => {
   const explanation = explained(
     { managers: 3, workers: 2 },
     (lab) => {
@@ -216,7 +216,7 @@ test('E4: of a node that may not run a service nobody says that tasks prefer it'
   expect(explanation.next).toContain('manager3 runs 0 tasks');
 });
 
-test('E5: an update completes though every task of it crashes, for they crash too late to count', () => {
+test('E5: an update completes although all its tasks crash, because they crash after the monitor period', () => {
   const explanation = explained(
     { managers: 1, workers: 3 },
     (lab) => {
@@ -245,7 +245,7 @@ test('E5: an update completes though every task of it crashes, for they crash to
   expect(sentences(explanation)).toContain(
     'The updater compares 0 failed of 5 slots = 0.00, not greater than 0.00, and completes.',
   );
-  // Tried in another run: it pauses when the first task has ended.
+  // Verified in a replay: the update pauses when the first task ends.
   const [, paused = ''] =
     /^With --update-monitor 25s the updater pauses at 00:(\d\d\.\d{3})\.$/.exec(explanation.ifOnly ?? '') ??
     [];
@@ -264,7 +264,7 @@ const failingOn = (hosts: readonly string[]) => (lab: Lab) => {
   lab.service.update('app', { image: 'app:2' });
 };
 
-test('E6: one failure of five is tolerated, for 0.20 is not greater than 0.20', () => {
+test('E6: one failure in five is tolerated, because 0.20 is not greater than 0.20', () => {
   const explanation = explained(
     { managers: 1, workers: 5 },
     (lab) => {
@@ -303,7 +303,7 @@ test('E6: the second failure is one too many, and the updater rolls back', () =>
   expect(explanation.next).toBe('Nothing: the rollback is over.');
 });
 
-test('E7: without a majority nobody leads, and docker gives two kinds of errors', () => {
+test('E7: without a majority there is no leader, and docker gives two kinds of errors', () => {
   const swarm = play({ managers: 3, workers: 2 }, (lab) => {
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, ...onWorkers });
     lab.untilConverged();
@@ -335,7 +335,7 @@ test('E7: without a majority nobody leads, and docker gives two kinds of errors'
   expect(sinceCrash).toBeGreaterThanOrEqual(9 * second);
   expect(sinceCrash).toBeLessThanOrEqual(20.1 * second);
   expect(explanation.youCan).toContain('docker swarm init --force-new-cluster');
-  // What a stopped swarm believes is told as a belief.
+  // Without a leader, the state is reported as last recorded, not as fact.
   expect(explainIn(record, 'web').line).toBe(
     'web stays as it is, for no manager leads: 2 of 2 ran by the last record.',
   );
@@ -344,7 +344,7 @@ test('E7: without a majority nobody leads, and docker gives two kinds of errors'
   );
 });
 
-test('E8: a manager that was cut off comes back with a higher term, and the leader gives up', () => {
+test('E8: a partitioned manager returns with a higher term, and the leader steps down', () => {
   const explanation = explained(
     { managers: 5, workers: 1 },
     (lab) => {
@@ -379,7 +379,7 @@ test('E8: a manager that was cut off comes back with a higher term, and the lead
   expect(linkOf(explanation, /election timer draws 1\d of 10–19 s/).root).toBe('draw');
 });
 
-test('E8: a leader that loses power is followed by the manager whose timer ends first', () => {
+test('E8: a leader that loses power is succeeded by the manager that times out first', () => {
   const explanation = explained(
     { managers: 3, workers: 1 },
     (lab) => {
@@ -399,13 +399,13 @@ test('E8: a leader that loses power is followed by the manager whose timer ends 
   const asks = linkOf(explanation, /asks for votes in term 3/);
   const draw = linkOf(explanation, /election timer draws/);
   expect(asks.root).toBe('timer');
-  // The timer counts ticks of 1 s since the leader was heard; the tick under way counts too.
+  // The timer counts ticks of 1 s since the last contact with the leader, including the current tick.
   const waited = (asks.at - heard.at) / second;
   expect(waited).toBeLessThanOrEqual(Number(draw.facts.drawn));
   expect(waited).toBeGreaterThan(Number(draw.facts.drawn) - 1);
 });
 
-test('a leader that is demoted hands over, and the chain begins at the command', () => {
+test('a demoted leader transfers leadership, and the chain begins at the command', () => {
   const explanation = explained(
     { managers: 3, workers: 1 },
     (lab) => {
@@ -427,7 +427,7 @@ test('a leader that is demoted hands over, and the chain begins at the command',
   expect(sentences(explanation)).toContain(`manager1 tells ${winner} to campaign at once.`);
 });
 
-test('a task that fails again and again is told by its latest life', () => {
+test('a task that fails repeatedly is explained by its latest attempt', () => {
   const swarm = play({ managers: 1, workers: 2 }, (lab) => {
     lab.image('p:1', { pull: 'missing' });
     lab.service.create('p', { image: 'p:1' });
@@ -436,7 +436,7 @@ test('a task that fails again and again is told by its latest life', () => {
   const explanation = explain(swarm.world, 'p.1');
   expect(explanation.line).toMatch(/^p\.1 is rejected on worker\d: "No such image: p:1"\.$/);
   expect(explanation.chain).toHaveLength(6);
-  // What the task does not say, its node has logged.
+  // The node's log has the detail that the task's status lacks.
   expect(explanation.chain.at(-1)?.sentence).toMatch(
     /"No such image: p:1"\. The pull failed: "manifest for p:1 not found: manifest unknown: manifest unknown"\.$/,
   );
@@ -445,7 +445,7 @@ test('a task that fails again and again is told by its latest life', () => {
   expect(explanation.next).toBe('The restart supervisor replaces it when its own restart delay is over.');
 });
 
-test('a mount that a machine cannot make names the command that makes its directory', () => {
+test('a failed bind mount suggests the command that creates its directory', () => {
   const swarm = play({ managers: 1, workers: 1 }, (lab) => {
     lab.service.create('p', { image: 'p:1', mounts: ['/srv/p:/p'], constraints: ['node.role==worker'] });
     lab.wait('3s');
@@ -454,7 +454,7 @@ test('a mount that a machine cannot make names the command that makes its direct
   expect(youCan).toBe('Make the directory: lab volume worker1 /srv/p KEY VALUE.');
 });
 
-test('the past of a task that has failed a thousand times is walked to its root', () => {
+test('a task that has failed a thousand times is traced to its root cause', () => {
   const swarm = play({ managers: 1, workers: 1 }, (lab) => {
     lab.image('p:1', { pull: 'missing' });
     lab.service.create('p', { image: 'p:1', restart: { delay: '1s' } });
@@ -467,7 +467,7 @@ test('the past of a task that has failed a thousand times is walked to its root'
   );
 });
 
-test('E9: an update waits in a circle, for start-first and a port of the host exclude each other', () => {
+test('E9: an update deadlocks, because start-first conflicts with a host port', () => {
   const swarm = play({ managers: 1, workers: 3 }, (lab) => {
     lab.service.create('edge', {
       image: 'edge:1',
@@ -494,7 +494,7 @@ test('E9: an update waits in a circle, for start-first and a port of the host ex
   for (const { rejected } of reasons) expect(rejected).toContain('host port in use');
 });
 
-test('E9: an update waits for a task that waits for a node, also when nobody wants it any more', () => {
+test('E9: an update waits for a pending task, even one that is no longer wanted', () => {
   const small = { managers: 1, workers: 2, nodes: { worker1: { cpus: 1 } } };
   const update = (lab: Lab) => {
     lab.service.create('agent', { image: 'agent:1', mode: 'global', ...onWorkers });
@@ -522,7 +522,7 @@ test('E9: an update waits for a task that waits for a node, also when nobody wan
   );
 });
 
-test('E10: a machine that hears no manager keeps its container, and a second runs elsewhere', () => {
+test('E10: a partitioned machine keeps its container, and a second one runs elsewhere', () => {
   let host = '';
   const swarm = play({ managers: 1, workers: 2 }, (lab) => {
     lab.node.update('manager1', { availability: 'drain' });
@@ -547,7 +547,7 @@ test('E10: a machine that hears no manager keeps its container, and a second run
   expect(explanation.rule?.tag).toBe('docs');
 });
 
-test('of a node nobody leads: why-not says that (R-R3)', () => {
+test('why-not reports that there is no leader (R-R3)', () => {
   const swarm = play({ managers: 2, workers: 1 }, (lab) => {
     lab.service.create('agent', { image: 'a:1', mode: 'global', ...onWorkers });
     lab.untilConverged();
@@ -557,7 +557,7 @@ test('of a node nobody leads: why-not says that (R-R3)', () => {
   expect(explain(swarm.world, 'why-not manager1 for agent').line).toMatch(/, for no manager leads: /);
 });
 
-test('a drained volume takes its task with it, and the command is told', () => {
+test('draining a volume stops its task, and the command is named', () => {
   const swarm = play({ managers: 1, workers: 1 }, (lab) => {
     lab.clusterVolume.create('pg', { driver: 'disks' });
     lab.service.create('db', {
@@ -575,7 +575,7 @@ test('a drained volume takes its task with it, and the command is told', () => {
   ]);
 });
 
-test('a task between two lives says how long it waits', () => {
+test('a task in its restart delay says how long it waits', () => {
   const explanation = explained(
     { managers: 1, workers: 1 },
     (lab) => {
@@ -590,7 +590,7 @@ test('a task between two lives says how long it waits', () => {
   expect(explanation.chain[0]?.sentence).toBe('c.1 ends 1.0 s after its start.');
 });
 
-test('explaining changes nothing, and says the same later of what has passed', () => {
+test('explaining changes nothing, and past events are explained the same way later', () => {
   const script = (explains: boolean) => (lab: Lab) => {
     webOnWorkers(lab);
     lab.crash('manager1');
@@ -616,7 +616,7 @@ test('explaining changes nothing, and says the same later of what has passed', (
   expect(JSON.stringify(explain(later.world, 'election 2'))).toBe(first);
 });
 
-test('a scenario tells its explanations in the story', () => {
+test('a scenario prints its explanations in the story', () => {
   const { outcome, lines } = playScenario({ managers: 1, workers: 2 }, (lab) => {
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, ...onWorkers });
     lab.untilConverged();
@@ -627,7 +627,7 @@ test('a scenario tells its explanations in the story', () => {
   expect(lines.at(-1)?.text).toMatch(/^The scheduler puts web\.2 on worker/);
 });
 
-test('a run that stands still at a moment with more to come is made again to the same moment', () => {
+test('a run stopped with more events due at the same time is replayed to the same point', () => {
   for (const seconds of ['30s', '5s', '3333ms', '1us']) {
     const { world } = play({ managers: 3, workers: 1 }, (lab) => lab.wait(seconds));
     const record = RunRecord.of(world);
@@ -638,14 +638,14 @@ test('a run that stands still at a moment with more to come is made again to the
     ]);
   }
   const between = play({ managers: 3, workers: 1 }, (lab) => lab.wait('30s'));
-  // A step that leaves what else is due at the same time.
+  // One step, which leaves the other events due at the same time pending.
   for (let i = 0; i < 40; i++) {
     between.world.step();
     expect(RunRecord.of(between.world).world.digest).toBe(between.world.digest);
   }
 });
 
-test('an unknown subject is refused in one sentence that lists what there is', () => {
+test('an unknown subject is rejected in one sentence that lists the known subjects', () => {
   const swarm = play({ managers: 1, workers: 1 }, webOnWorkers);
   expect(() => explain(swarm.world, 'wbe')).toThrow(
     /nothing to explain is called "wbe"; there are leader, election, election 1, last, manager1, worker1, web, web\.1, .* and web\.6$/,

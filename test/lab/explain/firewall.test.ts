@@ -1,4 +1,5 @@
-// A closed 2377 is told as what silenced a machine, as a crash or a cut is: of the agents that had turned to that manager, and of the manager itself.
+// Like a crash or a cut, a closed port 2377 is reported as the cause of an outage, both for the manager and
+// for the agents connected to it.
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/lab/lab.ts';
@@ -6,7 +7,7 @@ import { explained, linkOf } from './stage.ts';
 
 const closing = /^The firewall of manager1 closes 2377\/tcp: an injected fault\.$/;
 
-test('a worker is down: the manager that it had turned to is closed', () => {
+test("a worker is down because its manager's port is closed", () => {
   const { line, chain, since, youCan } = explained(
     { managers: 1, workers: 2 },
     (lab) => {
@@ -21,7 +22,7 @@ test('a worker is down: the manager that it had turned to is closed', () => {
   expect(youCan).toBe('Open 2377/tcp again on manager1.');
 });
 
-test('what a worker ran is replaced for the same reason', () => {
+test("the worker's tasks are replaced for the same reason", () => {
   const explanation = explained(
     { managers: 1, workers: 1 },
     (lab) => {
@@ -51,7 +52,7 @@ const others: readonly (readonly [what: string, script: (lab: Lab) => void, sinc
   ['a port that stays closed', (lab) => lab.closePort('manager1', '2377'), 'the closing'],
 ];
 
-test.each(others)('a worker has crashed, and then came %s', (_, script, since) => {
+test.each(others)('a worker crashed, followed by %s', (_, script, since) => {
   const explanation = explained(
     { managers: 1, workers: 1 },
     (lab) => {
@@ -64,7 +65,7 @@ test.each(others)('a worker has crashed, and then came %s', (_, script, since) =
   expect(explanation.since?.what).toBe(since);
 });
 
-test('a leader that hears nobody loses its lead, and its node, to the closing', () => {
+test('a leader with a closed port loses leadership and is marked down', () => {
   const script = (lab: Lab) => {
     lab.closePort('manager1', '2377');
     lab.until('another leader', () => !['manager1', undefined].includes(lab.leader()), '2m');
@@ -78,7 +79,7 @@ test('a leader that hears nobody loses its lead, and its node, to the closing', 
   expect(node.since?.what).toBe('the closing');
 });
 
-test('the opening of a port brings a later term, and costs an election', () => {
+test('reopening the port brings a higher term and causes an election', () => {
   const { line, chain, since } = explained(
     { managers: 3 },
     (lab) => {
@@ -97,7 +98,7 @@ test('the opening of a port brings a later term, and costs an election', () => {
   expect(sentences).toContain('The firewall of manager3 opens 2377/tcp: an injected fault.');
 });
 
-test('nobody leads: who is closed does not count among those who reach each other', () => {
+test('no leader: a manager with a closed port does not count as reachable', () => {
   const explanation = explained(
     { managers: 3 },
     (lab) => {

@@ -1,4 +1,4 @@
-// Why a message was sent, and where a request went.
+// Explanations of why a message was sent, and of a request's route.
 
 import { describe, expect, test } from 'vitest';
 import { messageKind } from '../../../src/lab/explain/message-kind.ts';
@@ -16,7 +16,7 @@ const { world } = play({ managers: 3, workers: 2 }, (lab) => {
 });
 const record = RunRecord.of(world);
 
-/** The last message of a kind that has arrived, explained. */
+/** Explains the last delivered message of a kind. */
 function last(kind: string) {
   const event = record.events.findLast(
     (each) => each.kind === 'message' && each.from !== each.to && messageKind(each.body) === kind,
@@ -27,7 +27,7 @@ function last(kind: string) {
 }
 
 describe('a message', () => {
-  test('a vote leads back through its request to the clock that ran out, and to the loss of the leader', () => {
+  test('a vote is traced through its request to the election timeout and the loss of the leader', () => {
     const { line, chain, from, to } = last('yes');
     expect(line).toBe(`${from} gives ${to} its vote.`);
     const sentences = chain.map(({ sentence }) => sentence);
@@ -43,7 +43,7 @@ describe('a message', () => {
     ]);
   });
 
-  test('a heartbeat comes from whoever won the election', () => {
+  test('a heartbeat is traced to the election that its sender won', () => {
     const { chain, from } = last('heartbeat');
     expect(chain.map(({ sentence }) => sentence)).toContainEqual(
       expect.stringMatching(new RegExp(`^${from} wins the election of term \\d`)),
@@ -51,7 +51,7 @@ describe('a message', () => {
   });
 });
 
-test('a request is told from machine to task and back', () => {
+test('a request is traced from machine to task and back', () => {
   const asked = record.events.flatMap(({ kind, to, body }) =>
     kind === 'message' && body.kind === 'request' ? [{ machine: to, id: body.id }] : [],
   );

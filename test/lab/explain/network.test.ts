@@ -1,4 +1,5 @@
-// What no manager sees, and users report as broken programs: closed ports between machines, packets that are too large, forgotten connections.
+// Network problems that managers cannot see and users report as broken programs: closed ports between
+// machines, a small MTU, and expired idle connections.
 
 import { expect, test } from 'vitest';
 import type { SwarmWorld } from '../../../src/cluster/types.ts';
@@ -39,7 +40,7 @@ test('4789/udp is closed: requests that cross machines get lost', () => {
   });
 });
 
-test('7946 is closed: other machines give up a node whose tasks run', () => {
+test('7946 is closed: other machines declare a node failed although its tasks run', () => {
   const played = play(cluster, (lab) => {
     publish(lab);
     lab.closePort('worker1', '7946');
@@ -52,7 +53,7 @@ test('7946 is closed: other machines give up a node whose tasks run', () => {
   });
 });
 
-test('a port that is closed where it hurts nobody is not named', () => {
+test('a closed port that does no harm is not mentioned', () => {
   const played = play(cluster, (lab) => {
     publish(lab);
     lab.service.create('alone', { image: 'nginx', constraints: ['node.hostname==worker2'] });
@@ -62,7 +63,7 @@ test('a port that is closed where it hurts nobody is not named', () => {
   expect(explain(played, 'alone').line).toBe('alone runs 1 of 1 tasks: nothing is left to do.');
 });
 
-test('small answers arrive and large ones hang: the packets are too large for the way', () => {
+test('small responses arrive and large ones hang: the MTU is too small', () => {
   const played = play(cluster, (lab) => {
     lab.image('big', { serves: { bytes: '100k' } });
     lab.network.create('back');
@@ -91,7 +92,7 @@ test('small answers arrive and large ones hang: the packets are too large for th
   expect(explain(played, 'api').line).toBe('api runs 1 of 1 tasks: nothing is left to do.');
 });
 
-test('the first query after a quiet quarter of an hour finds its connection forgotten', () => {
+test('the first query after 15 idle minutes finds its connection expired', () => {
   const played = play(cluster, (lab) => {
     lab.network.create('back');
     for (const name of ['db', 'api']) lab.service.create(name, { image: 'nginx', networks: ['back'] });
@@ -108,7 +109,7 @@ test('the first query after a quiet quarter of an hour finds its connection forg
   });
 });
 
-test('a request that fails for want of tasks is explained by them, one that would be answered now says so', () => {
+test('a request that failed for lack of tasks is explained by them, and says if it would succeed now', () => {
   const nobody = play(cluster, (lab) => {
     publish(lab);
     lab.service.scale('web', 0);

@@ -1,5 +1,5 @@
-// Explanations speak of this moment: what nobody has noticed yet comes first, what was decided in the past is told as past, and advice is given
-// only where it helps.
+// Explanations describe the present: unnoticed problems come first, past decisions are in the past tense, and
+// advice is given only if it works.
 
 import { expect, test } from 'vitest';
 import { stateOf } from '../../../src/lab/explain/record.ts';
@@ -25,7 +25,7 @@ function freeze(lab: Lab, host: string): void {
   lab.untilConverged();
 }
 
-test('while a majority lives nobody is told to force a new cluster', () => {
+test('--force-new-cluster is not advised while a majority is up', () => {
   const { world } = play({ managers: 3 }, (lab) => {
     lab.crash('manager1');
     lab.wait('2s');
@@ -37,7 +37,7 @@ test('while a majority lives nobody is told to force a new cluster', () => {
   expect(explanation.youCan).toBeUndefined();
 });
 
-test('without one, what brings a leader back has been tried', () => {
+test('without a majority, the advice for restoring a leader is verified', () => {
   const { world } = play({ managers: 3 }, (lab) => {
     lab.crash('manager2', 'manager3');
     lab.wait('30s');
@@ -47,7 +47,7 @@ test('without one, what brings a leader back has been tried', () => {
   );
 });
 
-test('a leader leads by the majority that it has now, whatever it was when it was elected', () => {
+test("a leader's majority is the current one, not the one that elected it", () => {
   expect(explained({ managers: 3 }, () => {}, 'leader').line).toBe(
     'manager1 leads with a majority, 3 of 3 managers: it was alone when it was elected.',
   );
@@ -55,7 +55,7 @@ test('a leader leads by the majority that it has now, whatever it was when it wa
   expect(frozen.line).toBe('manager1 still takes itself for the leader, but is frozen.');
 });
 
-test('a machine without power says so, and so does all that ran there', () => {
+test('a power loss is reported for the machine and for everything that ran on it', () => {
   const { world } = play({ managers: 1, workers: 2 }, (lab) => {
     web(2)(lab);
     lab.crash('worker1');
@@ -73,7 +73,7 @@ test('a machine without power says so, and so does all that ran there', () => {
   );
 });
 
-test('what changed nothing is no reason: a crash without power, a restart of a frozen machine, another link that is mended', () => {
+test('faults with no effect are not causes: crashing a machine that is off, restarting a paused one, restoring another link', () => {
   const { world } = play({ managers: 1, workers: 3 }, (lab) => {
     lab.crash('worker1');
     lab.pause('worker2');
@@ -89,7 +89,7 @@ test('what changed nothing is no reason: a crash without power, a restart of a f
   expect(explain(world, 'worker3').line).toMatch(/^worker3 has been cut off for 4\.0 s;/);
 });
 
-test('a new leader gives a machine that it awaits the longer grace', () => {
+test('a new leader gives the longer grace period to a machine that it is waiting for', () => {
   const { world } = play({ managers: 3, workers: 1 }, (lab) => {
     lab.crash('manager1', 'worker1');
     lab.until('another leader', () => (lab.leader() ?? 'manager1') !== 'manager1');
@@ -151,7 +151,7 @@ test.each([
   expect(youCan).toBe('Make it active with docker node update --availability active worker1.');
 });
 
-test('what a node was when it was passed over is told as past', () => {
+test("a node's state when it was passed over is in the past tense", () => {
   const { line } = explained(
     { managers: 1, workers: 2 },
     (lab) => {
@@ -180,7 +180,7 @@ test('a service that lacks tasks is explained by them, not by its last update', 
   expect(line).toMatch(/^web runs [01] of 3 tasks: |^The update of web waits for web\.\d/);
 });
 
-test('a task that was scaled away is explained by the scale, a removed service by its removal', () => {
+test('a scaled-away task is explained by the scale command, and a removed service by its removal', () => {
   const { world } = play({ managers: 1, workers: 2 }, (lab) => {
     web(3)(lab);
     lab.service.create('db', { image: 'postgres:17' });
@@ -195,7 +195,7 @@ test('a task that was scaled away is explained by the scale, a removed service b
   expect(explain(world, 'db').line).toMatch(/^db is no service any more: it was removed at /);
 });
 
-test('a global service without a place says that no node meets its constraints', () => {
+test('a global service without tasks says that no node meets its constraints', () => {
   const constraints = ['node.labels.ssd==yes'];
   const { line } = explained(
     { managers: 1, workers: 1 },
@@ -208,7 +208,7 @@ test('a global service without a place says that no node meets its constraints',
   expect(line).toBe('agent runs 0 of 0 tasks: no node meets its constraints.');
 });
 
-test('a crash loop names how the program ends, also while it runs', () => {
+test('a crash loop names how the program exits, even while it is running', () => {
   const { world } = play({ managers: 1 }, (lab) => {
     lab.image('c:1', { exits: { after: '3s', code: 3 } });
     lab.service.create('c', { image: 'c:1' });
@@ -220,7 +220,7 @@ test('a crash loop names how the program ends, also while it runs', () => {
   expect(explain(world, 'c.1').line).toMatch(/^c\.1 runs for 0\.\d s, after it has ended 2 times: /);
 });
 
-test('what follows from a failover begins with the crash, not with the timer of the next leader', () => {
+test("the chain after a failover begins with the crash, not with the next leader's timer", () => {
   const { world } = play({ managers: 3, workers: 2 }, (lab) => {
     web(2)(lab);
     lab.crash('manager1');
@@ -231,14 +231,14 @@ test('what follows from a failover begins with the crash, not with the timer of 
   expect(sentences(explanation)[0]).toBe('manager1 loses power: an injected fault.');
 });
 
-test('of equal nodes it is said that Docker Swarm takes any', () => {
+test('a tie between nodes says that Docker Swarm picks any of them', () => {
   const { world } = play({ managers: 1, workers: 3 }, web(1));
   expect(explanationText(explain(world, 'web.1'))).toContain(
     'Of equal nodes Docker Swarm takes any, by chance',
   );
 });
 
-test('ports that stay closed are told as a defect of the engine, with the version that mends it and the way around', () => {
+test('ports that stay closed are reported as an engine bug, with the fixed version and a workaround', () => {
   const explanation = explained(
     { managers: 1, workers: 2 },
     (lab) => {
@@ -258,7 +258,7 @@ test('ports that stay closed are told as a defect of the engine, with the versio
   expect(explanation.youCan).toBe('Go around the defect with docker service update --force web.');
 });
 
-test('so are aliases that an update has brought and no node knows', () => {
+test('aliases from an update that no node knows are reported as an engine bug', () => {
   const { world } = play({ managers: 1, workers: 1 }, (lab) => {
     lab.network.create('back');
     lab.docker('service create -d --name db --replicas 2 --network name=back,alias=old postgres:17');

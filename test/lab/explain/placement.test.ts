@@ -1,4 +1,5 @@
-// Why here and why not there: the whole matrix of nodes and filters, what decided between the nodes that qualify, and what would change it.
+// Placement explanations: the table of nodes and filters, what decided between the qualifying nodes, and what
+// would change the outcome.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -16,14 +17,14 @@ function rowOf(explanation: Explanation | undefined, node: string): NodeRow {
   return row;
 }
 
-/** What a filter found of a node: its verdict and its words. */
+/** A filter's verdict and finding for a node. */
 function found(row: NodeRow, filter: string): readonly [string, string] {
   const check = row.checks.find((each) => each.filter === filter);
   if (check === undefined) throw new Error(`no filter ${filter}`);
   return [check.verdict, check.finding];
 }
 
-/** Four nodes, each refused for other reasons, and one that is refused for all of them. */
+/** Four nodes that are each rejected for a different reason, and one that is rejected for all of them. */
 const picky = {
   managers: 1,
   workers: 5,
@@ -57,11 +58,11 @@ function refused(lab: Lab): void {
   lab.wait('10s');
 }
 
-describe('a task that waits', () => {
+describe('a pending task', () => {
   const world = play(picky, refused).world;
   const explanation = explain(world, 'api.1');
 
-  test('is told every filter of every node, those that pass too', () => {
+  test('lists every filter for every node, including those that pass', () => {
     for (const row of explanation.nodes ?? []) {
       expect(row.checks.map(({ filter }) => filter)).toEqual(filterNames);
       expect(row.rejected.length).toBe(row.checks.filter(({ verdict }) => verdict === 'rejects').length);
@@ -80,7 +81,7 @@ describe('a task that waits', () => {
     ]);
   });
 
-  test('has all reasons of a node, not the first alone', () => {
+  test('lists all reasons of a node, not only the first', () => {
     expect(rowOf(explanation, 'worker4').rejected).toEqual([
       'pause',
       '1 of 2 CPU unreserved',
@@ -93,7 +94,7 @@ describe('a task that waits', () => {
     expect(found(rowOf(explanation, 'manager1'), 'constraints')[1]).toBe('node.labels.zone==b (no zone)');
   });
 
-  test('is told for each node what would have to change, and it would do', () => {
+  test('lists a working remedy for each node', () => {
     const changes = (node: string) => rowOf(explanation, node).ifOnly?.changes;
     expect(changes('worker1')).toEqual(['1 CPU more']);
     expect(changes('worker2')).toEqual(['label zone=b']);
@@ -113,7 +114,7 @@ describe('a task that waits', () => {
     expect(explanation.ifOnly).toMatch(/^With [^,]*, worker\d takes api\.1\.$/);
   });
 
-  test('shows the matrix, with a column for each filter that is asked', () => {
+  test('shows the table, with a column for each filter that applies', () => {
     const lines = explanationText(explanation).split('\n');
     expect(lines).toContainEqual(
       expect.stringMatching(
@@ -124,7 +125,7 @@ describe('a task that waits', () => {
     expect(lines).toContain('  worker2 would qualify with label zone=b');
   });
 
-  test('and one node of it can be asked for', () => {
+  test('can be explained for a single node', () => {
     const why = explain(world, 'why-not worker4 for api.1');
     expect(why.line).toBe(
       'worker4 does not qualify for api.1: pause; 1 of 2 CPU unreserved; constraint node.labels.zone==b.',
@@ -144,7 +145,7 @@ describe('a task that has been placed', () => {
     lab.untilConverged();
   };
 
-  test('is where its service has the fewest tasks, and what would put it elsewhere has been tried', () => {
+  test('is on the node with the fewest tasks of its service, and the counterfactual is verified', () => {
     const explanation = explained(cluster, spreadOut({ replicas: 3 }), 'placement web.3');
     expect(rowOf(explanation, 'worker2')).toMatchObject({ chosen: true, serviceTasks: 0, allTasks: 2 });
     expect(explanation.decidedBy).toBe('tasks of the service');
@@ -160,7 +161,7 @@ describe('a task that has been placed', () => {
     });
   });
 
-  test('asked for one node: it qualifies, and another comes first', () => {
+  test('explained for another node: it qualifies, but ranks lower', () => {
     const swarm = play(cluster, spreadOut({ replicas: 1 }));
     const explanation = explain(swarm.world, 'placement web.1');
     expect(explanation.decidedBy).toBe('node ID');
@@ -169,12 +170,12 @@ describe('a task that has been placed', () => {
     expect(why.line).toBe(`worker2 qualified for web.1, but ${chosen} came first: 0 tasks in all to 2.`);
     expect(why.nodes?.map(({ node }) => node)).toEqual(['worker2', chosen]);
     expect(explain(swarm.world, `why-not ${chosen} for web.1`)).toEqual(explanation);
-    // Named by its service, the latest task is meant.
+    // A service name selects its latest task.
     expect(explain(swarm.world, 'placement web')).toEqual(explanation);
     expect(explain(swarm.world, 'why-not worker2 for web')).toEqual(why);
   });
 
-  test('is explained by its placement also when it has ended', () => {
+  test('is explained by its placement even after it has ended', () => {
     const swarm = play(cluster, (lab) => {
       lab.image('job:1', { exits: { after: '1s', code: 1 } });
       lab.service.create('job', { image: 'job:1', restart: { condition: 'none' } });
@@ -218,7 +219,7 @@ describe('a task that has been placed', () => {
     );
   });
 
-  test('a preference is told level by level, with the tasks of each branch', () => {
+  test('a preference is explained level by level, with the tasks of each branch', () => {
     const explanation = explained(
       {
         managers: 1,
@@ -236,13 +237,13 @@ describe('a task that has been placed', () => {
     );
     expect(explanation.decidedBy).toBe('spread');
     expect(explanation.rule?.reference).toBe('R-S21');
-    // The manager has no label either: one branch with worker3.
+    // The manager has no label either, so it shares a branch with worker3.
     const level = linkOf(explanation, /^The scheduler spreads tasks over node\.labels\.rack: /);
     expect(level.sentence).toContain('no value 1 and a 1 before this one');
   });
 });
 
-test('every other node is told what would have to change, whatever the swarm', () => {
+test('every other node gets a remedy, in any swarm', () => {
   fc.assert(
     fc.property(
       fc.record({
@@ -270,7 +271,7 @@ test('every other node is told what would have to change, whatever the swarm', (
           expect(chosen === undefined).toBe(decidedBy === undefined);
           for (const row of nodes) {
             if (row.chosen) expect(row.ifOnly).toBeUndefined();
-            // Labels and resources can always be had here.
+            // In these swarms, a remedy for labels and resources always exists.
             else expect(row.ifOnly, `${row.node} for web.${slot}`).toBeDefined();
             if (chosen === undefined) expect(row.rejected).not.toEqual([]);
           }
@@ -300,7 +301,7 @@ describe('a global service', () => {
   );
   const record = RunRecord.of(swarm.world);
 
-  test('compares no nodes for a task that comes with its node', () => {
+  test('compares no nodes for a preassigned task', () => {
     const global = play({ managers: 1, workers: 1 }, (lab) => {
       lab.service.create('g', { image: 'g:1', mode: 'global' });
       lab.untilConverged();
@@ -315,7 +316,7 @@ describe('a global service', () => {
     );
   });
 
-  test('says of each node why it has no task there', () => {
+  test('explains for each node why it has no task there', () => {
     const reasons = ['manager1', 'worker1', 'worker2', 'worker3', 'worker4'].map(
       (node) => explainIn(record, `why-not ${node} for agent`).line,
     );
@@ -335,7 +336,7 @@ describe('a global service', () => {
     });
   });
 
-  test('says where it has tasks, and a task that waits says what its own node lacks', () => {
+  test('lists its nodes, and a pending task says what its own node lacks', () => {
     expect(explainIn(record, 'placement agent').line).toBe(
       'agent has tasks on 0 of 5 nodes; the orchestrator leaves 5 out.',
     );
@@ -353,7 +354,7 @@ describe('a global service', () => {
   });
 });
 
-test('whom nobody knows is refused', () => {
+test('an unknown name is rejected', () => {
   const swarm = play({ managers: 1, workers: 1 }, (lab) => {
     lab.service.create('web', { image: 'web:1' });
     lab.untilConverged();
@@ -363,7 +364,7 @@ test('whom nobody knows is refused', () => {
   }
 });
 
-test('a cluster volume that is used elsewhere is told, and nothing about the node would help', () => {
+test('a cluster volume in use elsewhere is reported, and no change to the node is suggested', () => {
   const explanation = explained(
     { managers: 1, workers: 2 },
     (lab) => {
@@ -398,7 +399,7 @@ describe('a job', () => {
     });
   };
 
-  test('says how far it has come, and when it is done', () => {
+  test('reports its progress and its completion', () => {
     const swarm = (time: string) =>
       play({ managers: 1, workers: 2 }, (lab) => {
         job(lab, {});
@@ -413,7 +414,7 @@ describe('a job', () => {
     expect(explain(swarm('18s'), 'placement job').decidedBy).not.toBe('preset');
   });
 
-  test('that gives up stands still', () => {
+  test('is reported as stalled when it runs out of attempts', () => {
     const explanation = explained(
       { managers: 1, workers: 1 },
       (lab) => {
@@ -426,7 +427,7 @@ describe('a job', () => {
     expect(explanation.line).toBe('job stands still: 0 of 1 task is complete, and none is under way.');
   });
 
-  test('on every node leaves out those that are not active, until it is looked at again', () => {
+  test('in global mode skips inactive nodes until it is reconciled again', () => {
     const swarm = play({ managers: 1, workers: 2 }, (lab) => {
       lab.node.update('worker2', { availability: 'pause' });
       lab.image('job:1', { exits: { after: '10s', code: 0 } });

@@ -1,4 +1,5 @@
-// What holds of every explanation of every run: the rules of style, and chains that end in a command, a fault, a timer or a draw.
+// Properties of every explanation of every run: it follows the style rules, and its chain has a command,
+// fault, timer or random draw as its root.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -10,8 +11,8 @@ import { explainIn, playUntil, shippedScenarios } from './stage.ts';
 
 const scenarios = shippedScenarios();
 
-/** Explained of one run; each may make the run again. */
-const mostSubjects = 15;
+/** The most subjects to explain per run, because each may replay the run. */
+const maxSubjects = 15;
 
 /** A shipped scenario with any seed, stopped at any time. */
 const moments = fc.record({
@@ -20,7 +21,7 @@ const moments = fc.record({
   time: fc.integer({ min: 3 * second, max: 8 * minute }),
 });
 
-/** Every subject, where every task and service is, and why it is not on one of the nodes. */
+/** Every subject, plus `placement` and one `why-not` query for every task and service. */
 function questions(record: RunRecord): readonly string[] {
   const all = subjects(record);
   const nodes = record.world.hostNames().filter((host) => record.nodeId(host) !== undefined);
@@ -39,13 +40,14 @@ function recordOf({ scenario, seed, time }: { scenario: number; seed: string; ti
   return RunRecord.of(playUntil(found, seed, time).world);
 }
 
-test('every event of every run comes from a command or a fault in the end', () => {
+test('every event of every run is ultimately caused by a command or a fault', () => {
   fc.assert(
     fc.property(moments, (moment) => {
       const record = recordOf(moment);
       const handled = new Set<number>();
       for (const { seq, cause, kind } of record.events) {
-        // By induction: a cause has been handled before, and what has no cause comes from outside.
+        // By induction: a cause is handled before its effect, and an event without a cause is an external
+        // input.
         expect(cause === 0 ? kind === 'fault' || kind === 'command' : handled.has(cause)).toBe(true);
         handled.add(seq);
       }
@@ -54,7 +56,7 @@ test('every event of every run comes from a command or a fault in the end', () =
   );
 });
 
-test('whatever is explained, whenever: the rules of style hold, and the chain has a root', () => {
+test('every explanation at any time follows the style rules and has a root', () => {
   fc.assert(
     fc.property(moments, fc.infiniteStream(fc.nat()), (moment, choices) => {
       const record = recordOf(moment);
@@ -73,8 +75,8 @@ test.each(scenarios.map((scenario) => [scenario.title, scenario] as const))(
   (_title, scenario) => {
     const record = RunRecord.of(playUntil(scenario, '1', 60 * minute).world);
     const all = questions(record);
-    // Of a run with very many tasks some will do.
-    const stride = Math.ceil(all.length / mostSubjects);
+    // For a run with many tasks, a sample is enough.
+    const stride = Math.ceil(all.length / maxSubjects);
     for (const subject of all.filter((_, i) => i % stride === 0)) {
       expect(faultsOf(record, explainIn(record, subject)), subject).toEqual([]);
     }

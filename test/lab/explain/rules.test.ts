@@ -1,4 +1,4 @@
-// The checks of style find what they look for, and chains are cut to what people read.
+// Tests that the style checks detect violations, and that long chains are shortened.
 
 import { expect, test } from 'vitest';
 import { chainOf, type Explanation, type ExplanationLink } from '../../../src/lab/explain/explanation.ts';
@@ -15,27 +15,27 @@ const record = RunRecord.of(
 );
 const good = explainIn(record, 'web.1');
 
-/** With another sentence in the last link. */
-function saying(sentence: string): Explanation {
+/** The valid explanation, with a different sentence in its last link. */
+function withSentence(sentence: string): Explanation {
   const last = good.chain.at(-1);
   if (last === undefined) throw new Error('a chain has links');
   return { ...good, chain: [...good.chain.slice(0, -1), { ...last, sentence }] };
 }
 
-test('a good explanation has no faults', () => {
+test('a valid explanation has no violations', () => {
   expect(faultsOf(record, good)).toEqual([]);
 });
 
 test.each<[string, Explanation]>([
   ['the line has 19 words', { ...good, line: `${'word '.repeat(19).trim()}.` }],
-  ['a sentence has 21 words', saying(`The scheduler ${'word '.repeat(19).trim()}.`)],
-  ['a banned word', saying('The scheduler simply takes worker1.')],
-  ['an exclamation mark', saying('The scheduler takes worker1!.')],
-  ['no full stop', saying('The scheduler takes worker1')],
-  ['no word: ', saying('The scheduler takes undefined.')],
-  ['a hole', saying('The scheduler takes  worker1.')],
-  ['nobody said "no such error"', saying('The scheduler says "no such error".')],
-  ['the actor scheduler does not begin', saying('It takes worker1.')],
+  ['a sentence has 21 words', withSentence(`The scheduler ${'word '.repeat(19).trim()}.`)],
+  ['a banned word', withSentence('The scheduler simply takes worker1.')],
+  ['an exclamation mark', withSentence('The scheduler takes worker1!.')],
+  ['no full stop', withSentence('The scheduler takes worker1')],
+  ['no word: ', withSentence('The scheduler takes undefined.')],
+  ['a hole', withSentence('The scheduler takes  worker1.')],
+  ['nobody said "no such error"', withSentence('The scheduler says "no such error".')],
+  ['the actor scheduler does not begin', withSentence('It takes worker1.')],
   ['the chain of web.1 has no root', { ...good, chain: good.chain.map(({ root: _, ...link }) => link) }],
   [
     'the root is a command, not a fault',
@@ -49,16 +49,16 @@ test.each<[string, Explanation]>([
     { ...good, nodes: good.nodes?.map((row) => ({ ...row, rejected: ['down'] })) ?? [] },
   ],
   ['no rule', { ...good, rule: { text: 'Yes.', tag: 'src', reference: 'somewhere' } }],
-])('found: %s', (fault, spoilt) => {
-  expect(faultsOf(record, spoilt).join('\n')).toContain(fault);
+])('detects: %s', (fault, invalid) => {
+  expect(faultsOf(record, invalid).join('\n')).toContain(fault);
 });
 
-test('what Chinese readers would miss is found', () => {
+test('detects gaps in the Chinese translation', () => {
   expect(faultsInChinese(record, good)).toEqual([]);
-  expect(faultsInChinese(record, saying('The scheduler is tired of worker1.'))).toEqual([
+  expect(faultsInChinese(record, withSentence('The scheduler is tired of worker1.'))).toEqual([
     'nobody has told it in Chinese: The scheduler is tired of worker1.',
   ]);
-  expect(faultsInChinese(record, saying('web.1 waits: this is not so.'))).toEqual([
+  expect(faultsInChinese(record, withSentence('web.1 waits: this is not so.'))).toEqual([
     '"is" is left in Chinese: web.1 在等待：this is not so。',
   ]);
 });
@@ -67,7 +67,7 @@ function link(at: number, root?: ExplanationLink['root']): ExplanationLink {
   return { at, actor: 'a', sentence: `a ${at}.`, facts: {}, event: at, ...(root && { root }) };
 }
 
-test('a long chain keeps its root and its end, a short one everything, in order', () => {
+test('a long chain keeps its root and its end, and a short one keeps everything, in order', () => {
   const times = (chain: readonly ExplanationLink[]) => chain.map(({ at }) => at);
   const long = [1, 2, 3, 4, 5, 6, 7, 8].map((at) => link(at, at === 2 ? 'fault' : undefined));
   expect(times(chainOf(long))).toEqual([2, 4, 5, 6, 7, 8]);

@@ -1,19 +1,19 @@
-// The rules of style for explanations, as checks: each returns what is wrong, in words.
+// The style rules for explanations, as checks. Each returns a list of violations.
 
 import type { Explanation } from '../../../src/lab/explain/explanation.ts';
 import type { RunRecord } from '../../../src/lab/explain/record.ts';
 
 const banned =
   /\b(simply|just|obviously|magic(ally)?|easily|of course|unfortunately|swarm decide[sd]?|your fault)\b/i;
-/** Words with quotation marks in them are between others. */
+/** Text that contains straight quotes is wrapped in curly ones. */
 const quotes = /“([^”]*)”|"([^"]*)"/g;
 
-/** Everything wrong with an explanation of a run. */
+/** All style violations in an explanation of a run. */
 export function faultsOf(record: RunRecord, explanation: Explanation): readonly string[] {
-  return [...faultsOfWords(record, explanation), ...faultsOfChain(record, explanation)];
+  return [...textViolations(record, explanation), ...chainViolations(record, explanation)];
 }
 
-function faultsOfWords(record: RunRecord, explanation: Explanation): string[] {
+function textViolations(record: RunRecord, explanation: Explanation): string[] {
   const { line, chain, rule, next, ifOnly, youCan } = explanation;
   const faults: string[] = [];
   const others = [rule?.text, next, ifOnly, youCan].filter((text) => text !== undefined);
@@ -43,7 +43,7 @@ function faultsOfWords(record: RunRecord, explanation: Explanation): string[] {
   return faults;
 }
 
-function faultsOfChain(record: RunRecord, { chain, nodes, subject }: Explanation): string[] {
+function chainViolations(record: RunRecord, { chain, nodes, subject }: Explanation): string[] {
   const faults: string[] = [];
   if (chain.length > 6) faults.push(`${chain.length} links`);
   if (chain.every(({ root }) => root === undefined)) faults.push(`the chain of ${subject} has no root`);
@@ -69,7 +69,7 @@ function wordsIn(text: string): number {
   return text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 }
 
-/** Whether the swarm said it, or an operator typed it, in this run. */
+/** Whether the swarm really printed the quotation, or an operator typed it, in this run. */
 function isReal(record: RunRecord, { chain }: Explanation, quote: string): boolean {
   return (
     chain.some(({ facts }) => facts.command === quote || facts.constraint === quote) ||

@@ -1,11 +1,12 @@
-// Explanations of services and of their tasks' lives: restarts that are used up, seats that stay empty or are doubled, tasks that were given up.
+// Explanations of services and task lifecycles: exhausted restart attempts, empty or duplicated slots, and
+// abandoned tasks.
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/lab/lab.ts';
 import { isTerminal, TaskState } from '../../../src/model/state.ts';
 import { explain, linkOf, onWorkers, play, reader, sentences } from './stage.ts';
 
-test('a service whose restarts are used up stays down, and the attempts are counted', () => {
+test('a service with no restart attempts left stays down, and the attempts are counted', () => {
   const swarm = play({ managers: 1, workers: 2 }, (lab) => {
     lab.image('c:1', { exits: { after: '1s', code: 3 } });
     lab.service.create('c', { image: 'c:1', restart: { maxAttempts: 2, delay: '1s' } });
@@ -15,7 +16,7 @@ test('a service whose restarts are used up stays down, and the attempts are coun
   expect(explain(swarm.world, 'c').line).toBe('c runs 0 of 1 tasks: c.1 is not replaced.');
 });
 
-test('a task that was replaced has not stayed down, whatever became of the others (R-O111)', () => {
+test('a replaced task is not reported as staying down, whatever happened to the others (R-O111)', () => {
   const swarm = play({ managers: 1, workers: 2 }, (lab) => {
     lab.image('c:1', { exits: { after: '1s', code: 3 } });
     lab.service.create('c', { image: 'c:1', restart: { maxAttempts: 2, delay: '1s' } });
@@ -35,7 +36,7 @@ test('a task that was replaced has not stayed down, whatever became of the other
   }
 });
 
-test('a service that runs too many names a seat with two tasks, and an update trims it (R-O79, R-O105)', () => {
+test('a service with too many tasks names the slot with two, and an update trims it (R-O79, R-O105)', () => {
   const update = { order: 'start-first', parallelism: 0, failureAction: 'continue' } as const;
   const overfill = (lab: Lab) => {
     lab.image('w:2', { startError: 'no' });
@@ -43,7 +44,7 @@ test('a service that runs too many names a seat with two tasks, and an update tr
     lab.untilConverged();
     lab.service.update('w', { image: 'w:2' });
     lab.wait('500ms');
-    // The same once more: the update goes on without a status, and ends without a trim.
+    // The same update again: it continues without a status, and ends without trimming.
     lab.service.update('w', { image: 'w:2' });
     lab.wait('60s');
     lab.image('w:2', {});
@@ -81,7 +82,7 @@ test('a service that runs too many names a seat with two tasks, and an update tr
   ).toHaveLength(2);
 });
 
-test('the seat that stays empty is named, and not a task that runs (R-O21)', () => {
+test('the empty slot is named, not a running task (R-O21)', () => {
   const swarm = play({ managers: 1, workers: 2 }, (lab) => {
     lab.service.create('n', { image: 'n:1', replicas: 4, restart: { condition: 'none' } });
     lab.untilConverged();
@@ -98,7 +99,7 @@ test('the seat that stays empty is named, and not a task that runs (R-O21)', () 
   expect(next).toBe('Nothing: the restart condition is none.');
 });
 
-test('so is the seat of a global service, on a node that is to have a task (R-O21)', () => {
+test('the eligible node without a task is named for a global service (R-O21)', () => {
   const swarm = play({ managers: 1, workers: 2 }, (lab) => {
     const restart = { condition: 'none' } as const;
     lab.image('g:1', { exits: { after: '5s', code: 3 } }, { on: 'worker2' });
@@ -108,7 +109,7 @@ test('so is the seat of a global service, on a node that is to have a task (R-O2
   expect(explain(swarm.world, 'g').line).toBe('g runs 1 of 2 tasks: g.worker2 is not replaced.');
 });
 
-test('a node that is drained has no seat to be filled', () => {
+test('a drained node does not count as an empty slot', () => {
   const swarm = play({ managers: 1, workers: 2 }, (lab) => {
     lab.service.create('g', { image: 'g:1', mode: 'global', constraints: ['node.role==worker'] });
     lab.untilConverged();
@@ -118,8 +119,11 @@ test('a node that is drained has no seat to be filled', () => {
   expect(explain(swarm.world, 'g').line).toBe('g runs 1 of 1 tasks: nothing is left to do.');
 });
 
-/** Start-first without room: the new task waits, an update by force gives it up, and a rollback takes it up again. */
-function giveUp(lab: Lab): void {
+/**
+ * Start-first without capacity: the new task is pending, a forced update abandons it, and a rollback reuses
+ * it.
+ */
+function abandonTask(lab: Lab): void {
   const update = { order: 'start-first' } as const;
   lab.service.create('w', { image: 'w:1', replicas: 2, maxReplicasPerNode: 1, update, ...onWorkers });
   lab.untilConverged();
@@ -131,8 +135,8 @@ function giveUp(lab: Lab): void {
   lab.wait('30s');
 }
 
-test('a task that was given up is told, after a rollback too; its name means the one that is to run (R-S38)', () => {
-  const swarm = play({ managers: 1, workers: 2 }, giveUp);
+test('an abandoned task is explained, even after a rollback; its name selects the task meant to run (R-S38)', () => {
+  const swarm = play({ managers: 1, workers: 2 }, abandonTask);
   const { line, rule, nodes } = explain(swarm.world, 'w.1');
   expect(line).toBe(
     'w.1 waits, and nobody looks at it again: it was refused after an update of its service.',
@@ -141,7 +145,7 @@ test('a task that was given up is told, after a rollback too; its name means the
   expect(nodes?.some(({ rejected }) => rejected.length === 0)).toBe(true);
 });
 
-test('a waiting task that is to stop is left alone by the next leader, and that is told (R-S3)', () => {
+test('a pending task that is meant to stop is reported as ignored by the next leader (R-S3)', () => {
   const swarm = play({ managers: 3, workers: 1 }, (lab) => {
     lab.service.create('w', { image: 'w:1', ...onWorkers });
     lab.untilConverged();
@@ -160,7 +164,7 @@ test('a waiting task that is to stop is left alone by the next leader, and that 
   expect(rule?.reference).toBe('R-S3');
 });
 
-test('a job that goes on is told in 18 words, and its tasks are let start, not stopped (R-O59)', () => {
+test('a running job is explained in 18 words, and its tasks are reported as started, not stopped (R-O59)', () => {
   const swarm = play({ managers: 1, workers: 1 }, (lab) => {
     lab.image('j:1', { exits: { after: '2s', code: 1 } });
     lab.service.create('job', { image: 'j:1', mode: 'replicated-job', replicas: 9, maxConcurrent: 2 });
@@ -174,7 +178,7 @@ test('a job that goes on is told in 18 words, and its tasks are let start, not s
   expect(sentences(explanation).filter((sentence) => sentence.endsWith('to stop.'))).toEqual([]);
 });
 
-test('a task that never had a node is written off by the scheduler, and was placed by nobody (R-O9)', () => {
+test('a task that never had a node is shut down by the scheduler and has no placement (R-O9)', () => {
   const swarm = play({ managers: 1, workers: 1 }, (lab) => {
     lab.service.create('w', { image: 'w:1', reserveCpus: 64 });
     lab.wait('5s');
@@ -192,7 +196,7 @@ test('a task that never had a node is written off by the scheduler, and was plac
   }
 });
 
-test('what a removed node ran is given up by the control API, and the node is no node any more (R-O36, R-O52)', () => {
+test('the control API orphans the tasks of a removed node, which is reported as removed (R-O36, R-O52)', () => {
   const swarm = play({ managers: 1, workers: 1 }, (lab) => {
     lab.service.create('db', { image: 'd:1', ...onWorkers });
     lab.service.create('agent', { image: 'a:1', mode: 'global' });

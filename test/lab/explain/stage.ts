@@ -1,4 +1,4 @@
-// Runs scripts to their ends or to a moment, and hands back the world as it is then.
+// Test harness that runs a script to its end or to a given time, and returns the world.
 
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -16,7 +16,10 @@ import type { Scenario } from '../../../src/lab/scenario.ts';
 import type { Reader } from '../../../src/store/reader.ts';
 import { faultsInChinese } from './chinese.ts';
 
-/** The world at the end of a script. @throws Error when the script fails */
+/**
+ * The world at the end of a script.
+ * @throws Error if the script fails
+ */
 export function play(
   cluster: ClusterRequest,
   script: (lab: Lab) => void,
@@ -27,7 +30,7 @@ export function play(
   return { world };
 }
 
-/** The world of a scenario when its virtual time is `time` microseconds, or at its end if that comes first. */
+/** The world of a scenario at virtual time `time` (microseconds), or at its end if that comes first. */
 export function playUntil(scenario: Scenario, seed: string, time: number): { readonly world: SwarmWorld } {
   return run({ ...scenario, limits: { time: `${time}us` } }, seed);
 }
@@ -51,10 +54,10 @@ export function reader({ world }: { readonly world: SwarmWorld }): Reader {
   return state;
 }
 
-/** Options of a service. */
+/** Service options that restrict tasks to workers. */
 export const onWorkers = { constraints: ['node.role==worker'] };
 
-/** Explains something. Whatever is explained in a test can be told in Chinese. */
+/** Explains a subject, and checks that the explanation has a Chinese translation. */
 export function explainIn(record: RunRecord, subject: string): Explanation {
   const explanation = ask(record, subject);
   expect(faultsInChinese(record, explanation), subject).toEqual([]);
@@ -65,7 +68,7 @@ export function explain(run: PlayedRun, subject: string): Explanation {
   return explainIn(RunRecord.of(run), subject);
 }
 
-/** Why `subject` is as it is at the end of a script. */
+/** Runs a script and explains `subject` at its end. */
 export function explained(
   cluster: ClusterRequest,
   script: (lab: Lab) => void,

@@ -1,4 +1,4 @@
-// A task that stays new or preparing shows no error: what the allocator lacks is told by nobody but `explain`.
+// A task that stays new or preparing shows no error. Only `explain` reports what the allocator is missing.
 
 import { describe, expect, test } from 'vitest';
 import { docker } from '../../../src/docker/docker.ts';
@@ -12,12 +12,16 @@ import { explainIn, linkOf } from './stage.ts';
 
 const terminal = quietTerminal({ stdin: () => 'y\n' });
 
-/** What is said of a task half a minute after the last of some docker commands, which come half a minute apart. */
-function said(subject: string, ...commands: readonly string[]) {
-  return saidIn(new Session({ seed: '1', cluster: { managers: 1 }, fresh: false }), subject, ...commands);
+/** Runs docker commands 30 s apart, and explains `subject` 30 s after the last. */
+function explainAfter(subject: string, ...commands: readonly string[]) {
+  return explainAfterIn(
+    new Session({ seed: '1', cluster: { managers: 1 }, fresh: false }),
+    subject,
+    ...commands,
+  );
 }
 
-function saidIn(session: Session, subject: string, ...commands: readonly string[]) {
+function explainAfterIn(session: Session, subject: string, ...commands: readonly string[]) {
   for (const command of commands) {
     const task = session.fibers.start(docker(command.split(' '), dockerHost(session, terminal)));
     const end = session.swarm.world.now + minute / 2;
@@ -30,8 +34,8 @@ function saidIn(session: Session, subject: string, ...commands: readonly string[
   return explanation;
 }
 
-test('a port that another service has since is named with its holder (R-A31, R-O102)', () => {
-  const explanation = said(
+test('a port that another service has taken is named with its holder (R-A31, R-O102)', () => {
+  const explanation = explainAfter(
     'web.1',
     'service create -d --name web -p 8080:80 nginx',
     'service update -d --publish-rm 8080:80 --publish-add 9090:80 web',
@@ -46,8 +50,8 @@ test('a port that another service has since is named with its holder (R-A31, R-O
   linkOf(explanation, /^The allocator needs tcp\/8080 for web, and other has tcp\/8080\.$/);
 });
 
-test('a network without an address left is named, and no other (R-A17)', () => {
-  const explanation = said(
+test('only the network with no free address is named (R-A17)', () => {
+  const explanation = explainAfter(
     'web.4',
     'network create -d overlay roomy',
     'network create -d overlay --subnet 10.5.0.0/29 small',
@@ -61,7 +65,7 @@ test('a network without an address left is named, and no other (R-A17)', () => {
 });
 
 test('a service without a virtual IP keeps its tasks waiting (R-A17)', () => {
-  const explanation = said(
+  const explanation = explainAfter(
     'other.1',
     'network create -d overlay --subnet 10.5.0.0/29 small',
     'service create -d --name web --replicas 3 --network small nginx',
@@ -74,13 +78,13 @@ test('a service without a virtual IP keeps its tasks waiting (R-A17)', () => {
   );
 });
 
-test('a range of automatic ports that is used up is told (R-A31)', () => {
-  const explanation = said('web.1', 'service create -d --name web -p 1-2769 nginx');
+test('an exhausted dynamic port range is reported (R-A31)', () => {
+  const explanation = explainAfter('web.1', 'service create -d --name web -p 1-2769 nginx');
   linkOf(explanation, /^The allocator needs a port of 30000 to 32767 for web, and all are taken\.$/);
 });
 
-test('a network whose subnet another has already names that other', () => {
-  const explanation = said(
+test('a network with an overlapping subnet names the other network', () => {
+  const explanation = explainAfter(
     'web.1',
     'network create -d overlay --subnet 10.0.0.0/16 proxy',
     'service create -d --name web --network proxy nginx',
@@ -89,8 +93,8 @@ test('a network whose subnet another has already names that other', () => {
   expect(explanation.next).toBe('Nothing, until the service uses a network with a subnet of its own.');
 });
 
-test('an ingress network that was never allocated is told (R-A24)', () => {
-  const explanation = said(
+test('an ingress network that was never allocated is reported (R-A24)', () => {
+  const explanation = explainAfter(
     'web.1',
     'network rm ingress',
     'network create -d overlay --subnet 10.5.0.0/24 mine',
@@ -108,8 +112,8 @@ describe('nodes without an address of their own (R-A53)', () => {
   ];
   const swarm = () => new Session({ seed: '1', cluster: { managers: 1, workers: 2 }, fresh: false });
 
-  test('a task says on which network its node waits, and who has the addresses', () => {
-    const explanation = saidIn(swarm(), 'web.1', ...commands);
+  test('a task names the network that its node is waiting on, and the owners of its addresses', () => {
+    const explanation = explainAfterIn(swarm(), 'web.1', ...commands);
     expect(explanation).toMatchObject({
       line: 'web.1 is preparing: worker2 waits for an address on small, where none is left.',
       rule: { reference: 'R-A53' },
@@ -122,16 +126,16 @@ describe('nodes without an address of their own (R-A53)', () => {
     );
   });
 
-  test('its service says it of all its tasks', () => {
-    expect(saidIn(swarm(), 'web', ...commands).line).toBe(
+  test('its service reports the same for all its tasks', () => {
+    expect(explainAfterIn(swarm(), 'web', ...commands).line).toBe(
       'web runs 0 of 4 tasks: 4 wait for addresses of their nodes on small.',
     );
   });
 
-  test('a task that waits for its image does not say it', () => {
+  test('a task that is waiting for its image does not report it', () => {
     const session = swarm();
     session.swarm.scriptImage('slow', { pull: { kind: 'time', time: 10 * minute } });
-    const explanation = saidIn(
+    const explanation = explainAfterIn(
       session,
       'web.1',
       'network create -d overlay roomy',

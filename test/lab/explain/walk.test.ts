@@ -1,5 +1,5 @@
-// A walk through whatever a campaign of faults and commands makes of a swarm: no explanation contradicts the world or breaks
-// the rules of style. PROPERTY_SEED takes other walks, and WALKS so many.
+// A random walk through a campaign of faults and commands: no explanation may contradict the world or break
+// the style rules. PROPERTY_SEED selects other walks, and WALKS sets their number.
 
 import process from 'node:process';
 import fc from 'fast-check';
@@ -12,20 +12,20 @@ import { falseClaims } from './claims.ts';
 import { faultsOf } from './rules.ts';
 import { explainIn, play } from './stage.ts';
 
-/** Each may try advice in a world of its own. */
-const mostSubjects = 12;
+/** Limited because each subject may try advice in its own copy of the world. */
+const maxSubjects = 12;
 
-test('no explanation contradicts the world, whatever has befallen it', () => {
+test('no explanation contradicts the world after random faults and commands', () => {
   fc.assert(
     fc.property(trials, (trial) => {
       const swarm = stage(trial);
       perform(swarm, trial);
       const record = RunRecord.of(swarm.world);
-      // Tasks are the most, and the last: of each kind some are asked for.
+      // Tasks are the most numerous subjects and come last, so sample some of each kind.
       const all = subjects(record).flatMap((name, i) =>
         i % 3 === 0 && name.includes('.') ? [name, `placement ${name}`] : [name],
       );
-      const stride = Math.ceil(all.length / mostSubjects);
+      const stride = Math.ceil(all.length / maxSubjects);
       for (const subject of all.filter((name, i) => i % stride === 0 || name === 'leader')) {
         const explanation = explainIn(record, subject);
         expect([...falseClaims(record, explanation), ...faultsOf(record, explanation)], subject).toEqual([]);
@@ -35,7 +35,7 @@ test('no explanation contradicts the world, whatever has befallen it', () => {
   );
 });
 
-test('what is false is found', () => {
+test('a false claim is detected', () => {
   const record = RunRecord.of(play({ managers: 3, workers: 1 }, () => {}).world);
   const saying = (line: string, youCan?: string) =>
     falseClaims(record, { subject: '', line, chain: [], ...(youCan && { youCan }) });
