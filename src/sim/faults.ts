@@ -125,7 +125,7 @@ function hostOf<T extends WorldTypes>(target: Ground<T>, name: string): Host<T> 
 
 function addHost<T extends WorldTypes>(target: Ground<T>, add: AddHost<T>, event: FaultEvent<T>): void {
   assert(add.host !== '', 'a host has a name');
-  assert(!target.hosts.has(add.host), `host ${add.host} is there already`);
+  assert(!target.hosts.has(add.host), `host ${add.host} already exists`);
   const host = createHost<T>(add.host, add.config);
   target.hosts.set(add.host, host);
   target.boot(host, event);

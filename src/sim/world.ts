@@ -178,7 +178,7 @@ export class World<T extends WorldTypes> {
   /** Puts a plan into the queue. Steps with equal times happen in the order given. */
   schedule(plan: readonly PlanStep<T>[]): void {
     for (const step of plan) {
-      assert(step.at >= this.#now, 'a plan is for the future');
+      assert(step.at >= this.#now, 'a scheduled input is not in the past');
       this.#journal.push({ after: this.#handled, given: this.#now, at: step.at, input: step.input });
       this.#enqueue(step.at, step.input);
     }

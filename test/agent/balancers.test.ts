@@ -1,4 +1,4 @@
-// The load balancers of a node, event by event: what new connections get, and the two defects of engines 28.x.
+// A node's load balancers: which task gets a new connection, and the two bugs of engines 28.x.
 
 import { describe, expect, test } from 'vitest';
 import { balancerOfAddress, balancerOfPort, nextTask, rebind } from '../../src/agent/network/balancers.ts';
@@ -30,8 +30,9 @@ function tasksOf(network: NetworkState, port: number, connections: number): read
 }
 
 describe('new connections', () => {
-  // Linux 6.1: net/netfilter/ipvs/ip_vs_ctl.c, `__ip_vs_update_dest` puts a new destination first; ip_vs_rr.c, `ip_vs_rr_del_dest` keeps the place.
-  test('take turns, the newest task first', () => {
+  // Linux 6.1: net/netfilter/ipvs/ip_vs_ctl.c, `__ip_vs_update_dest` puts a new destination first;
+  // ip_vs_rr.c, `ip_vs_rr_del_dest` keeps the place.
+  test('go round robin, newest task first', () => {
     const network = createNetworkState();
     const [one, two, three] = [endpoint(1), endpoint(2), endpoint(3)];
     rebind(network, 'a', [], [one, two]);
@@ -45,7 +46,7 @@ describe('new connections', () => {
     expect(tasksOf(network, 8001, 3)).toEqual(['task1', 'task3', 'task1']);
   });
 
-  test('pass over a task that is to stop, and are refused when all are', () => {
+  test('skip a stopping task, and are refused when all tasks are stopping', () => {
     const network = createNetworkState();
     const [one, two] = [endpoint(1), endpoint(2)];
     const stopping = { ...one, disabled: true };
@@ -75,7 +76,7 @@ describe('R-N8: published ports that change on a running service', () => {
     expect(tasksOf(network, 8002, 2)).toEqual(['task3', 'task3']);
   });
 
-  test('do no harm when the old task has gone first', () => {
+  test('are harmless when the old task has stopped first', () => {
     const network = createNetworkState();
     const old = endpoint(1);
     rebind(network, 'a', [], [old]);
@@ -84,7 +85,7 @@ describe('R-N8: published ports that change on a running service', () => {
   });
 });
 
-test('R-N9: aliases that an update adds are unknown until no task with the old ones is left', () => {
+test('R-N9: aliases added by an update do not resolve until no old task is left', () => {
   const network = createNetworkState();
   const old = endpoint(1, { networkId: 'back', ports: [], aliases: ['db'] });
   const next = endpoint(2, { networkId: 'back', ports: [], aliases: ['database'] });
@@ -97,7 +98,7 @@ test('R-N9: aliases that an update adds are unknown until no task with the old o
   expect([...network.balancers.values()][0]?.aliases).toEqual(['database']);
 });
 
-test('changes among many endpoints reach the balancer, and leave the others at their places', () => {
+test('a change among many endpoints reaches the balancer and keeps the order of the others', () => {
   const network = createNetworkState();
   const before = [1, 2, 3, 4, 5].map((number) => endpoint(number));
   const after = [endpoint(1), endpoint(6), endpoint(3), endpoint(4, { disabled: true }), endpoint(5)];

@@ -1,4 +1,4 @@
-// What is done to the container of a task by hand, past its managers.
+// Manual commands on a task's container (`docker stop`, `kill`, `rm`), which bypass the managers.
 
 import { describe, expect, it } from 'vitest';
 import { second } from '../../src/model/duration.ts';
@@ -39,15 +39,15 @@ function signal(worker: Worker, name: string): void {
   worker.byHand({ kind: 'node.signal', taskId: 't1', signal: parseSignal(name) });
 }
 
-/** How long the program still runs, in seconds; more than a minute counts as for ever. */
+/** How long the program keeps running, in seconds; more than a minute counts as forever. */
 function secondsLeft(worker: Worker): number {
   const from = worker.now();
   while (worker.running().length > 0 && worker.now() - from < 60 * second) worker.advance(second / 10);
   return worker.running().length > 0 ? Number.POSITIVE_INFINITY : (worker.now() - from) / second;
 }
 
-describe('a container that is stopped by hand', () => {
-  it('has its signal at once, and its task is complete when the program ends well', () => {
+describe('a manually stopped container', () => {
+  it('gets its signal immediately, and its task completes if the program exits with 0', () => {
     const worker = running({ after: 3 * second, code: 0 });
     stop(worker);
     expect(secondsLeft(worker)).toBe(3);
@@ -55,14 +55,14 @@ describe('a container that is stopped by hand', () => {
     expect(reported(worker, 't1').at(-1)).toBe('576 finished: ');
   });
 
-  it('has failed for its task when the program says so', () => {
+  it('fails its task if the program exits with an error', () => {
     const worker = running({ after: second, code: 4 });
     stop(worker);
     worker.advance(2 * second);
     expect(reported(worker, 't1').at(-1)).toBe('704 started: task: non-zero exit (4)');
   });
 
-  it('is sent requests until its program has ended: nobody was told', () => {
+  it('gets requests until its program exits, because peers were not notified', () => {
     const worker = running({ after: 3 * second, code: 0 });
     const bound = () => worker.agent.network.nodes.get('w1')?.endpoints.map(({ taskId }) => taskId);
     expect(bound()).toEqual(['t1']);
@@ -75,10 +75,10 @@ describe('a container that is stopped by hand', () => {
 
   it.each([
     ['after the grace period of its service', { stopGracePeriod: 4 * second }, undefined, 4],
-    ['after 10 s when its service says nothing', {}, undefined, 10],
-    ['after the time that is given', { stopGracePeriod: 4 * second }, 7 * second, 7],
-    ['at once when that is none', {}, 0, 0.1],
-    ['never when that is less', {}, -1, Number.POSITIVE_INFINITY],
+    ['after 10 s by default', {}, undefined, 10],
+    ['after the given timeout', { stopGracePeriod: 4 * second }, 7 * second, 7],
+    ['immediately with a timeout of 0', {}, 0, 0.1],
+    ['never with a negative timeout', {}, -1, Number.POSITIVE_INFINITY],
   ])('is killed %s', (_, container, grace, seconds) => {
     const worker = running('ignores', container);
     stop(worker, grace);
@@ -89,7 +89,7 @@ describe('a container that is stopped by hand', () => {
     }
   });
 
-  it('is killed at the earliest time that anybody has given it', () => {
+  it('is killed at the earliest deadline of several stops', () => {
     const worker = running('ignores');
     stop(worker, 20 * second);
     stop(worker, 5 * second);
@@ -97,7 +97,7 @@ describe('a container that is stopped by hand', () => {
     expect(secondsLeft(worker)).toBe(5);
   });
 
-  it('ends as it had begun to when it is told once more', () => {
+  it('keeps its pending exit when it is stopped again', () => {
     const worker = running({ after: 4 * second, code: 6 });
     stop(worker, 20 * second);
     worker.advance(2 * second);
@@ -107,18 +107,19 @@ describe('a container that is stopped by hand', () => {
     expect(reported(worker, 't1').at(-1)).toBe('704 started: task: non-zero exit (6)');
   });
 
-  it('that hears nothing is still stopped by its swarm, in the time of that', () => {
+  it("that ignores signals is still stopped by the swarm, after the swarm's grace period", () => {
     const worker = running('ignores');
     stop(worker, -1);
     worker.desire(TaskState.Shutdown, 't1');
-    // The agent finds it busy and tries again after 1 s, traffic turns away for 2 s, then come 10 s of grace (R-O7).
+    // The agent finds the task busy and retries after 1 s, traffic drains for 2 s, and then come 10 s of
+    // grace (R-O7).
     worker.advance(12 * second);
     expect(worker.running()).toEqual(['t1']);
     worker.advance(2 * second);
     expect(worker.shown('t1')).toBe('640 shutdown: ');
   });
 
-  it('is killed by hand while its swarm is patient', () => {
+  it("is killed by the manual stop during the swarm's grace period", () => {
     const worker = running('ignores', { stopGracePeriod: 30 * second });
     worker.desire(TaskState.Shutdown, 't1');
     worker.advance(5 * second);
@@ -126,7 +127,7 @@ describe('a container that is stopped by hand', () => {
     expect(secondsLeft(worker)).toBe(1);
   });
 
-  it('is left alone when it does not run', () => {
+  it('is unaffected if it is not running', () => {
     const worker = running({ after: 0, code: 0 });
     worker.byHand({ kind: 'node.kill', taskId: 't1' });
     stop(worker, 5 * second);
@@ -135,14 +136,14 @@ describe('a container that is stopped by hand', () => {
   });
 });
 
-describe('a signal by hand', () => {
+describe('a manual signal', () => {
   it.each(['HUP', 'USR1', 'WINCH', 'CHLD'])('%s does nothing', (name) => {
     const worker = running({ after: second, code: 0 });
     signal(worker, name);
     expect(secondsLeft(worker)).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it.each(['TERM', 'INT', 'QUIT'])('%s asks the program to end, and nothing kills it', (name) => {
+  it.each(['TERM', 'INT', 'QUIT'])('%s asks the program to terminate, and no kill follows', (name) => {
     const worker = running({ after: 2 * second, code: 0 });
     signal(worker, name);
     expect(secondsLeft(worker)).toBe(2);
@@ -151,13 +152,13 @@ describe('a signal by hand', () => {
     expect(secondsLeft(deaf)).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it('that is the stop signal of its service asks it too', () => {
+  it("that is the service's stop signal also terminates the program", () => {
     const worker = running({ after: 2 * second, code: 0 }, { stopSignal: 'SIGUSR1' });
     signal(worker, 'USR1');
     expect(secondsLeft(worker)).toBe(2);
   });
 
-  it('KILL ends it, also as the signal of a stop', () => {
+  it('KILL kills it, also as the signal of a stop', () => {
     const worker = running('ignores');
     signal(worker, 'KILL');
     expect(worker.running()).toEqual([]);
@@ -166,15 +167,15 @@ describe('a signal by hand', () => {
     expect(stopped.running()).toEqual([]);
   });
 
-  it('of a stop that does nothing leaves the kill', () => {
+  it('that the program ignores during a stop is followed by the kill', () => {
     const worker = running({ after: 0, code: 0 });
     stop(worker, 3 * second, 'HUP');
     expect(secondsLeft(worker)).toBe(3);
   });
 });
 
-describe('a container that is removed by hand', () => {
-  it('is gone with what it wrote, also for the disk, and its task stays what it was', () => {
+describe('a manually removed container', () => {
+  it('is deleted with its log, also from disk, and its task is unchanged', () => {
     const worker = running('ignores');
     worker.byHand({ kind: 'node.kill', taskId: 't1' });
     expect(worker.disk.has('log/t1')).toBe(true);
@@ -191,13 +192,13 @@ describe('a container that is removed by hand', () => {
     expect(worker.agent.tasks.size).toBe(0);
   });
 
-  it('is not while it runs', () => {
+  it('is not removed while it runs', () => {
     const worker = running('ignores');
     worker.byHand({ kind: 'node.remove-container', taskId: 't1' });
     expect(worker.running()).toEqual(['t1']);
   });
 
-  it('before it was started cannot be started', () => {
+  it('cannot be started if it was removed before its start', () => {
     const worker = createReadyWorker();
     worker.script('app', { pull: { kind: 'time', time: 0 } });
     worker.assign(task('t1', { desiredState: TaskState.Ready }));

@@ -10,7 +10,9 @@ import { createWorker, latency, nodeId, task, type Worker } from './worker.ts';
 
 const tick = 5 * millisecond;
 
-/** An agent and a dispatcher, joined by a network that loses what the worker's `lost` says. */
+/**
+ * An agent and a dispatcher, connected by a network that drops the messages that the worker's `lost` selects.
+ */
 function createPair(): { desk: Desk; worker: Worker; advance(duration: number): void } {
   const desk = createDesk((tx) => {
     tx.create('cluster', makeCluster());
@@ -50,7 +52,7 @@ const step = fc.oneof(
   fc.record({ act: fc.constant('wait' as const), time: fc.integer({ min: 1, max: 20 }) }),
 );
 
-it('an agent and a dispatcher agree in the end, whatever is lost and whoever dies (property)', () => {
+it('an agent and a dispatcher eventually agree, despite message loss and crashes (property)', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       const { desk, worker, advance } = createPair();

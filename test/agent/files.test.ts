@@ -25,8 +25,8 @@ function createSupplied(): Worker {
   return worker;
 }
 
-describe('what a container is made with', () => {
-  it('has its placeholders filled in with the node and task they are of', () => {
+describe('container creation', () => {
+  it('fills in placeholders from the node and the task', () => {
     const worker = createSupplied();
     const container = { env: ['WHO={{.Task.ID}}@{{.Node.Hostname}}'], hostname: 'h-{{.Task.Slot}}' };
     worker.assign(task('t1', { slot: 4, container }), task('t2'));
@@ -37,7 +37,7 @@ describe('what a container is made with', () => {
     expect(other?.hostname).toBe(other?.id.slice(0, 12));
   });
 
-  it('rejects a task whose placeholder does not exist, before it is accepted', () => {
+  it('rejects a task with an unknown placeholder before it is accepted', () => {
     const worker = createSupplied();
     worker.assign(task('t1', { container: { env: ['A={{.Nope}}'] } }));
     worker.advance(second);
@@ -48,7 +48,7 @@ describe('what a container is made with', () => {
     ]);
   });
 
-  it('finds secrets and configs as files, and keeps them when the node has lost them', () => {
+  it('provides secrets and configs as files, which stay after the node has lost them', () => {
     const worker = createSupplied();
     const secrets = [reference('s1', 's1'), reference('s2', '/etc/s2')];
     worker.assign(task('t1', { container: { secrets, configs: [reference('c1', 'c1')] } }));
@@ -61,7 +61,7 @@ describe('what a container is made with', () => {
     ]);
   });
 
-  /** What a task finds in a config that is a template, or why it cannot start. */
+  /** The content that a task sees in a templated config, or why it cannot start. */
   function filledIn(content: string, name = 'golang'): string {
     const worker = createSupplied();
     const spec = { ...file('c2', content).spec, templating: { name, options: [] } };
@@ -73,7 +73,7 @@ describe('what a container is made with', () => {
     return worker.agent.containers.get('t1')?.files[1]?.content ?? worker.shown('t1');
   }
 
-  it('fills in configs that are templates, with variables and other files too', () => {
+  it('expands templated configs, including variables and other files', () => {
     expect(filledIn('{{.Task.Slot}} on {{.Node.Hostname}}')).toBe('3 on n1');
     expect(filledIn('{{ env "STAGE" }}{{ env "NONE" }}')).toBe('test');
     expect(filledIn('p={{ secret "password" }}\ng={{ config "/greeting" }}')).toBe(
@@ -82,7 +82,7 @@ describe('what a container is made with', () => {
     expect(filledIn('{{.Nope}}', '')).toContain('unrecognized template type');
   });
 
-  it('fails a task whose config is a template that cannot be filled in', () => {
+  it('fails a task whose templated config cannot be expanded', () => {
     const failed = `${TaskState.Failed} starting: starting container failed: unable to get config from config store: `;
     const expansion = `${failed}failed to expand templated config id-c2: template: expansion:1:`;
     expect(filledIn('{{.Nope}}')).toBe(
@@ -93,7 +93,7 @@ describe('what a container is made with', () => {
     );
   });
 
-  it('fails a task whose secret is not there when it starts', () => {
+  it('fails a task whose secret is missing when it starts', () => {
     const worker = createSupplied();
     worker.assign(task('t1', { container: { secrets: [reference('gone', 'gone')] } }));
     worker.advance(second);

@@ -1,4 +1,4 @@
-// What a name or an ID means on a machine (moby, daemon/images/image.go, GetImage; reference/store.go).
+// Resolving a name or an ID to a local image (moby, daemon/images/image.go, GetImage; reference/store.go).
 
 import { expect, test } from 'vitest';
 import {
@@ -12,7 +12,7 @@ import {
 
 const digest = (end: string): string => `sha256:${end.padStart(64, '0')}`;
 
-test('an image is found by its tag, its digest, its ID and the beginning of that', () => {
+test('an image is found by its tag, digest, ID or ID prefix', () => {
   const images: LocalImages = new Map();
   addPulled(images, 'docker.io/library/app', digest('a'));
   const id = imageIdOf(digest('a'));
@@ -24,7 +24,7 @@ test('an image is found by its tag, its digest, its ID and the beginning of that
   expect(findImage(images, `other@${digest('a')}`)).toBeUndefined();
 });
 
-test('a beginning that several IDs have means none of them, and a name counts before it', () => {
+test('an ambiguous ID prefix matches nothing, and a name wins over a prefix', () => {
   const images: LocalImages = new Map();
   for (let i = 0; i < 17; i++) addPulled(images, `app:${i}`, digest(String(i)));
   const ids = [...images.keys()];
@@ -39,6 +39,6 @@ test.each([
   ['docker.io/library/app:1', 'app:1'],
   [`reg.example/app:1@${digest('a')}`, `reg.example/app:1@${digest('a')}`],
   [digest('a'), digest('a')],
-])('of %s the engine says that there is no %s', (text, shown) => {
+])('the engine reports a missing %s as %s', (text, shown) => {
   expect(noImage(text)).toBe(`No such image: ${shown}`);
 });

@@ -10,7 +10,7 @@ import { createReadyWorker, nodeId, task, type Worker } from './worker.ts';
 const hello: ScriptedLine = { kind: 'once', after: 0, stream: 'stdout', text: 'hello' };
 const tick: ScriptedLine = { kind: 'every', every: 2 * second, stream: 'stdout', text: 'tick' };
 
-/** A worker whose `app` is there at once and writes what is given. */
+/** A worker whose `app` is pulled instantly and writes the given lines. */
 function createWriting(logs: readonly ScriptedLine[], script: Parameters<Worker['script']>[1] = {}): Worker {
   const worker = createReadyWorker();
   worker.script('app', {
@@ -44,7 +44,7 @@ function subscribe(worker: Worker, subscription: number, request: Wanted): void 
   });
 }
 
-/** What the agent publishes when it is asked. */
+/** What the agent publishes for a subscription. */
 function read(worker: Worker, request: Wanted = {}): readonly TaskLog[] {
   subscribe(worker, 1, request);
   const call = worker.calls.at(-1)?.call;
@@ -68,8 +68,8 @@ function texts(worker: Worker, request: Wanted = {}): string[] {
 
 const ours = { serviceId: 's1' };
 
-describe('what containers write', () => {
-  it('comes when the script says, with the time of the machine, and can be read', () => {
+describe('container logs', () => {
+  it("are written when the script says, with the machine's timestamps, and can be read", () => {
     const worker = createWriting([tick, hello]);
     worker.assign(task('t1', ours));
     worker.advance(5 * second);
@@ -88,7 +88,7 @@ describe('what containers write', () => {
     });
   });
 
-  it('is of the service or the task asked for, the last lines of each container, and not too old', () => {
+  it('are filtered by service or task, by tail per container, and by time', () => {
     const worker = createWriting([hello, tick]);
     worker.assign(task('t1', ours), task('t2', ours), task('t3', { serviceId: 's2' }));
     worker.advance(3 * second);
@@ -97,11 +97,11 @@ describe('what containers write', () => {
     expect(texts(worker, { tail: 1 })).toEqual(['t1 tick', 't2 tick']);
     expect(texts(worker, { tail: 0 })).toEqual([]);
     expect(texts(worker, { since: worker.now() - 2 * second })).toEqual(['t1 tick', 't2 tick']);
-    // The last line is taken first, and then is too old.
+    // `tail` selects the last line first, and `since` then drops it.
     expect(texts(worker, { tail: 1, since: worker.now() })).toEqual([]);
   });
 
-  it('ends with the program, whose last words are heard', () => {
+  it('end with the program, and include its last lines', () => {
     const bye: ScriptedLine = { kind: 'once', after: 3 * second, stream: 'stdout', text: 'bye' };
     const worker = createWriting([hello, bye, tick], { run: { kind: 'exit', after: 3 * second, code: 1 } });
     worker.assign(task('t1', ours));
@@ -110,7 +110,7 @@ describe('what containers write', () => {
     expect(texts(worker)).toEqual(['t1 hello', 't1 tick', 't1 bye']);
   });
 
-  it('outlives a kill and the machine, and goes with the task', () => {
+  it('survive a kill and a machine crash, and are removed with the task', () => {
     const worker = createWriting([hello]);
     worker.assign(task('t1', ours), task('t2', ours));
     worker.advance(second);
@@ -125,7 +125,7 @@ describe('what containers write', () => {
     expect([...worker.disk.keys()].filter((key) => key.startsWith('log/'))).toEqual([]);
   });
 
-  it('of a task that was being removed when the machine died is gone', () => {
+  it('of a task that was being removed during a crash are deleted', () => {
     const worker = createWriting([hello], { stop: { kind: 'ignore' } });
     worker.assign(task('t1', ours));
     worker.advance(second);
@@ -136,7 +136,7 @@ describe('what containers write', () => {
     expect([...worker.disk.keys()]).not.toContain('log/t1');
   });
 
-  it('is kept up to 1,000 lines', () => {
+  it('are limited to 1,000 lines', () => {
     const worker = createWriting([
       hello,
       { kind: 'every', every: second / 1000, stream: 'stdout', text: 'more' },
@@ -148,7 +148,7 @@ describe('what containers write', () => {
     expect(log?.lines.every(({ text }) => text === 'more')).toBe(true);
   });
 
-  it('is not told to a subscription of an older session', () => {
+  it('are not sent to a subscription of an older session', () => {
     const worker = createWriting([hello]);
     const { session } = worker.agent;
     if (session.phase !== 'open') throw new Error('no session');
@@ -163,7 +163,7 @@ describe('what containers write', () => {
     expect(worker.calls).toHaveLength(calls);
   });
 
-  it('is of one stream or of both', () => {
+  it('are filtered by stream', () => {
     const oops: ScriptedLine = { kind: 'once', after: second, stream: 'stderr', text: 'oops' };
     const worker = createWriting([hello, oops]);
     worker.assign(task('t1', ours));
@@ -171,11 +171,11 @@ describe('what containers write', () => {
     expect(texts(worker)).toEqual(['t1 hello', 't1 oops']);
     expect(texts(worker, { streams: ['stderr'] })).toEqual(['t1 oops']);
     expect(texts(worker, { streams: ['stdout'] })).toEqual(['t1 hello']);
-    // The last line is of the other stream.
+    // The last line is on the other stream.
     expect(texts(worker, { streams: ['stdout'], tail: 1 })).toEqual([]);
   });
 
-  it('comes with the labels and variables that the log driver names', () => {
+  it('carry the labels and variables that the log driver names', () => {
     const worker = createWriting([hello]);
     const container: Partial<ContainerSpec> = {
       labels: [
@@ -197,8 +197,8 @@ describe('what containers write', () => {
   });
 });
 
-describe('who follows', () => {
-  it('gets what there is, then every line as it is written, of new tasks as well, until it is enough', () => {
+describe('a subscription that follows', () => {
+  it('gets existing lines, then each new line, including those of new tasks, until it unsubscribes', () => {
     const worker = createWriting([hello, tick]);
     worker.assign(task('t1', ours));
     worker.advance(3 * second);
@@ -217,7 +217,7 @@ describe('who follows', () => {
     expect(published(worker, 7)).toHaveLength(3);
   });
 
-  it('hears nothing of the other stream', () => {
+  it('gets nothing from the other stream', () => {
     const worker = createWriting([hello, { ...tick, stream: 'stderr' }]);
     subscribe(worker, 7, { follow: true, streams: ['stdout'] });
     worker.assign(task('t1', ours));
@@ -225,7 +225,7 @@ describe('who follows', () => {
     expect(published(worker, 7)).toEqual(['1 t1 hello']);
   });
 
-  it('hears no more in another session', () => {
+  it('ends with its session', () => {
     const worker = createWriting([hello, tick]);
     worker.assign(task('t1', ours));
     worker.advance(second);
@@ -251,7 +251,7 @@ describe('who follows', () => {
   });
 });
 
-it('a script is written in order, each line when it says and none twice (property)', () => {
+it('scripted lines are written in order, on time and once each (property)', () => {
   const text = fc.string();
   const stream = fc.constantFrom('stdout' as const, 'stderr' as const);
   const line = fc.oneof(

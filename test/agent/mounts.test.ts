@@ -8,7 +8,7 @@ function mount(type: Mount['type'], source: string, target = '/data'): Mount {
   return { type, source, target, readOnly: false, driver: '', options: [] };
 }
 
-/** A worker with one task, and what it mounts. */
+/** A worker with one task that has the given mounts. */
 function createWith(...mounts: Mount[]): Worker {
   const worker = createReadyWorker();
   const time = { kind: 'time', time: 0 } as const;
@@ -18,7 +18,7 @@ function createWith(...mounts: Mount[]): Worker {
   return worker;
 }
 
-it('a container has its mounts, and its named volumes are made', () => {
+it('a container has its mounts, and its named volumes are created', () => {
   const mounts = [
     mount('volume', 'data-{{.Task.Slot}}', '/a'),
     mount('volume', '', '/b'),
@@ -34,7 +34,7 @@ it('a container has its mounts, and its named volumes are made', () => {
   ]);
 });
 
-it('volumes are made before the image is there', () => {
+it('volumes are created before the image is pulled', () => {
   const worker = createReadyWorker();
   worker.script('app', { pull: { kind: 'time', time: 60 * second } });
   worker.assign(task('t1', { container: { mounts: [mount('volume', 'data')] } }));
@@ -43,7 +43,7 @@ it('volumes are made before the image is there', () => {
   expect([...worker.volumes]).toEqual(['data']);
 });
 
-it('a directory that is not there rejects the task (R-O8)', () => {
+it('a missing bind source rejects the task (R-O8)', () => {
   expect(createWith(mount('bind', '/nope')).shown('t1')).toBe(
     `${TaskState.Rejected} preparing: invalid mount config for type "bind": bind source path does not exist: /nope`,
   );
@@ -54,6 +54,6 @@ it.each([
   [mount('bind', 'a'), 'invalid bind mount source, must be an absolute path: a'],
   [mount('volume', '/a'), 'invalid volume mount source, must not be an absolute path: /a'],
   [mount('tmpfs', 'a'), 'invalid tmpfs source, source must be empty'],
-])('%j cannot be anywhere', (wrong, text) => {
+])('%j is invalid on every machine', (wrong, text) => {
   expect(createWith(wrong).shown('t1')).toBe(`${TaskState.Rejected} resolving controller failed: ${text}`);
 });

@@ -7,7 +7,7 @@ import { createReadyWorker, createWorker, latency, reported, task, type Worker }
 
 type Method = DispatcherCall['method'];
 
-/** When each call of a kind went out. */
+/** The times at which calls of one kind were sent. */
 function times(worker: Worker, method: Method): number[] {
   return worker.calls.filter(({ call }) => call.method === method).map(({ at }) => at);
 }
@@ -21,7 +21,7 @@ function mend(worker: Worker): void {
 }
 
 describe('a session', () => {
-  it('begins with a heartbeat and the assignments at once (R-R167)', () => {
+  it('starts by sending a heartbeat and requesting assignments (R-R167)', () => {
     const worker = createWorker();
     worker.advance(2 * latency);
     expect(worker.calls.map(({ at, call }) => [at, call.method])).toEqual([
@@ -32,7 +32,7 @@ describe('a session', () => {
     expect(worker.calls[0]?.call).toMatchObject({ sessionId: '', nodeId: 'n1', addr: '10.0.0.7' });
   });
 
-  it('beats after exactly the period of the last answer (R-R167)', () => {
+  it('sends the next heartbeat after exactly the period of the last reply (R-R167)', () => {
     const worker = createWorker();
     worker.period = 4_567_891;
     worker.advance(20 * second);
@@ -51,7 +51,7 @@ describe('a session', () => {
     expect(worker.agent.sessionError).toBe('session initiation timed out');
   });
 
-  it('is tried again after pauses below 0.1, 0.3, 0.7, 1.5, 3.1, 6.3, 8, 8 s (R-R185, E-101)', () => {
+  it('is retried after backoffs below 0.1, 0.3, 0.7, 1.5, 3.1, 6.3, 8, 8 s (R-R185, E-101)', () => {
     const worker = createWorker();
     cutOff(worker);
     worker.advance(120 * second);
@@ -80,8 +80,9 @@ describe('a session', () => {
     expect(worker.agent.session.phase).toBe('waiting');
   });
 
-  // swarmkit v2, agent/session.go, `sendTaskStatus`: NotFound is `errTaskUnknown`, which agent.go takes for a report that has arrived.
-  it('outlives a report that the manager does not want, and no other refusal of one', () => {
+  // swarmkit v2, agent/session.go, `sendTaskStatus`: NotFound is `errTaskUnknown`, which agent.go treats as a
+  // delivered report.
+  it('survives a report rejected with NotFound, but no other report error', () => {
     for (const [code, phase] of [
       ['NotFound', 'open'],
       ['Aborted', 'waiting'],
@@ -98,7 +99,7 @@ describe('a session', () => {
     }
   });
 
-  it('is opened anew, with the old ID, at a new leader; no task notices (R-R188)', () => {
+  it('is reopened with the old ID at a new leader, without affecting tasks (R-R188)', () => {
     const worker = createReadyWorker();
     worker.assign(task('t1'));
     worker.advance(5 * second);
@@ -124,7 +125,7 @@ describe('a session', () => {
     expect(worker.agent.sessionId).toBe(old);
   });
 
-  it('restarts at once, with the same ID, when the description has changed at the look every 20 s (R-R189)', () => {
+  it('restarts with the same ID when the check every 20 s finds a changed description (R-R189)', () => {
     const worker = createReadyWorker();
     worker.advance(10 * second);
     worker.description = { ...worker.description, engineLabels: [['rack', 'r1']] };
@@ -152,7 +153,7 @@ describe('a session', () => {
     expect(times(worker, 'dispatcher.session')).toHaveLength(2);
   });
 
-  it('breaks at a gap and drops what comes twice', () => {
+  it('breaks at a gap and drops duplicates', () => {
     const worker = createReadyWorker();
     const push = (sequence: number, appliesTo: number, id: string) =>
       worker.deliverChange(sequence, appliesTo, { tasks: [task(id)] });
@@ -180,7 +181,7 @@ describe('a session', () => {
 });
 
 describe('the choice of a manager', () => {
-  it('is the own one on a manager (R-R187)', () => {
+  it('is the local manager on a manager node (R-R187)', () => {
     const worker = createWorker();
     worker.runsManager = true;
     worker.crash();
@@ -196,7 +197,7 @@ describe('the choice of a manager', () => {
     expect(times(worker, 'dispatcher.session')).toHaveLength(1);
   });
 
-  it('learns weights and forgets who is not listed (R-R187)', () => {
+  it('updates weights and forgets unlisted managers (R-R187)', () => {
     const worker = createWorker();
     const weights = () => [...worker.agent.remotes].map(([host, { weight }]) => [host, weight]);
     expect(weights()).toEqual([['m1', 5]]);
@@ -226,7 +227,7 @@ describe('the choice of a manager', () => {
     expect(worker.disk.has('managers')).toBe(false);
   });
 
-  it('falls on a manager by its weight; a bad one has next to no chance', () => {
+  it('is weighted, so that a failing manager is almost never chosen', () => {
     const worker = createWorker();
     const peers = ['m1', 'm2', 'm3'].map((host) => ({ host, nodeId: host, weight: 10 }));
     const counts = new Map<string, number>();
@@ -247,12 +248,12 @@ describe('status reports', () => {
     worker.lost = (what) => what === 'reply';
     worker.assign(task('t1'));
     mend(worker);
-    // The assignment was lost with its answer: the session is opened again and the node learns of it.
+    // The assignment was lost with its reply: the session is reopened and the node receives it.
     worker.advance(12 * second);
     expect(reported(worker, 't1')).toEqual(['320 preparing: ', '448 starting: ', '512 started: ']);
   });
 
-  it('survive answers that are lost, and never go back', () => {
+  it('survive lost replies, and never go back', () => {
     const worker = createReadyWorker();
     worker.assign(task('t1'));
     worker.advance(2 * latency);
@@ -266,7 +267,7 @@ describe('status reports', () => {
     expect(worker.agent.reports.size).toBe(0);
   });
 
-  it('of a task that is gone are not repeated', () => {
+  it('of a removed task are not repeated', () => {
     const worker = createReadyWorker();
     worker.assign(task('t1'));
     worker.advance(5 * second);
@@ -280,7 +281,7 @@ describe('status reports', () => {
 });
 
 describe('without managers', () => {
-  it('containers run on, and one that ends is not restarted; both are reported afterwards (E-100, I-46)', () => {
+  it('containers keep running, one that exits is not restarted, and both are reported later (E-100, I-46)', () => {
     const worker = createReadyWorker();
     worker.script('job', { run: { kind: 'exit', after: hour, code: 3 } });
     worker.assign(task('t1'), task('t2', { container: { image: 'job' } }));
@@ -295,7 +296,7 @@ describe('without managers', () => {
     expect(worker.running()).toEqual(['t1']);
   });
 
-  it('a machine that comes back decides from its disk (R-R190, E-105)', () => {
+  it('a restarted machine recovers its tasks from disk (R-R190, E-105)', () => {
     const worker = createReadyWorker();
     worker.script('slow', { pull: { kind: 'time', time: hour } });
     worker.assign(
@@ -319,8 +320,8 @@ describe('without managers', () => {
   });
 });
 
-describe('a node part that is stopped', () => {
-  it('drops every assignment, removes the containers and takes no more (R-R190, E-104)', () => {
+describe('a stopped agent', () => {
+  it('drops every assignment, removes the containers and accepts no more (R-R190, E-104)', () => {
     const worker = createReadyWorker();
     worker.assign(task('t1'), task('t2'));
     worker.advance(10 * second);
@@ -337,8 +338,8 @@ describe('a node part that is stopped', () => {
   });
 });
 
-describe('what belongs to an older session', () => {
-  it('does not end a new one: the limit of a report that was under way', () => {
+describe('a leftover of an older session', () => {
+  it('does not end a new one: the timeout of a report that was in flight', () => {
     const worker = createReadyWorker();
     worker.assign(task('t1', { desiredState: TaskState.Ready }));
     worker.lost = (what) => what === 'call';
@@ -354,7 +355,7 @@ describe('what belongs to an older session', () => {
     expect(times(worker, 'dispatcher.session')).toHaveLength(2);
   });
 
-  it('is told from the new by its number, even after a crash', () => {
+  it('is recognized by its call ID, even after a crash', () => {
     const worker = createReadyWorker();
     worker.crash();
     worker.advance(second);
@@ -362,7 +363,7 @@ describe('what belongs to an older session', () => {
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  it('is over when the node part stops during a pause', () => {
+  it('is cancelled when the agent stops during a backoff', () => {
     const worker = createWorker();
     cutOff(worker);
     while (worker.agent.session.phase !== 'waiting') worker.advance(millisecond);
@@ -373,7 +374,7 @@ describe('what belongs to an older session', () => {
 });
 
 describe('the state of an agent', () => {
-  it('is plain data: one that is copied all the time does the same', () => {
+  it('is plain data: an agent whose state is copied constantly behaves the same', () => {
     const run = (copied: boolean) => {
       const worker = createWorker();
       worker.script('hung', {
@@ -405,7 +406,7 @@ describe('the state of an agent', () => {
   });
 });
 
-describe('whatever happens', () => {
+describe('under random faults', () => {
   const step = fc.oneof(
     fc.record({
       act: fc.constant('assign' as const),
@@ -493,7 +494,7 @@ describe('whatever happens', () => {
         for (const [id, desired] of wanted) {
           const status = worker.agent.tasks.get(id)?.task.status;
           expect(last.get(id)).toBe(status?.state);
-          // A task is where it is desired to be, unless it has ended by itself.
+          // A task is in its desired state, unless it has exited by itself.
           if ((status?.state ?? 0) <= TaskState.Running) expect(status?.state).toBe(desired);
         }
       }),

@@ -7,7 +7,7 @@ import { createReadyWorker, latency, reported, task, type Worker } from './worke
 
 const attached = [{ networkId: 'net1', addresses: ['10.0.1.5/24'], aliases: [] }];
 
-/** A worker on which `app` is pulled, starts and stops in no time but what the script of a test says. */
+/** A worker on which `app` pulls, starts and stops instantly, unless the test's script says otherwise. */
 function createScripted(script: Parameters<Worker['script']>[1] = {}): Worker {
   const worker = createReadyWorker();
   worker.script('app', {
@@ -37,14 +37,14 @@ function createRunning(
   return worker;
 }
 
-/** Orders a stop and returns when the agent learned of it. */
+/** Requests a stop and returns when the agent received it. */
 function stop(worker: Worker, id = 't1'): number {
   worker.desire(TaskState.Shutdown, id);
   return worker.now() + latency;
 }
 
-describe('a task on its way up', () => {
-  it('says accepted, preparing, prepared, starting, started (orchestration 1.3)', () => {
+describe('a starting task', () => {
+  it('reports accepted, preparing, prepared, starting, started (orchestration 1.3)', () => {
     const worker = createReadyWorker();
     worker.assign(task('t1'));
     worker.advance(latency);
@@ -54,7 +54,7 @@ describe('a task on its way up', () => {
     expect(worker.agent.tasks.get('t1')?.task.status.container).toMatchObject({ exitCode: 0 });
   });
 
-  it('of an unknown image takes 1 to 3 s to pull and some 100 ms to start', () => {
+  it('with an unscripted image takes 1 to 3 s to pull and a few 100 ms to start', () => {
     const worker = createReadyWorker();
     worker.assign(task('t1'), task('t2', { desiredState: TaskState.Ready }));
     const from = worker.now();
@@ -67,7 +67,7 @@ describe('a task on its way up', () => {
     expect(took).toBeLessThan(500 * millisecond);
   });
 
-  it('parks at ready when no more is desired, and goes on at once when it is (R-O5)', () => {
+  it('stays ready while that is its desired state, and continues as soon as it rises (R-O5)', () => {
     const worker = createScripted();
     worker.assign(task('t1', { desiredState: TaskState.Ready }));
     worker.advance(60 * second);
@@ -77,7 +77,7 @@ describe('a task on its way up', () => {
     expect(worker.shown('t1')).toBe('512 started: ');
   });
 
-  it('waits a second when its desired state rises during the pull, which goes on (R-O6)', () => {
+  it('waits a second when its desired state rises during the pull, which continues (R-O6)', () => {
     const worker = createScripted({ pull: { kind: 'time', time: 5 * second } });
     worker.assign(task('t1', { desiredState: TaskState.Ready }));
     worker.advance(4.5 * second);
@@ -101,7 +101,7 @@ describe('a task on its way up', () => {
     expect(worker.reports.length).toBe(before);
   });
 
-  it('binds host-mode ports, any free one where none is named', () => {
+  it('binds host-mode ports, choosing a free one where none is given', () => {
     const port = (publishedPort: number, publishMode: 'host' | 'ingress'): PortConfig => ({
       name: '',
       protocol: 'tcp',
@@ -139,7 +139,7 @@ describe('a task on a network where its node has no address (R-A53)', () => {
     expect(reached(worker, 't1', TaskState.Rejected)).toBe(from + 30 * second);
   });
 
-  it('goes on when the node gets one', () => {
+  it('continues when the node gets one', () => {
     const worker = createScripted();
     worker.assign(task('t1', { networks: full }));
     worker.advance(29.95 * second);
@@ -149,7 +149,7 @@ describe('a task on a network where its node has no address (R-A53)', () => {
   });
 });
 
-describe('a task that ends by itself (R-O8)', () => {
+describe('a task that exits by itself (R-O8)', () => {
   it.each([
     [0, '576 finished: '],
     [1, '704 started: task: non-zero exit (1)'],
@@ -163,7 +163,7 @@ describe('a task that ends by itself (R-O8)', () => {
     expect(reported(worker, 't1').at(-1)).toBe(shown);
   });
 
-  it('because there is no memory left for it', () => {
+  it('because it runs out of memory', () => {
     const worker = createScripted({ run: { kind: 'out-of-memory', after: 3 * second } });
     worker.assign(task('t1'));
     worker.advance(10 * second);
@@ -186,7 +186,7 @@ describe('a task that ends by itself (R-O8)', () => {
 });
 
 describe('a task that is stopped', () => {
-  it('is stopped about a second after the order while it runs (R-O7)', () => {
+  it('is stopped about a second after the request while it runs (R-O7)', () => {
     const worker = createRunning();
     const ordered = stop(worker);
     worker.advance(10 * second);
@@ -194,7 +194,7 @@ describe('a task that is stopped', () => {
     expect(reached(worker, 't1', TaskState.Shutdown)).toBe(ordered + second);
   });
 
-  it('is stopped at once while it is parked (R-O7)', () => {
+  it('is stopped immediately while it is parked (R-O7)', () => {
     const worker = createScripted();
     worker.assign(task('t1', { desiredState: TaskState.Ready }));
     worker.advance(second);
@@ -219,7 +219,7 @@ describe('a task that is stopped', () => {
     expect(reached(worker, 't1', TaskState.Shutdown)).toBe(ordered + 2 * second);
   });
 
-  it('does not wait so long when that is `bridge` alone (R-O7)', () => {
+  it('does not wait those 2 s when its only network is `bridge` (R-O7)', () => {
     const bridge = [{ networkId: 'b', name: 'bridge', addresses: [], aliases: [] }];
     const worker = createRunning({}, { networks: bridge });
     const ordered = stop(worker);
@@ -227,7 +227,7 @@ describe('a task that is stopped', () => {
     expect(reached(worker, 't1', TaskState.Shutdown)).toBe(ordered + second);
   });
 
-  it('is killed after the grace when it ignores the signal, 10 s by default (R-O7)', () => {
+  it('is killed after the grace period, 10 s by default, when it ignores the signal (R-O7)', () => {
     const worker = createRunning({ stop: { kind: 'ignore' } });
     const ordered = stop(worker);
     worker.advance(20 * second);
@@ -235,7 +235,7 @@ describe('a task that is stopped', () => {
     expect(worker.agent.tasks.get('t1')?.task.status.container?.exitCode).toBe(137);
   });
 
-  it('has whole seconds of grace, the fraction cut off (R-O7)', () => {
+  it('has its grace period truncated to whole seconds (R-O7)', () => {
     const worker = createRunning(
       { stop: { kind: 'exit', after: 2.5 * second, code: 0 } },
       { container: { stopGracePeriod: 2.9 * second } },
@@ -246,7 +246,7 @@ describe('a task that is stopped', () => {
     expect(worker.agent.tasks.get('t1')?.task.status.container?.exitCode).toBe(137);
   });
 
-  it('keeps an end it has come to before (R-O1)', () => {
+  it('keeps a terminal state that it has already reached (R-O1)', () => {
     const worker = createScripted({ run: { kind: 'exit', after: second, code: 2 } });
     worker.assign(task('t1'));
     worker.advance(5 * second);
@@ -264,7 +264,7 @@ describe('a task that is stopped', () => {
     expect(worker.shown('t1')).toBe('640 shutdown: ');
   });
 
-  it('is gone from the node when it is removed, its container once that has stopped (R-R178, R-O32)', () => {
+  it('leaves the node when it is removed, and its container follows once stopped (R-R178, R-O32)', () => {
     const worker = createRunning({ stop: { kind: 'exit', after: 3 * second, code: 0 } });
     worker.unassign('t1');
     worker.advance(2 * second);
@@ -275,7 +275,7 @@ describe('a task that is stopped', () => {
     expect(worker.agent.containers.size).toBe(0);
   });
 
-  it('that is assigned again meanwhile waits for the old container to go', () => {
+  it('that is reassigned meanwhile waits until the old container is removed', () => {
     const worker = createRunning({ stop: { kind: 'ignore' } });
     worker.unassign('t1');
     worker.assign(task('t1'));
@@ -286,7 +286,7 @@ describe('a task that is stopped', () => {
     expect(worker.running()).toEqual(['t1']);
   });
 
-  it('stays when an incremental message does not mention it, goes when a complete one does not (R-R178, M-70)', () => {
+  it('survives an incremental message that omits it, but not a complete one (R-R178, M-70)', () => {
     const worker = createRunning();
     worker.assign(task('t2'));
     worker.advance(second);
@@ -299,7 +299,7 @@ describe('a task that is stopped', () => {
 });
 
 describe('images', () => {
-  it('with another digest are other images, whatever their tag', () => {
+  it('with different digests are different images, whatever their tag', () => {
     const worker = createReadyWorker();
     worker.assign(task('t1'));
     worker.advance(5 * second);
@@ -311,7 +311,7 @@ describe('images', () => {
     expect(worker.pulls).toHaveLength(2);
   });
 
-  it('are pulled once for tasks that come together, and not again for a reference with their digest', () => {
+  it('are pulled once for concurrent tasks, and not again for a reference with their digest', () => {
     const worker = createReadyWorker();
     worker.assign(task('t1'), task('t2'));
     worker.advance(5 * second);
@@ -329,7 +329,8 @@ describe('images', () => {
     ]);
   });
 
-  // `pullImage` in moby's daemon/cluster/executor/container/adapter.go skips images that are pinned and here, and no others.
+  // `pullImage` in moby's daemon/cluster/executor/container/adapter.go skips only images that are pinned and
+  // present.
   it('R-O132: are pulled again for each task that names a tag, which may have moved', () => {
     const worker = createScripted({ pull: { kind: 'time', time: 5 * second } });
     worker.assign(task('t1'));
@@ -338,7 +339,7 @@ describe('images', () => {
     const old = built();
     worker.assign(task('t2'));
     worker.advance(second);
-    // The layers are here, so that the registry's word is enough.
+    // The layers are present, so the registry's digest is enough.
     expect(worker.shown('t2')).toBe('512 started: ');
     expect(built()).toBe(old);
     worker.script('app', { content: 'new', pull: { kind: 'time', time: 5 * second } });
@@ -350,12 +351,13 @@ describe('images', () => {
     expect(built()).not.toBe(old);
   });
 
-  // `Prepare` in controller.go logs why a pull failed; the text is that of `ErrImageDoesNotExist` in moby's daemon/images/image.go.
+  // `Prepare` in controller.go logs why a pull failed; the text is that of `ErrImageDoesNotExist` in moby's
+  // daemon/images/image.go.
   it.each([
     { pull: { kind: 'denied' } },
     { pull: { kind: 'unknown' } },
     { platforms: [{ os: 'linux', architecture: 'arm64' }] },
-  ] as const)('that cannot be pulled reject the task for want of the image: %j', (script) => {
+  ] as const)('that cannot be pulled reject the task with "No such image": %j', (script) => {
     const worker = createScripted();
     worker.script('app', script);
     worker.assign(task('t1'));
@@ -364,7 +366,7 @@ describe('images', () => {
     expect(reported(worker, 't1').at(-1)).toBe('768 preparing: No such image: app:latest');
   });
 
-  it('that cannot be pulled for a reason of the machine reject the task with it, because no container can be created either', () => {
+  it('whose pull fails with a machine error reject the task with that error', () => {
     const worker = createScripted({ pull: { kind: 'error', text: 'no space left on device' } });
     worker.assign(task('t1'));
     worker.advance(second);
@@ -378,7 +380,7 @@ describe('images', () => {
     ['eyJ1c2VybmFtZSI6IiJ9', 768],
     ['no base 64', 768],
     ['eyJ1c2VybmFtZSI6Im1lIn0=', 512],
-  ])('that are private are pulled with credentials alone: %j', (registryAuth, state) => {
+  ])('that are private are pulled only with credentials: %j', (registryAuth, state) => {
     const worker = createScripted();
     worker.script('app', { pull: { kind: 'private' } });
     worker.assign(task('t1', { container: { registryAuth } }));
@@ -399,7 +401,7 @@ describe('images', () => {
     ]);
   });
 
-  it('missing at the registry reject the task, unless they are here', () => {
+  it('missing from the registry reject the task, unless the node has them', () => {
     const worker = createScripted();
     worker.assign(task('t1'));
     worker.advance(second);
@@ -419,7 +421,7 @@ describe('images', () => {
     expect(worker.shown('t1')).toBe('768 preparing: No such image: reg.example.com/team/app:2');
   });
 
-  it('are given up when the registry is not reached within 15 s', () => {
+  it('time out when the registry is not reached within 15 s', () => {
     const worker = createScripted();
     worker.lost = (what) => what === 'pull';
     worker.assign(task('t1'));
@@ -429,7 +431,7 @@ describe('images', () => {
     expect(worker.shown('t1')).toBe('768 preparing: No such image: app:latest');
   });
 
-  it('break off when the registry goes down meanwhile', () => {
+  it('fail when the registry goes down during the transfer', () => {
     const worker = createScripted({ pull: { kind: 'time', time: 10 * second } });
     worker.assign(task('t1'));
     worker.advance(5 * second);
@@ -438,7 +440,7 @@ describe('images', () => {
     expect(worker.shown('t1')).toBe('768 preparing: No such image: app:latest');
   });
 
-  it('do not come with an answer to another pull', () => {
+  it('are not stored from a reply to another pull', () => {
     const worker = createScripted({ pull: { kind: 'time', time: 10 * second } });
     worker.assign(task('t1'));
     worker.advance(second);
@@ -446,7 +448,7 @@ describe('images', () => {
     expect(worker.shown('t1')).toBe('320 preparing: ');
   });
 
-  it('are asked for again when the end of a pull does not come, and given up when nothing does', () => {
+  it('are requested again when a transfer never ends, and time out when nothing arrives', () => {
     const worker = createScripted({ pull: { kind: 'time', time: 5 * second } });
     worker.assign(task('t1'));
     worker.advance(4 * second);
@@ -457,7 +459,7 @@ describe('images', () => {
     expect(worker.shown('t1')).toBe('512 started: ');
     expect(worker.pulls.map(({ at }) => at)).toEqual([
       second + latency,
-      // 15 s after the end that was announced, and the answer took two messages.
+      // 15 s after the announced end, plus the latency of two messages.
       second + 3 * latency + 20 * second,
     ]);
 
@@ -471,7 +473,7 @@ describe('images', () => {
     expect(worker.shown('t2')).toBe('768 preparing: No such image: late:latest');
   });
 
-  it('may take longer than that once the registry has answered', () => {
+  it('may take longer than 15 s once the registry has replied', () => {
     const worker = createScripted({ pull: { kind: 'time', time: 120 * second } });
     worker.assign(task('t1'));
     worker.advance(121 * second);
@@ -499,11 +501,11 @@ describe('a health check', () => {
     worker.advance(4 * second);
     expect(worker.shown('t1')).toBe('448 starting: ');
     worker.advance(2 * second);
-    // The assignment, the pull and its answer have taken a message's time each.
+    // The assignment, the pull and its reply have each taken one latency.
     expect(reached(worker, 't1', TaskState.Running)).toBe(from + 5 * second + 3 * latency);
   });
 
-  it('does not count failures in the start period, where probes come closer', () => {
+  it('does not count failures in the start period, where probes are more frequent', () => {
     const worker = createScripted({ health: { kind: 'passes', after: 29 * second } });
     worker.assign(task('t1', withCheck({ startPeriod: 40 * second, startInterval: 2 * second, retries: 1 })));
     worker.advance(29 * second);
@@ -513,7 +515,7 @@ describe('a health check', () => {
   });
 
   // moby/daemon/health.go, `handleProbeResult`: `result.Start.Sub(c.State.StartedAt)`.
-  it('counts by when it began, even if it took longer than the start period', () => {
+  it('counts by its start time, even if it ends after the start period', () => {
     const worker = createScripted({
       health: { kind: 'passes', after: 0, until: 0 },
       stop: { kind: 'ignore' },
@@ -537,7 +539,7 @@ describe('a health check', () => {
     );
   });
 
-  it('is not made again once the container is unhealthy', () => {
+  it('is not repeated once the container is unhealthy', () => {
     const worker = createScripted({
       health: { kind: 'passes', after: 8 * second },
       stop: { kind: 'ignore' },
@@ -569,7 +571,7 @@ describe('a health check', () => {
     expect(worker.shown('t1')).toBe('576 finished: ');
   });
 
-  it('of the image counts when the service has none, and can be switched off', () => {
+  it('of the image applies when the service has none, and can be disabled', () => {
     const worker = createScripted({ healthCheck: check, health: { kind: 'never' } });
     worker.assign(task('t1'), task('t2', { container: { healthCheck: { ...check, test: ['NONE'] } } }));
     worker.advance(2 * second);
@@ -578,7 +580,7 @@ describe('a health check', () => {
   });
 
   // moby/daemon/commit.go, `merge`.
-  it('of the image says what the service leaves open', () => {
+  it('of the image fills in the fields that the service leaves unset', () => {
     const worker = createScripted({ healthCheck: { ...check, retries: 7 } });
     const open = { test: [], interval: 0, timeout: 0, retries: 0, startPeriod: 0, startInterval: 0 };
     worker.assign(task('t1', { container: { healthCheck: { ...open, interval: 9 * second } } }));
@@ -593,7 +595,7 @@ describe('a health check', () => {
 });
 
 describe('secrets and configs', () => {
-  it('are kept while they are assigned, and not beyond a crash (R-R190)', () => {
+  it('are kept while they are assigned, and lost in a crash (R-R190)', () => {
     const worker = createReadyWorker();
     const file = (id: string) => ({ id, spec: { name: id, labels: [], data: '' } });
     const both = ['a', 'b'].map(file);
@@ -605,7 +607,7 @@ describe('secrets and configs', () => {
     expect(worker.agent.secrets.size).toBe(0);
   });
 
-  it('go when a complete set does not list them', () => {
+  it('are removed when a complete set does not list them', () => {
     const worker = createReadyWorker();
     worker.agent.secrets.set('old', { id: 'old', spec: { name: 'old', labels: [], data: '' } });
     worker.changeLeader();

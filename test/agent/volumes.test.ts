@@ -1,4 +1,4 @@
-// The cluster volumes of a node: readied before containers need them, let go when it is told to.
+// A node's cluster volumes: staged before containers need them, and unstaged when a manager removes them.
 
 import { describe, expect, it } from 'vitest';
 import { volumeSpec } from '../../src/model/defaults.ts';
@@ -31,7 +31,7 @@ function stateOf(worker: Worker): TaskState | undefined {
   return worker.agent.tasks.get('t1')?.task.status.state;
 }
 
-/** The volumes the agent has said it has let go, call by call. */
+/** The volumes that the agent has reported as unpublished, call by call. */
 function unpublished(worker: Worker): (readonly string[])[] {
   return worker.calls.flatMap(({ call }) =>
     call.method === 'dispatcher.report' && call.unpublished !== undefined ? [call.unpublished] : [],
@@ -39,7 +39,7 @@ function unpublished(worker: Worker): (readonly string[])[] {
 }
 
 describe('a task with a cluster volume', () => {
-  it('waits until the volume has come and is ready', () => {
+  it('waits until the volume is assigned and staged', () => {
     const worker = waiting();
     worker.advance(60 * second);
     expect(stateOf(worker)).toBe(TaskState.Preparing);
@@ -50,7 +50,7 @@ describe('a task with a cluster volume', () => {
     expect(stateOf(worker)).toBe(TaskState.Running);
   });
 
-  it('waits on while the plugin fails, and can be told to stop', () => {
+  it('keeps waiting while the plugin fails, and can be stopped', () => {
     const worker = waiting();
     worker.bring(assigned([['fails', 'stage']]));
     worker.advance(60 * second);
@@ -62,7 +62,7 @@ describe('a task with a cluster volume', () => {
     expect(stateOf(worker)).toBe(TaskState.Shutdown);
   });
 
-  it('waits again after its machine died', () => {
+  it('waits again after its machine crashed', () => {
     const worker = waiting();
     worker.crash();
     worker.advance(5 * second);
@@ -73,8 +73,8 @@ describe('a task with a cluster volume', () => {
   });
 });
 
-describe('a volume that is taken away', () => {
-  it('is let go in the time that takes, and that is reported', () => {
+describe('a removed volume', () => {
+  it("is unstaged after the plugin's delay, and then reported", () => {
     const worker = waiting();
     worker.bring(assigned());
     worker.advance(4 * second);
@@ -86,14 +86,14 @@ describe('a volume that is taken away', () => {
     expect(worker.agent.volumes.size).toBe(0);
   });
 
-  it('and is not there is reported at once', () => {
+  it('that the node does not have is reported immediately', () => {
     const worker = waiting();
     worker.take('v');
     worker.advance(second / 10);
     expect(unpublished(worker)).toEqual([['v']]);
   });
 
-  it('while it is being readied is let go all the same', () => {
+  it('that is being staged is still unstaged', () => {
     const worker = waiting();
     worker.bring(assigned());
     worker.advance(second);

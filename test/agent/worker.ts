@@ -1,4 +1,5 @@
-// One worker with a clock, a disk, a registry and a manager that can be made silent: all an agent sees of the world, for its tests.
+// Test harness for an agent: one worker with a clock, a disk, a registry and a fake manager that can be made
+// unresponsive.
 
 import {
   type AgentContext,
@@ -78,7 +79,7 @@ export interface Worker {
   readonly registry: RegistryState;
   /** Every call the agent has made, with its time and the manager. */
   readonly calls: { readonly at: number; readonly manager: string; readonly call: DispatcherCall }[];
-  /** What the machine has pulled; it outlives a crash. */
+  /** The images that the machine has pulled; they survive a crash. */
   readonly images: LocalImages;
   /** Named volumes. */
   readonly volumes: Set<string>;
@@ -89,34 +90,34 @@ export interface Worker {
   managers: readonly ManagerPeer[];
   description: NodeDescription;
   runsManager: boolean;
-  /** What becomes of a message to the manager (`call`), from it (`reply`) or to the registry (`pull`). */
+  /** Whether a message is lost: to the manager (`call`), from it (`reply`) or to the registry (`pull`). */
   lost: (what: 'call' | 'reply' | 'pull') => boolean;
   /** The heartbeat period the manager answers with. */
   period: number;
   now(): number;
   advance(duration: number): void;
   script(image: string, behaviour: ImageBehaviour): void;
-  /** Tells the agent of a new or changed task. */
+  /** Assigns a new or changed task. */
   assign(...tasks: Task[]): void;
   /** Raises the desired state of assigned tasks. */
   desire(desired: TaskState, ...ids: string[]): void;
   unassign(...ids: string[]): void;
-  /** Tells the agent of cluster volumes that have been brought to it. */
+  /** Assigns cluster volumes that have been published to the node. */
   bring(...volumes: AssignedVolume[]): void;
-  /** Tells it to let them go. */
+  /** Removes cluster volumes from the assignments. */
   take(...volumeIds: string[]): void;
   /** The manager forgets its sessions, as a new leader. */
   changeLeader(): void;
   /** The number of the next message that the test delivers on the streams of the session. */
   nextSequence(): number;
-  /** A change of the assignments with a number of its own, which applies to what another number has brought about. */
+  /** An incremental assignment message with explicit `sequence` and `appliesTo` numbers. */
   deliverChange(sequence: number, appliesTo: number, change: Partial<Assignments>): void;
-  /** A message of the manager's as it is, at once. */
+  /** Delivers a raw manager message immediately. */
   deliver(reply: DispatcherReply): void;
   event(event: AgentEvent): void;
   /** Applies the command of an operator to the container of a task. */
   byHand(command: Parameters<typeof handleContainer>[2]): void;
-  /** The machine dies and comes back: only the disk is left. */
+  /** Crashes and restarts the machine: only the disk survives. */
   crash(): void;
   stop(): void;
   /** State, message and error of a task on the node. */
@@ -125,7 +126,10 @@ export interface Worker {
   running(): string[];
 }
 
-/** @param outside takes the calls in place of the worker's own manager, which then says nothing. */
+/**
+ * Creates a worker.
+ * @param outside receives the calls instead of the worker's fake manager, which then stays silent
+ */
 export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
   let now = 0;
   let lastTimer = 0;
@@ -148,7 +152,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     return drawn % bound;
   }
 
-  /** Something that reaches the host unless it has died meanwhile. */
+  /** Delivers an event to the host, unless it has crashed meanwhile. */
   function arrive(what: 'reply' | 'pull', event: AgentEvent): void {
     if (worker.lost(what)) return;
     const boot = boots;
@@ -386,7 +390,7 @@ export function createReadyWorker(): Worker {
   return worker;
 }
 
-/** What the agent has reported of a task, one line a report. */
+/** What the agent has reported for a task, one line per report. */
 export function reported(worker: Worker, id: string): string[] {
   return worker.reports
     .filter(({ taskId }) => taskId === id)

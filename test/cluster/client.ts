@@ -1,5 +1,5 @@
-// What a docker client does at a node, as far as scenarios need it: look records up by name or ID and change them, through the node's
-// manager and over the network like everything else. Refusals are thrown as CallFailure.
+// A minimal docker client for tests: looks up records by name or ID and changes them, through the node's
+// manager and over the network. Rejections are thrown as CallFailure.
 
 import { noDaemon, type Swarm } from '../../src/cluster/swarm.ts';
 import type { NodeAnswer } from '../../src/cluster/types.ts';
@@ -32,7 +32,8 @@ export interface LogsRead {
 }
 
 /**
- * Opens a stream of logs and lets the world run until the stream ends, or until it was followed for `duration` microseconds.
+ * Opens a stream of logs and lets the world run until the stream ends, or until it was followed for
+ * `duration` microseconds.
  * @throws CallFailure if it could not be opened, or broke
  */
 export function readLogs(swarm: Swarm, host: string, request: LogRequest, duration = answerLimit): LogsRead {
@@ -141,7 +142,10 @@ export class Client {
     return this.list('task').filter(({ serviceId }) => serviceId === service.id);
   }
 
-  /** The lines of a service's or task's containers, as far as the nodes concerned tell them; followed for `duration` microseconds. */
+  /**
+   * The log lines of a service's or task's containers, as far as their nodes send them; followed for
+   * `duration` microseconds.
+   */
   logs(request: LogRequest, duration?: number): LogsRead {
     return readLogs(this.#swarm, this.#host, request, duration);
   }
@@ -180,7 +184,10 @@ export class Client {
     this.#change({ method: 'node.remove', nodeId: this.node(key).id, force });
   }
 
-  /** A new overlay network, in a subnet of the allocator's choice unless one is given (`10.1.0.0/29`). @returns its ID */
+  /**
+   * Creates an overlay network, in a subnet of the allocator's choice unless one is given (`10.1.0.0/29`).
+   * @returns its ID
+   */
   createNetwork(name: string, subnet?: string): string {
     const subnets = subnet === undefined ? [] : [{ subnet, gateway: '' }];
     return this.#change({ method: 'network.create', spec: networkSpec({ name, subnets }) });

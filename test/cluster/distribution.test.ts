@@ -1,4 +1,4 @@
-// What a registry tells of an image, at any node.
+// Image lookups in the registry, from any node.
 
 import { expect, test } from 'vitest';
 import type { Swarm } from '../../src/cluster/swarm.ts';
@@ -13,7 +13,7 @@ function lookUp(swarm: Swarm, image: string, wait = second): unknown {
   return 'image' in answer ? answer.image : 'error' in answer ? answer.error.message : answer;
 }
 
-test('an image has a digest and platforms, or there is none', () => {
+test('a lookup returns the digest and platforms, or an error for a missing image', () => {
   const swarm = assembled(1, 1);
   const digest = expect.stringMatching(/^sha256:[0-9a-f]{64}$/);
   expect(lookUp(swarm, 'nginx')).toEqual({ digest, platforms: [] });
@@ -25,7 +25,7 @@ test('an image has a digest and platforms, or there is none', () => {
   expect(lookUp(swarm, 'app:2')).toBe('manifest for app:2 not found: manifest unknown: manifest unknown');
 });
 
-test('a registry that cannot be asked gives none', () => {
+test('a lookup fails when the registry is unavailable', () => {
   const swarm = assembled(1, 1);
   swarm.setRegistryDown(true);
   expect(lookUp(swarm, 'nginx')).toContain('connect: connection refused');

@@ -1,5 +1,5 @@
-// Firewalls that close 2377/tcp. Everything that is said to a manager arrives there; answers, and what a manager pushes on the streams of a
-// session, come back on connections that were opened from inside.
+// Firewalls that close 2377/tcp. Every call to a manager arrives on that port. Replies, and what a manager
+// pushes on a session's streams, return on connections that their recipient opened.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -54,7 +54,7 @@ const service = {
   takes: '',
 } as const;
 
-test('whatever is closed when, nothing but answers arrives there, and once all is open the swarm recovers', () => {
+test('only replies reach a closed port, and the swarm recovers once all ports are open', () => {
   const steps = fc.array(
     fc.record({ host: fc.constantFrom(...names), after: fc.integer({ min: 0, max: 40 }) }),
     { minLength: 1, maxLength: 8 },
@@ -96,7 +96,7 @@ test('whatever is closed when, nothing but answers arrives there, and once all i
   expect(told).toContain('reply');
 });
 
-test('the only manager: every worker is down, every container runs on, and its own agent is not affected', () => {
+test('the only manager: every worker is down, all containers keep running, and its own agent is unaffected', () => {
   const swarm = assembled(1, 2);
   createRunning(swarm, 'manager1', 'web', 6);
   const before = containersOn(swarm, 'worker1');
@@ -131,12 +131,12 @@ test('R-R187, R-R188: agents leave a manager that is closed for one that is not,
   }
   expect([...states]).toEqual(['ready']);
   for (const name of workers) expect(managerOfAgent(swarm, name)).not.toBe(victim);
-  // It hears its leader no more, and its agent has no other manager to turn to.
+  // It no longer receives from its leader, and its agent cannot use another manager.
   expect(stateOf(swarm, victim)).toBe('down');
   expect(swarm.leader()).toBe('manager1');
 });
 
-test('the leader: it is heard, hears nobody, steps down within 20 s, and its node is given up', () => {
+test('the leader: it can send but not receive, steps down within 20 s, and its node is marked down', () => {
   const swarm = assembled(3, 2);
   createRunning(swarm, 'manager1', 'web', 4);
   close(swarm, 'manager1');
@@ -149,7 +149,7 @@ test('the leader: it is heard, hears nobody, steps down within 20 s, and its nod
   for (const name of ['worker1', 'worker2']) expect(stateOf(swarm, name)).toBe('ready');
 });
 
-test('a worker needs no open port: it joins, runs tasks, tells their logs and leaves', () => {
+test('a worker needs no open port: it joins, runs tasks, sends their logs and leaves', () => {
   const swarm = machines(1, 2);
   swarm.init('manager1');
   swarm.scriptImage('nginx', { logs: [{ kind: 'once', stream: 'stdout', after: 0, text: 'ready' }] });
@@ -174,7 +174,7 @@ test('a worker needs no open port: it joins, runs tasks, tells their logs and le
   expectState(swarm, 'worker2', 'down', 20 * second);
 });
 
-test('nobody joins through a closed manager: the wait ends after 20 s, the attempt goes on', () => {
+test('no node joins through a closed manager: the command times out after 20 s, and the attempt continues', () => {
   const swarm = machines(1, 1);
   swarm.init('manager1');
   const token = new Client(swarm, 'manager1').cluster().joinTokens.worker;

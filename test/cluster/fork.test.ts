@@ -1,4 +1,4 @@
-// A fork shares with its world what nobody may change any more. That is right only if all programs keep to it.
+// A fork shares immutable data with its world. That is correct only if no program changes such data.
 
 import { expect, test } from 'vitest';
 import { Session } from '../../src/lab/session.ts';

@@ -1,4 +1,4 @@
-// What nodes know of each other's containers: the same everywhere soon after the last change, whatever happened before, and without managers.
+// Endpoint gossip converges on all nodes soon after the last change, after any faults, and without managers.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -20,7 +20,7 @@ function publish(swarm: Swarm, replicas: number): void {
   if (!swarm.runUntil(() => runningTasks(swarm) >= replicas, minute)) throw new Error('web runs');
 }
 
-/** The tasks that serve, by the containers themselves; sorted. */
+/** The tasks that actually serve, according to their containers; sorted. */
 function truth(swarm: Swarm): readonly string[] {
   const found: string[] = [];
   for (const { name } of swarm.machines) {
@@ -34,7 +34,7 @@ function truth(swarm: Swarm): readonly string[] {
   return found.sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** The tasks that a node would send requests to; undefined when it does not take part. */
+/** The tasks that a node would send requests to; undefined if it has not joined the gossip. */
 function belief(swarm: Swarm, host: string): readonly string[] | undefined {
   const nodes = swarm.memoryOf(host)?.agent?.network.nodes;
   if (nodes?.get(host) === undefined) return undefined;
@@ -45,7 +45,7 @@ function belief(swarm: Swarm, host: string): readonly string[] | undefined {
     .sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** What the nodes that take part believe, each different belief once. */
+/** The distinct views of the gossip members. */
 function beliefs(swarm: Swarm): readonly (readonly string[])[] {
   const found = new Map<string, readonly string[]>();
   for (const { name } of swarm.machines) {
@@ -62,7 +62,7 @@ const sizes = fc.record({
   replicas: fc.integer({ min: 1, max: 12 }),
 });
 
-test('three seconds after the last change all that take part know the same, and it is true', () => {
+test('three seconds after the last change, all members have the same, correct view', () => {
   fc.assert(
     fc.property(sizes, fc.integer({ min: 1, max: 12 }), ({ seed, managers, workers, replicas }, other) => {
       const swarm = assembled(managers, workers, seed);
@@ -79,7 +79,7 @@ test('three seconds after the last change all that take part know the same, and 
   );
 });
 
-test('without managers nodes still hear that a container has died', () => {
+test('without managers, nodes still learn that a container has died', () => {
   const swarm = assembled(1, 3);
   publish(swarm, 6);
   swarm.advance(3 * second);
@@ -88,11 +88,11 @@ test('without managers nodes still hear that a container has died', () => {
   swarm.order('worker1', { kind: 'node.kill', taskId: victim ?? '' });
   swarm.advance(3 * second);
   expect(belief(swarm, 'worker2')).not.toContain(victim);
-  // The manager's own containers are gone as well, which nobody has noticed yet.
+  // The manager's own containers are gone too, which no node has noticed yet.
   expect(belief(swarm, 'worker3')).toEqual(belief(swarm, 'worker2'));
 });
 
-test('a node that comes up while no manager does is found by the others, with nothing on it', () => {
+test('a node that restarts while no manager is up is found by its peers, without endpoints', () => {
   const swarm = assembled(1, 2);
   publish(swarm, 6);
   swarm.addClient('client');
@@ -108,7 +108,7 @@ test('a node that comes up while no manager does is found by the others, with no
   expect(beliefs(swarm)).toEqual([truth(swarm)]);
 });
 
-test('what one node finds out of another, all hear', () => {
+test('what one node detects about another reaches all nodes', () => {
   const swarm = assembled(1, 3);
   publish(swarm, 4);
   swarm.addClient('client');
@@ -124,7 +124,7 @@ test('what one node finds out of another, all hear', () => {
   }
 });
 
-test('news that was lost is made up for in a while', () => {
+test('lost updates are eventually repaired', () => {
   const swarm = assembled(1, 2);
   const spec = serviceSpec({ name: 'web', image: 'web:1', replicas: 6, endpoint: { ports: [published] } });
   const restart = { condition: 'none', maxAttempts: 0 } as const;
@@ -156,7 +156,7 @@ const troubles = fc.array(
   { minLength: 1, maxLength: 5 },
 );
 
-test('after any trouble, requests at every node bring them all to the truth', () => {
+test('after any faults, requests at every node make all views converge', () => {
   fc.assert(
     fc.property(sizes, troubles, ({ seed, workers, replicas }, list) => {
       const swarm = assembled(1, workers, seed);
@@ -191,7 +191,7 @@ test('after any trouble, requests at every node bring them all to the truth', ()
   );
 });
 
-test('a closed 7946/udp fails nobody: nodes that get no answer try TCP', () => {
+test('a closed 7946/udp fails no node, because probes fall back to TCP', () => {
   const swarm = assembled(1, 3);
   publish(swarm, 4);
   swarm.advance(2 * second);
@@ -199,7 +199,7 @@ test('a closed 7946/udp fails nobody: nodes that get no answer try TCP', () => {
   expect(gaveUp(swarm, minute)).toEqual(new Map());
 });
 
-test('a node that cannot be reached fails, and does not take others out of everybody else', () => {
+test('an unreachable node is declared failed, and does not make others fail', () => {
   const swarm = assembled(1, 3);
   publish(swarm, 4);
   swarm.advance(2 * second);
@@ -212,7 +212,7 @@ test('a node that cannot be reached fails, and does not take others out of every
   expect(missing).toEqual([]);
 });
 
-/** Who gives up whom in that time. */
+/** Which nodes declare which others failed in that time. */
 function gaveUp(swarm: Swarm, time: number): ReadonlyMap<string, ReadonlySet<string>> {
   const found = new Map<string, Set<string>>();
   swarm.watch({
@@ -224,7 +224,7 @@ function gaveUp(swarm: Swarm, time: number): ReadonlyMap<string, ReadonlySet<str
   return found;
 }
 
-/** Seconds from a fault until a node gives another up. */
+/** Seconds from a fault until a node declares another failed. */
 function givenUpAfter(swarm: Swarm, fault: Fault, by: string, whom: string): number {
   const begun = swarm.world.now;
   swarm.fault(fault);
@@ -245,15 +245,16 @@ function everywhere(workers: number): Swarm {
   return swarm;
 }
 
-// memberlist: a suspicion lasts 4 s x log10 of the number of nodes, at least 4 s, once two others confirm it, and six times as long while
-// nobody does. The node is asked within a few seconds, and suspected a second later.
-test('a silent node is given up 4 s after it is suspected if others confirm it', () => {
+// memberlist: a suspicion lasts 4 s x log10 of the number of nodes, at least 4 s, once two others confirm it,
+// and six times as long without confirmations. The node is probed within a few seconds, and suspected a
+// second later.
+test('a silent node is declared failed 4 s after it is suspected if others confirm it', () => {
   const after = givenUpAfter(everywhere(5), { kind: 'crash', host: 'worker1' }, 'worker2', 'worker1');
   expect(after).toBeGreaterThan(5);
   expect(after).toBeLessThan(12);
 });
 
-test('nobody confirms what a node believes that is cut off: it gives the others up after 24 s', () => {
+test('an isolated node gets no confirmations, and declares the others failed after 24 s', () => {
   const others = ['manager1', 'worker2', 'worker3', 'worker4', 'worker5'];
   const cut = { kind: 'partition', groups: [['worker1'], others] } as const;
   const after = givenUpAfter(everywhere(5), cut, 'worker1', 'worker2');

@@ -17,7 +17,7 @@ function swarmWithJob(managers: number, mode: ServiceMode): Swarm {
   return swarm;
 }
 
-/** `iteration state`, how often each. */
+/** The task counts by `iteration state`. */
 function tasks(swarm: Swarm, at: string): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   const client = new Client(swarm, at);
@@ -48,7 +48,7 @@ test('a global job runs once on every node', () => {
   expect(tasks(swarm, 'manager1')).toEqual(new Map([['0 complete', 3]]));
 });
 
-test('every update of a job is a new iteration, one that changes nothing and a rollback too (R-O58, O-E75)', () => {
+test('every update of a job starts an iteration, even a no-op or a rollback (R-O58, O-E75)', () => {
   const swarm = swarmWithJob(1, fiveByTwo);
   const client = new Client(swarm, 'manager1');
   const status = () => client.service('backup').jobStatus;
@@ -67,7 +67,7 @@ test('every update of a job is a new iteration, one that changes nothing and a r
   expect(client.service('backup').updateStatus?.state).toBe('rollback_started');
 });
 
-test('another service has no iterations', () => {
+test('a service that is not a job has no iterations', () => {
   const swarm = assembled(1, 0);
   const client = new Client(swarm, 'manager1');
   client.createService(serviceSpec({ name: 'web', image: 'nginx' }));
@@ -75,7 +75,7 @@ test('another service has no iterations', () => {
   expect(client.service('web').jobStatus).toBeUndefined();
 });
 
-test('a job takes no update config, and keeps to its mode (R-O69, O-E76)', () => {
+test('a job accepts no update config and no change of mode (R-O69, O-E76)', () => {
   const swarm = swarmWithJob(1, fiveByTwo);
   const client = new Client(swarm, 'manager1');
   const updated = serviceSpec({ name: 'second', image: 'backup', mode: fiveByTwo, update: {} });

@@ -1,4 +1,5 @@
-// Leaders come and go: who serves a call meanwhile, what it answers, and after how long. One tick is a second (R-R1).
+// Leader changes: which manager serves a call meanwhile, with what result, and after how long. One tick is a
+// second (R-R1).
 
 import { expect, test } from 'vitest';
 import { millisecond, second } from '../../src/model/duration.ts';
@@ -52,7 +53,7 @@ test('R-R29: a manager that does not lead forwards, and answers as the leader do
 test('R-R31: a call is forwarded once only', () => {
   const swarm = assembled(5, 0);
   swarm.fault({ kind: 'pause', host: 'manager2' });
-  // It waits in front of all that manager2 has yet to learn.
+  // It is queued ahead of everything that manager2 has yet to receive.
   const command = swarm.type('manager2', { kind: 'node.call', call: { method: 'list', kind: 'node' } });
   swarm.advance(second);
   swarm.fault({ kind: 'crash', host: 'manager1' });
@@ -70,7 +71,7 @@ test('R-R31: a call is forwarded once only', () => {
   });
 });
 
-test('R-R27, R-R26: a leader that is cut off reads stale data and cannot write, until it gives up', () => {
+test('R-R27, R-R26: a leader that is cut off reads stale data and cannot write, until it steps down', () => {
   const swarm = assembled(3, 0);
   const others = ['manager2', 'manager3'];
   swarm.fault({ kind: 'partition', groups: [['manager1'], others] });
@@ -91,7 +92,7 @@ test('R-R27: two may lead at one moment, never in one term, and only one of them
   const swarm = assembled(3, 0, 'two');
   swarm.fault({ kind: 'partition', groups: [['manager1'], ['manager2', 'manager3']] });
   const both = swarm.runUntil(() => leaders(swarm).length === 2, 30 * second);
-  // Whether the majority elects before the minority gives up is a matter of timeouts: with this seed it does.
+  // Whether the majority elects before the old leader steps down depends on timeouts. With this seed it does.
   expect(both).toBe(true);
   const [, successor = ''] = leaders(swarm);
   expect(new Client(swarm, successor).createService(web)).not.toBe('');
@@ -126,7 +127,7 @@ test('R-R30: the counter of ticks without a leader starts when the leader is kno
   expect(taken).toBeLessThanOrEqual(31 * second);
 });
 
-test('a leader that is paused finds another in its place when it goes on', () => {
+test('a paused leader finds that it was replaced when it resumes', () => {
   const swarm = assembled(3, 1);
   createRunning(swarm, 'manager1', 'web', 3);
   swarm.fault({ kind: 'pause', host: 'manager1' });
@@ -139,7 +140,7 @@ test('a leader that is paused finds another in its place when it goes on', () =>
   expect(new Set(states(swarm)).size).toBe(1);
 });
 
-test('R-R17: nothing leaves a leader before its own disk has it; a slow follower holds up nobody', () => {
+test('R-R17: a leader sends nothing before it is durable, and a slow follower delays nothing', () => {
   const swarm = assembled(3, 0);
   const client = new Client(swarm, 'manager1');
   swarm.fault({ kind: 'slow-disk', host: 'manager3', syncLatency: 2 * second });

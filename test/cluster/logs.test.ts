@@ -1,4 +1,4 @@
-// Streams of logs through a whole swarm: opened at a node, served by the leader, fed by agents, closed by either side.
+// Log streams in a whole swarm: opened at a node, served by the leader, fed by agents, closed by either side.
 
 import { expect, test } from 'vitest';
 import type { Swarm } from '../../src/cluster/swarm.ts';
@@ -35,7 +35,7 @@ function traffic(swarm: Swarm): readonly unknown[] {
   });
 }
 
-test('a stream at any manager brings what there is, what follows and what new tasks say, until it is closed', () => {
+test("a stream at any manager delivers existing, new and new tasks' lines until it is closed", () => {
   const { swarm, request } = swarmThatWrites(3);
   const stream = swarm.openLogs('manager2', request);
   swarm.advance(100 * millisecond);
@@ -66,7 +66,7 @@ test('a stream that does not follow ends by itself', () => {
   expect(swarm.answerTo(stream)).toMatchObject({ logs: { warning: '' } });
 });
 
-test('a stream breaks with its leader, and where a message of it is lost', () => {
+test('a stream breaks when its leader or one of its messages is lost', () => {
   for (const harm of ['crash', 'cut'] as const) {
     const { swarm, request } = swarmThatWrites(3);
     const [leader = ''] = leaders(swarm);
@@ -89,7 +89,7 @@ test('a stream breaks with its leader, and where a message of it is lost', () =>
   }
 });
 
-test('a broker that goes on telling a reader who has died learns of it when he is back', () => {
+test('a broker stops sending to a crashed reader once that node is back', () => {
   const { swarm, request } = swarmThatWrites(3);
   const [leader = ''] = leaders(swarm);
   const reader = leader === 'manager1' ? 'manager2' : 'manager1';
@@ -103,7 +103,7 @@ test('a broker that goes on telling a reader who has died learns of it when he i
   expect(heard).toEqual([]);
 });
 
-test('a stream at a manager that becomes a worker breaks, and nobody goes on telling it', () => {
+test('a stream at a demoted manager breaks, and the broker stops sending', () => {
   const { swarm, request } = swarmThatWrites(3);
   const [leader = ''] = leaders(swarm);
   const reader = leader === 'manager1' ? 'manager2' : 'manager1';
@@ -117,7 +117,7 @@ test('a stream at a manager that becomes a worker breaks, and nobody goes on tel
   expect(heard).toEqual([]);
 });
 
-test('there is nothing to read at a worker, and none is left at a node that leaves', () => {
+test('a worker cannot read logs, and a node that leaves keeps no stream', () => {
   const { swarm, request } = swarmThatWrites(1);
   const nowhere = swarm.openLogs('worker1', request);
   const stream = swarm.openLogs('manager1', request);

@@ -1,4 +1,4 @@
-// The swarm remembers where its managers are. Whenever it is asked, it must find what a search of all machines finds.
+// The cache of manager hosts must always agree with a scan of all machines.
 
 import { expect, test } from 'vitest';
 import { Stage } from '../lab/commands/stage.ts';

@@ -1,4 +1,5 @@
-// Members may come and go while everything else goes wrong as well: what must always hold holds, and an operator can bring the swarm together again.
+// Membership changes under random faults: the invariants hold, and an operator can reunite the swarm
+// afterwards.
 
 import fc from 'fast-check';
 import { it } from 'vitest';

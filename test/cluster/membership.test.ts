@@ -1,4 +1,4 @@
-// Init and join, what nodes refuse, and in which words.
+// Init and join, and their error messages.
 
 import { expect, test } from 'vitest';
 import { second } from '../../src/model/duration.ts';
@@ -49,7 +49,7 @@ test('R-R119, R-R120: the token decides whether a node joins as worker or as man
   expect(new Set(states(swarm)).size).toBe(1);
 });
 
-test('R-R29, R-R120: a node may join towards a manager that does not lead', () => {
+test('R-R29, R-R120: a node can join through a follower', () => {
   const swarm = assembled(3, 0);
   swarm.addMachine({ name: 'worker1', role: 'worker' });
   swarm.addMachine({ name: 'manager4', role: 'manager' });
@@ -81,7 +81,7 @@ test('R-R116: a wrong token is refused after five tries, two seconds apart', () 
   expect(swarm.memoryOf('worker1')?.identity?.role).toBe('worker');
 });
 
-test('R-R115: what has not the shape of a token is refused before anybody is asked', () => {
+test('R-R115: a malformed token is rejected before any manager is contacted', () => {
   const swarm = assembled(1, 0);
   swarm.addMachine({ name: 'worker1', role: 'worker' });
   swarm.advance(second);
@@ -114,7 +114,7 @@ test('R-R208: calls at a worker, at a node in no swarm and at one that is down',
   );
 });
 
-test('R-R123: a join that takes more than 20 s goes on in the background', () => {
+test('R-R123: a join that takes more than 20 s continues in the background', () => {
   const swarm = assembled(3, 0);
   swarm.addMachine({ name: 'worker1', role: 'worker' });
   const { worker } = new Client(swarm, 'manager1').cluster().joinTokens;

@@ -1,4 +1,4 @@
-// How long it takes a swarm to see that a node is gone, and what a new leader makes of the nodes it inherits.
+// How long a swarm takes to detect that a node is down, and how a new leader treats the nodes it inherits.
 
 import { expect, test } from 'vitest';
 import type { Swarm } from '../../src/cluster/swarm.ts';
@@ -33,7 +33,7 @@ test.each(seeds)('R-R169: a node is down 13.5 to 16.5 s after its last heartbeat
 });
 
 test.each(seeds)(
-  'R-R156: a node that a new leader waits for in vain is down after 27 to 33 s (seed %s)',
+  'R-R156: a node that never registers with a new leader is down after 27 to 33 s (seed %s)',
   (seed) => {
     const swarm = assembled(3, 1, seed);
     swarm.fault({ kind: 'crash', host: 'worker1' });
@@ -52,7 +52,7 @@ test.each(seeds)(
   },
 );
 
-test('R-R156, R-R188: nodes that live register with the new leader, and keep their tasks', () => {
+test('R-R156, R-R188: live nodes register with the new leader, and keep their tasks', () => {
   const swarm = assembled(3, 3);
   createRunning(swarm, 'manager1', 'web', 6);
   const before = (swarm.state()?.list('task') ?? [])
@@ -68,7 +68,7 @@ test('R-R156, R-R188: nodes that live register with the new leader, and keep the
   expect(runningTasks(swarm)).toBe(6);
 });
 
-test('R-R143, R-R144: without a quorum nothing changes and everything runs on', () => {
+test('R-R143, R-R144: without a quorum nothing changes and everything keeps running', () => {
   const swarm = assembled(3, 2);
   createRunning(swarm, 'manager1', 'web', 4);
   swarm.fault({ kind: 'crash', host: 'manager2' });
@@ -84,23 +84,20 @@ test('R-R143, R-R144: without a quorum nothing changes and everything runs on', 
   expect(containers()).toBe(running);
 });
 
-test.each(seeds)(
-  'R-R160: a session call that the network held up takes nothing from a later one (seed %s)',
-  (seed) => {
-    const swarm = assembled(3, 1, seed);
-    // Calls by way of the followers arrive after the agent has given them up.
-    const slow = { latency: 6 * second };
-    swarm.fault({ kind: 'link', from: ['worker1'], to: ['manager2', 'manager3'], settings: slow });
-    swarm.advance(120 * second);
-    swarm.fault({
-      kind: 'link',
-      from: ['worker1'],
-      to: ['manager2', 'manager3'],
-      settings: { latency: 200 },
-    });
-    new Client(swarm, 'manager1').createService(
-      serviceSpec({ name: 'web', image: 'nginx', placement: { constraints: ['node.role == worker'] } }),
-    );
-    expect(swarm.runUntil(() => runningTasks(swarm) === 1, 60 * second)).toBe(true);
-  },
-);
+test.each(seeds)('R-R160: a delayed session call does not disturb a later session (seed %s)', (seed) => {
+  const swarm = assembled(3, 1, seed);
+  // Calls through the followers arrive after the agent has timed out.
+  const slow = { latency: 6 * second };
+  swarm.fault({ kind: 'link', from: ['worker1'], to: ['manager2', 'manager3'], settings: slow });
+  swarm.advance(120 * second);
+  swarm.fault({
+    kind: 'link',
+    from: ['worker1'],
+    to: ['manager2', 'manager3'],
+    settings: { latency: 200 },
+  });
+  new Client(swarm, 'manager1').createService(
+    serviceSpec({ name: 'web', image: 'nginx', placement: { constraints: ['node.role == worker'] } }),
+  );
+  expect(swarm.runUntil(() => runningTasks(swarm) === 1, 60 * second)).toBe(true);
+});

@@ -1,5 +1,5 @@
-// Plays a trial on a swarm: builds the cluster, does the deeds with all invariants watching, heals everything, and waits for the swarm to be
-// what its operators asked for.
+// Runs a trial: builds the cluster, performs the actions with all invariants checked, clears all faults, and
+// waits for the swarm to converge.
 
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
@@ -24,7 +24,7 @@ const healthCheck = {
   startInterval: 0,
 };
 
-/** What the images do until everything is healed; then all of them work. */
+/** The images' behaviour until the faults are cleared; after that all of them work. */
 const behaviours: { readonly [Name in Image]: ImageBehaviour } = {
   good: {},
   slow: { pull: { kind: 'time', time: 20 * second }, start: { kind: 'time', time: 5 * second } },
@@ -35,7 +35,10 @@ const behaviours: { readonly [Name in Image]: ImageBehaviour } = {
   missing: { pull: { kind: 'denied' } },
 };
 
-/** How long a healed swarm may take, virtual time: updates of several slots one by one, each watched, perhaps rolled back. */
+/**
+ * How long a healed swarm may take to converge, in virtual time. Allows for updating several slots one by
+ * one, each monitored and perhaps rolled back.
+ */
 const recoveryLimit = 15 * minute;
 
 const hostPort = portConfig({ targetPort: 80, publishedPort: 80, publishMode: 'host' });
@@ -55,7 +58,7 @@ function specOf(draw: ServiceDraw): ServiceSpec {
   });
 }
 
-/** A swarm with the services of the trial, every invariant watching. */
+/** A swarm with the trial's services and all invariants checked. */
 export function stage(trial: Trial): Swarm {
   const swarm = Swarm.create(`trial-${trial.seed}`, ordinaryCluster(trial.managers, trial.workers));
   watchInvariants(swarm);
@@ -71,7 +74,7 @@ export function stage(trial: Trial): Swarm {
   return swarm;
 }
 
-/** Does what the trial says, in order. */
+/** Performs the trial's actions in order. */
 export function perform(swarm: Swarm, { deeds }: Trial): void {
   let forced = false;
   for (const { afterMs, deed } of deeds) {
@@ -107,7 +110,7 @@ function act(swarm: Swarm, deed: Deed): void {
   }
 }
 
-/** What is refused is refused. */
+/** Rejected operations are ignored. */
 function tryTo(act: () => void): void {
   try {
     act();
@@ -125,7 +128,7 @@ function has(swarm: Swarm, host: string): boolean {
   return swarm.machines.some(({ name }) => name === host);
 }
 
-/** The fault without the machines that are not there; undefined when it cannot happen. */
+/** The fault restricted to machines that exist; undefined if it cannot be applied. */
 function onMachines(swarm: Swarm, fault: Fault): Fault | undefined {
   const present = (hosts: readonly string[]): string[] => hosts.filter((host) => has(swarm, host));
   switch (fault.kind) {
@@ -201,7 +204,7 @@ const ordinaryLink = {
   reorder: { num: 0, den: 1 },
 };
 
-/** Mends every machine, link and image that was broken. */
+/** Repairs every machine, link and image. */
 function mend(swarm: Swarm): void {
   const hosts = swarm.world.hostNames();
   swarm.fault({ kind: 'heal' });
@@ -215,7 +218,7 @@ function mend(swarm: Swarm): void {
   }
 }
 
-/** Mends everything that was broken, and undoes what operators did to nodes. */
+/** Clears all faults, and undoes the operators' changes to nodes. */
 export function heal(swarm: Swarm): void {
   mend(swarm);
   if (!swarm.runUntil(() => hasLeader(swarm), 3 * minute)) throw new Error('a healed swarm has no leader');
@@ -225,7 +228,7 @@ export function heal(swarm: Swarm): void {
     if (swarm.memoryOf(name)?.identity !== undefined) continue;
     swarm.join(name, 'manager1', client.cluster().joinTokens.worker);
   }
-  // So long nodes may stay unknown after the last change of leader (R-R156).
+  // Nodes may stay unknown for this long after the last leader change (R-R156).
   swarm.advance(40 * second);
   for (const { id, status } of client.nodes().nodes) {
     if (status.state === 'down') client.removeNode(id, true);
@@ -233,19 +236,22 @@ export function heal(swarm: Swarm): void {
   }
 }
 
-/** One leads, and all others know it. */
+/** Whether there is one leader that all others know. */
 function hasLeader(swarm: Swarm): boolean {
   const leader = swarm.managers().find(([, { leadership }]) => leadership !== undefined)?.[1];
   return leader !== undefined && swarm.managers().every(([, { raft }]) => raft.leader === leader.raft.id);
 }
 
-/** Throws unless the swarm, healed, becomes what was asked for in time, and stays so. */
+/** Throws unless the healed swarm converges in time and stays converged. */
 export function expectRecovery(swarm: Swarm): void {
   heal(swarm);
   expectHealth(swarm, () => whatIsMissing(swarm) ?? whatIsWrong(swarm));
 }
 
-/** The same for a swarm whose members have come and gone: an operator has to bring them together again. Nothing is left of some. */
+/**
+ * Like `expectRecovery` after membership changes, where an operator has to reunite the members. Some swarms
+ * have no manager left.
+ */
 export function expectReunion(swarm: Swarm): void {
   mend(swarm);
   if (!restoreLeader(swarm)) return;
@@ -257,7 +263,10 @@ export function expectReunion(swarm: Swarm): void {
   });
 }
 
-/** Where too many members have left for good, one of those that are there makes a new cluster. False when none is. */
+/**
+ * If the quorum is permanently lost, forces a new cluster on a remaining manager. Returns false if there is
+ * none.
+ */
 function restoreLeader(swarm: Swarm): boolean {
   if (swarm.runUntil(() => swarm.leader() !== undefined, 3 * minute)) return true;
   const managers = swarm.managers().map(([host, { raft }]) => ({ host, committed: raft.log.committed }));
@@ -266,7 +275,7 @@ function restoreLeader(swarm: Swarm): boolean {
   return best !== undefined;
 }
 
-/** What an operator does about machines that are in no swarm, or not in the leader's, and about nodes that are gone. */
+/** The operator's repair of machines that are in no swarm or in another one, and of nodes that are gone. */
 function reunite(swarm: Swarm): void {
   restoreLeader(swarm);
   const leader = swarm.leader();
@@ -286,19 +295,19 @@ function reunite(swarm: Swarm): void {
   }
   for (const { id, status, spec } of manager.store.tables.node.values()) {
     if (status.state === 'ready' && spec.availability === 'active') continue;
-    // A join that failed after the node had its certificate leaves a node behind that nobody is.
+    // A join that failed after the node got its certificate leaves a node record without a machine.
     const isNobodys = swarm.machines.every(({ name }) => swarm.memoryOf(name)?.identity?.nodeId !== id);
     if (status.state !== 'down' && !isNobodys) {
       tryTo(() => client.updateNode(id, (old) => ({ ...old, availability: 'active' })));
       continue;
     }
-    // A member must be demoted first, and who is none cannot be.
+    // A member must be demoted first, and a non-member cannot be demoted.
     tryTo(() => client.updateNode(id, (old) => ({ ...old, role: 'worker' })));
     tryTo(() => client.removeNode(id, true));
   }
 }
 
-/** Here every machine is to be a node that is ready, and no other node is left. */
+/** Every machine must be a ready node, and no other node may be left. */
 function whatIsMissing(swarm: Swarm): string | undefined {
   const nodes = swarm.state()?.list('node') ?? [];
   if (nodes.length !== swarm.machines.length)
@@ -307,7 +316,7 @@ function whatIsMissing(swarm: Swarm): string | undefined {
   return bad && `node ${bad.description?.hostname} is ${bad.status.state}`;
 }
 
-/** `look` says what is wrong, and may do something about it. */
+/** `look` returns what is still wrong, and may try to repair it. */
 function expectHealth(swarm: Swarm, look: () => string | undefined): void {
   const end = swarm.world.now + recoveryLimit;
   let wrong = look();
@@ -321,14 +330,14 @@ function expectHealth(swarm: Swarm, look: () => string | undefined): void {
   if (wrong !== undefined) throw new Error(`a minute after all was well: ${wrong}`);
 }
 
-/** The whole of a trial in which members come and go. */
+/** Runs a trial with membership changes from start to end. */
 export function playMembers(trial: Trial): void {
   const swarm = stage(trial);
   perform(swarm, trial);
   expectReunion(swarm);
 }
 
-/** The whole of a trial. */
+/** Runs a trial from start to end. */
 export function play(trial: Trial): Swarm {
   const swarm = stage(trial);
   perform(swarm, trial);

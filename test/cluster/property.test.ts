@@ -1,4 +1,4 @@
-// Whatever befalls a swarm, what must always hold holds, and once everything is healed the swarm becomes what its operators asked for.
+// Under random faults the invariants hold, and the swarm converges once the faults are cleared.
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';

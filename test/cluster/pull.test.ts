@@ -7,7 +7,7 @@ import { assembled } from './scene.ts';
 const timedOut =
   'Get "https://registry-1.docker.io/v2/": net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)';
 
-test('a transfer that breaks off is requested again, and a registry that stays silent ends the pull', () => {
+test('an interrupted transfer is requested again, and a silent registry fails the pull', () => {
   const swarm = assembled(1, 1);
   swarm.scriptImage('app', { pull: { kind: 'time', time: 10 * second } });
   const pull = () => swarm.type('worker1', { kind: 'node.pull', image: 'app', auth: '' });

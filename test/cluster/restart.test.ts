@@ -1,4 +1,4 @@
-// What managers come up with from their disks: log, snapshot, or both.
+// Managers restart from their disks: from the log, a snapshot, or both.
 
 import { describe, expect, test } from 'vitest';
 import type { Swarm } from '../../src/cluster/swarm.ts';
@@ -8,7 +8,7 @@ import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
 import { assembled, awaitLeader, createRunning, leaders, record, runningTasks, states } from './scene.ts';
 
-/** So many entries, one after the other. */
+/** Writes the given number of entries, one after the other. */
 function write(swarm: Swarm, at: string, count: number): void {
   const client = new Client(swarm, at);
   for (let i = 0; i < count; i++) {
@@ -42,7 +42,7 @@ describe.each([
   { from: 'the log alone', interval: 10_000 },
   { from: 'a snapshot and the log', interval: 7 },
   { from: 'a snapshot for every entry', interval: 1 },
-])('R-R15, R-R107: a manager comes up from $from', ({ interval }) => {
+])('R-R15, R-R107: a manager restarts from $from', ({ interval }) => {
   test('with what it had applied', () => {
     const swarm = assembled(3, 0);
     snapshotEvery(swarm, interval, 0);
@@ -59,7 +59,7 @@ describe.each([
     expect(version()).toBe(before + 1);
   });
 
-  test('R-R148: after all lose power together, nothing that was answered is lost', () => {
+  test('R-R148: after all lose power together, no acknowledged write is lost', () => {
     const swarm = assembled(3, 2);
     snapshotEvery(swarm, interval, 0);
     createRunning(swarm, 'manager1', 'web', 5);
@@ -78,7 +78,7 @@ describe.each([
   });
 });
 
-test('R-R102: a follower that was away for longer than the log reaches catches up by snapshot', () => {
+test('R-R102: a follower that is behind the compacted log catches up by snapshot', () => {
   const swarm = assembled(3, 0);
   snapshotEvery(swarm, 10, 0);
   swarm.fault({ kind: 'crash', host: 'manager3' });
@@ -90,7 +90,7 @@ test('R-R102: a follower that was away for longer than the log reaches catches u
   swarm.advance(10 * second);
   expect(snapshots.map(({ kept }) => kept)).toContain('manager3');
   expect(new Set(states(swarm)).size).toBe(1);
-  // And it comes up from the snapshot it was sent.
+  // It also restarts from the snapshot that it was sent.
   swarm.fault({ kind: 'crash', host: 'manager3' });
   swarm.fault({ kind: 'restart', host: 'manager3' });
   write(swarm, 'manager3', 1);
@@ -118,7 +118,7 @@ test('R-R81: a snapshot that is older than the log by the time it arrives is fol
   expect(new Set(states(swarm)).size).toBe(1);
 });
 
-test('R-R38: a snapshot that is lost on its way is sent again', () => {
+test('R-R38: a snapshot that is lost in transit is sent again', () => {
   const swarm = assembled(3, 0);
   snapshotEvery(swarm, 5, 0);
   swarm.fault({ kind: 'crash', host: 'manager3' });
@@ -139,7 +139,7 @@ test('R-R38: a snapshot that is lost on its way is sent again', () => {
     10 * second,
   );
   expect(sent).toBe(true);
-  // What is in flight is lost, and the link is whole again before anybody misses an answer.
+  // Messages in flight are lost, and the link is restored before any call times out.
   swarm.advance(100 * millisecond);
   swarm.fault({ kind: 'cut', from: ['manager1'], to: ['manager3'] });
   swarm.fault({ kind: 'mend', from: ['manager1'], to: ['manager3'] });
@@ -181,7 +181,7 @@ test('R-R122: a manager that joins a swarm with a compacted log begins with a sn
   expect(new Set(states(swarm)).size).toBe(1);
 });
 
-test('R-R15: a crash in the middle of a write leaves a torn record, which a restart cuts off', () => {
+test('R-R15: a crash in the middle of a write leaves a torn record, which a restart truncates', () => {
   const swarm = assembled(3, 0);
   let torn = 0;
   for (let i = 0; i < 12; i++) {

@@ -1,4 +1,5 @@
-// A swarm is data: saved and loaded at any event, forked, or run again from what was done to it, it goes on to the last byte.
+// A swarm that is saved and loaded at any event, forked, or replayed from its journal continues byte for byte
+// the same.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -15,7 +16,7 @@ import { expectRecovery, perform, stage } from './play.ts';
 import { assembled } from './scene.ts';
 import { trials } from './trial.ts';
 
-/** Out of the process and in again. */
+/** A round trip through serialization. */
 function reload(swarm: Swarm): Swarm {
   const text = JSON.stringify(swarm.save());
   const saved: SavedSwarm = JSON.parse(text);
@@ -24,16 +25,16 @@ function reload(swarm: Swarm): Swarm {
   return loaded;
 }
 
-/** Lets that many events happen. */
+/** Handles the given number of events. */
 function pass(swarm: Swarm, events: number): void {
   for (let i = 0; i < events; i++) swarm.world.step();
 }
 
-/** Saving takes its time: a few deeds will do. */
+/** Saving is slow, so a few actions must do. */
 const short = trials.map((trial) => ({ ...trial, deeds: trial.deeds.slice(0, 8) }));
 const pauses = fc.array(fc.nat(400), { minLength: 1, maxLength: 2 });
 
-test('a swarm that is saved and loaded at any event goes on as if it had not been', () => {
+test('a swarm that is saved and loaded at any event continues unchanged', () => {
   fc.assert(
     fc.property(short, pauses, (trial, events) => {
       const course = (between: (swarm: Swarm) => Swarm): Swarm => {
@@ -58,7 +59,7 @@ test('a swarm that is saved and loaded at any event goes on as if it had not bee
   );
 });
 
-test('jobs, volumes on their way and streams of logs are saved as well', () => {
+test('jobs, volumes in transition and log streams are saved too', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(300), { minLength: 1, maxLength: 4 }), (counts) => {
       const course = (between: (swarm: Swarm) => Swarm): Swarm => {
@@ -96,7 +97,7 @@ test('jobs, volumes on their way and streams of logs are saved as well', () => {
   );
 });
 
-test('a fork has a future of its own, and leaves the original its own', () => {
+test('a fork and its original are independent', () => {
   fc.assert(
     fc.property(short, fc.nat(300), (trial, events) => {
       const original = stage(trial);
@@ -116,13 +117,14 @@ test('a fork has a future of its own, and leaves the original its own', () => {
   );
 });
 
-test('seed and journal are the whole of a run', () => {
+test('the seed and the journal determine a run', () => {
   fc.assert(
     fc.property(short, (trial) => {
       const swarm = stage(trial);
       perform(swarm, trial);
       const { seed, journal, now } = swarm.world;
-      // A command returns with its answer, when other events of that microsecond may be left. The replay handles them too.
+      // A command returns with its answer, when other events of that microsecond may be left. The replay
+      // handles them too.
       swarm.world.runUntil(now);
       const again = World.replay(swarmProgram, seed, journal);
       again.runUntil(now);
@@ -133,7 +135,7 @@ test('seed and journal are the whole of a run', () => {
   );
 });
 
-test('programs that come up anew at any event keep every promise, and all containers that ran', () => {
+test('programs that restart at any event keep all invariants and all running containers', () => {
   fc.assert(
     fc.property(short, fc.nat(400), (trial, events) => {
       const swarm = stage(trial);

@@ -1,4 +1,4 @@
-// What tests of whole swarms share: swarms that stand, refusals, and what was told when.
+// Helpers for tests of whole swarms: formed swarms, rejected calls, and timed recordings.
 
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
@@ -27,7 +27,7 @@ export function assembled(managers: number, workers: number, seed = 'cluster'): 
   return swarm;
 }
 
-/** `Code: text` of what `act` is refused with; undefined when it is not. */
+/** The `Code: text` of the error that `act` throws; undefined if it succeeds. */
 export function refusal(act: () => unknown): string | undefined {
   try {
     act();
@@ -45,7 +45,7 @@ export function timed(swarm: Swarm, act: () => unknown): number {
   return swarm.world.now - start;
 }
 
-/** A service of that many replicas, all of them running. */
+/** Creates a service with the given number of replicas and waits until all are running. */
 export function createRunning(swarm: Swarm, at: string, name: string, replicas: number): void {
   new Client(swarm, at).createService(serviceSpec({ name, image: 'nginx', replicas }));
   if (!swarm.runUntil(() => runningTasks(swarm) >= replicas, 60 * second)) throw new Error(`${name} runs`);
@@ -69,14 +69,14 @@ export function states(swarm: Swarm): string[] {
   return swarm.managers().map(([, { store }]) => `${store.version}/${hashStore(store)}`);
 }
 
-/** Runs until a leader has been announced; how long that took, microseconds. */
+/** Runs until a leader is announced, and returns how long that took in microseconds. */
 export function awaitLeader(swarm: Swarm, limit = 60 * second): number {
   return timed(swarm, () => {
     if (!swarm.runUntil(() => leaders(swarm).length > 0, limit)) throw new Error('nobody leads');
   });
 }
 
-/** Everything that happens from now on and that `pick` keeps, with its time. */
+/** Records everything that `pick` selects from now on, with its time. */
 export function record<Kept>(
   swarm: Swarm,
   pick: (event: SimEvent<SwarmTypes>) => Kept | undefined,

@@ -1,6 +1,7 @@
-// What must hold of services whatever users do and whatever breaks. While it happens every invariant watches: reservations, host ports, limits per
-// node, parallelism, task states, records that go. Once all is quiet: one task a node for global services, history within its limit, jobs within
-// their bounds, and nothing left of what was removed.
+// Properties of services under random user actions and faults. During the run all invariants are checked:
+// reservations, host ports, per-node limits, parallelism, task states and record removal. Once the swarm has
+// settled: one task per node for global services, history within its limit, jobs within their bounds, and
+// nothing left of removed services.
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -174,7 +175,7 @@ function stage({ seed, managers, historyLimit, services }: Trial): Swarm {
   return swarm;
 }
 
-/** What is refused, or cannot be, does not happen. */
+/** Rejected and impossible actions are skipped. */
 function act(swarm: Swarm, step: Deed): void {
   if ('host' in step && swarm.machines.every((machine) => machine.name !== step.host)) return;
   const at = swarm.leader() ?? 'manager1';
@@ -242,12 +243,12 @@ function scaled(mode: ServiceMode, count: number): ServiceMode {
   return mode.kind === 'replicated-job' ? { ...mode, totalCompletions: count } : mode;
 }
 
-/** Mends all, lets every program work, and waits until nothing is written any more. */
+/** Clears all faults, makes every image work, and waits until the store stops changing. */
 function calm(swarm: Swarm): Reader {
   swarm.fault({ kind: 'heal' });
   for (const { name: machine } of swarm.machines) swarm.fault({ kind: 'restart', host: machine });
   for (const each of ['slow', 'crashing', 'late', 'stubborn']) swarm.scriptImage(each, {});
-  // Of services whose tasks are to run, an image that ends by itself never comes to rest.
+  // A non-job service whose image exits by itself never settles.
   swarm.scriptImage('ending', {});
   if (!swarm.runUntil(() => swarm.leader() !== undefined, 3 * minute)) throw new Error('nobody leads');
   swarm.advance(minute);
@@ -271,8 +272,9 @@ const isLive = ({ desiredState, status }: Task): boolean =>
   desiredState <= TaskState.Running && !isTerminal(status.state);
 
 /**
- * Nodes on which a global service has not exactly one live task, and those it may not use with any. There may be none where its attempts are
- * used up (R-O111), and one more where a start-first update has stopped half-way, or waits for a place beside the old task (O-E67, O-E97).
+ * Eligible nodes on which a global service does not have exactly one live task, and ineligible nodes that
+ * have any. A node may have none if the restart attempts are used up (R-O111), and one extra if a start-first
+ * update has stopped halfway or waits for room next to the old task (O-E67, O-E97).
  */
 function misplaced(state: Reader, { id, spec, updateStatus }: Service): string[] {
   const mayLack = (spec.task.restart?.maxAttempts ?? 0) > 0;
@@ -303,7 +305,7 @@ function overlong(state: Reader, { id, spec }: Service, historyLimit: number): s
     .map(([place, tasks]) => `${spec.name}: ${tasks.length} at ${place}`);
 }
 
-/** Jobs that do more at a time than they may, as of now. */
+/** Jobs that currently exceed their concurrency limit. */
 function hurried(state: Reader): string[] {
   return state.list('service').flatMap(({ id, spec: { name: job, mode }, jobStatus }) => {
     if (mode.kind !== 'replicated-job') return [];
@@ -317,7 +319,7 @@ function hurried(state: Reader): string[] {
   });
 }
 
-it('whatever users do and whatever breaks, services stay within their bounds and come to rest as asked', () => {
+it('under random actions and faults, services stay within their bounds and converge', () => {
   fc.assert(
     fc.property(trial, (drawn) => {
       const swarm = stage(drawn);
@@ -342,7 +344,7 @@ it('whatever users do and whatever breaks, services stay within their bounds and
       }
       for (const each of services.values()) {
         if (each.spec.mode.kind === 'global') expect(misplaced(state, each)).toEqual([]);
-        // What a change of leader forgets to trim stays (R-O30); history of jobs is kept (R-O28).
+        // History that a leader change fails to trim stays (R-O30); the history of jobs is kept (R-O28).
         const kept = each.jobStatus !== undefined || termOf() !== term;
         if (!kept) expect(overlong(state, each, drawn.historyLimit)).toEqual([]);
       }

@@ -1,4 +1,5 @@
-// The data plane under chance: what must hold of requests whatever the cluster, and that their state is part of the world.
+// Properties of the data plane: what holds for requests in any cluster, and that their state is saved with
+// the world.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -27,7 +28,7 @@ function serving(seed: string, workers: number, replicas: number): Swarm {
   return swarm;
 }
 
-/** Sends requests to a node; hears of each. */
+/** Sends requests to a node, and reports each to a listener. */
 function send(
   swarm: Swarm,
   host: string,
@@ -54,7 +55,7 @@ function nodeOf(swarm: Swarm, number: number): string {
   return swarm.machines[number % swarm.machines.length]?.name ?? '';
 }
 
-test('with all well and nothing changing every request is answered, by all tasks in turn', () => {
+test('in a healthy, stable swarm every request is answered, round robin over all tasks', () => {
   fc.assert(
     fc.property(sizes, ({ seed, workers, replicas, node, every }) => {
       const swarm = serving(seed, workers, replicas);
@@ -100,7 +101,7 @@ function perform(swarm: Swarm, deed: Deed): void {
   const other = nodeOf(swarm, deed.node + 1 + deed.number);
   const port = deed.number % 2 === 0 ? '4789/udp' : '7946/udp';
   const faults: Partial<Record<Deed['what'], Fault>> = {
-    // The manager stays, so that there is somebody to command.
+    // The manager stays up, so that it can take commands.
     ...(host !== 'manager1' && { crash: { kind: 'crash', host } }),
     restart: { kind: 'restart', host },
     ...(host !== other && { cut: { kind: 'cut', from: [host], to: [other] } }),
@@ -111,7 +112,7 @@ function perform(swarm: Swarm, deed: Deed): void {
   const fault = faults[deed.what];
   if (fault !== undefined) swarm.fault(fault);
   const client = new Client(swarm, 'manager1');
-  // The managers may be writing the same service: such a refusal is part of life.
+  // The managers may be writing the same service, so such a rejection is expected.
   if (deed.what === 'update') {
     refusal(() => client.updateService('web', () => spec(3, `web:${deed.number + 2}`)));
   }
@@ -121,7 +122,7 @@ function perform(swarm: Swarm, deed: Deed): void {
   }
 }
 
-test('whatever happens, each request ends once, and only containers that run have answered', () => {
+test('under random faults each request ends once, and only running containers respond', () => {
   fc.assert(
     fc.property(sizes, deeds, ({ seed, workers, replicas, node, every }, list) => {
       const swarm = serving(seed, workers, replicas);
@@ -151,7 +152,7 @@ test('whatever happens, each request ends once, and only containers that run hav
   );
 });
 
-test('saved and loaded in the middle of traffic it goes on to the last byte', () => {
+test('a swarm that is saved and loaded during traffic continues byte for byte the same', () => {
   fc.assert(
     fc.property(sizes, deeds, fc.nat(3_000), ({ seed, workers, replicas, node, every }, list, events) => {
       const course = (between: (swarm: Swarm) => Swarm): Swarm => {
@@ -189,21 +190,21 @@ test('saved and loaded in the middle of traffic it goes on to the last byte', ()
   );
 });
 
-/** Messages of the data plane in a minute in which nothing happens. */
+/** The data plane messages of an idle minute. */
 function chatter(swarm: Swarm): number {
   const said = record(swarm, ({ body }) => (body.kind.startsWith('gossip.') ? body.kind : undefined));
   swarm.advance(minute);
   return said.length;
 }
 
-test('nodes look after each other, one question a second each, as long as any of them serves something', () => {
+test('each node sends one probe per second while any peer has endpoints', () => {
   const swarm = assembled(1, 3);
   new Client(swarm, 'manager1').createService(serviceSpec({ name: 'plain', image: 'web:1', replicas: 3 }));
   swarm.advance(10 * second);
   expect(chatter(swarm)).toBe(0);
   new Client(swarm, 'manager1').createService(spec(3));
   swarm.advance(20 * second);
-  // 60 questions and answers, and some exchanges of everything.
+  // 60 probes and replies, and a few full syncs.
   const nodes = [...(swarm.memoryOf('manager1')?.agent?.network.nodes.keys() ?? [])].length;
   expect(chatter(swarm)).toBeGreaterThan(nodes * 120);
   expect(chatter(swarm)).toBeLessThan(4 * 130);
@@ -212,7 +213,7 @@ test('nodes look after each other, one question a second each, as long as any of
   expect(chatter(swarm)).toBe(0);
 });
 
-test('a machine in no swarm listens at no port', () => {
+test('a machine outside a swarm listens on no port', () => {
   const swarm = serving('lonely', 1, 1);
   swarm.addMachine({ name: 'late', role: 'worker' });
   const { notes, stop } = send(swarm, 'late', second);
@@ -225,7 +226,7 @@ test('a machine in no swarm listens at no port', () => {
   ]);
 });
 
-test('a node that joins late takes requests for what ran before it came', () => {
+test('a node that joins late serves requests for services that were already running', () => {
   const swarm = serving('late', 1, 1);
   swarm.addMachine({ name: 'late', role: 'worker' });
   swarm.join('late', 'manager1', new Client(swarm, 'manager1').cluster().joinTokens.worker);

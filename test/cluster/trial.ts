@@ -1,10 +1,11 @@
-// A trial of a swarm, as data: a cluster, what its operators do, what befalls it. fast-check draws it, prints it and shrinks it; play.ts carries
-// it out. Machines are named from the largest cluster there is; what is meant for one that is not there does not happen.
+// A trial as data: a cluster, operator actions and faults. fast-check generates, prints and shrinks it;
+// run-trial.ts runs it. Machine names come from the largest possible cluster, and actions on a machine that
+// does not exist are skipped.
 
 import fc from 'fast-check';
 import type { Fault, LinkSettings } from '../../src/sim/fault.ts';
 
-/** The images there are; play.ts says what they do. */
+/** The available images; run-trial.ts defines their behaviour. */
 export const images = ['good', 'slow', 'crashing', 'sick', 'late', 'stubborn', 'missing'] as const;
 export type Image = (typeof images)[number];
 
@@ -17,11 +18,11 @@ export interface ServiceDraw {
   readonly order: 'stop-first' | 'start-first';
   readonly onFailure: 'pause' | 'continue' | 'rollback';
   readonly parallelism: number;
-  /** What a task takes of its node, so that not all may find a place. */
+  /** The resources that a task takes on its node, so that some tasks may not fit. */
   readonly takes: '' | 'three CPUs' | 'a host port' | 'the one place of its service';
 }
 
-/** What an operator does at a manager. Refusals are part of life. */
+/** An operator's action at a manager. It may be rejected. */
 export type Operation =
   | { readonly does: 'create'; readonly service: ServiceDraw }
   | { readonly does: 'image'; readonly name: string; readonly image: Image }
@@ -42,9 +43,12 @@ export type Deed =
   /** The program of one of the containers on a machine dies. */
   | { readonly kind: 'kill'; readonly host: string; readonly pick: number }
   | { readonly kind: 'leave'; readonly host: string; readonly force: boolean }
-  /** A machine that is in no swarm joins, towards a manager. */
+  /** A machine outside the swarm joins through a manager. */
   | { readonly kind: 'join'; readonly host: string; readonly at: string; readonly role: 'manager' | 'worker' }
-  /** A manager makes a new cluster of itself. Once in a trial: two such clusters would never hear of each other. */
+  /**
+   * A manager forces a new cluster. At most once per trial, because two such clusters would never find each
+   * other.
+   */
   | { readonly kind: 'force-new-cluster'; readonly host: string };
 
 export interface Trial {
@@ -59,7 +63,7 @@ export interface Trial {
 
 const manager = fc.constantFrom('manager1', 'manager2', 'manager3', 'manager4', 'manager5');
 const worker = fc.constantFrom('worker1', 'worker2', 'worker3', 'worker4', 'worker5');
-// Three of the managers are in most clusters: what happens to them counts.
+// Most clusters include the first three managers, so faults on them matter most.
 const host = fc.oneof(
   { weight: 3, arbitrary: fc.constantFrom('manager1', 'manager2', 'manager3') },
   { weight: 1, arbitrary: manager },
@@ -141,7 +145,7 @@ const deed: fc.Arbitrary<Deed> = fc.oneof(
   fc.record({ host, pick: fc.nat(5) }).map((drawn): Deed => ({ kind: 'kill', ...drawn })),
 );
 
-/** Short gaps hit what is under way, long ones let what was done come to its end. */
+/** Short gaps hit operations in progress; long ones let them finish. */
 const gap = fc.oneof(
   fc.integer({ min: 0, max: 20 }),
   fc.integer({ min: 0, max: 2_000 }),
@@ -159,7 +163,7 @@ function trialsOf(what: fc.Arbitrary<Deed>): fc.Arbitrary<Trial> {
   });
 }
 
-/** The members stay; whatever else may happen does. */
+/** Trials with any action except membership changes. */
 export const trials: fc.Arbitrary<Trial> = trialsOf(deed);
 
 const role = fc.constantFrom<'manager' | 'worker'>('manager', 'worker');
@@ -189,5 +193,8 @@ const memberDeed: fc.Arbitrary<Deed> = fc.oneof(
   manager.map((drawn): Deed => ({ kind: 'force-new-cluster', host: drawn })),
 );
 
-/** Members come and go as well: joins, leaves, promotions, demotions, removals, and a new cluster by force. */
+/**
+ * Trials with membership changes too: joins, leaves, promotions, demotions, removals and a forced new
+ * cluster.
+ */
 export const memberTrials: fc.Arbitrary<Trial> = trialsOf(memberDeed);

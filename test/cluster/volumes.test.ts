@@ -1,4 +1,5 @@
-// Cluster volumes in a whole swarm: made by the plugin, chosen by the scheduler, brought to a node, used, taken away.
+// Cluster volumes in a whole swarm: created by the plugin, chosen by the scheduler, published to a node, used
+// and removed.
 
 import { expect, test } from 'vitest';
 import type { Swarm } from '../../src/cluster/swarm.ts';
@@ -51,7 +52,7 @@ function until(swarm: Swarm, condition: () => boolean, limit = minute): void {
   if (!swarm.runUntil(condition, limit)) throw new Error('it did not come');
 }
 
-test('a task waits for its volume to be made, brought to its node and readied there', () => {
+test('a task waits for its volume to be created, published to its node and staged', () => {
   const swarm = assembled(1, 2);
   const client = new Client(swarm, 'manager1');
   createService(client, 'web', 'data');
@@ -72,7 +73,7 @@ test('a task waits for its volume to be made, brought to its node and readied th
   expect(taskStateName(task(client, 'web')?.status.state ?? TaskState.New)).toBe('running');
 });
 
-test('what nobody uses any more leaves its node, and can then be removed', () => {
+test('an unused volume is unpublished, and can then be removed', () => {
   const swarm = assembled(1, 2);
   const client = new Client(swarm, 'manager1');
   createVolume(client, 'data');
@@ -100,12 +101,13 @@ test('a drained volume loses its tasks, and the scheduler does not learn that it
     .tasks(client.service('web'))
     .find(({ status }) => status.state === TaskState.Rejected);
   expect(rejected?.status).toMatchObject({ err: 'attached to volume which is being drained' });
-  // It decides for the drained volume of the group again and again, and cannot commit that: only a new leader knows better.
+  // It keeps choosing the group's drained volume and cannot commit that. Only a new leader sees the current
+  // state.
   swarm.advance(minute);
   expect(task(client, 'web')?.status.state).toBe(TaskState.Pending);
 });
 
-test('volumes outlive leaders and machines', () => {
+test('volumes survive leader changes and machine crashes', () => {
   const swarm = assembled(3, 1);
   const client = new Client(swarm, 'manager1');
   createVolume(client, 'data');

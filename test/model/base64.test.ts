@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { decodeBase64, encodeBase64 } from '../../src/model/base64.ts';
 import { ParseFailure } from '../../src/model/failure.ts';
 
-it('is what everybody else makes of text, and back (property)', () => {
+it('matches standard Base64 and round-trips (property)', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) => {
       const encoded = encodeBase64(text);
@@ -13,6 +13,6 @@ it('is what everybody else makes of text, and back (property)', () => {
   );
 });
 
-it('refuses what is no base 64', () => {
+it('rejects invalid Base64', () => {
   expect(() => decodeBase64('a-b=')).toThrow(ParseFailure);
 });

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { decodeBase64, encodeBase64 } from '../../src/model/base64.ts';
 import { bytesOfText, strayByte, textOfBytes } from '../../src/model/bytes.ts';
 
-test('all bytes come back, through text and through base 64', () => {
+test('all bytes round-trip through a string and through Base64', () => {
   const near = fc.constantFrom(0x41, 0x80, 0xbf, 0xc2, 0xe0, 0xa0, 0xed, 0xef, 0xbb, 0xf0, 0x90, 0xf4, 0xff);
   const bytes = fc.oneof(
     fc.uint8Array(),
@@ -21,7 +21,7 @@ test('all bytes come back, through text and through base 64', () => {
   );
 });
 
-test('what is UTF-8 is plain text, its mark included', () => {
+test('valid UTF-8 decodes to plain text, including its byte order mark', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) => {
       expect(textOfBytes(new TextEncoder().encode(`\ufeff${text}`))).toBe(`\ufeff${text}`);

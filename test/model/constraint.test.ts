@@ -41,11 +41,11 @@ describe('grammar', () => {
     expect(() => parseConstraints([expression])).toThrow(new ConstraintError(message));
   });
 
-  test('the first bad expression wins, and in it the key (R-C3)', () => {
+  test('the first invalid expression is reported, and its key before its value (R-C3)', () => {
     expect(() => parseConstraints(['node.id==a', 'b==,', 'node.id==,'])).toThrow("key 'b' is invalid");
   });
 
-  test('== is looked for first, space around is dropped, other characters are allowed (R-C1, R-C2)', () => {
+  test('== is searched first, surrounding space is trimmed, other characters are allowed (R-C1, R-C2)', () => {
     expect(parseConstraints(['  node.labels.a-b_c  ==  x:y (z)* \n', '_k != a|b/c'])).toMatchObject([
       { key: 'node.labels.a-b_c', operator: '==', value: 'x:y (z)*' },
       { key: '_k', operator: '!=', value: 'a|b/c' },
@@ -57,7 +57,7 @@ describe('grammar', () => {
     expect(parseConstraints(['node.\u212aey==\u017f'])).toHaveLength(1);
   });
 
-  test('a key that is not known is no error (R-C3)', () => {
+  test('an unknown key is not an error (R-C3)', () => {
     expect(parseConstraints(['node.foo==a'])).toHaveLength(1);
   });
 });
@@ -123,14 +123,14 @@ describe('matching', () => {
     expect(meets('node.ip==0.0.0.0/0', node({ addr: '' }))).toBe(false);
   });
 
-  test('what a node does not say is empty: == fails and != passes (R-C4, S-E70)', () => {
+  test('an attribute that a node lacks is empty: == fails and != passes (R-C4, S-E70)', () => {
     for (const key of ['hostname', 'platform.os', 'platform.arch', 'labels.x']) {
       expect(meets(`node.${key}!=a`, withoutDescription())).toBe(true);
       expect(meets(`node.${key}==a`, withoutDescription())).toBe(false);
     }
   });
 
-  test('a value that is a pattern means itself (S-E70)', () => {
+  test('a value that looks like a pattern is matched literally (S-E70)', () => {
     expect(meets('node.hostname==F*O', node({ hostname: 'f*o' }))).toBe(true);
     expect(meets('node.hostname==f*o', node({ hostname: 'foo' }))).toBe(false);
   });
@@ -141,7 +141,7 @@ describe('matching', () => {
     expect(matches([], node())).toBe(true);
   });
 
-  test('a list that may still change is read anew', () => {
+  test('a list that is not frozen is parsed again', () => {
     const expressions = ['node.hostname==h1'];
     expect(matches(parseConstraints(expressions), node({ hostname: 'h1' }))).toBe(true);
     expressions[0] = 'node.hostname==h2';

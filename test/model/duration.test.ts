@@ -87,7 +87,7 @@ describe('formatDuration', () => {
     expect(parseNanoseconds(expected)).toBe(duration);
   });
 
-  test('what is written reads back the same, to the nanosecond', () => {
+  test('formatting and parsing round-trip to the nanosecond', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (duration) => {
         expect(parseNanoseconds(formatNanoseconds(duration))).toBe(integerOf(duration));

@@ -6,7 +6,7 @@ import { makeTask } from '../manager/fixtures.ts';
 
 const json = fc.jsonValue({ noUnicodeString: true });
 
-it('data equals its copy, and its text decides (property)', () => {
+it('data equals its copy, and equality agrees with its serialized text (property)', () => {
   fc.assert(
     fc.property(json, json, (a, b) => {
       expect(equalData(a, structuredClone(a))).toBe(true);

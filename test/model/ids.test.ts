@@ -9,7 +9,7 @@ import {
   parseJoinToken,
 } from '../../src/model/ids.ts';
 
-/** Draws that are the given fractions of their bounds, over and over. */
+/** A random source that cycles through the given fractions of its bound. */
 function drawFrom(fractions: readonly number[]): (bound: number) => number {
   let next = 0;
   return (bound) => Math.floor((fractions[next++ % fractions.length] ?? 0) * bound);
@@ -59,15 +59,15 @@ test.each([
   `swmtkn-1-${digest}-${secret}`,
   `SWMTKN-2-2-${digest}-${secret}`,
   `SWMTKN-2-${digest}-${secret}`,
-])('%s is no join token (R-R115)', (token) => {
+])('%s is not a join token (R-R115)', (token) => {
   expect(parseJoinToken(token)).toBeUndefined();
 });
 
-test.each(['0', '1'])('a token of version 2 has one part more, here %s (R-R114)', (mode) => {
+test.each(['0', '1'])('a version 2 token has an extra part, here %s (R-R114)', (mode) => {
   expect(parseJoinToken(`SWMTKN-2-${mode}-${digest}-${secret}`)).toEqual({ caDigest: digest, secret });
 });
 
-test('an unlock key stands for 32 bytes', () => {
+test('an unlock key encodes 32 bytes', () => {
   fc.assert(
     fc.property(fractions, (given) => {
       const key = formatUnlockKey(drawFrom(given));

@@ -33,7 +33,7 @@ describe('an image name', () => {
 });
 
 describe('the script of an image', () => {
-  it('on one host wins over that on all', () => {
+  it('for one host wins over the one for all hosts', () => {
     const behaviours = createBehaviours();
     const everywhere = { run: { kind: 'exit', after: 1, code: 1 } } as const;
     const here = { run: { kind: 'exit', after: 1, code: 2 } } as const;
@@ -44,7 +44,7 @@ describe('the script of an image', () => {
     expect(behaviourOf(behaviours, 'w1', 'app:2')).toEqual({});
   });
 
-  it('stays with its content when the name gets another', () => {
+  it('stays with its content when the name moves to other content', () => {
     const behaviours = createBehaviours();
     const [one, two] = [{ content: 'one', logs: [] }, { content: 'two' }];
     setBehaviour(behaviours, 'app', one);
@@ -56,7 +56,7 @@ describe('the script of an image', () => {
     expect(of(imageDigest('app', 'two'))).toEqual(two);
     // Pulled before the name had any script.
     expect(of(imageDigest('app'))).toEqual({});
-    // Whatever that is, somebody gave it this name.
+    // An unknown digest that was tagged with this name.
     expect(of(digest)).toEqual(two);
   });
 });

@@ -45,11 +45,11 @@ test.each([
   ['Nginx', 'invalid reference format: repository name (library/Nginx) must be lowercase'],
   ['a'.repeat(64), `invalid repository name (${'a'.repeat(64)}), cannot specify 64-byte hexadecimal strings`],
   [`team/${'b'.repeat(251)}`, 'repository name must not be more than 255 characters'],
-])('%s is no image reference', (text, message) => {
+])('%s is not an image reference', (text, message) => {
   expect(() => parseImage(text)).toThrow(new ParseFailure(message));
 });
 
-test('the tag latest is filled in only where nothing names the image more closely', () => {
+test('the tag latest is added only if there is neither a tag nor a digest', () => {
   expect(familiarImage(withDefaultTag(parseImage('nginx')))).toBe('nginx:latest');
   expect(familiarImage(withDefaultTag(parseImage('nginx:1')))).toBe('nginx:1');
   expect(familiarImage(withDefaultTag(parseImage(`nginx@${sha}`)))).toBe(`nginx@${sha}`);

@@ -17,7 +17,7 @@ test('labels come sorted by key, each key once, the last value given', () => {
   ]);
 });
 
-test('labels answer like a Map, and keep their order through every change', () => {
+test('labels behave like a Map, and stay sorted through every change', () => {
   fc.assert(
     fc.property(pairs, fc.string({ maxLength: 2 }), (given, key) => {
       const labels = makeLabels(given);

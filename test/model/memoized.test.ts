@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { memoized } from '../../src/model/memoized.ts';
 
-test('a result is computed once, and forgotten after very many others', () => {
+test('a result is computed once, and evicted after many others', () => {
   const compute = vi.fn((text: string) => text.toUpperCase());
   const upper = memoized(compute);
   expect([upper('a'), upper('b'), upper('a')]).toEqual(['A', 'B', 'A']);

@@ -24,11 +24,11 @@ describe('a signal', () => {
     expect(() => parseSignal(written)).toThrow(new ParseFailure(`invalid signal: ${written}`));
   });
 
-  it('of any number can be written, and of these there are such', () => {
+  it('parses from any number, but only some numbers are valid signals', () => {
     expect([-1, 0, 1, 31, 32, 33, 34, 49, 50, 64, 65].filter(isSignal)).toEqual([1, 31, 34, 49, 50, 64]);
   });
 
-  it('ends a program by its own stop signal, and by what ends programs; others do nothing', () => {
+  it('terminates a program if it is its stop signal or a termination signal', () => {
     expect(['', 'SIGUSR1', 'nonsense'].map(stopSignalOf)).toEqual([15, 10, 15]);
     const ends = (stopSignal: string) =>
       ['HUP', 'INT', 'QUIT', 'USR1', 'TERM', 'WINCH'].filter((name) =>

@@ -1,4 +1,4 @@
-// Specs as short as a test wants them: what it does not say has its default.
+// Spec builders for tests. Omitted fields get their defaults.
 
 import {
   containerSpec,
@@ -62,7 +62,10 @@ export interface ServiceRequest {
   readonly endpoint?: Partial<EndpointSpec>;
 }
 
-/** A complete service spec: replicated, with one replica, and without the blocks that the request does not have. */
+/**
+ * A complete service spec: replicated, with one replica, and without the blocks that the request does not
+ * have.
+ */
 export function serviceSpec(request: ServiceRequest): ServiceSpec {
   return {
     name: request.name,

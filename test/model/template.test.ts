@@ -19,7 +19,7 @@ const task: TemplateTask = {
 };
 const node = { hostname: 'worker1', platform: { architecture: 'x86_64', os: 'linux' } };
 
-/** What becomes of a host name. */
+/** The expansion of a hostname. */
 function hostname(text: string, of: TemplateTask = task): string {
   return expandContainerSpec(containerSpec({ image: 'app', hostname: text }), of, node).hostname;
 }
@@ -100,7 +100,7 @@ describe('placeholders', () => {
     expect(failureOf(() => hostname(text))).toBe(`expanding hostname failed: template: expansion${expected}`);
   });
 
-  it('say where they are wrong', () => {
+  it('report the location of an error', () => {
     const cause =
       'template: expansion:1:2: executing "expansion" at <.X>: can\'t evaluate field X in type *template.Context';
     const env = containerSpec({ image: 'app', env: ['A={{.X}}'] });

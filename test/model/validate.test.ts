@@ -47,7 +47,7 @@ function file(name: string, target: string) {
 const published = (publishedPort: number, publishMode: 'ingress' | 'host' = 'ingress') =>
   portConfig({ targetPort: 80, publishedPort, publishMode });
 
-/** One fault a row, in the order in which they are looked for (R-O127). */
+/** One error per row, in the order in which they are checked (R-O127). */
 const faults: readonly (readonly [Partial<ServiceRequest>, code: string, message: string])[] = [
   [{ name: '' }, 'InvalidArgument', 'meta: name must be provided'],
   [{ name: 'a.b' }, 'InvalidArgument', 'name must be valid as a DNS name component'],
@@ -142,10 +142,10 @@ describe('a service spec', () => {
     expect(failureOf(() => validateServiceSpec(service(parts)))).toEqual([code, message]);
   });
 
-  test('of two faults the one that is looked for first is told', () => {
+  test('of two errors, the one that is checked first is reported', () => {
     for (const [place, [parts, code, message]] of faults.entries()) {
       for (const [later] of faults.slice(place + 1)) {
-        // Faults in one block hide each other; only those in different blocks can stand together.
+        // Errors in one block hide each other; only those in different blocks can be combined.
         if (Object.keys(later).some((key) => key in parts)) continue;
         expect(failureOf(() => validateServiceSpec(service({ ...later, ...parts })))).toEqual([
           code,
@@ -176,7 +176,7 @@ describe('a service spec', () => {
     expect(failureOf(() => validateServiceSpec(service(parts)))).toBeUndefined();
   });
 
-  test('nobody looks at the rollback block (O-E15)', () => {
+  test('the rollback block is not validated (O-E15)', () => {
     const rollback = { maxFailureRatio: 7, delay: -1 };
     expect(failureOf(() => validateServiceSpec(service({ rollback })))).toBeUndefined();
   });
@@ -278,7 +278,7 @@ test.each([
   expect(failureOf(() => validateClusterSpec(clusterSpec(parts)))).toEqual(['InvalidArgument', message]);
 });
 
-test('a cluster may keep its history without end (R-O26)', () => {
+test('a cluster may keep unlimited task history (R-O26)', () => {
   const spec = clusterSpec({ taskHistoryLimit: -1, certificateExpiry: hour, dispatcherHeartbeat: 0 });
   expect(failureOf(() => validateClusterSpec(spec))).toBeUndefined();
 });

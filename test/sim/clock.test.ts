@@ -8,7 +8,7 @@ function clock(ratePpm: number, offset = 0) {
   return { kind: 'clock', host: 'm1', ratePpm, offset } as const;
 }
 
-test('a clock shows its own time: as fast as its rate, from its offset', () => {
+test('a clock advances at its own rate from its own offset', () => {
   const stage = new Stage(['m1', 'm2']);
   stage.pass(1_000).strike(clock(1_500_000, 50)).pass(1_000);
   stage.tell('m1', { kind: 'send', to: 'm1', label: 'a' }).tell('m2', { kind: 'send', to: 'm2', label: 'a' });
@@ -36,13 +36,13 @@ test('a change of rate rescales what is left of a running timer, and only of the
   ]);
 });
 
-test('a change of offset moves what the clock shows and no timer', () => {
+test('a change of offset moves the clock reading but no timer', () => {
   const stage = new Stage(['m1']);
   stage.tell('m1', { kind: 'later', delay: 1_000, label: 'a' }).strike(clock(1_000_000, -300)).pass(5_000);
   expect(stage.said.map((said) => [said.at, said.clock])).toEqual([[1_000, 700]]);
 });
 
-test('a clock goes on through a crash; its timers do not', () => {
+test('a clock survives a crash; its timers do not', () => {
   const stage = new Stage(['m1']);
   stage.strike(clock(2_000_000)).tell('m1', { kind: 'later', delay: 1_000, label: 'a' });
   stage.strike({ kind: 'crash', host: 'm1' }, clock(3_000_000)).pass(100);

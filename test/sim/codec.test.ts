@@ -1,4 +1,4 @@
-// The codec: plain data there and back exactly, and nothing else.
+// The codec round-trips plain data exactly, and rejects everything else.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// The digest: differs when anything that matters does.
+// The digest changes whenever anything relevant does.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -18,7 +18,7 @@ test('it is sixteen hexadecimal digits, and the same for the same data', () => {
   );
 });
 
-test('it tells apart what is not the same', () => {
+test('it distinguishes different data', () => {
   const datas: readonly unknown[] = [
     0,
     1,
@@ -66,7 +66,7 @@ test('it depends on the order', () => {
   );
 });
 
-test('it goes on from where it was saved', () => {
+test('it continues from a saved state', () => {
   const whole = new Digest();
   whole.mix(1);
   const rest = new Digest();
@@ -104,7 +104,7 @@ test('a run differs when a body, a time, a host, a draw or what is mixed in does
   expect(runOf([timer])).toBe(runs[3]);
 });
 
-test('a run differs when a fault does, however deep in it', () => {
+test('a run differs when a fault does, however deeply nested the difference', () => {
   const digests = [
     [['m1'], ['m2', 'm3']],
     [['m2'], ['m1', 'm3']],

@@ -1,4 +1,5 @@
-// Disks: what survives a crash, a torn write, a stop and a wipe; how long syncs take and in which order they end.
+// Disks: what survives a crash, a torn write, a stop and a wipe; how long syncs take and in which order they
+// end.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -17,7 +18,7 @@ function append(...records: readonly number[]) {
 
 const sync = { kind: 'sync', label: 'a' } as const;
 
-test('a crash takes what was not synced, and leaves what was', () => {
+test('a crash loses unsynced writes and keeps synced ones', () => {
   const stage = new Stage(['m1'], ['log']);
   stage.tell('m1', ...append(1, 2), sync).pass(1_000);
   stage.tell('m1', ...append(3), sync).pass(999);
@@ -44,7 +45,7 @@ test('a sync that waits for another covers what was written before it began, and
   expect(stage.heard()).toEqual(['m1 boot', 'm1 log: 1 2']);
 });
 
-test('a sync ends while its machine is paused, told or not', () => {
+test('a sync completes while its machine is paused, before the program is notified', () => {
   const stage = new Stage(['m1'], ['log']);
   stage
     .tell('m1', ...append(1), sync)
@@ -54,7 +55,7 @@ test('a sync ends while its machine is paused, told or not', () => {
   expect(stage.heard()).toEqual(['m1 boot', 'm1 log: 1']);
 });
 
-test('a process that is stopped leaves everything it wrote', () => {
+test('a stopped process keeps everything it wrote', () => {
   const stage = new Stage(['m1'], ['log']);
   stage.tell('m1', ...append(1), sync, ...append(2)).strike(stop, crash, restart);
   expect(stage.heard()).toEqual(['m1 boot', 'm1 log: 1 2']);
@@ -82,7 +83,7 @@ test('syncs end in order, one after the other, and take as long as the disk need
   ]);
 });
 
-test('a file is replaced as a whole or not at all, and is no longer shared with who wrote it', () => {
+test('a file is replaced atomically, and its content is not shared with the writer', () => {
   const stage = new Stage(['m1'], ['log']);
   const records = [7, 8];
   stage.tell('m1', ...append(1, 2), { kind: 'replace', file: 'log', records }, sync);
@@ -92,7 +93,7 @@ test('a file is replaced as a whole or not at all, and is no longer shared with 
   expect(stage.heard()).toEqual(['m1 synced a', 'm1 boot', 'm1 log: 7 8']);
 });
 
-test('what a program read at boot does not change under its hands', () => {
+test('what a program read at boot is not changed by later writes', () => {
   let read: readonly number[] = [];
   const world = new World<{
     config: null;
@@ -131,7 +132,7 @@ test('a torn crash keeps the first of the unsynced writes, and a damaged part of
     stage.tell('m1', ...append(2, 3)).heard();
     stage.strike({ ...crash, torn: true }, restart);
     found.add(stage.heard()[1] ?? '');
-    // The next write takes the place of the damaged one.
+    // The next write replaces the damaged record.
     stage
       .tell('m1', ...append(9), sync)
       .pass(1_000)
@@ -162,14 +163,14 @@ test('a torn crash damages a new file, never one that is being replaced, and not
   expect(synced.heard()).toEqual(['m1 boot', 'm1 log: 1']);
 });
 
-/** What a toy's notes and faults tell of the disk of one host. */
+/** A model of one host's disk, built from the toy's notes and the faults. */
 interface DiskLedger {
   written: number;
   /** How much each sync covered that began since the boot. */
   covered: number[];
   safe: number;
   torn: boolean;
-  /** Syncs that end during a pause are told only afterwards. */
+  /** Syncs that complete during a pause are reported only afterwards. */
   wasPaused: boolean;
   ending: 'crash' | 'torn' | 'stop' | 'wipe';
 }
@@ -184,7 +185,7 @@ const crashes = fc.array(
   { minLength: 1, maxLength: 6 },
 );
 
-test('nothing unsynced survives a crash, and nothing synced is lost, whatever happens', () => {
+test('under random faults, nothing unsynced survives a crash and nothing synced is lost', () => {
   let reboots = 0;
   fc.assert(
     fc.property(plans, seeds, crashes, (plan, seed, falls) => {
@@ -255,6 +256,6 @@ test('nothing unsynced survives a crash, and nothing synced is lost, whatever ha
     }),
     { numRuns: 120 },
   );
-  // The property means something only if machines did come back.
+  // The property is meaningful only if machines did restart.
   expect(reboots).toBeGreaterThan(200);
 });

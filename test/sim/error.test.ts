@@ -1,4 +1,4 @@
-// What breaks says why: the chain of causes, contexts that are kept too long, delays that are none.
+// Diagnostics: the chain of causes of an error, misused contexts, invalid delays, traces and watchers.
 
 import { expect, test } from 'vitest';
 import type { Context } from '../../src/sim/context.ts';
@@ -6,7 +6,7 @@ import { createTrace } from '../../src/sim/trace.ts';
 import { World, WorldError } from '../../src/sim/world.ts';
 import { type Act, type Puppet, puppet, Stage } from './puppet.ts';
 
-test('an error in a program tells the chain of events that led to it, the newest first', () => {
+test('an error in a program reports the chain of events that led to it, newest first', () => {
   const fail: Act = { kind: 'fail', message: 'out of cheese' };
   const stage = new Stage(['m1', 'm2']);
   stage.strike({ kind: 'link', from: ['m2'], to: ['m1'], settings: { latency: 300, jitter: 0 } });
@@ -34,7 +34,7 @@ test('an error in a program tells the chain of events that led to it, the newest
   });
 });
 
-test('a fault that cannot be is told with the host it was for', () => {
+test('an invalid fault is reported with its host', () => {
   expect(() => new Stage([]).strike({ kind: 'restart', host: 'm1' })).toThrow(
     'there is no host m1\n  at 0 us, event 1: fault restart for m1',
   );
@@ -43,7 +43,7 @@ test('a fault that cannot be is told with the host it was for', () => {
   );
 });
 
-test('a context is of no use after the call it was passed to', () => {
+test('a context cannot be used after the call it was passed to', () => {
   let kept: Context<Puppet> | undefined;
   const world = new World<Puppet>(
     {
@@ -125,7 +125,7 @@ test('a trace shows Maps and Sets as lists, in their order', () => {
   });
 });
 
-test('a watcher is told of an event before and after it is handled, and of what is said between', () => {
+test('a watcher is called before and after an event is handled, and for the notes in between', () => {
   const stage = new Stage(['m1']);
   const told: string[] = [];
   stage.world.watch({

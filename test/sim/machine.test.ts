@@ -10,7 +10,7 @@ const restart = { kind: 'restart', host: 'm1' } as const;
 const pause = { kind: 'pause', host: 'm1' } as const;
 const resume = { kind: 'resume', host: 'm1' } as const;
 
-test.each([crash, stop])('a $kind takes the memory and the timers', (fault) => {
+test.each([crash, stop])('a $kind deletes volatile state and timers', (fault) => {
   const stage = new Stage(['m1']);
   stage.tell('m1', { kind: 'later', delay: 100, label: 'a' });
   expect(stage.world.stateOf('m1')?.timers.size).toBe(1);
@@ -35,7 +35,7 @@ test.each([crash, stop])(
   },
 );
 
-test('a crash comes before what a machine meant to tell itself in the same instant', () => {
+test('a crash comes before a message that the machine sent itself at the same instant', () => {
   const stage = new Stage(['m1']);
   stage.world.inject({
     kind: 'command',
@@ -48,7 +48,7 @@ test('a crash comes before what a machine meant to tell itself in the same insta
   expect(stage.heard()).toEqual(['m1 boot']);
 });
 
-test('a machine that is down gets neither messages nor commands, and a machine that is not there gets nothing', () => {
+test('a machine that is down or does not exist gets neither messages nor commands', () => {
   const stage = new Stage(['m1', 'm2']);
   stage.strike(crash);
   stage.tell('m2', { kind: 'send', to: 'm1', label: 'a' }, { kind: 'send', to: 'm9', label: 'b' });
@@ -57,7 +57,7 @@ test('a machine that is down gets neither messages nor commands, and a machine t
   expect(stage.heard()).toEqual(['m1 boot']);
 });
 
-test('crashing or stopping what is down, restarting what is up, resuming what runs: nothing happens', () => {
+test('a redundant crash, stop, restart or resume has no effect', () => {
   const stage = new Stage(['m1']);
   stage.strike(restart, resume);
   stage.tell('m1', { kind: 'later', delay: 5, label: 'a' });
@@ -77,7 +77,7 @@ test('a machine that is added later boots then', () => {
   expect(stage.world.hostNames()).toEqual(['m1', 'm2']);
 });
 
-test('a machine that is configured anew sees its new config from then on, up or down, and keeps it', () => {
+test('a reconfigured machine sees and keeps its new config, whether it was up or down', () => {
   const stage = new Stage(['m1'], ['old']);
   const configure = (files: readonly string[]) =>
     ({ kind: 'configure', host: 'm1', config: { files } }) as const;
@@ -118,7 +118,7 @@ test('a paused machine does nothing, then catches up in the order in which thing
   expect(stage.heard()).toEqual(['m2 message told to from m1']);
 });
 
-test('what waited out a pause comes before anything else that is due at that moment', () => {
+test('events deferred by a pause come before anything else that is due at that moment', () => {
   const stage = new Stage(['m1']);
   stage.tell(
     'm1',
@@ -133,7 +133,7 @@ test('what waited out a pause comes before anything else that is due at that mom
   expect(stage.heard()).toEqual(['m1 timer waited', 'm1 timer now', 'm1 message self from m1']);
 });
 
-test('a world saved while a machine catches up goes on with the rest, cancels included', () => {
+test('a world saved while a machine catches up continues with the rest, including cancellations', () => {
   const stage = new Stage(['m1']);
   const cancel = { kind: 'cancel', label: 'c' } as const;
   stage.tell(
@@ -167,7 +167,7 @@ test('a timer that came due during a pause can still be cancelled', () => {
   expect(stage.heard()).toEqual(['m1 message stop it from m2']);
 });
 
-test('what waits for a paused machine dies with it', () => {
+test('the backlog of a paused machine is lost in a crash', () => {
   const stage = new Stage(['m1', 'm2']);
   stage.tell('m1', { kind: 'later', delay: 10, label: 'a' });
   stage.strike(pause);
@@ -176,7 +176,7 @@ test('what waits for a paused machine dies with it', () => {
   expect(stage.heard()).toEqual(['m1 boot']);
 });
 
-test('what has reached a paused machine is not lost to a later cut', () => {
+test('a message that has reached a paused machine is not lost to a later cut', () => {
   const stage = new Stage(['m1', 'm2']);
   stage.strike(pause);
   stage.tell('m2', { kind: 'send', to: 'm1', label: 'in time' });
@@ -195,7 +195,7 @@ test('a paused machine that is paused again while it catches up keeps the rest',
   expect(stage.heard()).toEqual(['m1 timer a', 'm1 timer b']);
 });
 
-test('time passes with what waits: no input comes before it, and no timer fires early', () => {
+test('deferred events advance time: no input precedes them, and no timer fires early', () => {
   const stage = new Stage(['m1']);
   stage.tell('m1', { kind: 'later', delay: 5_000, label: 'a' });
   stage.strike(pause);
@@ -249,17 +249,17 @@ test('thousands of late cancels while a machine catches up do not bring back a t
   expect(stage.heard()).toEqual(['m1 timer first']);
 });
 
-test('faults ask for what is there', () => {
+test('invalid faults and inputs are rejected', () => {
   const unknown = new Stage(['m1']);
   expect(() => unknown.strike({ kind: 'crash', host: 'm9' })).toThrow('there is no host m9');
   const twice = new Stage(['m1']);
   twice.world.inject({ kind: 'fault', fault: { kind: 'add', host: 'm1', config: { files: [] } } });
-  expect(() => twice.pass(0)).toThrow('host m1 is there already');
+  expect(() => twice.pass(0)).toThrow('host m1 already exists');
   const running = new Stage(['m1']);
   expect(() => running.strike({ kind: 'wipe', host: 'm1' })).toThrow(
     'm1 must be down before its disk is wiped',
   );
   expect(() => running.world.schedule([{ at: -1, input: { kind: 'fault', fault: crash } }])).toThrow(
-    'a plan is for the future',
+    'a scheduled input is not in the past',
   );
 });

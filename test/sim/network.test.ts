@@ -14,7 +14,7 @@ function link(settings: Partial<LinkSettings>) {
   return { kind: 'link', from: ['m1'], to: ['m2'], settings } as const;
 }
 
-/** Sends so many messages from m1 to m2, `gap` apart, and tells how they arrived. */
+/** Sends messages from m1 to m2, `gap` apart, and returns how they arrived. */
 function burst(stage: Stage, count: number, gap: number): number[] {
   for (let i = 0; i < count; i++) stage.tell('m1', { kind: 'send', to: 'm2', label: String(i) }).pass(gap);
   stage.pass(1_000_000);
@@ -25,7 +25,7 @@ function numbers(count: number): number[] {
   return Array.from({ length: count }, (_, i) => i);
 }
 
-test('a message takes the latency of its link and up to its jitter, each direction by itself', () => {
+test("a message takes its link's latency plus up to its jitter, separately per direction", () => {
   const stage = new Stage(['m1', 'm2']);
   stage.strike(link({ latency: 5_000, jitter: 100 }));
   const taken = new Set<number>();
@@ -41,7 +41,7 @@ test('a message takes the latency of its link and up to its jitter, each directi
   expect(stage.heard()).toEqual(['m1 message back from m2']);
 });
 
-test('a message to oneself needs no network and comes right after what is under way', () => {
+test('a message to the same host bypasses the network and arrives right after the current event', () => {
   const stage = new Stage(['m1']);
   stage.tell('m1', { kind: 'later', delay: 0, label: 'first' }, { kind: 'send', to: 'm1', label: 'a' });
   expect(stage.heard()).toEqual(['m1 timer first', 'm1 message a from m1']);
@@ -81,7 +81,7 @@ test('a link that duplicates delivers twice, in order', () => {
   expect(burst(stage, 50, 1_000)).toEqual(numbers(50).flatMap((i) => [i, i]));
 });
 
-test('a link loses what its loss says: all, none, or about the share', () => {
+test('a link drops messages at its loss rate: all, none, or about that share', () => {
   const stage = new Stage(['m1', 'm2']);
   stage.strike(link({ loss: always }));
   expect(burst(stage, 50, 10)).toEqual([]);
@@ -93,7 +93,7 @@ test('a link loses what its loss says: all, none, or about the share', () => {
   expect(burst(stage, 50, 10)).toEqual(numbers(50));
 });
 
-test('a cut lets nothing through and loses what is in flight, one way, until it is mended', () => {
+test('a cut blocks one direction and loses what is in flight, until it is restored', () => {
   const stage = new Stage(['m1', 'm2']);
   stage.tell('m1', { kind: 'send', to: 'm2', label: 'in flight' });
   stage.tell('m2', { kind: 'send', to: 'm1', label: 'the other way' });
@@ -115,7 +115,7 @@ test('asking whether a link is cut leaves no trace in the world', () => {
   expect(JSON.stringify(stage.world.save())).toBe(before);
 });
 
-test('a partition cuts between its groups, in both directions, and not within; heal mends everything', () => {
+test('a partition cuts both directions between its groups, but not within them; heal restores all links', () => {
   const hosts = ['m1', 'm2', 'm3', 'm4'];
   const stage = new Stage(hosts);
   stage.strike({ kind: 'partition', groups: [['m1', 'm2'], ['m3'], ['m4']] });
@@ -170,7 +170,7 @@ test('a machine that crashes keeps its ports closed', () => {
   expect(stage.heard()).toEqual([]);
 });
 
-test('heal mends cuts and leaves the settings of links', () => {
+test('heal restores cut links and keeps their settings', () => {
   const stage = new Stage(['m1', 'm2']);
   stage.strike(
     link({ latency: 70_000, jitter: 0 }),
@@ -189,7 +189,7 @@ test('no message crosses a cut', () => {
   let crossings = 0;
   fc.assert(
     fc.property(plans, seeds, (drawn, seed) => {
-      // A pause parts arrival from handling; machine.test.ts says what happens then.
+      // A pause separates arrival from handling; machine.test.ts covers that case.
       const plan = drawn.filter(({ input }) => input.kind !== 'fault' || input.fault.kind !== 'pause');
       const world = new World<Toy>(toy, seed);
       /** The links that are cut, and for every link when it last was, counted in handled events. */

@@ -1,11 +1,11 @@
-// Plans for toy worlds, drawn by fast-check: every kind of fault there is, and commands.
+// fast-check generators of plans for toy worlds, with every kind of fault and with commands.
 
 import fc from 'fast-check';
 import type { Input, PlanStep } from '../../src/sim/event.ts';
 import type { Fault, Ratio } from '../../src/sim/fault.ts';
 import { type Toy, toyHosts, toyMachines } from './toy.ts';
 
-/** When a drawn plan is over, microseconds. */
+/** The end time of a generated plan, in microseconds. */
 export const planEnd = 60_000;
 
 const host = fc.constantFrom(...toyHosts);
@@ -13,7 +13,7 @@ const some = fc.uniqueArray(host, { minLength: 1 });
 const port = fc.constantFrom('gossip', 'another');
 const ratio: fc.Arbitrary<Ratio> = fc.record({ num: fc.integer({ min: 0, max: 3 }), den: fc.constant(4) });
 
-/** How each kind of fault is drawn: a new kind without an entry does not compile. */
+/** A generator for each kind of fault. A new kind without an entry does not compile. */
 const faults: { readonly [Kind in Fault['kind']]: fc.Arbitrary<readonly Fault[]> } = {
   crash: fc.record({ host, torn: fc.boolean() }).map(({ host, torn }) => [{ kind: 'crash', host, torn }]),
   stop: host.map((host) => [{ kind: 'stop', host }]),
@@ -67,7 +67,7 @@ const configure: fc.Arbitrary<readonly Input<Toy>[]> = fc
   .record({ host, peers: some })
   .map(({ host, peers }) => [{ kind: 'fault', fault: { kind: 'configure', host, config: { peers } } }]);
 
-/** One thing from outside, or the few that belong together. */
+/** One input, or a few that belong together. */
 export const inputs: fc.Arbitrary<readonly Input<Toy>[]> = fc.oneof(
   command,
   configure,
@@ -76,7 +76,7 @@ export const inputs: fc.Arbitrary<readonly Input<Toy>[]> = fc.oneof(
   ),
 );
 
-/** A plan that adds the machines, does all sorts of things to them, and mends nothing at the end. */
+/** A plan that adds the machines, applies random inputs, and repairs nothing at the end. */
 export const plans: fc.Arbitrary<readonly PlanStep<Toy>[]> = fc
   .array(fc.record({ at: fc.integer({ min: 0, max: planEnd }), inputs }), { maxLength: 25 })
   .map((drawn) => [

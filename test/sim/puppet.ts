@@ -1,4 +1,5 @@
-// A puppet for the world to run: it does what commands tell it, act by act, and says all that happens to it. For tests of one effect.
+// A test program that performs the actions that commands give it, and reports every event as a note. For
+// tests of a single effect.
 
 import type { Context, Program } from '../../src/sim/context.ts';
 import type { WorldTypes } from '../../src/sim/event.ts';
@@ -82,7 +83,7 @@ export const puppet: Program<Puppet> = {
   portOf: ({ label }) => label,
 };
 
-/** Something a puppet said. */
+/** A note of a puppet. */
 export interface Said {
   readonly at: number;
   readonly host: string;
@@ -91,7 +92,7 @@ export interface Said {
   readonly clock: number;
 }
 
-/** A world of puppets that is told what to do as it runs, and keeps what they say. */
+/** A world of puppets that takes commands as it runs and collects their notes. */
 export class Stage {
   readonly world: World<Puppet>;
   readonly said: Said[] = [];
@@ -111,27 +112,27 @@ export class Stage {
     said.length = 0;
   }
 
-  /** Commands `host`, at once. */
+  /** Sends `host` a command immediately. */
   tell(host: string, ...acts: readonly Act[]): this {
     this.world.inject({ kind: 'command', host, body: { kind: 'do', label: '', acts } });
     this.world.runUntil(this.world.now);
     return this;
   }
 
-  /** Makes faults happen, at once. */
+  /** Applies faults immediately. */
   strike(...faults: readonly Fault[]): this {
     for (const fault of faults) this.world.inject({ kind: 'fault', fault });
     this.world.runUntil(this.world.now);
     return this;
   }
 
-  /** Lets so many microseconds pass. */
+  /** Advances virtual time by `time` microseconds. */
   pass(time: number): this {
     this.world.runUntil(this.world.now + time);
     return this;
   }
 
-  /** What was said since this was last asked. */
+  /** The notes since the last call. */
   heard(): string[] {
     return this.said.splice(0).map(({ host, text }) => `${host} ${text}`);
   }

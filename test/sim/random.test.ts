@@ -1,4 +1,4 @@
-// Random streams: each by itself, from the seed and its name.
+// Random streams are independent, and derived from the seed and their name.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -59,7 +59,7 @@ test('streams differ by name and by seed', () => {
   expect(drawn('1', 'a')).toEqual(all[0]);
 });
 
-test('a draw is whole, below its bound, and as likely anywhere', () => {
+test('a draw is an integer below its bound, and uniformly distributed', () => {
   for (const bound of [1, 2, 10, 4_294_967_296, Number.MAX_SAFE_INTEGER]) {
     const acts = Array.from({ length: 4_000 }, () => draw('a', bound));
     const drawn = new Stage(['m1'])

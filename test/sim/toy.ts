@@ -1,5 +1,6 @@
-// A toy for the world to run: gossip that uses all that a context offers. Every host beats, journals each beat on its disk, syncs now
-// and then, tells a peer what it has heard, and loses patience when it hears nothing. It says in notes what a test must know.
+// A toy gossip program that uses every part of a context. Each host sends heartbeats, journals each one on
+// its disk, syncs now and then, tells a peer what it has received, and times out when it receives nothing. It
+// reports what tests need as notes.
 
 import type { Context, Program } from '../../src/sim/context.ts';
 import type { PlanStep, WorldTypes } from '../../src/sim/event.ts';
@@ -7,11 +8,11 @@ import type { PlanStep, WorldTypes } from '../../src/sim/event.ts';
 export interface Toy extends WorldTypes {
   config: { readonly peers: readonly string[] };
   state: {
-    /** How many records of the journal are written, safe or not. */
+    /** How many records of the journal are written, synced or not. */
     written: number;
-    /** Beats heard of, per host. */
+    /** Heartbeats received, per host. */
     readonly heard: Map<string, number>;
-    /** The timer that ends the host's patience. */
+    /** The host's timeout timer. */
     patience: number;
     readonly lost: Set<string>;
   };

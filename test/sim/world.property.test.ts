@@ -1,5 +1,5 @@
-// What makes the world a laboratory, as properties over drawn plans: the same run every time, whether saved, loaded, forked, watched or
-// replayed.
+// Determinism as properties over generated plans: a run is the same whether it is saved, loaded, forked,
+// watched or replayed.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -63,7 +63,7 @@ test('another seed gives another run', () => {
   );
 });
 
-test('a world saved at any event and loaded again goes on as if it had never been interrupted', () => {
+test('a world saved at any event and loaded again continues as if it had never been interrupted', () => {
   fc.assert(
     fc.property(plans, seeds, fc.array(fc.nat(60), { minLength: 1, maxLength: 4 }), (plan, seed, stops) => {
       const uninterrupted = start(seed, plan);
@@ -109,7 +109,7 @@ const interventions = fc.array(fc.record({ wait: fc.nat(8_000), events: fc.nat(3
   maxLength: 12,
 });
 
-test('a seed and its journal are the whole run, whenever its inputs were given', () => {
+test('a seed and its journal determine the run, whenever its inputs were given', () => {
   fc.assert(
     fc.property(plans, seeds, interventions, (plan, seed, given) => {
       const world = start(seed, plan);
@@ -130,7 +130,7 @@ test('a seed and its journal are the whole run, whenever its inputs were given',
   );
 });
 
-test('watching a run changes nothing, and tells every event in order, after its cause', () => {
+test('watching a run changes nothing, and reports every event in order, after its cause', () => {
   fc.assert(
     fc.property(plans, seeds, (plan, seed) => {
       const unwatched = start(seed, plan);
@@ -158,7 +158,7 @@ test('watching a run changes nothing, and tells every event in order, after its 
   );
 });
 
-test('the toy does all it should when nothing goes wrong', () => {
+test('the toy program works without faults', () => {
   const world = start('calm', toyMachines);
   world.runUntil(1_000_000);
   const heard = world.hostNames().map((host) => world.stateOf(host)?.heard.size);

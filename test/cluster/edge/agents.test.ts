@@ -1,4 +1,4 @@
-// Nodes and their tasks in a whole swarm: what is lost, what is found again, what nobody touches.
+// Agents and their tasks in a whole swarm: lost reports, lost managers, restarts, availability and labels.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -43,7 +43,7 @@ function onWorkers(managers: number, workers: number): Swarm {
 }
 
 describe('a report', () => {
-  it('E-98: that dies with the leader before it is written is made again', () => {
+  it('E-98: that is lost with the leader before it is written is sent again', () => {
     const swarm = onWorkers(3, 1);
     new Client(swarm, 'manager1').createService(serviceSpec({ name: 'web', image: 'nginx' }));
     const isReported = () => {
@@ -60,7 +60,7 @@ describe('a report', () => {
 });
 
 describe('a worker without managers', () => {
-  it('E-100: keeps its containers, restarts none, tries every 8 s, and reports afterwards', () => {
+  it('E-100: keeps its containers, restarts none, retries every 8 s, and reports afterwards', () => {
     const swarm = onWorkers(1, 1);
     swarm.scriptImage('short', { run: { kind: 'exit', after: 2 * minute, code: 3 } });
     const client = new Client(swarm, 'manager1');
@@ -75,7 +75,7 @@ describe('a worker without managers', () => {
     );
     swarm.advance(20 * minute);
     expect(containers(swarm, 'worker1')).toEqual(before.filter((id) => id !== short));
-    // A try takes 5 s, the pause after it 8 s at most.
+    // An attempt takes 5 s, and the backoff after it at most 8 s.
     const gaps = tries.map(({ at }, i) => at - (tries[i - 1]?.at ?? at));
     expect(Math.max(...gaps)).toBeLessThan(13 * second);
     expect(Math.max(...gaps)).toBeGreaterThan(11 * second);
@@ -91,7 +91,7 @@ describe('a worker without managers', () => {
     expect(containers(swarm, 'worker1')).toEqual(expect.arrayContaining(before.filter((id) => id !== short)));
   });
 
-  it('E-105: comes up again by its own database; what died is reported when managers are back', () => {
+  it('E-105: restarts from its own database, and reports dead containers when managers are back', () => {
     const swarm = onWorkers(3, 1);
     createRunning(swarm, 'manager1', 'web', 2);
     const known = [...(swarm.memoryOf('worker1')?.agent?.tasks.keys() ?? [])].sort();
@@ -113,8 +113,8 @@ describe('a worker without managers', () => {
   });
 });
 
-describe('the node part of a worker', () => {
-  it('E-104: that stops in good order leaves nothing; one that crashes finds its tasks again', () => {
+describe('the agent of a worker', () => {
+  it('E-104: leaves nothing after a clean stop, and recovers its tasks after a crash', () => {
     const swarm = onWorkers(1, 2);
     createRunning(swarm, 'manager1', 'web', 4);
     const known = [...(swarm.memoryOf('worker1')?.agent?.tasks.keys() ?? [])];
@@ -164,7 +164,7 @@ describe('availability', () => {
 });
 
 describe('an engine label', () => {
-  it('E-103: that changes is seen within 20 s, and tasks it no longer fits are rejected', () => {
+  it('E-103: that changes is noticed within 20 s, and tasks that no longer match are rejected', () => {
     const swarm = onWorkers(1, 2);
     const label = (host: string, disk: string) => {
       const config = swarm.world.configOf(host);
@@ -202,7 +202,7 @@ describe('an engine label', () => {
 });
 
 describe('sessions', () => {
-  it('E-89: of all living nodes are opened again with a new leader within a second', () => {
+  it('E-89: of all live nodes are reopened with a new leader within a second', () => {
     const swarm = assembled(3, 2);
     isolate(swarm, 'worker2');
     crash(swarm, 'manager1');

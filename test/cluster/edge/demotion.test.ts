@@ -1,4 +1,4 @@
-// Promoting and demoting: when it is refused, and what becomes of the Raft group.
+// Promotion and demotion: when they are rejected, and their effect on the Raft group.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -17,14 +17,14 @@ const notice = 4 * second;
 const demote = (swarm: Swarm, hostname: string) =>
   refusal(() => setRole(swarm, 'manager1', hostname, 'worker'));
 
-/** Types the change of a role with a version of one's own choice. */
+/** Sends a role change with an explicit version. */
 function setRoleAt(swarm: Swarm, { id, spec }: Node, version: number, role: NodeRole): void {
   swarm.ask('manager1', { method: 'node.update', nodeId: id, version, spec: { ...spec, role } });
 }
 
 const done = { reply: { method: 'control.done' } };
 
-/** Types several demotions at the same moment, and lets a second pass. */
+/** Sends several demotions at the same moment, and lets a second pass. */
 function demoteTogether(swarm: Swarm, ...hostnames: readonly string[]): number[] {
   const client = new Client(swarm, 'manager1');
   const nodes = hostnames.map((hostname) => client.node(hostname));
@@ -62,7 +62,7 @@ describe('demoting a manager', () => {
     until(swarm, 'manager2 stops', () => swarm.managerOf('manager2') === undefined, 60 * second);
   });
 
-  it('R-R153: with autolock takes the lock away, and promoting puts it back', () => {
+  it('R-R153: with autolock removes the lock, and promoting restores it', () => {
     const swarm = assembled(3, 0);
     new Client(swarm, 'manager1').updateCluster((spec) => ({ ...spec, autoLock: true }));
     expect(demote(swarm, 'manager3')).toBeUndefined();
@@ -87,7 +87,7 @@ describe('demoting a manager', () => {
     expect(locked()).toBe(true);
   });
 
-  it('E-65: with 2 of 4 dead the check lets a dead one go, but nothing can be written any more', () => {
+  it('E-65: with 2 of 4 dead, the check allows demoting a dead one, but nothing can be written', () => {
     const swarm = assembled(4, 0);
     crash(swarm, 'manager3', 'manager4');
     swarm.advance(notice);
@@ -104,7 +104,7 @@ describe('demoting a manager', () => {
     }
   });
 
-  it('E-66: the only one is refused', () => {
+  it('E-66: the only manager is rejected', () => {
     const swarm = assembled(1, 1);
     expect(demote(swarm, 'manager1')).toBe(
       'FailedPrecondition: attempting to demote the last manager of the swarm',
@@ -122,7 +122,7 @@ describe('demoting a manager', () => {
     expect(refusal(() => setRoleAt(swarm, node, stale, 'manager'))).toBe('Unknown: update out of sequence');
   });
 
-  it('E-69: of the leader moves the leadership, then removes it', () => {
+  it('E-69: the leader transfers leadership and is then removed', () => {
     const swarm = assembled(3, 0);
     expect(demote(swarm, 'manager1')).toBeUndefined();
     until(swarm, 'manager1 is no member', () => members(swarm, 'manager2').length === 2, 25 * second);
@@ -137,7 +137,7 @@ describe('demoting a manager', () => {
       () => swarm.memoryOf('manager1')?.identity?.role === 'worker',
       60 * second,
     );
-    // Its Raft data is gone: it comes up as a worker.
+    // Its Raft data is gone: it restarts as a worker.
     crash(swarm, 'manager1');
     restart(swarm, 'manager1');
     swarm.advance(20 * second);
@@ -159,7 +159,7 @@ describe('demoting a manager', () => {
     expect(swarm.leader()).toBe('manager1');
   });
 
-  it('R-R131, R-R132: what has become unsafe since waits', () => {
+  it('R-R131, R-R132: a demotion that has become unsafe waits', () => {
     const swarm = assembled(4, 0);
     crash(swarm, 'manager4');
     swarm.advance(notice);
@@ -186,7 +186,7 @@ describe('promoting a node', () => {
     expect(members(swarm, 'manager1')).toEqual(['manager1', 'manager2']);
   });
 
-  it('R-R128, R-R129: two in a row have their role at once, and are members soon', () => {
+  it('R-R128, R-R129: two in a row get their role immediately, and become members soon', () => {
     const swarm = assembled(1, 2);
     setRole(swarm, 'manager1', 'worker1', 'manager');
     setRole(swarm, 'manager1', 'worker2', 'manager');
@@ -196,7 +196,7 @@ describe('promoting a node', () => {
     until(swarm, 'both are members', () => members(swarm, 'manager1').length === 3, 5 * second);
   });
 
-  it('R-R130: and taking it back before it is a member is refused', () => {
+  it('R-R130: and demoting it before it is a member is rejected', () => {
     const swarm = assembled(3, 1);
     setRole(swarm, 'manager1', 'worker1', 'manager');
     swarm.advance(second / 5);
@@ -205,7 +205,7 @@ describe('promoting a node', () => {
     expect(demote(swarm, 'worker1')).toBeUndefined();
   });
 
-  it('R-R128: a node that goes down on its way into the Raft group goes on afterwards', () => {
+  it('R-R128: a node that goes down while joining the Raft group continues afterwards', () => {
     const swarm = assembled(1, 1);
     setRole(swarm, 'manager1', 'worker1', 'manager');
     until(

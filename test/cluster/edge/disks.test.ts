@@ -26,7 +26,7 @@ function crash(swarm: Swarm, host: string, torn = false): void {
 }
 
 describe('after a crash', () => {
-  it('E-41: a commit index that was not synced is found again, with the same entries', () => {
+  it('E-41: a commit index that was not synced is recovered, with the same entries', () => {
     const swarm = assembled(3, 0);
     write(swarm, 'web');
     const { committed } = managerOf(swarm, 'manager1').raft.log;
@@ -44,7 +44,7 @@ describe('after a crash', () => {
   });
 
   it.each(['one', 'two', 'three', 'four'])(
-    'E-42: a received snapshot and the state that goes with it are there both, or neither (%s)',
+    'E-42: a received snapshot and its state are both on disk, or neither is (%s)',
     (seed) => {
       const swarm = assembled(3, 0, seed);
       new Client(swarm, 'manager1').updateCluster((spec) => ({
@@ -72,7 +72,7 @@ describe('after a crash', () => {
     },
   );
 
-  it.each(['one', 'two', 'three', 'four'])('E-43: a torn last record is cut off (%s)', (seed) => {
+  it.each(['one', 'two', 'three', 'four'])('E-43: a torn last record is truncated (%s)', (seed) => {
     const swarm = assembled(1, 0, seed);
     const spec = serviceSpec({ name: 'web', image: 'nginx', replicas: 0 });
     swarm.type('manager1', { kind: 'node.call', call: { method: 'service.create', spec } });

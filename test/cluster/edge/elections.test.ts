@@ -1,4 +1,5 @@
-// Edge cases of elections and of member changes as SwarmKit drives Raft: health checks, restarts, and callers that wait.
+// Edge cases of elections and of member changes as SwarmKit drives Raft: health checks, restarts, and callers
+// that wait.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -17,7 +18,7 @@ function managerOf(swarm: Swarm, host: string): ManagerState {
   return manager;
 }
 
-/** When managers begin elections from now on, and which. */
+/** Records which managers start elections from now on, and when. */
 function campaigns(swarm: Swarm): { readonly host: string; readonly at: number }[] {
   const found: { readonly host: string; readonly at: number }[] = [];
   swarm.watch({
@@ -29,7 +30,7 @@ function campaigns(swarm: Swarm): { readonly host: string; readonly at: number }
 }
 
 describe('a vote request', () => {
-  it('E-17: of a member that cannot be reached is ignored, whatever its term', () => {
+  it('E-17: from an unreachable member is ignored, whatever its term', () => {
     const swarm = assembled(3, 0);
     swarm.fault({ kind: 'cut', from: ['manager1', 'manager2'], to: ['manager3'] });
     swarm.fault({ kind: 'stop', host: 'manager1' });
@@ -57,7 +58,7 @@ describe('a vote request', () => {
     awaitLeader(swarm);
   });
 
-  it('E-17: of a stranger is ignored, whatever its term', () => {
+  it('E-17: from a non-member is ignored, whatever its term', () => {
     const swarm = assembled(3, 0);
     swarm.fault({ kind: 'stop', host: 'manager1' });
     const { raft } = managerOf(swarm, 'manager2');
@@ -104,7 +105,7 @@ describe('a Raft message', () => {
   });
 });
 
-describe('managers that come up again', () => {
+describe('restarted managers', () => {
   it('E-19: the only one leads without waiting for a timeout', () => {
     const swarm = assembled(1, 0);
     swarm.fault({ kind: 'crash', host: 'manager1' });
@@ -134,7 +135,7 @@ describe('managers that come up again', () => {
 describe('member changes', () => {
   const joinCall = { method: 'raft.join', id: 77, nodeId: 'a'.repeat(25), host: 'manager4' } as const;
 
-  /** manager4 stands ready to become a member, and asks `leader` for it; answers to that are recorded. */
+  /** manager4 is ready to become a member and sends `leader` a join request; the replies are recorded. */
   function joins(swarm: Swarm, leader: string) {
     const answers = record(swarm, ({ to, body }) =>
       to === 'manager4' && body.kind === 'reply' && body.reply.id === joinCall.id ? body.reply : undefined,
@@ -145,7 +146,7 @@ describe('member changes', () => {
     return answers;
   }
 
-  /** Three managers, and a machine that would be the fourth but hears nothing of the one it asked. */
+  /** Three managers, and a joining fourth that receives nothing from the manager it asked. */
   function threeAndOne(): Swarm {
     const swarm = machines(4, 0);
     swarm.init('manager1');
@@ -169,7 +170,7 @@ describe('member changes', () => {
     return leader;
   }
 
-  it('E-53: the caller of a change that became an empty entry waits out its 25 s, though the log moves on', () => {
+  it('E-53: the caller of a change that became an empty entry waits its full 25 s, although the log advances', () => {
     const swarm = threeAndOne();
     const leader = removalPending(swarm);
     swarm.fault({
@@ -195,7 +196,7 @@ describe('member changes', () => {
     expect(Math.floor(((answer?.at ?? 0) - start) / second)).toBe(25);
   });
 
-  it('E-54: a leader that has not applied what it inherited takes no change', () => {
+  it('E-54: a leader that has not applied its inherited entries accepts no change', () => {
     const swarm = threeAndOne();
     swarm.fault({ kind: 'stop', host: 'manager1' });
     const winner = (): string | undefined =>
@@ -212,7 +213,7 @@ describe('member changes', () => {
     expect(answers.map(({ kept }) => kept)).toMatchObject([{ method: 'control.failed', error }]);
   });
 
-  it('E-55: while a removal is applied on the leader alone, neither it nor the rest can decide without another', () => {
+  it('E-55: while a removal is applied only on the leader, neither it nor the rest can commit alone', () => {
     const swarm = threeAndOne();
     const leader = removalPending(swarm);
     expect(swarm.runUntil(() => leader.members.size === 2, second)).toBe(true);
@@ -221,7 +222,7 @@ describe('member changes', () => {
     expect(refusal(() => createService(swarm, 'manager1'))).toMatch(/lost leader status|deadline exceeded/);
     swarm.advance(100 * second);
     expect(leaders(swarm)).toEqual([]);
-    // The two that still count three make the removal good, and with that one of them is not enough.
+    // The two that still count three members commit the removal, after which one of them is not a quorum.
     swarm.fault({ kind: 'mend', from: ['manager2', 'manager3'], to: ['manager2', 'manager3'] });
     const other = managerOf(swarm, 'manager2');
     expect(swarm.runUntil(() => other.members.size === 2, 100 * second)).toBe(true);

@@ -1,5 +1,5 @@
-// `docker swarm init --force-new-cluster`: one manager goes on alone with what was committed. No invariant watches: an operator does here
-// what Raft forbids.
+// `docker swarm init --force-new-cluster`: one manager continues alone from its committed state. Invariants
+// are off, because the operator does what Raft forbids.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -60,7 +60,7 @@ describe('force-new-cluster', () => {
     for (const host of ['manager2', 'manager3']) expect(nodeOf(swarm, host)?.status.state).toBe('down');
   });
 
-  it('R-R150: on a manager that has just joined, and has nothing of the log yet, adds itself', () => {
+  it('R-R150: on a manager that has just joined and has an empty log, adds itself', () => {
     const swarm = unwatched(1, 0);
     const { joinTokens } = new Client(swarm, 'manager1').cluster();
     swarm.addMachine({ name: 'manager2', role: 'manager' });
@@ -90,18 +90,18 @@ describe('force-new-cluster', () => {
     createNetwork(swarm, 'manager1', 'new');
   });
 
-  it('R-R113: is for managers', () => {
+  it('R-R113: requires a manager', () => {
     const swarm = unwatched(1, 1);
     swarm.addMachine({ name: 'other', role: 'worker' });
     expect(refusal(() => forceNewCluster(swarm, 'worker1'))).toMatch(
       /^Unavailable: This node is not a swarm manager\. Worker nodes/,
     );
-    // moby/daemon/cluster/swarm.go, `Init`: a machine in no swarm has nothing to force, and begins one.
+    // moby/daemon/cluster/swarm.go, `Init`: a machine outside a swarm has nothing to force, and creates one.
     forceNewCluster(swarm, 'other');
     expect(swarm.memoryOf('other')?.identity?.role).toBe('manager');
   });
 
-  it('R-R151, R-R134: former managers that live stop as soon as they reach it, and join it 32 s later', () => {
+  it('R-R151, R-R134: surviving former managers stop as soon as they reach it, and join it 32 s later', () => {
     const swarm = unwatched(3, 0);
     const former = ['manager2', 'manager3'].map((host) => managerAt(swarm, host).self.raftId);
     isolate(swarm, 'manager1');

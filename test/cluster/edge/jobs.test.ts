@@ -1,4 +1,4 @@
-// Jobs of a whole swarm that do not go as their user thinks: failures that come back or never end, and nodes that come and go.
+// Surprising job behaviour in a whole swarm: recurring or endless failures, and nodes that join and leave.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -35,7 +35,7 @@ function touch(client: Client): void {
 }
 
 describe('a replicated job', () => {
-  it('O-E69: makes a failed task that is not restarted again when another one completes', () => {
+  it('O-E69: recreates a failed task that was not restarted when another one completes', () => {
     const swarm = assembled(1, 0);
     const client = start(swarm, { ...replicated(2, 2), restart: { condition: 'none' } });
     until(swarm, 'both tasks run', () => shown(client).join() === '0 running,0 running', minute);
@@ -58,7 +58,7 @@ describe('a replicated job', () => {
     expect(shown(client)).toEqual(['0 failed', '0 failed', '0 failed', '0 failed']);
   });
 
-  it('O-E71: begins anew with an update of a label, and keeps what had been finished', () => {
+  it('O-E71: starts over after a label update, and keeps its finished tasks', () => {
     const swarm = assembled(1, 0);
     const client = start(swarm, replicated(3, 1));
     until(swarm, 'the second task runs', () => shown(client).join() === '0 complete,0 running', minute);
@@ -91,7 +91,7 @@ describe('a replicated job', () => {
 describe('a global job', () => {
   const global: Partial<ServiceRequest> = { mode: { kind: 'global-job' } };
 
-  it('O-E71: begins anew with an update of a label, and drops what had been finished', () => {
+  it('O-E71: starts over after a label update, and drops its finished tasks', () => {
     const swarm = assembled(1, 1);
     const client = start(swarm, global);
     swarm.advance(minute);
@@ -101,15 +101,15 @@ describe('a global job', () => {
     expect(shown(client)).toEqual(['1 complete', '1 complete']);
   });
 
-  it('O-E72: that always fails is restarted without end, whatever its attempts', () => {
+  it('O-E72: that always fails is restarted forever, whatever its max attempts', () => {
     const swarm = assembled(1, 0);
     const client = start(swarm, { ...global, restart: { maxAttempts: 1 } }, 1);
     swarm.advance(10 * minute);
-    // One every 15 s: 10 s of running, 5 s of delay, and what starting takes.
+    // One every 15 s: 10 s of running, 5 s of delay, plus the start time.
     expect(tasksOf(client).length).toBeGreaterThan(30);
   });
 
-  it('O-E73: that is finished comes to a node that joins with its next update', () => {
+  it('O-E73: that has finished runs on a new node only with its next update', () => {
     const swarm = assembled(1, 1);
     const { worker } = new Client(swarm, 'manager1').cluster().joinTokens;
     leaveSwarm(swarm, 'worker1', false);

@@ -1,4 +1,4 @@
-// Joining: tokens, the way into the Raft group, and what becomes of those who were in it.
+// Joining: tokens, joining the Raft group, and removed members that return.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -8,7 +8,7 @@ import { Client } from '../client.ts';
 import { assembled, leaders, machines, record, refusal, timed } from '../scene.ts';
 import { crash, cut, managerAt, members, nodeOf, restart, setRole, until } from './scene.ts';
 
-/** A swarm of that many managers beside a machine named `joiner`. */
+/** A swarm with the given number of managers, plus a machine named `joiner`. */
 function withJoiner(managers: number): { readonly swarm: Swarm; readonly client: Client } {
   const swarm = assembled(managers, 0);
   swarm.addMachine({ name: 'joiner', role: 'worker' });
@@ -18,7 +18,7 @@ function withJoiner(managers: number): { readonly swarm: Swarm; readonly client:
 const endOfLog = (swarm: Swarm) => lastIndex(managerAt(swarm, 'manager1').raft.log);
 
 describe('a token', () => {
-  it('E-78: that was rotated is refused, the other role is not concerned', () => {
+  it("E-78: that was rotated is rejected, and the other role's token still works", () => {
     const { swarm, client } = withJoiner(1);
     const old = client.cluster().joinTokens;
     client.updateCluster((spec) => spec, ['worker-token']);
@@ -34,7 +34,7 @@ describe('a token', () => {
     expect(members(swarm, 'manager1')).toEqual(['joiner', 'manager1']);
   });
 
-  it('E-79: with a secret of 24 characters is refused before anybody is asked', () => {
+  it('E-79: with a secret of 24 characters is rejected before any manager is contacted', () => {
     const { swarm, client } = withJoiner(1);
     const sent = record(swarm, ({ from }) => (from === 'joiner' ? from : undefined));
     const token = client.cluster().joinTokens.worker.slice(0, -1);
@@ -45,7 +45,7 @@ describe('a token', () => {
     expect(sent).toEqual([]);
   });
 
-  it('E-79: of another swarm does not fit the certificate, five times', () => {
+  it('E-79: of another swarm fails the CA fingerprint check five times', () => {
     const { swarm, client } = withJoiner(1);
     const digest = client.cluster().joinTokens.worker.split('-')[2] ?? '';
     const foreign = `SWMTKN-1-${'1'.padStart(50, '0')}-${'s'.repeat(25)}`;
@@ -85,7 +85,7 @@ describe('a request to join the Raft group', () => {
     expect(managerAt(swarm, 'manager1').members.size).toBe(3);
   });
 
-  it('E-80: of a manager that comes up with another address has all know it', () => {
+  it('E-80: of a manager that restarts with another address updates it on all members', () => {
     const swarm = assembled(3, 0);
     const { nodeId, raftId } = managerAt(swarm, 'manager2').self;
     crash(swarm, 'manager2');
@@ -98,7 +98,7 @@ describe('a request to join the Raft group', () => {
     }
     expect(managerAt(swarm, 'manager2').self.addr).toBe('192.168.99.200:2377');
     expect(nodeOf(swarm, 'manager2')?.status.addr).toBe('192.168.99.200');
-    // It has told it once and for all.
+    // It does not announce the address again.
     const told = record(swarm, ({ body }) => (body.kind === 'call' ? body.call.method : undefined));
     crash(swarm, 'manager2');
     restart(swarm, 'manager2');
@@ -106,7 +106,7 @@ describe('a request to join the Raft group', () => {
     expect(told.map(({ kept }) => kept)).not.toContain('raft.join');
   });
 
-  it('R-R121: of the only manager with another address is one to itself', () => {
+  it('R-R121: of the only manager with another address goes to itself', () => {
     const swarm = assembled(1, 0);
     crash(swarm, 'manager1');
     swarm.setAddress('manager1', '192.168.99.200');
@@ -117,7 +117,7 @@ describe('a request to join the Raft group', () => {
     ]);
   });
 
-  it('R-R121: with something that is no address is refused', () => {
+  it('R-R121: with an invalid address is rejected', () => {
     const swarm = assembled(1, 0);
     const { nodeId, host } = managerAt(swarm, 'manager1').self;
     for (const addr of ['nowhere', '192.168.99.300:2377', '192.168.99.1:70000']) {
@@ -127,7 +127,7 @@ describe('a request to join the Raft group', () => {
     }
   });
 
-  it('E-81: of a machine that cannot be reached is refused, but its node is there', () => {
+  it('E-81: of an unreachable machine is rejected, but its node record exists', () => {
     const { swarm, client } = withJoiner(3);
     cut(swarm, 'manager1', 'joiner');
     const before = managerAt(swarm, 'manager1').raft.configuration;
@@ -178,7 +178,7 @@ describe('a request to join the Raft group', () => {
     expect(members(swarm, 'manager1')).toHaveLength(4);
   });
 
-  it('E-82: from 1 to 2 managers commits alone; nothing does any more when the second dies', () => {
+  it('E-82: from 1 to 2 managers commits alone, and nothing commits once the second dies', () => {
     const swarm = machines(2, 0);
     swarm.init('manager1');
     const client = new Client(swarm, 'manager1');
@@ -193,7 +193,7 @@ describe('a request to join the Raft group', () => {
     expect(leaders(swarm)).toEqual([]);
   });
 
-  it('R-R123: of a node that is refused leaves it free to join again', () => {
+  it('R-R123: that is rejected leaves the node free to join again', () => {
     const { swarm, client } = withJoiner(3);
     const { manager, worker } = client.cluster().joinTokens;
     cut(swarm, 'manager1', 'joiner');
@@ -205,7 +205,7 @@ describe('a request to join the Raft group', () => {
 });
 
 describe('a manager that was removed', () => {
-  it('E-83: learns so from the answers when it comes back with its old disk', () => {
+  it('E-83: learns of its removal from the replies when it returns with its old disk', () => {
     const swarm = assembled(3, 0);
     crash(swarm, 'manager3');
     swarm.advance(4 * second);

@@ -1,4 +1,4 @@
-// What users see of elections: leaders that are not ready yet, are cut off, or are missed.
+// Elections as users see them: leaders that are not ready yet, are cut off, or are missing.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -28,7 +28,10 @@ function isLeaderWithoutBarrier(swarm: Swarm, host: string): boolean {
   return manager?.raft.role === 'leader' && manager.leadership === undefined;
 }
 
-/** manager1 writes `late`; manager2 has it, manager1 never learns, and dies. manager2 alone can lead then. */
+/**
+ * manager1 writes `late` and dies before it learns that manager2 has the entry. Only manager2 can then be
+ * elected.
+ */
 function leaveEntryBehind(): Swarm {
   const swarm = assembled(3, 0);
   crash(swarm, 'manager3');
@@ -50,8 +53,8 @@ function leaveEntryBehind(): Swarm {
   return swarm;
 }
 
-describe('a leader that has not applied all it inherited', () => {
-  it('E-57: reads, and refuses to write', () => {
+describe('a leader that has not applied its inherited entries', () => {
+  it('E-57: serves reads and rejects writes', () => {
     const swarm = leaveEntryBehind();
     until(swarm, 'manager2 is elected', () => isLeaderWithoutBarrier(swarm, 'manager2'), 60 * second);
     expect(refusal(() => write(swarm, 'manager2', 'early'))).toBe(lost);
@@ -74,7 +77,7 @@ describe('a leader that has not applied all it inherited', () => {
 });
 
 describe('a leader that is cut off', () => {
-  it('E-58: blocks a write until it gives up, and the others discard it', () => {
+  it('E-58: blocks a write until it steps down, and the others discard the write', () => {
     const swarm = assembled(3, 0);
     isolate(swarm, 'manager1');
     const taken = timed(swarm, () => expect(refusal(() => write(swarm, 'manager1', 'lost'))).toBe(lost));
@@ -96,7 +99,7 @@ describe('a leader that is cut off', () => {
     expect(taken).toBe(20 * second);
   });
 
-  it('E-58: a write that failed takes effect when nobody else was elected', () => {
+  it('E-58: a failed write takes effect when no other leader was elected', () => {
     const swarm = assembled(3, 0);
     crash(swarm, 'manager2', 'manager3');
     expect(refusal(() => write(swarm, 'manager1', 'late'))).toBe(lost);
@@ -113,7 +116,7 @@ describe('a leader that is cut off', () => {
     expect(isWritten(swarm, 'late')).toBe(true);
   });
 
-  it('E-60: answers with old data, and no error', () => {
+  it('E-60: answers with stale data and no error', () => {
     const swarm = assembled(3, 0);
     isolate(swarm, 'manager1');
     swarm.advance(8 * second);
@@ -131,11 +134,11 @@ describe('a leader that is cut off', () => {
 describe('a manager without a leader', () => {
   const list = (swarm: Swarm) => refusal(() => new Client(swarm, 'manager2').list('node'));
 
-  it('E-61: the survivor of two waits 20 s at first, and fails at once from the 11th tick without a leader on', () => {
+  it('E-61: the survivor of two waits 20 s at first, and fails immediately from the 11th leaderless tick', () => {
     const swarm = assembled(2, 0);
     crash(swarm, 'manager1');
     expect(managerAt(swarm, 'manager2').leaderless).toBe(0);
-    // The dead leader is still believed in, then missed: 20 s both times.
+    // First the dead leader is still considered the leader, then there is none: 20 s both times.
     expect(timed(swarm, () => expect(list(swarm)).toBe(deadline))).toBe(20 * second);
     until(swarm, 'the 11th tick', () => managerAt(swarm, 'manager2').leaderless === 11, 10 * second);
     expect(timed(swarm, () => expect(list(swarm)).toBe(noLeader))).toBe(0);
@@ -145,7 +148,7 @@ describe('a manager without a leader', () => {
     const swarm = assembled(2, 0);
     crash(swarm, 'manager1');
     until(swarm, 'the 10th tick', () => managerAt(swarm, 'manager2').leaderless === 10, 40 * second);
-    // What waits already is not looked at again.
+    // Calls that are already waiting are not checked again.
     expect(timed(swarm, () => expect(list(swarm)).toBe(deadline))).toBe(20 * second);
 
     const other = assembled(2, 0, 'other');

@@ -1,4 +1,4 @@
-// `docker swarm leave`: what managers are told, and what the swarm is left with.
+// `docker swarm leave`: the errors that managers get, and the effect on the swarm.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -22,14 +22,14 @@ describe('a manager that leaves without force', () => {
     expect(leave(swarm, 'manager3')).toBe(opening + closing);
   });
 
-  it('E-71: of 2, both reachable, is told what is left', () => {
+  it('E-71: of 2, both reachable, is warned about the remaining quorum', () => {
     const swarm = assembled(2, 0);
     expect(leave(swarm, 'manager2')).toBe(
       `${opening}Removing this node leaves 1 managers out of 2. Without a Raft quorum your swarm will be inaccessible. ${closing}`,
     );
   });
 
-  it('E-71: of 4, one of them unreachable, is told what is left', () => {
+  it('E-71: of 4, one of them unreachable, is warned about the remaining quorum', () => {
     const swarm = assembled(4, 0);
     crash(swarm, 'manager4');
     swarm.advance(5 * second);
@@ -38,21 +38,21 @@ describe('a manager that leaves without force', () => {
     );
   });
 
-  it('E-71: of 1 is told that all is lost', () => {
+  it('E-71: of 1 is warned that all state is erased', () => {
     const swarm = assembled(1, 1);
     expect(leave(swarm, 'manager1')).toBe(
       `${opening}Removing the last manager erases all current state of the swarm. Use \`--force\` to ignore this message. `,
     );
   });
 
-  it('R-R210: is refused without numbers when the managers cannot be counted in 5 s', () => {
+  it('R-R210: is rejected without counts when the managers cannot be listed in 5 s', () => {
     const swarm = assembled(2, 0);
     crash(swarm, 'manager1');
     const taken = timed(swarm, () => expect(leave(swarm, 'manager2')).toBe(opening + closing));
     expect(taken).toBe(5 * second);
   });
 
-  it('R-R208, R-R210: is told of the danger while its manager part is not usable', () => {
+  it('R-R208, R-R210: is warned about consensus while its manager is not usable', () => {
     const swarm = assembled(3, 1);
     setRole(swarm, 'manager1', 'worker1', 'manager');
     until(swarm, 'it has the role', () => nodeOf(swarm, 'worker1')?.role === 'manager', second);
@@ -75,7 +75,7 @@ describe('a manager that leaves without force', () => {
     expect(leave(swarm, 'manager1')).toBe(
       'Unavailable: Swarm is encrypted and locked. Please unlock it first or use `--force` to ignore this message.',
     );
-    // What it ran is forgotten with the swarm, though its database was never opened.
+    // Its tasks are deleted with the swarm state, although its database was never opened.
     leaveSwarm(swarm, 'manager1', true);
     swarm.init('manager1');
     swarm.advance(second);
@@ -136,7 +136,7 @@ describe('a node that has left', () => {
     expect(swarm.state()?.list('node')).toHaveLength(1);
   });
 
-  it('R-R136: has no task left, and may be back at once', () => {
+  it('R-R136: has no task left, and can rejoin immediately', () => {
     const swarm = assembled(1, 1);
     createRunning(swarm, 'manager1', 'web', 4);
     const { worker } = new Client(swarm, 'manager1').cluster().joinTokens;
@@ -152,7 +152,7 @@ describe('a node that has left', () => {
     );
   });
 
-  it('R-R136: is gone at once, whatever its tasks need to stop', () => {
+  it('R-R136: is gone immediately, however long its tasks take to stop', () => {
     const swarm = machines(1, 1);
     swarm.scriptImage('nginx', { stop: { kind: 'ignore' } });
     swarm.init('manager1');
@@ -171,7 +171,7 @@ describe('a node that has left', () => {
     expect(swarm.memoryOf('worker1')?.identity).toBeDefined();
   });
 
-  it('R-R112: and makes a swarm of its own keeps time as any other', () => {
+  it('R-R112: and creates its own swarm has normal timing', () => {
     const swarm = unwatched(1, 0);
     leaveSwarm(swarm, 'manager1', true);
     swarm.init('manager1');

@@ -1,4 +1,4 @@
-// Rules of what a node's state, availability and labels mean for it and for its tasks.
+// The effect of a node's state, availability and labels on the node and its tasks.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -21,7 +21,7 @@ function tasksOn(swarm: Swarm, host: string): readonly Task[] {
   return swarm.state()?.tasksOfNode(nodeOf(swarm, host)?.id ?? '') ?? [];
 }
 
-/** The tasks that are to run on a node, and do. */
+/** The tasks of a node that are desired to run and are running. */
 function runningOn(swarm: Swarm, host: string): Task[] {
   return tasksOn(swarm, host).filter(
     ({ desiredState, status }) => desiredState === TaskState.Running && status.state === TaskState.Running,
@@ -32,7 +32,7 @@ function setAvailability(swarm: Swarm, host: string, availability: Availability)
   new Client(swarm, 'manager1').updateNode(host, (spec) => ({ ...spec, availability }));
 }
 
-/** A service whose tasks run on workers alone, and all of them do. */
+/** A running service whose tasks are all on workers. */
 function onWorkers(swarm: Swarm, spec: Parameters<typeof serviceSpec>[0], count: number): void {
   const placement = { constraints: ['node.role == worker'] };
   const created: ServiceSpec = serviceSpec({ placement, ...spec });
@@ -55,7 +55,7 @@ describe('a node that is cut off', () => {
     expect(swarm.runUntil(() => stateOf(swarm, 'worker1') === 'down', 17 * second)).toBe(true);
   });
 
-  it('R-R171: as a manager is unreachable at once, and ready for as long as any node', () => {
+  it('R-R171: as a manager is unreachable immediately, and stays ready as long as any other node', () => {
     const swarm = assembled(3, 0);
     isolate(swarm, 'manager3');
     swarm.advance(5 * second);
@@ -84,7 +84,7 @@ describe('a node that is cut off', () => {
     expect(swarm.world.now - down).toBeGreaterThanOrEqual(5 * second);
   });
 
-  it('R-R174: stops what was replaced when it is back; replicas stay where they are, globals come back', () => {
+  it('R-R174: stops its replaced tasks when it returns; replicas stay where they are, global tasks return', () => {
     const swarm = assembled(1, 2);
     onWorkers(swarm, { name: 'web', image: 'nginx', replicas: 2 }, 2);
     onWorkers(swarm, { name: 'agent', image: 'nginx', mode: { kind: 'global' } }, 4);
@@ -134,7 +134,7 @@ describe('a node', () => {
     expect(swarm.leader()).toBe('manager1');
   });
 
-  it('R-R194: whose labels change loses the tasks that may not be there any more', () => {
+  it('R-R194: whose labels change loses the tasks whose constraints no longer match', () => {
     const swarm = assembled(1, 2);
     const client = new Client(swarm, 'manager1');
     const label = (host: string, disk: string): void =>

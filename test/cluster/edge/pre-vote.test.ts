@@ -1,4 +1,4 @@
-// Pre-vote, which swarms do without (R-R4) and a lab may switch on.
+// Pre-vote, which SwarmKit does not use (R-R4) and a lab can enable.
 
 import { expect, it } from 'vitest';
 import { assembleSwarm } from '../../../src/cluster/bootstrap.ts';
@@ -9,7 +9,7 @@ import { Client } from '../client.ts';
 import { ordinaryCluster } from '../shape.ts';
 import { isolate, managerAt } from './scene.ts';
 
-/** A manager is cut off for a minute and comes back: by how much the term has risen. */
+/** Cuts a manager off for a minute, reconnects it, and returns how much the term has risen. */
 function disturbance(preVote: boolean | undefined): number {
   const shape = ordinaryCluster(3, 0);
   const swarm = Swarm.create('pre-vote', preVote === undefined ? shape : { ...shape, preVote });
@@ -28,7 +28,7 @@ it('R-R4: without it, a manager that was cut off deposes the leader when it is b
   expect(disturbance(false)).toBeGreaterThan(2);
 });
 
-it('thesis 9.6: with it, the leader goes on undisturbed', () => {
+it('thesis 9.6: with it, the leader is undisturbed', () => {
   expect(disturbance(true)).toBe(0);
 });
 

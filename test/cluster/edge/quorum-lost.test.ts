@@ -1,4 +1,4 @@
-// Rules of what happens without a quorum, and of the ways back.
+// Loss of quorum, and recovery from it.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -21,7 +21,7 @@ function drain(swarm: Swarm, ...hosts: readonly string[]): void {
 }
 
 describe('without a quorum', () => {
-  it('R-R145: workers keep what they run, and look for a manager for ever', () => {
+  it('R-R145: workers keep their tasks, and look for a manager forever', () => {
     const swarm = assembled(3, 1);
     drain(swarm, 'manager1', 'manager2', 'manager3');
     createRunning(swarm, 'manager1', 'web', 3);
@@ -36,7 +36,7 @@ describe('without a quorum', () => {
     expect(containers(swarm, 'worker1')).toEqual(before);
   });
 
-  it('R-R146: the first election comes by ordinary timeouts, and what happened meanwhile is told again', () => {
+  it('R-R146: the first election follows ordinary timeouts, and missed statuses are reported again', () => {
     const swarm = assembled(3, 1);
     drain(swarm, 'manager1', 'manager2', 'manager3');
     createRunning(swarm, 'manager1', 'web', 1);
@@ -57,7 +57,7 @@ describe('without a quorum', () => {
     expect(swarm.runUntil(() => runningTasks(swarm) === 1, 30 * second)).toBe(true);
   });
 
-  it('R-R149: a manager whose disk was wiped does not come back as itself, and joins as another', () => {
+  it('R-R149: a manager whose disk was wiped loses its identity, and joins as a new node', () => {
     const swarm = assembled(3, 0);
     const old = nodeOf(swarm, 'manager3')?.id ?? '';
     crash(swarm, 'manager3');
@@ -96,7 +96,7 @@ describe('force-new-cluster', () => {
     expect(refusal(() => client.removeNode('manager2', false))).toBeUndefined();
   });
 
-  it('R-R151: former managers that live go on as a second swarm, until one speaks to the new', () => {
+  it('R-R151: surviving former managers continue as a second swarm, until one contacts the new cluster', () => {
     const swarm = unwatched(3, 0);
     swarm.fault({ kind: 'partition', groups: [['manager1'], ['manager2', 'manager3']] });
     swarm.advance(40 * second);
@@ -112,10 +112,10 @@ describe('force-new-cluster', () => {
     swarm.fault({ kind: 'heal' });
     swarm.advance(2 * second);
     expect(swarm.managers().map(([host]) => host)).toEqual(['manager1', other]);
-    // Its campaign is what tells the other.
+    // Its vote request is the first contact.
     expect(swarm.runUntil(() => swarm.managers().length === 1, 25 * second)).toBe(true);
     expect(new Client(swarm, 'manager1').list('service').map(({ spec }) => spec.name)).toEqual(['manager1']);
-    // They have the role of a manager still, and join again (R-R134).
+    // They still have the manager role, and rejoin (R-R134).
     swarm.advance(40 * second);
     expect(members(swarm, 'manager1')).toEqual(['manager1', 'manager2', 'manager3']);
     expect(swarm.managers().map(([, { self }]) => formerIds.includes(self.raftId))).toEqual([

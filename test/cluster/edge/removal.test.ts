@@ -1,4 +1,4 @@
-// `docker node rm`: what may go, what becomes of its tasks, and that it never comes back.
+// `docker node rm`: which nodes can be removed, what happens to their tasks, and that they cannot return.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -16,7 +16,7 @@ describe('removing a node', () => {
     expect(refusal(() => swarm.ask('manager1', call))).toBe('NotFound: node nobody not found');
   });
 
-  it('E-74: that lives, but has not registered with a new leader yet, needs no force', () => {
+  it('E-74: that is alive, but has not registered with a new leader yet, needs no force', () => {
     const swarm = assembled(3, 1);
     isolate(swarm, 'worker1');
     crash(swarm, 'manager1');
@@ -49,7 +49,7 @@ describe('removing a node', () => {
     expect(nodeOf(swarm, 'manager2')).toBeUndefined();
   });
 
-  it('E-77: orphans what it ran, and leaves what was complete', () => {
+  it('E-77: orphans its running tasks, and leaves completed ones', () => {
     const swarm = assembled(1, 1);
     swarm.scriptImage('once', { run: { kind: 'exit', after: second, code: 0 } });
     const client = new Client(swarm, 'manager1');
@@ -73,7 +73,7 @@ describe('removing a node', () => {
     expect(statusOf('once')).toEqual(complete);
   });
 
-  it('R-R141: by force while it lives keeps it out for ever, and its containers running', () => {
+  it('R-R141: by force while it is alive locks it out forever, and leaves its containers running', () => {
     const swarm = assembled(3, 1);
     createRunning(swarm, 'manager1', 'web', 4);
     const { id } = new Client(swarm, 'manager1').node('worker1');
@@ -89,7 +89,7 @@ describe('removing a node', () => {
     const { code, message } = refusals.at(-1)?.kept ?? {};
     expect(code).toBe('PermissionDenied');
     expect(message).toContain(`node ${id} was removed from swarm`);
-    // It goes on trying, 8 s apart at most.
+    // It keeps retrying, at most 8 s apart.
     expect(swarm.world.now - (refusals.at(-1)?.at ?? 0)).toBeLessThan(9 * second);
     expect(swarm.memoryOf('worker1')?.agent?.containers.size).toBe(running);
     expect(nodeOf(swarm, 'worker1')).toBeUndefined();
@@ -100,7 +100,9 @@ describe('removing a node', () => {
     expect(nodeOf(swarm, 'worker1')?.id).not.toBe(id);
   });
 
-  /** manager3 is a member without a node, and manager4 dead: n = 3 and R = 1, so that nobody can be removed. */
+  /**
+   * manager3 is a member without a node, and manager4 is dead: n = 3 and R = 1, so no member can be removed.
+   */
   function memberWithoutNode(): Swarm {
     const swarm = assembled(4, 0);
     crash(swarm, 'manager4');
@@ -117,7 +119,7 @@ describe('removing a node', () => {
     return swarm;
   }
 
-  it('R-R142: whose demotion is not through yet evicts it from the Raft group, when that is safe', () => {
+  it('R-R142: whose demotion has not completed evicts it from the Raft group once that is safe', () => {
     const swarm = memberWithoutNode();
     restart(swarm, 'manager4');
     until(swarm, 'it is evicted', () => members(swarm, 'manager1').length === 2, 10 * second);

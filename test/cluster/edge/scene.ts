@@ -1,4 +1,4 @@
-// What the edge cases share beside the scene of all cluster tests: nodes, roles, and the Raft group as one manager sees it.
+// Helpers for the edge case tests: nodes, roles, and one manager's view of the Raft group.
 
 import { assembleSwarm } from '../../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../../src/cluster/swarm.ts';
@@ -9,7 +9,7 @@ import { assert } from '../../../src/sim/assert.ts';
 import { Client } from '../client.ts';
 import { ordinaryCluster } from '../shape.ts';
 
-/** A swarm that no invariant watches: for what an operator does to make a second one of its machines. */
+/** A swarm without invariant checks, for tests in which an operator splits it into two. */
 export function unwatched(managers: number, workers: number): Swarm {
   const swarm = Swarm.create('edge', ordinaryCluster(managers, workers));
   assembleSwarm(swarm);
@@ -36,7 +36,7 @@ export function nodeOf(swarm: Swarm, hostname: string): Node | undefined {
     .find(({ description }) => description?.hostname === hostname);
 }
 
-/** `docker node promote` or `demote`, typed at `at`. */
+/** `docker node promote` or `demote`, run at `at`. */
 export function setRole(swarm: Swarm, at: string, hostname: string, role: NodeRole): void {
   new Client(swarm, at).updateNode(hostname, (spec) => ({ ...spec, role }));
 }
@@ -49,7 +49,7 @@ export function restart(swarm: Swarm, ...hosts: readonly string[]): void {
   for (const host of hosts) swarm.fault({ kind: 'restart', host });
 }
 
-/** Nothing passes between a host and the others any more. */
+/** Cuts all links between a host and the others. */
 export function isolate(swarm: Swarm, host: string): void {
   const others = swarm.world.hostNames().filter((name) => name !== host);
   swarm.fault({ kind: 'partition', groups: [[host], others] });
@@ -60,7 +60,7 @@ export function cut(swarm: Swarm, from: string, to: string): void {
   swarm.fault({ kind: 'cut', from: [from], to: [to] });
 }
 
-/** Runs until `condition` holds; an error when it does not in time. */
+/** Runs until `condition` holds, and throws on a timeout. */
 export function until(swarm: Swarm, what: string, condition: () => boolean, limit: number): void {
   assert(swarm.runUntil(condition, limit), `${what} within ${limit} µs`);
 }

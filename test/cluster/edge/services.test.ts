@@ -1,4 +1,5 @@
-// Services of a whole swarm, by scheduler, agents and control API together: what is refused, and updates that wait for room.
+// Services in a whole swarm, across scheduler, agents and control API: rejected requests, and updates that
+// wait for resources.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -49,7 +50,7 @@ describe('a published port (R-A33, S-E79)', () => {
   const taken = (port: number, id: string, how: string) =>
     `InvalidArgument: port '${port}' is already in use by service 'first' (${id}) as ${how}`;
 
-  it('on ingress is one service’s alone, whichever mode the other wants', () => {
+  it('on ingress belongs to one service, whichever mode another one requests', () => {
     const { client, id } = withService({ publishedPort: 8080 });
     const ask = (port: Partial<PortConfig>) =>
       refusal(() => client.createService(request('second', publish(port))));
@@ -65,7 +66,7 @@ describe('a published port (R-A33, S-E79)', () => {
     );
   });
 
-  it('of the host can be several services’, but not on ingress as well', () => {
+  it('in host mode can be shared by services, but not with ingress', () => {
     const { client, id } = withService({ publishedPort: 8080, publishMode: 'host' });
     const ask = (name: string, port: Partial<PortConfig>) =>
       refusal(() => client.createService(request(name, publish(port))));
@@ -73,7 +74,7 @@ describe('a published port (R-A33, S-E79)', () => {
     expect(ask('second', { publishedPort: 8080, publishMode: 'host' })).toBeUndefined();
   });
 
-  it('is named that the other service has first, whichever is asked for first', () => {
+  it('in a conflict is reported in the other service’s order, not the request’s', () => {
     const { client, id } = withService({ publishedPort: 8080 }, { publishedPort: 8081 });
     const both = publish({ publishedPort: 8081 }, { publishedPort: 8080 });
     expect(refusal(() => client.createService(request('second', both)))).toBe(
@@ -81,12 +82,12 @@ describe('a published port (R-A33, S-E79)', () => {
     );
   });
 
-  it('is taken by a service that has asked for it and does not have it yet', () => {
+  it('is taken by a service that has requested it and is not allocated yet', () => {
     const { swarm, client, id } = withService({ publishedPort: 8080 });
     const wanted = request('second', publish({ publishedPort: 8082 }));
     const { spec, meta } = client.service('first');
     const changed = { ...spec, ...(wanted.endpoint && { endpoint: wanted.endpoint }) };
-    // The second call is in the writer's queue before the allocator hears of the first.
+    // The second call is in the writer's queue before the allocator sees the first.
     const asked = [
       { method: 'service.update', serviceId: id, version: meta.version, spec: changed },
       { method: 'service.create', spec: wanted },
@@ -100,7 +101,7 @@ describe('a published port (R-A33, S-E79)', () => {
     });
   });
 
-  it('is not in the way of its own service’s updates', () => {
+  it('does not conflict with its own service’s updates', () => {
     const { client } = withService({ publishedPort: 8080 });
     const more = publish({ publishedPort: 8080 }, { targetPort: 81, publishedPort: 8081 });
     expect(
@@ -114,8 +115,10 @@ describe('a published port (R-A33, S-E79)', () => {
   });
 });
 
-describe('a published port that is fixed no longer (R-A34, S-E84)', () => {
-  /** A service whose one fixed port has been given up, after its tasks have been replaced for that. */
+describe('a published port that is no longer fixed (R-A34, S-E84)', () => {
+  /**
+   * A service whose only fixed port has been made dynamic, after the resulting update has replaced its tasks.
+   */
   function withFreedPort(publishMode: PortConfig['publishMode']): { swarm: Swarm; client: Client } {
     const swarm = assembled(1, 0);
     const client = new Client(swarm, 'manager1');
@@ -147,13 +150,13 @@ describe('a published port that is fixed no longer (R-A34, S-E84)', () => {
     expect(publishedPorts(client)).toEqual([8080]);
   });
 
-  it('of the host is given to new tasks all the same', () => {
+  it('in host mode is still given to new tasks', () => {
     expect(publishedPorts(withFreedPort('host').client)).toEqual([8080]);
   });
 });
 
 describe('a rollback is refused', () => {
-  it('after one that came by itself, and to a service that was never updated (O-E105, R-O100)', () => {
+  it('after an automatic rollback, and for a service that was never updated (O-E105, R-O100)', () => {
     const swarm = assembled(1, 0);
     const client = new Client(swarm, 'manager1');
     swarm.scriptImage('bad', { run: { kind: 'exit', after: second, code: 1 } });
@@ -187,7 +190,7 @@ describe('an update is refused', () => {
     expect(edit({ mode: { kind: 'global' }, name: 'other' })).toBe(mode);
   });
 
-  it('that has not seen the updater’s last write, unless it is refused for more (O-E14, R-O96)', () => {
+  it('that has not seen the updater’s last write, unless another error comes first (O-E14, R-O96)', () => {
     const { swarm, client } = withService();
     setImage(client, 'web', 'nginx:2');
     swarm.advance(second);
@@ -233,7 +236,7 @@ describe('an update is refused', () => {
     );
   });
 
-  it('for a secret that is not there, but not a rollback to one (R-O102, O-E112)', () => {
+  it('for a missing secret, but a rollback to one is not (R-O102, O-E112)', () => {
     const { swarm, client } = withService();
     const { recordId } = created(swarm, 'password');
     const reference: FileReference = {
@@ -274,8 +277,8 @@ describe('an update is refused', () => {
   }
 });
 
-describe('an update of what fills its node', () => {
-  it('waits stop-first until the old task has given back what it reserved (R-O81)', () => {
+describe('an update of a service that fills its node', () => {
+  it('waits with stop-first until the old task has released its reservation (R-O81)', () => {
     const swarm = assembled(1, 0);
     const client = new Client(swarm, 'manager1');
     swarm.scriptImage('slow', { stop: { kind: 'exit', after: 8 * second, code: 0 } });
@@ -291,7 +294,7 @@ describe('an update of what fills its node', () => {
     expect(updateState(client, 'web')).toBe('completed');
   });
 
-  it('waits start-first without end for a host port that its old task holds (O-E67)', () => {
+  it('waits forever with start-first for a host port that its old task holds (O-E67)', () => {
     const swarm = assembled(1, 1);
     const client = new Client(swarm, 'manager1');
     const port = portConfig({ targetPort: 80, publishedPort: 80, publishMode: 'host' });

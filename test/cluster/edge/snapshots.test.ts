@@ -1,11 +1,11 @@
-// When a manager takes snapshots, and what it keeps behind them.
+// When a manager takes snapshots, and how many log entries it retains.
 
 import { expect, it } from 'vitest';
 import { makeLabels } from '../../../src/model/labels.ts';
 import { Client } from '../client.ts';
 import { managerAt, unwatched } from './scene.ts';
 
-it('E-85: the 10 000th entry makes a snapshot, not the one before, and 500 stay behind it', () => {
+it('E-85: exactly the 10 000th entry triggers a snapshot, and 500 entries are retained', () => {
   const swarm = unwatched(1, 0);
   const client = new Client(swarm, 'manager1');
   const { log } = managerAt(swarm, 'manager1').raft;

@@ -1,4 +1,4 @@
-// Writes of users: versions, names, sizes, and what becomes of them while leadership is handed over.
+// User writes: versions, names, sizes, and writes during a leadership transfer.
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
@@ -13,7 +13,7 @@ import { crash, managerAt, nodeOf, restart, until, unwatched } from './scene.ts'
 const outOfSequence = 'Unknown: update out of sequence';
 
 describe('versions', () => {
-  it('E-106: a record has the commit index before its entry, and is changed by whoever has seen it', () => {
+  it("E-106: a record's version is the commit index before its entry, and an update must carry it", () => {
     const swarm = assembled(3, 0);
     const { log } = managerAt(swarm, 'manager1').raft;
     const committed = log.committed;
@@ -38,7 +38,7 @@ describe('versions', () => {
     expect(refusal(() => update('second'))).toBe(outOfSequence);
   });
 
-  it('E-112: an update does not mind a change of another record that overtakes it', () => {
+  it('E-112: an update is unaffected by a change of another record that overtakes it', () => {
     const swarm = assembled(3, 0);
     const client = new Client(swarm, 'manager1');
     const id = client.createService(serviceSpec({ name: 'web', image: 'nginx', replicas: 0 }));
@@ -69,7 +69,7 @@ describe('versions', () => {
 });
 
 describe('names', () => {
-  it('E-111: of services are one whatever their case', () => {
+  it('E-111: of services are case-insensitive', () => {
     const client = new Client(assembled(1, 0), 'manager1');
     client.createService(serviceSpec({ name: 'web', image: 'nginx' }));
     expect(refusal(() => client.createService(serviceSpec({ name: 'Web', image: 'nginx' })))).toBe(
@@ -92,7 +92,7 @@ describe('names', () => {
 });
 
 describe('sizes', () => {
-  it('E-110: 1 572 864 bytes are taken, one more is refused and leaves nothing', () => {
+  it('E-110: 1 572 864 bytes are accepted, and one more is rejected without effect', () => {
     const limit = 1_572_864;
     const swarm = unwatched(1, 0);
     const create = (name: string, length: number) =>
@@ -137,8 +137,8 @@ it('E-109: a write is one entry, however many records it changes', () => {
   expect(removal?.filter(({ kind }) => kind === 'task')).toHaveLength(250);
 });
 
-describe('a part of the leader', () => {
-  it('R-R8: that would write too much writes nothing, and the leader goes on', () => {
+describe('a leader component', () => {
+  it('R-R8: whose write is too large writes nothing, and the leader continues', () => {
     const swarm = unwatched(1, 0);
     const client = new Client(swarm, 'manager1');
     // It fits as a service, but not as a task of it, which carries the labels as well.
@@ -152,8 +152,8 @@ describe('a part of the leader', () => {
   });
 });
 
-describe('while leadership is handed over', () => {
-  /** manager1 is demoted, and whom it hands over to dies: for 10 ticks nothing is taken (R-R34). */
+describe('during a leadership transfer', () => {
+  /** manager1 is demoted and its transfer target dies, so for 10 ticks no proposal is accepted (R-R34). */
   function handingOver(): Swarm {
     const swarm = assembled(5, 1);
     swarm.advance(second);
@@ -166,7 +166,7 @@ describe('while leadership is handed over', () => {
     return swarm;
   }
 
-  it('R-R34: writes are dropped, and taken again afterwards', () => {
+  it('R-R34: writes are dropped, and accepted again afterwards', () => {
     const swarm = handingOver();
     const create = (name: string) =>
       swarm.ask('manager1', { method: 'network.create', spec: networkSpec({ name }) });
@@ -177,7 +177,7 @@ describe('while leadership is handed over', () => {
     expect(swarm.leader()).not.toBe('manager1');
   });
 
-  it('R-R34: so is the registration of a node, which comes again', () => {
+  it("R-R34: a node's registration is dropped too, and retried", () => {
     const swarm = handingOver();
     const refusals = record(swarm, ({ to, body }) =>
       to === 'worker1' && body.kind === 'reply' && body.reply.method === 'dispatcher.error'
