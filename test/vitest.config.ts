@@ -1,14 +1,30 @@
+// `npm run test:slow` runs the files named `*.slow.test.ts`: long random runs, and tests that need a browser,
+// Redis or a Docker client. `npm test` runs all others.
+
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+
+const sources = fileURLToPath(new URL('../src/', import.meta.url));
 
 export default defineConfig({
   resolve: {
     // As an installed package is imported, but from the sources.
-    alias: { 'swarmlab/testing': new URL('../src/testing.ts', import.meta.url).pathname },
+    alias: { 'swarmlab/testing': `${sources}testing.ts` },
   },
   test: {
     include: ['test/**/*.test.ts'],
+    globalSetup: ['test/global-setup.ts'],
     setupFiles: ['test/setup.ts'],
     testTimeout: 120_000,
+    // Node.js loads the sources, not Vitest. So watch mode would not see them change.
+    server: { deps: { external: [new RegExp(`^${sources.replace(/\W/g, '\\$&')}`)] } },
+    watch: false,
+    execArgv: [
+      `--import=${new URL('strip-types.js', import.meta.url)}`,
+      '--enable-source-maps',
+      // The simulation allocates many short-lived objects.
+      '--max-semi-space-size=64',
+    ],
     // The sources keep no state between worlds. Loading and compiling them anew for each file would take as long as the tests.
     isolate: false,
     // Vitest leaves one core free unless told otherwise.

@@ -37,7 +37,10 @@ export class Planting {
       'test',
       {
         root,
-        config: 'test/vitest.config.ts',
+        // With the config of the tests Node.js would load the sources, past the plugin.
+        config: false,
+        testTimeout: 120_000,
+        execArgv: ['--max-semi-space-size=64'],
         setupFiles: ['test/setup.ts', 'test/mutants/setup.ts'],
         watch: false,
         isolate: true,

@@ -1,0 +1,93 @@
+// Files that users made with release 0.1.0 still give the same results. The files in `0.1.0/` never change.
+// One of them is a test suite, which Vitest runs and the project's type check covers.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, expect, test } from 'vitest';
+import { cli } from '../built.ts';
+
+const released = join(import.meta.dirname, '0.1.0');
+const folder = mkdtempSync(join(tmpdir(), 'swarmlab-released-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function swarmlab(args: readonly string[], input = '') {
+  const env = { ...process.env, TMPDIR: folder };
+  return spawnSync(process.execPath, [cli, ...args], { cwd: released, env, input, encoding: 'utf8' });
+}
+
+/** Loads a session and types `input`. Returns the output lines, with one space between columns. */
+function shell(session: string, input: string): string[] {
+  const file = join(folder, session);
+  writeFileSync(file, gunzipSync(readFileSync(join(released, `${session}.gz`))));
+  const { status, stdout, stderr } = swarmlab(['shell', '--load', file, '--speed', 'max'], input);
+  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+  return stdout.split('\n').map((line) => line.replace(/ +/g, ' ').trim());
+}
+
+const listServices = "docker service ls --format '{{.Name}} {{.Replicas}} {{.Image}}'";
+
+test('a session saved during an update completes the update', () => {
+  const lines = shell('mid-update.json', `lab status\nlab wait update shop_web completed\n${listServices}\n`);
+  expect(lines).toEqual(
+    expect.arrayContaining([
+      'time 00:22.277',
+      'seed 11',
+      'shop_web 3 no updating',
+      'shop_web 3/3 nginx:1.28',
+    ]),
+  );
+});
+
+test('a session saved with faults still has them', () => {
+  expect(shell('faults.json', 'lab status\n')).toEqual(
+    expect.arrayContaining([
+      'time 00:50.619',
+      'seed 12',
+      'manager3 on down active Unreachable',
+      'worker1 off down active',
+      'worker2 frozen down active web.1',
+      'worker4 on ready drain',
+    ]),
+  );
+});
+
+test('a session saved with faults recovers when they end', () => {
+  const listNodes = "docker node ls --format '{{.Hostname}} {{.Status}} {{.Availability}}'";
+  const lines = shell('faults.json', `lab mend; sleep 60\n${listNodes}\n${listServices}\n`);
+  expect(lines.filter((line) => line.endsWith(' Ready Active'))).toHaveLength(6);
+  expect(lines).toEqual(expect.arrayContaining(['worker4 Ready Drain', 'web 5/5 nginx:1.27']));
+});
+
+test('a plan passes, with the same digest', () => {
+  const { status, stdout } = swarmlab(['run', 'plan.json', '--quiet', '--json']);
+  expect(JSON.parse(stdout)).toMatchObject({
+    passed: true,
+    promises: 6,
+    time: 70_000_000,
+    events: 3158,
+    digest: '3a1bce7f7f720fb4',
+  });
+  expect(status).toBe(0);
+});
+
+test('the results of a shard are merged, and its failure is reproduced', () => {
+  const junit = join(folder, 'results.xml');
+  const { status, stdout } = swarmlab(['check', 'merge', 'shard-2-of-2.json', '--junit', junit]);
+  expect(stdout).toContain('12 seeds: 10 passed, 2 failed');
+  const failed = readFileSync(junit, 'utf8').matchAll(/<testcase [^>]*"seed (\d+)"[^>]*>\s*<failure/g);
+  expect([...failed].map(([, seed]) => seed)).toEqual(['20', '24']);
+  expect(stdout).toMatch(/#!\/usr\/bin\/env bash\n.*'db keeps its data'.*docker service create --name db/s);
+  expect(status).toBe(1);
+});
+
+test('a stack file is checked with the swarmlab.yml beside it', () => {
+  const { status, stdout } = swarmlab(['check', 'shop.yml']);
+  expect(stdout).toContain('3 managers and 2 workers');
+  expect(stdout).toMatch(/\bapi .*\(update-loses\)/);
+  expect(stdout).toContain('answers after 12s');
+  expect(stdout).toMatch(/Accepted: ledger .*it is restored from a backup/);
+  expect(status).toBe(1);
+});
