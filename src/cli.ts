@@ -136,7 +136,7 @@ program
       exitCode = await planCommand(file, { ...flags, seed: isGiven ? flags.seed : undefined });
     } else {
       const { runCommand } = await import('./lab/command.ts');
-      exitCode = runCommand(file, flags);
+      exitCode = await runCommand(file, flags);
     }
   });
 

@@ -13,7 +13,6 @@ import { loadScenarios } from './load.ts';
 import { complain, outcomeText, Progress, painter, print } from './output.ts';
 import { placeIn } from './place.ts';
 import type { Plan } from './plan/plan.ts';
-import { writePlan } from './plan/write.ts';
 import { type Outcome, runScenario } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import type { StoryLine } from './story.ts';
@@ -69,7 +68,7 @@ function endlessText(file: string, stack: string | undefined): string {
 }
 
 /** Runs the scenarios of a file. @returns the exit code */
-export function runCommand(file: string, flags: RunFlags): number {
+export async function runCommand(file: string, flags: RunFlags): Promise<number> {
   let scenarios: readonly Scenario[];
   try {
     if (mayBeEndless(textOf(file))) {
@@ -100,27 +99,28 @@ export function runCommand(file: string, flags: RunFlags): number {
 }
 
 /** Runs each scenario with one seed. */
-function runOnce(file: string, entries: readonly Entry[], flags: RunFlags): number {
+async function runOnce(file: string, entries: readonly Entry[], flags: RunFlags): Promise<number> {
   const sink = flags.trace === undefined ? undefined : openTrace(flags.trace);
   if (sink instanceof Error) {
     complain(`--trace ${flags.trace}: ${sink.message}`);
     return exitCodes.failed;
   }
-  const passed = entries.map((entry, i) => {
+  const passed: boolean[] = [];
+  for (const [i, entry] of entries.entries()) {
     if (i > 0 && !flags.json && !flags.quiet) print('');
-    return runOne(file, entry, flags, sink?.write);
-  });
+    passed.push(await runOne(file, entry, flags, sink?.write));
+  }
   sink?.close();
   return passed.every((each) => each) ? exitCodes.passed : exitCodes.failed;
 }
 
 /** @returns whether it passed */
-function runOne(
+async function runOne(
   file: string,
   { name, scenario }: Entry,
   { seed, json, quiet, invariants = false, explain: subject, plan }: RunFlags,
   trace: ((line: string) => void) | undefined,
-): boolean {
+): Promise<boolean> {
   const paint = painter(process.stdout);
   const toldOf = teller(paint);
   // What is no terminal has no columns, and some terminals do not say how many.
@@ -154,12 +154,15 @@ function runOne(
   else if (explanation !== undefined) {
     print(json ? JSON.stringify({ explanation }) : `\n${explanationText(explanation)}`);
   }
-  const isWritten = plans.every((done) => hasWritten(plan ?? '', done));
+  const [recorded] = plans;
+  const isWritten = plan === undefined || recorded === undefined || (await hasWritten(plan, recorded));
   return outcome.passed && isWritten && !(explanation instanceof Error);
 }
 
 /** Writes the plan of a run, or says why it cannot. */
-function hasWritten(file: string, plan: Plan): boolean {
+async function hasWritten(file: string, plan: Plan): Promise<boolean> {
+  // Exporting a script needs the bash parser, which is slow to load.
+  const { writePlan } = await import('./plan/write.ts');
   try {
     writePlan(file, plan);
     return true;

@@ -32,6 +32,7 @@ export const rim: readonly string[] = [
   'src/lab/plan/from-file.ts',
   'src/lab/plan/link.ts',
   'src/lab/plan/plan-command.ts',
+  'src/lab/plan/replay.ts',
   'src/lab/plan/run.ts',
   'src/lab/plan/terminals.ts',
   'src/lab/plan/write.ts',

@@ -167,7 +167,7 @@ test('a plan, a script and a saved session have all of it', () => {
   expect(plan.lines.map(({ type: line }) => line)).toEqual([]);
   const script = scriptText(plan);
   const [, file = ''] =
-    /<<'END'\n([\s\S]*?)\nEND\nlab cluster --from cluster.json --seed 2/.exec(script) ?? [];
+    /lab cluster --from \/dev\/stdin --seed 2 <<'END'\n([\s\S]*?)\nEND\n/.exec(script) ?? [];
   expect(readRealSwarm(file).cluster).toEqual(plan.cluster);
   const again = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
   again.load(session.save());

@@ -3,6 +3,6 @@
 import { runCommand } from '../../src/lab/command.ts';
 
 for (const file of process.argv.slice(2)) {
-  const code = runCommand(file, { seed: '1', quiet: true });
+  const code = await runCommand(file, { seed: '1', quiet: true });
   process.stderr.write(`exit code ${code}\n`);
 }

@@ -8,6 +8,7 @@ import type { Fiber } from '../../engine/fiber.ts';
 import type { NodeRole } from '../../model/state.ts';
 import type { ClusterRequest, MachineRequest } from '../cluster.ts';
 import { ScenarioFailure } from '../failure.ts';
+import { flagLimits } from '../plan/cluster-line.ts';
 import { type RealSwarm, readRealSwarm } from '../real-swarm/cluster.ts';
 import type { Terminal } from '../terminal.ts';
 import { argument, checkPort, type LabCall, type LabCommand } from './command.ts';
@@ -26,8 +27,8 @@ const cluster: LabCommand = {
       kind: string,
       usage: 'The machines and services of a real swarm, from a file with what docker prints of them',
     },
-    { name: 'managers', kind: whole(1, 100), usage: 'manager1, manager2 ...', initial: '3' },
-    { name: 'workers', kind: whole(0, 9_900), usage: 'worker1, worker2 ...', initial: '3' },
+    { name: 'managers', kind: whole(1, flagLimits.managers), usage: 'manager1, manager2 ...', initial: '3' },
+    { name: 'workers', kind: whole(0, flagLimits.workers), usage: 'worker1, worker2 ...', initial: '3' },
     { name: 'fresh', kind: bool, usage: 'Leave the machines outside of any swarm' },
     { name: 'seed', kind: seedText, usage: 'The seed that decides every draw (default: the seed of now)' },
     { name: 'pre-vote', kind: bool, usage: 'Managers ask before an election whether they would win it' },
@@ -69,8 +70,6 @@ function realSwarm(file: string, flags: Flags, terminal: Terminal): RealSwarm {
   }
 }
 
-const mostCpus = 1_024;
-
 function clusterOf(flags: Flags): ClusterRequest {
   const nodes = new Map<string, MachineRequest>();
   const change = (name: string, change: MachineRequest): void => {
@@ -86,8 +85,10 @@ function clusterOf(flags: Flags): ClusterRequest {
   }
   for (const text of flags.slice('cpus')) {
     const [name, cpus] = pair('--cpus', text, 'worker1=8');
-    if (!isWhole(cpus) || Number(cpus) < 1 || Number(cpus) > mostCpus) {
-      throw new ScenarioFailure(`--cpus is like worker1=8, at most ${mostCpus}, not ${JSON.stringify(text)}`);
+    if (!isWhole(cpus) || Number(cpus) < 1 || Number(cpus) > flagLimits.cpus) {
+      throw new ScenarioFailure(
+        `--cpus is like worker1=8, at most ${flagLimits.cpus}, not ${JSON.stringify(text)}`,
+      );
     }
     change(name, { cpus: Number(cpus) });
   }

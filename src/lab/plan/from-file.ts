@@ -30,7 +30,7 @@ export async function readWorld(file: string): Promise<WorldFile> {
       exitCode = await scriptCommand(file, flags);
     } else {
       const { runCommand } = await import('../command.ts');
-      exitCode = runCommand(file, flags);
+      exitCode = await runCommand(file, flags);
     }
     if (existsSync(plan)) return { text: readFileSync(plan, 'utf8'), hasFailed: exitCode !== 0 };
   } catch (error) {

@@ -5,7 +5,7 @@ import { formatDuration } from '../../model/duration.ts';
 import type { Intervention } from '../../sim/event.ts';
 import type { LinkSettings, Ratio } from '../../sim/fault.ts';
 import type { ImageScript } from '../image.ts';
-import { quoted } from '../words.ts';
+import { quotedForTerminal } from './input.ts';
 
 /** @param isKnown whether a machine is there in a plan @returns undefined for what no line of the lab does by itself */
 export function lineOfFault(
@@ -84,7 +84,7 @@ export function lineOfImage(name: string, script: ImageScript, on: string | unde
   const refusals = ['missing', 'denied', 'private'];
   const isRefused = pull !== undefined && refusals.includes(pull);
   const healthy = health === 'never' ? undefined : health;
-  return `lab image ${quoted(name)}${flags({
+  return `lab image ${quotedForTerminal(name)}${flags({
     on,
     content,
     ...(isRefused ? { [pull]: true } : { pull }),
@@ -101,9 +101,9 @@ export function lineOfImage(name: string, script: ImageScript, on: string | unde
     'answer-size': serves.bytes,
     'error-percent': serves.errorPercent?.toString(),
     without,
-  })}${needs.map((service) => ` --needs ${quoted(service)}`).join('')}${logs
+  })}${needs.map((service) => ` --needs ${quotedForTerminal(service)}`).join('')}${logs
     .filter((each) => 'after' in each && each.after === '0s')
-    .map(({ line }) => ` --log ${quoted(line)}`)
+    .map(({ line }) => ` --log ${quotedForTerminal(line)}`)
     .join('')}`;
 }
 
@@ -112,7 +112,7 @@ function flags(values: Readonly<Record<string, string | boolean | undefined>>): 
   return Object.entries(values)
     .map(([name, value]) => {
       if (value === undefined || value === false) return '';
-      return value === true ? ` --${name}` : ` --${name} ${quoted(value)}`;
+      return value === true ? ` --${name}` : ` --${name} ${quotedForTerminal(value)}`;
     })
     .join('');
 }

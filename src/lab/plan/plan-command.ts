@@ -7,11 +7,10 @@ import { exitCodes } from '../exit-codes.ts';
 import { ScenarioFailure } from '../failure.ts';
 import { fileText } from '../file-text.ts';
 import { complain } from '../output.ts';
-import { mirrorFolder } from '../shell/folder.ts';
 import { runPrinting } from '../shell/script-command.ts';
 import type { Plan } from './plan.ts';
 import { mostCharacters, readPlan } from './read.ts';
-import { runPlan } from './run.ts';
+import { replayPlan } from './replay.ts';
 
 /** The seed is the plan's, unless there is another. */
 export interface PlanFlags extends Omit<RunFlags, 'seed'> {
@@ -30,7 +29,7 @@ export async function planCommand(file: string, flags: PlanFlags): Promise<numbe
   }
   const folder = dirname(resolve(file));
   return await runPrinting(file, { ...flags, seed: flags.seed ?? plan.seed }, (options) =>
-    runPlan(plan, { ...options, fill: mirrorFolder(folder) }),
+    replayPlan(plan, folder, options),
   );
 }
 

@@ -8,9 +8,8 @@ import type { Session } from '../session.ts';
 import { absolute, Device, type FileTree, Inaccessible } from '../shell/bash/files.ts';
 import type { Call, Program } from '../shell/bash/shell.ts';
 import { Input } from '../shell/bash/streams.ts';
-import { quoted } from '../words.ts';
 import { isDeed } from './changes.ts';
-import { withInput } from './input.ts';
+import { quotedForTerminal, withInput } from './input.ts';
 
 /** Programs that act on the swarm or its machines themselves. */
 const acting: ReadonlySet<string> = new Set(
@@ -59,9 +58,13 @@ export class Recorder {
       if (this.#written.get(key) === text) continue;
       this.#written.set(key, text);
       const folder = path.slice(0, path.lastIndexOf('/'));
-      typed?.add(at, host, `mkdir -p ${quoted(folder)}; ${withInput(`cat > ${quoted(path)}`, text)}`);
+      typed?.add(
+        at,
+        host,
+        `mkdir -p ${quotedForTerminal(folder)}; ${withInput(`cat > ${quotedForTerminal(path)}`, text)}`,
+      );
     }
-    typed?.add(at, host, files.size === 0 ? line : `cd ${quoted(cwd)}; ${line}`);
+    typed?.add(at, host, files.size === 0 ? line : `cd ${quotedForTerminal(cwd)}; ${line}`);
   }
 }
 
@@ -125,9 +128,9 @@ function lineOf(
     variable.startsWith('DOCKER_') || texts.some((text) => new RegExp(`\\$\\{?${variable}\\b`).test(text));
   const variables = [...env].filter(([variable]) => isRead(variable));
   const words = [
-    ...variables.map(([variable, value]) => `${variable}=${quoted(value)}`),
+    ...variables.map(([variable, value]) => `${variable}=${quotedForTerminal(value)}`),
     name,
-    ...args.map(quoted),
+    ...args.map(quotedForTerminal),
   ];
   return input === '' ? words.join(' ') : withInput(words.join(' '), input);
 }

@@ -2,7 +2,7 @@
 
 import type { Endpoint, Request } from '../../engine/http.ts';
 import type { Session } from '../session.ts';
-import { quoted } from '../words.ts';
+import { quotedForTerminal } from './input.ts';
 
 /** The engine of a machine, which keeps for plans what it is asked to do. */
 export function recordedEngine(session: Session, machine: string): Endpoint {
@@ -33,11 +33,12 @@ function lineOf({ method, target, body }: Request, session: Session): string | u
   const inspect =
     id === ''
       ? `docker info -f '{{.Swarm.Cluster.Version.Index}}'`
-      : `docker ${kind} inspect -f '{{.Version.Index}}' ${quoted(name)}`;
+      : `docker ${kind} inspect -f '{{.Version.Index}}' ${quotedForTerminal(name)}`;
   const url = /[?&]version=\d+/.test(known)
-    ? `"http://localhost${known.replace(/([?&]version=)\d+/, `$1$(${inspect})`)}"`
-    : quoted(`http://localhost${known}`);
-  const data = body === '' ? '' : ` -H 'content-type: application/json' -d ${quoted(body.trimEnd())}`;
+    ? `"http://localhost${known.replace(/["$`\\]/g, '\\$&').replace(/([?&]version=)\d+/, (_, key) => `${key}$(${inspect})`)}"`
+    : quotedForTerminal(`http://localhost${known}`);
+  const data =
+    body === '' ? '' : ` -H 'content-type: application/json' -d ${quotedForTerminal(body.trimEnd())}`;
   return `curl -s --unix-socket /var/run/docker.sock -X ${method}${data} ${url}`;
 }
 

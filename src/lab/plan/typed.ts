@@ -2,6 +2,7 @@
 
 import { formatDuration, parseDuration } from '../../model/duration.ts';
 import type { Beginning } from '../beginning.ts';
+import { namesOf } from '../cluster.ts';
 import type { Plan, PlanLine } from './plan.ts';
 
 /** A line that does nothing but begin another world, or take a plan out. */
@@ -56,6 +57,8 @@ export class TypedLines {
 
   /** @param now to which the plan goes, microseconds */
   plan({ seed, cluster, fresh }: Beginning, now: number): Plan {
+    // A line without `on` goes to the first machine, which need not be manager1 even if there is one.
+    const isExplicit = namesOf(cluster).findIndex(({ name }) => name === firstMachine) > 0;
     return {
       swarmlab: 'plan',
       version: 1,
@@ -65,6 +68,7 @@ export class TypedLines {
       // A command of a script is known when it has ended.
       lines: this.#lines
         .filter(({ type }) => !onlyTells.test(type))
+        .map((line) => (isExplicit ? { at: line.at, on: line.on ?? firstMachine, type: line.type } : line))
         .sort((a, b) => parseDuration(a.at) - parseDuration(b.at)),
       until: formatDuration(now),
     };

@@ -9,16 +9,20 @@ import { explanationText } from '../explain/text.ts';
 import { ScenarioFailure } from '../failure.ts';
 import { OutOfTime } from '../fibers.ts';
 import { fileText } from '../file-text.ts';
+import { embeddedPlan } from '../plan/embedded.ts';
 import type { Plan } from '../plan/plan.ts';
+import { readPlan } from '../plan/read.ts';
 import { Recorder } from '../plan/recorder.ts';
+import { replayPlan } from '../plan/replay.ts';
 import { type Beginning, Session } from '../session.ts';
 import { formatTime } from '../time.ts';
 import { Endless } from './bash/errors.ts';
 import { live } from './bash/live.ts';
 import type { Process } from './bash/processes.ts';
-import { createShell, runText } from './bash/programs.ts';
+import { createShell } from './bash/programs.ts';
 import { Printer, TextInput } from './bash/streams.ts';
 import { mirrorFolder } from './folder.ts';
+import { runMainScript } from './line-by-line.ts';
 import { place } from './machine-files.ts';
 import { stopOnFailedSetup } from './setup-guard.ts';
 import { Interrupt, LabSystem, loginEnvironment } from './system.ts';
@@ -72,6 +76,11 @@ const ordinary: Omit<Beginning, 'seed'> = { cluster: { managers: 3, workers: 3 }
 export async function runScript(file: string, options: ScriptOptions): Promise<ScriptOutcome> {
   const path = resolve(file);
   const text = readScript(file, path);
+  const embedded = embeddedPlan(text);
+  if (embedded !== undefined) {
+    const plan = readPlan(embedded);
+    return replayPlan(plan, dirname(path), { ...options, seed: plan.seed });
+  }
   const { out, err, seed, invariants = false, trace } = options;
   const session = new Session({ ...ordinary, seed }, { invariants, ...(trace && { trace }) });
   const tools = new Tools();
@@ -97,7 +106,7 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
     started.descriptors.set(0, new TextInput(''));
     started.descriptors.set(1, printer(out));
     started.descriptors.set(2, printer(err));
-    return live(started, () => runText(started, text));
+    return live(started, () => runMainScript(started, text, session));
   });
   options.started?.({
     text,
@@ -165,7 +174,9 @@ async function drive(session: Session, system: LabSystem, tools: Tools, main: Pr
       continue;
     }
     if (main.status !== undefined || !session.promises.areKept) return;
-    if (!session.fibers.step(timeLimit)) {
+    // A step skips cancelled events. It must not skip past this moment, whose end `lab wait to` may be waiting for.
+    if ((session.swarm.world.nextAt ?? timeLimit) <= now && now < timeLimit) session.fibers.step(now);
+    else if (!session.fibers.step(timeLimit)) {
       throw new OutOfTime('stopped, for the script has used all its virtual time, 24 hours');
     }
   }

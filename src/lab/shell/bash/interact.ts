@@ -7,7 +7,7 @@ import { Endless, Exit, Leave, Mistake, Return } from './errors.ts';
 import { Killed, until } from './processes.ts';
 import type { Shell } from './shell.ts';
 import { Input } from './streams.ts';
-import { read, SyntaxProblem } from './syntax.ts';
+import { openHeredoc, read, SyntaxProblem } from './syntax.ts';
 
 /** What somebody answered to a prompt. */
 export type Answer =
@@ -83,14 +83,33 @@ function* statusAfter(shell: Shell, error: unknown): Fiber<number> {
 
 /** A line, or several that belong together; undefined when there is no more. */
 function* whole(keyboard: Keyboard, prompt: string): Fiber<string | undefined> {
-  let text = '';
+  const buffer = new LineBuffer();
   for (let asked = prompt; ; asked = unfinishedPrompt) {
     const answer = yield* keyboard.ask(asked);
     if (answer.kind === 'dropped') return '';
     // What is missing at the end of a file, bash says.
-    if (answer.kind === 'end') return text === '' ? undefined : text;
-    text += text === '' ? answer.text : `\n${answer.text}`;
-    if (!isUnfinished(text)) return text;
+    if (answer.kind === 'end') return buffer.text === '' ? undefined : buffer.text;
+    const command = buffer.add(answer.text);
+    if (command !== undefined) return command;
+  }
+}
+
+/** Collects lines until they form a complete command. */
+export class LineBuffer {
+  /** The lines of the incomplete command. */
+  text = '';
+  #delimiter: string | undefined;
+
+  /** @returns the command that this line completes */
+  add(line: string): string | undefined {
+    this.text += this.text === '' ? line : `\n${line}`;
+    // A long here-document is not parsed again for each of its lines.
+    if (this.#delimiter !== undefined && !line.includes(this.#delimiter)) return undefined;
+    const { text } = this;
+    this.#delimiter = openHeredoc(text);
+    if (isUnfinished(text)) return undefined;
+    this.text = '';
+    return text;
   }
 }
 
@@ -98,8 +117,7 @@ function* whole(keyboard: Keyboard, prompt: string): Fiber<string | undefined> {
 export function isUnfinished(text: string): boolean {
   if (/(?:^|[^\\])(?:\\\\)*\\$/.test(text)) return true;
   if (/(?:^|[^|])(?:\||\|\||&&)\s*$/.test(text)) return true;
-  const here = /(?:^|[^<])<<-?\s*(["']?)(\w+)\1/.exec(text)?.[2];
-  if (here !== undefined && !new RegExp(`^\\t*${here}$`, 'm').test(text)) return true;
+  if (openHeredoc(text) !== undefined) return true;
   try {
     read(text);
     return false;

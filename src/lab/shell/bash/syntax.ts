@@ -95,6 +95,25 @@ function problem(message: string, source: string): SyntaxProblem {
   return new SyntaxProblem(said, line, isAtEnd || /unexpected EOF|unterminated/i.test(said));
 }
 
+/** The delimiter of a here-document that the text leaves open; undefined if there is none, or if the text does not parse. */
+export function openHeredoc(text: string): string | undefined {
+  if (!text.includes('<<')) return undefined;
+  try {
+    return openHeredocIn(read(`${text}\n`));
+  } catch (error) {
+    if (error instanceof SyntaxProblem) return undefined;
+    throw error;
+  }
+}
+
+function openHeredocIn(node: unknown): string | undefined {
+  if (typeof node !== 'object' || node === null) return undefined;
+  if ('terminated' in node && node.terminated === false && 'delimiter' in node) return String(node.delimiter);
+  return Object.values(node)
+    .map(openHeredocIn)
+    .find((delimiter) => delimiter !== undefined);
+}
+
 const texts = new Map<string, WordNode>();
 
 /** A text in which variables and commands are expanded, and quotes are characters: what here-documents and arithmetic have. */
