@@ -213,7 +213,7 @@ export function tellWhy(
 /** The line that ran last, in the script or in another that it runs. */
 function placeOf(file: string, { at }: LabSystem): string {
   if (at === undefined) return file;
-  return `${at.name === basename(file) ? file : at.name}: line ${at.line}`;
+  return `${at.source === basename(file) ? file : at.source}: line ${at.line}`;
 }
 
 function failureText(error: unknown, session: Session): string {

@@ -99,7 +99,7 @@ function one(shell: Shell, operator: string, operand: string): boolean {
       return node(false)?.kind === 'link';
     case '-s': {
       const found = node();
-      return found?.kind === 'folder' || (found?.kind === 'file' && found.text !== '');
+      return found?.kind === 'folder' || (found?.kind === 'file' && found.size > 0);
     }
     case '-x':
       return ((node()?.mode ?? 0) & 0o111) !== 0;

@@ -238,5 +238,6 @@ function fileNames(shell: Shell, text: string, pattern: string): readonly string
   const { options, files, cwd } = shell;
   if (options.has('noglob') || !isPattern(pattern)) return [text];
   const found = pathsLike(pattern, cwd, files, options);
+  if (found.length === 0 && options.has('failglob')) throw new Mistake(`no match: ${text}`);
   return found.length > 0 || options.has('nullglob') ? found : [text];
 }

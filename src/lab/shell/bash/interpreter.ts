@@ -141,7 +141,11 @@ function* runAlone(shell: Shell, command: CommandNode): Fiber<number> {
 function* runStages(shell: Shell, { commands, pipeStderr }: PipelineNode): Fiber<number> {
   const stages: Process[] = [];
   let before: Pipe | undefined;
+  // With `lastpipe` the last command runs in this shell, so the variables that it sets stay.
+  const own = shell.options.has('lastpipe') && !shell.isInteractive ? commands.at(-1) : undefined;
+  const statuses: number[] = [];
   for (const [i, command] of commands.entries()) {
+    if (command === own) break;
     const descriptors = shell.descriptors.copy();
     if (before !== undefined) descriptors.set(0, before.input);
     before = i === commands.length - 1 ? undefined : new Pipe();
@@ -150,15 +154,29 @@ function* runStages(shell: Shell, { commands, pipeStderr }: PipelineNode): Fiber
     stages.push(startShell(shell, (inner) => runCommand(inner, command), descriptors));
   }
   try {
+    if (own !== undefined && before !== undefined) statuses.push(yield* runReading(shell, own, before));
     yield until(() => stages.every(({ status }) => status !== undefined));
   } finally {
     for (const stage of stages) stage.kill('TERM');
   }
-  shell.pipeStatus = stages.map(({ status = 0 }) => status);
+  shell.pipeStatus = [...stages.map(({ status = 0 }) => status), ...statuses];
   const worst = shell.options.has('pipefail')
     ? shell.pipeStatus.findLast((status) => status !== 0)
     : undefined;
   return worst ?? shell.pipeStatus.at(-1) ?? 0;
+}
+
+function* runReading(shell: Shell, command: CommandNode, pipe: Pipe): Fiber<number> {
+  const outer = shell.descriptors;
+  const inner = outer.copy();
+  inner.set(0, pipe.input);
+  shell.descriptors = inner;
+  try {
+    return yield* runCommand(shell, command);
+  } finally {
+    shell.descriptors = outer;
+    inner.closeAll();
+  }
 }
 
 function* startJob(shell: Shell, statement: StatementNode): Fiber<number> {
@@ -191,7 +209,7 @@ export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
   try {
     if (command.type === 'SimpleCommand') return yield* runSimple(shell, command);
     if (command.type === 'FunctionDef') {
-      shell.functions.set(command.name, command);
+      shell.functions.set(command.name, { ...command, sourceFile: shell.source });
       return 0;
     }
     if (command.redirections.length === 0) return yield* runCompound(shell, command);
@@ -278,7 +296,7 @@ function* runFor(shell: Shell, { variable, words, body }: Command<'For'>): Fiber
     if (shell.options.has('xtrace')) {
       yield* trace(shell, `for ${variable} in ${values.map(shownWord).join(' ')}`);
     }
-    shell.variables.set(variable, value);
+    shell.assign(variable, value);
     if (!(yield* runRound(shell, body))) break;
   }
   return shell.status;

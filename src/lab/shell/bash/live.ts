@@ -56,6 +56,19 @@ export function* nested<R>(
   }
 }
 
+/** Runs a function or a sourced file to its end or its `return`, and then the RETURN trap. @returns its status */
+export function* returning(shell: Shell, run: () => Fiber<number>): Fiber<number> {
+  let status: number;
+  try {
+    status = yield* run();
+  } catch (error) {
+    if (!(error instanceof Return)) throw error;
+    status = error.status;
+  }
+  yield* runTrap(shell, 'RETURN');
+  return status;
+}
+
 /** A copy of the shell as it is now, in a process of its own. */
 export function startShell(
   shell: Shell,
@@ -91,7 +104,8 @@ function* ended(shell: Shell, body: () => Fiber<number>): Fiber<number> {
 export function* runTrap(shell: Shell, name: string): Fiber<void> {
   const text = shell.traps.get(name);
   if (text === undefined || text === '') return;
-  const { status, line } = shell;
+  const { status, line, isInTrap } = shell;
+  shell.isInTrap = true;
   // What ends the shell again does not run it again.
   if (name === 'EXIT') shell.traps.delete(name);
   try {
@@ -102,6 +116,7 @@ export function* runTrap(shell: Shell, name: string): Fiber<void> {
     shell.status = error.status;
   } finally {
     shell.line = line;
+    shell.isInTrap = isInTrap;
   }
 }
 

@@ -6,7 +6,7 @@ import { ArithmeticProblem, evaluate, type Names } from './arithmetic.ts';
 import { Mistake } from './errors.ts';
 import { textOf } from './expand.ts';
 import type { Shell } from './shell.ts';
-import { readText } from './syntax.ts';
+import { commandText, readText } from './syntax.ts';
 import { assign, Items, inLetters, type Variable } from './variables.ts';
 
 /** `a[2]` as its name and what is in the brackets. */
@@ -31,6 +31,8 @@ export function ownValue(shell: Shell, name: string): string | Items | undefined
       return `${Math.floor(system.now() / second)}.${String(system.now() % second).padStart(6, '0')}`;
     case 'LINENO':
       return String(shell.line);
+    case 'BASH_COMMAND':
+      return shell.command === undefined ? '' : commandText(shell.command);
     case 'BASHPID':
       return String(shell.id);
     case 'PPID':
@@ -117,7 +119,7 @@ function namesOf(shell: Shell): Names {
       return subscript === undefined || calculate(shell, subscript) === 0n ? (value ?? '') : '';
     },
     set: (name, subscript, value) => {
-      if (subscript === undefined) shell.variables.set(name, value);
+      if (subscript === undefined) shell.assign(name, value);
       else setItem(shell.variables.demand(name), name, keyAt(name, subscript), value);
     },
   };
@@ -130,6 +132,11 @@ export function* setVariable(
   value: string,
   { append = false, variable }: { readonly append?: boolean; readonly variable?: Variable } = {},
 ): Fiber<void> {
+  if (name === 'SECONDS' && !append && shell.variables.find(name) === undefined) {
+    // It keeps counting from the assigned value.
+    shell.began = shell.system.now() - (Number.parseInt(value, 10) || 0) * second;
+    return;
+  }
   const [base, subscript] = parted(name);
   const target = variable ?? shell.variables.demand(base);
   const key = subscript === undefined ? undefined : yield* keyOf(shell, base, subscript);

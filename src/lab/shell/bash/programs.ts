@@ -183,7 +183,7 @@ export function* runText(shell: Shell, text: string): Fiber<number> {
     return yield* shell.system.evaluate(shell, read(text));
   } catch (error) {
     if (!(error instanceof SyntaxProblem)) throw error;
-    yield* shell.write(2, `${shell.name}: line ${error.line}: ${error.message}\n`);
+    yield* shell.write(2, `${shell.source}: line ${error.line}: ${error.message}\n`);
     return 2;
   }
 }

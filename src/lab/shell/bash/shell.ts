@@ -109,6 +109,9 @@ export class Shell {
   /** Descriptors that the words of the command of now have opened. */
   readonly opened: number[] = [];
   lastArgument = '';
+  /** `$BASH_COMMAND`: the simple command that is running, or that triggered the running trap. */
+  command: Command<'SimpleCommand'> | undefined;
+  isInTrap = false;
   readonly isInteractive: boolean;
   /** Microseconds since 1970, when it was started. */
   began: number;
@@ -178,9 +181,15 @@ export class Shell {
     return absolute(word, this.cwd);
   }
 
+  /** Assigns a variable as the script itself does: `set -a` exports it. @throws Mistake if it is read-only */
+  assign(name: string, value: string): void {
+    this.variables.set(name, value);
+    if (this.options.has('allexport')) this.variables.demand(name).exported = true;
+  }
+
   /** Complains as bash does, with the place. */
   *complain(message: string): Fiber<void> {
-    const place = this.isInteractive ? 'bash' : `${this.name}: line ${this.line}`;
+    const place = this.isInteractive ? 'bash' : `${this.source}: line ${this.line}`;
     yield* this.write(2, `${place}: ${message}\n`);
   }
 
@@ -188,6 +197,11 @@ export class Shell {
   *write(descriptor: number, text: string): Fiber<void> {
     const stream = this.descriptors.get(descriptor);
     if (text !== '' && stream instanceof Output) yield* stream.write(text);
+  }
+
+  /** The file of the code that is running: the script, a sourced file, or the file that defined the current function. */
+  get source(): string {
+    return this.frames[0]?.source ?? this.name;
   }
 
   get isInFunction(): boolean {

@@ -4,10 +4,10 @@ import type { Fiber } from '../../../engine/fiber.ts';
 import { assignTo } from './arrays.ts';
 import { builtins } from './builtins/builtins.ts';
 import { declareWords, isDeclaration } from './builtins/declare.ts';
-import { Mistake, Return } from './errors.ts';
+import { Mistake } from './errors.ts';
 import { fieldsOf } from './expand.ts';
 import { runCommand, trace } from './interpreter.ts';
-import { nested } from './live.ts';
+import { nested, returning } from './live.ts';
 import { runProgram } from './programs.ts';
 import { shownWord } from './quote.ts';
 import { redirect, redirected } from './redirect.ts';
@@ -18,6 +18,7 @@ type SimpleCommand = Command<'SimpleCommand'>;
 
 export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> {
   shell.substituted = undefined;
+  if (!shell.isInTrap) shell.command = written;
   const command = withoutAlias(shell, written);
   const { assignments, name, args, redirections } = command;
   const isDeclaring = name !== null && isDeclaration(name);
@@ -103,22 +104,23 @@ export function* runWords(shell: Shell, words: readonly string[], skipFunctions 
 
 function* callFunction(
   shell: Shell,
-  { name, body, redirections }: Command<'FunctionDef'>,
+  { name, body, redirections, sourceFile = shell.name }: Command<'FunctionDef'>,
   args: readonly string[],
 ): Fiber<number> {
   const { positional, frames, loops } = shell;
   shell.variables.enter();
   shell.positional = args;
-  shell.frames = [{ name, source: shell.name, line: shell.line }, ...frames];
+  shell.frames = [{ name, source: sourceFile, line: shell.line }, ...frames];
   shell.loops = 0;
+  // A function does not inherit the RETURN trap, but one that it sets stays.
+  const outerTrap = shell.traps.get('RETURN');
+  shell.traps.delete('RETURN');
   try {
-    return yield* nested(shell, 'function', name, () =>
-      redirected(shell, redirections, () => runCommand(shell, body)),
+    return yield* returning(shell, () =>
+      nested(shell, 'function', name, () => redirected(shell, redirections, () => runCommand(shell, body))),
     );
-  } catch (error) {
-    if (error instanceof Return) return error.status;
-    throw error;
   } finally {
+    if (outerTrap !== undefined && !shell.traps.has('RETURN')) shell.traps.set('RETURN', outerTrap);
     shell.variables.leave();
     shell.positional = positional;
     shell.frames = frames;

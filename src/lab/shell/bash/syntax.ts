@@ -142,6 +142,11 @@ export function sourceOf(statement: StatementNode): string {
   return serialize({ type: 'Script', statements: [{ ...statement, background: false }] }).trim();
 }
 
+export function commandText(command: CommandNode): string {
+  const pipelines = [{ type: 'Pipeline' as const, commands: [command], negated: false }];
+  return sourceOf({ type: 'Statement', pipelines, operators: [], background: false });
+}
+
 /** The text of `((a - b))`, which the parser takes for a command `a` in two subshells; undefined for what is none. */
 export function misreadArithmetic({ body }: Command<'Subshell'>): string | undefined {
   const [inner] = body[0]?.pipelines[0]?.commands ?? [];

@@ -1,6 +1,5 @@
 // `declare`, `local`, `export`, `readonly`: what follows them are assignments, not words.
 
-import { serialize } from 'just-bash';
 import type { Fiber } from '../../../../engine/fiber.ts';
 import { assignmentIn, assignTo } from '../arrays.ts';
 import { Mistake } from '../errors.ts';
@@ -10,7 +9,7 @@ import { keyOf } from '../names.ts';
 import { attributes } from '../parameters.ts';
 import { shownWord } from '../quote.ts';
 import type { Shell } from '../shell.ts';
-import { type Assignment, type Command, read, type WordNode } from '../syntax.ts';
+import { type Assignment, commandText, read, type WordNode } from '../syntax.ts';
 import { Items, type Variable } from '../variables.ts';
 
 const names: ReadonlySet<string> = new Set(['declare', 'typeset', 'local', 'export', 'readonly']);
@@ -138,17 +137,9 @@ function* functions(
       status = 1;
     } else if (name === 'export') shell.exportedFunctions.add(each);
     else if (set.has('F')) yield* shell.write(1, given.length === 0 ? `declare -f ${each}\n` : `${each}\n`);
-    else yield* shell.write(1, `${functionText(body)}\n`);
+    else yield* shell.write(1, `${commandText(body)}\n`);
   }
   return status;
-}
-
-export function functionText(body: Command<'FunctionDef'>): string {
-  const pipelines = [{ type: 'Pipeline' as const, commands: [body], negated: false }];
-  return serialize({
-    type: 'Script',
-    statements: [{ type: 'Statement', pipelines, operators: [], background: false }],
-  }).trim();
 }
 
 function* show(

@@ -4,15 +4,15 @@ import type { Fiber } from '../../../../engine/fiber.ts';
 import { decodeFile } from '../../../file-text.ts';
 import { Exit, Leave, Mistake, Return } from '../errors.ts';
 import { FileProblem } from '../files.ts';
-import { evaluateText, nested } from '../live.ts';
+import { evaluateText, nested, returning } from '../live.ts';
 import { signals } from '../processes.ts';
 import { locate, runText } from '../programs.ts';
 import { quotedWord } from '../quote.ts';
 import { openInput } from '../redirect.ts';
 import type { Shell } from '../shell.ts';
 import { runWords } from '../simple.ts';
+import { commandText } from '../syntax.ts';
 import { builtins } from './builtins.ts';
-import { functionText } from './declare.ts';
 
 function statusOf(shell: Shell, name: string, text: string | undefined): number {
   if (text === undefined) return shell.status;
@@ -66,10 +66,9 @@ export function* source(shell: Shell, args: readonly string[]): Fiber<number> {
   shell.lineOffset = 0;
   if (positional.length > 0) shell.positional = positional;
   try {
-    return yield* nested(shell, 'source', 'source', () => runText(shell, decodeFile(text)));
-  } catch (error) {
-    if (error instanceof Return) return error.status;
-    throw error;
+    return yield* returning(shell, () =>
+      nested(shell, 'source', 'source', () => runText(shell, decodeFile(text))),
+    );
   } finally {
     shell.frames = frames;
     shell.name = name;
@@ -112,6 +111,10 @@ export function* trapSignals(shell: Shell, args: readonly string[]): Fiber<numbe
     const signal = signalName(name);
     if (signal === undefined) {
       yield* shell.complain(`trap: ${name}: invalid signal specification`);
+      return 1;
+    }
+    if (signal === 'DEBUG' && text !== '-' && text !== '') {
+      yield* shell.complain('trap: DEBUG: not supported by swarmlab');
       return 1;
     }
     if (text === '-') shell.traps.delete(signal);
@@ -160,13 +163,22 @@ export function* command(shell: Shell, args: readonly string[]): Fiber<number> {
   return status;
 }
 
+/** Scripts use `hash NAME` to test whether a program is installed. Nothing is cached. */
+export function* hash(shell: Shell, args: readonly string[]): Fiber<number> {
+  const missing = args.filter(
+    (name) => !name.startsWith('-') && !name.includes('/') && kindOf(shell, name) === undefined,
+  );
+  for (const name of missing) yield* shell.complain(`hash: ${name}: not found`);
+  return Number(missing.length > 0);
+}
+
 function* describe(shell: Shell, name: string, found: ReturnType<typeof kindOf>): Fiber<void> {
   if (found === undefined) return yield* shell.complain(`type: ${name}: not found`);
   const body = shell.functions.get(name);
   const what = new Map([
     ['alias', `${name} is aliased to \`${found.text}'`],
     ['keyword', `${name} is a shell keyword`],
-    ['function', `${name} is a function${body === undefined ? '' : `\n${functionText(body)}`}`],
+    ['function', `${name} is a function${body === undefined ? '' : `\n${commandText(body)}`}`],
     ['builtin', `${name} is a shell builtin`],
     ['file', `${name} is ${found.text}`],
   ]).get(found.kind);

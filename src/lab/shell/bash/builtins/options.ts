@@ -127,7 +127,8 @@ export function* getopts(
     if (isSilent) shell.variables.set('OPTARG', letter);
     else yield* shell.write(2, `${shell.name}: illegal option -- ${letter}\n`);
   } else if (takesValue) {
-    const value = rest !== '' ? rest : args[next++];
+    const value = rest !== '' ? rest : args[next];
+    if (rest === '' && value !== undefined) next += 1;
     if (value !== undefined) shell.variables.set('OPTARG', value);
     else {
       found = isSilent ? ':' : '?';
