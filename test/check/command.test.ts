@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { cli } from '../built.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-check-'));
 const shop = join(folder, 'shop.sh');
@@ -13,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 function check(...args: readonly string[]) {
   const options = { encoding: 'utf8' } as const;
-  const found = spawnSync(process.execPath, ['--import', 'tsx', 'src/cli.ts', 'check', ...args], options);
+  const found = spawnSync(process.execPath, [cli, 'check', ...args], options);
   return { code: found.status, out: found.stdout, err: found.stderr };
 }
 

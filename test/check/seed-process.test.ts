@@ -12,9 +12,6 @@ const children = () =>
     .filter((line) => line.includes('seed-program'))
     .map((line) => Number.parseInt(line, 10));
 
-// The sources run in other processes too.
-process.execArgv.push('--import', 'tsx');
-
 test('the seed whose process is killed is named, and the others have their outcomes', async () => {
   const plans = ['1', '2', '3'].map((seed) => drawPlan(seed));
   const heard: string[] = [];

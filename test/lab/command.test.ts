@@ -6,9 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
+import { cli } from '../built.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const command = [process.execPath, '--import', 'tsx', 'src/cli.ts'] as const;
+const command = [process.execPath, cli] as const;
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab command '));
 afterAll(() => rmSync(folder, { recursive: true }));
 

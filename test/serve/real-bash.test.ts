@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { runScript } from '../../src/lab/shell/script.ts';
+import { cli, labClient } from '../built.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-bash-'));
@@ -46,7 +47,7 @@ docker config ls --format '{{.Name}}'
 
 function startServer(): Promise<string> {
   return new Promise((resolve, reject) => {
-    const args = ['--import', 'tsx', 'src/cli.ts', 'serve', '--port', '0', '--speed', '60'];
+    const args = [cli, 'serve', '--port', '0', '--speed', '60'];
     server = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
     let said = '';
     server.stdout?.on('data', (piece: Buffer) => {
@@ -63,10 +64,7 @@ function runBash(
   address: string,
 ): Promise<{ readonly out: string; readonly code: number | null }> {
   const shim = join(folder, 'lab');
-  writeFileSync(
-    shim,
-    `#!/bin/sh\nexec '${process.execPath}' --import tsx '${root}src/serve/lab-client.ts' "$@"\n`,
-  );
+  writeFileSync(shim, `#!/bin/sh\nexec '${process.execPath}' '${labClient}' "$@"\n`);
   chmodSync(shim, 0o755);
   return new Promise((resolve) => {
     const env = { ...process.env, PATH: `${folder}:${process.env.PATH}`, DOCKER_HOST: address };

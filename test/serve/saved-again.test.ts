@@ -10,6 +10,7 @@ import { readWorld } from '../../src/lab/plan/from-file.ts';
 import { Session } from '../../src/lab/session.ts';
 import { loadSession } from '../../src/lab/session-file.ts';
 import { runScript } from '../../src/lab/shell/script.ts';
+import { cli } from '../built.ts';
 import { type } from '../released/typist.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
@@ -59,8 +60,7 @@ test('with `lab load-world` in a script', async () => {
 });
 
 test('with `lab load-world` in the shell', () => {
-  const cli = new URL('../../src/cli.ts', import.meta.url).pathname;
-  const args = ['--import', import.meta.resolve('tsx'), cli, 'shell', '--load', 'all.json'];
+  const args = [cli, 'shell', '--load', 'all.json'];
   const ended = spawnSync(process.execPath, args, {
     cwd: folder,
     input: `${greeting}\n${loadEach}`,

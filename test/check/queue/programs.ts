@@ -4,6 +4,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
+import { cli } from '../../built.ts';
 
 export const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
 if (!hasRedis) process.stderr.write('SKIPPED: tests of the queue. Install redis-server.\n');
@@ -67,6 +68,6 @@ export class TestRedis {
 }
 
 export async function startWorker(address: string, workers = 1): Promise<ChildProcess> {
-  const args = ['--import', 'tsx', 'src/cli.ts', 'worker', '--queue', address, '--workers', String(workers)];
+  const args = [cli, 'worker', '--queue', address, '--workers', String(workers)];
   return await start(process.execPath, args, /takes shards/);
 }

@@ -3,8 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-
-const cli = new URL('../../../src/cli.ts', import.meta.url).pathname;
+import { cli } from '../../built.ts';
 
 test.each([
   ['exit 3\n', [], 3, /^$/],
@@ -18,17 +17,7 @@ test.each([
   ],
   ['', ['--speed', 'slow'], 2, /Give a number such as 1, 10 or 60, or max\./],
 ])('%j with %j: %i', (input, flags, status, complaint) => {
-  const args = [
-    '--import',
-    import.meta.resolve('tsx'),
-    cli,
-    'shell',
-    '--managers',
-    '1',
-    '--workers',
-    '0',
-    ...flags,
-  ];
+  const args = [cli, 'shell', '--managers', '1', '--workers', '0', ...flags];
   const ended = spawnSync(process.execPath, args, { input, encoding: 'utf8' });
   expect(ended).toMatchObject({ status, stdout: '' });
   expect(ended.stderr).toMatch(complaint);

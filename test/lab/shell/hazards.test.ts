@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
+import { cli } from '../../built.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-hazards-'));
@@ -16,11 +17,10 @@ function run(name: string, text: string) {
   const file = join(folder, name);
   writeFileSync(file, text);
   const args = ['-c', 'ulimit -t 20; exec "$@"', 'bash', process.execPath, '--max-old-space-size=512'];
-  const { stdout, stderr, status } = spawnSync(
-    'bash',
-    [...args, '--import', 'tsx', 'src/cli.ts', 'run', file, '--quiet'],
-    { cwd: root, encoding: 'utf8' },
-  );
+  const { stdout, stderr, status } = spawnSync('bash', [...args, cli, 'run', file, '--quiet'], {
+    cwd: root,
+    encoding: 'utf8',
+  });
   const [said = '', summary] = stderr
     .replaceAll(`${folder}/`, '')
     .split(/^(?=hazard\.sh: (?:passed|FAILED))/m);

@@ -5,6 +5,7 @@ import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:chil
 import process from 'node:process';
 import xterm from '@xterm/headless';
 import { onTestFailed, onTestFinished } from 'vitest';
+import { cli } from '../../built.ts';
 
 export const hasTerminals = spawnSync('script', ['--version']).status === 0;
 
@@ -14,9 +15,6 @@ interface Options {
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
-
-const cli = new URL('../../../src/cli.ts', import.meta.url).pathname;
-const loader = import.meta.resolve('tsx');
 
 export class RealTerminal {
   /** Everything that was drawn, with its control characters. */
@@ -29,7 +27,7 @@ export class RealTerminal {
   /** @param args of swarmlab */
   constructor(args: string, { columns = 80, rows = 30, cwd = process.cwd(), env = {} }: Options = {}) {
     this.#terminal = new xterm.Terminal({ cols: columns, rows, allowProposedApi: true });
-    const command = `stty rows ${rows} cols ${columns}; exec ${process.execPath} --import ${loader} ${cli} ${args}`;
+    const command = `stty rows ${rows} cols ${columns}; exec ${process.execPath} ${cli} ${args}`;
     const { NO_COLOR: _, ...inherited } = process.env;
     this.#process = spawn('script', ['-qefc', command, '/dev/null'], {
       cwd,
