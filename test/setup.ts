@@ -2,5 +2,6 @@
 
 import process from 'node:process';
 import fc from 'fast-check';
+import './source-maps.ts';
 
 fc.configureGlobal({ seed: Number(process.env.PROPERTY_SEED ?? 1) });

@@ -8,6 +8,7 @@ import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { isInstalled } from '../installed.ts';
 import { engines } from './engines.ts';
 import { lineOf } from './fake-engine.ts';
 import { ordinaryEngine } from './ordinary.ts';
@@ -16,13 +17,12 @@ import { files, home, parts, type Recording, readRecordings } from './recording.
 
 const recordedWith = '28.2.2';
 const found = spawnSync('docker', ['--version'], { encoding: 'utf8' }).stdout ?? '';
-const missing = !found.startsWith(`Docker version ${recordedWith}`);
+const hasDocker = isInstalled(
+  `the docker client ${recordedWith}`,
+  found.startsWith(`Docker version ${recordedWith}`),
+);
 
-const title = missing
-  ? `SKIPPED, docker ${recordedWith} is not on PATH: the real client still behaves as it was recorded`
-  : 'the real client still behaves as it was recorded';
-
-describe.skipIf(missing)(title, () => {
+describe.skipIf(!hasDocker)('the real client still behaves as it was recorded', () => {
   const folder = mkdtempSync(join(tmpdir(), 'docker-recordings-'));
   let server: Server;
   let address = '';

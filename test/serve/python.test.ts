@@ -3,6 +3,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { isInstalled } from '../installed.ts';
 import { openServer } from './at-once.ts';
 
 const program = fileURLToPath(new URL('python/client.py', import.meta.url));
@@ -10,10 +11,9 @@ const program = fileURLToPath(new URL('python/client.py', import.meta.url));
 const python = ['/usr/bin/python3', 'python3'].find(
   (each) => spawnSync(each, ['-c', 'import docker']).status === 0,
 );
-if (python === undefined && process.env.CI !== undefined) throw new Error('the gate needs python3-docker');
-if (python === undefined) process.stderr.write('SKIPPED: no Python here has the library python3-docker\n');
+const hasLibrary = isInstalled('python3-docker', python !== undefined);
 
-test.skipIf(python === undefined)('it lists, creates, updates, prunes and follows events', async () => {
+test.skipIf(!hasLibrary)('it lists, creates, updates, prunes and follows events', async () => {
   const served = await openServer({ cluster: { managers: 1, workers: 0 } });
   const client = spawn(python ?? '', [program, `127.0.0.1:${served.port}`]);
   let printed = '';

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { runScript } from '../../src/lab/shell/script.ts';
 import { cli, labClient } from '../built.ts';
+import { isInstalled } from '../installed.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-bash-'));
@@ -17,10 +18,8 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-const hasDocker =
-  spawnSync('docker', ['--version'], { encoding: 'utf8' }).stdout?.includes('28.2.2') === true;
-if (!hasDocker && process.env.CI !== undefined) throw new Error('the gate needs the docker client 28.2.2');
-if (!hasDocker) process.stderr.write('SKIPPED: the docker client 28.2.2 is not on the path\n');
+const version = spawnSync('docker', ['--version'], { encoding: 'utf8' }).stdout ?? '';
+const hasDocker = isInstalled('the docker client 28.2.2', version.includes('28.2.2'));
 
 const script = `set -e
 docker node ls --format '{{.Hostname}} {{.Status}}'

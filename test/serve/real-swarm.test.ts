@@ -8,15 +8,14 @@ import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { checkSwarm } from '../../src/check/stack/check.ts';
 import { clusterFromFile } from '../../src/lab/real-swarm/from-file.ts';
+import { isInstalled } from '../installed.ts';
 import { type } from '../released/typist.ts';
 import { openServer } from './at-once.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const isThere = spawnSync('docker', ['--version']).status === 0;
-if (!isThere && process.env.CI !== undefined) throw new Error('the gate needs the docker client');
-if (!isThere) process.stderr.write('SKIPPED: there is no docker client here\n');
+const isThere = isInstalled('the docker client', spawnSync('docker', ['--version']).status === 0);
 
 const [, collect = ''] = /```sh\n(.*)\n```/.exec(readFileSync('docs/your-swarm.md', 'utf8')) ?? [];
 

@@ -5,9 +5,9 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { cli } from '../../built.ts';
+import { isInstalled } from '../../installed.ts';
 
-export const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
-if (!hasRedis) process.stderr.write('SKIPPED: tests of the queue. Install redis-server.\n');
+export const hasRedis = isInstalled('redis-server', spawnSync('redis-server', ['--version']).status === 0);
 
 const running = new Set<ChildProcess>();
 

@@ -6,8 +6,12 @@ import process from 'node:process';
 import xterm from '@xterm/headless';
 import { onTestFailed, onTestFinished } from 'vitest';
 import { cli } from '../../built.ts';
+import { isInstalled } from '../../installed.ts';
 
-export const hasTerminals = spawnSync('script', ['--version']).status === 0;
+export const hasTerminals = isInstalled(
+  '`script` of util-linux',
+  spawnSync('script', ['--version']).status === 0,
+);
 
 interface Options {
   readonly columns?: number;

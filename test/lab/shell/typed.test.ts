@@ -6,16 +6,13 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { hasTerminals, RealTerminal } from './real-terminal.ts';
 
-const title = hasTerminals
-  ? 'at a terminal'
-  : 'SKIPPED, for `script` of util-linux is not there: at a terminal';
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const ctrl = (letter: string): string => String.fromCharCode(letter.charCodeAt(0) - 96);
 const small = 'shell --managers 1 --workers 1';
 
-describe.skipIf(!hasTerminals)(title, () => {
+describe.skipIf(!hasTerminals)('at a terminal', () => {
   test('three lines say what this is, and progress is drawn in place', async () => {
     const terminal = new RealTerminal(small, { columns: 120 });
     await terminal.prompt();

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { build } from 'vite';
 import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest';
+import { isInstalled } from '../../installed.ts';
 import { findChromium, serveFolder } from './browser.ts';
 
 declare global {
@@ -28,13 +29,11 @@ export const phone: BrowserContextOptions = {
 const most = 120_000;
 
 const executablePath = findChromium();
-if (executablePath === undefined) {
-  process.stderr.write('SKIPPED: tests of the page. Install chromium, or name it in CHROMIUM.\n');
-}
+const hasBrowser = isInstalled('chromium (on the path, or named in CHROMIUM)', executablePath !== undefined);
 
 /** Whatever these tests do, the page has no errors and asks no other origin. */
 export function describePage(name: string, configFile: string, tests: (open: Open) => void): void {
-  describe.skipIf(executablePath === undefined)(name, () => {
+  describe.skipIf(!hasBrowser)(name, () => {
     const folder = mkdtempSync(join(tmpdir(), 'page-'));
     let browser: Browser;
     let server: Server;
