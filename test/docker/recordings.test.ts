@@ -1,5 +1,5 @@
 // Compares the client with recordings of docker 28.2.2 against canned responses: output, exit code and
-// requests. recordings/ holds one command line per line. real-client.test.ts checks them against the real
+// requests. recordings/ holds one command line per line. real-client.slow.test.ts checks them against the real
 // client if it is installed.
 
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// A visitor of the page: the language they read, the screen they have, and the hands they use. What they do is in `visit.test.ts`.
+// A visitor of the page: the language they read, the screen they have, and the hands they use. What they do is in `visit.slow.test.ts`.
 
 import type { BrowserContextOptions, CDPSession, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
