@@ -129,10 +129,8 @@ function faultScripts(
   const round = oneTo(Math.min(maxMachines, managers.length + workers.length), pick);
   return oneTo(rounds, round).map((picked) => (cluster) => {
     const targets = targetsOf(cluster, concurrent);
-    return faultLines(
-      cluster,
-      picked.map((picks) => assignMachines(picks, targets)),
-    );
+    const planned = picked.map((picks) => assignMachines(picks, targets));
+    return faultLines(cluster, planned, true);
   });
 }
 

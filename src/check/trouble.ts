@@ -58,38 +58,40 @@ function minorityOf(count: number): number {
   return Math.floor((count - 1) / 2);
 }
 
-/** Two lines for each round that has faults: one injects them, the other repairs them. A round hits a machine at most once. */
+/**
+ * Two lines for each round that has faults: one injects them, the other repairs them. A round hits a machine at most once.
+ * @param protectsDrains also waits for a stable leader after faults on a minority of the managers, if a drain has to be made or undone later
+ */
 export function faultLines(
   cluster: ClusterRequest,
   rounds: readonly (readonly PlannedFault[])[],
+  protectsDrains = false,
 ): readonly string[] {
-  return rounds.flatMap((round) => {
+  const { managers } = targetsOf(cluster);
+  const lastDrain = rounds.findLastIndex((round) => round.some(({ kind }) => kind === 'drain'));
+  return rounds.flatMap((round, i) => {
     if (round.length === 0) return [];
     // Drains come first: a docker command on a paused machine never ends.
     const drains = round.filter(({ kind }) => kind === 'drain');
     const injection = [...drains, ...round.filter(({ kind }) => kind !== 'drain')].flatMap(
       ({ kind, machine, after }) => [commands[kind](machine), ...(after === 0 ? [] : [`sleep ${after}`])],
     );
-    return [injection.join('; '), repairLine(cluster, round)];
+    const hit = round.filter(({ kind, machine }) => kind !== 'drain' && managers.includes(machine));
+    const tolerated = protectsDrains && i <= lastDrain ? 0 : minorityOf(managers.length);
+    return [injection.join('; '), repairLine(cluster, drains, hit.length > tolerated)];
   });
 }
 
-function repairLine(cluster: ClusterRequest, round: readonly PlannedFault[]): string {
-  const drained = round.filter(({ kind }) => kind === 'drain').map(({ machine }) => machine);
+function repairLine(cluster: ClusterRequest, drains: readonly PlannedFault[], awaitsLeader: boolean): string {
+  const drained = drains.map(({ machine }) => machine);
   const availability = (machine: string) => cluster.nodes?.[machine]?.availability ?? 'active';
   return [
     'lab mend',
     // Managers that return with a higher term first depose the old leader, and docker commands fail until the next election.
-    ...(mayLoseQuorum(cluster, round) ? ['sleep 5', 'lab wait leader'] : []),
+    ...(awaitsLeader ? ['sleep 5', 'lab wait leader'] : []),
     // The manager that runs this line may have been off.
     ...(drained.length > 0 ? ["lab wait until 'docker node ls'"] : []),
     ...drained.map((machine) => `docker node update --availability ${availability(machine)} ${machine}`),
     'lab wait converged',
   ].join('; ');
-}
-
-function mayLoseQuorum(cluster: ClusterRequest, round: readonly PlannedFault[]): boolean {
-  const { managers } = targetsOf(cluster);
-  const hit = round.filter(({ kind, machine }) => kind !== 'drain' && managers.includes(machine));
-  return hit.length > minorityOf(managers.length);
 }
