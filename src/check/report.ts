@@ -1,40 +1,74 @@
-// Runs a plan that breaks a promise once more, to tell of it, and writes its script to a file. Part of the rim: files.
+// Runs a plan that violates a property once more to describe the violation, and saves its script for replay. Part of the rim: files.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { lstatSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import process from 'node:process';
 import { allInvariants } from '../invariants/all.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { Plan } from '../lab/plan/plan.ts';
 import { scriptText } from '../lab/plan/script-text.ts';
+import { messageOf } from '../lab/session-file.ts';
+import { quoted } from '../lab/words.ts';
 import type { OwnPromise } from './result.ts';
 import { tell } from './tell.ts';
 import { tryPlan } from './try.ts';
 
-/** @param run how `swarmlab run` is typed where the report is read @returns undefined if the plan does not break the promise */
+/** @param run how the reader of the report calls `swarmlab run` @returns undefined if the plan does not violate the property */
 export async function reportOf(
   plan: Plan,
   promise: string,
   run: string,
   promises: readonly OwnPromise<Lab>[] = [],
 ): Promise<string | undefined> {
-  const flag = allInvariants.some(({ name }) => name === promise) ? ' --invariants' : '';
   let text: string | undefined;
   await tryPlan(plan, {
     promises,
     over: (session, broken) => {
-      if (broken?.promise === promise)
-        text = tell(broken, plan, session, `${run} ${fileOf(plan, promise)}${flag}`);
+      if (broken?.promise === promise) text = tell(broken, plan, session, replayCommand(plan, promise, run));
     },
   });
   return text;
 }
 
-/** Writes the script of a plan, over that of the last failure of the same promise. */
-function fileOf(plan: Plan, promise: string): string {
-  const folder = join(tmpdir(), 'swarmlab');
-  mkdirSync(folder, { recursive: true });
-  const file = join(folder, `${promise.replace(/[^A-Za-z0-9]+/g, '-').slice(0, 60)}.sh`);
-  writeFileSync(file, scriptText(plan));
-  return file;
+function replayCommand(plan: Plan, property: string, run: string): string {
+  const flag = allInvariants.some(({ name }) => name === property) ? ' --invariants' : '';
+  const script = scriptText(plan);
+  try {
+    const file = join(replayFolder(), fileName(property, script));
+    writeFileSync(file, script);
+    return `${run} ${quoted(file)}${flag}`;
+  } catch (error) {
+    return `${run} replay.sh${flag}  # first save the script above as replay.sh; it could not be written: ${messageOf(error)}`;
+  }
+}
+
+/** Named by its content: no other failure overwrites it, and the same failure, found again, adds no file. */
+function fileName(property: string, script: string): string {
+  const words = property.slice(0, 60).match(/[A-Za-z0-9]+/g) ?? ['property'];
+  const hash = createHash('sha256').update(`${property}\n${script}`).digest('hex');
+  return `${words.join('-')}-${hash.slice(0, 12)}.sh`;
+}
+
+/** The folder that this process uses in place of one that is not private. */
+const substitutes = new Map<string, string>();
+
+/** A folder that only this user can read or write. Another user may have taken the usual name, or put a symbolic link there. */
+function replayFolder(): string {
+  const usual = join(tmpdir(), `swarmlab-${process.getuid?.() ?? 'replays'}`);
+  if (lstatSync(usual, { throwIfNoEntry: false }) === undefined)
+    mkdirSync(usual, { recursive: true, mode: 0o700 });
+  if (isPrivate(usual)) return usual;
+  const known = substitutes.get(usual);
+  const folder = known !== undefined && isPrivate(known) ? known : mkdtempSync(`${usual}-`);
+  substitutes.set(usual, folder);
+  return folder;
+}
+
+function isPrivate(folder: string): boolean {
+  const stats = lstatSync(folder, { throwIfNoEntry: false });
+  if (stats?.isDirectory() !== true) return false;
+  // Windows has no user IDs, and gives each user a temporary folder of their own.
+  return process.getuid === undefined || (stats.uid === process.getuid() && (stats.mode & 0o777) === 0o700);
 }
