@@ -1,4 +1,4 @@
-// A campaign whose shards lie on a queue, where `swarmlab worker` takes them. Part of the rim: the network, the wall clock.
+// Runs a campaign through a queue, from which `swarmlab worker` takes its shards. Part of the rim: the network, the wall clock.
 
 import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
@@ -8,48 +8,45 @@ import { ScenarioFailure } from '../../lab/failure.ts';
 import type { Plan } from '../../lab/plan/plan.ts';
 import { release } from '../../lab/release.ts';
 import { readOutcomes, type SeedOutcome } from '../outcome.ts';
-import { type Link, openLink, queueName, releasesAt } from './link.ts';
+import { aborted, type Link, type LinkOptions, openLink, queueName, releasesAt } from './link.ts';
 
-/** So many shards lie on the queue at once: enough for many workers, and other campaigns have their turn between them. */
+/** The most shards on the queue at once: enough for many workers, while other campaigns still get their turn. */
 const mostAhead = 256;
-/** Characters of all plans there: somebody's script may be long. */
+/** The most characters of all plans on the queue, since a user's script may be long. */
 const mostCharacters = 32 * 1024 * 1024;
-/** The first shards have one seed each, so that a short campaign is spread over many workers. */
+/** This many shards at the start have one seed each, so that a short campaign is spread over many workers. */
 const small = 100;
 const mostSeeds = 10;
-/** How long a campaign that is ended waits for the shards that are under way, milliseconds. */
-const grace = 10_000;
-/** A shard that ends its worker ends no more than so many. */
+/** A shard that crashes its worker is attempted this many times. */
 const mostTries = 3;
-/** What Redis remembers of all campaigns. */
+/** How many events Redis keeps, for all campaigns together. */
 const mostEvents = 1_000;
-/** Events may be forgotten before this campaign has read them, as while its computer slept. Milliseconds. */
+/** Events may be trimmed before the campaign has read them, as while its computer sleeps. So shards are added again at this interval, in ms. */
 const doubtEvery = 60_000;
 
-/** What lies on the queue: a few seeds, each with its whole plan. */
+/** A job on the queue: a few seeds, each with its whole plan. */
 export interface Shard {
   readonly plans: readonly Plan[];
 }
 
-export interface Campaign {
+export interface Campaign extends LinkOptions {
   readonly plans: Iterable<Plan>;
   readonly hear: (outcome: SeedOutcome) => void;
-  /** Is told in a sentence how it is with the queue. */
+  /** Gets messages about the state of the queue. */
   readonly say: (text: string) => void;
-  /** Ends the campaign: what nobody has begun is taken back. */
+  /** Stops the campaign, and removes the shards that no worker has started. */
   readonly stop: AbortSignal;
-  /** How long Redis may be away, milliseconds. */
-  readonly patience?: number;
+  /** How long a stopped campaign waits for the shards in progress, milliseconds. Default: 10 seconds. */
+  readonly grace?: number;
 }
 
-/** Runs plans at the workers of a queue. @throws ScenarioFailure when some of them have no outcome */
+/** Runs plans on the workers of a queue. @throws ScenarioFailure when some of them have no outcome */
 export async function runOnQueue(address: string, campaign: Campaign): Promise<void> {
-  const link = await openLink(address, campaign.say, campaign.patience);
+  const link = await openLink(address, campaign.say, campaign);
   try {
-    await checkWorkers(link, campaign.say);
     await new OnQueue(link, campaign).run();
   } finally {
-    link.redis.disconnect();
+    link.close();
   }
 }
 
@@ -70,7 +67,7 @@ class OnQueue {
   readonly #campaign: Campaign;
   readonly #queue: Queue<Shard, string>;
   readonly #shards: Iterator<readonly Plan[]>;
-  /** What lies on the queue or is under way, by the id of its job. */
+  /** The shards that wait or are in progress, by job ID. */
   readonly #ahead = new Map<string, readonly Plan[]>();
   /** Characters of the longest shard. */
   #longest = 0;
@@ -78,8 +75,12 @@ class OnQueue {
   readonly #mishaps: string[] = [];
   /** Rings when there may be something to do. */
   readonly #bell = new EventEmitter();
-  /** Redis may have forgotten shards, or what became of them. */
+  /** Redis may have lost shards, or their events. */
   #isDoubtful = false;
+  /** Whether the bell has rung since the queue was last updated. */
+  #hasRung = false;
+  #isOver = false;
+  #events: QueueEvents | undefined;
 
   constructor(link: Link, campaign: Campaign) {
     this.#link = link;
@@ -91,58 +92,69 @@ class OnQueue {
       defaultJobOptions: { removeOnComplete: true, removeOnFail: true, attempts: mostTries },
       streams: { events: { maxLen: mostEvents } },
     });
+    // The link reports outages.
+    this.#queue.on('error', () => {});
   }
 
   /** @throws ScenarioFailure */
   async run(): Promise<void> {
-    const { redis, gone } = this.#link;
-    const { stop } = this.#campaign;
-    const ring = (): void => void this.#bell.emit('ring');
+    const { redis, gone, outage, place } = this.#link;
+    const { stop, grace = 10_000 } = this.#campaign;
     const doubt = (): void => {
       this.#isDoubtful = true;
-      ring();
+      this.#ring();
     };
-    const events = await this.#listen(ring);
     const reminder = setInterval(doubt, doubtEvery);
     redis.on('ready', doubt);
-    stop.addEventListener('abort', ring);
+    stop.addEventListener('abort', this.#ring);
+    const graceOver = aborted(stop).then(() => setTimeout(grace, undefined, { ref: false }));
     try {
-      const trouble = await Promise.race([this.#work(), events.run(), ended(stop), gone]);
-      if (trouble !== undefined) this.#mishaps.push(`${trouble}, and run the seeds that are missing`);
+      const message = await Promise.race([this.#start(), graceOver, gone]);
+      if (message !== undefined) this.#mishaps.push(`${message}, and run the seeds that are missing`);
     } catch (error) {
-      // Redis refuses something, or an event cannot be read.
-      const { message } = error instanceof Error ? error : new Error(String(error));
-      this.#mishaps.push(
-        redis.status === 'end'
-          ? `${await gone}, and run the seeds that are missing`
-          : `${this.#link.place}: ${message}`,
-      );
+      if (error instanceof ScenarioFailure) throw error;
+      // Redis rejects a command, or an event cannot be read.
+      this.#mishaps.push(`${place}: ${error instanceof Error ? error.message : String(error)}`);
     } finally {
+      this.#isOver = true;
       clearInterval(reminder);
-      stop.removeEventListener('abort', ring);
-      if (redis.status === 'ready') await this.#takeBack();
-      await events.close();
+      stop.removeEventListener('abort', this.#ring);
+      const cleanUp = Promise.allSettled([this.#takeBack(), this.#events?.close()]);
+      const isClean = await Promise.race([cleanUp.then(() => true), outage().then(() => false)]);
+      if (!isClean && this.#ahead.size > 0 && this.#mishaps.length === 0)
+        this.#mishaps.push(`${place} does not answer: ${this.#ahead.size} shards may still be on the queue`);
     }
     const [first, ...others] = this.#mishaps;
     if (first === undefined) return;
     throw new ScenarioFailure(others.length === 0 ? first : `${first} (and ${others.length} more)`);
   }
 
-  async #listen(ring: () => void): Promise<QueueEvents> {
+  /** Resolves when every shard has ended. It may wait forever for a Redis that does not answer. */
+  async #start(): Promise<undefined> {
+    await checkWorkers(this.#link, this.#campaign.say);
+    this.#events = await this.#listen();
+    await Promise.race([this.#work(), this.#events.run()]);
+  }
+
+  readonly #ring = (): void => {
+    this.#hasRung = true;
+    this.#bell.emit('ring');
+  };
+
+  async #listen(): Promise<QueueEvents> {
     const { bullmq, settings, redis } = this.#link;
     const [[last = '0'] = []] = await redis.xrevrange(this.#queue.toKey('events'), '+', '-', 'COUNT', 1);
     const events = new bullmq.QueueEvents(queueName, { ...settings, lastEventId: last, autorun: false });
-    // The link tells of them.
+    // The link reports outages.
     events.on('error', () => {});
-    this.#queue.on('error', () => {});
     events.on('completed', ({ jobId, returnvalue }) => this.#end(jobId, String(returnvalue)));
     events.on('failed', ({ jobId, failedReason }) => this.#end(jobId, '', failedReason));
     events.on('removed', ({ jobId }) => this.#campaign.stop.aborted && this.#ahead.delete(jobId));
-    for (const name of ['completed', 'failed', 'removed', 'stalled'] as const) events.on(name, ring);
+    for (const name of ['completed', 'failed', 'removed', 'stalled'] as const) events.on(name, this.#ring);
     return events;
   }
 
-  /** @param text what the worker has found */
+  /** @param text the worker's outcomes, as lines of JSON */
   #end(id: string, text: string, reason = 'the result is damaged'): void {
     const plans = this.#ahead.get(id);
     // It may be another campaign's, or be run twice.
@@ -163,21 +175,22 @@ class OnQueue {
 
   /** Ends when no shard is ahead. */
   async #work(): Promise<undefined> {
-    for (;;) {
+    while (!this.#isOver) {
+      this.#hasRung = false;
       if (this.#campaign.stop.aborted) await this.#takeBack();
       else await this.#put();
       if (this.#ahead.size === 0) return;
-      await once(this.#bell, 'ring');
+      if (!this.#hasRung) await once(this.#bell, 'ring');
     }
   }
 
   async #put(): Promise<void> {
     if (this.#isDoubtful) {
       this.#isDoubtful = false;
-      // Those that are there are not put a second time.
+      // BullMQ ignores a job whose ID it already has.
       for (const [jobId, plans] of this.#ahead) await this.#queue.add('shard', { plans }, { jobId });
     }
-    while (this.#hasRoom && !this.#campaign.stop.aborted) {
+    while (this.#hasRoom && !this.#isOver && !this.#campaign.stop.aborted) {
       const { value: plans, done } = this.#shards.next();
       if (done === true) return;
       const jobId = randomUUID();
@@ -187,7 +200,7 @@ class OnQueue {
     }
   }
 
-  /** Those that somebody has begun stay. An event tells of each that is gone. */
+  /** Shards that a worker has started stay. An event reports each one that is removed. */
   async #takeBack(): Promise<void> {
     await Promise.all(Array.from(this.#ahead.keys(), (id) => this.#queue.remove(id)));
   }
@@ -200,12 +213,6 @@ function outcomesIn(text: string): readonly SeedOutcome[] {
   } catch {
     return [];
   }
-}
-
-/** Some time after a campaign was told to end. */
-async function ended(stop: AbortSignal): Promise<undefined> {
-  if (!stop.aborted) await once(stop, 'abort');
-  await setTimeout(grace, undefined, { ref: false });
 }
 
 /** Several plans at a time. */

@@ -1,16 +1,17 @@
-// The link to the Redis that holds the shards of campaigns. BullMQ is loaded here alone, when somebody asks for a queue. Part of the rim: the
-// network, the wall clock.
+// The connection to the Redis that holds the shards of campaigns. BullMQ is loaded only here, when the user asks for a queue. Part of the
+// rim: the network, the wall clock.
 
+import { once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { ScenarioFailure } from '../../lab/failure.ts';
 import { release } from '../../lab/release.ts';
+import { Heartbeat, type OutageLimits } from './heartbeat.ts';
 
-/** How long Redis may be away unless somebody says otherwise, milliseconds: it restarts, or another takes its place. */
-const usualPatience = 30_000;
-/** From one try to reach it to the next, milliseconds. */
-const pause = 500;
+/** Between two attempts to reconnect, and the longest wait for Redis to acknowledge a disconnect, milliseconds. */
+const retryDelay = 500;
 
-/** Each release has a queue of its own: another one draws other swarms, and runs them otherwise. */
+/** Each release has a queue of its own, because another release generates other swarms and simulates them differently. */
 export const queueName = release;
 
 const prefix = 'swarmlab';
@@ -18,77 +19,131 @@ const prefix = 'swarmlab';
 export interface Link {
   readonly bullmq: typeof import('bullmq');
   readonly redis: Redis;
-  /** What each part of BullMQ is made with. */
+  /** The options for each BullMQ object. */
   readonly settings: { readonly connection: Redis; readonly prefix: string };
   /** The address, without the password. */
   readonly place: string;
-  /** Has a sentence once Redis has been away for too long. */
+  /** Resolves with a message when an outage has lasted too long. */
   readonly gone: Promise<string>;
+  /** Resolves when Redis does not answer, at once if that is so now. */
+  readonly outage: () => Promise<void>;
+  /** Closes every connection, including those of BullMQ, without waiting for Redis. */
+  readonly close: () => void;
+}
+
+export interface LinkOptions extends Partial<OutageLimits> {
+  /** Cuts short the wait for the first reply. */
+  readonly stop?: AbortSignal;
 }
 
 /**
- * @param say is told in a sentence when Redis is away, and when it is back
- * @throws ScenarioFailure when there is no Redis, or no BullMQ
+ * @param say gets a message when Redis stops answering, and when it is back
+ * @throws ScenarioFailure when Redis does not answer, or BullMQ is not installed
  */
 export async function openLink(
   address: string,
   say: (text: string) => void,
-  patience = usualPatience,
+  { silence = 5_000, patience = 30_000, stop }: LinkOptions = {},
 ): Promise<Link> {
   const place = placeOf(address);
-  const { bullmq, ioredis } = await load();
-  // Nobody waits for a Redis that was never there.
-  let awaySince: number | undefined = Number.NEGATIVE_INFINITY;
-  let reason = '';
-  const redis = new ioredis.Redis(address, {
+  const { bullmq, Client } = await load();
+  // A Redis that was never there is not waited for.
+  let reconnects = false;
+  let reason: string | undefined;
+  const redis = new Client(address, {
     lazyConnect: true,
     maxRetriesPerRequest: null,
-    retryStrategy: () => (awaySince !== undefined && performance.now() - awaySince > patience ? null : pause),
+    disconnectTimeout: retryDelay,
+    retryStrategy: () => (reconnects ? Math.min(retryDelay, patience / 10) : null),
   });
   redis.on('error', (error: Error & { readonly code?: string }) => {
     reason = error.code ?? error.message;
   });
+  const disconnect = trackDuplicates(redis);
   try {
-    await redis.connect();
-    await redis.ping();
+    const connected = redis.connect().then(() => redis.ping());
+    const timeout = setTimeout(2 * silence, undefined, { ref: false });
+    const cancelled = aborted(stop).then(() => setTimeout(retryDelay, undefined, { ref: false }));
+    if ((await Promise.race([connected, timeout, cancelled])) === undefined) throw new Error('no reply');
   } catch (error) {
-    redis.disconnect();
-    throw new ScenarioFailure(refusal(place, reason || String(error)));
+    disconnect();
+    throw new ScenarioFailure(refusal(place, reason ?? (error instanceof Error ? error.message : '')));
   }
-  awaySince = undefined;
-  redis.on('close', () => {
-    if (awaySince !== undefined || redis.status === 'end') return;
-    awaySince = performance.now();
-    say(`${place} does not answer: it has ${patience / 1_000} seconds to come back`);
-  });
-  redis.on('ready', () => {
-    awaySince = undefined;
+  reconnects = true;
+  const heartbeat = new Heartbeat(redis, { silence, patience });
+  heartbeat.on('down', () =>
+    say(`${place} does not answer: it has ${patience / 1_000} seconds to come back`),
+  );
+  heartbeat.on('up', () => {
+    reason = undefined;
     say(`${place} is back`);
   });
-  const gone = new Promise<string>((resolve) => {
-    redis.once('end', () => resolve(`${place} has not come back (${reason}): start it again`));
-  });
-  return { bullmq, redis, settings: { connection: redis, prefix }, place, gone };
+  return {
+    bullmq,
+    redis,
+    settings: { connection: redis, prefix },
+    place,
+    gone: once(heartbeat, 'gone').then(
+      () => `${place} has not come back (${reason ?? 'no reply'}): start it again`,
+    ),
+    outage: async () => {
+      if (!heartbeat.isDown) await once(heartbeat, 'down');
+    },
+    close: () => {
+      reconnects = false;
+      heartbeat.stop();
+      disconnect();
+    },
+  };
 }
 
-/** The releases of the workers that wait at this Redis; undefined where it does not tell. */
+/** Resolves when the signal is aborted, and never without one. */
+export async function aborted(signal: AbortSignal = new AbortController().signal): Promise<undefined> {
+  if (!signal.aborted) await once(signal, 'abort');
+}
+
+/**
+ * BullMQ duplicates the connection for its blocking commands, and closes the copies with QUIT, which a frozen Redis never answers.
+ * @returns a function that closes the connection and its copies for good
+ */
+function trackDuplicates(redis: Redis): () => void {
+  const connections = [redis];
+  const duplicate = redis.duplicate.bind(redis);
+  redis.duplicate = (options) => {
+    const copy = duplicate(options);
+    connections.push(copy);
+    return copy;
+  };
+  return () => {
+    for (const connection of connections) {
+      connection.disconnect();
+      // BullMQ reconnects when a pause ends, and the open socket would keep the process alive.
+      connection.connect = () => Promise.reject(new Error('Connection is closed.'));
+    }
+  };
+}
+
+/** The releases of the workers in this database of Redis; undefined if the server does not list its clients. */
 export async function releasesAt({ redis }: Link): Promise<ReadonlySet<string> | undefined> {
   const clients = await redis.client('LIST').catch(() => undefined);
   if (typeof clients !== 'string') return undefined;
-  // BullMQ names the connection of a worker by its queue.
-  const names = clients.matchAll(new RegExp(` name=${prefix}:([A-Za-z0-9+/=]+) `, 'g'));
-  return new Set(Array.from(names, ([, name = '']) => Buffer.from(name, 'base64').toString()));
+  // The list has the clients of all databases. BullMQ names the connection of a worker after its queue.
+  const worker = new RegExp(` name=${prefix}:([A-Za-z0-9+/=]+) .*\\bdb=${redis.options.db ?? 0} `, 'g');
+  return new Set(
+    Array.from(clients.matchAll(worker), ([, name = '']) => Buffer.from(name, 'base64').toString()),
+  );
 }
 
 async function load() {
   try {
-    return { bullmq: await import('bullmq'), ioredis: await import('ioredis') };
+    // ioredis has no export named `Redis` before 5.2.5.
+    return { bullmq: await import('bullmq'), Client: (await import('ioredis')).default.default };
   } catch {
     throw new ScenarioFailure('--queue needs BullMQ, which is not installed: npm install bullmq ioredis');
   }
 }
 
-/** What may be printed of an address. @throws ScenarioFailure */
+/** The part of an address that may be printed. @throws ScenarioFailure */
 function placeOf(address: string): string {
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (url === undefined || !/^rediss?:$/.test(url.protocol) || url.hostname === '') {

@@ -1,5 +1,7 @@
 // Campaigns over a real Redis: what workers find there is what one run finds, whoever is killed on the way.
 
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { QueueEvents, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -7,6 +9,7 @@ import { promising } from '../../../src/check/begun.ts';
 import { drawPlan } from '../../../src/check/draw.ts';
 import { outcomeOf, type SeedOutcome } from '../../../src/check/outcome.ts';
 import { type Campaign, runOnQueue } from '../../../src/check/queue/campaign.ts';
+import { runWorker } from '../../../src/check/queue/worker.ts';
 import { tryAndVary } from '../../../src/check/vary.ts';
 import type { Plan } from '../../../src/lab/plan/plan.ts';
 import { release } from '../../../src/lab/release.ts';
@@ -31,7 +34,12 @@ describe.skipIf(!hasRedis)('a queue', () => {
   beforeEach(async () => {
     redis = await TestRedis.start();
   });
-  afterEach(killAll);
+  const stuckWorkers: Worker[] = [];
+  afterEach(async () => {
+    redis.thaw();
+    for (const worker of stuckWorkers.splice(0)) await worker.close(true);
+    await killAll();
+  });
 
   /** What a campaign hears and is told; `heard` is called with each outcome. */
   async function run(plans: readonly Plan[], options: Partial<Campaign> = {}) {
@@ -142,6 +150,83 @@ describe.skipIf(!hasRedis)('a queue', () => {
     expect(trouble).toBe(
       `${redis.address}: seed 1 has ended its process with SIGKILL: run again with --seeds 1`,
     );
+  });
+
+  /** A worker in this process that never finishes a shard. `onShard` is called when it takes one. */
+  function stuckWorker(onShard: () => void, address = redis.address) {
+    const run = () => new Promise<string>(onShard);
+    const worker = new Worker(release, run, { connection: { url: address }, prefix: 'swarmlab' });
+    worker.on('error', () => {});
+    stuckWorkers.push(worker);
+    return worker;
+  }
+
+  test('a frozen Redis ends the campaign', async () => {
+    stuckWorker(() => redis.freeze());
+    const { said, trouble } = await run(drawn(1, 3), { silence: 400, patience: 500 });
+    expect(said.at(-1)).toBe(`${redis.address} does not answer: it has 0.5 seconds to come back`);
+    expect(trouble).toMatch(/ has not come back \(no reply\): start it again, /);
+  });
+
+  test('a frozen Redis may come back, and does not delay Ctrl-C', async () => {
+    stuckWorker(() => redis.freeze());
+    const stop = new AbortController();
+    const steps = [() => redis.thaw(), () => redis.freeze(), () => stop.abort()];
+    const said: string[] = [];
+    const say = (text: string) => {
+      if (text.startsWith('no worker')) return;
+      said.push(text);
+      steps.shift()?.();
+    };
+    const { trouble } = await run(drawn(1, 3), { silence: 400, grace: 1, stop: stop.signal, say });
+    expect(said.join()).toMatch(/does not answer.*is back.*does not answer/);
+    expect(trouble).toBe(`${redis.address} does not answer: 3 shards may still be on the queue`);
+  });
+
+  test('a Redis that is frozen from the start is reported', async () => {
+    redis.freeze();
+    const { trouble } = await run(drawn(1, 1), { silence: 50 });
+    expect(trouble).toContain(`${redis.address} does not answer (no reply)`);
+  });
+
+  test.each([
+    ['by itself', 500, 'has not come back (no reply): start it again, then this worker'],
+    ['when it is stopped', 600_000, 'stopped while'],
+  ])('a worker whose Redis is frozen ends %s', async (_, patience, message) => {
+    const stop = new AbortController();
+    const onMessage = () => patience > 500 && stop.abort();
+    const options = { workers: 1, stop: stop.signal, silence: 400, patience, onMessage };
+    await expect(runWorker(redis.address, { ...options, onReady: () => redis.freeze() })).rejects.toThrow(
+      message,
+    );
+  });
+
+  test('workers in another database do not count', async () => {
+    await stuckWorker(() => {}, `${redis.address}/2`).waitUntilReady();
+    const stop = AbortSignal.abort();
+    const messagesIn = async (database: number) => {
+      const said: string[] = [];
+      const say = (text: string) => said.push(text);
+      await runOnQueue(`${redis.address}/${database}`, { plans: [], hear: () => {}, say, stop });
+      return said;
+    };
+    expect(await messagesIn(1)).toEqual([
+      expect.stringContaining(`no worker waits at ${redis.address}/1 yet`),
+    ]);
+    expect(await messagesIn(2)).toEqual([]);
+  });
+
+  test('SIGTERM removes the waiting shards from the queue', async () => {
+    const events = new QueueEvents(release, { connection: { url: redis.address }, prefix: 'swarmlab' });
+    await events.waitUntilReady();
+    const args = ['--import', 'tsx', 'src/cli.ts', 'check', '--seeds', '1..5000', '--queue', redis.address];
+    const command = spawn(process.execPath, args, { stdio: 'ignore' });
+    events.once('waiting', () => command.kill('SIGTERM'));
+    expect(await once(command, 'exit')).toEqual([1, null]);
+    await events.close();
+    const client = new Redis(redis.address);
+    expect(await client.llen(`swarmlab:${release}:wait`)).toBe(0);
+    client.disconnect();
   });
 
   test('workers of another version are refused in a sentence', async () => {

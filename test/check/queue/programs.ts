@@ -62,6 +62,15 @@ export class TestRedis {
     this.#server = await start('redis-server', args, /Ready to accept connections/);
   }
 
+  /** The process stops, and its connections stay open. */
+  freeze(): void {
+    this.#server?.kill('SIGSTOP');
+  }
+
+  thaw(): void {
+    this.#server?.kill('SIGCONT');
+  }
+
   async stop(): Promise<void> {
     if (this.#server !== undefined) await kill(this.#server);
   }
