@@ -142,19 +142,19 @@ program
 
 const check = program
   .command('check')
-  .description('look for what breaks a promise: faults and commands, drawn by seed after seed')
+  .description('test a stack file against common failures, or run a scenario under random faults')
   .argument(
     '[file]',
-    'a stack file; or a plan, script, scenario or saved session that each run begins with; without one whole swarms are drawn',
+    'a stack file; or a plan, script, scenario or saved session that each run begins with; without one, whole swarms are generated',
   )
-  .option('--promise <line>', 'what must hold, such as "web.running >= 2"; again for more', listed, [])
+  .option('--promise <line>', 'a property that must hold, such as "web.running >= 2"; repeatable', listed, [])
   .addOption(
     new Option('--seeds <range>', 'the seeds, as in 1..1000 or 3,7,11')
       .argParser(seedList)
       .default(seedList('1..100'), '1..100'),
   )
   .addOption(
-    new Option('--for <time>', 'run seeds for so long, as in 10m, instead')
+    new Option('--for <time>', 'run seeds for this long instead, as in 10m')
       .argParser(wallTime)
       .conflicts('seeds'),
   )
@@ -168,8 +168,8 @@ const check = program
       'let `swarmlab worker`s run the seeds: the address of their Redis, as in redis://localhost:6379',
     ).conflicts('workers'),
   )
-  .option('--json', 'print a line of JSON for each seed, and shorten nothing')
-  .option('--junit <file>', 'write the results as build servers read them')
+  .option('--json', 'print a line of JSON for each seed and a summary line, without shrinking')
+  .option('--junit <file>', 'write a JUnit XML report')
   .option(
     '--survive <what>',
     'of a stack file: what it must survive besides, such as "any 2 workers"; again for more',
@@ -185,15 +185,18 @@ const check = program
   .option('--markdown', 'of a stack file: print the report as Markdown')
   .action(async (file: string | undefined, flags: CheckFlags) => {
     const { checkCommand } = await withoutHeaders(() => import('./check/command.ts'));
+    // A check whose output is cut off, as by `| head`, has not passed.
+    exitCode = exitCodes.failed;
     exitCode = await checkCommand(file, flags);
   });
 
 check
   .command('merge')
-  .description('tell what shards have found, from what they printed with --json')
+  .description('combine the --json output of shards; fail if a shard is missing or unfinished')
   .argument('<places...>', 'files, or folders of them')
   .action(async (places: readonly string[], _: object, merge: Command) => {
     const { mergeCommand } = await withoutHeaders(() => import('./check/merge.ts'));
+    exitCode = exitCodes.failed;
     exitCode = await mergeCommand(places, merge.optsWithGlobals<CheckFlags>());
   });
 

@@ -1,4 +1,4 @@
-// What each run of a campaign begins with, from a file. Part of the rim: reads files, and tries what they do.
+// Reads the setup that each run of a campaign begins with. Part of the rim: reads a file, and runs it without faults.
 
 import { listOf } from '../lab/explain/explanation.ts';
 import { ScenarioFailure } from '../lab/failure.ts';
@@ -13,10 +13,10 @@ import { rehearse } from './rehearsal.ts';
 import { tryPlan } from './try.ts';
 
 /**
- * @param file without one whole swarms are drawn
- * @param say is told in a sentence of what the file does in vain
+ * @param file without one, whole swarms are generated
+ * @param say gets a warning about a command of a saved session that fails
  * @returns the plan of each seed
- * @throws ScenarioFailure for a file or a promise that cannot be read
+ * @throws ScenarioFailure for a file or a property that cannot be read
  */
 export async function plansOf(
   file: string | undefined,
@@ -38,26 +38,48 @@ function isPromise(line: string): boolean {
 async function planOf(file: string, say: (text: string) => void): Promise<Plan> {
   const { text, hasFailed } = await readWorld(file);
   const { plan, saved } = planIn(file, text);
-  // A promise that is broken without any trouble is what a campaign looks for, and everything else is a mistake.
+  // A property that is violated even without faults is a finding. Any other failure is an error in the file.
   if (hasFailed && (await tryPlan(plan)).broken === undefined)
-    throw new ScenarioFailure(`${file} fails by itself, for the reason above: mend that first`);
-  // Scripts and scenarios have said what fails in them.
+    throw new ScenarioFailure(`${file} fails even without faults, for the reason above: fix that first`);
+  // Scripts and scenarios have already printed their errors.
   if (kindOf(file) !== 'plan') return plan;
   const { failures, session } = await rehearse(plan);
   const untyped = servicesIn(saved).filter((name) => !servicesIn(session).includes(name));
   if (untyped.length > 0) {
     throw new ScenarioFailure(
-      `${file}: nobody has typed in the lab what made ${listOf(untyped)}, as with other docker clients: begin with a script that does`,
+      `${file}: the session has no commands that create ${listOf(untyped)} (another docker client may have): start from a script that creates them`,
     );
   }
   const [first] = failures;
-  if (first === undefined) return plan;
-  const what = `${file}: ${JSON.stringify(first.line)} fails even without trouble: ${first.said}`;
-  // People edit plans. A session is as it was, typing errors and all.
+  if (first === undefined) return inLastWorld(file, plan, session);
+  const what = `${file}: ${JSON.stringify(first.line)} fails even without faults: ${first.said}`;
+  // A plan can be edited. A saved session is a record, typing errors included.
   if (saved === undefined || isPromise(first.line))
-    throw new ScenarioFailure(`${what}: mend that line, or take it out`);
+    throw new ScenarioFailure(`${what}: fix or remove that line`);
   say(what);
-  return plan;
+  return inLastWorld(file, plan, session);
+}
+
+const newWorld = /\blab\s+(?:cluster\b|seed\s+[^\s;&|)])/;
+const leadingNewWorld = /^\s*lab\s+(?:cluster|seed)\b[^;&|\n]*(?:;|&&|\n|$)\s*/;
+
+/**
+ * `lab cluster` or `lab seed` among the lines would replace the world of each run: with the same seed every time, without the properties,
+ * and with other machines than the faults name. So the plan begins in the world that the last such command creates.
+ * @param session has run the plan
+ */
+function inLastWorld(file: string, plan: Plan, { beginning }: Session): Plan {
+  const index = plan.lines.findLastIndex(({ type }) => newWorld.test(type));
+  const line = plan.lines[index];
+  if (line === undefined) return plan;
+  const rest = line.type.replace(leadingNewWorld, '');
+  if (newWorld.test(rest)) {
+    throw new ScenarioFailure(
+      `${file}: ${JSON.stringify(line.type)} would replace the swarm and the seed of each run: give \`lab cluster\` or \`lab seed\` a line of its own`,
+    );
+  }
+  const lines = [...(rest === '' ? [] : [{ ...line, type: rest }]), ...plan.lines.slice(index + 1)];
+  return { ...plan, cluster: beginning.cluster, fresh: beginning.fresh, lines };
 }
 
 function servicesIn(session: Session | undefined): readonly string[] {

@@ -1,38 +1,38 @@
-// `swarmlab check`: runs seed after seed, and tells of each promise that was broken by the shortest script that breaks it. Part of the rim:
+// `swarmlab check`: runs one seed after another, and reports each violated property with a shrunk script that violates it. Part of the rim:
 // files, processes, the wall clock.
 
+import { createHash } from 'node:crypto';
 import process from 'node:process';
 import { exitCodes } from '../lab/exit-codes.ts';
 import { ScenarioFailure } from '../lab/failure.ts';
 import { complain, Progress, print } from '../lab/output.ts';
 import type { Plan } from '../lab/plan/plan.ts';
+import { release } from '../lab/release.ts';
 import { checkSavePlace } from '../lab/session-file.ts';
 import { plansOf } from './beginning.ts';
-import { conclude, type TellFlags } from './conclude.ts';
+import { conclude, type ReportFlags } from './conclude.ts';
 import { outcomeOf, type SeedOutcome } from './outcome.ts';
+import type { Campaign } from './queue/campaign.ts';
 import { runInProcesses } from './seed-process.ts';
+import { type RunRecord, type Shard, seedSetOf, seedsOfShard, wholeCampaign } from './shard.ts';
 import { isStackFile, type StackFlags, stackCommand, swarmCommand } from './stack/command.ts';
 import { Tally } from './tally.ts';
 import { tryAndVary } from './vary.ts';
 
-export interface CheckFlags extends TellFlags, StackFlags {
+export type { Shard } from './shard.ts';
+
+export interface CheckFlags extends ReportFlags, StackFlags {
   /** The address of a Redis whose workers run the seeds. */
   readonly queue?: string;
   readonly promise: readonly string[];
   readonly seeds: readonly string[];
-  /** Wall time for which seeds are run, milliseconds, instead of those of a list. */
+  /** Runs the seeds 1, 2, 3 and so on for this wall-clock time, in milliseconds, instead of `seeds`. */
   readonly for?: number;
   readonly workers: number;
-  /** The third of sixteen parts of the seeds: `3/16`. */
   readonly shard?: Shard;
 }
 
-export interface Shard {
-  readonly number: number;
-  readonly of: number;
-}
-
-/** @param file what each run begins with; without one whole swarms are drawn @returns the exit code */
+/** @param file what each run begins with; without one, whole swarms are generated @returns the exit code */
 export async function checkCommand(file: string | undefined, flags: CheckFlags): Promise<number> {
   if (file === undefined && flags.swarm !== undefined) return await swarmCommand(flags.swarm, flags);
   if (file !== undefined && isStackFile(file)) {
@@ -40,79 +40,137 @@ export async function checkCommand(file: string | undefined, flags: CheckFlags):
     complain('--queue is for seeds, and the check of a stack has none: leave it out');
     return exitCodes.failed;
   }
-  const begun = performance.now();
+  let planOf: (seed: string) => Plan;
+  try {
+    if (flags.junit !== undefined) checkSavePlace(flags.junit, '--junit');
+    planOf = await plansOf(file, flags.promise, complain);
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    complain(error.message);
+    return exitCodes.failed;
+  }
+  return await runCampaign(file, planOf, flags);
+}
+
+async function runCampaign(
+  file: string | undefined,
+  planOf: (seed: string) => Plan,
+  flags: CheckFlags,
+): Promise<number> {
+  const { shard = wholeCampaign, for: time } = flags;
+  const requested = [...new Set(flags.seeds)];
+  const seeds = seedsOfShard(requested, shard);
+  const campaign = createHash('sha256')
+    .update(JSON.stringify([release, planOf('1')]))
+    .digest('hex')
+    .slice(0, 12);
+  const start = performance.now();
   const outcomes: SeedOutcome[] = [];
   const tally = new Tally();
-  const progress = new Progress(flags.seeds.length);
+  const progress = new Progress(seeds.length);
   const hear = (outcome: SeedOutcome): void => {
     outcomes.push(outcome);
-    if (flags.json === true) print(JSON.stringify(outcome));
+    if (flags.json === true) print(JSON.stringify({ ...outcome, campaign }));
     else {
       tally.add(outcome);
-      const wall = performance.now() - begun;
-      const share = flags.for === undefined ? outcomes.length / flags.seeds.length : wall / flags.for;
-      progress.tell(share, tally.text(wall));
+      const wall = performance.now() - start;
+      progress.tell(time === undefined ? outcomes.length / seeds.length : wall / time, tally.text(wall));
     }
   };
   const say = (text: string): void => {
     progress.end();
     complain(text);
   };
-  const stop = stopping(flags.for);
-  let trouble: string | undefined;
+  const stop = stopping(time);
+  const problems: string[] = [];
   try {
-    if (flags.junit !== undefined) checkSavePlace(flags.junit, '--junit');
-    const plans = plansIn(flags, await plansOf(file, flags.promise, complain));
-    if (flags.queue !== undefined) {
-      const { runOnQueue } = await import('./queue/campaign.ts');
-      await runOnQueue(flags.queue, { plans, hear, say, stop: stop.signal });
-    } else if (flags.workers > 1) await runInProcesses(flags.workers, plans, hear, stop.signal);
-    else {
-      for (const plan of plans) {
-        if (stop.signal.aborted) break;
-        hear(outcomeOf(plan.seed, await tryAndVary(plan)));
-        // Lets Ctrl-C be heard.
-        await new Promise(setImmediate);
-      }
-    }
+    const plans = plansFor(time === undefined ? seeds : endlessSeeds(shard), planOf);
+    await runPlans({ plans, hear, say, stop: stop.signal }, flags);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    trouble = error.message;
+    problems.push(error.message);
   } finally {
     stop.end();
     progress.end();
   }
-  if (stop.signal.aborted && outcomes.length === 0)
-    trouble ??= 'no seed was run to its end, so nothing is known';
-  if (trouble === undefined) return await conclude(outcomes, flags, performance.now() - begun);
-  // What was found until then is told.
-  if (outcomes.length > 0) await conclude(outcomes, flags, performance.now() - begun);
-  complain(trouble);
-  return exitCodes.failed;
+  const signal = stop.received();
+  if (signal !== undefined && (time !== undefined || outcomes.length < seeds.length)) {
+    const total = time === undefined ? ` of ${seeds.length}` : '';
+    problems.push(`interrupted by ${signal} after ${outcomes.length}${total} seeds: the rest is not tested`);
+  }
+  const subject = shard.of === 1 ? 'the campaign' : `shard ${shard.number}/${shard.of}`;
+  if (time === undefined && seeds.length === 0)
+    problems.push(`${subject} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
+  const run: RunRecord = {
+    campaign,
+    ...(file !== undefined && { file }),
+    ...(time === undefined && { requested: seedSetOf(requested) }),
+    shard,
+    finished: problems.length === 0 && outcomes.length > 0,
+  };
+  return await conclude(
+    {
+      outcomes,
+      problems: problems.map((message) => ({ subject, message })),
+      needsFaults: file !== undefined,
+      run,
+      wall: performance.now() - start,
+      skipsShrinking: signal === 'SIGTERM',
+    },
+    flags,
+  );
 }
 
-/** The plans of a shard, or of the seeds 1, 2, 3 ... where time decides. */
-function* plansIn(
-  { seeds, for: time, shard = { number: 1, of: 1 } }: CheckFlags,
-  planOf: (seed: string) => Plan,
-): Generator<Plan> {
-  for (let i = shard.number - 1; time !== undefined || i < seeds.length; i += shard.of)
-    yield planOf(time === undefined ? (seeds[i] ?? '') : String(i + 1));
+/** @throws ScenarioFailure when seeds are lost */
+async function runPlans(campaign: Campaign, { queue, workers }: CheckFlags): Promise<void> {
+  const { plans, hear, stop } = campaign;
+  if (queue !== undefined) {
+    const { runOnQueue } = await import('./queue/campaign.ts');
+    await runOnQueue(queue, campaign);
+  } else if (workers > 1) await runInProcesses(workers, plans, hear, stop);
+  else {
+    for (const plan of plans) {
+      if (stop.aborted) break;
+      hear(outcomeOf(plan.seed, await tryAndVary(plan)));
+      // Lets the event loop deliver signals.
+      await new Promise(setImmediate);
+    }
+  }
 }
 
-/** Node.js takes no more milliseconds: 24 days. */
+function* plansFor(seeds: Iterable<string>, planOf: (seed: string) => Plan): Generator<Plan> {
+  for (const seed of seeds) yield planOf(seed);
+}
+
+function* endlessSeeds({ number, of }: Shard): Generator<string> {
+  for (let seed = number; ; seed += of) yield String(seed);
+}
+
+/** The longest timeout that Node.js accepts, milliseconds: 24 days. */
 const longestTimer = 2 ** 31 - 1;
 
-/** Ctrl-C, or the end of the time, ends a campaign after the seed that is under way. @param time milliseconds */
-function stopping(time?: number): { readonly signal: AbortSignal; readonly end: () => void } {
+interface Stopping {
+  readonly signal: AbortSignal;
+  /** The process signal that interrupted the campaign, if any. */
+  readonly received: () => NodeJS.Signals | undefined;
+  readonly end: () => void;
+}
+
+/** Ctrl-C, SIGTERM or the end of the time stops a campaign after the seeds in progress. @param time milliseconds */
+function stopping(time?: number): Stopping {
   const stop = new AbortController();
-  const press = (): void => stop.abort();
-  process.once('SIGINT', press);
-  const timer = time === undefined ? undefined : setTimeout(press, Math.min(time, longestTimer));
+  let received: NodeJS.Signals | undefined;
+  const interrupt = (signal: NodeJS.Signals): void => {
+    received = signal;
+    stop.abort();
+  };
+  process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
+  const timer = time === undefined ? undefined : setTimeout(() => stop.abort(), Math.min(time, longestTimer));
   return {
     signal: stop.signal,
+    received: () => received,
     end: () => {
-      process.off('SIGINT', press);
+      process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
       clearTimeout(timer);
     },
   };

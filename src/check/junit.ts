@@ -1,4 +1,4 @@
-// Results as build servers read them: JUnit's XML.
+// Results as JUnit XML.
 
 export interface Case {
   readonly name: string;

@@ -1,4 +1,4 @@
-// Rare moments of a run. A campaign counts how many seeds come to each: of one that none has reached it has tried nothing.
+// Coverage points: rare states of a run. A coverage point that no seed of a campaign reaches is untested.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';

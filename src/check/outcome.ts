@@ -1,4 +1,4 @@
-// What a campaign has found, as data: a line of JSON for each seed. Shards write such lines, and `swarmlab check merge` reads them.
+// The `--json` output of a campaign: a line for each seed, then a summary line. Shards write it, and `swarmlab check merge` reads it.
 
 import { isRecord } from '../lab/check.ts';
 import { ScenarioFailure } from '../lab/failure.ts';
@@ -9,6 +9,7 @@ import type { FaultCounts } from './fault-counts.ts';
 import { suiteText } from './junit.ts';
 import type { Mark } from './marks.ts';
 import type { Result } from './result.ts';
+import { compareSeeds, isRunRecord, type RunRecord } from './shard.ts';
 
 export interface SeedOutcome {
   readonly seed: string;
@@ -18,17 +19,17 @@ export interface SeedOutcome {
   readonly events: number;
   readonly digest: string;
   readonly marks: readonly Mark[];
-  /** Absent in the files of release 0.1.0. */
+  /** Absent in files of the first release that had campaigns. */
   readonly faults?: FaultCounts;
-  /** Both for seeds that have not passed: what was broken, and the plan that breaks it. */
+  /** As in `RunRecord`. The command adds it when it prints the line. */
+  readonly campaign?: string;
+  /** Both only for seeds that failed: the violation, and the plan that causes it. */
   readonly broken?: BrokenPromise;
   readonly plan?: Plan;
 }
 
-export function outcomeOf(
-  seed: string,
-  { broken, plan, time, events, digest, marks, faults }: Result,
-): SeedOutcome {
+export function outcomeOf(seed: string, result: Result): SeedOutcome {
+  const { broken, plan, time, events, digest, marks, faults } = result;
   return {
     seed,
     passed: broken === undefined,
@@ -41,24 +42,63 @@ export function outcomeOf(
   };
 }
 
-/** The outcomes in what a shard has printed; other lines are skipped. @throws ScenarioFailure for a line that is cut off or damaged */
-export function readOutcomes(text: string, file: string): readonly SeedOutcome[] {
-  return text.split('\n').flatMap((line, i) => {
-    if (!line.startsWith('{"seed":')) return [];
-    const outcome = read(line);
-    if (outcome !== undefined) return [outcome];
-    throw new ScenarioFailure(
-      `${file}: line ${i + 1} is no result of \`swarmlab check --json\`: its end may be missing; run its shard again`,
-    );
-  });
+export interface SummaryLine {
+  /** How many seeds ran. */
+  readonly seeds: number;
+  /** Absent in files of the first release that had campaigns. */
+  readonly run?: RunRecord;
 }
 
-function read(line: string): SeedOutcome | undefined {
+/** The output of one or more runs. */
+export interface Output {
+  readonly outcomes: readonly SeedOutcome[];
+  readonly summaries: readonly SummaryLine[];
+  /** Results that are cut off or damaged, each with its seed if that can be read. */
+  readonly damaged: readonly { readonly line: number; readonly seed: string | undefined }[];
+}
+
+/** When files are concatenated, a result that is cut off shares its line with the first result of the next file. */
+const nextResult = /(?=\{"seed":"(?:[^"\\]|\\.)*","passed":|\{"seeds":\d)/;
+
+/** Other text, such as warnings in the same log, is skipped. */
+export function readOutput(text: string): Output {
+  const outcomes: SeedOutcome[] = [];
+  const summaries: SummaryLine[] = [];
+  const damaged: Output['damaged'][number][] = [];
+  for (const [i, line] of text.split('\n').entries()) {
+    for (const part of line.split(nextResult)) {
+      if (!/^\{"seeds?":/.test(part)) continue;
+      const result = resultIn(part);
+      if (result === undefined) damaged.push({ line: i + 1, seed: /^\{"seed":"([^"\\]*)"/.exec(part)?.[1] });
+      else if ('seed' in result) outcomes.push(result);
+      else summaries.push(result);
+    }
+  }
+  return { outcomes, summaries, damaged };
+}
+
+/** @throws ScenarioFailure for a line that is cut off or damaged */
+export function readOutcomes(text: string, file: string): readonly SeedOutcome[] {
+  const { outcomes, damaged } = readOutput(text);
+  if (damaged[0] !== undefined) throw new ScenarioFailure(damagedText(file, damaged[0].line));
+  return outcomes;
+}
+
+export function damagedText(file: string, line: number): string {
+  return `${file}: line ${line} is no result of \`swarmlab check --json\`: its end may be missing; run its shard again`;
+}
+
+function resultIn(text: string): SeedOutcome | SummaryLine | undefined {
   try {
-    const data: unknown = JSON.parse(line);
-    if (!isOutcome(data)) return undefined;
-    if (data.plan !== undefined) checkPlan(data.plan);
-    return data;
+    const data: unknown = JSON.parse(text);
+    if (isOutcome(data)) {
+      if (data.plan !== undefined) checkPlan(data.plan);
+      return data;
+    }
+    if (!isRecord(data) || typeof data.seeds !== 'number') return undefined;
+    const { seeds, campaign } = data;
+    if (campaign === undefined) return { seeds };
+    return isRunRecord(data) ? { seeds, run: data } : undefined;
   } catch {
     return undefined;
   }
@@ -68,11 +108,17 @@ function isOutcome(data: unknown): data is SeedOutcome {
   if (!isRecord(data) || typeof data.seed !== 'string' || typeof data.passed !== 'boolean') return false;
   if (typeof data.time !== 'number' || typeof data.events !== 'number' || !Array.isArray(data.marks))
     return false;
-  const { passed, broken, plan } = data;
+  const { passed, broken, plan, faults } = data;
+  if (faults !== undefined && !isFaultCounts(faults)) return false;
   return passed || (isRecord(broken) && typeof broken.promise === 'string' && plan !== undefined);
 }
 
-/** The first seed that broke each promise. */
+function isFaultCounts(data: unknown): boolean {
+  if (!isRecord(data) || !isRecord(data.byKind)) return false;
+  return [data.total, data.leader, ...Object.values(data.byKind)].every(Number.isInteger);
+}
+
+/** For each property that was violated, the first seed that violated it. */
 export function findings(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
   const seen = new Set<string>();
   return [...outcomes].sort(bySeed).filter(({ broken }) => {
@@ -82,17 +128,25 @@ export function findings(outcomes: readonly SeedOutcome[]): readonly SeedOutcome
   });
 }
 
-/** Numbers by their size. Workers tell of seeds in any order, and the same seeds give the same report. */
-function bySeed({ seed: one }: SeedOutcome, { seed: other }: SeedOutcome): number {
-  return one.length - other.length || (one < other ? -1 : 1);
+/** Workers report seeds in any order, and the same seeds must give the same report. */
+function bySeed(one: SeedOutcome, other: SeedOutcome): number {
+  return compareSeeds(one.seed, other.seed);
 }
 
-/** What build servers read. */
-export function junitText(outcomes: readonly SeedOutcome[]): string {
-  return suiteText(
-    [...outcomes].sort(bySeed).map(({ seed, broken }) => ({
+/** A reason why a campaign cannot pass, other than a seed that failed. */
+export interface Problem {
+  /** What it concerns, such as `shard 2/4` or a file: the name of its JUnit test case. */
+  readonly subject: string;
+  readonly message: string;
+}
+
+/** A JUnit XML report with a test case for each seed, and a failed one for each problem. */
+export function junitText(outcomes: readonly SeedOutcome[], problems: readonly Problem[] = []): string {
+  return suiteText([
+    ...[...outcomes].sort(bySeed).map(({ seed, broken }) => ({
       name: `seed ${seed}`,
       ...(broken && { failure: `${broken.promise}: ${broken.found}` }),
     })),
-  );
+    ...problems.map(({ subject, message }) => ({ name: subject, failure: message })),
+  ]);
 }

@@ -1,4 +1,4 @@
-// Runs what a campaign begins with, before anything goes wrong in it. Part of the rim: waits for the terminals.
+// The baseline run of a campaign's setup, without injected faults. Part of the rim: waits for the terminals.
 
 import { ScenarioFailure } from '../lab/failure.ts';
 import type { Plan } from '../lab/plan/plan.ts';
@@ -23,7 +23,7 @@ export interface Rehearsal {
   readonly session: Session;
 }
 
-/** Types the lines of a plan, with no trouble between them. */
+/** Runs the lines of a plan, and collects those that fail. */
 export async function rehearse(plan: Plan): Promise<Rehearsal> {
   const { seed, cluster, fresh = false } = plan;
   const session = new Session({ seed, cluster, fresh });

@@ -7,7 +7,7 @@ import { tryAndVary } from './vary.ts';
 
 process.on('message', async (plan: Plan) => {
   const outcome = outcomeOf(plan.seed, await tryAndVary(plan));
-  // Who has sent it may be gone.
+  // The parent process may be gone.
   if (process.connected) process.send?.(outcome);
 });
 // Ctrl-C reaches every process of a terminal. The command ends this one, when the seed under way is over.

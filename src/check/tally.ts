@@ -1,4 +1,4 @@
-// How far a campaign has come, in a line.
+// The progress line of a campaign.
 
 import { formatTime } from '../lab/time.ts';
 import { type Mark, marks } from './marks.ts';
@@ -17,14 +17,14 @@ export class Tally {
     for (const mark of outcome.marks) this.#reached.add(mark);
   }
 
-  /** @param wall how long it has gone on, milliseconds */
+  /** @param wall wall-clock time so far, milliseconds */
   text(wall: number): string {
     return [
       `${this.#seeds} ${this.#seeds === 1 ? 'seed' : 'seeds'}`,
       ...(this.#failed > 0 ? [`${this.#failed} failed`] : []),
       `${((this.#seeds * 1_000) / wall).toFixed(1)} a second`,
       `${formatTime(this.#time).replace(/\..*/, '')} virtual`,
-      `${this.#reached.size} of ${marks.length} rare moments`,
+      `${this.#reached.size} of ${marks.length} coverage points`,
     ].join(', ');
   }
 }

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { plansOf } from '../../src/check/beginning.ts';
+import { tryPlan } from '../../src/check/try.ts';
 import { Terminals } from '../../src/lab/plan/terminals.ts';
 import { Session } from '../../src/lab/session.ts';
 import { second } from '../../src/model/duration.ts';
@@ -52,7 +53,7 @@ test.each([
   [
     'service.json',
     plan('docker ps', 'docker service scale web=3'),
-    'service.json: "docker service scale web=3" fails even without trouble: web: Error response from daemon: service web not found: mend that line, or take it out',
+    'service.json: "docker service scale web=3" fails even without faults: web: Error response from daemon: service web not found: fix or remove that line',
   ],
   ['machine.json', plan('lab crash worker9'), 'lab crash: there is no machine worker9; there are'],
   ['promise.json', plan('lab promise web'), 'nothing is promised by "web": say web.running >= 2'],
@@ -60,13 +61,31 @@ test.each([
   [
     'served.json',
     releasedSession(3, 'quiet'),
-    'served.json: nobody has typed in the lab what made agent, cache and web, as with other docker clients: begin with a script that does',
+    'served.json: the session has no commands that create agent, cache and web (another docker client may have): start from a script that creates them',
   ],
-  ['script.sh', 'dokcer ps', 'script.sh fails by itself, for the reason above: mend that first'],
+  ['inner.json', plan('true && lab seed 7'), 'would replace the swarm and the seed of each run'],
+  ['script.sh', 'dokcer ps', 'script.sh fails even without faults, for the reason above: fix that first'],
 ])('%s begins none', async (name, text, sentence) => {
   const said = await begin(name, text);
   expect(said).toContain(sentence);
   expect(said).toMatch(/^ScenarioFailure: \w+\.(?:json|sh)\b[^\n]*$/);
+});
+
+test.each([
+  [['docker ps', 'lab cluster --managers 1 --workers 2 --seed 7', 'docker node ls']],
+  [['lab cluster --managers 1 --workers 2', 'lab seed 7 && docker node ls']],
+])('the seeds of the campaign replace the seed of the lines %j', async (lines) => {
+  const file = join(folder, 'own-seed.json');
+  writeFileSync(file, plan(...lines));
+  const planOf = await plansOf(file, ['managers 9'], () => {});
+  const over = vi.fn();
+  const { broken } = await tryPlan(planOf('3'), { over });
+  expect(over.mock.calls[0]?.[0].beginning).toMatchObject({
+    seed: '3',
+    cluster: { managers: 1, workers: 2 },
+  });
+  expect(planOf('3').lines[1]?.type).toBe('docker node ls');
+  expect(broken?.promise).toBe('managers 9');
 });
 
 test('a session may hold typing errors, which are told', async () => {
@@ -77,6 +96,6 @@ test('a session may hold typing errors, which are told', async () => {
   await terminals.advance(10 * second, () => true);
   expect(await begin('session.json', session.save())).toMatchObject({
     lines: expect.arrayContaining(['docker service create -d --name web nginx']),
-    said: ['session.json: "dokcer ps" fails even without trouble: bash: dokcer: command not found'],
+    said: ['session.json: "dokcer ps" fails even without faults: bash: dokcer: command not found'],
   });
 });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { SeedOutcome } from '../../src/check/outcome.ts';
 import { Tally } from '../../src/check/tally.ts';
 
-test('a line has the seeds, what failed, the speed, the virtual time and the rare moments', () => {
+test('a line has the seeds, what failed, the speed, the virtual time and the coverage points', () => {
   const tally = new Tally();
   const outcome: SeedOutcome = {
     seed: '1',
@@ -15,7 +15,9 @@ test('a line has the seeds, what failed, the speed, the virtual time and the rar
     marks: ['a node leaves'],
   };
   tally.add(outcome);
-  expect(tally.text(500)).toMatch(/^1 seed, 2\.0 a second, 01:30 virtual, 1 of \d+ rare moments$/);
+  expect(tally.text(500)).toMatch(/^1 seed, 2\.0 a second, 01:30 virtual, 1 of \d+ coverage points$/);
   tally.add({ ...outcome, passed: false, marks: ['a node leaves', 'a rollback ends'] });
-  expect(tally.text(500)).toMatch(/^2 seeds, 1 failed, 4\.0 a second, 03:00 virtual, 2 of \d+ rare moments$/);
+  expect(tally.text(500)).toMatch(
+    /^2 seeds, 1 failed, 4\.0 a second, 03:00 virtual, 2 of \d+ coverage points$/,
+  );
 });
