@@ -12,7 +12,7 @@ export function embedPlan(plan: Plan): string {
 
 /** The JSON of the plan in a script; undefined unless the script has only comments before it. */
 export function embeddedPlan(script: string): string | undefined {
-  const lines = script.split(/\r?\n/);
+  const lines = script.split('\n').map((line) => line.trimEnd());
   const start = lines.findIndex((line) => !/^\s*(?:#|$)/.test(line));
   if (lines[start] !== command) return undefined;
   const end = lines.indexOf('PLAN', start);

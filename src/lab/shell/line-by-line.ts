@@ -11,10 +11,10 @@ import { read, SyntaxProblem } from './bash/syntax.ts';
 /** The comment that selects this mode. */
 export const lineByLine = '# swarmlab: line-by-line';
 
-/** @returns the status of the last command */
+/** @returns the status of the last command. In this mode, as in a plan, an earlier failed `lab expect` makes it 1. */
 export function* runMainScript(shell: Shell, text: string, session: Session): Fiber<number> {
   const lines = text.split(/\r?\n/);
-  if (!lines.includes(lineByLine) || !isValid(text)) return yield* runText(shell, text);
+  if (!lines.some((line) => line.trim() === lineByLine) || !isValid(text)) return yield* runText(shell, text);
   const isMomentOver = (): boolean => {
     const { now, nextAt = Number.POSITIVE_INFINITY } = session.swarm.world;
     return nextAt > now;
@@ -29,7 +29,7 @@ export function* runMainScript(shell: Shell, text: string, session: Session): Fi
     shell.lineOffset = i + 1 - command.split('\n').length;
     shell.status = yield* runText(shell, command);
   }
-  return shell.status;
+  return shell.status || Number(session.broken.length > 0);
 }
 
 /** A script with a syntax error is rejected as a whole, before any line runs. */

@@ -118,6 +118,17 @@ test('a plan that was never run, whose lines wait for their turn', async () => {
   expect((await playScript(scriptText(plan))).digest).toBe((await play(plan)).digest);
 });
 
+test('a failed expectation fails the script as it fails the plan', async () => {
+  const plan = planOf(['lab expect --not leader', crash]);
+  expect((await play(plan)).exitCode).toBe(1);
+  expect(await exported(plan)).toMatchObject({ exitCode: 1, isEmbedded: false });
+});
+
+test('a terminal waits for the end of real here-documents only', async () => {
+  const { out } = await play(planOf(['echo $((1<<2)) "a <<b"', "cat <<'A-B'", '\tA-B', 'A-B']));
+  expect(out).toMatch(/\n4 a <<b\n.*\n> A-B\n\tA-B\n$/s);
+});
+
 const hostileText = fc
   .array(
     fc.constantFrom(
