@@ -1,15 +1,18 @@
-// After you. No, after you: an update in which the new waits for the old, and the old for the new.
+// A start-first update deadlocks when no node has room for the new task.
 //
-// Watch the first run. Start-first keeps the old task until the new one runs; the new one needs port 80 of a host, and the old ones hold all
-// of them. Nobody has failed, so nothing rolls back, and the update is under way for as long as you like. Watch for Pending, not for Failed.
-// And watch the way out: the task that has waited longest is the one that is forgotten. Watch the second run: a limit of replicas on each node does the same, until there is a spare seat.
+// Start-first keeps the old task until the new one runs. No task fails, so nothing rolls back and the update stays
+// in progress indefinitely. Look for Pending tasks, not Failed ones.
+//
+// - Scenario 1: the new task needs host port 80, which the old tasks hold on every node. Switching to stop-first
+//   unblocks the update, but the task that has waited longest stays pending.
+// - Scenario 2: a per-node replica limit causes the same deadlock, until a spare node joins.
 
 import type { Lab, Scenario } from 'swarmlab';
 
-/** Half an hour of an update that waits: not a failure, not a rollback, and the old version still serves. */
-function waitInVain(lab: Lab, error: string): void {
+/** Checks that the update is still blocked after 30 minutes, with no failure or rollback. */
+function expectBlockedUpdate(lab: Lab, error: string): void {
   lab.service.update('edge', { image: 'edge:2' });
-  lab.until('a task that waits', () =>
+  lab.until('a pending task', () =>
     lab.tasks('edge').some((task) => task.state === 'pending' && task.error !== ''),
   );
   lab.wait('30m');
@@ -19,10 +22,10 @@ function waitInVain(lab: Lab, error: string): void {
     fresh.map(({ state }) => state),
     ['pending'],
   );
-  lab.expectEqual('why it waits', fresh[0]?.error, error);
+  lab.expectEqual('the error of the pending task', fresh[0]?.error, error);
   lab.expectEqual('the state of the update', lab.updateStatus('edge')?.state, 'updating');
   lab.expectEqual(
-    'what runs',
+    'running images',
     lab.running('edge').map(({ image }) => image),
     ['edge:1', 'edge:1', 'edge:1'],
   );
@@ -33,7 +36,7 @@ const update = { order: 'start-first', failureAction: 'rollback' } as const;
 
 export default [
   {
-    title: 'After you: start-first and a port of the host wait for each other, and nothing rolls back',
+    title: 'Start-first deadlock: the old tasks hold the host port, and nothing rolls back',
     cluster: { managers: 1, workers: 3 },
 
     script(lab) {
@@ -47,56 +50,55 @@ export default [
       });
       lab.untilConverged('edge');
 
-      lab.say('The new edge.1 wants port 80, which all three old ones hold.');
-      waitInVain(
+      lab.say('The new edge.1 needs port 80, which the three old tasks hold.');
+      expectBlockedUpdate(
         lab,
         'no suitable node (host-mode port already in use on 3 nodes; scheduling constraints not satisfied on 1 node)',
       );
 
-      lab.say('Stop-first: the old ones go, one by one, and edge.2 and edge.3 have their ports.');
+      lab.say('With stop-first, the old tasks stop one by one, and edge.2 and edge.3 get their ports.');
       lab.service.update('edge', { update: { order: 'stop-first' } });
       lab.untilUpdate('edge', 'completed');
       lab.wait('1m');
       const waiting = lab.tasks('edge').filter(({ state }) => state === 'pending');
-      lab.expectEqual('the number of tasks that run', lab.running('edge').length, 2);
+      lab.expectEqual('running tasks', lab.running('edge').length, 2);
       lab.expectEqual(
-        'the one that waits, though a port is free',
+        'tasks still pending although a port is free',
         waiting.map(({ name }) => name),
         ['edge.1'],
       );
       lab.say(
-        'It was refused once more after the update, as a task of an older spec. Nobody looks at it again.',
+        'After the update, edge.1 failed to schedule once more, as a task of an older spec. It is not retried.',
       );
       lab.explain('edge.1');
       lab.service.update('edge', { force: true });
       lab.untilConverged('edge');
       lab.expectEqual(
-        'what runs',
+        'running images',
         lab.running('edge').map(({ image }) => image),
         ['edge:2', 'edge:2', 'edge:2'],
       );
     },
   },
   {
-    title:
-      'After you: start-first and a limit for each node wait for each other, until there is a spare seat',
+    title: 'Start-first deadlock: a per-node replica limit blocks the update until a node is added',
     cluster: { managers: 1, workers: 3 },
 
     script(lab) {
       lab.node.update('manager1', { availability: 'drain' });
       lab.service.create('edge', { image: 'edge:1', replicas: 3, maxReplicasPerNode: 1, update });
       lab.untilConverged('edge');
-      waitInVain(
+      expectBlockedUpdate(
         lab,
         'no suitable node (max replicas per node limit exceed; 1 node not available for new tasks)',
       );
 
-      lab.say('A fourth worker is a spare seat: one task moves in, its old seat is the next spare one.');
+      lab.say('A fourth worker adds room. Each replaced task frees a node for the next one.');
       lab.addMachine('worker4');
       lab.at('worker4').swarm.join('manager1', lab.swarm.joinToken('worker'));
       lab.untilUpdate('edge', 'completed');
       lab.expect(
-        'all run edge:2',
+        'all tasks run edge:2',
         lab.running('edge').every(({ image }) => image === 'edge:2'),
       );
     },

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A manager is backed up: its engine stops, its state is put aside, it starts again. With two others the swarm goes on meanwhile.
+# Backs up a manager: stop its engine, archive its state, and start it again. The other two managers keep the quorum
+# meanwhile.
 set -euo pipefail
 
 NODE=${1:-manager2}
@@ -11,9 +12,9 @@ docker service create -d --name web --replicas 3 nginx >/dev/null
 lab wait converged web
 
 managers=$(docker node ls --filter role=manager --format '{{.ManagerStatus}}' | grep -cE 'Leader|Reachable')
-if [ "$managers" -lt 3 ]; then echo 'a swarm of fewer than three managers would stop' >&2; exit 1; fi
+if [ "$managers" -lt 3 ]; then echo 'a swarm with fewer than three managers would lose its quorum' >&2; exit 1; fi
 leader=$(docker node ls --format '{{if eq .ManagerStatus "Leader"}}{{.Hostname}}{{end}}' | grep .)
-[ "$leader" != "$NODE" ] || { echo "$NODE leads: take another" >&2; exit 1; }
+[ "$leader" != "$NODE" ] || { echo "$NODE is the leader: choose another manager" >&2; exit 1; }
 
 ssh "$NODE" bash -s -- "$backups" "$stamp" "$KEEP" <<'REMOTE'
 set -eu
@@ -35,4 +36,4 @@ for _ in {1..30}; do
 done
 echo "$NODE: $status"
 [ "$status" = 'Ready Reachable' ]
-lab expect tasks web 3 --say 'the service ran on while a manager was backed up'
+lab expect tasks web 3 --say 'the service kept running during the backup'

@@ -1,9 +1,10 @@
-// An external load balancer before a swarm, and a node that is drained for its patches.
+// Draining a node for maintenance behind an external load balancer.
 //
-// Watch what the health check sees. Over a port in ingress mode it asks the service, not the node: whoever is asked, somebody answers. So a
-// drained node stays a good backend, and no request is lost. Over ports in host mode it asks the one task of the node. That one is
-// gone the moment the node is drained, and the balancer knows after three bad checks: until then every request that it sends there fails.
-// The way out is an old one: take the node out of the balancer first, and drain it then.
+// In ingress mode, the balancer's health check tests the service, not the node, because any node forwards it to a
+// task. A drained node stays a healthy backend, and no request is lost.
+//
+// In host mode, the check tests the node's own task, which stops as soon as the node is drained. Requests to that
+// node fail until three checks have failed. To avoid this, remove the node from the balancer before draining it.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -23,7 +24,8 @@ function deploy(lab: Lab, publish: string): void {
 
 export default [
   {
-    title: 'A load balancer before the routing mesh: a drained node is still a door, a dead one is not',
+    title:
+      'Load balancer with the routing mesh: a drained node still serves requests, a crashed node does not',
     cluster,
 
     script(lab) {
@@ -31,32 +33,32 @@ export default [
       const balancer = lab.loadBalancer('lb', { backends: workers.map((node) => `${node}:8080`) });
       const traffic = lab.traffic({ to: 'lb', perSecond: 60 });
       lab.wait('5s');
-      lab.say('worker1 is drained. It runs nothing, and passes on what it gets.');
+      lab.say('worker1 is drained. It runs no tasks and forwards the requests that it receives.');
       lab.node.update('worker1', { availability: 'drain' });
       lab.wait('30s');
       lab.expectEqual('containers on worker1', lab.containers('worker1'), []);
       lab.expectEqual('backends that are up', balancer.up().length, 3);
       traffic.stop();
-      lab.expectEqual('requests that failed', traffic.failed, 0);
+      lab.expectEqual('failed requests', traffic.failed, 0);
 
-      lab.say('It is switched off. The balancer takes it out after three checks without an answer.');
+      lab.say('worker1 is powered off. The balancer marks it down after three failed health checks.');
       const off = lab.traffic({ to: 'lb', perSecond: 60, timeout: '5s' });
       lab.wait('1s');
       lab.crash('worker1');
       const crashed = lab.seconds;
-      lab.until('the balancer to take it out', () => balancer.up().length === 2);
+      lab.until('the balancer to mark worker1 down', () => balancer.up().length === 2);
       const out = lab.seconds - crashed;
-      lab.expect(`that took 4 to 8 s (${out.toFixed(1)} s)`, out >= 4 && out <= 8);
+      lab.expect(`detection took 4 to 8 s (${out.toFixed(1)} s)`, out >= 4 && out <= 8);
       lab.wait('10s');
       off.stop();
       lab.expect(
-        `a third of the requests of this time failed: 503 (${off.httpErrors})`,
+        `a third of the requests in that time failed with 503 (${off.httpErrors})`,
         off.httpErrors > out * 15 && off.httpErrors < out * 25,
       );
     },
   },
   {
-    title: 'A load balancer before ports in host mode: a drain costs requests',
+    title: 'Load balancer with host-mode ports: a drain loses requests',
     cluster,
 
     script(lab) {
@@ -64,20 +66,18 @@ export default [
       const balancer = lab.loadBalancer('lb', { backends: workers.map((node) => `${node}:8080`) });
       const traffic = lab.traffic({ to: 'lb', perSecond: 60 });
       lab.wait('5s');
-      lab.expectEqual('requests that failed so far', traffic.failed, 0);
-      lab.say('worker1 is drained: its task stops, and with it goes the port.');
+      lab.expectEqual('failed requests before the drain', traffic.failed, 0);
+      lab.say('worker1 is drained. Its task stops, which closes the port.');
       lab.node.update('worker1', { availability: 'drain' });
-      lab.until('the balancer to take it out', () => balancer.up().length === 2);
+      lab.until('the balancer to mark worker1 down', () => balancer.up().length === 2);
       lab.wait('10s');
       traffic.stop();
       lab.expect(
-        `every third request failed until then: 503 (${traffic.httpErrors})`,
+        `every third request failed with 503 until then (${traffic.httpErrors})`,
         traffic.httpErrors > 60 && traffic.httpErrors < 160 && traffic.failed === traffic.httpErrors,
       );
 
-      lab.say(
-        'worker2 the right way round: the balancer gets a list without it first, and then it is drained.',
-      );
+      lab.say('The safe order, for worker2: remove it from the balancer first, then drain it.');
       const shorter = lab.loadBalancer('lb2', { backends: ['worker3:8080'] });
       const calm = lab.traffic({ to: 'lb2', perSecond: 60 });
       lab.node.update('worker2', { availability: 'drain' });
@@ -85,7 +85,7 @@ export default [
       calm.stop();
       lab.expectEqual('containers on worker2', lab.containers('worker2'), []);
       lab.expectEqual('backends that are up', shorter.up(), ['worker3:8080']);
-      lab.expectEqual('requests that failed', calm.failed, 0);
+      lab.expectEqual('failed requests', calm.failed, 0);
     },
   },
 ] satisfies Scenario[];

@@ -1,12 +1,12 @@
-// The black hole: a sick node that draws in every new task.
+// A faulty node attracts every new task.
 //
-// Watch worker3, which cannot pull the image. It rejects each task within moments, so it always has the fewest of the service, so it is the
-// first choice for the next. Only five failures of one version of the service within five minutes put it last. And watch what happens when
-// the five minutes are over: all is forgotten, and the hole is open again.
+// worker3 cannot pull the image. It rejects each task quickly, so it always has the fewest tasks of the service and
+// is the scheduler's first choice. The scheduler ranks it last only after five failures of one service version
+// within five minutes. When those failures expire, it is the first choice again.
 
 import type { Lab, Scenario } from 'swarmlab';
 
-/** The nodes on which tasks of a slot are tried, in order, until one of them runs. */
+/** Returns the nodes that the tasks of a slot are assigned to, in order, until one task runs. */
 function follow(lab: Lab, slot: number, begin: () => void): readonly string[] {
   const known = new Set(lab.tasks('web').map(({ id }) => id));
   const tried: string[] = [];
@@ -24,7 +24,7 @@ function follow(lab: Lab, slot: number, begin: () => void): readonly string[] {
 }
 
 export default {
-  title: 'The black hole: a node that rejects everything looks least busy, until it has failed five times',
+  title: 'Faulty node: a node that rejects every task looks the least busy until it has failed five times',
   cluster: { managers: 1, workers: 3 },
 
   script(lab) {
@@ -35,27 +35,23 @@ export default {
     lab.image('web:1', { pull: 'no space left on device' }, { on: 'worker3' });
     lab.node.update('worker3', { availability: 'active' });
 
-    lab.say('One more replica. worker3 has no task of web, and so it is the best of all.');
+    lab.say('One replica is added. worker3 has no task of web, so the scheduler ranks it first.');
     const tried = follow(lab, 5, () => lab.service.scale('web', 5));
     lab.say(`Tried on ${tried.join(', ')}.`);
+    lab.expectEqual('the nodes of all attempts but the last', tried.slice(0, -1), Array(5).fill('worker3'));
+    lab.expect('the sixth attempt is on another node', tried.length === 6 && tried[5] !== 'worker3');
     lab.expectEqual(
-      'the nodes it was tried on, but for the last',
-      tried.slice(0, -1),
-      Array(5).fill('worker3'),
-    );
-    lab.expect('the sixth attempt is made elsewhere', tried.length === 6 && tried[5] !== 'worker3');
-    lab.expectEqual(
-      'the error of those that failed',
+      'the error of the rejected tasks',
       lab.tasks('web').find(({ state }) => state === 'rejected')?.error,
       'no space left on device',
     );
 
-    lab.say('For now worker3 comes last: a task that dies elsewhere is not tried there.');
+    lab.say('worker3 now ranks last. The replacement for a killed task goes to another node.');
     const { slot, node } = lab.running('web').find(({ slot: each }) => each < 5) ?? { slot: 0, node: '' };
     const again = follow(lab, slot, () => lab.at(node).kill(`web.${slot}`));
-    lab.expect('it starts at the first attempt', again.length === 1 && again[0] !== 'worker3');
+    lab.expect('the replacement starts on the first attempt', again.length === 1 && again[0] !== 'worker3');
 
-    lab.say('Six minutes later the failures are forgotten, and the hole is open.');
+    lab.say('Six minutes later the failures have expired, and worker3 ranks first again.');
     lab.wait('6m');
     const later = follow(lab, slot, () => lab.at(again[0] ?? '').kill(`web.${slot}`));
     lab.expectEqual('the first five attempts', later.slice(0, 5), Array(5).fill('worker3'));

@@ -1,8 +1,9 @@
-// Blast radius: how much of a service a bad version replaces before the first crash is seen.
+// How many tasks a bad version replaces before the first crash is detected. The bad version exits after 10 s.
 //
-// The bad version exits after 10 s. Watch the first run: the monitor period of 20 s does not hold back the next task, and all five are
-// replaced before the first of them falls. Watch the second: a delay of 15 s does, and three tasks keep the old version. Watch the third: the
-// paused update goes on, and what it counts has shrunk. One failure of five is tolerated; one of the three that are left is not.
+// - Scenario 1: the monitor period of 20 s does not delay the next task. All five are replaced before one crashes.
+// - Scenario 2: a delay of 15 s does, and three tasks keep the old version.
+// - Scenario 3: a resumed update counts only the remaining tasks. It tolerates one failure in five, but not one in
+//   three.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -17,11 +18,11 @@ function begin(lab: Lab, update: { readonly parallelism: number; readonly delay:
     update: { ...limits, ...update },
   });
   lab.untilConverged('app');
-  lab.say('app:2 starts well, and exits 10 s later.');
+  lab.say('app:2 starts normally and exits 10 s later.');
   lab.service.update('app', { image: 'app:2' });
 }
 
-/** In how many slots the task of now has an image. */
+/** The number of slots whose current task has the image. */
 function slotsOf(lab: Lab, image: string): number {
   return new Set(
     lab
@@ -33,7 +34,7 @@ function slotsOf(lab: Lab, image: string): number {
 
 export default [
   {
-    title: 'Blast radius: without a delay all five are replaced before the first one crashes',
+    title: 'Blast radius: without a delay, all five tasks are replaced before the first crash',
     cluster: { managers: 1, workers: 5 },
 
     script(lab) {
@@ -41,16 +42,16 @@ export default [
       lab.until('the first crash', () => lab.tasks('app').some(({ state }) => state === 'failed'));
       lab.expectEqual('slots with app:2', slotsOf(lab, 'app:2'), 5);
       lab.expectEqual(
-        'tasks of app:1 that run',
+        'running tasks of app:1',
         lab.running('app').filter(({ image }) => image === 'app:1').length,
         0,
       );
       lab.untilUpdate('app', 'paused');
-      lab.say('Paused, and nothing is left to save.');
+      lab.say('The update pauses, but no task of the old version is left.');
     },
   },
   {
-    title: 'Blast radius: a delay longer than the crash takes costs two, and three are saved',
+    title: 'Blast radius: with a delay longer than the time to crash, only two of five tasks are replaced',
     cluster: { managers: 1, workers: 5 },
 
     script(lab) {
@@ -58,7 +59,7 @@ export default [
       lab.untilUpdate('app', 'paused');
       lab.wait('1m');
       lab.expectEqual(
-        'tasks of app:1 that run',
+        'running tasks of app:1',
         lab.running('app').filter(({ image }) => image === 'app:1').length,
         3,
       );
@@ -66,28 +67,26 @@ export default [
     },
   },
   {
-    title: 'Blast radius: an update that goes on after a pause counts only what was left',
+    title: 'Blast radius: a resumed update counts only the remaining tasks',
     cluster: { managers: 1, workers: 5 },
 
     script(lab) {
       begin(lab, { parallelism: 1, delay: '15s' });
       lab.until('the first crash', () => lab.tasks('app').some(({ state }) => state === 'failed'));
-      lab.say('1 of 5 is 0.20, and 0.20 is not greater than 0.20: the update goes on.');
+      lab.say('1 of 5 is 0.20, which does not exceed the failure ratio of 0.20. The update continues.');
       lab.wait('1s');
       lab.expectEqual('the state of the update', lab.updateStatus('app')?.state, 'updating');
       lab.untilUpdate('app', 'paused');
       lab.expectEqual('slots with app:1', slotsOf(lab, 'app:1'), 3);
 
-      lab.say(
-        'The same update again goes on where it was. Three slots are left: the next failure is 1 of 3.',
-      );
+      lab.say('Repeating the update resumes it. Three slots are left, so the next failure is 1 of 3.');
       const before = lab.updateStatus('app')?.message;
-      // The updater serves its delay before it ends, and takes the same spec for its own until then.
+      // The updater waits out its delay before it exits. Until then, the same spec does not start a new update.
       lab.wait('20s');
       lab.service.update('app', {});
       lab.untilUpdate('app', 'updating');
       lab.untilUpdate('app', 'paused');
-      lab.expect('for another task', lab.updateStatus('app')?.message !== before);
+      lab.expect('the update paused on a different task', lab.updateStatus('app')?.message !== before);
       lab.expectEqual('slots with app:1', slotsOf(lab, 'app:1'), 2);
     },
   },

@@ -1,4 +1,4 @@
-# A swarm made by hand: init, join with tokens, labels, drain, leave, and a node that is removed.
+# Builds a swarm manually: init, join with tokens, labels, drain, leave and node removal.
 set -e
 
 lab cluster --managers 3 --workers 3 --fresh
@@ -24,14 +24,14 @@ docker node ls --filter node.label=bar=baz
 
 docker swarm update --task-history-limit 1
 
-# What runs on a node that is drained goes elsewhere.
+# The tasks of a drained node move to other nodes.
 docker service create -d --name web --replicas 4 nginx
 lab wait converged web
 docker node update --availability drain worker2
 lab wait converged web
 test -z "$(docker node ps worker2 --filter desired-state=running -q)"
 
-# A node that has left is Down, and stays in the list until somebody removes it.
+# A node that has left stays in the list as Down until it is removed.
 ssh worker3 docker swarm leave --force
 lab wait node worker3 down
 docker node ls

@@ -1,9 +1,12 @@
-// A firewall closes one port of one worker, and every other request hangs. Nothing in docker says so: every node is Ready, every task runs.
+// A firewall closes one data plane port on one worker. Docker shows no problem: every node is Ready and every task
+// is running.
 //
-// Watch what the port decides. 4789/udp carries the overlay network, and nothing else: managers, agents and gossip do not need it. So the mesh
-// goes on sending requests to tasks that it believes in, and they never arrive. The node itself answers at its published port as long as
-// the turn is on its own task. 7946 carries gossip, by which nodes see whether others live: with that closed they give the node up, learn
-// from what it still says itself that it is there, and give it up again. Nothing hangs, for nothing is sent to who is given up.
+// - Scenario 1: 4789/udp carries only the overlay network; managers, agents and gossip do not use it. The routing
+//   mesh keeps sending requests to the unreachable task, so every other request hangs. The worker itself still
+//   responds when the round robin picks its local task.
+// - Scenario 2: 7946 carries gossip, which nodes use to detect failures. The other nodes repeatedly declare the
+//   worker dead and rediscover it from its outgoing messages. No request hangs, because none is sent to a node that
+//   is considered dead.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -18,11 +21,12 @@ function deploy(lab: Lab): void {
   });
   lab.untilConverged('web');
   lab.wait('1s');
-  for (const node of nodes) lab.expectEqual(`asked at ${node}`, lab.request(`${node}:8080`).error, '');
+  for (const node of nodes)
+    lab.expectEqual(`the error of a request to ${node}`, lab.request(`${node}:8080`).error, '');
 }
 
-/** Everything that docker shows is in order. */
-function expectContent(lab: Lab): void {
+/** Checks that docker shows a healthy swarm. */
+function expectHealthyStatus(lab: Lab): void {
   lab.expect(
     'docker node ls: all Ready',
     lab.node.ls().every(({ status }) => status === 'ready'),
@@ -36,59 +40,59 @@ function expectContent(lab: Lab): void {
 
 export default [
   {
-    title: 'A closed 4789/udp: everything is Ready, and half of the requests hang',
+    title: 'Port 4789/udp closed: every node is Ready, and half of the requests hang',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
       deploy(lab);
-      lab.say('Somebody closes 4789/udp on worker2.');
+      lab.say('Port 4789/udp is closed on worker2.');
       lab.closePort('worker2', '4789/udp');
       const traffic = lab.traffic({ to: 'manager1:8080', perSecond: 20 });
       lab.wait('5m');
       traffic.stop();
-      expectContent(lab);
+      expectHealthyStatus(lab);
       lab.expect(
-        'half of the requests got no answer, for five minutes',
+        'half of the requests timed out, for five minutes',
         Math.abs(traffic.timedOut * 2 - traffic.sent) <= 1,
       );
-      lab.expectEqual('requests that were refused', traffic.refused, 0);
-      lab.expectEqual('who answered', [...traffic.byNode.keys()], ['worker1']);
+      lab.expectEqual('refused requests', traffic.refused, 0);
+      lab.expectEqual('nodes that responded', [...traffic.byNode.keys()], ['worker1']);
 
-      lab.say('curl, twice, at each node: the round robin decides who is lucky.');
+      lab.say('Two requests to each node: the round robin sends one to the reachable task.');
       for (const node of nodes) {
         const errors = [lab.request(`${node}:8080`).error, lab.request(`${node}:8080`).error];
-        lab.expectEqual(`lucky at ${node}`, errors.filter((error) => error === '').length, 1);
+        lab.expectEqual(`successful requests to ${node}`, errors.filter((error) => error === '').length, 1);
         lab.expect(
-          'the other one timed out',
+          'the other request timed out',
           errors.some((error) => error.startsWith('curl: (28) Connection timed out')),
         );
       }
-      lab.say('The firewall opens the port, and nothing has to be restarted.');
+      lab.say('The port is reopened. Nothing needs a restart.');
       lab.openPort('worker2', '4789/udp');
       const after = lab.traffic({ to: 'manager1:8080', perSecond: 20 });
       lab.wait('5s');
-      lab.expectEqual('requests that fail', after.stop().failed, 0);
+      lab.expectEqual('failed requests', after.stop().failed, 0);
     },
   },
   {
-    title: 'A closed 7946: nothing fails, and a node comes and goes',
+    title: 'Port 7946 closed: no request fails, but the node flaps in and out of the routing mesh',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
       deploy(lab);
-      lab.say('Somebody closes 7946 on worker2, tcp and udp: gossip. What it says still gets out.');
+      lab.say('The gossip port, 7946 TCP and UDP, is closed on worker2. Its outgoing messages still arrive.');
       lab.closePort('worker2', '7946');
       const traffic = lab.traffic({ to: 'manager1:8080', perSecond: 20 });
       lab.wait('2m');
       traffic.stop();
-      expectContent(lab);
+      expectHealthyStatus(lab);
       lab.say(
-        'manager1 hears nothing when it probes worker2, gives it up, hears of it all the same, and tries again.',
+        'manager1 repeatedly probes worker2, gets no response, declares it dead, and then receives its gossip.',
       );
-      lab.expectEqual('requests that failed', traffic.failed, 0);
+      lab.expectEqual('failed requests', traffic.failed, 0);
       const share = (traffic.byNode.get('worker2') ?? 0) / traffic.answered;
       lab.expect(
-        `worker2, which is well, answered less than its half (${(100 * share).toFixed(0)} %)`,
+        `worker2 is healthy, but served less than half of the requests (${(100 * share).toFixed(0)} %)`,
         share < 0.45,
       );
     },

@@ -1,17 +1,20 @@
-// Managers that disturb: one with a bad cable, one that is deaf, and one that was removed while it was away. How many elections does it cost?
+// How many elections a disruptive manager causes.
 //
-// Watch the bad cable: each time it is mended the swarm has an election, three of three times, for the manager comes back in a later term.
-// With pre-vote it is none. Watch the deaf manager, which can speak but not hear: it asks for votes all the time, and the others do not even
-// answer, for they hear their leader. It disturbs only when it is healed. Watch the removed one: whatever term it is in, nobody listens to it.
+// - Scenario 1: a manager with a flaky link returns with a higher term, so each of three reconnections causes an
+//   election.
+// - Scenario 2: with pre-vote, the same link causes none.
+// - Scenario 3: a manager that can send but not receive campaigns constantly. The others ignore it while they have
+//   a leader, so it causes an election only when the link is restored.
+// - Scenario 4: a manager that was removed while disconnected is ignored, whatever its term.
 
 import type { Lab, Scenario } from 'swarmlab';
 
-/** A manager that does not lead. */
+/** Any manager other than the leader. */
 function follower(lab: Lab): string {
   return lab.managers().find((name) => name !== lab.leader()) ?? '';
 }
 
-/** The leader and its term, once nothing has changed for a minute. */
+/** Returns the leader and its term, after checking that they are stable for a minute. */
 function settled(lab: Lab): { readonly leader: string; readonly term: number } {
   const leader = lab.untilLeader();
   const term = lab.term(leader);
@@ -21,18 +24,18 @@ function settled(lab: Lab): { readonly leader: string; readonly term: number } {
   return { leader, term };
 }
 
-/** Cuts a follower off for 40 s, three times. Returns how many elections were won. */
+/** Isolates a follower for 40 s, three times. Returns the number of elections won. */
 function badCable(lab: Lab): number {
   let elections = 0;
   for (const time of ['first', 'second', 'third']) {
     const before = settled(lab);
     const name = follower(lab);
-    lab.say(`${name} loses its cable for the ${time} time, for 40 s.`);
+    lab.say(`${name} is disconnected for the ${time} time, for 40 s.`);
     lab.isolate(name);
     lab.wait('40s');
     lab.expectEqual('the leader meanwhile', lab.leader(), before.leader);
     lab.heal();
-    // Long enough for the next heartbeat, and for its answer.
+    // Long enough for the next heartbeat and its response.
     lab.wait('2s');
     const next = lab.untilLeader('5m');
     if (lab.term(next) > before.term) elections++;
@@ -43,65 +46,67 @@ function badCable(lab: Lab): number {
 
 export default [
   {
-    title: 'Disruptive servers: a bad cable costs an election each time it is mended',
+    title: 'Disruptive servers: a flaky link causes an election at each reconnection',
     cluster: { managers: 3 },
     script(lab) {
-      lab.expectEqual('the elections', badCable(lab), 3);
+      lab.expectEqual('elections', badCable(lab), 3);
     },
   },
   {
-    title: 'Disruptive servers: with pre-vote a bad cable costs none',
+    title: 'Disruptive servers: with pre-vote, a flaky link causes no election',
     cluster: { managers: 3, preVote: true },
     script(lab) {
-      lab.expectEqual('the elections', badCable(lab), 0);
+      lab.expectEqual('elections', badCable(lab), 0);
     },
   },
   {
-    title: 'Disruptive servers: a deaf manager is not heard',
+    title: 'Disruptive servers: a manager that cannot receive is ignored',
     cluster: { managers: 3 },
 
     script(lab) {
       const { term } = settled(lab);
-      lab.say(
-        'Nothing reaches manager3 any more, but it can send. It asks everybody for votes, in ever later terms.',
-      );
+      lab.say('manager3 can send but no longer receives. It requests votes in ever higher terms.');
       lab.cut(['manager1', 'manager2'], ['manager3']);
       lab.wait('2m');
       const asked = lab.term('manager3') - term;
-      // The first time 9 to 20 s after the last heartbeat, then every 10 to 19 s.
-      lab.expect(`it asked 6 to 12 times, namely ${asked} times`, asked >= 6 && asked <= 12);
+      // The first campaign starts 9 to 20 s after the last heartbeat, then one every 10 to 19 s.
+      lab.expect(`manager3 campaigned 6 to 12 times (${asked})`, asked >= 6 && asked <= 12);
 
-      lab.say('Who has heard its leader within ten seconds ignores such a request, and its term.');
+      lab.say(
+        'A manager that has heard from the leader in the last 10 s ignores a vote request and its term.',
+      );
       lab.expectEqual('the leader', lab.leader(), 'manager1');
       lab.expectEqual('the terms of the others', [lab.term('manager1'), lab.term('manager2')], [term, term]);
 
-      lab.say('It hears again: now it answers the leader with its term, and that costs an election.');
+      lab.say(
+        'The link is restored. manager3 responds to the leader with its higher term, which forces an election.',
+      );
       lab.heal();
       lab.until('the leader to step down', () => lab.leader() === undefined, '5s');
       const next = lab.untilLeader('5m');
-      lab.expect('the new term is later than those of manager3', lab.term(next) > term + asked);
+      lab.expect('the new term is higher than any term of manager3', lab.term(next) > term + asked);
       settled(lab);
     },
   },
   {
-    title: 'Disruptive servers: a removed manager is not listened to',
+    title: 'Disruptive servers: a removed manager is ignored',
     cluster: { managers: 3 },
 
     script(lab) {
       const { term } = settled(lab);
-      lab.say('manager3 is cut off, and given up: demoted and removed. It cannot know.');
+      lab.say('manager3 is isolated, then demoted and removed without its knowledge.');
       lab.isolate('manager3');
       lab.untilNode('manager3', 'down');
       lab.node.demote('manager3');
       lab.wait('10s');
       lab.node.remove('manager3');
-      lab.until('manager3 to have asked for votes', () => lab.term('manager3') > term);
+      lab.until('manager3 to campaign', () => lab.term('manager3') > term);
 
-      lab.say('The cable is mended. manager3 is in a later term than the leader, and asks for votes.');
+      lab.say('The link is restored. manager3 has a higher term than the leader and requests votes.');
       lab.heal();
-      lab.until('manager3 to hear that it was removed', () => !lab.managers().includes('manager3'), '1m');
+      lab.until('manager3 to learn that it was removed', () => !lab.managers().includes('manager3'), '1m');
       lab.say(
-        'It was told that it is no member any more, and has given up its part of Raft. There was no election.',
+        'manager3 learned that it is no longer a member and stopped its Raft node. There was no election.',
       );
       lab.wait('2m');
       lab.expectEqual('the leader', lab.leader(), 'manager1');

@@ -1,13 +1,13 @@
-// Doppelgänger: one replica, one slot, two containers, both at work.
+// A network partition makes one replica run twice.
 //
-// Watch the worker whose cable is cut. It hears no manager, so nobody can tell it to stop, and it has no orders but to run. The managers hear
-// nothing of it either, take it for dead and start the replacement elsewhere. Both containers are slot 1; the slot is no lock. When the cable
-// is mended the old one is stopped: at least once is the promise, not exactly once.
+// An isolated worker keeps its container running, because no manager can tell it to stop. The managers mark the
+// worker down and start a replacement elsewhere. Both containers have slot 1: a slot is not a lock. The old
+// container stops when the partition heals. Swarm runs a task at least once, not exactly once.
 
 import type { Scenario } from 'swarmlab';
 
 export default {
-  title: 'Doppelgänger: a replica that runs twice, and both believe to be the only one',
+  title: 'Duplicate replica: during a partition, one slot has two running containers',
   cluster: { managers: 1, workers: 2 },
 
   script(lab) {
@@ -22,15 +22,15 @@ export default {
     const second = first === 'worker1' ? 'worker2' : 'worker1';
     lab.wait('30s');
 
-    lab.say(`The cable of ${first} is cut. Its container runs on.`);
+    lab.say(`${first} is isolated. Its container keeps running.`);
     lab.isolate(first);
     lab.untilNode(first, 'down');
     lab.untilConverged('counter');
     lab.expectEqual(`containers on ${first}`, lab.containers(first), ['counter.1']);
     lab.expectEqual(`containers on ${second}`, lab.containers(second), ['counter.1']);
-    lab.expectEqual('tasks that run, as docker says', lab.running('counter').length, 1);
+    lab.expectEqual('running tasks according to docker', lab.running('counter').length, 1);
 
-    lab.say('Both count, and each keeps its own books.');
+    lab.say('Both containers count, each in its own local volume.');
     lab.volume(first, 'data').write('count', '1');
     lab.volume(second, 'data').write('count', '1');
     lab.wait('10m');
@@ -40,13 +40,15 @@ export default {
       2,
     );
 
-    lab.say('The cable is mended. The old task is on no list any more, and its container is stopped.');
+    lab.say(
+      'The partition heals. The old task is no longer assigned to the worker, so its container is stopped.',
+    );
     lab.heal();
-    lab.until('one of them to stop', () => lab.containers(first).length === 0);
-    lab.expectEqual('the task that stays', lab.container('counter.1').node, second);
-    lab.expect('it is the newer one', lab.container('counter.1').taskId !== taskId);
+    lab.until('the old container to stop', () => lab.containers(first).length === 0);
+    lab.expectEqual('the node of the remaining task', lab.container('counter.1').node, second);
+    lab.expect('the remaining task is the replacement', lab.container('counter.1').taskId !== taskId);
     lab.expectEqual(
-      'what was counted',
+      'the counts in the two volumes',
       [first, second].map((name) => lab.volume(name, 'data').read('count')),
       ['1', '1'],
     );

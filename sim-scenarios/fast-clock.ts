@@ -1,9 +1,10 @@
-// Clocks that do not run at the right speed: whom does it hurt?
+// The effects of a clock that runs too fast or too slow.
 //
-// Watch the worker: a fast clock makes it send heartbeats ten times as often, which nobody notices; a slow one makes it late, so that it is
-// called down although it is well, again and again. Watch the manager: heartbeats of the leader come every second, and it waits for 10 to
-// 19 of its own seconds. Four times too fast, that is still enough. Twenty-five times too fast it never is: it takes the lead by force, and
-// then its dispatcher gives every node three heartbeats of time, by its own clock, and misses all of them.
+// - Scenario 1: a worker with a fast clock sends heartbeats ten times as often, which is harmless. With a slow
+//   clock its heartbeats are late, and the healthy worker is repeatedly marked down.
+// - Scenario 2: the leader sends a heartbeat every second, and a follower waits 10 to 19 s by its own clock. At 4
+//   times the speed, that is still long enough. At 25 times, the follower times out first and becomes leader. Its
+//   dispatcher then measures three heartbeat periods by the fast clock, and every node misses the deadline.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -20,14 +21,14 @@ function status(lab: Lab, name: string): string | undefined {
 
 export default [
   {
-    title: 'A clock runs wrong on a worker: fast is harmless, slow is not',
+    title: 'Clock drift on a worker: a fast clock is harmless, a slow one is not',
     cluster: { managers: 3, workers: 2 },
 
     script(lab) {
       begin(lab);
       const tasks = lab.tasks('web').map(({ id }) => id);
       lab.say(
-        'The clock of worker1 runs ten times as fast. It sends a heartbeat every half second, and all is well.',
+        'The clock of worker1 runs ten times as fast. It sends a heartbeat every half second, which is harmless.',
       );
       lab.clock('worker1', { percent: 1000 });
       lab.wait('5m');
@@ -39,12 +40,12 @@ export default [
       );
 
       lab.say(
-        'It runs at a fifth of the right speed. Now it sends one every 22.5 to 27.5 s, and the leader waits 16.5 s at most.',
+        'The clock runs at a fifth of normal speed. Heartbeats are 22.5 to 27.5 s apart, and the leader waits at most 16.5 s.',
       );
       lab.clock('worker1', { percent: 20 });
       for (const time of ['first', 'second', 'third']) {
         lab.untilNode('worker1', 'down', '1m');
-        lab.say(`worker1 is called down for the ${time} time. It runs, as before.`);
+        lab.say(`worker1 is marked down for the ${time} time, although it is running.`);
         lab.untilNode('worker1', 'ready', '1m');
       }
       lab.expect(
@@ -52,7 +53,7 @@ export default [
         lab.running('web').every(({ node }) => node === 'worker2'),
       );
 
-      lab.say('The clock is set right.');
+      lab.say('The clock is corrected.');
       lab.clock('worker1', { percent: 100 });
       lab.untilNode('worker1', 'ready');
       lab.wait('30s');
@@ -62,14 +63,14 @@ export default [
     },
   },
   {
-    title: 'A clock runs fast on a manager: it takes the lead, and loses sight of everybody',
+    title: 'Clock drift on a manager: it becomes leader and marks healthy nodes down',
     cluster: { managers: 3, workers: 2 },
 
     script(lab) {
       begin(lab);
       const term = lab.term('manager1');
       lab.say(
-        'The clock of manager2 runs four times as fast. It waits 2.5 to 5 s for a leader, and hears one every second.',
+        'The clock of manager2 runs four times as fast. Its election timeout is 2.5 to 5 s, and heartbeats arrive every second.',
       );
       lab.clock('manager2', { percent: 400 });
       lab.wait('5m');
@@ -77,29 +78,29 @@ export default [
       lab.expectEqual('the term', lab.term('manager2'), term);
 
       lab.say(
-        'It runs 25 times as fast: 10 to 19 of its seconds are 0.4 to 0.8 s. It asks for votes before any heartbeat can come.',
+        'At 25 times the speed, its election timeout is 0.4 to 0.8 s. It campaigns before the next heartbeat arrives.',
       );
       lab.clock('manager2', { percent: 2500 });
       const wrong = lab.seconds;
       lab.until('manager2 to lead', () => lab.leader() === 'manager2', '10s');
       lab.say(
-        `It leads after ${(lab.seconds - wrong).toFixed(1)} s. No cable was cut, and no machine failed.`,
+        `manager2 is the leader after ${(lab.seconds - wrong).toFixed(1)} s, without any network or machine failure.`,
       );
-      lab.expect('the term went up', lab.term('manager2') > term);
+      lab.expect('the term increased', lab.term('manager2') > term);
 
-      lab.say(
-        'Its dispatcher waits for heartbeats that come every 5 s. By its own clock that is two minutes.',
-      );
+      lab.say('Node heartbeats arrive every 5 s, which is two minutes by the clock of its dispatcher.');
       const called = () => workers.find((name) => status(lab, name) === 'down');
-      lab.until('a worker to be called down', () => called() !== undefined, '15s');
+      lab.until('a worker to be marked down', () => called() !== undefined, '15s');
       const worker = called() ?? '';
-      lab.expect(`${worker} is called down, and runs its containers`, lab.containers(worker).length > 0);
+      lab.expect(`${worker} is marked down while its containers run`, lab.containers(worker).length > 0);
       lab.wait('10s');
       const made = lab.tasks('web').length;
-      lab.say(`Ten seconds later the history of four tasks holds ${made}: they are moved to and fro.`);
-      lab.expect('tasks were replaced for nothing', made > 4);
+      lab.say(
+        `Ten seconds later, four replicas have a history of ${made} tasks: they are rescheduled back and forth.`,
+      );
+      lab.expect('healthy tasks were replaced', made > 4);
 
-      lab.say('The clock is set right. manager2 leads on, and sees its nodes again.');
+      lab.say('The clock is corrected. manager2 remains the leader, and the nodes become ready again.');
       lab.clock('manager2', { percent: 100 });
       for (const name of workers) lab.untilNode(name, 'ready');
       lab.untilConverged('web');

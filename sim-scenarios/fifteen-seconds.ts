@@ -1,15 +1,16 @@
-// Fifteen seconds: how long a dead node is not known to be dead, and what it costs to know it sooner.
+// How long it takes to detect a dead node, and the cost of detecting it sooner.
 //
-// A node is down when it has been silent for three of its heartbeat periods, and each period is 5 s, give or take half a second. Watch the
-// first run: 8 to 16.5 s pass from the crash to the verdict, and 5 s more to the replacement. Watch a cable that is out for 20 s: that is
-// enough for the same verdict, although nothing is broken. Watch the second run: with periods of 30 s the cable does no harm, and a machine
-// that really is dead stays on the list for a minute and more.
+// A node is marked down after three heartbeat periods of silence. The default period is 5 s, plus or minus 0.5 s.
+//
+// - Scenario 1: a crash is detected after 8 to 16.5 s, and the tasks are replaced 5 s later. A network outage of
+//   20 s has the same effect on a healthy node.
+// - Scenario 2: with a period of 30 s the outage is harmless, but a dead node stays Ready for a minute or more.
 
 import type { Lab, Scenario } from 'swarmlab';
 
-/** What a crash and a short cut of the network come to. */
+/** The recovery times after a crash. */
 interface Times {
-  /** From the crash to the verdict, and on to a replacement that runs; seconds. */
+  /** Seconds from the crash until the node is down, and from then until the replacements run. */
   readonly noticed: number;
   readonly replaced: number;
 }
@@ -28,13 +29,13 @@ function crash(lab: Lab): Times {
   return { noticed, replaced };
 }
 
-/** Whether worker2 was taken for dead while its cable was out for 20 s. */
+/** Disconnects worker2 for 20 s. Returns whether it was marked down. */
 function pullCable(lab: Lab): boolean {
-  lab.say('The cable of worker2 is out for 20 s.');
+  lab.say('worker2 is disconnected for 20 s.');
   lab.isolate('worker2');
   const end = lab.seconds + 20;
   let wasDown = false;
-  lab.until('the cable to be back', () => {
+  lab.until('the outage to end', () => {
     if (lab.nodes().some(({ name, status }) => name === 'worker2' && status === 'down')) wasDown = true;
     return lab.seconds >= end;
   });
@@ -51,24 +52,24 @@ function begin(lab: Lab): void {
 
 export default [
   {
-    title: 'Fifteen seconds: a dead node is noticed after three heartbeats, and so is a bad cable',
+    title: 'Failure detection: three missed heartbeats mark a node down, after a crash or a short outage',
     cluster: { managers: 1, workers: 3 },
 
     script(lab) {
       begin(lab);
       const { noticed, replaced } = crash(lab);
-      lab.expect('down 8 to 16.6 s after the crash', noticed >= 8 && noticed <= 16.6);
-      lab.expect('replaced 5 s after that, for that is the restart delay', replaced >= 5 && replaced < 8);
+      lab.expect('worker1 is down 8 to 16.6 s after the crash', noticed >= 8 && noticed <= 16.6);
+      lab.expect('its tasks are replaced after the restart delay of 5 s', replaced >= 5 && replaced < 8);
 
       const onWorker2 = () => lab.running('web').filter(({ node }) => node === 'worker2').length;
       lab.expect('worker2 runs some tasks', onWorker2() > 0);
-      lab.expect('a cable that is out for 20 s makes a healthy node down', pullCable(lab));
-      lab.expectEqual('the tasks of worker2, which is back', onWorker2(), 0);
+      lab.expect('an outage of 20 s marks a healthy node down', pullCable(lab));
+      lab.expectEqual('the tasks on worker2 after it reconnects', onWorker2(), 0);
     },
   },
   {
     title:
-      'Ninety seconds: with a heartbeat of 30 s a bad cable does no harm, and a dead node stays on the list',
+      'Failure detection: a 30 s heartbeat tolerates a short outage, but takes up to 90 s to detect a crash',
     cluster: { managers: 1, workers: 3 },
 
     script(lab) {
@@ -76,12 +77,12 @@ export default [
       lab.swarm.setDispatcherHeartbeat('30s');
       lab.wait('1m');
       const before = lab.containers('worker2');
-      lab.expect('a cable that is out for 20 s is not noticed', !pullCable(lab));
-      lab.expectEqual('the tasks of worker2', lab.containers('worker2'), before);
+      lab.expect('an outage of 20 s is not detected', !pullCable(lab));
+      lab.expectEqual('the tasks on worker2', lab.containers('worker2'), before);
       lab.wait('1m');
 
       const { noticed } = crash(lab);
-      lab.expect('down 58 to 91.6 s after the crash', noticed >= 58 && noticed <= 91.6);
+      lab.expect('worker1 is down 58 to 91.6 s after the crash', noticed >= 58 && noticed <= 91.6);
     },
   },
 ] satisfies Scenario[];

@@ -1,15 +1,18 @@
-// Figure 7 of the Raft paper, message by message: a leader comes to power in term 8, and six followers have six different logs.
+// Figure 7 of the Raft paper, message by message: a leader is elected in term 8, and its six followers have six
+// different logs.
 //
-// Watch the leader find out where each log parts from its own. It asks whether an entry is there, and a follower that says no adds which
-// term it has and where; so the leader skips a whole term instead of one entry, and needs at most two appends for each follower. One step
-// at a time, as the paper has it, they would be 25. Watch what is lost: (c), (d) and (f) have entries that no majority ever had, and give
-// them up. The two followers whose logs are ahead, (c) and (d), do not vote for the leader; it wins without them.
+// The leader finds where each log diverges from its own. A follower that rejects an append reports its conflicting
+// term and index, so the leader skips a whole term at a time and needs at most two appends per follower. Going back
+// one entry at a time, as in the paper, would take 25 appends.
+//
+// Followers (c), (d) and (f) discard entries that never reached a majority. The logs of (c) and (d) are ahead of
+// the candidate's, so they do not vote for it. It wins without them.
 
 import type { Scenario } from 'swarmlab';
 
 const leader = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
-/** Name, log, and how many appends it takes until its log is the leader's. */
+/** Each follower's name and log, and the number of appends until its log matches the leader's. */
 const followers = [
   { name: 'a', log: [1, 1, 1, 4, 4, 5, 5, 6, 6], appends: 2 },
   { name: 'b', log: [1, 1, 1, 4], appends: 2 },
@@ -20,19 +23,19 @@ const followers = [
 ];
 
 export default {
-  title: 'Figure 7: six followers, six logs, and one leader that makes them all the same',
+  title: 'Figure 7: a new leader repairs six divergent follower logs',
   cluster: { managers: 1 },
 
   script(lab) {
     lab.say(
-      'Seven Raft nodes beside the swarm, with the logs of the figure. A log is told by the terms of its entries.',
+      'Seven standalone Raft nodes have the logs of the figure. A log is shown as the terms of its entries.',
     );
     const stage = lab.raft([
       { name: 'leader', log: leader, term: 7 },
       ...followers.map(({ name, log }) => ({ name, log, term: 7 })),
     ]);
 
-    lab.say('The node at the top asks for votes in term 8. A node votes for it if its own log is not ahead.');
+    lab.say('The top node campaigns in term 8. A node votes for it unless its own log is more up to date.');
     stage.campaign('leader');
     for (const { name } of followers) {
       stage.exchange('leader', name);
@@ -49,13 +52,13 @@ export default {
         stage.exchange('leader', name);
         needed++;
       }
-      lab.expectEqual(`the appends until its log is the leader's`, needed, appends);
+      lab.expectEqual("appends until its log matches the leader's", needed, appends);
     }
 
-    lab.say('All logs are the same. What is under way now tells everybody that it is committed.');
+    lab.say('All logs match. The messages in flight carry the commit index to the followers.');
     stage.deliverAll();
     lab.expectEqual(
-      'the committed entries of each',
+      'the commit index of each follower',
       followers.map(({ name }) => stage.commit(name)),
       [11, 11, 11, 11, 11, 11],
     );

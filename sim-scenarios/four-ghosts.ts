@@ -1,13 +1,13 @@
-// Four ghosts: how many old tasks are kept, and when they go.
+// How many old tasks the swarm keeps, and when it deletes them.
 //
-// Watch the rows of docker service ps. The limit of 5 counts the live task too. Watch the new limit: nothing goes when it is set, for history
-// is looked at when a task is made in the slot, and at no other time. Watch the service with one restart attempt: it keeps two rows, whatever
-// the limit says.
+// The history limit of 5 includes the running task. Lowering the limit deletes nothing at first, because a slot's
+// history is pruned only when a task is created in it. A service with a maximum number of restart attempts keeps
+// one row more than that number, whatever the limit.
 
 import type { Scenario } from 'swarmlab';
 
 export default {
-  title: 'Four ghosts: the history limit counts the live task, and works when the next one is made',
+  title: 'Task history: the limit includes the running task, and applies when the next task is created',
   cluster: { managers: 1, workers: 2 },
 
   script(lab) {
@@ -18,7 +18,7 @@ export default {
       lab.wait('1s');
     };
 
-    lab.say('A program that ends after 20 s, again and again.');
+    lab.say('The program exits after 20 s, every time it starts.');
     lab.image('web:1', { exits: { after: '20s', code: 1 } });
     lab.service.create('web', { image: 'web:1' });
     lab.untilConverged('web');
@@ -27,22 +27,20 @@ export default {
     for (let crash = 5; crash <= 8; crash++) nextTask();
     lab.expectEqual('the rows after eight crashes', rows('web'), 5);
 
-    lab.say('The limit is 2 from now on. Nothing goes.');
+    lab.say('The limit is lowered to 2. No task is deleted.');
     lab.until('the task to run', () => lab.running('web').length === 1);
     lab.swarm.setTaskHistoryLimit(2);
     lab.wait('10s');
     lab.expectEqual('the rows', rows('web'), 5);
-    lab.say('The next crash makes a task, and the slot is tidied.');
+    lab.say('The next crash creates a task, and the history of the slot is pruned.');
     nextTask();
     lab.expectEqual('the rows', rows('web'), 2);
 
-    lab.say(
-      'A limit of its own: three restart attempts keep four rows, and the limit of the swarm is not asked.',
-    );
+    lab.say('A service with three restart attempts keeps four rows, regardless of the history limit.');
     lab.image('job:1', { exits: { after: '1s', code: 1 } });
     lab.service.create('job', { image: 'job:1', restart: { maxAttempts: 3, delay: '1s' } });
     lab.wait('2m');
     lab.expectEqual('the rows', rows('job'), 4);
-    lab.expectEqual('the tasks that run', lab.running('job').length, 0);
+    lab.expectEqual('running tasks', lab.running('job').length, 0);
   },
 } satisfies Scenario;

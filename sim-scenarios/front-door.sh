@@ -1,4 +1,5 @@
-# An external load balancer before the routing mesh: a machine is drained and another lost, and few requests fail.
+# An external load balancer in front of the routing mesh. One machine is drained and another crashes, and few
+# requests fail.
 set -e
 
 lab image web:1 --serves-in 5ms
@@ -15,7 +16,7 @@ lab load front:80 --rate 50 --for 10s --most-failed 0
 docker node update --availability drain worker1
 lab load front:80 --rate 50 --for 10s --most-failed 0
 
-# The balancer takes a dead machine out after three failed checks; until then every third request is lost.
+# The balancer marks a dead machine down after three failed checks. Until then, every third request fails.
 lab crash worker2
 lab load front:80 --rate 50 --for 30s
 lab load front:80 --rate 50 --for 10s --most-failed 0

@@ -1,8 +1,9 @@
-// Managers that are gone still vote: absent, for ever.
+// Managers that leave without being demoted still count toward the quorum.
 //
-// Watch docker swarm leave --force on two of five managers. The machines are gone, but their chairs are not: a majority is still 3 of 5,
-// and just 3 are left. One more failure, of a swarm that could take two, and nobody leads. The second scenario does it in the right order,
-// demote, leave, rm: the group shrinks to three, and the same failure changes nothing.
+// - Scenario 1: two of five managers run docker swarm leave --force. The quorum is still 3 of 5, and exactly three
+//   are left. One more failure leaves the swarm without a leader.
+// - Scenario 2: the correct order is demote, leave, rm. The Raft group shrinks to three, and the same failure is
+//   tolerated.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -18,7 +19,7 @@ function begin(lab: Lab): void {
   lab.untilConverged('web');
 }
 
-/** `docker node ls`, of managers alone. */
+/** The manager rows of `docker node ls`. */
 function managers(lab: Lab, host = 'manager1'): readonly string[] {
   return lab
     .at(host)
@@ -27,26 +28,26 @@ function managers(lab: Lab, host = 'manager1'): readonly string[] {
     .map(({ name, status, manager }) => `${name} ${status} ${manager}`);
 }
 
-/** Demotes and removes a node that does not run any more, or is a worker by now. */
-function bury(lab: Lab, host: string, name: string): void {
+/** Waits until a demoted node is down, then removes it. */
+function removeWhenDown(lab: Lab, host: string, name: string): void {
   lab.untilNode(name, 'down');
   lab.at(host).node.remove(name);
 }
 
 export default [
   {
-    title: 'Ghost voters: two of five managers leave by force, and still count',
+    title: 'Stale voters: two of five managers leave with --force and still count toward the quorum',
     cluster: { managers: 5, workers: 2 },
 
     script(lab) {
       begin(lab);
-      lab.say('Docker does not let a manager leave just so, and tells how to be rid of the message.');
+      lab.say('Docker refuses to let a manager leave, and suggests --force.');
       lab.expectEqual(
         'docker swarm leave',
         lab.refusal(() => lab.at('manager4').swarm.leave()),
         leaving,
       );
-      lab.say('By force it goes. Nobody asks the other managers, and nobody tells them.');
+      lab.say('With --force, the managers leave without notifying the others.');
       for (const name of gone) lab.at(name).swarm.leave({ force: true });
       for (const name of gone) lab.untilNode(name, 'down');
       lab.expectEqual('the managers of the swarm', managers(lab), [
@@ -57,7 +58,7 @@ export default [
         'manager5 down Unreachable',
       ]);
       lab.expect(
-        'a ghost cannot be removed, not even by force, while it has a vote',
+        'a Raft member cannot be removed, even with --force',
         lab
           .refusal(() => lab.node.remove('manager4', { force: true }))
           ?.endsWith(
@@ -65,7 +66,7 @@ export default [
           ) === true,
       );
 
-      lab.say('manager3 loses power. Of five chairs, two are taken: no majority, and nobody leads.');
+      lab.say('manager3 loses power. Two of five members are not a majority, so there is no leader.');
       lab.crash('manager3');
       lab.until('the leader to step down', () => lab.leader() === undefined);
       lab.wait('1m');
@@ -75,7 +76,7 @@ export default [
         noLeader,
       );
 
-      lab.say('It comes back. Now the ghosts are demoted and removed, which needs the three that are left.');
+      lab.say('manager3 restarts. With the quorum restored, the two stale managers are demoted and removed.');
       lab.restart('manager3');
       const leader = lab.untilLeader('5m');
       lab.wait('1m');
@@ -86,7 +87,7 @@ export default [
       }
       lab.expectEqual('the number of managers of the swarm', managers(lab, leader).length, 3);
 
-      lab.say('The same failure once more. Two of three are a majority.');
+      lab.say('manager3 fails again. Two of three are a majority.');
       lab.crash('manager3');
       lab.until('a leader', () => lab.leader() !== undefined && lab.leader() !== 'manager3', '5m');
       lab.wait('1m');
@@ -95,17 +96,17 @@ export default [
     },
   },
   {
-    title: 'Ghost voters, avoided: demote, leave, rm',
+    title: 'Stale voters, avoided: demote, leave, rm',
     cluster: { managers: 5, workers: 2 },
 
     script(lab) {
       begin(lab);
-      lab.say('The same two managers go, one after the other: demoted first, so that nobody counts them.');
+      lab.say('The same two managers leave one at a time. Each is demoted first, so it no longer counts.');
       for (const name of gone) {
         lab.node.demote(name);
-        lab.until(`${name} to be a manager no more`, () => !lab.managers().includes(name));
+        lab.until(`${name} to become a worker`, () => !lab.managers().includes(name));
         lab.at(name).swarm.leave();
-        bury(lab, 'manager1', name);
+        removeWhenDown(lab, 'manager1', name);
       }
       lab.expectEqual('the managers of the swarm', managers(lab), [
         'manager1 ready Leader',
@@ -113,7 +114,7 @@ export default [
         'manager3 ready Reachable',
       ]);
 
-      lab.say('manager3 loses power. Two of three are a majority, and the swarm takes commands.');
+      lab.say('manager3 loses power. Two of three are a majority, and the swarm accepts commands.');
       lab.crash('manager3');
       lab.service.scale('web', 4);
       lab.untilConverged('web');

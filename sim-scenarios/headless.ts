@@ -1,8 +1,11 @@
-// The data plane lives, the control plane sleeps: two of three managers are gone, and the containers do not care.
+// When the quorum is lost, the control plane stops but containers keep running.
 //
-// Watch one container die. With a leader it would be replaced after 5 s; without one it stays dead, and nobody even writes it down. Watch
-// the three endings. The managers come back: the dead task is replaced as if nothing had been. They do not come back, and the last one is
-// made a swarm of its own: services, tasks and workers are all still known. Nobody does anything: half a day later the rest still runs.
+// Two of three managers fail, and then a container dies. A leader would replace it after 5 s. Without a leader, the
+// failure is not even recorded. There are three outcomes:
+//
+// - Scenario 1: the managers return, and the task is replaced.
+// - Scenario 2: --force-new-cluster on the last manager keeps all services, tasks and workers.
+// - Scenario 3: nothing is done, and the other containers still run 12 hours later.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -12,42 +15,42 @@ function containers(lab: Lab): number {
   return workers.flatMap((host) => lab.containers(host)).length;
 }
 
-/** Loses the majority, then a container. */
-function loseHeads(lab: Lab): void {
+/** Crashes two of the three managers, then kills a container. */
+function loseQuorum(lab: Lab): void {
   lab.service.create('web', { image: 'nginx:1.27', replicas: 6, constraints: ['node.role==worker'] });
   lab.untilConverged('web');
-  lab.expectEqual('the number of containers that run', containers(lab), 6);
+  lab.expectEqual('running containers', containers(lab), 6);
 
-  lab.say('manager2 and manager3 lose power. Within 20 s manager1 knows that it has no majority.');
+  lab.say('manager2 and manager3 lose power. Within 20 s, manager1 detects that it has lost the quorum.');
   lab.crash('manager2', 'manager3');
   lab.until('the leader to step down', () => lab.leader() === undefined, '20s');
 
-  lab.say('A container dies. Nobody leads, so nobody replaces it. The others run on.');
+  lab.say('A container dies. Without a leader it is not replaced. The others keep running.');
   const [victim] = lab.containers('worker1');
   lab.at('worker1').kill(victim ?? '');
   lab.wait('10m');
-  lab.expectEqual('the number of containers that run', containers(lab), 5);
-  lab.expectEqual('the number that the managers believe in', lab.running('web').length, 6);
+  lab.expectEqual('running containers', containers(lab), 5);
+  lab.expectEqual('running tasks according to the managers', lab.running('web').length, 6);
 }
 
-/** There is a leader again: the dead task is noticed, and replaced. */
+/** Checks that the new leader detects and replaces the dead task. */
 function expectHealed(lab: Lab): void {
   const whole = () => lab.converged('web') && containers(lab) === 6;
   lab.until('the dead task to be replaced', whole, '15m');
   lab.expect(
-    'the dead task was not restarted, but replaced',
+    'the dead task was replaced, not restarted',
     lab.tasks('web').some(({ state }) => state === 'failed'),
   );
 }
 
 export default [
   {
-    title: 'Headless, and the managers come back',
+    title: 'No quorum: the managers return',
     cluster: { managers: 3, workers: 3 },
 
     script(lab) {
-      loseHeads(lab);
-      lab.say('The managers come back: an ordinary election, and everything is as it was.');
+      loseQuorum(lab);
+      lab.say('The managers restart, and a normal election restores the swarm.');
       lab.restart('manager2', 'manager3');
       lab.untilLeader('5m');
       const led = lab.seconds;
@@ -56,29 +59,31 @@ export default [
     },
   },
   {
-    title: 'Headless, and the last manager becomes a swarm of its own',
+    title: 'No quorum: recovery with --force-new-cluster',
     cluster: { managers: 3, workers: 3 },
 
     script(lab) {
-      loseHeads(lab);
-      lab.say('The two will not come back. manager1 strikes them off, and is the only voter from now on.');
+      loseQuorum(lab);
+      lab.say(
+        'The two managers are lost for good. manager1 forces a new cluster in which it is the only voter.',
+      );
       const forced = lab.seconds;
       lab.swarm.init({ forceNewCluster: true });
       lab.untilLeader('2s');
       lab.expectEqual('the leader', lab.leader(), 'manager1');
       lab.say(
-        'It has kept its services, its tasks and its workers. The other two are nodes without a vote, and go down.',
+        'Services, tasks and workers are preserved. The other two managers lose their votes and are marked down.',
       );
       for (const name of ['manager2', 'manager3']) {
         lab.untilNode(name, 'down');
         const down = lab.seconds - forced;
         lab.expect(`a new leader waits 27 to 33 s for ${name} to report`, down >= 27 && down <= 33.2);
       }
-      lab.say('Nobody has to demote them: they are removed as they are.');
+      lab.say('They can be removed without being demoted.');
       for (const name of ['manager2', 'manager3']) lab.node.remove(name);
 
       lab.say(
-        'Workers find it sooner or later: they still try the dead managers too. One that is late counts as down for a while.',
+        'Workers also try the dead managers, so they take time to reconnect. A late worker is briefly marked down.',
       );
       expectHealed(lab);
       lab.expectEqual(
@@ -89,25 +94,23 @@ export default [
     },
   },
   {
-    title: 'Headless, and nobody comes',
+    title: 'No quorum: the swarm is left as it is',
     cluster: { managers: 3, workers: 3 },
 
     script(lab) {
-      loseHeads(lab);
+      loseQuorum(lab);
       lab.say(
-        'Nobody does anything. Agents ask for a manager every few seconds, and stop no container for want of one.',
+        'Nothing is done. Agents try to reach a manager every few seconds, and keep their containers running.',
       );
       lab.wait('12h');
-      lab.expectEqual('the number of containers that run', containers(lab), 5);
+      lab.expectEqual('running containers', containers(lab), 5);
 
-      lab.say(
-        'worker2 loses power too, and comes up again. Its containers are gone, and nobody starts them.',
-      );
+      lab.say('worker2 loses power and restarts. Its containers are not started again.');
       const kept = containers(lab) - lab.containers('worker2').length;
       lab.crash('worker2');
       lab.restart('worker2');
       lab.wait('10m');
-      lab.expectEqual('the number of containers that run', containers(lab), kept);
+      lab.expectEqual('running containers', containers(lab), kept);
     },
   },
 ] satisfies Scenario[];

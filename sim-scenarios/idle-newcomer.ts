@@ -1,7 +1,7 @@
-// The idle newcomer: a machine joins a busy swarm, and nothing moves.
+// Swarm does not rebalance running tasks when a node joins.
 //
-// Watch the third worker. It is ready, it is empty, and it stays so: running tasks are never moved for balance. Watch the next two tasks: both
-// go there, for it has the fewest of the service. The one way to spread what runs is to replace all of it, and every task restarts for that.
+// The new worker is ready but stays empty. The next two new tasks both go to it, because it has the fewest tasks of
+// the service. The only way to spread the existing tasks is a forced update, which restarts all of them.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -11,14 +11,14 @@ function spread(lab: Lab): readonly number[] {
   return workers.map((name) => lab.running('web').filter(({ node }) => node === name).length);
 }
 
-/** Six tasks on two workers, and a third that joins later. */
+/** Starts six tasks on two workers, then adds a third worker. */
 function addWorker(lab: Lab): void {
   lab.node.update('manager1', { availability: 'drain' });
   lab.service.create('web', { image: 'nginx:1.27', replicas: 6 });
   lab.untilConverged('web');
   lab.expectEqual('the tasks on each worker', spread(lab), [3, 3, 0]);
 
-  lab.say('A third worker joins. Ten minutes later it still has nothing to do.');
+  lab.say('A third worker joins. Ten minutes later it still has no tasks.');
   lab.addMachine('worker3');
   lab.at('worker3').swarm.join('manager1', lab.swarm.joinToken('worker'));
   lab.untilNode('worker3', 'ready');
@@ -28,24 +28,24 @@ function addWorker(lab: Lab): void {
 
 export default [
   {
-    title: 'The idle newcomer: a node that joins stays empty until something new is placed',
+    title: 'No rebalancing: a new node stays empty until new tasks are scheduled',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
       addWorker(lab);
-      lab.say('Two more replicas: both go to the newcomer, which has the fewest tasks of web.');
+      lab.say('Two replicas are added. Both go to the new worker, which has the fewest tasks of web.');
       lab.service.scale('web', 8);
       lab.untilConverged('web');
       lab.expectEqual('the tasks on each worker', spread(lab), [3, 3, 2]);
     },
   },
   {
-    title: 'The idle newcomer: to spread what runs, all of it must restart',
+    title: 'No rebalancing: a forced update spreads the tasks by restarting all of them',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
       addWorker(lab);
-      lab.say('docker service update --force replaces every task, and each is placed anew.');
+      lab.say('docker service update --force replaces and reschedules every task.');
       const before = lab.running('web').map(({ id }) => id);
       lab.service.update('web', { force: true });
       lab.untilUpdate('web', 'completed');

@@ -1,7 +1,8 @@
-# Kill is not stop: the swarm sees how a container ended, not who ended it, and what the program said last decides whether another starts.
+# docker kill and docker stop on a task's container. The swarm sees how a container exited, not who stopped it. The
+# exit code and the restart condition decide whether it is replaced.
 set -e
 
-# docker ps knows the containers of its own machine alone, so what is ended by hand here runs on this one.
+# docker ps lists only local containers, so every service here runs on this machine.
 start() { docker service create -d --constraint node.hostname==manager1 "$@"; }
 container() { docker ps -q --filter "name=$1"; }
 last() { docker service ps "$1" --filter desired-state=shutdown --format '{{.CurrentState}} {{.Error}}' | head -n 1; }
@@ -12,7 +13,7 @@ start --name polite --restart-condition on-failure nginx
 lab wait converged web
 lab wait converged polite
 
-# Killed, both are back in seconds: other containers, of other tasks.
+# After docker kill, both services get a new task and container within seconds.
 for service in web polite; do
   before="$(container $service)"
   docker kill "$before"
@@ -22,30 +23,31 @@ for service in web polite; do
   last $service | grep '^Failed .*non-zero exit (137)'
 done
 
-# Stopped, both programs end well. One service is to run whatever happens; the other has nothing to complain of, and stays down.
+# After docker stop, both programs exit with 0. web restarts on any exit. polite restarts only on failure, so it
+# stays down.
 docker stop "$(container web)" "$(container polite)"
 lab wait 1h
 last web | grep '^Complete'
 test "$(replicas web)" = 1/1
 test "$(replicas polite)" = 0/1
 docker service ps polite --format '{{.CurrentState}}' | head -n 1 | grep '^Complete'
-lab expect tasks polite 0 --say 'a container that was stopped by hand is not started again on-failure, and is missed by nobody'
+lab expect tasks polite 0 --say 'with on-failure, a container that was stopped manually is not replaced'
 
-# What the swarm wants is up to the swarm: a new order brings it back.
+# A forced update starts the service again.
 docker service update -d --force polite
 lab wait converged polite
 lab expect tasks polite 1
 
-# Who does not listen is killed after the grace period, and has failed: the same stop, and it is back.
+# A program that ignores SIGTERM is killed after the grace period. That is a failure, so the task is replaced.
 lab image deaf:1 --stop ignores
 start --name deaf --restart-condition on-failure --stop-grace-period 5s deaf:1
 lab wait converged deaf
 docker stop "$(container deaf)"
 lab wait 10s
 last deaf | grep '^Failed .*non-zero exit (137)'
-lab expect tasks deaf 1 --say 'the same docker stop, of a program that ignores it, ends in a new container'
+lab expect tasks deaf 1 --say 'docker stop on a program that ignores SIGTERM results in a new container'
 
-# By force a container is removed with what it wrote; that there was a task is for the swarm to forget.
+# docker rm -f removes the container and its logs. The task stays in the history of the service.
 lab image talks:1 --log 'last words'
 start --name talks talks:1
 lab wait converged talks

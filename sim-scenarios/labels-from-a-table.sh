@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Labels of nodes come from a table that somebody keeps in a spreadsheet, and services are placed by them.
+# Sets node labels from a CSV file exported from a spreadsheet, and places services by those labels.
 set -euo pipefail
 
 printf '\xef\xbb\xbfhost,zone,disk\r\nworker1,a,ssd\r\nworker2,b,ssd\r\nworker3,b,hdd\r\n' > nodes.csv
 
-# Spreadsheets save a mark at the beginning and the line ends of Windows.
+# Spreadsheets export a byte order mark and CRLF line endings.
 clean() { sed $'1s/^\xef\xbb\xbf//; s/\r$//' "$1"; }
 
 IFS=, read -r -a columns < <(clean nodes.csv)

@@ -1,9 +1,13 @@
-// Three managers, of which two lose power. The last one does not take over: it must not, for it cannot tell death from a cut cable.
+// Two of three managers lose power. The last one must not take over, because it cannot distinguish a crash from a
+// network partition.
 //
-// Watch docker node ls at the survivor. One that led gives three kinds of answers: for 10 to 20 s it answers from its own copy, as if
-// nothing had happened; then commands wait for a leader, and end after 20 s in "context deadline exceeded"; from the eleventh second
-// without a leader on they are refused at once, in a long sentence. One that followed never gives the first kind. Watch what still runs:
-// every container, and nothing that would replace one.
+// If the survivor was the leader, docker node ls goes through three phases. A follower skips the first.
+//
+// - For 10 to 20 s, it responds from its local state as if nothing had happened.
+// - Then commands wait for a leader and fail after 20 s with "context deadline exceeded".
+// - After more than 10 s without a leader, commands fail at once with "The swarm does not have a leader".
+//
+// Every container keeps running, but none would be replaced.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -25,39 +29,39 @@ function list(lab: Lab, host: string): string | undefined {
   return lab.refusal(() => lab.at(host).node.ls());
 }
 
-/** The second and the third kind of answers. The survivor is asked while it still waits for a leader. */
+/** Checks the second and third phases. Call it while the survivor is still waiting for a leader. */
 function waitThenRefuse(lab: Lab, host: string): void {
   const asked = lab.seconds;
   lab.expectEqual('docker node ls', list(lab, host), deadline);
   const waited = lab.seconds - asked;
-  lab.expect('it took 20 s', waited >= 20 && waited < 20.1);
+  lab.expect('the command took 20 s', waited >= 20 && waited < 20.1);
 
-  lab.say('More than ten seconds without a leader have passed. Now docker node ls is refused at once.');
+  lab.say('After more than 10 s without a leader, docker node ls fails at once.');
   lab.wait('10s');
   const askedAgain = lab.seconds;
   lab.expectEqual('docker node ls', list(lab, host), noLeader);
-  lab.expect('it took less than 0.1 s', lab.seconds - askedAgain < 0.1);
+  lab.expect('the command took less than 0.1 s', lab.seconds - askedAgain < 0.1);
 
-  lab.say('An hour later it is the same, and all containers run.');
+  lab.say('An hour later nothing has changed, and all containers are running.');
   lab.wait('1h');
   lab.expectEqual('docker node ls', list(lab, host), noLeader);
-  lab.expectEqual('the containers that run', containers(lab), ['web.1', 'web.2', 'web.3', 'web.4']);
+  lab.expectEqual('running containers', containers(lab), ['web.1', 'web.2', 'web.3', 'web.4']);
 }
 
 export default [
   {
-    title: 'The last manager standing led: an answer, a timeout, a refusal',
+    title: 'Last manager, the leader: a stale response, a timeout, then an immediate error',
     cluster: { managers: 3, workers: 2 },
 
     script(lab) {
       begin(lab);
-      lab.say('Both followers lose power. manager1 leads on, and does not know it yet.');
+      lab.say('Both followers lose power. manager1 has not detected this yet and remains the leader.');
       lab.crash('manager2', 'manager3');
       const crashed = lab.seconds;
       lab.wait('5s');
       const answer = lab.node.ls();
       lab.expectEqual(
-        'docker node ls, answered from the copy of manager1 alone',
+        'docker node ls, from the local state of manager1',
         answer.map(({ name, status }) => `${name} ${status}`),
         ['manager1 ready', 'manager2 ready', 'manager3 ready', 'worker1 ready', 'worker2 ready'],
       );
@@ -67,33 +71,34 @@ export default [
       lab.say(
         `After ${deposed.toFixed(1)} s without a majority manager1 steps down. Commands wait for a leader.`,
       );
-      lab.expect('it stepped down 10 to 20 s after the last answers', deposed >= 9.9 && deposed <= 20);
+      lab.expect(
+        'manager1 stepped down 10 to 20 s after the last responses',
+        deposed >= 9.9 && deposed <= 20,
+      );
       waitThenRefuse(lab, 'manager1');
 
-      lab.say('One manager comes back. Two of three are a majority: everything is as it was.');
+      lab.say('One manager restarts. Two of three are a majority, and the swarm recovers.');
       lab.restart('manager2');
       lab.untilLeader('5m');
       lab.untilConverged('web');
-      lab.expectEqual('the number of tasks that run', lab.running('web').length, 4);
+      lab.expectEqual('running tasks', lab.running('web').length, 4);
     },
   },
   {
-    title: 'The last manager standing followed: no answer, then a refusal',
+    title: 'Last manager, a follower: a timeout, then an immediate error',
     cluster: { managers: 3, workers: 2 },
 
     script(lab) {
       begin(lab);
-      lab.say(
-        'The leader and a follower lose power. manager3 still counts on the leader, and sends commands to it.',
-      );
+      lab.say('The leader and a follower lose power. manager3 still forwards commands to the leader.');
       lab.crash('manager1', 'manager2');
       waitThenRefuse(lab, 'manager3');
 
-      lab.say('One manager comes back. Two of three are a majority: everything is as it was.');
+      lab.say('One manager restarts. Two of three are a majority, and the swarm recovers.');
       lab.restart('manager1');
       lab.untilLeader('5m');
       lab.untilConverged('web');
-      lab.expectEqual('the number of tasks that run', lab.running('web').length, 4);
+      lab.expectEqual('running tasks', lab.running('web').length, 4);
     },
   },
 ] satisfies Scenario[];

@@ -1,15 +1,15 @@
-// Five managers lose their leader twice, and get both machines back.
+// Five managers lose their leader twice, and then both machines restart.
 //
-// Watch how long it takes: every follower waits 10 to 19 s (it draws a new number at each change of role) without hearing a leader before
-// it asks for votes in the next term. Two that ask at the same moment may split the votes; then nobody wins, and the term goes up once
-// more. Watch too what does not happen: no container stops for want of a leader, and a leader that comes back does not lead again.
+// A follower campaigns in the next term after 10 to 19 s without a message from the leader. It picks a new random
+// timeout at each role change. Two simultaneous candidates can split the vote, which takes another term. No
+// container stops while there is no leader, and a former leader returns as a follower.
 
 import type { Lab, Scenario } from 'swarmlab';
 
-/** The longest that a manager waits before it asks for votes, seconds: 19 ticks, and the rest of the one under way. */
+/** The maximum election timeout in seconds: 19 ticks, plus the rest of the current tick. */
 const longestWait = 20;
 
-/** The leader loses power. Returns its successor. */
+/** Crashes the leader and returns its successor. */
 function loseLeader(lab: Lab): string {
   const old = lab.untilLeader();
   const term = lab.term(old);
@@ -19,19 +19,19 @@ function loseLeader(lab: Lab): string {
   const wait = lab.seconds - crashed;
   const terms = lab.term(next) - term;
   lab.say(`${next} leads in term ${lab.term(next)}, ${wait.toFixed(1)} s after ${old} lost power.`);
-  lab.expect('a new leader is another machine, in a later term', next !== old && terms > 0);
+  lab.expect('the new leader is another machine, in a higher term', next !== old && terms > 0);
   // The last heartbeat was up to a second old.
-  lab.expect('nobody asked for votes before 10 s without a leader', wait >= 9);
-  lab.expect('each round of the election was due within 20 s', wait <= longestWait * terms + 1);
+  lab.expect('no election started before the 10 s timeout', wait >= 9);
+  lab.expect('each election round started within 20 s', wait <= longestWait * terms + 1);
   return next;
 }
 
 export default {
-  title: 'Leader election: five managers, two crashes, and two that come back',
+  title: 'Leader election: five managers, two crashes and two restarts',
   cluster: { managers: 5, workers: 2 },
 
   script(lab) {
-    lab.say('manager1 leads: it began the swarm. Two tasks run on the workers.');
+    lab.say('manager1 created the swarm and is the leader. Two tasks run on the workers.');
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, constraints: ['node.role==worker'] });
     lab.untilConverged();
     const containers = () => [...lab.containers('worker1'), ...lab.containers('worker2')];
@@ -40,16 +40,16 @@ export default {
     lab.say('The leader loses power. Four of five managers are left, and three votes are needed.');
     const second = loseLeader(lab);
 
-    lab.say('The new leader loses power too. The three that are left need each other.');
+    lab.say('The new leader loses power too. All three remaining votes are needed.');
     const third = loseLeader(lab);
     lab.expectEqual('the number of managers that are up', lab.managers().length, 3);
     lab.expectEqual('the containers on the workers', containers().toSorted(), ['web.1', 'web.2']);
 
-    lab.say('Three of five are a majority: the swarm takes commands.');
+    lab.say('Three of five are a majority, so the swarm accepts commands.');
     lab.at(third).service.scale('web', 3);
     lab.untilConverged('web');
 
-    lab.say('Both come back. They follow the leader there is.');
+    lab.say('Both managers restart and follow the current leader.');
     const term = lab.term(third);
     lab.restart('manager1', second);
     lab.untilNode('manager1', 'ready');

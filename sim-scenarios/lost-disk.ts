@@ -1,8 +1,8 @@
-// A manager's disk is lost. The machine is back in a minute, but the manager it was is not: nobody can be it again.
+// A manager that loses its disk also loses its identity.
 //
-// Watch the machine with the empty disk: it belongs to no swarm, and joins as somebody new, with a new identity. Watch the old identity: it
-// has no machine any more, and still has a vote. Three managers run and four are counted, so a majority is three, and the next failure is
-// one too many. Two nodes have the same name now; the dead one is demoted and removed by its ID, and only then is all as it was.
+// With an empty disk, the machine belongs to no swarm and joins as a new node. The old node is still a Raft member.
+// Three managers run but four are counted, so the quorum is three and one more failure loses it. Because both nodes
+// have the same name, the old one must be demoted and removed by its ID.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -11,27 +11,27 @@ const noSwarm =
 const noLeader =
   "Error response from daemon: rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 
-/** `docker node ls`, of managers alone. */
+/** The manager rows of `docker node ls`. */
 function managers(lab: Lab, host: string): readonly string[] {
   return lab
     .at(host)
     .node.ls()
     .filter(({ manager }) => manager !== '')
     .map(
-      ({ name, status, manager }) => `${name} ${status} ${manager === 'Unreachable' ? manager : 'in touch'}`,
+      ({ name, status, manager }) => `${name} ${status} ${manager === 'Unreachable' ? manager : 'reachable'}`,
     )
     .toSorted();
 }
 
 export default {
-  title: 'Lost disk: a manager comes back as somebody else, and its ghost keeps a vote',
+  title: 'Lost disk: a manager rejoins as a new node, and the old node still counts toward the quorum',
   cluster: { managers: 3, workers: 2 },
 
   script(lab) {
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, constraints: ['node.role==worker'] });
     lab.untilConverged('web');
 
-    lab.say('manager3 loses power and its disk, and comes up with an empty one.');
+    lab.say('manager3 loses power and restarts with an empty disk.');
     lab.crash('manager3');
     lab.wipe('manager3');
     lab.restart('manager3');
@@ -42,25 +42,25 @@ export default {
       noSwarm,
     );
     lab.expectEqual('the managers of the swarm', managers(lab, 'manager1'), [
-      'manager1 ready in touch',
-      'manager2 ready in touch',
+      'manager1 ready reachable',
+      'manager2 ready reachable',
       'manager3 down Unreachable',
     ]);
 
     lab.say(
-      'It joins again, as a new manager. The old one stays where it was: four members, of which three must agree. The new one answers at its address, so it even counts as reachable.',
+      'It joins as a new manager, so the quorum is 3 of 4. The old member even shows as reachable, because the new one responds at its address.',
     );
     lab.at('manager3').swarm.join('manager1', lab.swarm.joinToken('manager'));
     lab.untilNode('manager1', 'ready');
     lab.wait('10s');
     lab.expectEqual('the managers of the swarm', managers(lab, 'manager1'), [
-      'manager1 ready in touch',
-      'manager2 ready in touch',
-      'manager3 down in touch',
-      'manager3 ready in touch',
+      'manager1 ready reachable',
+      'manager2 ready reachable',
+      'manager3 down reachable',
+      'manager3 ready reachable',
     ]);
 
-    lab.say('manager2 fails. Three real managers could take that; of four, two are no majority.');
+    lab.say('manager2 fails. Three members would tolerate that, but two of four are not a majority.');
     lab.crash('manager2');
     lab.until('the leader to step down', () => lab.leader() === undefined);
     lab.wait('1m');
@@ -70,13 +70,13 @@ export default {
       noLeader,
     );
 
-    lab.say('manager2 comes back. The ghost has the name of a living manager, so it must be told by its ID.');
+    lab.say('manager2 restarts. The old node has the same name as the new one, so it must be removed by ID.');
     lab.restart('manager2');
     const leader = lab.untilLeader('5m');
     lab.wait('1m');
     const { node } = lab.at(leader);
     lab.expect(
-      'a name that two nodes have is refused',
+      'the ambiguous name is rejected',
       lab.refusal(() => node.demote('manager3'))?.endsWith('node manager3 is ambiguous (2 matches found)') ===
         true,
     );
@@ -85,9 +85,9 @@ export default {
     lab.wait('10s');
     node.remove(ghost?.id ?? '');
     lab.expectEqual('the managers of the swarm', managers(lab, leader), [
-      'manager1 ready in touch',
-      'manager2 ready in touch',
-      'manager3 ready in touch',
+      'manager1 ready reachable',
+      'manager2 ready reachable',
+      'manager3 ready reachable',
     ]);
 
     lab.say('manager2 fails once more. Two of three are a majority again.');
@@ -96,6 +96,6 @@ export default {
     lab.wait('1m');
     lab.service.scale('web', 4);
     lab.untilConverged('web');
-    lab.expectEqual('the number of tasks that run', lab.running('web').length, 4);
+    lab.expectEqual('running tasks', lab.running('web').length, 4);
   },
 } satisfies Scenario;

@@ -1,13 +1,16 @@
-// New, for ever: three tasks that do not start, and who is to blame for each.
+// Three tasks that do not start, each stuck in a different state.
 //
-// The state tells where a task is stuck. New: the allocator has no address for it. Pending: the scheduler has no node. Preparing: its node does
-// not have the image yet. Watch the network of eight addresses: when they are used up nothing is said of it anywhere, for the allocator only
-// writes to a log. Watch the task start as soon as another service goes and gives its addresses back.
+// - New: the allocator has no address for the task.
+// - Pending: the scheduler has no node for it.
+// - Preparing: its node is still pulling the image.
+//
+// When a network runs out of addresses, docker shows no error, because the allocator only logs it. The task starts
+// as soon as another service is removed and releases its addresses.
 
 import type { Scenario } from 'swarmlab';
 
 export default {
-  title: 'New, for ever: a small network is full, and the task says nothing',
+  title: 'Stuck in New: a small network runs out of addresses, and the task shows no error',
   cluster: { managers: 1, workers: 1 },
 
   script(lab) {
@@ -20,13 +23,15 @@ export default {
     lab.network.create('small', { subnet: '10.9.0.0/29' });
 
     lab.say(
-      'Eight addresses: the first, the last and the gateway are taken. old takes two, for itself and for its task.',
+      'Of eight addresses, the first, the last and the gateway are reserved. The service old takes two: its VIP and its task.',
     );
     lab.service.create('old', { image: 'nginx:1.27', networks: ['small'], constraints });
     lab.untilConverged('old');
-    lab.say('Their node takes one, and web itself. For its two tasks that is not enough.');
+    lab.say(
+      'The node takes one address and the VIP of web another. Too few are left for the two tasks of web.',
+    );
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, networks: ['small'], constraints });
-    lab.say('Beside it a service whose image takes hours, and one that no node may run.');
+    lab.say('Two more services: one whose image takes hours to pull, and one that matches no node.');
     lab.image('big:1', { pull: '2h' });
     lab.service.create('big', { image: 'big:1', constraints });
     lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
@@ -35,13 +40,18 @@ export default {
     lab.say(`web: ${states('web').join(', ')}.`);
     const stuck = lab.tasks('web').filter(({ state }) => state === 'new');
     lab.expect('a task of web is new', stuck.length > 0);
-    lab.expectEqual('what it says', [stuck[0]?.message, stuck[0]?.error], ['created', '']);
+    lab.expectEqual('its message and error', [stuck[0]?.message, stuck[0]?.error], ['created', '']);
     lab.expectEqual('db', states('db'), ['pending']);
     lab.expectEqual('big', states('big'), ['preparing']);
     const why = lab.explain(stuck[0]?.name ?? '');
-    lab.expect('the allocator is to blame', why.line.includes('the allocator has no address for it'));
+    lab.expect(
+      'the explanation names the allocator',
+      why.line.includes('the allocator has no address for it'),
+    );
 
-    lab.say('old goes. Its addresses are free, and what was new for half an hour runs within seconds.');
+    lab.say(
+      'The service old is removed and releases its addresses. After 30 minutes in New, web runs within seconds.',
+    );
     lab.service.remove('old');
     lab.untilConverged('web', '15s');
     lab.expectEqual('web', states('web'), ['running', 'running']);

@@ -1,9 +1,11 @@
-// One name, one address or many: a service found by its virtual IP, and one found by DNS round robin.
+// Service discovery with a virtual IP and with DNS round robin.
 //
-// Watch the addresses. Behind a virtual IP tasks come and go, and the address stays for the life of the service: a client may keep it for ever.
-// In mode dnsrr the name has the addresses of the tasks of this moment. Programs look a name up once and keep what they got; after an update
-// every address they kept is dead, and docker shows a service that is in perfect order. Watch also how even the two are: the virtual
-// IP goes round, DNS leaves it to chance. And a service in mode dnsrr cannot publish a port in ingress mode at all.
+// A virtual IP stays the same for the life of the service, so a client can cache it. In dnsrr mode, the name
+// resolves to the current tasks. After an update, every cached address is dead, although docker shows a healthy
+// service.
+//
+// A virtual IP spreads requests evenly, and DNS spreads them at random. A dnsrr service cannot publish a port in
+// ingress mode.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -15,12 +17,12 @@ function deploy(lab: Lab, endpointMode: 'vip' | 'dnsrr'): void {
   lab.wait('1s');
 }
 
-/** How far the tasks of db are apart in what they answered, of 300 requests. */
+/** Sends 300 requests. Returns the difference between the most and the fewest served by a task of db. */
 function unevenness(lab: Lab): number {
   const traffic = lab.traffic({ from: 'api.1', to: 'db:5432', every: '10ms' });
   lab.wait('2990ms');
   traffic.stop();
-  lab.expectEqual('requests that failed', traffic.failed, 0);
+  lab.expectEqual('failed requests', traffic.failed, 0);
   const counts = [...traffic.byTask.values()];
   return Math.max(...counts) - Math.min(...counts);
 }
@@ -35,50 +37,52 @@ export default [
       const kept = lab.resolve('db', { from: 'api.1' });
       lab.expectEqual('addresses of db', kept.length, 1);
       lab.expectEqual('addresses of tasks.db', lab.resolve('tasks.db', { from: 'api.1' }).length, 3);
-      lab.expect('the tasks take turns', unevenness(lab) <= 1);
+      lab.expect('requests are spread evenly', unevenness(lab) <= 1);
 
-      lab.say('An update replaces every task, under a client that has looked the name up once.');
+      lab.say('An update replaces every task while a client uses the cached address.');
       const tasks = lab.resolve('tasks.db', { from: 'api.1' });
       const traffic = lab.traffic({ from: 'api.1', to: `${kept[0]}:5432`, perSecond: 50 });
       lab.service.update('db', { image: 'postgres:18' });
       lab.untilUpdate('db', 'completed');
       lab.wait('1s');
       traffic.stop();
-      lab.expectEqual('requests that failed', traffic.failed, 0);
+      lab.expectEqual('failed requests', traffic.failed, 0);
       lab.expectEqual('addresses of db', lab.resolve('db', { from: 'api.1' }), kept);
       lab.expect(
-        'no task has the address of one before',
+        'every task has a new address',
         lab.resolve('tasks.db', { from: 'api.1' }).every((address) => !tasks.includes(address)),
       );
-      lab.say('Names are of networks: a container that is on none of them knows nobody.');
+      lab.say('Names are scoped to networks. A container that is not on the network cannot resolve db.');
       lab.service.create('stranger', { image: 'api:1' });
       lab.untilConverged('stranger');
       lab.expectEqual(
-        'what curl says there',
+        'the error from curl',
         lab.request('db:5432', { from: 'stranger.1' }).error,
         'curl: (6) Could not resolve host: db',
       );
     },
   },
   {
-    title: 'DNS round robin: the addresses of this moment',
+    title: 'DNS round robin: the name resolves to the current tasks',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
       deploy(lab, 'dnsrr');
       const kept = lab.resolve('db', { from: 'api.1' });
       lab.expectEqual('addresses of db', kept.length, 3);
-      lab.expect('chance is less even than turns', unevenness(lab) > 1);
+      lab.expect('requests are spread less evenly than by a virtual IP', unevenness(lab) > 1);
 
-      lab.say('An update replaces every task. A client that asks for the name each time fares well.');
+      lab.say(
+        'An update replaces every task. A client that resolves the name for each request is not affected.',
+      );
       const asking = lab.traffic({ from: 'api.1', to: 'db:5432', perSecond: 50 });
       lab.service.update('db', { image: 'postgres:18' });
       lab.untilUpdate('db', 'completed');
       lab.wait('1s');
       asking.stop();
-      lab.expectEqual('requests that failed', asking.failed, 0);
+      lab.expectEqual('failed requests', asking.failed, 0);
 
-      lab.say('One that has kept the addresses is left with three that nobody has.');
+      lab.say('A client that cached the addresses now has three dead ones.');
       lab.expectEqual('docker service ps: running', lab.running('db').length, 3);
       for (const address of kept) {
         const { error } = lab.request(`${address}:5432`, { from: 'api.1' });

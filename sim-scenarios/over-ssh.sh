@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A swarm made over ssh, as a bootstrap script makes one: addresses from the machines, tokens from the first manager, everybody joins at once.
+# Bootstraps a swarm over ssh: read the address from the machine, get the tokens from the first manager, and join
+# the other nodes.
 set -euo pipefail
 
 lab cluster --managers 3 --workers 3 --fresh
@@ -28,7 +29,7 @@ join() {
   on "$node" docker swarm join --token "${token[$role]}" "$address:2377" >/dev/null && log "$node is a $role"
 }
 
-# Managers one after the other, for each changes the quorum; workers beside each other.
+# Managers join one at a time, because each changes the quorum. Workers join in parallel.
 for node in "${MANAGERS[@]}"; do join manager "$node"; done
 jobs=()
 for node in "${WORKERS[@]}"; do join worker "$node" & jobs+=($!); done

@@ -1,8 +1,9 @@
-// The parachute: a rollback has knobs of its own, and its own arithmetic.
+// A rollback has its own settings and its own failure count.
 //
-// Watch the first run. Two of five tasks get a bad version and fail, so the update rolls back. The old version has gone bad meanwhile, too: a
-// single failure of the rollback pauses it, although 0.2 is allowed and five replicas are asked for. Only the two slots that had been changed
-// are counted, and 1 of 2 is 0.50. Watch the second run: two rollbacks by hand cancel each other out, for each keeps what it replaces.
+// - Scenario 1: two of five tasks get a bad version and fail, so the update rolls back. The old version now fails
+//   too. One failure pauses the rollback, although the allowed ratio is 0.2 and there are five replicas: only the
+//   two changed slots count, and 1 of 2 is 0.50.
+// - Scenario 2: two manual rollbacks cancel each other out, because each saves the spec that it replaces.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -14,7 +15,7 @@ function images(lab: Lab): readonly string[] {
 
 export default [
   {
-    title: 'The parachute: one failure of a rollback is one of two, not one of five',
+    title: 'Rollback failure ratio: only the updated tasks count',
     cluster: { managers: 1, workers: 5 },
 
     script(lab) {
@@ -29,46 +30,40 @@ export default [
       });
       lab.untilConverged('web');
 
-      lab.say(
-        'app:2 exits 10 s after it has started; and app:1, should it ever be started again, after 5 s.',
-      );
+      lab.say('app:2 exits 10 s after it starts. From now on, a new container of app:1 exits after 5 s.');
       lab.image('app:2', { exits: { after: '10s', code: 1 } });
       for (const on of workers) lab.image('app:1', { exits: { after: '5s', code: 1 } }, { on });
       lab.service.update('web', { image: 'app:2' });
       lab.untilUpdate('web', 'rollback_started');
       lab.expect(
-        'docker says that tasks have failed',
+        'the update status reports a task failure',
         lab
           .updateStatus('web')
           ?.message.startsWith('update rolled back due to failure or early termination of task ') === true,
       );
-      lab.expectEqual(
-        'the image that the service asks for',
-        lab.inspect('web').spec.task.container.image,
-        'app:1',
-      );
+      lab.expectEqual('the image in the service spec', lab.inspect('web').spec.task.container.image, 'app:1');
 
       lab.untilUpdate('web', 'rollback_paused');
       const status = lab.updateStatus('web');
       const fallen = lab.tasks('web').find(({ id }) => status?.message.endsWith(id) === true);
-      lab.expectEqual('the image of the task that it names', fallen?.image, 'app:1');
+      lab.expectEqual('the image of the task named in the status', fallen?.image, 'app:1');
       lab.expectEqual(
-        'what docker says of it',
+        'the status message',
         status?.message,
         `update paused due to failure or early termination of task ${fallen?.id}`,
       );
-      lab.expect('the other three have run app:1 all the time', images(lab).length >= 3);
+      lab.expect('the other three tasks still run app:1', images(lab).length >= 3);
       lab.explain('web');
 
-      lab.say('The rollback has used up the previous spec. There is nothing to go back to.');
+      lab.say('The automatic rollback cleared the previous spec, so there is nothing to roll back to.');
       lab.expect(
-        'another rollback is refused',
+        'another rollback is rejected',
         lab.refusal(() => lab.service.rollback('web'))?.endsWith('does not have a previous spec') === true,
       );
     },
   },
   {
-    title: 'The parachute: two rollbacks by hand are none',
+    title: 'Manual rollback: a second rollback undoes the first',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
@@ -82,19 +77,23 @@ export default [
 
       for (const image of ['app:1', 'app:2', 'app:1']) {
         lab.service.rollback('web');
-        lab.expectEqual('why it rolls back', lab.updateStatus('web')?.message, 'manually requested rollback');
+        lab.expectEqual(
+          'the status message',
+          lab.updateStatus('web')?.message,
+          'manually requested rollback',
+        );
         lab.untilUpdate('web', 'rollback_completed');
-        lab.expectEqual('what runs', images(lab), [image, image]);
+        lab.expectEqual('running images', images(lab), [image, image]);
       }
       lab.expectEqual('the spec version', lab.inspect('web').specVersion, created.specVersion);
 
       lab.say(
-        'Any update makes a new previous spec: after a change of labels a rollback goes back to app:1 itself.',
+        'Every update replaces the previous spec. After a label change, a rollback reverts only the label.',
       );
       lab.service.update('web', { labels: { team: 'blue' } });
       lab.service.rollback('web');
       lab.untilUpdate('web', 'rollback_completed');
-      lab.expectEqual('what runs', images(lab), ['app:1', 'app:1']);
+      lab.expectEqual('running images', images(lab), ['app:1', 'app:1']);
       lab.expectEqual('the labels', lab.inspect('web').spec.labels, []);
     },
   },

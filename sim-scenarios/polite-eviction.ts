@@ -1,11 +1,12 @@
-// The polite eviction that is none: what a drain does to a service whose tasks are all on one node.
+// Draining a node that runs all tasks of a service causes an outage.
 //
-// Watch the first run: all four tasks are told to stop at once, and none starts before its predecessor has stopped. There is a time in which
-// nothing runs. Watch the second: room is made first, with more replicas, and drained second; four tasks run all the time.
+// - Scenario 1: all four tasks are stopped at once, and each replacement waits for its predecessor to stop. For a
+//   moment, nothing runs.
+// - Scenario 2: the service is scaled up before the drain, so at least four tasks run throughout.
 
 import type { Lab, Scenario } from 'swarmlab';
 
-/** Four tasks on worker2, and none on worker1. They need 4 s to stop. */
+/** Starts four tasks on worker2 and none on worker1. Each takes 4 s to stop. */
 function crowd(lab: Lab): void {
   lab.image('web:1', { stop: '4s' });
   lab.node.update('manager1', { availability: 'drain' });
@@ -16,7 +17,7 @@ function crowd(lab: Lab): void {
   lab.expectEqual('the containers on worker2', lab.containers('worker2').length, 4);
 }
 
-/** Drains worker2; the fewest containers that ran meanwhile. */
+/** Drains worker2. Returns the minimum number of running containers during the drain. */
 function drain(lab: Lab): number {
   lab.node.update('worker2', { availability: 'drain' });
   const count = () => lab.containers('worker1').length + lab.containers('worker2').length;
@@ -30,31 +31,31 @@ function drain(lab: Lab): number {
 
 export default [
   {
-    title: 'The polite eviction that is none: a drain stops everything at once',
+    title: 'Drain outage: a drain stops all tasks of the node at once',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
       crowd(lab);
-      lab.say('worker2 is drained. Its four tasks are told to stop, and their replacements wait for that.');
-      lab.expectEqual('the fewest containers that ran', drain(lab), 0);
+      lab.say('worker2 is drained. Its four tasks are stopping, and their replacements wait for them.');
+      lab.expectEqual('the minimum number of running containers', drain(lab), 0);
       lab.expectEqual('the containers on worker1', lab.containers('worker1').length, 4);
     },
   },
   {
-    title: 'The polite eviction: make room first, drain second',
+    title: 'Drain outage, avoided: scale up first, then drain',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
       crowd(lab);
-      lab.say('Eight replicas first: the new ones go to worker1.');
+      lab.say('The service is scaled to eight replicas first. The new tasks go to worker1.');
       lab.service.scale('web', 8);
       lab.untilConverged('web');
       lab.expectEqual('the containers on worker1', lab.containers('worker1').length, 4);
-      lab.expectEqual('the fewest containers that ran', drain(lab), 4);
-      lab.say('And back to four.');
+      lab.expectEqual('the minimum number of running containers', drain(lab), 4);
+      lab.say('The service is scaled back to four.');
       lab.service.scale('web', 4);
       lab.untilConverged('web');
-      lab.expectEqual('the tasks that run', lab.running('web').length, 4);
+      lab.expectEqual('running tasks', lab.running('web').length, 4);
     },
   },
 ] satisfies Scenario[];

@@ -1,4 +1,5 @@
-# An image that needs a login: who is logged in is the client, and the workers are not, unless the service takes that along.
+# An image that requires a login. docker login authenticates only the client. Nodes get the credentials only with
+# --with-registry-auth.
 set -e
 
 image=registry.example.com/app:1
@@ -7,20 +8,20 @@ state() { docker service ps app --no-trunc --format '{{.CurrentState}} {{.Error}
 lab image $image --private
 echo secret | docker login --username me --password-stdin registry.example.com
 
-# The login stays with the client. It warns that nobody could look the image up, and the machines are refused: every task is rejected
-# for want of the image. That the registry denied it stands in the logs of the daemons alone.
+# The credentials stay on the client. docker warns that the image could not be resolved, and every task is rejected
+# with "No such image". The registry's denial appears only in the daemon logs.
 docker service create -d --name app --replicas 3 $image
 lab wait 20s
-lab expect tasks app 0 --say 'no machine can pull the image, though the client is logged in'
+lab expect tasks app 0 --say 'no machine can pull the image, although the client is logged in'
 state | grep '^Rejected' | head -n 1
 state | grep -q "No such image: $image"
 
-# With --with-registry-auth the login travels in the service, to whatever machine a task comes to.
+# With --with-registry-auth, the service stores the credentials and sends them to the node of each task.
 docker service update -d --with-registry-auth --force app
 lab wait converged app
 lab expect tasks app 3
 
-# One machine that is refused all the same: its task is rejected, and the next attempts go elsewhere.
+# The registry denies one machine anyway. Its tasks are rejected, and later attempts go to other nodes.
 other=registry.example.com/other:1
 lab image $other --denied --on worker1
 docker service create -d --name other --replicas 6 --with-registry-auth $other

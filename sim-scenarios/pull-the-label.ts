@@ -1,13 +1,13 @@
-// Pull the label: constraints are checked for as long as a task lives, and reservations only when it is placed.
+// Constraints are enforced for the life of a task. Reservations are checked only at placement.
 //
-// Watch the global service. A label that goes takes the task with it, at once; on a paused node it stays, and goes when the node is active
-// again. Watch the update that asks for more CPU than one node has: a global service must have its task there, so that task waits, and the
-// update with it, for ever; the nodes behind it keep the old version.
+// Removing a label evicts the task of a global service at once. On a paused node, the task stays until the node is
+// active again. If an update reserves more CPU than one node has, that node's task stays pending and blocks the
+// update indefinitely. Nodes later in the update keep the old version.
 
 import type { Scenario } from 'swarmlab';
 
 export default {
-  title: 'Pull the label: a global service loses nodes at once, and one small node holds up its update',
+  title: 'Global service: removing a label evicts a task, and one small node blocks an update',
   cluster: {
     managers: 1,
     workers: 3,
@@ -33,7 +33,7 @@ export default {
     lab.untilConverged('agent');
     lab.expectEqual('the nodes of agent', nodes(), ['worker1', 'worker2', 'worker3']);
 
-    lab.say('worker1 loses its label, and its task at once.');
+    lab.say('The label is removed from worker1, and its task is evicted at once.');
     lab.node.update('worker1', { removeLabels: ['agent'] });
     lab.until('worker1 to be empty', () => lab.containers('worker1').length === 0, '10s');
     const evicted = lab.tasks('agent').find(({ node }) => node === 'worker1');
@@ -42,7 +42,7 @@ export default {
     lab.expectEqual('the nodes of agent', nodes(), ['worker2', 'worker3']);
     lab.explain('why-not worker1 for agent');
 
-    lab.say('worker2 is paused before its label goes: nobody looks at paused nodes.');
+    lab.say('worker2 is paused before its label is removed. Constraints are not enforced on paused nodes.');
     lab.node.update('worker2', { availability: 'pause' });
     lab.node.update('worker2', { removeLabels: ['agent'] });
     lab.wait('10m');
@@ -50,7 +50,7 @@ export default {
     lab.node.update('worker2', { availability: 'active' });
     lab.until('worker2 to be empty', () => lab.containers('worker2').length === 0, '10s');
 
-    lab.say('Both get their labels back, and their tasks. A drain takes the task of worker1.');
+    lab.say('Both nodes get the label back, and new tasks. A drain then stops the task on worker1.');
     lab.node.update('worker1', { addLabels: { agent: 'yes' } });
     lab.node.update('worker2', { addLabels: { agent: 'yes' } });
     lab.until('three tasks', () => lab.running('agent').length === 3);
@@ -59,14 +59,16 @@ export default {
     lab.node.update('worker1', { availability: 'active' });
     lab.until('three tasks', () => lab.running('agent').length === 3);
 
-    lab.say('An update reserves 3 CPU for each. worker3 has 2, and a global service cannot go elsewhere.');
+    lab.say(
+      'An update reserves 3 CPUs per task. worker3 has 2, and a global task cannot move to another node.',
+    );
     lab.service.update('agent', { reserveCpus: 3 });
-    lab.until('a task that waits', () =>
+    lab.until('a pending task', () =>
       lab.tasks('agent').some(({ state, error }) => state === 'pending' && error !== ''),
     );
     lab.wait('30m');
     const stuck = lab.tasks('agent').find(({ state }) => state === 'pending');
-    lab.expectEqual('the node it waits for', stuck?.node, 'worker3');
+    lab.expectEqual('the node of the pending task', stuck?.node, 'worker3');
     lab.expectEqual('its error', stuck?.error, 'insufficient resources on 1 node');
     lab.expectEqual('the state of the update', lab.updateStatus('agent')?.state, 'updating');
     lab.expectEqual('the nodes of agent', nodes(), ['worker1', 'worker2']);

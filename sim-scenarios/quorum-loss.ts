@@ -1,8 +1,8 @@
-// One, three, five and seven managers, each with one failure more than it can take.
+// Swarms of one, three, five and seven managers, each with one failure more than it tolerates.
 //
-// Watch what still works as managers fail: everything, up to half of them; then, within a minute, docker gives three kinds of answers.
-// First the old leader answers from its own copy, because it does not know yet. Then commands wait for a leader, for 20 s. Then they are
-// refused at once, in a long sentence. Watch the containers all the while: they run. But one that dies stays dead until managers return.
+// Everything works while a majority is up. Once the quorum is lost, docker goes through three phases within a
+// minute: the old leader responds from its local state, then commands wait 20 s for a leader, and then they fail at
+// once. Containers keep running, but one that dies is not replaced until the managers return.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -18,7 +18,7 @@ const notManager =
   "Error response from daemon: This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager.";
 
 const workers = ['worker1', 'worker2', 'worker3'];
-const words = ['no', 'one', 'two', 'three', 'four'];
+const words = ['none', 'one', 'two', 'three', 'four'];
 
 export default [1, 3, 5, 7].map((managers) => {
   const tolerated = (managers - 1) / 2;
@@ -41,33 +41,33 @@ export default [1, 3, 5, 7].map((managers) => {
       }
       const containers = () => workers.flatMap((host) => lab.containers(host)).length;
       const running = lab.running('web').length;
-      lab.until('what runs to be what should run', () => containers() === running, '5m');
+      lab.until('the containers to match the running tasks', () => containers() === running, '5m');
 
       if (managers === 1) loseTheOnlyManager(lab);
       else loseOneMore(lab, followers.slice(tolerated, tolerated + 1));
 
-      lab.say('The containers do not care. But one that dies stays dead: nobody is there to replace it.');
-      lab.expectEqual('the number of containers that run', containers(), running);
+      lab.say('The containers keep running, but one that dies is not replaced.');
+      lab.expectEqual('running containers', containers(), running);
       const host = workers.find((worker) => lab.containers(worker).length > 0) ?? '';
       const [victim] = lab.containers(host);
       lab.at(host).kill(victim ?? '');
       lab.wait('1m');
-      lab.expectEqual('the number of containers that run', containers(), running - 1);
+      lab.expectEqual('running containers', containers(), running - 1);
 
-      lab.say('The managers come back, elect a leader, and learn what has happened meanwhile.');
+      lab.say('The managers restart, elect a leader and receive the current task states.');
       const back = lab.seconds;
       const down = ['manager1', ...followers].filter((host) => !lab.managers().includes(host));
       lab.restart(...down);
       lab.untilLeader('5m');
       if (managers === 1) {
-        lab.expect('a single manager leads within 2 s: nobody else can', lab.seconds - back < 2);
+        lab.expect('a single manager elects itself within 2 s', lab.seconds - back < 2);
       }
       const wanted = replicas(lab);
       const whole = () => lab.converged('web') && containers() === wanted;
       lab.until('the dead task to be replaced', whole, '5m');
       if (managers > 1) {
         lab.say(
-          `A change that failed for want of a leader may be made all the same, or not. This time web has ${wanted} replicas.`,
+          `A change that failed when leadership was lost may or may not take effect. This time web has ${wanted} replicas.`,
         );
         lab.expect('web has 6 replicas, or the 9 of the failed change', wanted === 6 || wanted === 9);
       }
@@ -76,23 +76,23 @@ export default [1, 3, 5, 7].map((managers) => {
 }) satisfies Scenario[];
 
 function loseTheOnlyManager(lab: Lab): void {
-  lab.say('The only manager loses power. Its engine does not answer, and workers never do.');
+  lab.say('The only manager loses power. Its engine is unreachable, and workers reject management commands.');
   lab.crash('manager1');
   lab.expectEqual('docker node ls on manager1', refusedList(lab, 'manager1'), noDaemon);
   lab.expectEqual('docker node ls on worker1', refusedList(lab, 'worker1'), notManager);
 }
 
-/** Cuts the majority: the leader, manager1, stays up and is left with half of the managers, or fewer. */
+/** Loses the quorum. The leader, manager1, stays up with at most half of the managers. */
 function loseOneMore(lab: Lab, failing: readonly string[]): void {
-  lab.say('One more fails. The leader has no majority any more, but does not know it yet.');
+  lab.say('One more manager fails. The leader has lost the quorum but has not detected it yet.');
   lab.crash(...failing);
   const lost = lab.seconds;
   lab.expect(
-    'docker node ls is answered from the leader\u2019s own copy, which still calls the failed manager ready',
+    'docker node ls uses the local state of the leader and still shows the failed manager as ready',
     lab.node.ls().some(({ name, status }) => failing.includes(name) && status === 'ready'),
   );
 
-  lab.say('A change is another matter. It waits for a majority, until the leader gives up leading.');
+  lab.say('A write needs a majority, so it blocks until the leader steps down.');
   lab.expectEqual(
     'docker service scale',
     lab.refusal(() => lab.service.scale('web', 9)),
@@ -101,13 +101,13 @@ function loseOneMore(lab: Lab, failing: readonly string[]): void {
   const deposed = lab.seconds - lost;
   lab.expect('the leader noticed within 20 s', deposed >= 9 && deposed <= 20.1);
 
-  lab.say('Now nobody leads. A command waits for a leader, as long as the engine lets it: 20 s.');
+  lab.say('Now there is no leader. A command waits for one until the engine times out after 20 s.');
   const asked = lab.seconds;
   lab.expectEqual('docker node ls', refusedList(lab, 'manager1'), deadline);
   const waited = lab.seconds - asked;
-  lab.expect('it took 20 s', waited >= 20 && waited < 20.1);
+  lab.expect('the command took 20 s', waited >= 20 && waited < 20.1);
 
-  lab.say('After more than ten seconds without a leader commands are refused at once.');
+  lab.say('After more than 10 s without a leader, commands fail at once.');
   lab.expectEqual('docker node ls', refusedList(lab, 'manager1'), noLeader);
 }
 

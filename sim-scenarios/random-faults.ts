@@ -1,15 +1,15 @@
-// Random faults: five managers and five workers with five services go through ten minutes of whatever can go wrong, decided by the seed;
-// then everything is mended, and everything must come right.
+// Five managers, five workers and five services run under ten minutes of random faults, chosen by the seed. Then
+// all faults are repaired, and every service must converge.
 //
-// Watch how little of it the services notice: containers keep running while managers crash and networks split. Run it over many seeds with
-// all invariants on: `swarmlab run sim-scenarios/random-faults.ts --seeds 1..1000 --invariants`.
+// Containers keep running while managers crash and the network partitions. To run many seeds with all invariants:
+// swarmlab run sim-scenarios/random-faults.ts --seeds 1..1000 --invariants
 
 import type { Lab, NodeView, Scenario } from 'swarmlab';
 
 const managers = ['manager1', 'manager2', 'manager3', 'manager4', 'manager5'];
 const workers = ['worker1', 'worker2', 'worker3', 'worker4', 'worker5'];
 const machines = [...managers, ...workers];
-/** Faults begin about this often, seconds. */
+/** The average time between faults, in seconds. */
 const pace = 20;
 /** Virtual minutes of faults. */
 const minutes = 10;
@@ -20,7 +20,7 @@ function pick<T>(lab: Lab, purpose: string, choices: readonly T[]): T {
   return choice;
 }
 
-/** A third of the machines, at random, and the others. */
+/** Splits the machines at random into about a third and the rest. */
 function split(lab: Lab): readonly [few: readonly string[], rest: readonly string[]] {
   const few = machines.filter(() => lab.draw('split', 3) === 0);
   return [few, machines.filter((machine) => !few.includes(machine))];
@@ -29,8 +29,8 @@ function split(lab: Lab): readonly [few: readonly string[], rest: readonly strin
 const isReadyOrLost = ({ name, status }: NodeView): boolean =>
   status === 'ready' || (status === 'down' && workers.includes(name));
 
-/** One thing goes wrong. What is down may be asked to go down again; that changes nothing. */
-function trouble(lab: Lab): void {
+/** Injects or repairs one random fault. Crashing a machine that is already down has no effect. */
+function randomFault(lab: Lab): void {
   const victim = pick(lab, 'victim', machines);
   switch (lab.draw('trouble', 12)) {
     case 0:
@@ -73,7 +73,7 @@ function trouble(lab: Lab): void {
   }
 }
 
-/** A worker loses its disk: within what a swarm tolerates, for it holds no vote. It comes back in no swarm. */
+/** Wipes the disk of a worker, which restarts outside the swarm. Workers have no vote, so this is tolerated. */
 function loseDisk(lab: Lab): string {
   const victim = pick(lab, 'disk', workers);
   lab.crash(victim);
@@ -82,13 +82,13 @@ function loseDisk(lab: Lab): string {
   return victim;
 }
 
-/** A join that has timed out goes on in the background, and the next try finds the machine in the swarm. */
+/** A join that times out continues in the background, so a retry may find the machine already in the swarm. */
 function joins(lab: Lab, worker: string): boolean {
   const refusal = lab.refusal(() => lab.at(worker).swarm.join('manager1', lab.swarm.joinToken('worker')));
   return refusal === undefined || refusal.includes('already part of a swarm');
 }
 
-/** Somebody works with the swarm all the while; what is refused is refused. */
+/** Runs a random operator command and ignores a rejection. */
 function command(lab: Lab, round: number): void {
   const operator = lab.at(pick(lab, 'operator', managers));
   const service = pick(lab, 'service', ['web', 'api', 'cache', 'batch']);
@@ -99,7 +99,7 @@ function command(lab: Lab, round: number): void {
 }
 
 export default {
-  title: 'Random faults: ten minutes of everything, then all comes right',
+  title: 'Random faults: ten minutes of faults, then every service converges',
   cluster: { managers: 5, workers: 5 },
   limits: { time: '3h' },
 
@@ -114,12 +114,12 @@ export default {
     const blank = new Set<string>();
     for (let round = 1; round * pace < minutes * 60; round++) {
       lab.wait(`${pace / 2 + lab.draw('pause', pace)}s`);
-      trouble(lab);
+      randomFault(lab);
       if (lab.draw('work', 3) === 0) command(lab, round);
       if (lab.draw('disk-loss', 40) === 0) blank.add(loseDisk(lab));
     }
 
-    lab.say('Everything is mended.');
+    lab.say('All faults are repaired.');
     lab.heal();
     lab.restart(...machines);
     lab.resume(...machines);
@@ -132,10 +132,10 @@ export default {
       jitter: '300us',
     });
     lab.untilLeader('5m');
-    // Mending may depose the first leader once more, so a join may take several tries. The new node has the name of
-    // the old one, which stays in the list, down.
+    // The repair may cause one more election, so a join may need several attempts. The new node has the same name
+    // as the old one, which stays in the list as down.
     for (const worker of blank) while (!joins(lab, worker)) lab.wait('5s');
-    // An update waits for its task on a lost node, without a limit; removing the node ends the wait.
+    // An update waits indefinitely for its task on a lost node. Removing the node ends the wait.
     lab.until(
       'every machine to be ready and every lost node down',
       () => {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Machines are rebooted one after the other: drained, restarted, awaited, taken back. The service answers all the while.
+# Reboots the workers one at a time: drain, reboot, wait, reactivate. The service stays available.
 set -euo pipefail
 
 docker service create -d --name web --replicas 4 -p 8080:80 nginx >/dev/null
@@ -10,7 +10,7 @@ state() { docker node inspect "$1" --format '{{.Status.State}} {{.Spec.Availabil
 wait_for() {
   local what=$1 tries=0; shift
   until "$@"; do
-    ((++tries < 60)) || { echo "$what: given up" >&2; exit 1; }
+    ((++tries < 60)) || { echo "$what: timed out" >&2; exit 1; }
     sleep 2
   done
 }
@@ -22,11 +22,11 @@ is_down() { [[ $(state "$1") == down* ]]; }
 for node in $(docker node ls --filter role=worker --format '{{.Hostname}}' | sort); do
   echo "== $node"
   docker node update --availability drain "$node" >/dev/null
-  wait_for "$node drains" is_empty "$node"
-  # The connection ends with the machine.
+  wait_for "waiting for $node to drain" is_empty "$node"
+  # The reboot drops the ssh connection.
   ssh "$node" sudo reboot || test $? -eq 255
-  wait_for "$node goes down" is_down "$node"
-  wait_for "$node comes back" is_ready "$node"
+  wait_for "waiting for $node to go down" is_down "$node"
+  wait_for "waiting for $node to be ready" is_ready "$node"
   docker node update --availability active "$node" >/dev/null
   curl -fsS manager1:8080
 done

@@ -1,20 +1,22 @@
-// Two rolling updates of one service: stop-first in two lanes with a delay, then start-first one by one.
+// Two rolling updates of one service: stop-first with parallelism 2 and a delay, then start-first one at a time.
 //
-// Watch how few tasks run at a time: stop-first goes below the number of replicas, start-first above it. Watch the pace: parallelism 2
-// and a delay of 10 s are two lanes, each of which pauses after each of its tasks, not batches. And watch when docker calls it done: a
-// delay after the last task is up, and then the monitor period, or the delay and one second if the delay is not shorter.
+// Stop-first drops below the replica count, and start-first exceeds it. Parallelism 2 means two independent update
+// workers, not batches: each waits for the delay after each of its tasks.
+//
+// After the last task is up, the update waits for the delay and then for the monitor period before it completes. If
+// the delay is at least as long as the monitor period, the second wait is the delay plus one second.
 
 import type { Lab, Scenario } from 'swarmlab';
 
-/** What was seen during an update: the fewest and the most tasks that ran, and when the last new one was up and it was completed, seconds. */
-interface Course {
+/** The range of running tasks in an update, and when the last task was up and it completed (seconds). */
+interface UpdateStats {
   readonly fewest: number;
   readonly most: number;
   readonly up: number;
   readonly completed: number;
 }
 
-function watchUpdate(lab: Lab, image: string, replicas: number): Course {
+function watchUpdate(lab: Lab, image: string, replicas: number): UpdateStats {
   let fewest = replicas;
   let most = 0;
   const count = () => {
@@ -40,7 +42,7 @@ function watchUpdate(lab: Lab, image: string, replicas: number): Course {
 }
 
 export default {
-  title: 'Rolling update: parallelism, delay, order, and when it is done',
+  title: 'Rolling update: parallelism, delay, order and completion',
   cluster: { managers: 1, workers: 3 },
 
   script(lab) {
@@ -52,34 +54,38 @@ export default {
     lab.untilConverged('web');
     lab.expectEqual('the update status of a new service', lab.updateStatus('web'), undefined);
 
-    lab.say('Stop-first, the default: two lanes, each stops a task, starts the new one and waits 10 s.');
+    lab.say(
+      'Stop-first is the default. Each of two update workers stops a task, starts the new one and waits 10 s.',
+    );
     const begun = lab.seconds;
     lab.service.update('web', { image: 'nginx:1.28' });
     const first = watchUpdate(lab, 'nginx:1.28', 4);
     lab.say(`Between ${first.fewest} and ${first.most} tasks ran.`);
-    lab.expect('at least two of four tasks ran all the time', first.fewest >= 2 && first.fewest < 4);
-    lab.expect('never more than four ran', first.most === 4);
-    lab.expect('the second task of a lane waited for the delay', first.up - begun > 10);
+    lab.expect('at least two of four tasks ran throughout', first.fewest >= 2 && first.fewest < 4);
+    lab.expect('at most four tasks ran', first.most === 4);
+    lab.expect('each update worker waited for the delay before its second task', first.up - begun > 10);
 
-    lab.say('Delay 10 s is not shorter than monitor 5 s: completed 10 s + 11 s after the last task was up.');
+    lab.say(
+      'The delay (10 s) exceeds the monitor period (5 s), so the update completes 10 s + 11 s after the last task.',
+    );
     const wait = first.completed - first.up;
     lab.expect(`completed 21 s after the last task was up (${wait.toFixed(2)} s)`, about(wait, 21));
 
-    lab.say('Start-first, one by one, no delay: the old task goes when the new one runs.');
+    lab.say('Start-first, one at a time, with no delay: the old task stops once the new one runs.');
     lab.service.update('web', {
       image: 'nginx:1.29',
       update: { parallelism: 1, delay: '0s', order: 'start-first' },
     });
     const second = watchUpdate(lab, 'nginx:1.29', 4);
     lab.say(`Between ${second.fewest} and ${second.most} tasks ran.`);
-    lab.expect('four tasks ran all the time', second.fewest === 4);
-    lab.expect('a fifth ran beside them', second.most > 4);
+    lab.expect('four tasks ran throughout', second.fewest === 4);
+    lab.expect('a fifth task ran during the update', second.most > 4);
 
-    lab.say('No delay: completed when the monitor period of 5 s is over.');
+    lab.say('Without a delay, the update completes when the monitor period of 5 s ends.');
     const pause = second.completed - second.up;
     lab.expect(`completed 5 s after the last task was up (${pause.toFixed(2)} s)`, about(pause, 5));
 
-    lab.say('Labels and replicas need no new tasks: nothing to update, and no update status.');
+    lab.say('Changing labels or the replica count replaces no task, so there is no update status.');
     const ids = lab.running('web').map(({ id }) => id);
     lab.service.update('web', { labels: { team: 'blue' } });
     lab.service.scale('web', 5);
@@ -93,7 +99,7 @@ export default {
   },
 } satisfies Scenario;
 
-/** Two commits and a message later at most. */
+/** Allows 0.1 s for two commits and a message. */
 function about(found: number, expected: number): boolean {
   return found >= expected && found < expected + 0.1;
 }

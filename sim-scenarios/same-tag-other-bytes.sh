@@ -1,4 +1,4 @@
-# A tag is a sticky note, a digest is a fingerprint: who pushes a tag again changes no service that runs.
+# A service pins its image by digest, so pushing the same tag again does not change a running service.
 set -e
 
 digest() { docker service inspect app --format '{{.Spec.TaskTemplate.ContainerSpec.Image}}'; }
@@ -10,12 +10,12 @@ lab wait converged app
 first="$(digest)"
 case "$first" in shop/app:latest@sha256:*) ;; *) exit 1 ;; esac
 
-# Somebody pushes another build under the same tag. Nobody watches tags: hours later all is as it was.
+# A new build is pushed under the same tag. Swarm does not watch tags, so hours later nothing has changed.
 lab image shop/app:latest --content 'the second build' --log 'second build'
 lab wait 2h
 test "$(running)" = "$first"
 
-# A task that starts anew, on whatever machine, starts the old build: the service holds its digest.
+# A new task on any machine starts the old build, because the service spec holds its digest.
 docker service scale -d app=6
 lab wait converged app
 lab crash worker1
@@ -29,20 +29,20 @@ lab wait update app completed
 test "$(digest)" = "$first"
 test "$(running)" = "$first"
 
-# To name the image again is what looks the tag up again.
+# Passing --image resolves the tag again.
 docker service update -d --image shop/app:latest app
 lab wait update app completed
 second="$(digest)"
 test "$second" != "$first"
 test "$(running)" = "$second"
-lab expect tasks app 6 --say 'six tasks run the second build, and only since the image was named again'
+lab expect tasks app 6 --say 'six tasks run the second build after the update with --image'
 
-# The way back is a digest too: rollback restores the first one, which the registry still has.
+# A rollback restores the first digest, which the registry still has.
 docker service rollback -d app
 lab wait update app rollback_completed
 test "$(running)" = "$first"
 
-# Without a digest every task runs what the tag meant when it came to its machine: one name, two programs.
+# Without a digest, each task runs whatever the tag pointed to when its node pulled it: one tag, two builds.
 lab restart worker1
 lab wait node worker1 ready
 lab image shop/tool:latest --content one --log one
@@ -58,7 +58,7 @@ builds() {
 }
 test "$(builds)" -eq 2
 
-# A forced update starts every task anew, and each pulls the tag again.
+# A forced update replaces every task, and each node pulls the tag again.
 docker service update -d --no-resolve-image --force tool
 lab wait update tool completed
 test "$(builds)" -eq 1

@@ -1,4 +1,4 @@
-# The life of a service: made, looked at, scaled, updated, rolled back, its ports changed, removed.
+# The lifecycle of a service: create, inspect, scale, update, roll back, change ports and remove.
 set -e
 
 lab image myregistry/web:1 --log 'listening on :80'
@@ -26,7 +26,7 @@ docker service update -d --image myregistry/web:2 --update-parallelism 2 --updat
 lab wait update web completed
 docker service ps web
 
-# An image that does not start: the update fails, and the service goes back by itself.
+# An image that exits at once: the update fails and rolls back automatically.
 lab image myregistry/web:3 --exit 1 --after 1s
 docker service update -d --image myregistry/web:3 \
   --update-failure-action rollback --rollback-parallelism 2 --rollback-monitor 5s \

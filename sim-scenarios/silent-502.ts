@@ -1,13 +1,14 @@
-// A rolling update is no promise that no request is lost. Four updates of the same service under load, each with one thing more right.
+// A rolling update can lose requests. Four scenarios update the same service under load.
 //
-// Watch the first: two replicas, one replaced at a time, docker is content all along, and a good part of the requests is refused. A task runs
-// when its process runs; this program needs 8 s more before it listens, and swarm cannot know. A health check tells: a task counts as
-// running, and gets requests, once it has passed. Watch the third: with one replica there is nobody else, and stop-first means a gap, health
-// check or not. Watch the last: what is cut off is not new requests, but those that the old container was still working on.
+// - Scenario 1: a task counts as running when its process starts, but this program listens only 8 s later. Many
+//   requests are refused, while docker reports no problem.
+// - Scenario 2: with a health check, a task is running and receives requests only once the check has passed.
+// - Scenario 3: with one replica, stop-first causes an outage even with a health check.
+// - Scenario 4: requests in flight are lost unless the old container finishes them within the grace period.
 
 import type { Lab, Scenario, Traffic } from 'swarmlab';
 
-/** An update under load, to its end. */
+/** Runs an update to completion under load and returns the traffic statistics. */
 function update(lab: Lab, image: string, order: 'stop-first' | 'start-first'): Traffic {
   const traffic = lab.traffic({ to: 'manager1:8080', perSecond: 50, timeout: '10s' });
   lab.wait('1s');
@@ -30,58 +31,54 @@ function deploy(lab: Lab, image: string, replicas: number): void {
 }
 
 const cluster = { managers: 1, workers: 2 };
-/** A program that needs 8 s until it listens. */
+/** A program that starts listening after 8 s. */
 const slow = { serves: { after: '8s' } };
 const slowWithCheck = { ...slow, health: { after: '8s' } };
 
 export default [
   {
-    title: 'Silent 502: an update without a health check refuses requests, and is called completed',
+    title: 'Update under load: without a health check, requests are refused but the update completes',
     cluster,
 
     script(lab) {
       lab.image('web:2', slow);
       deploy(lab, 'web:1', 2);
-      lab.say('The new version starts at once, and listens 8 s later. It has no health check.');
+      lab.say('The new version starts at once and listens 8 s later. It has no health check.');
       const traffic = update(lab, 'web:2', 'stop-first');
       lab.expectEqual('the update', lab.updateStatus('web')?.state, 'completed');
-      lab.expectEqual(
-        'tasks that failed',
-        lab.tasks('web').filter(({ state }) => state === 'failed').length,
-        0,
-      );
+      lab.expectEqual('failed tasks', lab.tasks('web').filter(({ state }) => state === 'failed').length, 0);
       lab.say(
-        'Requests went to tasks that run and do not listen: each for 8 s, and the second in a row was the only one.',
+        'Each new task received requests for 8 s before it listened. For a while, neither task was listening.',
       );
       lab.expect(
-        `a quarter of the requests or more was refused (${traffic.refused} of ${traffic.sent})`,
+        `more than a quarter of the requests were refused (${traffic.refused} of ${traffic.sent})`,
         traffic.refused > traffic.sent / 4,
       );
     },
   },
   {
-    title: 'Silent 502: with a health check nothing is lost',
+    title: 'Update under load: with a health check, no request is lost',
     cluster,
 
     script(lab) {
       lab.image('web:2', slowWithCheck);
       deploy(lab, 'web:1', 2);
       lab.say(
-        'The same version with a check: it passes when the program listens. Only then the task runs, and is listed.',
+        'The health check passes once the program listens. Only then is the task running and added to the routing mesh.',
       );
       const traffic = update(lab, 'web:2', 'stop-first');
-      lab.expectEqual('requests that failed', traffic.failed, 0);
+      lab.expectEqual('failed requests', traffic.failed, 0);
       lab.say(
-        'An old task leaves the lists first, and is told to stop 2 s later: nobody sends it anything by then.',
+        'An old task is removed from the routing mesh 2 s before it is stopped, so it gets no new requests.',
       );
       lab.expect(
-        'both tasks answered',
+        'both tasks responded',
         traffic.byTask.get('web.1') !== undefined && traffic.byTask.get('web.2') !== undefined,
       );
     },
   },
   {
-    title: 'Silent 502: one replica needs start-first as well',
+    title: 'Update under load: a single replica also needs start-first',
     cluster,
 
     script(lab) {
@@ -92,33 +89,33 @@ export default [
       const gap = update(lab, 'web:2', 'stop-first');
       const seconds = gap.refused / 50;
       lab.expect(
-        `nobody listened for longer than the program needs (${seconds.toFixed(1)} s)`,
+        `the outage was longer than the startup time of the program (${seconds.toFixed(1)} s)`,
         seconds > 8 && seconds < 25,
       );
-      lab.say('Start-first: the old one goes when the new one is healthy.');
+      lab.say('Start-first: the old task stops once the new one is healthy.');
       const none = update(lab, 'web:3', 'start-first');
-      lab.expectEqual('requests that failed', none.failed, 0);
+      lab.expectEqual('failed requests', none.failed, 0);
     },
   },
   {
-    title: 'Silent 502: the longest request wants its grace',
+    title: 'Update under load: the grace period must cover the longest request',
     cluster,
 
     script(lab) {
-      lab.say('Each request takes 4 s. A program that ends at SIGTERM, as most do unless told otherwise:');
+      lab.say('Each request takes 4 s. Like most programs by default, web:1 exits at once on SIGTERM.');
       lab.image('web:1', { serves: { in: '4s' }, stop: '100ms' });
       lab.image('web:2', { serves: { in: '4s' }, stop: '4s' });
       deploy(lab, 'web:1', 2);
       const hasty = update(lab, 'web:2', 'start-first');
       lab.expect(
-        `what was under way is lost, though nothing was refused (${hasty.closed} requests)`,
+        `requests in flight were lost, although none was refused (${hasty.closed} requests)`,
         hasty.closed > 50 && hasty.failed === hasty.closed,
       );
-      lab.say('web:2 finishes what it has begun, in the 5 s of grace that the service gives it.');
+      lab.say('web:2 finishes its requests within the grace period of 5 s.');
       lab.image('web:3', { serves: { in: '4s' }, stop: '4s' });
       const patient = update(lab, 'web:3', 'start-first');
-      lab.expectEqual('requests that failed', patient.failed, 0);
-      lab.say('A grace of 1 s is no grace: SIGKILL comes in the middle.');
+      lab.expectEqual('failed requests', patient.failed, 0);
+      lab.say('With a grace period of 1 s, SIGKILL interrupts the requests.');
       lab.service.update('web', { stopGracePeriod: '1s' });
       lab.untilUpdate('web', 'completed');
       const killed = update(lab, 'web:1', 'start-first');

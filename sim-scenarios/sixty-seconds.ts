@@ -1,12 +1,12 @@
-// Sixty seconds: how long an old task may hold up a new one.
+// A task that stops slowly delays its replacement by at most one minute.
 //
-// The old task has two minutes to stop, and needs 90 s. Watch its successor: it waits for that, but no longer than a minute, and then it starts;
-// for half a minute one slot has two containers. And watch the update: it is completed while the old container still runs.
+// The old task has a grace period of two minutes and takes 90 s to stop. Its replacement waits for a minute and
+// then starts, so the slot has two containers for 30 s. The update completes while the old container still runs.
 
 import type { Scenario } from 'swarmlab';
 
 export default {
-  title: 'Sixty seconds: a task that stops slowly holds up its successor for a minute, and then both run',
+  title: 'Slow shutdown: the replacement waits for one minute, and then both containers run',
   cluster: { managers: 1, workers: 1 },
 
   script(lab) {
@@ -25,7 +25,7 @@ export default {
     lab.expectEqual('the containers of web.1', lab.containers('worker1'), ['web.1', 'web.1']);
     lab.untilUpdate('web', 'completed');
     lab.expectEqual('containers when the update is completed', lab.containers('worker1').length, 2);
-    lab.until('the old one to stop', () => lab.containers('worker1').length === 1);
+    lab.until('the old container to stop', () => lab.containers('worker1').length === 1);
     const overlap = lab.seconds - begun - waited;
     lab.expect(`both ran for half a minute (${overlap.toFixed(1)} s)`, overlap > 28 && overlap < 32);
   },

@@ -1,4 +1,4 @@
-# A stack: deployed from a file, looked at, changed, removed.
+# The lifecycle of a stack: deploy from a file, inspect, update and remove.
 set -e
 
 cat > shop.yml <<YAML
@@ -38,18 +38,18 @@ docker stack services shop
 docker stack ps shop
 docker network ls --filter name=shop_inside
 
-# The front is reached at any machine, whether one of its tasks runs there or not.
+# The front service is reachable on every machine, whether or not it runs a task there.
 for node in manager1 worker1 worker2 worker3; do
   curl -s $node:8080
 done
 
-# Deployed again with another image: a rolling update. Without replicas in the file, three would become one.
+# Redeploying with another image starts a rolling update. Without replicas in the file, three would become one.
 sed 's/nginx:1.27/nginx:1.28/' shop.yml > shop2.yml
 docker stack deploy -c shop2.yml shop
 lab wait update shop_front completed
 docker stack ps shop --filter desired-state=running --format '{{.Name}} {{.Image}}'
 
-# A file that names less, and --prune: what it does not name goes.
+# --prune removes the services that are not in the file.
 cat > less.yml <<YAML
 services:
   front:

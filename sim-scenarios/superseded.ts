@@ -1,9 +1,9 @@
-// Superseded: a rollback goes back to the last spec, and every update makes a last spec, even one of replicas.
+// A rollback restores the previous spec, and every update replaces that spec, even a change of the replica count.
 //
-// Watch the first run. A bad version is being rolled out with --update-failure-action rollback, and somebody scales the service meanwhile. The
-// version fails, the parachute opens: and the service is back at three replicas of the bad version, for that is what it was before it was
-// scaled. Watch the second: the same update is sent twice, and from then on nobody says how it goes; it fails, stops half-way, and no status
-// tells of it.
+// - Scenario 1: the service is scaled while a bad version rolls out with --update-failure-action rollback. The
+//   rollback restores the spec from before the scaling: three replicas of the bad version.
+// - Scenario 2: the same update is sent twice, which clears the update status. The update fails and stops halfway,
+//   and no status reports it.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -20,7 +20,7 @@ function begin(lab: Lab): void {
   lab.until('the first task of app:2', () => lab.running('app').some(({ image }) => image === 'app:2'));
 }
 
-/** What the service asks for. */
+/** The replica count and image in the service spec. */
 function asked(lab: Lab): string {
   const { task, mode } = lab.inspect('app').spec;
   return `${mode.kind === 'replicated' ? mode.replicas : 0} of ${task.container.image}`;
@@ -28,49 +28,49 @@ function asked(lab: Lab): string {
 
 export default [
   {
-    title: 'Superseded: scaled during an update, a service rolls back to the bad version',
+    title: 'Superseded update: a service that is scaled during an update rolls back to the bad version',
     cluster: { managers: 1, workers: 3 },
 
     script(lab) {
       begin(lab);
       lab.say(
-        'Five replicas, says somebody. Two more tasks, of the new version: and the update begins anew.',
+        'The service is scaled to five. That adds two tasks of the new version and restarts the update.',
       );
       lab.service.scale('app', 5);
-      lab.expectEqual('the service asks for', asked(lab), '5 of app:2');
+      lab.expectEqual('the service spec', asked(lab), '5 of app:2');
       lab.expectEqual(
-        'a rollback would go back to',
+        'the image in the previous spec',
         lab.inspect('app').previousSpec?.task.container.image,
         'app:2',
       );
 
       lab.untilUpdate('app', 'rollback_started');
-      lab.say('The first counted failure opens the parachute.');
-      lab.expectEqual('the service asks for', asked(lab), '3 of app:2');
+      lab.say('The first counted failure triggers the rollback.');
+      lab.expectEqual('the service spec', asked(lab), '3 of app:2');
       lab.untilUpdate('app', 'rollback_completed');
-      lab.say('Completed, as docker has it.');
+      lab.say('Docker reports the rollback as completed.');
       lab.expect(
-        'another rollback is refused',
+        'another rollback is rejected',
         lab.refusal(() => lab.service.rollback('app'))?.endsWith('does not have a previous spec') === true,
       );
     },
   },
   {
-    title: 'Superseded: the same update, sent twice, goes on without a word, and stops without a word',
+    title: 'Superseded update: an update that is sent twice continues and stops without a status',
     cluster: { managers: 1, workers: 3 },
 
     script(lab) {
       begin(lab);
       lab.expectEqual('the state of the update', lab.updateStatus('app')?.state, 'updating');
-      lab.say('The same image once more. The updater is at work on it already, and goes on.');
+      lab.say('The same update is sent again. The updater is already working on this spec and continues.');
       lab.service.update('app', { image: 'app:2' });
       lab.expectEqual('its status', lab.updateStatus('app'), undefined);
       lab.until('the task to fail', () => lab.tasks('app').some(({ state }) => state === 'failed'));
       lab.wait('1m');
       lab.expectEqual('its status, a minute after the failure', lab.updateStatus('app'), undefined);
-      lab.expectEqual('the service asks for', asked(lab), '3 of app:2');
+      lab.expectEqual('the service spec', asked(lab), '3 of app:2');
       lab.expectEqual(
-        'the tasks of app:1 that run on',
+        'running tasks of app:1',
         lab.running('app').filter(({ image }) => image === 'app:1').length,
         2,
       );

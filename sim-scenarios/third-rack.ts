@@ -1,14 +1,14 @@
-// The third rack: what a placement preference prefers, which is not what its name says.
+// A placement preference spreads tasks evenly over the values of a label. It does not prefer labeled nodes.
 //
-// Watch the node without the label. A preference spreads tasks evenly over the values of a label, and to have none is a value too: the one
-// unlabelled worker is a rack of its own and gets a third of all tasks. It excludes nobody, and it weighs nobody; a constraint excludes.
+// A missing label counts as one more value, so the only unlabeled worker acts as a third rack and gets a third of
+// the tasks. A preference neither excludes nor weights nodes. To exclude a node, use a constraint.
 
 import type { Scenario } from 'swarmlab';
 
 const workers = ['worker1', 'worker2', 'worker3', 'worker4', 'worker5'];
 
 export default {
-  title: 'The third rack: a preference spreads over values, and no label is a value',
+  title: 'Placement preference: nodes without the label form a group of their own',
   cluster: {
     managers: 1,
     workers: 5,
@@ -33,12 +33,12 @@ export default {
     const [one = 0, two = 0, three = 0, four = 0, five] = tasks('api');
     lab.expectEqual('the tasks of rack a, rack b and worker5', [one + two, three + four, five], [3, 3, 3]);
 
-    lab.say('Without the preference each worker has its fair share.');
+    lab.say('Without the preference, tasks are spread evenly over the workers.');
     lab.service.create('plain', { image: 'api:1', replicas: 10 });
     lab.untilConverged('plain');
     lab.expectEqual('the tasks of each worker', tasks('plain'), [2, 2, 2, 2, 2]);
 
-    lab.say('A constraint keeps worker5 out, and then the racks share alone.');
+    lab.say('A constraint excludes worker5, so the two racks share the tasks.');
     lab.service.create('strict', {
       image: 'api:1',
       replicas: 8,
@@ -48,7 +48,7 @@ export default {
     lab.untilConverged('strict');
     lab.expectEqual('the tasks of each worker', tasks('strict'), [2, 2, 2, 2, 0]);
 
-    lab.say('A rack that is gone is no obstacle: a preference is no condition.');
+    lab.say('Rack b is drained. A preference is not a requirement, so all tasks move to rack a.');
     lab.node.update('worker3', { availability: 'drain' });
     lab.node.update('worker4', { availability: 'drain' });
     lab.untilConverged('strict');

@@ -1,8 +1,9 @@
-// Three notebooks: a volume has a name in the whole swarm, and a content on each node.
+// A local volume has the same name on every node, but separate contents.
 //
-// Watch the database move. Its volume has the same name everywhere, and docker makes it where it is missing: empty, and without a word. What
-// was written stays on the node that is gone. Watch a directory of the host instead: where it is missing the task is rejected, which is at
-// least said. And watch a constraint: a database that may run on one node alone waits for it, and has its rows when it is back.
+// - Scenario 1: when the database moves, docker silently creates an empty volume on the new node. The data stays on
+//   the old node.
+// - Scenario 2: with a bind mount, a missing directory rejects the task, so the problem is visible.
+// - Scenario 3: a database that is constrained to one node waits for that node and keeps its data.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -10,7 +11,7 @@ function node(lab: Lab): string {
   return lab.container('db.1').node;
 }
 
-/** The node of the database is lost, and the database starts elsewhere. */
+/** Crashes the node of the database and waits for the replacement. Returns the crashed node. */
 function loseNode(lab: Lab): string {
   const lost = node(lab);
   lab.crash(lost);
@@ -23,7 +24,7 @@ const mounts = ['pg:/data'];
 
 export default [
   {
-    title: 'Three notebooks: a volume does not follow its container',
+    title: 'Local volumes: a volume does not follow its container',
     cluster: { managers: 1, workers: 3 },
 
     script(lab) {
@@ -36,28 +37,28 @@ export default [
 
       lab.say('Its node loses power. The database starts on another one, with a volume of the same name.');
       const first = loseNode(lab);
-      lab.expectEqual('the tasks that run', lab.running('db').length, 1);
+      lab.expectEqual('running tasks', lab.running('db').length, 1);
       lab.expectEqual('the rows', rows(), undefined);
       lab.volume(node(lab), 'pg').write('rows', '7');
       lab.wait('1s');
 
-      lab.say('And once more: a third notebook.');
+      lab.say('The second node fails too, and the database gets a third empty volume.');
       const second = loseNode(lab);
       lab.expectEqual('the rows', rows(), undefined);
 
-      lab.say('All of them are still there, each on its node.');
+      lab.say('The data is still there, in a separate volume on each node.');
       lab.restart(first, second);
       lab.untilNode(first, 'ready');
       lab.untilNode(second, 'ready');
       lab.expectEqual(
-        'the rows of the first and of the second',
+        'the rows on the first and second nodes',
         [first, second].map((name) => lab.volume(name, 'pg').read('rows')),
         ['42', '7'],
       );
     },
   },
   {
-    title: 'Three notebooks: a directory that is missing is an error, at least',
+    title: 'Local volumes: a bind mount of a missing directory rejects the task',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
@@ -80,7 +81,7 @@ export default [
     },
   },
   {
-    title: 'Three notebooks: a database with one place to be waits for it',
+    title: 'Local volumes: a database that is constrained to one node waits for it',
     cluster: { managers: 1, workers: 3, nodes: { worker2: { labels: { pg: 'here' } } } },
 
     script(lab) {
@@ -91,7 +92,7 @@ export default [
       lab.crash('worker2');
       lab.untilNode('worker2', 'down');
       lab.wait('10m');
-      lab.expectEqual('the tasks that run beside the one that is lost', lab.running('db').length, 0);
+      lab.expectEqual('running tasks while the node is down', lab.running('db').length, 0);
 
       lab.restart('worker2');
       lab.untilNode('worker2', 'ready');

@@ -1,8 +1,9 @@
-// The tour: a swarm from its first election to a lost leader, in about four virtual minutes.
+// A tour of a swarm from its first election to the loss of its leader, in about four virtual minutes.
 //
-// Watch how managers elect a leader; how the scheduler spreads replicas and obeys label constraints; how a global service has one task a
-// node; how an update replaces tasks one after the other; how a bad image stops an update, and the way back; and how, with one of three
-// managers gone, the others elect a new leader while every container runs on.
+// The managers elect a leader. The scheduler spreads replicas and applies label constraints. A global service runs
+// one task per node. A rolling update replaces tasks one at a time, and a bad image pauses it and is rolled back.
+// Finally the leader crashes, and the other two managers elect a new one while the other nodes keep running their
+// containers.
 
 import type { Scenario } from 'swarmlab';
 
@@ -19,7 +20,7 @@ export default {
   },
 
   script(lab) {
-    lab.say('Three managers share one replicated log. One of them leads.');
+    lab.say('Three managers share one replicated log. One of them is the leader.');
     const leader = lab.untilLeader();
     lab.expectEqual('the number of managers', lab.managers().length, 3);
 
@@ -37,7 +38,7 @@ export default {
     lab.untilConverged('cache');
     const cacheNodes = lab.running('cache').map((task) => task.node);
     lab.expect(
-      'cache runs on worker1 and worker2 alone',
+      'cache runs only on worker1 and worker2',
       cacheNodes.every((node) => node !== 'worker3' && node.startsWith('worker')),
     );
 
@@ -63,7 +64,7 @@ export default {
       lab.running('web').filter((task) => task.image === 'nginx:1.28').length >= 2,
     );
 
-    lab.say('The way back: docker service rollback.');
+    lab.say('A rollback: docker service rollback restores the previous version.');
     lab.service.rollback('web');
     lab.untilUpdate('web', 'rollback_completed');
     lab.expect(
@@ -78,7 +79,7 @@ export default {
     lab.untilConverged('web');
     lab.expectEqual('the number of web tasks that run', lab.running('web').length, 4);
 
-    lab.say(`${leader} comes back, as a follower.`);
+    lab.say(`${leader} restarts and rejoins as a follower.`);
     lab.restart(leader);
     lab.untilNode(leader, 'ready');
     lab.untilConverged();

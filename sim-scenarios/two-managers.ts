@@ -1,8 +1,8 @@
-// Two managers are worse than one.
+// Two managers are less available than one.
 //
-// Watch the same machine lose power three times: as a worker beside one manager, as the second of two managers, and as one of three. Half
-// of two is no majority, so the second manager is not a spare but one more machine that must not fail. Watch the survivor: it is healthy,
-// and refuses everything, because it cannot tell a dead colleague from a cut cable. The containers run through all of it.
+// The same machine loses power three times: as a worker, as one of two managers, and as one of three. One of two is
+// not a majority, so a second manager is another single point of failure. The healthy survivor rejects every
+// command, because it cannot distinguish a crash from a network partition. The containers keep running throughout.
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -11,7 +11,7 @@ const lostLeader =
 const noLeader =
   "Error response from daemon: rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 
-/** Makes a worker a manager, and waits until it is a member of the Raft group. */
+/** Promotes a worker and waits until it is a member of the Raft group. */
 function promote(lab: Lab, name: string): void {
   const { node } = lab.at(lab.leader() ?? '');
   node.promote(name);
@@ -36,7 +36,7 @@ export default {
     lab.restart('worker1');
     lab.untilNode('worker1', 'ready');
 
-    lab.say('worker1 becomes a second manager, to be safe. From now on a majority is 2 of 2.');
+    lab.say('worker1 is promoted to a second manager. A majority is now 2 of 2.');
     promote(lab, 'worker1');
     lab.expectEqual('the number of managers', lab.managers().length, 2);
 
@@ -49,35 +49,35 @@ export default {
       lostLeader,
     );
     const noticed = lab.seconds - crashed;
-    lab.say(`manager1 gave up leading ${noticed.toFixed(1)} s after the other manager went silent.`);
-    lab.expect('a leader gives up 10 to 20 s after the last answer', noticed >= 9.9 && noticed <= 20.1);
+    lab.say(`manager1 stepped down ${noticed.toFixed(1)} s after the other manager stopped responding.`);
+    lab.expect('the leader steps down 10 to 20 s after the last response', noticed >= 9.9 && noticed <= 20.1);
 
-    lab.say('Five minutes later it is still alone, and still asks for votes in ever later terms.');
+    lab.say('For the next five minutes, manager1 campaigns in ever higher terms.');
     const term = lab.term('manager1');
     lab.wait('5m');
     const terms = lab.term('manager1') - term;
     // One round every 10 to 19 ticks.
-    lab.expect('it asked 14 to 31 times', terms >= 14 && terms <= 31);
+    lab.expect('manager1 campaigned 14 to 31 times', terms >= 14 && terms <= 31);
     lab.expectEqual('the leader', lab.leader(), undefined);
     lab.expectEqual(
       'docker node ls',
       lab.refusal(() => lab.node.ls()),
       noLeader,
     );
-    lab.expectEqual('the number of containers that run', containers(), 3);
+    lab.expectEqual('running containers', containers(), 3);
 
-    lab.say('worker1 comes back, and with it the majority.');
+    lab.say('worker1 restarts, which restores the quorum.');
     lab.restart('worker1');
     lab.untilLeader('5m');
     lab.untilNode('worker1', 'ready');
     lab.untilConverged('web');
 
-    lab.say('A third manager, and the same failure once more: 2 of 3 are a majority.');
+    lab.say('With a third manager, the same failure is tolerated: 2 of 3 are a majority.');
     promote(lab, 'worker2');
     lab.crash('worker1');
     lab.untilLeader('5m');
     lab.service.scale('web', 5);
     lab.untilConverged('web');
-    lab.expectEqual('the number of containers that run', containers(), 5);
+    lab.expectEqual('running containers', containers(), 5);
   },
 } satisfies Scenario;

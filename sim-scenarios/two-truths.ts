@@ -1,8 +1,8 @@
-// Two truths: what a manager wants of a task, and what was last heard of it.
+// The desired state and the current state of a task on a node that has lost power.
 //
-// Watch the task of a machine without power. Its desired state is an order, and becomes shutdown as soon as the machine is taken for dead. Its
-// state is a report with a date, and nobody is there to send another: it stays running, beside a machine that is off. Watch what ends that:
-// the machine comes back and reports, or a day goes by and the dispatcher gives the task up as orphaned.
+// The managers set the desired state to shutdown as soon as the node is marked down. The current state is the
+// node's last report, so it stays running. It changes only when the node returns and reports (scenario 1), or when
+// the dispatcher marks the task as orphaned after 24 hours (scenario 2).
 
 import type { Lab, Scenario } from 'swarmlab';
 
@@ -10,32 +10,34 @@ function taskOn(lab: Lab, node: string) {
   return lab.service.ps('web').find((task) => task.node === node);
 }
 
-/** The machine loses power; `docker service ps` is read at every step. */
+/** Crashes worker1 and checks `docker service ps` at each step. */
 function loseWorker(lab: Lab): void {
   lab.image('web:1', { logs: [{ after: '0s', line: 'ready' }] });
   lab.service.create('web', { image: 'web:1', replicas: 2, constraints: ['node.role==worker'] });
   lab.untilConverged('web');
   lab.wait('1m');
 
-  lab.say('worker1 loses power. For some seconds nobody knows: both columns say running.');
+  lab.say('worker1 loses power. Until that is detected, both the desired and the current state are running.');
   lab.crash('worker1');
   lab.expectEqual('containers on worker1', lab.containers('worker1'), []);
   lab.expectEqual('its state', taskOn(lab, 'worker1')?.state, 'running');
   lab.expectEqual('its desired state', taskOn(lab, 'worker1')?.desired, 'running');
 
-  lab.say('worker1 is down. The order changes; the report does not, for there is no new one.');
+  lab.say(
+    'worker1 is marked down. The desired state changes, but the current state does not: there is no new report.',
+  );
   lab.untilNode('worker1', 'down');
   lab.wait('1s');
   lab.expectEqual('its desired state', taskOn(lab, 'worker1')?.desired, 'shutdown');
   lab.expectEqual('its state', taskOn(lab, 'worker1')?.state, 'running');
   lab.untilConverged('web');
   lab.expectEqual(
-    'rows that say running, of a service with two replicas',
+    'tasks shown as running, for two replicas',
     lab.service.ps('web').filter(({ state }) => state === 'running').length,
     3,
   );
 
-  lab.say('Logs are read from the nodes, so those of worker1 are missing, and docker says so.');
+  lab.say('Logs are read from the nodes, so the logs of worker1 are missing.');
   const lines = lab.service.logs('web');
   lab.expect(
     'docker warns of an incomplete stream',
@@ -45,24 +47,24 @@ function loseWorker(lab: Lab): void {
 
 export default [
   {
-    title: 'Two truths: a task is running beside a node that is down, until the node is back',
+    title: 'Desired and current state: a task on a down node shows as running until the node returns',
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
       loseWorker(lab);
       lab.wait('2h');
       lab.expectEqual('its state, two hours later', taskOn(lab, 'worker1')?.state, 'running');
-      lab.say('worker1 comes back, and reports what has become of its tasks.');
+      lab.say('worker1 restarts and reports the state of its tasks.');
       lab.restart('worker1');
       lab.untilNode('worker1', 'ready');
       lab.until('the report', () => taskOn(lab, 'worker1')?.state !== 'running');
       const state = taskOn(lab, 'worker1')?.state ?? '';
       lab.say(`Its state: ${state}.`);
-      lab.expect('it has ended', state === 'shutdown' || state === 'failed');
+      lab.expect('the task has ended', state === 'shutdown' || state === 'failed');
     },
   },
   {
-    title: 'Two truths: a task is running beside a node that is down, for a day',
+    title: 'Desired and current state: a task on a down node shows as running for 24 hours',
     cluster: { managers: 1, workers: 2 },
     limits: { time: '26h' },
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A deployment that waits until its services have converged, with a time limit, and says what went wrong when they have not.
+# A deployment script that waits for its services to converge, with a timeout, and prints the task errors if they do
+# not.
 set -euo pipefail
 
 STACK=${1:-shop}
@@ -21,7 +22,7 @@ services:
     image: redis:7
 YAML
 
-# A service has converged when all its tasks run and no update is under way.
+# A service has converged when all its tasks run and no update is in progress.
 converged() {
   local service=$1 replicas state
   replicas=$(docker service ls --filter "name=$service" --format '{{.Replicas}}')
@@ -48,7 +49,7 @@ docker stack deploy -c "$work/stack.yml" "$STACK"
 await
 curl -fsS --max-time 5 localhost:8080
 
-# The next version starts, and the one after it does not: the stack stays at the last that did.
+# The next version starts. The one after it fails, and the stack rolls back to the last working version.
 TAG=1.28 docker stack deploy -c "$work/stack.yml" "$STACK" && await
 lab image nginx:broken --exit 1 --after 1s
 TAG=broken docker stack deploy -c "$work/stack.yml" "$STACK"
