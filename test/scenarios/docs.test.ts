@@ -1,5 +1,5 @@
-// What README.md and docs/scenarios.md show, works: every block that is a whole scenario is run, every method of the lab is in the page, and
-// the README's transcript is part of what the tour prints.
+// Checks the README and the scenario docs against the product: complete examples run, the reference covers
+// every method of the lab object, and the list of scenarios matches the folder.
 
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,14 +13,15 @@ import { Sight } from '../../src/lab/sight.ts';
 import type { StoryLine } from '../../src/lab/story.ts';
 import { storyText } from '../../src/lab/story-text.ts';
 
-const page = readFileSync(new URL('../../docs/scenarios.md', import.meta.url), 'utf8');
-const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
-const blocks = [...`${page}\n${readme}`.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code = '']) => code);
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const docs = ['docs/scenarios.md', 'docs/scenario-api.md', 'docs/scenario-workloads.md'].map(read).join('\n');
+const readme = read('README.md');
+const blocks = [...`${docs}\n${readme}`.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code = '']) => code);
 const whole = blocks.filter((code) => code.includes('export default'));
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-docs-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('the page has whole scenarios', () => {
+test('the docs contain complete scenarios', () => {
   expect(whole.length).toBeGreaterThanOrEqual(5);
 });
 
@@ -32,29 +33,31 @@ test('the transcript in the README is a part of the tour', () => {
   expect(`${lines.join('\n')}\n`).toContain(transcript);
 });
 
-test.each(whole.map((code, i) => [i + 1, code] as const))(
-  'scenario %i of the page passes',
-  (number, code) => {
-    const file = join(folder, `block${number}.ts`);
-    writeFileSync(file, code);
-    for (const scenario of loadScenarios(file)) {
-      for (const seed of ['1', '2', '3']) {
-        expect(runScenario(scenario, { seed })).toMatchObject({ failure: undefined, seed });
-      }
+test.each(whole.map((code, i) => [i + 1, code] as const))('example %i passes', (number, code) => {
+  const file = join(folder, `block${number}.ts`);
+  writeFileSync(file, code);
+  for (const scenario of loadScenarios(file)) {
+    for (const seed of ['1', '2', '3']) {
+      expect(runScenario(scenario, { seed })).toMatchObject({ failure: undefined, seed });
     }
-  },
-);
+  }
+});
 
-test('the page tells of every method of the lab', () => {
+test('the docs mention every method of the lab object', () => {
   const methods = [Lab.prototype, Sight.prototype]
     .flatMap((prototype) => Object.getOwnPropertyNames(prototype))
     .filter((name) => name !== 'constructor' && name !== 'check');
-  expect(methods.filter((name) => !page.includes(`lab.${name}`))).toEqual([]);
+  expect(methods.filter((name) => !docs.includes(`lab.${name}`))).toEqual([]);
 });
 
-test('the page lists every scenario that is shipped', () => {
-  const files = readdirSync(new URL('../../sim-scenarios', import.meta.url)).filter((name) =>
-    name.endsWith('.ts'),
+test('sim-scenarios/README.md lists every file of its folder once, and mentions no other', () => {
+  const list = read('sim-scenarios/README.md');
+  const files = readdirSync(new URL('../../sim-scenarios', import.meta.url)).filter(
+    (name) => name !== 'README.md',
   );
-  expect(files.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+  const listed = [...list.matchAll(/^\| \[(.+?)\]\(\1\) \| \S/gm)].map(([, name = '']) => name);
+  expect(listed.toSorted()).toEqual(files.toSorted());
+
+  const mentioned = [...list.matchAll(/[\w-]+\.(?:ts|sh)\b/g)].map(([name]) => name);
+  expect(mentioned.filter((name) => !files.includes(name))).toEqual([]);
 });
