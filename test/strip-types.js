@@ -11,11 +11,12 @@ import { isMainThread } from 'node:worker_threads';
 // Node.js loads this file a second time, in the thread that runs the hook.
 if (isMainThread) register(import.meta.url);
 
-const sources = new URL('../src/', import.meta.url).href;
+const folders = ['../src/', '../test/'].map((path) => new URL(path, import.meta.url).href);
 
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, nextLoad) {
-  if (!url.startsWith(sources) || !/\.tsx?$/.test(url)) return nextLoad(url, context);
+  const isOurs = folders.some((folder) => url.startsWith(folder));
+  if (!isOurs || !/\.tsx?$/.test(url)) return nextLoad(url, context);
   const { transformWithOxc } = await import('vite');
   const path = fileURLToPath(url);
   const { code, map } = await transformWithOxc(readFileSync(path, 'utf8'), path, { sourcemap: true });

@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type CheckFlags, checkCommand } from '../../src/check/command.ts';
 import { mergeCommand } from '../../src/check/merge.ts';
 import { seedsText } from '../../src/check/shard.ts';
+import { cli } from '../built.ts';
 import { captured } from './captured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-merge-'));
@@ -158,7 +159,7 @@ describe('a campaign', () => {
   });
 
   test('that is interrupted fails, and so does its merge', async () => {
-    const args = ['--import', 'tsx', 'src/cli.ts', 'check', tiny, '--seeds', '1..9999', '--json'];
+    const args = [cli, 'check', tiny, '--seeds', '1..9999', '--json'];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
     let out = '';
     child.stdout.on('data', (bytes) => {

@@ -72,7 +72,7 @@ const failures: readonly (readonly [name: string, text: string, message: string]
   [
     'import.ts',
     "import { x } from 'no-such-package';\nexport default x;\n",
-    ": cannot be loaded: Cannot find module 'no-such-package'",
+    ":1:19: cannot be loaded: Cannot find module 'no-such-package'",
   ],
   [
     'number.ts',
@@ -99,10 +99,14 @@ const files = failures.map(([name, text]) => {
   writeFileSync(file, text);
   return file;
 });
-const { stderr } = spawnSync(process.execPath, ['--import', 'tsx', 'test/lab/run-files.ts', ...files], {
-  cwd: root,
-  encoding: 'utf8',
-});
+const { stderr } = spawnSync(
+  process.execPath,
+  ['--import', './test/strip-types.js', 'test/lab/run-files.ts', ...files],
+  {
+    cwd: root,
+    encoding: 'utf8',
+  },
+);
 const complaints = stderr.split('exit code 1\n');
 
 test.each(failures.map(([name, , message], i) => [name, message, i] as const))(

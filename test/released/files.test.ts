@@ -75,11 +75,12 @@ test('a plan passes, with the same digest', () => {
 
 test('the results of a shard are merged, and its failure is reproduced', () => {
   const junit = join(folder, 'results.xml');
-  const { status, stdout } = swarmlab(['check', 'merge', 'shard-2-of-2.json', '--junit', junit]);
+  const { status, stdout, stderr } = swarmlab(['check', 'merge', 'shard-2-of-2.json', '--junit', junit]);
   expect(stdout).toContain('12 seeds: 10 passed, 2 failed');
   const failed = readFileSync(junit, 'utf8').matchAll(/<testcase [^>]*"seed (\d+)"[^>]*>\s*<failure/g);
   expect([...failed].map(([, seed]) => seed)).toEqual(['20', '24']);
   expect(stdout).toMatch(/#!\/usr\/bin\/env bash\n.*'db keeps its data'.*docker service create --name db/s);
+  expect(stdout + stderr).toMatch(/shard.* missing/);
   expect(status).toBe(1);
 });
 

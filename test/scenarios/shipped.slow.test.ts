@@ -20,7 +20,13 @@ test('there are scenarios', () => {
 });
 
 describe.each(scenarios)('%s', (name, scenario) => {
-  const alone = (seed: string): Outcome => runScenario(scenario, { seed });
+  const outcomes = new Map<string, Outcome>();
+  /** The outcome of a run that nobody watches. The tests share one run per seed. */
+  const alone = (seed: string): Outcome => {
+    const outcome = outcomes.get(seed) ?? runScenario(scenario, { seed });
+    outcomes.set(seed, outcome);
+    return outcome;
+  };
 
   test.each(['1', '2', 'any text'])('passes with seed %s', (seed) => {
     if (name === long) return;
@@ -41,7 +47,7 @@ describe.each(scenarios)('%s', (name, scenario) => {
     });
     expect(watched.failure).toBeUndefined();
     expect(alone('7')).toEqual(watched);
-    expect(alone('8').digest).not.toBe(watched.digest);
+    expect(alone('1').digest).not.toBe(watched.digest);
     expect(lines.length).toBeGreaterThan(watched.events);
     expect(told).toBeGreaterThan(20);
   });

@@ -13,6 +13,7 @@ import { runWorker } from '../../../src/check/queue/worker.ts';
 import { tryAndVary } from '../../../src/check/vary.ts';
 import type { Plan } from '../../../src/lab/plan/plan.ts';
 import { release } from '../../../src/lab/release.ts';
+import { cli } from '../../built.ts';
 import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
 
 const drawn = (from: number, to: number) =>
@@ -219,7 +220,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
   test('SIGTERM removes the waiting shards from the queue', async () => {
     const events = new QueueEvents(release, { connection: { url: redis.address }, prefix: 'swarmlab' });
     await events.waitUntilReady();
-    const args = ['--import', 'tsx', 'src/cli.ts', 'check', '--seeds', '1..5000', '--queue', redis.address];
+    const args = [cli, 'check', '--seeds', '1..5000', '--queue', redis.address];
     const command = spawn(process.execPath, args, { stdio: 'ignore' });
     events.once('waiting', () => command.kill('SIGTERM'));
     expect(await once(command, 'exit')).toEqual([1, null]);
