@@ -6,7 +6,11 @@ const initialState: readonly number[] = primes.slice(0, 8).map((prime) => fracti
 
 /** In hexadecimal. */
 export function sha256(text: string): string {
-  const message = padded(new TextEncoder().encode(text));
+  return sha256OfBytes(new TextEncoder().encode(text));
+}
+
+export function sha256OfBytes(bytes: Uint8Array): string {
+  const message = padded(bytes);
   const view = new DataView(message.buffer);
   let state = [...initialState];
   const words = new Uint32Array(64);
@@ -39,7 +43,7 @@ function compress(state: readonly number[], words: Uint32Array): readonly number
 }
 
 /** The message with its length in bits at the end of the last block. */
-function padded(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+export function padded(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const message = new Uint8Array(Math.ceil((bytes.length + 9) / 64) * 64);
   message.set(bytes);
   message[bytes.length] = 0x80;

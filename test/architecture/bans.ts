@@ -48,8 +48,6 @@ export const rim: readonly string[] = [
   'src/lab/shell/shell-loop.ts',
   'src/lab/shell/shell.ts',
   'src/lab/shell/terminal-console.ts',
-  'src/lab/shell/tool-files.ts',
-  'src/lab/shell/tools.ts',
   'src/lab/watchdog.ts',
   'src/serve/clock.ts',
   'src/serve/lab-client.ts',

@@ -1,5 +1,5 @@
 // The terminals of a session: at each machine a login shell, at which lines are typed. Whoever runs a plan or a page types here, and decides
-// how time passes. Part of the rim: waits for text tools, which are asynchronous.
+// how time passes.
 
 import { sleepUntil } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
@@ -99,7 +99,7 @@ export class Terminals {
     while (mayGoOn()) {
       const { swarm, fibers } = this.#session;
       if (this.#system.processes.advance()) this.#stopLoops();
-      else if (this.#tools.isWaiting) await this.#tools.runNext();
+      else if (this.#tools.isWaiting) this.#tools.runNext();
       else if ((swarm.world.nextAt ?? Number.POSITIVE_INFINITY) <= swarm.world.now) {
         fibers.step(swarm.world.now);
       } else if (!this.#read()) {

@@ -20,12 +20,16 @@ export class MachineFiles {
   /** The files of each world's machines. */
   readonly #trees = new WeakMap<Session['swarm'], Map<string, FileTree>>();
 
-  /** @param programs the names of those that are installed */
-  constructor(session: Session, programs: readonly string[]) {
+  constructor(session: Session) {
     this.#session = session;
     this.#shared = new Folder(session.date);
     this.#binaries = new Folder(session.date);
-    for (const name of programs) this.#binaries.entries.set(name, new FileNode('', 0o755, session.date));
+  }
+
+  /** Puts programs into `/usr/bin` of all machines, unless they are there. */
+  install(programs: Iterable<string>): void {
+    const { entries, time } = this.#binaries;
+    for (const name of programs) if (!entries.has(name)) entries.set(name, new FileNode('', 0o755, time));
   }
 
   of(host: string): FileTree {

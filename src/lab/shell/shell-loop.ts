@@ -1,5 +1,5 @@
 // Drives the shell that somebody types at: asks the terminal for lines, and lets time pass while a command waits. Part of the rim: waits for
-// whoever types, for tools, and for the wall clock.
+// whoever types, and for the wall clock.
 
 import { second } from '../../model/duration.ts';
 import { brokenText } from '../broken.ts';
@@ -143,7 +143,7 @@ export class Shell {
         await this.#wall.pause();
         [turns, begun] = [0, this.#wall.now()];
       } else if (this.#tools.isWaiting) {
-        await this.#tools.runNext();
+        this.#tools.runNext();
       } else if (this.#keyboard.prompt !== undefined) {
         // A line is read when everything of its microsecond has happened, as those of plans are.
         if (this.#finishMoment()) continue;

@@ -19,11 +19,7 @@ import { starters } from './programs/starters.ts';
 import { timePrograms } from './programs/time.ts';
 import { typistPrograms } from './programs/typist.ts';
 import { watchProgram } from './programs/watch.ts';
-
-export interface ToolBox {
-  readonly names: readonly string[];
-  readonly program: (name: string) => Program;
-}
+import type { Tools } from './tools.ts';
 
 /** Ctrl-C: a program that sees it ends in its own way; then the line it is in ends. */
 export class Interrupt {
@@ -42,7 +38,7 @@ export class Interrupt {
 /** What programs of the lab need. */
 export interface Surroundings {
   readonly session: Session;
-  readonly tools: ToolBox;
+  readonly tools: Tools;
   readonly interrupt: Interrupt;
   /** Machines that are on, though their engines were stopped. */
   readonly withoutEngine: Set<string>;
@@ -84,7 +80,6 @@ export class LabSystem implements System {
   readonly #interrupt: Interrupt;
   readonly #history: () => readonly string[];
   readonly #programs: ReadonlyMap<string, Program>;
-  readonly #tools: ToolBox;
   readonly #recorder: Recorder | undefined;
 
   /** @param beside the system of another terminal at the same machines: both have the same processes and files */
@@ -94,13 +89,13 @@ export class LabSystem implements System {
     this.session = session;
     this.processes = beside?.processes ?? new Processes();
     this.#interrupt = interrupt;
-    this.#tools = tools;
     this.#recorder = surroundings.recorder;
     const programs: readonly (readonly [string, Program])[] = [
       ['docker', dockerProgram(surroundings, this)],
       ['lab', labProgram(surroundings)],
       ['curl', requestProgram(surroundings)],
       ['wget', downloadProgram(surroundings)],
+      ...tools.programs,
       ...filePrograms,
       ...machinePrograms(surroundings),
       ...remotePrograms(surroundings),
@@ -110,7 +105,8 @@ export class LabSystem implements System {
       ...(surroundings.typing ? typistPrograms : []),
     ];
     this.#programs = new Map(programs.map(([name, program]) => [name, endingWithWorld(program)]));
-    this.files = beside?.files ?? new MachineFiles(session, [...tools.names, ...this.#programs.keys()]);
+    this.files = beside?.files ?? new MachineFiles(session);
+    this.files.install(this.#programs.keys());
   }
 
   history = (): readonly string[] => this.#history();
@@ -122,8 +118,7 @@ export class LabSystem implements System {
   draw = (bound: number): number => this.session.lab.draw('script', bound);
 
   program = (name: string): Program | undefined => {
-    const program =
-      this.#programs.get(name) ?? (this.#tools.names.includes(name) ? this.#tools.program(name) : undefined);
+    const program = this.#programs.get(name);
     return program && containingBugs(name, this.#recorder?.program(name, program) ?? program);
   };
 

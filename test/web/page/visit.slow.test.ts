@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import type { ToPage } from '../../../src/web/protocol.ts';
 import { Playground } from '../../../src/web/worker/playground.ts';
 import { barriers, describePage } from './in-browser.ts';
+import { compareAllPrograms } from './programs.ts';
 import { chinese, keyboard, mouse, thumb, type Visitor } from './visitor.ts';
 
 const { SHOTS: shots } = process.env;
@@ -88,6 +89,8 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
     },
     600_000,
   );
+
+  test('every program of the shell prints the same as in Node.js', () => compareAllPrograms(open));
 
   /** Who gets a link sees the same machines with the same tasks. */
   async function seesTheSame(page: Page, other: Page, { texts: t }: Visitor): Promise<void> {

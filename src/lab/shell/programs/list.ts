@@ -1,35 +1,27 @@
 // `ls`: names of files, and what is known of them. Everything belongs to root.
 
-import type { Fiber } from '../../../engine/fiber.ts';
-import { formatInstant } from '../../../engine/time.ts';
-import { bytesOfText } from '../../../model/bytes.ts';
 import type { Node } from '../bash/files.ts';
-import { readLetters } from '../bash/letters.ts';
-import type { Call } from '../bash/shell.ts';
+import { strftime } from '../tools/calendar.ts';
+import { tool } from '../tools/tool.ts';
+import { humanSize, modeText, sizeOf } from '../tools/walk.ts';
 
 interface Entry {
   readonly name: string;
   readonly node: Node;
 }
 
-const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
+const table =
+  '1 a,all A,almost-all d,directory F,classify h,human-readable l r,reverse R,recursive S t p color=?';
 
-export function* list(call: Call): Fiber<number> {
-  const { output, errors, shell } = call;
-  const args = call.args.filter((arg) => !/^--(?:color|time-style)/.test(arg));
-  const { letters, rest, unknown } = readLetters(args, '', '1aAdFhlrRStnpiCNq');
-  if (unknown !== undefined) {
-    errors.print(`ls: invalid option -- '${unknown.slice(1)}'\n`);
-    return 2;
-  }
-  let status = 0;
+export const list = tool('ls', { options: table, errorStatus: 2 }, function* (call) {
+  const { output, shell, operands: rest } = call;
+  const letters = new Set(call.options.list.map(({ name }) => name));
   const files: Entry[] = [];
   const folders: Entry[] = [];
   for (const name of rest.length === 0 ? ['.'] : rest) {
     const node = shell.files.find(shell.path(name), !letters.has('l') && !letters.has('d'));
     if (node === undefined) {
-      errors.print(`ls: cannot access '${name}': No such file or directory\n`);
-      status = 2;
+      call.report(`cannot access '${name}': No such file or directory`);
     } else (node.kind === 'folder' && !letters.has('d') ? folders : files).push({ name, node });
   }
   yield* output.write(shown(sorted(files, letters), letters));
@@ -43,8 +35,7 @@ export function* list(call: Call): Fiber<number> {
       isFirst = false;
     }
   }
-  return status;
-}
+});
 
 /** The entries of a folder; with -R, of those in it too. */
 function within(
@@ -77,11 +68,6 @@ function sorted(entries: readonly Entry[], letters: ReadonlySet<string>): readon
   return letters.has('r') ? order.reverse() : order;
 }
 
-function sizeOf(node: Node): number {
-  if (node.kind === 'file') return bytesOfText(node.text).length;
-  return node.kind === 'folder' ? 4_096 : node.target.length;
-}
-
 function shown(entries: readonly Entry[], letters: ReadonlySet<string>): string {
   const label = ({ name, node }: Entry): string => {
     const mark =
@@ -89,31 +75,16 @@ function shown(entries: readonly Entry[], letters: ReadonlySet<string>): string 
     return `${name}${letters.has('F') || (letters.has('p') && mark === '/') ? mark : ''}`;
   };
   if (!letters.has('l')) return entries.map((entry) => `${label(entry)}\n`).join('');
-  const sizes = entries.map(({ node }) => (letters.has('h') ? rounded(sizeOf(node)) : String(sizeOf(node))));
+  const sizes = entries.map(({ node }) =>
+    letters.has('h') ? humanSize(sizeOf(node)) : String(sizeOf(node)),
+  );
   const width = Math.max(0, ...sizes.map(({ length }) => length));
   return entries
     .map((entry, i) => {
       const { node } = entry;
       const target = node.kind === 'link' ? ` -> ${node.target}` : '';
       const size = (sizes[i] ?? '').padStart(width);
-      return `${modeText(node)} 1 root root ${size} ${dateText(node.time)} ${label(entry)}${target}\n`;
+      return `${modeText(node)} 1 root root ${size} ${strftime('%b %e %R', node.time)} ${label(entry)}${target}\n`;
     })
     .join('');
-}
-
-function rounded(size: number): string {
-  const power = [1_024 ** 3, 1_024 ** 2, 1_024].findIndex((unit) => size >= unit);
-  if (power < 0) return String(size);
-  const value = size / 1_024 ** (3 - power);
-  return `${value < 10 ? (Math.ceil(value * 10) / 10).toFixed(1) : Math.ceil(value)}${'GMK'.charAt(power)}`;
-}
-
-function modeText({ kind, mode }: Node): string {
-  const rights = [...'rwxrwxrwx'].map((letter, i) => ((mode >> (8 - i)) & 1 ? letter : '-')).join('');
-  return `${kind === 'folder' ? 'd' : kind === 'link' ? 'l' : '-'}${rights}`;
-}
-
-function dateText(time: number): string {
-  const [, month = '1', day = '1', clock = ''] = /-(\d\d)-(\d\d)T(\d\d:\d\d)/.exec(formatInstant(time)) ?? [];
-  return `${months[Number(month) - 1]} ${String(Number(day)).padStart(2)} ${clock}`;
 }

@@ -3,13 +3,13 @@
 import type { Fiber } from '../../../engine/fiber.ts';
 import { FileProblem } from '../bash/files.ts';
 import { readLetters } from '../bash/letters.ts';
-import { live, startShell } from '../bash/live.ts';
+import { live } from '../bash/live.ts';
 import { optionLetters } from '../bash/parameters.ts';
-import { type Process, until } from '../bash/processes.ts';
 import { createShell, runProgram, runScript } from '../bash/programs.ts';
 import type { Call, Program, Shell } from '../bash/shell.ts';
 import { runWords } from '../bash/simple.ts';
-import { TextInput } from '../bash/streams.ts';
+import { tool } from '../tools/tool.ts';
+import { xargs } from '../tools/xargs.ts';
 
 /** `bash -ec COMMAND`, `bash FILE`, `bash -s` with a script to read. */
 export function shellProgram(name: string): Program {
@@ -59,20 +59,22 @@ function* runWith(shell: Shell, env: ReadonlyMap<string, string>, words: readonl
   return yield* live(inner, () => runWords(inner, words, true));
 }
 
-function* env({ args, env: given, output, shell }: Call): Fiber<number> {
-  const variables = new Map(given);
-  const { letters, values, rest } = readLetters(args, 'uCS', 'i0v');
-  const words = rest[0] === '-' ? rest.slice(1) : [...rest];
-  if (letters.has('i') || rest[0] === '-') variables.clear();
-  variables.delete(values.get('u') ?? '');
+const envOptions = 'i,ignore-environment u,unset= 0,null';
+
+const env = tool('env', { options: envOptions, stopAtOperand: true, errorStatus: 125 }, function* (call) {
+  const { options, operands, output, shell } = call;
+  const variables = new Map(options.has('i') || operands[0] === '-' ? [] : call.env);
+  const words = operands.slice(operands[0] === '-' ? 1 : 0);
+  for (const name of options.values('u')) variables.delete(name);
   while (/^[^=]+=/.test(words[0] ?? '')) {
     const [, name = '', value = ''] = /^([^=]+)=(.*)$/s.exec(words.shift() ?? '') ?? [];
     variables.set(name, value);
   }
-  if (words.length > 0) return yield* runWith(shell, variables, words);
-  for (const [name, value] of variables) yield* output.write(`${name}=${value}\n`);
-  return 0;
-}
+  if (words.length > 0) call.status = yield* runWith(shell, variables, words);
+  else
+    for (const [name, value] of variables)
+      yield* output.write(`${name}=${value}${options.has('0') ? '\0' : '\n'}`);
+});
 
 /** Everybody is root here. */
 function* sudo({ args, env: given, errors, shell }: Call): Fiber<number> {
@@ -101,75 +103,6 @@ function plainly(valued: string): Program {
   };
 }
 
-/** The words of an input, with quotes and backslashes as xargs reads them. */
-function wordsIn(text: string): readonly string[] {
-  const words = text.match(/(?:"[^"\n]*"|'[^'\n]*'|\\[\s\S]|[^\s"'\\])+/g) ?? [];
-  return words.map((word) =>
-    word.replace(
-      /"([^"]*)"|'([^']*)'|\\([\s\S])/g,
-      (_all, double, single, letter) => double ?? single ?? letter,
-    ),
-  );
-}
-
-function* xargs({ args, input, errors, shell }: Call): Fiber<number> {
-  const { letters, values, rest } = readLetters(
-    args.map((arg) =>
-      arg === '--no-run-if-empty' ? '-r' : arg === '--null' ? '-0' : arg.replace(/^--max-procs=/, '-P'),
-    ),
-    'nILPdaEs',
-    'r0tpx',
-  );
-  const text = yield* input.all();
-  const mark = values.get('I');
-  const delimiter = letters.has('0') ? '\0' : values.get('d')?.replace('\\n', '\n').replace('\\t', '\t');
-  const items =
-    delimiter !== undefined
-      ? text.split(delimiter).filter((item, i, all) => item !== '' || i < all.length - 1)
-      : mark !== undefined || values.has('L')
-        ? text
-            .split('\n')
-            .map((line) => line.trim())
-            .filter((line) => line !== '')
-        : wordsIn(text);
-  const command = rest.length === 0 ? ['echo'] : rest;
-  const size = mark !== undefined ? 1 : Number(values.get('n') ?? values.get('L') ?? (items.length || 1));
-  const lines: (readonly string[])[] = [];
-  for (let i = 0; i < items.length; i += size) {
-    const some = items.slice(i, i + size);
-    lines.push(
-      mark === undefined
-        ? [...command, ...(values.has('L') ? some.flatMap(wordsIn) : some)]
-        : command.map((word) => word.replaceAll(mark, some[0] ?? '')),
-    );
-  }
-  if (items.length === 0 && mark === undefined && !letters.has('r')) lines.push(command);
-  const most = Number(values.get('P') ?? 1) || Number.POSITIVE_INFINITY;
-  const running = new Set<Process>();
-  let status = 0;
-  const finish = function* (limit: number): Fiber<void> {
-    yield until(() => running.size < limit || [...running].some((proc) => proc.status !== undefined));
-    for (const proc of running) {
-      if (proc.status === undefined) continue;
-      running.delete(proc);
-      if (proc.status !== 0) status = proc.status === 255 ? 124 : proc.status > 125 ? proc.status : 123;
-    }
-  };
-  try {
-    for (const words of lines) {
-      if (letters.has('t')) errors.print(`${words.join(' ')}\n`);
-      const descriptors = shell.descriptors.copy();
-      descriptors.set(0, new TextInput(''));
-      running.add(startShell(shell, (inner) => runWords(inner, words, true), descriptors));
-      while (running.size >= most) yield* finish(most);
-    }
-    while (running.size > 0) yield* finish(1);
-    return status;
-  } finally {
-    for (const proc of running) proc.kill('TERM');
-  }
-}
-
 /** Builtins that are programs too. */
 const builtins = ['echo', 'printf', 'true', 'false', 'test', '[', 'kill', 'pwd'];
 
@@ -190,7 +123,7 @@ export const starters: readonly (readonly [string, Program])[] = [
     name,
     ({ shell, args }) => runWords(shell, [name, ...args], true),
   ]),
-  ['env', env],
+  env,
   ['sudo', sudo],
   ['nohup', plainly('')],
   ['nice', plainly('n')],
@@ -198,5 +131,5 @@ export const starters: readonly (readonly [string, Program])[] = [
   ['setsid', plainly('')],
   ['sshpass', plainly('pfd')],
   ...needless.map((name) => [name, doNothing] as const),
-  ['xargs', xargs],
+  xargs,
 ];

@@ -1,4 +1,4 @@
-// `sleep`, `timeout`, `date`: by the time of the world.
+// `sleep` and `timeout`: by the time of the world.
 
 import { sleepUntil } from '../../../engine/fiber.ts';
 import { second } from '../../../model/duration.ts';
@@ -7,7 +7,6 @@ import { startShell } from '../bash/live.ts';
 import { type Signal, signals, until } from '../bash/processes.ts';
 import type { Program } from '../bash/shell.ts';
 import { runWords } from '../bash/simple.ts';
-import { dateArguments } from '../date.ts';
 import { inWorld, type Surroundings } from '../system.ts';
 
 /** As GNU's timeout says it. */
@@ -23,7 +22,7 @@ function lengthOf(text: string): number {
     : Math.round(Number(count) * length * second);
 }
 
-export function timePrograms({ session, tools }: Surroundings): readonly (readonly [string, Program])[] {
+export function timePrograms({ session }: Surroundings): readonly (readonly [string, Program])[] {
   const sleep: Program = function* ({ args, errors }) {
     const duration = args.map(lengthOf).reduce((sum, each) => sum + each, 0);
     if (args.length === 0 || Number.isNaN(duration)) {
@@ -75,13 +74,9 @@ export function timePrograms({ session, tools }: Surroundings): readonly (readon
     }
   };
 
-  const date: Program = (call) =>
-    tools.program('date')({ ...call, args: dateArguments(call.args, session.date) });
-
   return [
     ['sleep', sleep],
     ['timeout', timeout],
-    ['date', date],
   ];
 }
 

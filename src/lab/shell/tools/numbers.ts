@@ -1,0 +1,134 @@
+// `seq` and `expr`.
+
+import { ToolFailure } from './failure.ts';
+import { conversionPattern, formatOne } from './format.ts';
+import { posixSource, Regex } from './regex.ts';
+import { compare } from './text.ts';
+import { instantTool, tool } from './tool.ts';
+
+/** A negative number is an operand, not an option. */
+function beforeNegative(args: readonly string[]): readonly string[] {
+  const isValue = (i: number): boolean => /^-(?:w?[fs]|-format|-separator)$/.test(args[i - 1] ?? '');
+  const first = args.findIndex((arg, i) => !isValue(i) && /^(?:--$|-?[\d.])/.test(arg));
+  return first < 0 || args[first] === '--' ? args : args.toSpliced(first, 0, '--');
+}
+
+const seqOptions = 'f,format= s,separator= w,equal-width';
+
+export const seq = tool(
+  'seq',
+  { options: seqOptions, rewrite: beforeNegative, operands: [1, 3] },
+  function* (call) {
+    const { options, operands, output } = call;
+    const invalid = operands.find((text) => !/^\s*[-+]?(?:\d+\.?\d*|\.\d+)$/.test(text));
+    if (invalid !== undefined) throw new ToolFailure(`invalid floating point argument: '${invalid}'`);
+    const [first = '1', step = '1'] = operands.slice(0, -1);
+    const last = operands.at(-1) ?? '';
+    const decimalsOf = (text: string): number => text.split('.')[1]?.length ?? 0;
+    // Counts in units of the last decimal, so that no rounding error adds up.
+    const scale = 10 ** Math.max(...operands.map(decimalsOf));
+    const [from = 0, by = 0, to = 0] = [first, step, last].map((text) => Math.round(Number(text) * scale));
+    if (by === 0) throw new ToolFailure(`invalid Zero increment value: '${step}'`);
+    const decimals = Math.max(decimalsOf(first), decimalsOf(step));
+    const widthOf = (text: string): number =>
+      (text.split('.')[0] || '0').length + (decimals > 0 ? decimals + 1 : 0);
+    const width = options.has('w') ? Math.max(widthOf(first), widthOf(last)) : 0;
+    const format = options.value('f') ?? `%0${width}.${decimals}f`;
+    const types = [...format.matchAll(conversionPattern)].map((match) => match[4]).join('');
+    if (!/^%*[efg]%*$/i.test(types))
+      throw new ToolFailure(`format '${format}' needs one %e, %f or %g directive`);
+    const isPlain = format === '%00.0f';
+    let separator: string | undefined;
+    let text = '';
+    for (let value = from; by > 0 ? value <= to : value >= to; value += by) {
+      text += (separator ?? '') + (isPlain ? String(value / scale) : formatOne(format, value / scale));
+      separator = options.value('s') ?? '\n';
+      if (text.length < 4_096) continue;
+      yield* output.write(text);
+      text = '';
+      yield* call.step();
+    }
+    if (separator !== undefined) yield* output.write(`${text}\n`);
+  },
+);
+
+/** Binary operators, from the lowest precedence to the highest. */
+const precedence = [
+  ['|'],
+  ['&'],
+  ['<', '<=', '=', '==', '!=', '>=', '>'],
+  ['+', '-'],
+  ['*', '/', '%'],
+  [':'],
+];
+
+function isInteger(text: string): boolean {
+  return /^-?\d+$/.test(text);
+}
+
+function isNull(text: string): boolean {
+  return /^(?:-?0+)?$/.test(text);
+}
+
+function matchAtStart(text: string, pattern: string): string {
+  const source = posixSource(pattern, { extended: false, tool: 'grep' });
+  const match = new Regex(`^(?:${source})`).find(text);
+  return /\((?!\?)/.test(source) ? (match?.[1] ?? '') : String([...(match?.[0] ?? '')].length);
+}
+
+function apply(operator: string, left: string, right: string): string {
+  if (operator === '|') return !isNull(left) ? left : isNull(right) ? '0' : right;
+  if (operator === '&') return isNull(left) || isNull(right) ? '0' : left;
+  if (operator === ':') return matchAtStart(left, right);
+  const areIntegers = isInteger(left) && isInteger(right);
+  if (/[<=>]/.test(operator)) {
+    const order = areIntegers ? compare(BigInt(left), BigInt(right)) : compare(left, right);
+    const holds = operator === '!=' ? order !== 0 : operator.includes('<=>'.charAt(order + 1));
+    return holds ? '1' : '0';
+  }
+  if (!areIntegers) throw new ToolFailure('non-integer argument');
+  const [a, b] = [BigInt(left), BigInt(right)];
+  if (operator === '+' || operator === '-') return String(operator === '+' ? a + b : a - b);
+  if (operator === '*') return String(a * b);
+  if (b === 0n) throw new ToolFailure('division by zero');
+  return String(operator === '/' ? a / b : a % b);
+}
+
+export const expr = instantTool('expr', { operands: [1], errorStatus: 2 }, (call) => {
+  const words = call.operands.slice(call.operands[0] === '--' ? 1 : 0);
+  const next = (): string => {
+    const word = words.shift();
+    if (word === undefined)
+      throw new ToolFailure(`syntax error: missing argument after '${call.operands.at(-1)}'`);
+    return word;
+  };
+  const primary = (): string => {
+    const word = next();
+    if (word === '+') return next();
+    if (word === 'length') return String([...primary()].length);
+    if (word === 'match') return matchAtStart(primary(), primary());
+    if (word === 'index') {
+      const [text, wanted] = [primary(), primary()];
+      return String([...text].findIndex((character) => wanted.includes(character)) + 1);
+    }
+    if (word === 'substr') {
+      const [text, start, length] = [primary(), Number(primary()), Number(primary())];
+      return start >= 1 && length >= 1 ? [...text].slice(start - 1, start - 1 + length).join('') : '';
+    }
+    if (word !== '(') return word;
+    const value = binary(0);
+    if (next() !== ')') throw new ToolFailure("syntax error: expecting ')'");
+    return value;
+  };
+  const binary = (level: number): string => {
+    const operators = precedence[level];
+    if (operators === undefined) return primary();
+    let value = binary(level + 1);
+    while (operators.includes(words[0] ?? '')) value = apply(next(), value, binary(level + 1));
+    return value;
+  };
+  const value = binary(0);
+  if (words.length > 0) throw new ToolFailure(`syntax error: unexpected argument '${words[0]}'`);
+  call.status = isNull(value) ? 1 : 0;
+  return `${value}\n`;
+});
