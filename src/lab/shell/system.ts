@@ -138,7 +138,7 @@ const internalError = 70;
 const bugs: ReadonlySet<unknown> = new Set([Error, TypeError, ReferenceError, SyntaxError, URIError]);
 
 /** A bug in a program fails that command only. So does running out of memory at a terminal; a script is stopped for that. */
-export function containingBugs(name: string, program: Program): Program {
+function containingBugs(name: string, program: Program): Program {
   return function* (call) {
     try {
       return yield* program(call);

@@ -1,4 +1,4 @@
-// Stands for `node:zlib` in browsers, where `gzip` and its like do not work.
+// Stands in for `node:zlib` in browsers. just-bash imports it for tools that are not used here.
 
 function refuse(): never {
   throw new Error('gzip is not there in a browser');

@@ -41,20 +41,27 @@ const cut = tool('cut', { options: cutOptions }, function* (call) {
   const ranges = options.has('complement') ? gaps : listed;
   const glue = options.value('output-delimiter');
   const terminator = options.has('z') ? '\0' : '\n';
-  const select = (line: string): string | undefined => {
+  const select = (line: string, isDelimited: boolean): string | undefined => {
     if (options.has('b')) {
       const parts = ranges.map(([from, to]) => toBytes(line).slice(from - 1, to));
       return fromBytes(parts.filter((part) => part !== '').join(toBytes(glue ?? '')));
     }
-    if (!line.includes(delimiter)) return options.has('s') ? undefined : line;
+    if (!isDelimited) return options.has('s') ? undefined : line;
     const fields = line.split(delimiter);
     return ranges.flatMap(([from, to]) => fields.slice(from - 1, to)).join(glue ?? delimiter);
   };
-  function* print(line: string) {
-    const selected = select(line);
+  function* print(line: string, isDelimited = line.includes(delimiter)) {
+    const selected = select(line, isDelimited);
     if (selected !== undefined) yield* call.output.write(selected + terminator);
   }
-  for (const [input] of call.inputs()) yield* forEachLine(input, print, terminator);
+  for (const [input] of call.inputs()) {
+    if (delimiter !== terminator) yield* forEachLine(input, (line) => print(line), terminator);
+    else {
+      // The lines are the fields of one record.
+      const lines = splitLines(yield* input.all(), terminator);
+      if (lines.length > 0) yield* print(lines.join(delimiter), true);
+    }
+  }
 });
 
 const paste = tool('paste', { options: 's,serial d,delimiters=' }, function* (call) {

@@ -26,9 +26,11 @@ export const seq = tool(
     const last = operands.at(-1) ?? '';
     const decimalsOf = (text: string): number => text.split('.')[1]?.length ?? 0;
     // Counts in units of the last decimal, so that no rounding error adds up.
-    const scale = 10 ** Math.max(...operands.map(decimalsOf));
-    const [from = 0, by = 0, to = 0] = [first, step, last].map((text) => Math.round(Number(text) * scale));
-    if (by === 0) throw new ToolFailure(`invalid Zero increment value: '${step}'`);
+    const places = Math.max(...operands.map(decimalsOf));
+    const scaled = (text: string): bigint =>
+      BigInt(text.replace('.', '') + '0'.repeat(places - decimalsOf(text)));
+    const [from, by, to] = [scaled(first), scaled(step), scaled(last)];
+    if (by === 0n) throw new ToolFailure(`invalid Zero increment value: '${step}'`);
     const decimals = Math.max(decimalsOf(first), decimalsOf(step));
     const widthOf = (text: string): number =>
       (text.split('.')[0] || '0').length + (decimals > 0 ? decimals + 1 : 0);
@@ -37,16 +39,17 @@ export const seq = tool(
     const types = [...format.matchAll(conversionPattern)].map((match) => match[4]).join('');
     if (!/^%*[efg]%*$/i.test(types))
       throw new ToolFailure(`format '${format}' needs one %e, %f or %g directive`);
-    const isPlain = format === '%00.0f';
+    const isPlain = format === '%00.0f' && places === 0;
     let separator: string | undefined;
     let text = '';
     for (let value = from; by > 0 ? value <= to : value >= to; value += by) {
-      text += (separator ?? '') + (isPlain ? String(value / scale) : formatOne(format, value / scale));
+      text +=
+        (separator ?? '') + (isPlain ? String(value) : formatOne(format, Number(`${value}e-${places}`)));
       separator = options.value('s') ?? '\n';
+      yield* call.step();
       if (text.length < 4_096) continue;
       yield* output.write(text);
       text = '';
-      yield* call.step();
     }
     if (separator !== undefined) yield* output.write(`${text}\n`);
   },

@@ -169,6 +169,7 @@ export class ExpressionParser extends Scanner {
     );
     if (literal?.startsWith('"')) return { kind: 'constant', value: unescaped(literal.slice(1, -1)) };
     if (literal !== undefined) return { kind: 'regex', pattern: literal.slice(1, -1) };
+    if (/^0[0-7]+$/.test(token)) return { kind: 'constant', value: Number(`0o${this.accept(token)}`) };
     if (/^\.?\d/.test(token))
       return { kind: 'constant', value: Number(this.take(/0x[\da-f]+/iy) ?? this.accept(token)) };
     if (this.accept('$')) return { kind: 'field', index: this.#primary() };

@@ -63,6 +63,8 @@ class Editor {
   #output: Output;
   #pattern = '';
   #hold = '';
+  /** A missing newline at the end of the input moves with the text between the two spaces. */
+  #holdTerminator: string;
   /** Texts to print at the end of the cycle. */
   readonly #appended: string[] = [];
   #hasReplaced = false;
@@ -75,6 +77,7 @@ class Editor {
     this.#commands = parseScript(script, call.options.has('E'));
     this.#isQuiet = call.options.has('n') || script.startsWith('#n\n');
     this.#separator = call.options.has('z') ? '\0' : '\n';
+    this.#holdTerminator = this.#separator;
     this.#lines = new Lines([], '');
     this.#output = call.output;
     for (const { name, argument } of this.#commands) {
@@ -161,6 +164,7 @@ class Editor {
       case 'q':
       case 'Q':
         this.hasQuit = true;
+        this.#lines.terminator = separator;
         this.#call.status ||= Number(argument);
         return name === 'q' ? 'print' : 'delete';
       case 's':
@@ -199,6 +203,9 @@ class Editor {
     if (name === 'h' || name === 'x') this.#hold = pattern;
     if (name === 'G') this.#pattern = pattern + this.#separator + hold;
     if (name === 'H') this.#hold = hold + this.#separator + pattern;
+    const [terminator, holdTerminator] = [this.#lines.terminator, this.#holdTerminator];
+    if ('gGx'.includes(name)) this.#lines.terminator = holdTerminator;
+    if ('hHx'.includes(name)) this.#holdTerminator = terminator;
     if (name === 'z') this.#pattern = '';
     if (name === 'w') this.#files.get(argument)?.print(pattern + this.#separator);
     if (name === 'y') this.#pattern = [...pattern].map((each) => mapping?.get(each) ?? each).join('');
