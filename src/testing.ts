@@ -1,13 +1,17 @@
-// swarmlab/testing: for property tests with fast-check. Generators of swarms and of what befalls them, and the property that promises are
-// kept. Part of the rim: waits for runs.
+// `swarmlab/testing`: fast-check generators of swarms and faults, and the predicate that checks properties (docs/testing.md).
 
-import { promising } from './check/begun.ts';
+import { customProperty, type LabProperty } from './check/custom-property.ts';
+import { type FailedCommand, failedCommandText, firstUnexplained } from './check/failed-commands.ts';
+import { addFaultCounts, type FaultCounts, noFaults } from './check/fault-counts.ts';
 import { reportOf } from './check/report.ts';
-import type { OwnPromise } from './check/result.ts';
 import { tryPlan } from './check/try.ts';
-import type { Lab } from './lab/lab.ts';
+import { parseProperty } from './lab/conditions/parse.ts';
 import type { Plan } from './lab/plan/plan.ts';
+import { verdictText } from './lab/properties/failure.ts';
+import { withProperties } from './lab/properties/lines.ts';
 
+export type { LabProperty } from './check/custom-property.ts';
+export type { FaultCounts } from './check/fault-counts.ts';
 export type { ClusterOptions, PlanOptions, TroubleOptions } from './check/generators.ts';
 export { clusters, faults, planOf, plans, services } from './check/generators.ts';
 export type { TroubleKind } from './check/trouble.ts';
@@ -15,30 +19,53 @@ export type { ClusterRequest } from './lab/cluster.ts';
 export type { Lab } from './lab/lab.ts';
 export type { Plan, PlanLine } from './lab/plan/plan.ts';
 
-/** A promise in TypeScript. A line such as `web.running >= 1` says the usual ones. */
-export type LabPromise = OwnPromise<Lab>;
+/** The released name of {@link LabProperty}. */
+export type LabPromise = LabProperty;
+
+/** The predicate for `fc.asyncProperty`. It resolves if every property held, and rejects with a report otherwise. */
+export interface PlanPredicate {
+  (plan: Plan): Promise<void>;
+  /** The faults that were injected in all plans run so far, including those that fast-check ran to shrink a failure. */
+  readonly faults: FaultCounts;
+  /** How many plans have run. */
+  readonly runs: number;
+}
 
 /**
- * The property that a swarm keeps its promises and all invariants, whatever the plan does to it, for `fc.asyncProperty`. It fails with the
- * script that breaks a promise, what happened, why, and the command that runs it again.
- * @param promises lines such as `web.running >= 1` and `in the end all back`, or conditions in TypeScript
+ * Checks properties, and all invariants of the simulator, while a plan runs. The predicate rejects if a property is violated or not
+ * tested, or if a command fails and no injected fault explains it.
+ *
+ * @param properties strings such as `web.running >= 1 within 30s` or `eventually all converged`, or conditions in TypeScript
+ * @throws Error at once if a property is malformed
  */
-export function keeps(...promises: readonly (string | LabPromise)[]): (plan: Plan) => Promise<void> {
-  const lines = promises.filter((promise) => typeof promise === 'string');
-  const own = promises.filter((promise) => typeof promise !== 'string');
-  return async (plan) => {
-    const whole = promising(plan, lines);
-    let typed = 0;
-    const { broken } = await tryPlan(whole, {
-      promises: own,
-      over: (session) => {
-        typed = session.typed?.until(session.swarm.world.now).length ?? 0;
+export function holds(...properties: readonly (string | LabProperty)[]): PlanPredicate {
+  const lines = properties.filter((property) => typeof property === 'string');
+  for (const line of lines) parseProperty(line);
+  const custom = properties.filter((property) => typeof property !== 'string').map(customProperty);
+  const run = async (plan: Plan): Promise<void> => {
+    const whole = withProperties(plan, lines);
+    let linesRun = 0;
+    let failed: readonly FailedCommand[] = [];
+    const { broken, faults } = await tryPlan(whole, {
+      properties: custom,
+      over: (session, _, failedCommands) => {
+        linesRun = session.typed?.until(session.swarm.world.now).length ?? 0;
+        failed = failedCommands;
       },
     });
+    predicate.runs += 1;
+    predicate.faults = addFaultCounts(predicate.faults, faults);
+    const command = await firstUnexplained(whole, failed);
+    if (command !== undefined) throw new Error(`The plan was not tested: ${failedCommandText(command)}.`);
     if (broken === undefined) return;
-    // What was to be typed later is left out, unless it matters.
-    const short = { ...whole, lines: whole.lines.slice(0, typed) };
-    const tell = (shown: Plan) => reportOf(shown, broken.promise, 'npx swarmlab run', own);
-    throw new Error((await tell(short)) ?? (await tell(whole)) ?? broken.found);
+    // Lines that never ran are left out of the report, unless the failure needs them.
+    const short = { ...whole, lines: whole.lines.slice(0, linesRun) };
+    const report = (shown: Plan) => reportOf(shown, broken, 'npx swarmlab run', custom);
+    throw new Error((await report(short)) ?? (await report(whole)) ?? verdictText(broken));
   };
+  const predicate = Object.assign(run, { faults: noFaults, runs: 0 });
+  return predicate;
 }
+
+/** The released name of {@link holds}. */
+export const keeps = holds;

@@ -1,15 +1,17 @@
 // Reads the setup that each run of a campaign begins with. Part of the rim: reads a file, and runs it without faults.
 
+import { checkProperty } from '../lab/conditions/parse.ts';
 import { listOf } from '../lab/explain/explanation.ts';
 import { ScenarioFailure } from '../lab/failure.ts';
 import { readWorld } from '../lab/plan/from-file.ts';
 import type { Plan } from '../lab/plan/plan.ts';
 import { isPlan, readPlan } from '../lab/plan/read.ts';
+import { statesProperty, withProperties } from '../lab/properties/lines.ts';
 import { kindOf } from '../lab/script-file.ts';
 import { Session } from '../lab/session.ts';
-import { promising, withFaults } from './begun.ts';
+import { withFaults } from './begun.ts';
 import { drawPlan } from './draw.ts';
-import { rehearse } from './rehearsal.ts';
+import { failedCommandText, firstUnexplained, runBaseline } from './failed-commands.ts';
 import { tryPlan } from './try.ts';
 
 /**
@@ -20,43 +22,39 @@ import { tryPlan } from './try.ts';
  */
 export async function plansOf(
   file: string | undefined,
-  promises: readonly string[],
+  properties: readonly string[],
   say: (text: string) => void,
 ): Promise<(seed: string) => Plan> {
-  const { promises: said } = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
-  for (const line of promises) said.make(line);
-  if (file === undefined) return (seed) => promising(drawPlan(seed), [...promises, 'all at rest']);
-  const before = await planOf(file, say);
-  const isPromising = promises.length > 0 || before.lines.some(({ type }) => isPromise(type));
-  return (seed) => promising(withFaults(before, seed), isPromising ? promises : ['in the end all back']);
-}
-
-function isPromise(line: string): boolean {
-  return /\blab promise\b/.test(line);
+  for (const line of properties) checkProperty('--property', line);
+  if (file === undefined) return (seed) => withProperties(drawPlan(seed), [...properties, 'all settled']);
+  const setup = await planOf(file, say);
+  const hasProperty = properties.length > 0 || setup.lines.some(({ type }) => statesProperty(type));
+  return (seed) => withProperties(withFaults(setup, seed), hasProperty ? properties : ['all converged']);
 }
 
 async function planOf(file: string, say: (text: string) => void): Promise<Plan> {
   const { text, hasFailed } = await readWorld(file);
   const { plan, saved } = planIn(file, text);
   // A property that is violated even without faults is a finding. Any other failure is an error in the file.
-  if (hasFailed && (await tryPlan(plan)).broken === undefined)
+  if (hasFailed && (await tryPlan(plan)).broken?.verdict !== 'violated')
     throw new ScenarioFailure(`${file} fails even without faults, for the reason above: fix that first`);
-  // Scripts and scenarios have already printed their errors.
-  if (kindOf(file) !== 'plan') return plan;
-  const { failures, session } = await rehearse(plan);
+  // A scenario throws when a command fails, unless it expects that.
+  if (kindOf(file) === 'scenario') return plan;
+  const { failed, session } = await runBaseline(plan);
   const untyped = servicesIn(saved).filter((name) => !servicesIn(session).includes(name));
   if (untyped.length > 0) {
     throw new ScenarioFailure(
       `${file}: the session has no commands that create ${listOf(untyped)} (another docker client may have): start from a script that creates them`,
     );
   }
-  const [first] = failures;
-  if (first === undefined) return inLastWorld(file, plan, session);
-  const what = `${file}: ${JSON.stringify(first.line)} fails even without faults: ${first.said}`;
-  // A plan can be edited. A saved session is a record, typing errors included.
-  if (saved === undefined || isPromise(first.line))
-    throw new ScenarioFailure(`${what}: fix or remove that line`);
-  say(what);
+  const malformed = failed.find(({ words }) => statesProperty(words.join(' ')));
+  if (malformed !== undefined) throw new ScenarioFailure(`${file}: ${malformed.message}`);
+  const failure = await firstUnexplained(plan, failed);
+  if (failure !== undefined) {
+    // A plan or script can be edited. A saved session is a record, typing errors included.
+    if (saved === undefined) throw new ScenarioFailure(`${file}: ${failedCommandText(failure)}`);
+    say(`${file}: ${JSON.stringify(failure.line)} fails even without faults: ${failure.message}`);
+  }
   return inLastWorld(file, plan, session);
 }
 
@@ -78,7 +76,14 @@ function inLastWorld(file: string, plan: Plan, { beginning }: Session): Plan {
       `${file}: ${JSON.stringify(line.type)} would replace the swarm and the seed of each run: give \`lab cluster\` or \`lab seed\` a line of its own`,
     );
   }
-  const lines = [...(rest === '' ? [] : [{ ...line, type: rest }]), ...plan.lines.slice(index + 1)];
+  // Properties that are stated right before the command are meant for the new world.
+  const before = plan.lines.slice(0, index);
+  const properties = before.slice(before.findLastIndex(({ type }) => !statesProperty(type)) + 1);
+  const lines = [
+    ...properties,
+    ...(rest === '' ? [] : [{ ...line, type: rest }]),
+    ...plan.lines.slice(index + 1),
+  ];
   return { ...plan, cluster: beginning.cluster, fresh: beginning.fresh, lines };
 }
 

@@ -1,7 +1,6 @@
 // The plan of one seed of a campaign: the user's own lines, then faults that the seed picks.
 
 import type { Plan } from '../lab/plan/plan.ts';
-import { quoted } from '../lab/words.ts';
 import { formatDuration, parseDuration } from '../model/duration.ts';
 import { type Stream, Streams } from '../sim/random.ts';
 import {
@@ -49,13 +48,4 @@ function randomRound(targets: Targets, random: Stream): readonly PlannedFault[] 
     round.push({ kind, machine, after });
   }
   return round;
-}
-
-/** Declares the properties before the plan's first line, and again after `lab load-world`, which forgets them. */
-export function promising(plan: Plan, promises: readonly string[]): Plan {
-  const made = promises.map((line) => `lab promise ${quoted(line)}`);
-  const lines = plan.lines.map((line) =>
-    /\blab load-world \w+$/.test(line.type) ? { ...line, type: [line.type, ...made].join('; ') } : line,
-  );
-  return { ...plan, lines: [...made.map((type) => ({ at: '0s', type })), ...lines] };
 }

@@ -53,7 +53,8 @@ export async function conclude(result: CampaignResult, { json, junit }: ReportFl
   const problems = [...result.problems, ...(lacksFaults ? [noFaultProblem] : [])];
   if (outcomes.length === 0 && problems.length === 0)
     problems.push({ subject: 'the campaign', message: 'not tested: no seed ran to its end' });
-  const verdict = failed.length > 0 ? 'violated' : problems.length > 0 ? 'not tested' : 'held';
+  const isViolated = failed.some(({ broken }) => broken?.verdict !== 'not tested');
+  const verdict = isViolated ? 'violated' : failed.length + problems.length > 0 ? 'not tested' : 'held';
   if (junit !== undefined) writeFileSync(junit, junitText(outcomes, problems));
   const passed = lacksFaults ? 0 : outcomes.length - failed.length;
   const events = sum(outcomes, ({ events }) => events);
@@ -120,9 +121,13 @@ async function findingText(
     progress.tell(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
     return share < 1 && !isInterrupted();
   };
-  const shortest = await shorten({ faults: noFaults, ...run, plan, broken }, tryShorter, mayContinue);
+  // Shrinking would remove the setup, in which a reader looks for the misspelled name.
+  const shortest =
+    broken.verdict === 'not tested'
+      ? { plan }
+      : await shorten({ faults: noFaults, ...run, plan, broken }, tryShorter, mayContinue);
   progress.end();
-  const text = await reportOf(shortest.plan, broken.promise, 'swarmlab run');
+  const text = await reportOf(shortest.plan, broken, 'swarmlab run');
   return `seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}`;
 }
 

@@ -4,7 +4,7 @@ import { isRecord } from '../lab/check.ts';
 import { ScenarioFailure } from '../lab/failure.ts';
 import type { Plan } from '../lab/plan/plan.ts';
 import { checkPlan } from '../lab/plan/read.ts';
-import type { BrokenPromise } from '../lab/promises/promises.ts';
+import type { PropertyFailure } from '../lab/properties/failure.ts';
 import type { FaultCounts } from './fault-counts.ts';
 import { suiteText } from './junit.ts';
 import type { Mark } from './marks.ts';
@@ -24,7 +24,7 @@ export interface SeedOutcome {
   /** As in `RunRecord`. The command adds it when it prints the line. */
   readonly campaign?: string;
   /** Both only for seeds that failed: the violation, and the plan that causes it. */
-  readonly broken?: BrokenPromise;
+  readonly broken?: PropertyFailure;
   readonly plan?: Plan;
 }
 
@@ -145,7 +145,9 @@ export function junitText(outcomes: readonly SeedOutcome[], problems: readonly P
   return suiteText([
     ...[...outcomes].sort(bySeed).map(({ seed, broken }) => ({
       name: `seed ${seed}`,
-      ...(broken && { failure: `${broken.promise}: ${broken.found}` }),
+      ...(broken && {
+        failure: `${broken.promise}: ${broken.verdict === 'not tested' ? 'not tested: ' : ''}${broken.found}`,
+      }),
     })),
     ...problems.map(({ subject, message }) => ({ name: subject, failure: message })),
   ]);

@@ -231,7 +231,7 @@ export const tables: { readonly [name: string]: readonly Piece[] } = {
     [4, 'restart {machine}'],
     [2, 'resume {machine}'],
     [2, 'heal'],
-    [2, 'mend'],
+    [2, 'repair'],
     'open-port {machine} {firewall}',
     'registry up',
   ],

@@ -6,27 +6,33 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { allInvariants } from '../invariants/all.ts';
-import type { Lab } from '../lab/lab.ts';
 import type { Plan } from '../lab/plan/plan.ts';
 import { scriptText } from '../lab/plan/script-text.ts';
+import { isSameFailure, type PropertyFailure } from '../lab/properties/failure.ts';
+import type { CustomProperty } from '../lab/properties/properties.ts';
 import { messageOf } from '../lab/session-file.ts';
 import { quoted } from '../lab/words.ts';
-import type { OwnPromise } from './result.ts';
 import { tell } from './tell.ts';
 import { tryPlan } from './try.ts';
 
-/** @param run how the reader of the report calls `swarmlab run` @returns undefined if the plan does not violate the property */
+/** @param run how the reader of the report calls `swarmlab run` @returns undefined if the plan does not fail in the same way */
 export async function reportOf(
   plan: Plan,
-  promise: string,
+  failure: PropertyFailure,
   run: string,
-  promises: readonly OwnPromise<Lab>[] = [],
+  properties: readonly CustomProperty[] = [],
 ): Promise<string | undefined> {
+  const { promise } = failure;
   let text: string | undefined;
   await tryPlan(plan, {
-    promises,
+    properties,
     over: (session, broken) => {
-      if (broken?.promise === promise) text = tell(broken, plan, session, replayCommand(plan, promise, run));
+      if (broken === undefined || !isSameFailure(broken, failure)) return;
+      const isCustom = properties.some((property) => property.text === promise);
+      const note = isCustom
+        ? '# This replays the run, but does not check properties written in TypeScript.\n    '
+        : '';
+      text = tell(broken, plan, session, note + replayCommand(plan, promise, run));
     },
   });
   return text;

@@ -2,6 +2,7 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../lab/failure.ts';
 import type { Plan } from '../lab/plan/plan.ts';
@@ -12,6 +13,9 @@ import type { SeedOutcome } from './outcome.ts';
 const program = ['./seed-program.ts', './check/seed-program.js']
   .map((path) => fileURLToPath(new URL(path, import.meta.url)))
   .find((path) => existsSync(path));
+
+/** A run allocates many short-lived objects, and takes a fifth less time with a young generation of 64 MiB. */
+const youngGeneration = '--max-semi-space-size=64';
 
 /** Runs one seed at a time. It starts with the first. */
 export class SeedProcess {
@@ -36,7 +40,10 @@ export class SeedProcess {
 
   #start(): ChildProcess {
     assert(program !== undefined, 'the package has the program of its processes');
-    const child = fork(program, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
+    const child = fork(program, {
+      execArgv: [...process.execArgv, youngGeneration],
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    });
     child.once('exit', () => {
       this.#child = undefined;
     });

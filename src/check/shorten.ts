@@ -1,5 +1,6 @@
 // Looks for the shortest plan that breaks the same promise. Part of the rim: waits for runs, and for no longer than it may.
 
+import { isSameFailure } from '../lab/properties/failure.ts';
 import type { Result } from './result.ts';
 import { passes } from './shrink.ts';
 
@@ -29,7 +30,7 @@ export async function shorten(
           seen.add(text);
           if (!mayGoOn()) return shortest;
           const tried = await run(plan, limit);
-          if (!isSame(tried.broken, found.broken)) continue;
+          if (found.broken === undefined || !isSameFailure(tried.broken, found.broken)) continue;
           next = tried;
           isShorter = true;
           break;
@@ -38,9 +39,4 @@ export async function shorten(
     }
   }
   return shortest;
-}
-
-/** Something that never came up is another failure than something that went down. */
-function isSame(one: Result['broken'], other: Result['broken']): boolean {
-  return one?.promise === other?.promise && one?.never === other?.never;
 }

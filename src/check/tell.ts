@@ -1,28 +1,33 @@
-// What is said of a broken promise: the shortest script that breaks it, what happened, and why.
+// The report of a property that did not hold: the script, the last events, the cause, and the replay command.
 
 import { explain } from '../lab/explain/explain.ts';
 import { explanationText } from '../lab/explain/text.ts';
 import type { Plan } from '../lab/plan/plan.ts';
 import { scriptText } from '../lab/plan/script-text.ts';
-import type { BrokenPromise } from '../lab/promises/promises.ts';
+import type { PropertyFailure } from '../lab/properties/failure.ts';
 import type { Session } from '../lab/session.ts';
 import { teller } from '../lab/story-text.ts';
 import { formatTime } from '../lab/time.ts';
 
-/** Lines of the story before the end. */
-const mostTold = 12;
+/** How many lines of the story a report shows. */
+const storyLines = 12;
 
-/** @param plan the one that was run in this session @param replay the command that breaks the promise again */
-export function tell(broken: BrokenPromise, plan: Plan, session: Session, replay: string): string {
-  const { promise, at, found, subject } = broken;
-  const told = teller((_, text) => text);
-  const story = session.story.slice(-mostTold).map(told);
+/**
+ * @param plan the plan that ran in this session
+ * @param replay the command that reproduces the failure
+ */
+export function tell(failure: PropertyFailure, plan: Plan, session: Session, replay: string): string {
+  const { promise, verdict = 'violated', at, found, subject } = failure;
+  const script = indented(scriptText(plan));
+  if (verdict === 'not tested')
+    return `${promise}: not tested: ${found}\n\nThe script:\n\n${script}\n\nRun it again:\n\n    ${replay}`;
+  const story = session.story.slice(-storyLines).map(teller((_, text) => text));
   const why = explained(session, subject);
   return [
-    `${promise}: broken at ${formatTime(at)}: ${found}`,
-    `This script breaks it:\n\n${indented(scriptText(plan))}`,
-    `What happened last:\n\n${indented(story.join('\n'))}`,
-    ...(why === undefined ? [] : [`Why ${subject} is as it is:\n\n${indented(why)}`]),
+    `${promise}: violated at ${formatTime(at)}: ${found}`,
+    `This script reproduces it:\n\n${script}`,
+    `The last events:\n\n${indented(story.join('\n'))}`,
+    ...(why === undefined ? [] : [`\`lab explain ${subject}\` says:\n\n${indented(why)}`]),
     `Run it again:\n\n    ${replay}`,
   ].join('\n\n');
 }
@@ -31,7 +36,7 @@ function explained({ swarm }: Session, subject: string): string | undefined {
   try {
     return explanationText(explain(swarm.world, subject));
   } catch (error) {
-    // A world that has broken cannot be run again to its end, and what never was there has no explanation.
+    // A world that violated an invariant cannot be replayed to its end, and an unknown subject has no explanation.
     if (error instanceof Error) return undefined;
     throw error;
   }

@@ -86,7 +86,7 @@ function repairLine(cluster: ClusterRequest, drains: readonly PlannedFault[], aw
   const drained = drains.map(({ machine }) => machine);
   const availability = (machine: string) => cluster.nodes?.[machine]?.availability ?? 'active';
   return [
-    'lab mend',
+    'lab repair',
     // Managers that return with a higher term first depose the old leader, and docker commands fail until the next election.
     ...(awaitsLeader ? ['sleep 5', 'lab wait leader'] : []),
     // The manager that runs this line may have been off.

@@ -2,9 +2,7 @@
 // only on the first run, so every process gets the same result. Part of the rim: waits for the terminals.
 
 import type { Plan } from '../lab/plan/plan.ts';
-import { allAtRest } from '../lab/promises/promised.ts';
-import { quoted } from '../lab/words.ts';
-import { promising } from './begun.ts';
+import { statesProperty, withProperties } from '../lab/properties/lines.ts';
 import { drawOtherwise } from './draw.ts';
 import { addFaultCounts } from './fault-counts.ts';
 import type { Result } from './result.ts';
@@ -21,7 +19,7 @@ export async function tryAndVary(plan: Plan): Promise<Result> {
   let all = first;
   for (let i = 1; i <= variations; i++) {
     const otherwise = drawOtherwise({ ...plan, lines }, first.rarest, `${plan.seed}/${i}`);
-    const next = await tryPlan(promising(otherwise, [allAtRest]));
+    const next = await tryPlan(withProperties(otherwise, ['all settled']));
     const marks = [...new Set([...all.marks, ...next.marks])];
     if (next.broken !== undefined) return { ...next, marks };
     const faults = addFaultCounts(all.faults, next.faults);
@@ -32,9 +30,6 @@ export async function tryAndVary(plan: Plan): Promise<Result> {
 
 /** Whether the only property is that the swarm settles, which must hold whatever commands run. */
 function isFree({ lines: [first, ...others] }: Plan): boolean {
-  return first?.type === `lab promise ${quoted(allAtRest)}` && !others.some(isPromise);
-}
-
-function isPromise({ type }: { readonly type: string }): boolean {
-  return type.startsWith('lab promise ');
+  const isSettledOnly = /^lab property (?:--persistent )?'all settled'$/.test(first?.type ?? '');
+  return isSettledOnly && !others.some(({ type }) => statesProperty(type));
 }

@@ -30,7 +30,7 @@ export function object(checks: ReadonlyMap<string, Check>): Check {
 /** Refuses an option that is like one of ours. Others are its author's own. */
 export function refuseMisspelt(what: string, value: object, known: readonly string[]): void {
   for (const key of Object.keys(value)) {
-    if (!known.includes(key) && meantBy(key, known) !== undefined) {
+    if (!known.includes(key) && nearestWord(key, known) !== undefined) {
       throw new ScenarioFailure(unknownText(what, key, known));
     }
   }
@@ -100,7 +100,7 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
 }
 
 function wrong(what: string, wanted: string, value: unknown, words: readonly string[] = []): ScenarioFailure {
-  const meant = typeof value === 'string' ? meantBy(value, words) : undefined;
+  const meant = typeof value === 'string' ? nearestWord(value, words) : undefined;
   return new ScenarioFailure(`${what} must be ${wanted}, not ${inWords(value)}${asks(meant)}`);
 }
 
@@ -112,7 +112,7 @@ function inWords(value: unknown): string {
 }
 
 function unknownText(what: string, key: string, known: readonly string[]): string {
-  const meant = meantBy(key, known);
+  const meant = nearestWord(key, known);
   const others = meant === undefined ? `; it has ${listOf(known)}` : asks(meant);
   return `${what} has no option ${key}${others}`;
 }
@@ -125,26 +125,34 @@ function listOf(words: readonly string[], last = 'and'): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
 }
 
-/** The word that somebody meant who typed another one; undefined when none is like it. */
-function meantBy(typed: string, known: readonly string[]): string | undefined {
-  const most = Math.max(1, Math.floor(typed.length / 3));
+/** The known word that a misspelled one most likely stands for; undefined if none is close. */
+export function nearestWord(typed: string, known: readonly string[]): string | undefined {
+  const limit = Math.min(3, Math.max(1, Math.floor(typed.length / 3)));
   const near = known
     .map((word) => ({ word, distance: distance(typed.toLowerCase(), word.toLowerCase()) }))
-    .filter(({ word, distance }) => distance <= most || (typed.length > 2 && word.startsWith(typed)))
+    .filter(({ word, distance }) => distance <= limit || (typed.length > 2 && word.startsWith(typed)))
     .sort((a, b) => a.distance - b.distance);
   return near[0]?.word;
 }
 
-/** How many letters have to be added, left out or exchanged to make one word of another. */
+/** The edit distance, in which swapping two neighbouring letters counts as one edit. */
 function distance(from: string, to: string): number {
+  let before: readonly number[] = [];
   let row = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (const [i, letter] of [...from].entries()) {
+  for (let i = 0; i < from.length; i++) {
     const next = [i + 1];
-    for (const [j, other] of [...to].entries()) {
-      const exchanged = (row[j] ?? 0) + (letter === other ? 0 : 1);
-      next.push(Math.min(exchanged, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1));
+    for (let j = 0; j < to.length; j++) {
+      const replaced = (row[j] ?? 0) + (from[i] === to[j] ? 0 : 1);
+      const isSwap = from[i] === to[j - 1] && from[i - 1] === to[j];
+      const swapped = isSwap ? (before[j - 1] ?? 0) + 1 : replaced;
+      next.push(Math.min(replaced, swapped, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1));
     }
-    row = next;
+    [before, row] = [row, next];
   }
   return row.at(-1) ?? 0;
+}
+
+/** Whether a string is a non-negative integer that a number holds exactly. */
+export function isWhole(text: string): boolean {
+  return /^(?:0|[1-9]\d{0,14})$/.test(text);
 }

@@ -11,7 +11,7 @@ import { DockerClients } from './docker-clients.ts';
 import { explain } from './explain/explain.ts';
 import type { Explanation } from './explain/explanation.ts';
 import { explanationText } from './explain/text.ts';
-import { Refusal, ScenarioFailure } from './failure.ts';
+import { Refusal, ScenarioFailure, WaitFailure } from './failure.ts';
 import type { Limits } from './fibers.ts';
 import { type ImageScript, imageBehaviour } from './image.ts';
 import {
@@ -74,6 +74,15 @@ export class Lab extends Sight {
     this.#outside = new Outside(swarm, audience, (what, condition, limit) =>
       this.until(what, condition, limit),
     );
+  }
+
+  /**
+   * Evaluates a condition with docker commands restricted to reading, and answered at once.
+   *
+   * @internal
+   */
+  static readOnly(lab: Lab, condition: () => boolean): boolean {
+    return lab.#clients.look(condition);
   }
 
   // Commands.
@@ -174,16 +183,12 @@ export class Lab extends Sight {
 
   /** @param inVain what tells why it will never come, for nobody acts while a script waits, and what was lacking when time was up */
   #until(what: string, condition: () => boolean, limit: string, { never, lacking }: InVain = {}): void {
-    const begun = this.time;
     const vain = atChanges(this.#swarm, () => never?.());
     const isOver = () => condition() || vain() !== undefined;
     this.#clients.look(() => this.#run(isOver, duration('until', limit)));
     if (this.#clients.look(condition)) return;
     const early = vain();
-    const reason = early ?? lacking?.();
-    throw new ScenarioFailure(
-      `at ${this.time}: waited ${early === undefined ? `${limit} ` : ''}(from ${begun}) for ${what}, in vain${reason === undefined ? '' : `: ${reason}`}`,
-    );
+    throw new WaitFailure(this.time, what, early === undefined ? limit : undefined, early ?? lacking?.());
   }
 
   /** Waits until a manager leads. Returns its name. */

@@ -24,7 +24,7 @@ export function outcomeText(name: string, outcome: Outcome, wall: number, paint:
     // A run that never began has none.
     ...(outcome.digest === '' ? [] : [`digest ${outcome.digest}`]),
   ];
-  const promises = `${outcome.promises} ${outcome.promises === 1 ? 'promise' : 'promises'} kept`;
+  const promises = `${outcome.promises} ${outcome.promises === 1 ? 'check' : 'checks'} held`;
   return `${name}: ${verdict}, ${promises} (${facts.join(', ')})`;
 }
 

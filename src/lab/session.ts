@@ -14,6 +14,7 @@ import type { Watcher } from '../sim/world.ts';
 import type { Audience } from './audience.ts';
 import type { Beginning } from './beginning.ts';
 import { clusterShape } from './cluster.ts';
+import { Subjects } from './conditions/subjects.ts';
 import { listOf } from './explain/explanation.ts';
 import { ScenarioFailure } from './failure.ts';
 import { endless, Fibers } from './fibers.ts';
@@ -21,7 +22,7 @@ import { formSwarm } from './form-swarm.ts';
 import { Lab } from './lab.ts';
 import type { Plan } from './plan/plan.ts';
 import { TypedLines } from './plan/typed.ts';
-import { Promises } from './promises/promises.ts';
+import { Properties } from './properties/properties.ts';
 import { openSession, sessionText } from './saved-session.ts';
 import { Story, type StoryKind, type StoryLine } from './story.ts';
 import { standardEpoch } from './time.ts';
@@ -49,6 +50,7 @@ export class Session {
   #lab: Lab;
   #outside: Outside;
   #fibers: Fibers;
+  #subjects: Subjects;
   #story = new Story((line) => this.#hear(line));
   #told: StoryLine[] = [];
   #typed: TypedLines | undefined = new TypedLines();
@@ -71,6 +73,7 @@ export class Session {
     this.#lab = this.#labOf(this.#swarm);
     this.#outside = this.#outsideOf(this.#swarm);
     this.#fibers = new Fibers(this.#swarm);
+    this.#subjects = new Subjects(this.#swarm);
     this.machinesChanged();
   }
 
@@ -89,6 +92,11 @@ export class Session {
 
   get fibers(): Fibers {
     return this.#fibers;
+  }
+
+  /** The names that conditions may use in this world. */
+  get subjects(): Subjects {
+    return this.#subjects;
   }
 
   get beginning(): Beginning {
@@ -211,18 +219,17 @@ export class Session {
     );
   }
 
-  /** What was promised of this world. */
-  readonly promises = new Promises(this);
+  readonly properties = new Properties(this);
 
   // The story.
 
   /** Those who act in the story and were introduced to whoever reads it at a screen. */
   readonly introduced = new Set<string>();
 
-  /** Promises that were kept, in all worlds of the session. */
-  kept = 0;
-  /** Those that were broken, in words, as far as `lab expect` was to keep them. */
-  readonly broken: string[] = [];
+  /** How many assertions and properties held, in all worlds of the session. */
+  heldCount = 0;
+  /** The messages of the `lab expect` commands that failed. */
+  readonly failedAssertions: string[] = [];
 
   /** Everything told so far. */
   get story(): readonly StoryLine[] {
@@ -242,7 +249,7 @@ export class Session {
 
   #hear(line: StoryLine): void {
     this.#told.push(line);
-    if (line.kind === 'kept') this.kept += 1;
+    if (line.kind === 'kept') this.heldCount += 1;
     // Nobody reads further back, and a session may last.
     if (this.#told.length > mostTold) this.#told = this.#told.slice(-mostTold / 2);
     for (const listener of this.#listeners) listener(line);
@@ -270,6 +277,7 @@ export class Session {
     this.#lab = this.#labOf(swarm);
     this.#outside = this.#outsideOf(swarm);
     this.#fibers = new Fibers(swarm);
+    this.#subjects = new Subjects(swarm);
     this.machinesChanged();
     for (const listener of this.#entered) listener();
   }

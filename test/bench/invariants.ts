@@ -2,10 +2,10 @@
 // Runs with and without alternate, so that a busy machine slows both.
 
 import randomFaults from '../../sim-scenarios/random-faults.ts';
-import { promising } from '../../src/check/begun.ts';
 import { drawPlan } from '../../src/check/draw.ts';
 import { tryPlan } from '../../src/check/try.ts';
 import { runScenario } from '../../src/index.ts';
+import { withProperties } from '../../src/lab/properties/lines.ts';
 import type { BenchRow } from './heap.ts';
 
 /** Times as long as without. */
@@ -45,7 +45,7 @@ export async function benchInvariants(): Promise<BenchRow[]> {
   return [
     await rowOf('random-faults', (seed, invariants) => runScenario(randomFaults, { seed, invariants })),
     await rowOf('drawn swarms', (seed, invariants) =>
-      tryPlan(promising(drawPlan(seed), ['all at rest']), { invariants }),
+      tryPlan(withProperties(drawPlan(seed), ['all at rest']), { invariants }),
     ),
   ];
 }

@@ -48,15 +48,29 @@ test.each([
   });
 });
 
+test("a campaign checks a script's own properties, and ignores failures that the script handles", async () => {
+  const script = `lab promise 'web.running >= 1'
+lab cluster --managers 1 --workers 1
+docker service rm web || true
+docker service create --name web nginx
+lab property 'has quorum'`;
+  const result = await begin('properties.sh', script);
+  expect(typeof result === 'string' ? result : result.lines.slice(0, 3)).toEqual([
+    "lab property 'web.running >= 1'",
+    'docker service create --name web nginx',
+    "lab property 'has quorum'",
+  ]);
+});
+
 test.each([
   ['cut.json', plan('docker ps').slice(0, -9), 'cut.json: the plan is no JSON: at line 1, '],
   [
     'service.json',
     plan('docker ps', 'docker service scale web=3'),
-    'service.json: "docker service scale web=3" fails even without faults: web: Error response from daemon: service web not found: fix or remove that line',
+    'service.json: the command "docker service scale web=3" failed, and not because of a fault: web: Error response from daemon: service web not found',
   ],
   ['machine.json', plan('lab crash worker9'), 'lab crash: there is no machine worker9; there are'],
-  ['promise.json', plan('lab promise web'), 'nothing is promised by "web": say web.running >= 2'],
+  ['promise.json', plan('lab promise web'), '"web" is not a condition'],
   ['old.json', releasedSession(1, 'quiet'), 'old.json: this world was saved by a release that did not keep'],
   [
     'served.json',
@@ -64,6 +78,9 @@ test.each([
     'served.json: the session has no commands that create agent, cache and web (another docker client may have): start from a script that creates them',
   ],
   ['inner.json', plan('true && lab seed 7'), 'would replace the swarm and the seed of each run'],
+  ['typo.sh', 'dokcer stack deploy -c shop.yml shop; sleep 1', 'dokcer: command not found'],
+  ['missing.sh', 'docker stack deploy -c none.yml shop; sleep 1', 'open none.yml: no such file'],
+  ['unknown.sh', "lab property 'wbe.running <= 1'", 'fails even without faults'],
   ['script.sh', 'dokcer ps', 'script.sh fails even without faults, for the reason above: fix that first'],
 ])('%s begins none', async (name, text, sentence) => {
   const said = await begin(name, text);
@@ -96,6 +113,6 @@ test('a session may hold typing errors, which are told', async () => {
   await terminals.advance(10 * second, () => true);
   expect(await begin('session.json', session.save())).toMatchObject({
     lines: expect.arrayContaining(['docker service create -d --name web nginx']),
-    said: ['session.json: "dokcer ps" fails even without faults: bash: dokcer: command not found'],
+    said: ['session.json: "dokcer ps" fails even without faults: dokcer: command not found'],
   });
 });

@@ -40,7 +40,7 @@ test('workers and shards find what one run finds, and merge tells it', () => {
   const junit = join(folder, 'results.xml');
   const merged = check('merge', shards, '--junit', junit);
   expect(merged.code).toBe(1);
-  expect(merged.out).toMatch(/^seed \d: web\.running >= 3: broken at /);
+  expect(merged.out).toMatch(/^seed \d: web\.running >= 3: violated at /);
   expect(merged.out).toMatch(/\n3 seeds: \d passed, \d failed \(/);
   expect(readFileSync(junit, 'utf8')).toContain('tests="3"');
 });
@@ -48,7 +48,7 @@ test('workers and shards find what one run finds, and merge tells it', () => {
 describe('what cannot be checked is said in a sentence', () => {
   test.each([
     [['nowhere.json'], /^nowhere\.json: ENOENT|no such file/],
-    [[shop, '--promise', 'web'], /^nothing is promised by "web": say web\.running >= 2, /],
+    [[shop, '--promise', 'web'], /^--property: "web" is not a condition/],
     [[shop, '--shard', '3/2'], /Give a part such as 3\/16\./],
     [['--for', 'soon'], /Give a time such as 30s, 10m or 2h\./],
     [

@@ -1,12 +1,12 @@
 // Swarms that are drawn: the same seed draws the same, nothing of the tables is left out, and what is drawn comes to rest.
 
 import { expect, test } from 'vitest';
-import { promising } from '../../src/check/begun.ts';
 import { drawPlan, themeOf, themes } from '../../src/check/draw.ts';
+import { runBaseline } from '../../src/check/failed-commands.ts';
 import { beginnings, deeds, formings, services, tables } from '../../src/check/pieces.ts';
-import { rehearse } from '../../src/check/rehearsal.ts';
 import { tryPlan } from '../../src/check/try.ts';
 import { checkPlan } from '../../src/lab/plan/read.ts';
+import { withProperties } from '../../src/lab/properties/lines.ts';
 
 test('the same seed draws the same plan, and another seed another', () => {
   expect(drawPlan('7')).toEqual(drawPlan('7'));
@@ -32,14 +32,14 @@ test.each(themes)('the lab takes the stage of the theme $name', async (theme) =>
   let seed = 1;
   while (themeOf(String(seed)) !== theme) seed += 1;
   const { until: _, ...plan } = drawPlan(String(seed));
-  const { failures } = await rehearse({ ...plan, lines: plan.lines.slice(0, theme.stage.length) });
-  expect(failures).toEqual([]);
+  const { failed } = await runBaseline({ ...plan, lines: plan.lines.slice(0, theme.stage.length) });
+  expect(failed).toEqual([]);
 });
 
 test.each(Array.from({ length: 15 }, (_, i) => String(i + 1)))(
   'the swarm of seed %s keeps all invariants and comes to rest',
   async (seed) => {
-    const { broken } = await tryPlan(promising(drawPlan(seed), ['all at rest']));
+    const { broken } = await tryPlan(withProperties(drawPlan(seed), ['all at rest']));
     expect(broken).toBeUndefined();
   },
 );

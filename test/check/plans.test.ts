@@ -2,14 +2,14 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { promising } from '../../src/check/begun.ts';
 import { tryPlan } from '../../src/check/try.ts';
 import { readPlan } from '../../src/lab/plan/read.ts';
+import { withProperties } from '../../src/lab/properties/lines.ts';
 
 const folder = new URL('plans/', import.meta.url);
 
 test.each(readdirSync(folder))('%s', async (file) => {
   const plan = readPlan(readFileSync(new URL(file, folder), 'utf8'));
-  const { broken } = await tryPlan(promising(plan, ['all at rest']));
+  const { broken } = await tryPlan(withProperties(plan, ['all at rest']));
   expect(broken).toBeUndefined();
 });

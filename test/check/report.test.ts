@@ -14,9 +14,10 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { promising } from '../../src/check/begun.ts';
+import { customProperty } from '../../src/check/custom-property.ts';
 import { planOf } from '../../src/check/generators.ts';
 import { reportOf } from '../../src/check/report.ts';
+import { withProperties } from '../../src/lab/properties/lines.ts';
 import { lineWords } from '../../src/lab/words.ts';
 
 let temporary: string;
@@ -33,8 +34,9 @@ afterEach(() => {
 });
 
 const plan = (seed: string) => planOf({ managers: 1 }, seed, ['docker service create --name web nginx']);
+const neverTrue = (promise: string) => ({ promise, never: true, at: 0, found: '', subject: '' }) as const;
 const report = (property: string, seed = '1') =>
-  reportOf(promising(plan(seed), [property]), property, 'swarmlab run');
+  reportOf(withProperties(plan(seed), [property]), neverTrue(property), 'swarmlab run');
 
 /** The argument of the printed command, as a shell reads it. */
 function fileOf(text = ''): string {
@@ -45,7 +47,9 @@ function fileOf(text = ''): string {
 
 test('different failures have different files, even at the same time', async () => {
   const named = (name: string) =>
-    reportOf(plan('1'), name, 'swarmlab run', [{ name, when: 'always', holds: () => false }]);
+    reportOf(plan('1'), neverTrue(name), 'swarmlab run', [
+      customProperty({ name, when: 'always', holds: () => false }),
+    ]);
   const reports = await Promise.all([
     report('web.running >= 3'),
     report('web.running = 3'),

@@ -4,7 +4,7 @@
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
 import { watchInvariants } from '../../src/invariants/watch.ts';
-import { whatIsWrong } from '../../src/lab/promises/rest.ts';
+import { whyNotSettled } from '../../src/lab/conditions/settled.ts';
 import { millisecond, minute, second } from '../../src/model/duration.ts';
 import { CallFailure } from '../../src/model/failure.ts';
 import type { ImageBehaviour } from '../../src/model/image-behaviour.ts';
@@ -245,7 +245,7 @@ function hasLeader(swarm: Swarm): boolean {
 /** Throws unless the healed swarm converges in time and stays converged. */
 export function expectRecovery(swarm: Swarm): void {
   heal(swarm);
-  expectHealth(swarm, () => whatIsMissing(swarm) ?? whatIsWrong(swarm));
+  expectHealth(swarm, () => whatIsMissing(swarm) ?? whyNotSettled(swarm));
 }
 
 /**
@@ -257,7 +257,7 @@ export function expectReunion(swarm: Swarm): void {
   if (!restoreLeader(swarm)) return;
   swarm.advance(40 * second);
   expectHealth(swarm, () => {
-    const wrong = whatIsMissing(swarm) ?? whatIsWrong(swarm);
+    const wrong = whatIsMissing(swarm) ?? whyNotSettled(swarm);
     if (wrong !== undefined) reunite(swarm);
     return wrong;
   });

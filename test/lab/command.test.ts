@@ -59,7 +59,7 @@ describe.concurrent('swarmlab run', () => {
     expect(lines[1]).toBe('00:00.000  operator     on manager1: docker swarm init');
     expect(out).toContain('\n\n00:02.005  Hello.\n00:02.005  \u2713 all is well\n\n');
     expect(lines.at(-2)).toMatch(
-      /^good\.ts: passed, 1 promise kept \(seed 1, 00:02\.005 virtual, \d+\.\d\d s wall, \d+ events, digest [0-9a-f]{16}\)$/,
+      /^good\.ts: passed, 1 check held \(seed 1, 00:02\.005 virtual, \d+\.\d\d s wall, \d+ events, digest [0-9a-f]{16}\)$/,
     );
     expect(out).not.toContain('\u001b');
   });
@@ -106,7 +106,7 @@ describe.concurrent('swarmlab run', () => {
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line));
-    expect(out).toMatch(/^traced\.ts: passed, 0 promises kept \(seed x, .*\)\n$/);
+    expect(out).toMatch(/^traced\.ts: passed, 0 checks held \(seed x, .*\)\n$/);
     const handled = events.filter(({ kind }) => kind !== 'note');
     expect(out).toContain(` ${handled.length} events`);
     for (const event of events) {
@@ -151,7 +151,7 @@ describe.concurrent('swarmlab run', () => {
     const file = write('fails.ts', script("lab.wait('1s');\n    lab.expectEqual('one', 1, 2);"));
     const { code, out, err } = await swarmlab('run', file, '--quiet');
     expect(code).toBe(1);
-    expect(out).toMatch(/^fails\.ts: FAILED, 0 promises kept \(.*\)\n$/);
+    expect(out).toMatch(/^fails\.ts: FAILED, 0 checks held \(.*\)\n$/);
     expect(err).toBe(`${file}:6:9: at 00:03.005: one: expected 2, found 1\n`);
   });
 
@@ -159,7 +159,7 @@ describe.concurrent('swarmlab run', () => {
     const file = write('deploy', "#!/usr/bin/env bash\ndocker node ls -q | wc -l; printf 'no line break'\n");
     const { code, out, err } = await swarmlab('run', file);
     expect([code, out]).toEqual([0, '6\nno line break']);
-    expect(err).toMatch(/^\ndeploy: passed, 0 promises kept \(.*\)\n$/);
+    expect(err).toMatch(/^\ndeploy: passed, 0 checks held \(.*\)\n$/);
   });
 
   test('a missing file is no scenario', async () => {

@@ -363,7 +363,7 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
   [
     'a condition that is not met in time',
     (lab) => lab.until('rain', () => false, '10s'),
-    'at 00:12.005: waited 10s (from 00:02.005) for rain, in vain',
+    'at 00:12.005: timed out after 10s waiting for rain',
   ],
   [
     'a service that does not converge',
@@ -371,7 +371,7 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
       lab.service.create('web', { image: 'nginx:1', constraints: ['node.labels.no==yes'] });
       lab.untilConverged('web', '1m');
     },
-    /^at 01:02.\d{3}: waited 1m \(from 00:02.\d{3}\) for web to converge, in vain: web\.1 is pending: no suitable node .*$/,
+    /^at 01:02.\d{3}: timed out after 1m waiting for web to converge: web\.1 is pending: no suitable node .*$/,
   ],
   [
     'a refused command',

@@ -27,7 +27,7 @@ const failures: readonly (readonly [name: string, text: string, message: string]
   [
     'waits.ts',
     script("lab.until('rain', () => false, '5s');"),
-    ':5:9: at 00:07.005: waited 5s (from 00:02.005) for rain, in vain',
+    ':5:9: at 00:07.005: timed out after 5s waiting for rain',
   ],
   [
     'throws.ts',

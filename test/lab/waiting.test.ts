@@ -1,4 +1,4 @@
-// Waiting: until containers really run, no longer than it can help, and with a reason when it was in vain.
+// Waiting: until containers really run, no longer than it can help, and with a reason when it fails.
 
 import { expect, test } from 'vitest';
 import { docker } from '../../src/docker/docker.ts';
@@ -28,13 +28,13 @@ test('a service has converged when its containers run, not when its tasks are sa
   expect(failure).toBe('none');
 });
 
-test('what waits in vain says for what, in the words of docker', () => {
+test("a wait that times out gives docker's reason", () => {
   const failure = failureOf((lab) => {
     lab.service.create('web', { image: 'nginx', constraints: ['node.labels.ssd==yes'] });
     lab.untilConverged('web', '30s');
   });
   expect(failure).toMatch(
-    /in vain: web\.1 is pending: no suitable node \(scheduling constraints not satisfied on 6 nodes\)$/,
+    /: web\.1 is pending: no suitable node \(scheduling constraints not satisfied on 6 nodes\)$/,
   );
 });
 
@@ -46,7 +46,7 @@ test('nobody waits for an update that has paused', () => {
     lab.service.update('app', { image: 'app:2' });
     lab.untilUpdate('app', 'completed');
   });
-  expect(failure).toMatch(/^at 00:.* to be completed, in vain: it is paused$/);
+  expect(failure).toMatch(/^at 00:.* to be completed: it is paused$/);
 });
 
 test.each<[string, (lab: Lab) => void]>([
@@ -104,8 +104,8 @@ test.each([
   ['converged web', 'crash manager2 manager3', '1 of 3 managers runs, and 2 are needed'],
   ['node worker1 ready', 'crash worker1', 'worker1 is off'],
   ['update web completed', 'image nginx:2 --start-error no', 'it is paused'],
-  ['image web nginx:3', 'image nginx:2 --start-error no', 'it is to run nginx:2'],
-  ['managers 4', 'pause worker1', '3 run'],
+  ['image web nginx:3', 'image nginx:2 --start-error no', 'its spec has the image nginx:2'],
+  ['managers 4', 'pause worker1', '3 managers run'],
 ])('wait %s stops at once when it cannot come any more', (condition, trouble, why) => {
   const stage = new Stage(3, 1);
   stage.docker('service create -d --name web nginx:1');
@@ -115,7 +115,7 @@ test.each([
   stage.lab('wait 30s');
   const { now } = stage.session.swarm.world;
   const { exitCode, err } = stage.lab(`wait ${condition}`);
-  expect([exitCode, err]).toEqual([1, expect.stringContaining(`in vain: ${why}\n`)]);
+  expect([exitCode, err]).toEqual([1, expect.stringContaining(`: ${why}\n`)]);
   expect(stage.session.swarm.world.now).toBe(now);
 });
 
@@ -125,7 +125,7 @@ test('who waits for a task that has ended for good, or for a service that is rem
   stage.docker('service create -d --name once --restart-condition none once');
   stage.lab('wait 20s');
   expect(stage.lab('wait converged once').err).toMatch(
-    /in vain: once\.1 is complete, and its restart policy allows no other\n$/,
+    /: once\.1 is complete, and its restart policy allows no other\n$/,
   );
   stage.session.fibers.start(
     (function* () {
@@ -133,7 +133,7 @@ test('who waits for a task that has ended for good, or for a service that is rem
       stage.session.lab.service.remove('once');
     })(),
   );
-  expect(stage.lab('wait tasks once 1').err).toMatch(/in vain: once was removed\n$/);
+  expect(stage.lab('wait tasks once 1').err).toMatch(/: once was removed\n$/);
 });
 
 test('somebody else may still bring back what is waited for', () => {
@@ -260,7 +260,7 @@ test.each([
   stage.docker('service update --image app:2 web');
   stage.lab('image app:1 --start-error no');
   stage.docker('service rollback -d web');
-  expect(stage.lab('wait update web completed').err.split('in vain: ').at(-1)).toBe(why);
+  expect(stage.lab('wait update web completed').err.split('": ').at(-1)).toBe(why);
 });
 
 test('R-O92: a wait for an image goes on while a paused update restarts its only task with it', () => {
@@ -280,7 +280,7 @@ test('R-A3: a wait tells that a network is full, which no task does', () => {
     lab.docker('service create -d --name web --network small --replicas 20 nginx');
     lab.untilConverged('web', '10s');
   });
-  expect(failure).toMatch(/in vain: web\.\d+ is new: could not find an available IP$/);
+  expect(failure).toMatch(/: web\.\d+ is new: could not find an available IP$/);
 });
 
 test('a wait for all services ends with the last of them, and one for a job with each of its runs', () => {

@@ -98,7 +98,7 @@ function shortest(seed: string): number {
     killSignal: 'SIGKILL',
   });
   if (!stdout.includes(`seed ${seed}: `)) return Number.POSITIVE_INFINITY;
-  const [, script = ''] = /This script breaks it:\n(.*?)\nWhat happened last:/s.exec(stdout) ?? [];
+  const [, script = ''] = /This script reproduces it:\n(.*?)\nWhat happened last:/s.exec(stdout) ?? [];
   return script.split('\n').filter((line) => !frame.test(line.trim())).length;
 }
 

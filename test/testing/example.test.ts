@@ -1,14 +1,14 @@
 import fc from 'fast-check';
-import { keeps, plans } from 'swarmlab/testing';
-import { test } from 'vitest';
+import { holds, plans } from 'swarmlab/testing';
+import { expect, test } from 'vitest';
 
-test('web outlives whatever befalls a minority of the machines', async () => {
+test('web survives faults on a minority of the machines', async () => {
   const swarms = plans({
     managers: [3, 5],
     workers: [2, 3, 4, 5, 6],
-    begin: ['docker service create --name web --replicas 3 nginx'],
+    setup: ['docker service create --name web --replicas 3 nginx'],
   });
-  await fc.assert(
-    fc.asyncProperty(swarms, keeps('web.running >= 1 within 30s', 'in the end web.running = 3')),
-  );
+  const properties = holds('web.running >= 1 within 30s', 'eventually web.running = 3');
+  await fc.assert(fc.asyncProperty(swarms, properties));
+  expect(properties.faults.leader).toBeGreaterThan(0);
 }, 300_000);

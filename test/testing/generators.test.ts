@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { clusters, faults, type PlanOptions, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
-import { rehearse } from '../../src/check/rehearsal.ts';
+import { runBaseline } from '../../src/check/failed-commands.ts';
 import { type ClusterRequest, namesOf } from '../../src/lab/cluster.ts';
 
 const sample = <T>(arbitrary: fc.Arbitrary<T>, numRuns = 300) => fc.sample(arbitrary, { numRuns, seed: 1 });
@@ -95,7 +95,7 @@ test.each([1, 2, 3])('a failure shrinks to the one fault that causes it (seed %i
 test('no generated command fails, even after all machines were hit', async () => {
   const setup = ['docker service create --name web --replicas 2 nginx'];
   const swarms = plans({ managers: [1, 2, 3], workers: [0, 1], setup, faults: { concurrent: 4 } });
-  for (const plan of sample(swarms, 20)) expect((await rehearse(plan)).failures).toEqual([]);
+  for (const plan of sample(swarms, 20)) expect((await runBaseline(plan)).failed).toEqual([]);
 });
 
 // As from JavaScript, where no compiler checks the options.

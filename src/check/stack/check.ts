@@ -10,7 +10,7 @@ import { neverUp } from './judge/start.ts';
 import type { Tried } from './judge/tried.ts';
 import { type Played, play } from './play.ts';
 import type { Assumed, Fact, StackResult, Weakness } from './result.ts';
-import { calm, Said } from './said.ts';
+import { calm, UserProperties } from './said.ts';
 import { noSettings, type Settings } from './settings.ts';
 import type { Settled } from './settled.ts';
 import { openStack, type StackFile } from './stack-file.ts';
@@ -75,13 +75,13 @@ async function tryAll(base: Settled, asked: Asked): Promise<StackResult> {
   };
   const { nodes } = session.beginning.cluster;
   const tries = [...triesOf(scene), ...survive.flatMap((line) => toSurvive(line, scene, nodes))];
-  const said = new Said(promises, members);
-  if (promises.length > 0) said.mustHold(await play(calm, base, said.lines));
+  const own = new UserProperties(promises, members);
+  if (promises.length > 0) own.checkBaseline(await play(calm, base, own.properties));
   const tried: Tried[] = [];
   for (const [i, each] of (members.length === 0 ? [] : tries).entries()) {
     told?.(each.name, i + 1, tries.length);
-    const played = await play(each, base, said.lines);
-    said.hear(each, played);
+    const played = await play(each, base, own.properties);
+    own.record(each, played);
     tried.push(triedOf(each, played));
   }
   tried.push(...(await afterReboots(scene, base)));
@@ -96,7 +96,7 @@ async function tryAll(base: Settled, asked: Asked): Promise<StackResult> {
     workers: scene.machines.length - scene.managers.length,
     tried: tried.length,
     comesUp: first === undefined ? { after } : { not: `${first.breaks}: ${first.why}`, waited: after },
-    weaknesses: [...never, ...said.broken, ...smallest],
+    weaknesses: [...never, ...own.findings, ...smallest],
     facts: scene.machines.length === 1 ? [alone, ...facts] : facts,
     held,
     assumed: known.assumed.map(([image, nature]) => assumedOf(image, nature, base)),

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
+import { checkProperty } from '../../lab/conditions/parse.ts';
 import { exitCodes } from '../../lab/exit-codes.ts';
 import { ScenarioFailure } from '../../lab/failure.ts';
 import { fileText } from '../../lab/file-text.ts';
@@ -152,6 +153,7 @@ async function checked(
 
 /** What stands in `swarmlab.yml` beside the file, and on the command line. */
 function settingsFor(file: string, { promise, survive }: StackFlags): Settings {
+  for (const line of promise) checkProperty('--property', line);
   const beside = join(dirname(file), 'swarmlab.yml');
   const said = existsSync(beside) ? readSettings(fileText(readFileSync(beside)), beside) : noSettings;
   return { ...said, promises: [...said.promises, ...promise], survive: [...said.survive, ...survive] };

@@ -1,9 +1,10 @@
 // Plays a try in a copy of a world, under a little load, until it is decided. Part of the rim: waits for the terminals.
 
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
+import type { Property } from '../../lab/conditions/condition.ts';
 import type { Plan } from '../../lab/plan/plan.ts';
 import { Terminals } from '../../lab/plan/terminals.ts';
-import type { BrokenPromise } from '../../lab/promises/promises.ts';
+import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { Session } from '../../lab/session.ts';
 import { second } from '../../model/duration.ts';
 import type { Mark } from './containers.ts';
@@ -25,8 +26,8 @@ export interface Played {
   readonly observed: Observed;
   /** All that was typed since the world began. */
   readonly plan: Plan;
-  /** The first promise of its operator that did not hold. */
-  readonly broken: BrokenPromise | undefined;
+  /** The user's properties that did not hold. */
+  readonly failures: readonly PropertyFailure[];
   /** Other tries may go on from here. */
   readonly session: Session;
 }
@@ -38,11 +39,11 @@ export const calm = 2 * second;
 /** How long a bad image is looked at once its update is over. */
 const after = 15 * second;
 
-/** Ends as soon as everything is at rest, or nothing moves any more. @param promises lines that its operator says must hold */
+/** Ends as soon as everything is at rest, or nothing moves any more. */
 export async function play(
   { steps, touched, group }: Try,
   base: Base,
-  promises: readonly string[] = [],
+  properties: readonly Property[] = [],
 ): Promise<Played> {
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
   session.copy(base.session);
@@ -52,7 +53,7 @@ export async function play(
   const spared = names.filter((name) => !touched.includes(name));
   const observer = new Observer(session, base.members, base.marks, spared.length === 0 ? names : spared);
   session.fibers.start(watching(observer, session));
-  for (const line of promises) session.promises.make(line);
+  for (const property of properties) session.properties.add(property);
   let isAtRest = false;
   for (const step of steps) {
     const began = world.now;
@@ -75,11 +76,8 @@ export async function play(
   }
   const { plan } = session;
   const observed = observer.observed(isAtRest);
-  if (promises.length > 0) {
-    const ending = session.fibers.start(session.promises.end());
-    await terminals.advance(Number.POSITIVE_INFINITY, () => ending.end === undefined);
-  }
-  return { observed, plan, broken: session.promises.broken, session };
+  session.properties.finish();
+  return { observed, plan, failures: session.properties.failures, session };
 }
 
 export function* watching(observer: Observer, session: Session): Fiber<void> {

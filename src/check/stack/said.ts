@@ -1,75 +1,66 @@
-// What the operator of a stack promises of it, in the language of `lab promise`.
+// The user's own properties of a stack, from `--property` and `swarmlab.yml`.
 
+import { nearestWord } from '../../lab/check.ts';
+import { type Property, serviceOf } from '../../lab/conditions/condition.ts';
+import { parseProperty } from '../../lab/conditions/parse.ts';
 import { ScenarioFailure } from '../../lab/failure.ts';
+import { verdictText } from '../../lab/properties/failure.ts';
 import type { Member } from './members.ts';
 import type { Played } from './play.ts';
 import type { Weakness } from './result.ts';
 import type { Try } from './tries.ts';
 
-/** Nothing happens. */
+/** The trial without faults. */
 export const calm: Try = { name: 'nothing happens', group: 'asked for', steps: [[]], touched: [] };
 
-export class Said {
-  /** As the swarm reads them: services have the name of their stack before their own there. */
-  readonly lines: readonly string[];
-  readonly #written: readonly string[];
-  readonly #services: readonly string[];
-  readonly #broken = new Map<string, Weakness>();
+export class UserProperties {
+  /** With the services named as in the swarm: STACK_SERVICE. */
+  readonly properties: readonly Property[];
+  readonly #findings = new Map<string, Weakness>();
 
-  constructor(written: readonly string[], members: readonly Member[]) {
-    this.#written = written;
-    this.#services = members.map(({ name }) => name).sort((a, b) => (a < b ? -1 : 1));
-    this.lines = written.map((line) => inSwarm(line, members));
+  /** @throws ScenarioFailure for a property about a service that does not run */
+  constructor(lines: readonly string[], members: readonly Member[]) {
+    this.properties = lines.map((line) => withFullName(parseProperty(line), members));
   }
 
-  /** Those that were broken, each by the first try that shows it. */
-  get broken(): readonly Weakness[] {
-    return [...this.#broken.values()];
+  /** One for each violated property, from the first trial that shows it. */
+  get findings(): readonly Weakness[] {
+    return [...this.#findings.values()];
   }
 
-  /** @param played what came of a calm try @throws ScenarioFailure for a promise that does not hold even then */
-  mustHold({ broken, session }: Played): void {
-    if (broken === undefined) return;
-    const [, service] = /(\S+)(?:\.running\b| answers\b| keeps\b)/.exec(broken.promise) ?? [];
-    if (service !== undefined && session.swarm.state()?.findByName('service', service) === undefined) {
-      throw new ScenarioFailure(
-        `the promise "${this.#lineOf(broken.promise)}" is about ${service}, and the services that run are: ${this.#services.join(', ') || 'none'}`,
-      );
+  /** @throws ScenarioFailure for a property that does not hold in the trial without faults */
+  checkBaseline({ failures: [failure] }: Played): void {
+    if (failure !== undefined) throw new ScenarioFailure(`even without a fault, ${verdictText(failure)}`);
+  }
+
+  record({ name }: Try, { failures, plan }: Played): void {
+    for (const { promise: text, found } of failures) {
+      if (this.#findings.has(text)) continue;
+      this.#findings.set(text, {
+        name: 'promise-broken',
+        service: '',
+        promise: 'answers',
+        breaks: `the property "${text}" is violated`,
+        when: name,
+        why: found,
+        try: name,
+        plan,
+        also: [],
+      });
     }
-    throw new ScenarioFailure(
-      `the promise "${this.#lineOf(broken.promise)}" does not hold even without a failure: ${broken.found}`,
-    );
-  }
-
-  hear({ name }: Try, { broken, plan }: Played): void {
-    if (broken === undefined) return;
-    const line = this.#lineOf(broken.promise);
-    if (this.#broken.has(line)) return;
-    this.#broken.set(line, {
-      name: 'promise-broken',
-      service: '',
-      promise: 'answers',
-      breaks: `the promise "${line}" is broken`,
-      when: name,
-      why: broken.found,
-      try: name,
-      plan,
-      also: [],
-    });
-  }
-
-  #lineOf(promise: string): string {
-    return this.#written[this.lines.indexOf(promise)] ?? promise;
   }
 }
 
-function inSwarm(line: string, members: readonly Member[]): string {
-  return members.reduce(
-    (said, { name, fullName }) =>
-      said.replace(
-        new RegExp(`(^|\\s)${name.replaceAll('.', '\\.')}(?=$|\\s|\\.\\w+ )`, 'g'),
-        `$1${fullName}`,
-      ),
-    line,
+function withFullName(property: Property, members: readonly Member[]): Property {
+  const { condition, text } = property;
+  const service = serviceOf(condition);
+  if (service === undefined || !('service' in condition)) return property;
+  const member =
+    members.find(({ name }) => name === service) ?? members.find(({ fullName }) => fullName === service);
+  if (member !== undefined) return { ...property, condition: { ...condition, service: member.fullName } };
+  const names = members.map(({ name }) => name).sort((a, b) => (a < b ? -1 : 1));
+  const meant = nearestWord(service, names);
+  throw new ScenarioFailure(
+    `the property "${text}" is about ${service}, and the services that run are: ${names.join(', ') || 'none'}${meant === undefined ? '' : `; did you mean ${meant}?`}`,
   );
 }

@@ -2,6 +2,7 @@
 
 import { parseDocument } from 'yaml';
 import { type Check, list, mapOf, number, oneOf, options, text, time } from '../../lab/check.ts';
+import { checkProperty } from '../../lab/conditions/parse.ts';
 import { ScenarioFailure } from '../../lab/failure.ts';
 import type { ImageSettings } from './images.ts';
 import { type WeaknessName, weaknessNames } from './result.ts';
@@ -34,12 +35,19 @@ interface Written {
   readonly managers?: number;
   readonly workers?: number;
   readonly images?: Readonly<Record<string, WrittenImage>>;
+  readonly properties?: readonly string[];
+  /** The released name of `properties`. */
   readonly promises?: readonly string[];
   readonly accept?: readonly Acceptance[];
   readonly survive?: readonly string[];
 }
 
 const stops: Check = (what, value) => (value === 'ignores' ? undefined : time(what, value));
+
+const property: Check = (place, value) => {
+  text(place, value);
+  checkProperty(place, String(value));
+};
 
 const check = options<Written>({
   managers: number,
@@ -52,7 +60,8 @@ const check = options<Written>({
       writer: oneOf('single', 'own', 'any'),
     }),
   ),
-  promises: list(text),
+  properties: list(property),
+  promises: list(property),
   accept: list(options<Acceptance>({ weakness: oneOf(...weaknessNames), service: text, reason: text })),
   survive: list(text),
 });
@@ -73,11 +82,11 @@ export function readSettings(content: string, file: string): Settings {
         `${file}.accept[${i}] needs a ${missing}, so that whoever reads it later knows why`,
       );
   }
-  const { images = {}, promises = [], accept = [], survive = [], ...size } = written;
+  const { images = {}, properties = [], promises = [], accept = [], survive = [], ...size } = written;
   return {
     ...size,
     images: new Map(Object.entries(images).map(([image, said]) => [image, settingsOf(said)])),
-    promises,
+    promises: [...properties, ...promises],
     accept,
     survive,
   };

@@ -24,10 +24,10 @@ export const managerThemes: readonly Theme[] = [
     deeds: [
       [4, 'manager', `${write} &`],
       [3, 'manager', `${write} & sleep {moment}; lab isolate {manager}`],
-      [2, 'manager', `${write} & sleep {moment}; lab crash {each}; lab mend`],
+      [2, 'manager', `${write} & sleep {moment}; lab crash {each}; lab repair`],
       [3, 'manager', 'lab crash {manager}; lab restart {each}'],
       // A leader that is cut off writes what the others never get, and misses two elections.
-      [2, 'first', `lab isolate manager1; ${write} & sleep 25; lab crash {each}; lab mend`],
+      [2, 'first', `lab isolate manager1; ${write} & sleep 25; lab crash {each}; lab repair`],
       [2, 'manager', 'lab isolate {each}; sleep 15; lab heal'],
       [2, 'manager', 'lab cut {apart}'],
       [1, 'manager', 'lab pause {manager}'],

@@ -11,6 +11,8 @@ import type { Attempt, Terminal } from '../terminal.ts';
 
 export interface LabCommand {
   readonly name: string;
+  /** Names from earlier releases. They keep working, and help does not list them. */
+  readonly aliases?: readonly string[];
   /** What follows the command's path: `NODE [NODE...]`; empty for a group. */
   readonly usage: string;
   /** One line. */

@@ -105,9 +105,10 @@ export const faults: readonly LabCommand[] = [
     run: ({ session: { lab } }) => lab.heal(),
   },
   {
-    name: 'mend',
+    name: 'repair',
+    aliases: ['mend'],
     usage: '',
-    short: 'Mend everything that was broken: machines, network, clocks, firewalls, registry',
+    short: 'Clear all faults: machines, network, clocks, firewalls, registry',
     long: 'What operators asked for stays as it is, such as a drain; so do disks that were emptied.',
     arity: noArguments,
     run: ({ session }) => mend(session.swarm),

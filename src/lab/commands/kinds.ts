@@ -3,6 +3,7 @@
 import type { Kind } from '../../docker/flag.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { ParseFailure } from '../../model/failure.ts';
+import { isWhole } from '../check.ts';
 
 /** A whole number within a range. */
 export function whole(from: number, to: number): Kind {
@@ -83,8 +84,3 @@ export const seedText: Kind = {
     if (given === '') throw new ParseFailure('a seed is any text but the empty one');
   },
 };
-
-/** Digits alone, without a zero before them: `readFlags` would take that for octal. */
-export function isWhole(given: string): boolean {
-  return /^(?:0|[1-9]\d{0,14})$/.test(given);
-}

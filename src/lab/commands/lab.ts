@@ -9,12 +9,13 @@ import { ScenarioFailure } from '../failure.ts';
 import type { Session } from '../session.ts';
 import { type Attempt, dockerHost, type Terminal } from '../terminal.ts';
 import { lineWords } from '../words.ts';
+import { expect, property } from './checks.ts';
 import { asHelp, type LabCommand } from './command.ts';
 import { dockerLook } from './docker-look.ts';
 import { faults } from './faults.ts';
 import { image } from './image.ts';
 import { load } from './load.ts';
-import { look, promise } from './look.ts';
+import { look } from './look.ts';
 import { stage } from './stage.ts';
 import { wait } from './time.ts';
 import { worlds } from './worlds.ts';
@@ -24,7 +25,7 @@ export const labCommands: readonly LabCommand[] = [
   ...stage,
   image,
   wait,
-  promise,
+  property,
   load,
   ...faults,
   ...look,
@@ -43,13 +44,13 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   for (;;) {
     const [word = ''] = rest;
     const next = (chain.length === 0 ? labCommands : chain.at(-1)?.commands)?.find(
-      ({ name }) => name === word,
+      ({ name, aliases }) => name === word || aliases?.includes(word),
     );
     if (next === undefined) break;
     chain.push(next);
     rest = rest.slice(1);
   }
-  const path = ['lab', ...chain.map(({ name }) => name)].join(' ');
+  const path = ['lab', ...words.slice(0, chain.length)].join(' ');
   const command = chain.at(-1);
   if (command?.run === undefined) {
     const [word = '', ...more] = rest;
@@ -68,6 +69,9 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   }
   const wrong = parsed.failure ?? arityFailure(command, parsed.args.length);
   if (wrong !== undefined) {
+    // A check that never ran must not let the run pass.
+    if (command === property) session.properties.reject(rest.join(' '), wrong);
+    if (command === expect && !terminal.onlyLooks) session.failedAssertions.push(`${path}: ${wrong}`);
     terminal.err(`${path}: ${wrong}\nUsage:  ${usageLine(path, asHelp(command))}\n`);
     return usageError;
   }

@@ -1,16 +1,15 @@
 // What somebody sees who looks at the world from outside: how things stand, what has happened, why, and whether it is as expected.
 
 import { atLeast, between, noArguments } from '../../docker/command.ts';
-import { bool, string } from '../../docker/flag.ts';
+import { bool } from '../../docker/flag.ts';
 import { alignColumns, listStyle } from '../../docker/table.ts';
 import { explain } from '../explain/explain.ts';
 import { explanationText } from '../explain/text.ts';
 import { ScenarioFailure } from '../failure.ts';
 import { runsOn } from '../running.ts';
 import { storyLines, teller } from '../story-text.ts';
-import { formatTime } from '../time.ts';
+import { expect } from './checks.ts';
 import type { LabCall, LabCommand } from './command.ts';
-import { conditionHelp, conditionOf, conditionUsage } from './conditions.ts';
 import { whole } from './kinds.ts';
 
 const status: LabCommand = {
@@ -147,40 +146,5 @@ const whyNot: LabCommand = {
 function tellWhy({ session, terminal }: LabCall, subject: string): void {
   terminal.out(`${explanationText(explain(session.swarm.world, subject))}\n`);
 }
-
-const expect: LabCommand = {
-  name: 'expect',
-  usage: conditionUsage,
-  short: 'Fail unless something is so, now',
-  long: `It takes no time and changes nothing. ${conditionHelp}
-
-For everything else there is bash: test "$(docker service ls -q | wc -l)" = 3.`,
-  arity: atLeast(1),
-  flags: [
-    { name: 'not', kind: bool, usage: 'Fail if it is so' },
-    { name: 'say', kind: string, usage: 'The promise in words, for the story' },
-  ],
-  run: ({ args, flags, session, terminal }) => {
-    const { found, holds } = conditionOf(args, session, 'expect');
-    const promise = flags.text('say') || `${flags.on('not') ? 'not ' : ''}${args.join(' ')}`;
-    if (holds() === flags.on('not')) {
-      const broken = `at ${formatTime(session.swarm.world.now)}: expected ${promise}, found ${found()}`;
-      if (terminal.onlyLooks === undefined) session.broken.push(broken);
-      throw new ScenarioFailure(broken);
-    }
-    if (terminal.onlyLooks === undefined) session.tell('kept', '', promise);
-  },
-};
-
-export const promise: LabCommand = {
-  name: 'promise',
-  usage: "'[always | in the end] SOMETHING [within DURATION]'",
-  short: 'Promise something of the swarm: a run that breaks it stops there, and fails',
-  long: `SOMETHING is like 'web.running >= 2', 'web answers', 'all back', 'commands are taken', 'db keeps its data', or what \`lab expect\` knows, as 'leader'.
-What is promised always counts from when it first is so; it may not be so for a stretch of DURATION. What is promised in the end
-must be so within DURATION after the script or plan has ended and everything that was broken is mended.`,
-  arity: atLeast(1),
-  run: ({ args, session }) => session.promises.make(args.join(' ')),
-};
 
 export const look: readonly LabCommand[] = [status, story, log, explainCommand, whyNot, expect];

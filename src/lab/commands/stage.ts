@@ -6,6 +6,7 @@ import { bool, string, strings } from '../../docker/flag.ts';
 import type { Flags } from '../../docker/flags.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import type { NodeRole } from '../../model/state.ts';
+import { isWhole } from '../check.ts';
 import type { ClusterRequest, MachineRequest } from '../cluster.ts';
 import { ScenarioFailure } from '../failure.ts';
 import { flagLimits } from '../plan/cluster-line.ts';
@@ -13,7 +14,7 @@ import { type RealSwarm, readRealSwarm } from '../real-swarm/cluster.ts';
 import type { Terminal } from '../terminal.ts';
 import { argument, checkPort, type LabCall, type LabCommand } from './command.ts';
 import { readFrom } from './files.ts';
-import { isWhole, seedText, someTime, whole, word } from './kinds.ts';
+import { seedText, someTime, whole, word } from './kinds.ts';
 
 const cluster: LabCommand = {
   name: 'cluster',

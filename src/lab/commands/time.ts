@@ -1,26 +1,30 @@
-// `lab wait`: lets virtual time pass, for so long or until something is so.
+// `lab wait`: advances virtual time by a duration, to a moment, or until a condition is true.
 
 import { atLeast } from '../../docker/command.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
 import { duration } from '../check.ts';
-import { ScenarioFailure } from '../failure.ts';
+import { commandProbe, withSampler } from '../conditions/in-command.ts';
+import { conditionHelp, rejectExtra } from '../conditions/parse.ts';
+import { isTrue, whyFalse } from '../conditions/probe.ts';
+import { ScenarioFailure, WaitFailure } from '../failure.ts';
 import { atChanges } from '../in-vain.ts';
 import type { LabCall, LabCommand } from './command.ts';
-import { type Condition, conditionHelp, conditionOf, conditionUsage, refuseMore } from './conditions.ts';
 import { time } from './kinds.ts';
 
 export const wait: LabCommand = {
   name: 'wait',
-  usage: `DURATION | to TIME | until 'COMMAND' | ${conditionUsage}`,
-  short: 'Let virtual time pass, for so long or until something is so',
-  long: `A duration is like 10s, 1m30s or 500ms. \`to\` waits until the world is so old, and not at all when it is older. \`until\` runs a command line whenever something has changed, and ends when it succeeds:
-\`lab wait until 'docker service ps web | grep Rejected'\`. What it prints is not shown, and it may look at the swarm, but not change it.
+  usage: "DURATION | to TIME | until 'COMMAND' | CONDITION",
+  short: 'Advance virtual time by a duration, or until a condition is true',
+  long: `A duration is like 10s, 1m30s or 500ms. \`to\` waits until virtual time reaches TIME, or returns at once if it has passed.
+\`until\` runs a read-only command line after each change, hides its output, and returns when it succeeds:
+\`lab wait until 'docker service ps web | grep Rejected'\`.
 
-The others end as soon as it is so, and fail when it is not within the timeout, or when it cannot come any more.
+A wait for a condition fails at the timeout, or as soon as the condition can no longer become true.
+
 ${conditionHelp}`,
   arity: atLeast(1),
-  flags: [{ name: 'timeout', kind: time, usage: 'How long to wait at most, in virtual time', initial: '5m' }],
+  flags: [{ name: 'timeout', kind: time, usage: 'Maximum virtual time to wait', initial: '5m' }],
   run: (call) => waitFor(call),
 };
 
@@ -28,18 +32,19 @@ function* waitFor(call: LabCall): Fiber<void> {
   const [what = '', ...rest] = call.args;
   const { session, terminal } = call;
   const { world } = session.swarm;
-  if (/^\d/.test(what)) {
-    refuseMore(rest, 'DURATION');
+  // A service's name may start with a digit too.
+  if (/^\d/.test(what) && !/\.running\b| (?:responds|answers|keeps)\b/.test(call.args.join(' '))) {
+    rejectExtra(rest, 'DURATION');
     const deadline = world.now + duration('a duration is like 10s', what);
     yield { until: terminal.interrupted, deadline };
   } else if (what === 'to') yield* waitTo(call, rest);
   else if (what === 'until') yield* untilCommand(call, rest);
-  else yield* until(call, conditionOf(call.args, session, 'wait for a duration such as 10s, until,'));
+  else yield* untilCondition(call);
 }
 
 /** Ends when everything of that microsecond has happened, as a line of a plan begins. */
 function* waitTo({ session, terminal }: LabCall, [time = '', ...more]: readonly string[]): Fiber<void> {
-  refuseMore(more, 'to TIME');
+  rejectExtra(more, 'to TIME');
   const moment = duration('to TIME, such as 1m30s', time);
   const { world } = session.swarm;
   if (world.now > moment) return;
@@ -48,40 +53,22 @@ function* waitTo({ session, terminal }: LabCall, [time = '', ...more]: readonly 
   yield { until: isOver, deadline: Number.POSITIVE_INFINITY };
 }
 
-function* until({ flags, session, terminal }: LabCall, condition: Condition): Fiber<void> {
-  const { swarm } = session;
-  const inVain = vainly(flags.text('timeout'), session, condition.what);
-  // There may be nothing to look at yet, as while no manager runs.
-  const tried = <R>(look: () => R): R | undefined => {
-    try {
-      return look();
-    } catch (error) {
-      if (error instanceof ScenarioFailure) return undefined;
-      throw error;
-    }
-  };
-  const holds = () => tried(condition.holds) === true;
-  const never = atChanges(swarm, () => tried(() => condition.never?.()));
-  const stuck = atChanges(swarm, () => tried(condition.stuck));
-  const isOver = () => never() !== undefined || (isAlone() && stuck() !== undefined);
-  // Somebody else may do something about it.
-  const isAlone = () => terminal.isShared !== true && session.fibers.size - session.promises.fibers === 1;
-  yield { until: () => holds() || terminal.interrupted() || isOver(), deadline: inVain.deadline };
-  if (holds() || terminal.interrupted()) return;
-  throw inVain.failure(never() ?? stuck() ?? tried(() => condition.lacking?.()), isOver());
-}
-
-/** @param timeout as it was given */
-function vainly(timeout: string, { lab, swarm }: LabCall['session'], what: string) {
-  const begun = lab.time;
-  return {
+function* untilCondition({ args, flags, session, terminal }: LabCall): Fiber<void> {
+  const { swarm, fibers, properties, lab } = session;
+  const probe = commandProbe(args, session);
+  const timeout = flags.text('timeout');
+  const impossible = atChanges(swarm, () => probe.impossible?.());
+  const stuck = atChanges(swarm, () => probe.stuck?.());
+  // Another terminal or a background job may still step in.
+  const isAlone = () => terminal.isShared !== true && fibers.size - properties.fiberCount === 1;
+  const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
+  yield* withSampler(probe, session, {
+    until: () => isTrue(probe) || terminal.interrupted() || isHopeless(),
     deadline: swarm.world.now + duration('--timeout', timeout),
-    /** @param isEarly the time is not up, but nothing will come of it */
-    failure: (reason: string | undefined, isEarly: boolean) =>
-      new ScenarioFailure(
-        `at ${lab.time}: waited ${isEarly ? '' : `${timeout} `}(from ${begun}) for ${what}, in vain${reason === undefined ? '' : `: ${reason}`}`,
-      ),
-  };
+  });
+  if (isTrue(probe) || terminal.interrupted()) return;
+  const reason = impossible() ?? stuck() ?? whyFalse(probe);
+  throw new WaitFailure(lab.time, `"${args.join(' ')}"`, isHopeless() ? undefined : timeout, reason);
 }
 
 /** Commands that take time are tried again so long after their end: a program may begin to answer without a word to anybody. */
@@ -97,15 +84,21 @@ function* untilCommand(
     throw new ScenarioFailure(example);
   }
   const { swarm } = session;
-  const inVain = vainly(flags.text('timeout'), session, `\`${line}\` to succeed`);
+  const timeout = flags.text('timeout');
+  const deadline = swarm.world.now + duration('--timeout', timeout);
   for (;;) {
     const { changes } = swarm;
-    const { status, complaint, isHopeless } = yield* attempt(line, inVain.deadline);
+    const { status, complaint, isHopeless } = yield* attempt(line, deadline);
     if (status === 0 || terminal.interrupted()) return;
     if (isHopeless) throw new ScenarioFailure(complaint);
-    const next = Math.min(swarm.world.now + pause, inVain.deadline);
+    const next = Math.min(swarm.world.now + pause, deadline);
     yield { until: () => swarm.changes !== changes || terminal.interrupted(), deadline: next };
-    if (swarm.world.now >= inVain.deadline)
-      throw inVain.failure(complaint || `its exit code is ${status}`, false);
+    if (swarm.world.now >= deadline)
+      throw new WaitFailure(
+        session.lab.time,
+        `\`${line}\` to succeed`,
+        timeout,
+        complaint || `its exit code is ${status}`,
+      );
   }
 }

@@ -1,12 +1,13 @@
 // What the commands of a script do, as the lines of a plan. A script decides as it runs; a plan has what came of it: the commands that
-// changed something, with the files, the input and the variables that they read.
+// changed something, stated a property or failed, with the files, the input and the variables that they read.
 
 import type { SwarmTypes } from '../../cluster/types.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import type { JournalEntry } from '../../sim/event.ts';
+import { statesProperty } from '../properties/lines.ts';
 import type { Session } from '../session.ts';
 import { absolute, Device, type FileTree, Inaccessible } from '../shell/bash/files.ts';
-import type { Call, Program } from '../shell/bash/shell.ts';
+import type { Call, CommandFailure, Program } from '../shell/bash/shell.ts';
 import { Input } from '../shell/bash/streams.ts';
 import { isDeed } from './changes.ts';
 import { quotedForTerminal, withInput } from './input.ts';
@@ -19,6 +20,9 @@ const acting: ReadonlySet<string> = new Set(
 const looks = /^lab (?:wait|expect)\b/;
 /** Characters of a file that a line of a plan may carry. */
 const mostInFile = 100_000;
+
+/** The exit status of `command not found`. */
+const notFound = 127;
 
 export class Recorder {
   readonly #session: Session;
@@ -39,16 +43,38 @@ export class Recorder {
       const before = journal.length;
       const input = new HeardInput(call.input);
       const files = filesOf(call);
+      let status = 0;
       try {
-        return yield* program({ ...call, input });
+        status = yield* program({ ...call, input });
+        return status;
       } finally {
         const hasActed =
           session.swarm === swarm && journal.slice(before).some((entry) => isChange(entry, name));
-        if (hasActed && typed !== undefined)
-          noteLine(now, call, files, lineOf(name, call, files, input.heard));
+        const isHandled = call.shell.handled > 0 || call.shell.system.onlyLooks !== undefined;
+        // A campaign has to know of the script's properties, and of a setup command that failed.
+        const matters =
+          status === 0
+            ? statesProperty(`${name} ${call.args[0]}`)
+            : !isHandled && (name === 'docker' || name === 'lab');
+        if ((hasActed || matters) && typed !== undefined) {
+          const line = lineOf(name, call, files, input.heard);
+          noteLine(
+            now,
+            call,
+            files,
+            status !== 0 && isHandled && input.heard === '' ? `${line} || true` : line,
+          );
+        }
       }
     };
   }
+
+  /** Records a misspelled command, which starts no program. */
+  readonly onFailure = ({ status, words }: CommandFailure): void => {
+    if (status !== notFound || words === undefined) return;
+    const { typed, swarm } = this.#session;
+    typed?.add(swarm.world.now, swarm.machines[0]?.name ?? '', words.map(quotedForTerminal).join(' '));
+  };
 
   #note(at: number, { shell: { host, cwd } }: Call, files: ReadonlyMap<string, string>, line: string): void {
     if (looks.test(line)) return;

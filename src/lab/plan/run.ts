@@ -3,6 +3,7 @@
 import { formatDuration, parseDuration } from '../../model/duration.ts';
 import { brokenText } from '../broken.ts';
 import { ScenarioFailure } from '../failure.ts';
+import { propertyFailureText } from '../properties/failure.ts';
 import { Session } from '../session.ts';
 import { outcomeOf, type ScriptOptions, type ScriptOutcome, tellWhy } from '../shell/script.ts';
 import { formatTime } from '../time.ts';
@@ -26,35 +27,38 @@ export async function runPlan(plan: Plan, options: PlanOptions): Promise<ScriptO
     err(`at ${formatTime(session.swarm.world.now)}: ${why}\n`);
     return outcomeOf(session, 1);
   }
-  for (const broken of session.broken) err(`${broken}\n`);
+  const failures = [...session.failedAssertions, ...session.properties.failures.map(propertyFailureText)];
+  for (const failure of failures) err(`${failure}\n`);
   options.taken?.(session.plan);
   const { explain } = options;
   const told = explain === undefined ? 0 : tellWhy(session, explain, options);
-  return outcomeOf(session, session.broken.length > 0 ? 1 : told);
+  return outcomeOf(session, failures.length > 0 ? 1 : told);
 }
 
 /** Types the lines of a plan, each at its time, and goes on to its end. @throws ScenarioFailure for a line that cannot be typed */
 export async function play(plan: Plan, session: Session, terminals: Terminals): Promise<void> {
   const end = plan.until === undefined ? lastMoment : parseDuration(plan.until);
-  const { promises } = session;
-  const isKept = () => promises.areKept;
+  const { properties } = session;
+  const mayContinue = () => !properties.hasFailed;
   for (const { at, on, type } of timedLines(plan, session.swarm.machines[0]?.name ?? '')) {
     if (at > end) break;
-    await terminals.advance(at, isKept);
-    if (!isKept()) return;
+    await terminals.advance(at, mayContinue);
+    if (!mayContinue()) return;
     terminals.type(on, type);
   }
   if (plan.until !== undefined) {
-    await terminals.advance(end, isKept);
-    // Lines that still wait for their turn would break again what is mended.
-    if (promises.areLeft) terminals.close();
-  } else if (await terminals.advance(end, () => isKept() && terminals.isBusy)) {
+    await terminals.advance(end, mayContinue);
+    if (!properties.isEmpty && mayContinue()) {
+      // `until` ends every line: one that still ran would affect the verdicts.
+      terminals.close();
+      await terminals.advance(session.swarm.world.now, mayContinue);
+    }
+  } else if (await terminals.advance(end, () => mayContinue() && terminals.isBusy)) {
     throw new ScenarioFailure(
       `stopped, for a line has not ended after ${formatDuration(lastMoment)}: give the plan an "until"`,
     );
   }
-  const ending = session.fibers.start(promises.end());
-  await terminals.advance(Number.POSITIVE_INFINITY, () => isKept() && ending.end === undefined);
+  properties.finish();
 }
 
 /** What several terminals show, one below the other. A machine's output has its name above it, unless its own line stands there. */

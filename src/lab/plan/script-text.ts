@@ -3,6 +3,7 @@
 
 import { formatDuration, parseDuration, second } from '../../model/duration.ts';
 import { namesOf } from '../cluster.ts';
+import { statesProperty } from '../properties/lines.ts';
 import { lineByLine } from '../shell/line-by-line.ts';
 import { clusterLine } from './cluster-line.ts';
 import { embedPlan } from './embedded.ts';
@@ -113,7 +114,7 @@ function isEquivalent({ cluster, seed, until }: Plan, machines: Machines): boole
     // `wait` would see the script's own jobs.
     !(others.length > 0 && own.some(({ usesJobs }) => usesJobs)) &&
     !(lastRunsOn && own.at(-1)?.usesJobs === true) &&
-    !(leavesJobs && calls.some(([name, verb]) => name === 'lab' && verb === 'promise'))
+    !(leavesJobs && calls.some((words) => statesProperty(words.join(' '))))
   );
 }
 

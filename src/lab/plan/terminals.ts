@@ -11,6 +11,7 @@ import { interact, Keyboard } from '../shell/bash/interact.ts';
 import { live } from '../shell/bash/live.ts';
 import type { Process } from '../shell/bash/processes.ts';
 import { createShell } from '../shell/bash/programs.ts';
+import type { CommandFailure } from '../shell/bash/shell.ts';
 import { Printer } from '../shell/bash/streams.ts';
 import { place } from '../shell/machine-files.ts';
 import { Interrupt, LabSystem, loginEnvironment, promptAt, type Surroundings } from '../shell/system.ts';
@@ -24,6 +25,9 @@ export interface TerminalOptions {
   readonly print: (machine: string, text: string, isTyped: boolean) => void;
   /** On which that is seen at once, with its width; default: none, and docker tells its progress line by line. */
   readonly screen?: Screen;
+  /** Receives each failure that a line does not handle itself. */
+  readonly onFailure?: (machine: string, failure: CommandFailure) => void;
+  readonly skipsLab?: Surroundings['skipsLab'];
   /** Puts files into the folder in which every shell begins. */
   readonly fill?: (files: FileTree) => void;
 }
@@ -47,6 +51,8 @@ interface Typed {
 export class Terminals {
   readonly #session: Session;
   readonly #shown: Shown;
+  readonly #onFailure: TerminalOptions['onFailure'];
+  readonly #skipsLab: TerminalOptions['skipsLab'];
   readonly #tools = new Tools();
   /** Of which the terminals' systems have their processes and files. */
   readonly #system: LabSystem;
@@ -55,7 +61,9 @@ export class Terminals {
   /** What was typed and is not read yet, at all machines, in its order. */
   #typed: Typed[] = [];
 
-  constructor({ session, print, screen, fill }: TerminalOptions) {
+  constructor({ session, print, screen, fill, onFailure, skipsLab }: TerminalOptions) {
+    this.#onFailure = onFailure;
+    this.#skipsLab = skipsLab;
     this.#session = session;
     this.#shown = { print, ...(screen && { screen }) };
     this.#system = new LabSystem({
@@ -139,7 +147,10 @@ export class Terminals {
   }
 
   #open(machine: string): Terminal {
+    const onFailure = this.#onFailure;
     const terminal = new Terminal(machine, this.#system, this.#shown, {
+      onFailure: onFailure && ((failure) => onFailure(machine, failure)),
+      skipsLab: this.#skipsLab,
       session: this.#session,
       tools: this.#tools,
       withoutEngine: this.#withoutEngine,
@@ -185,7 +196,7 @@ class Terminal {
     machine: string,
     beside: LabSystem,
     { print, screen }: Shown,
-    surroundings: Pick<Surroundings, 'session' | 'tools' | 'withoutEngine'>,
+    surroundings: Pick<Surroundings, 'session' | 'tools' | 'withoutEngine' | 'onFailure' | 'skipsLab'>,
   ) {
     this.#machine = machine;
     this.#session = surroundings.session;

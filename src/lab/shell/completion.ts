@@ -6,6 +6,7 @@ import type { Flag } from '../../docker/flag.ts';
 import { root } from '../../docker/root.ts';
 import { asHelp } from '../commands/command.ts';
 import { labCommands } from '../commands/lab.ts';
+import { conditionForms } from '../conditions/parse.ts';
 import type { Session } from '../session.ts';
 import { type Files, namesFor } from './placeholders.ts';
 
@@ -91,7 +92,9 @@ function ofCommand(
   }
   const inner = (command.commands ?? []).filter(({ hidden }) => hidden !== true).map((each) => each.name);
   if (inner.length > 0) return inner;
-  return placesOf(command.usage ?? '', args).flatMap((place) => namesFor(place, session, files, word));
+  return placesOf((command.usage ?? '').replace(/CONDITION$/, conditionForms), args).flatMap((place) =>
+    namesFor(place, session, files, word),
+  );
 }
 
 /** The flag, if its value is the next word. */

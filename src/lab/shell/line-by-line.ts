@@ -29,7 +29,7 @@ export function* runMainScript(shell: Shell, text: string, session: Session): Fi
     shell.lineOffset = i + 1 - command.split('\n').length;
     shell.status = yield* runText(shell, command);
   }
-  return shell.status || Number(session.broken.length > 0);
+  return shell.status || Number(session.failedAssertions.length > 0);
 }
 
 /** A script with a syntax error is rejected as a whole, before any line runs. */

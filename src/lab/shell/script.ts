@@ -14,6 +14,7 @@ import type { Plan } from '../plan/plan.ts';
 import { readPlan } from '../plan/read.ts';
 import { Recorder } from '../plan/recorder.ts';
 import { replayPlan } from '../plan/replay.ts';
+import { propertyFailureText } from '../properties/failure.ts';
 import { type Beginning, Session } from '../session.ts';
 import { formatTime } from '../time.ts';
 import { Endless } from './bash/errors.ts';
@@ -84,12 +85,14 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
   const { out, err, seed, invariants = false, trace } = options;
   const session = new Session({ ...ordinary, seed }, { invariants, ...(trace && { trace }) });
   const tools = new Tools();
+  const recorder = new Recorder(session);
   const system = new LabSystem({
     session,
     tools,
     interrupt: new Interrupt(),
     withoutEngine: new Set(),
-    recorder: new Recorder(session),
+    recorder,
+    onFailure: recorder.onFailure,
   });
   const host = session.swarm.machines[0]?.name ?? '';
   mirrorFolder(dirname(path))(system.filesOf(host));
@@ -114,27 +117,29 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
     place: () => placeOf(file, system),
   });
   let exitCode: number;
+  let plan: Plan | undefined;
   try {
     await drive(session, system, tools, main);
     exitCode = main.status ?? 0;
-    if (exitCode === 0 && !hasKeptPromises(session)) {
-      err(`${session.broken.at(-1)}\n`);
-      exitCode = 1;
-    }
+    // The plan ends with the last command, because it will judge its properties itself.
+    plan = session.typed && session.plan;
+    if (exitCode === 0) session.properties.finish();
+    for (const failure of session.properties.failures) err(`${propertyFailureText(failure)}\n`);
+    if (exitCode === 0 && session.properties.hasFailed) exitCode = 1;
   } catch (error) {
     err(`${isAtLineStart ? '' : '\n'}${placeOf(file, system)}: ${failureText(error, session)}\n`);
     exitCode = 1;
   }
   if (exitCode === 0 && options.explain !== undefined) exitCode = tellWhy(session, options.explain, options);
-  options.taken?.(session.plan);
+  options.taken?.(plan ?? session.plan);
   return outcomeOf(session, exitCode);
 }
 
 export function outcomeOf(
-  { swarm: { world }, beginning: { seed }, kept }: Session,
+  { beginning: { seed }, properties, heldCount }: Session,
   exitCode: number,
 ): ScriptOutcome {
-  return { exitCode, seed, time: world.now, events: world.handled, digest: world.digest, promises: kept };
+  return { exitCode, seed, ...properties.endOfRun, promises: heldCount };
 }
 
 function readScript(file: string, path: string): string {
@@ -173,20 +178,13 @@ async function drive(session: Session, system: LabSystem, tools: Tools, main: Pr
       active = now;
       continue;
     }
-    if (main.status !== undefined || !session.promises.areKept) return;
+    if (main.status !== undefined || session.properties.hasFailed) return;
     // A step skips cancelled events. It must not skip past this moment, whose end `lab wait to` may be waiting for.
     if ((session.swarm.world.nextAt ?? timeLimit) <= now && now < timeLimit) session.fibers.step(now);
     else if (!session.fibers.step(timeLimit)) {
       throw new OutOfTime('stopped, for the script has used all its virtual time, 24 hours');
     }
   }
-}
-
-/** Lets time pass until what was promised in the end is so. */
-function hasKeptPromises({ fibers, promises }: Session): boolean {
-  const ending = fibers.start(promises.end());
-  while (promises.areKept && ending.end === undefined) fibers.step(Number.POSITIVE_INFINITY);
-  return promises.areKept;
 }
 
 /** Grows with every change of the swarm. */

@@ -4,6 +4,7 @@ import process from 'node:process';
 import { ScenarioFailure } from '../failure.ts';
 import { complain } from '../output.ts';
 import { writePlan } from '../plan/write.ts';
+import { propertyFailureText } from '../properties/failure.ts';
 import { clusterFromFile } from '../real-swarm/from-file.ts';
 import { type Beginning, Session } from '../session.ts';
 import { checkSavePlace, loadSession, saveSession } from '../session-file.ts';
@@ -59,7 +60,15 @@ export async function runShell(
   const exitCode = await shell.run();
   const isSaved = save === undefined || saveSession(session, save, 'shell');
   const isWritten = plan === undefined || hasWritten(plan, session);
-  return isSaved && isWritten ? exitCode : exitCode || 1;
+  const isPassed = judgeProperties(session, exitCode);
+  return isSaved && isWritten && isPassed ? exitCode : exitCode || 1;
+}
+
+/** Prints the properties that did not hold. @returns whether all held */
+function judgeProperties({ properties }: Session, exitCode: number): boolean {
+  if (exitCode === 0) properties.finish();
+  for (const failure of properties.failures) complain(propertyFailureText(failure));
+  return !properties.hasFailed;
 }
 
 /** Writes what was typed as a plan, or says why it cannot. */

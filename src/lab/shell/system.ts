@@ -44,6 +44,9 @@ export interface Surroundings {
   readonly withoutEngine: Set<string>;
   /** Somebody may type at other terminals meanwhile. */
   readonly isShared?: true;
+  readonly onFailure?: System['onFailure'];
+  /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
+  readonly skipsLab?: ((args: readonly string[]) => boolean) | undefined;
   /** Notes what programs do, where nobody types. */
   readonly recorder?: Recorder;
   /** Where somebody types, and what is shown before a line. */
@@ -77,6 +80,7 @@ export class LabSystem implements System {
   commands = 0;
   at?: Shell;
   readonly evaluate = evaluate;
+  readonly onFailure: System['onFailure'];
   readonly #interrupt: Interrupt;
   readonly #history: () => readonly string[];
   readonly #programs: ReadonlyMap<string, Program>;
@@ -87,6 +91,7 @@ export class LabSystem implements System {
     const { session, tools, interrupt, history = () => [] } = surroundings;
     this.#history = history;
     this.session = session;
+    this.onFailure = surroundings.onFailure;
     this.processes = beside?.processes ?? new Processes();
     this.#interrupt = interrupt;
     this.#recorder = surroundings.recorder;

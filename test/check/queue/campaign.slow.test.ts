@@ -5,13 +5,13 @@ import { once } from 'node:events';
 import { QueueEvents, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { promising } from '../../../src/check/begun.ts';
 import { drawPlan } from '../../../src/check/draw.ts';
 import { outcomeOf, type SeedOutcome } from '../../../src/check/outcome.ts';
 import { type Campaign, runOnQueue } from '../../../src/check/queue/campaign.ts';
 import { runWorker } from '../../../src/check/queue/worker.ts';
 import { tryAndVary } from '../../../src/check/vary.ts';
 import type { Plan } from '../../../src/lab/plan/plan.ts';
+import { withProperties } from '../../../src/lab/properties/lines.ts';
 import { release } from '../../../src/lab/release.ts';
 import { cli } from '../../built.ts';
 import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
@@ -20,7 +20,7 @@ const drawn = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, i) => drawPlan(String(from + i)));
 
 /** A promise that is broken. */
-const broken = promising(drawPlan('9'), ['web.running >= 99']);
+const broken = withProperties(drawPlan('9'), ['web.running >= 99']);
 
 async function locally(plans: readonly Plan[]): Promise<readonly SeedOutcome[]> {
   const outcomes = [];

@@ -369,11 +369,13 @@ describe('time', () => {
     quietly('wait update web updating', 'wait update web completed', 'expect update web completed');
   });
 
-  test('wait in vain', () => {
+  test('a wait that times out', () => {
     const begun = time();
     const { exitCode, err } = stage.lab('wait node worker1 down --timeout 20s');
     expect([exitCode, time() - begun]).toEqual([1, 20_000_000]);
-    expect(err).toMatch(/^lab wait: at \S+: waited 20s \(from \S+\) for node worker1 to be down, in vain\n$/);
+    expect(err).toMatch(
+      /^lab wait: at \S+: timed out after 20s waiting for "node worker1 down": worker1 is ready\n$/,
+    );
   });
 
   test.each(['wait 1h', 'wait node worker1 down --timeout 1h', 'load worker1:80 --for 1h'])(
@@ -404,22 +406,25 @@ describe('looking', () => {
       'expect tasks web 2',
       'expect tasks web 1 worker1',
     );
-    expect(stage.session.kept).toBe(8);
+    expect(stage.session.heldCount).toBe(8);
     for (const [line, found] of [
-      ['leader --not', 'expected not leader, found manager1'],
-      ['leader worker1', 'expected leader worker1, found manager1'],
-      ['converged web --not', 'expected not converged web, found that it has'],
-      ['node worker1 down', 'expected node worker1 down, found ready'],
-      ['tasks web 3', 'expected tasks web 3, found 2'],
-      ["tasks web 3 --say 'there are three'", 'expected there are three, found 2'],
-      ['update web completed', 'expected update web completed, found none'],
+      ['leader --not', 'expected not leader, but the leader is manager1'],
+      ['leader worker1', 'expected leader worker1, but the leader is manager1'],
+      ['converged web --not', 'expected not converged web, but web has converged'],
+      ['node worker1 down', 'expected node worker1 down, but worker1 is ready'],
+      ['tasks web 3', 'expected tasks web 3, but the managers count 2 running tasks'],
+      [
+        "tasks web 3 --say 'there are three'",
+        'expected there are three, but the managers count 2 running tasks',
+      ],
+      ['update web completed', 'expected update web completed, but web has no update'],
     ]) {
       const { exitCode, err } = stage.lab(`expect ${line}`);
       expect(exitCode).toBe(1);
       expect(err).toMatch(/^lab expect: at \S+: /);
       expect(err).toContain(`${found}\n`);
     }
-    expect(stage.session.kept).toBe(8);
+    expect(stage.session.heldCount).toBe(8);
     expect(stage.lab('story --last 1').out).toContain('tasks web 1 worker1');
   });
 

@@ -70,7 +70,7 @@ describe('the end', () => {
       ['5s', 'manager1', 'lab expect leader worker1'],
       ['6s', 'manager1', 'lab expect leader manager1'],
     ]);
-    expect(err).toBe('at 00:05.000: expected leader worker1, found manager1\n');
+    expect(err).toBe('at 00:05.000: expected leader worker1, but the leader is manager1\n');
     expect([exitCode, promises]).toEqual([1, 1]);
     expect(out).toContain('00:06.000 manager1:~$');
   });

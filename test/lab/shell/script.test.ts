@@ -269,7 +269,7 @@ test('lab wait until runs any line of the shell, and the moment it succeeds is t
     lab story --all | grep -c 'docker service ls'
   `);
   expect(out.split('\n')).toEqual(['2/2', 'answered', 'done', 'ended with 1', 'hopeless', '1', '']);
-  expect(err).toMatch(/in vain: its exit code is 1\n.*nosuch: command not found\n.*syntax error: .*\n$/);
+  expect(err).toMatch(/to succeed: its exit code is 1\n.*nosuch: command not found\n.*syntax error: .*\n$/);
   expect(exitCode).toBe(0);
 });
 

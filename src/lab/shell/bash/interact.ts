@@ -64,7 +64,10 @@ export function* interact(
     try {
       if (text !== '') shell.status = yield* shell.system.evaluate(shell, read(text));
     } catch (error) {
-      if (error instanceof Exit) return error.status;
+      if (error instanceof Exit) {
+        if (error.status !== 0) shell.reportFailure({ status: error.status });
+        return error.status;
+      }
       shell.status = yield* statusAfter(shell, error);
     }
   }
@@ -74,11 +77,14 @@ export function* interact(
 function* statusAfter(shell: Shell, error: unknown): Fiber<number> {
   shell.loops = 0;
   shell.tested = 0;
+  shell.handled = 0;
   if (error instanceof Killed && error.signal === 'INT') return interrupted;
   if (error instanceof Leave || error instanceof Return) return 0;
   if (!(error instanceof Mistake || error instanceof Endless || error instanceof SyntaxProblem)) throw error;
   yield* shell.complain(error.message);
-  return error instanceof SyntaxProblem ? 2 : 1;
+  const status = error instanceof SyntaxProblem ? 2 : 1;
+  shell.reportFailure({ status, message: error.message });
+  return status;
 }
 
 /** A line, or several that belong together; undefined when there is no more. */

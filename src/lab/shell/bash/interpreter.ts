@@ -40,6 +40,7 @@ export function* evaluate(shell: Shell, { statements }: ScriptNode): Fiber<numbe
       const isOver = error instanceof Mistake && (error.ends === 'line' || shell.isInteractive);
       if (!isOver || (shell.options.has('errexit') && !shell.isInteractive)) throw error;
       yield* shell.complain(error.message);
+      shell.reportFailure({ status: 1, message: error.message });
       status = 1;
       shell.status = status;
       over = lineOf(statement);
@@ -76,7 +77,7 @@ function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<
     const isLast = i === pipelines.length - 1;
     status = isLast
       ? yield* runPipeline(shell, pipeline)
-      : yield* tested(shell, () => runPipeline(shell, pipeline));
+      : yield* tested(shell, () => runPipeline(shell, pipeline), operators.includes('||', i));
     shell.status = status;
     if (status !== 0 && isLast && !pipeline.negated && countsFailures(pipeline)) yield* failed(shell);
     if (shell.waiting.length > 0) yield* runWaiting(shell);
@@ -85,12 +86,14 @@ function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<
 }
 
 /** What fails in it is an answer, not a failure. */
-export function* tested(shell: Shell, run: () => Fiber<number>): Fiber<number> {
+export function* tested(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
   shell.tested += 1;
+  if (isHandled) shell.handled += 1;
   try {
     return yield* run();
   } finally {
     shell.tested -= 1;
+    if (isHandled) shell.handled -= 1;
   }
 }
 
@@ -110,6 +113,7 @@ function countsFailures({ commands }: PipelineNode): boolean {
 function* failed(shell: Shell): Fiber<void> {
   if (shell.tested > 0) return;
   const { status } = shell;
+  shell.reportFailure({ status });
   if (!shell.isInFunction || shell.options.has('errtrace')) yield* runTrap(shell, 'ERR');
   if (shell.options.has('errexit')) throw new Exit(status);
 }

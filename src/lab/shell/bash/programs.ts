@@ -50,7 +50,9 @@ const programEffort = 25;
 export function* runProgram(shell: Shell, name: string, args: readonly string[]): Fiber<number> {
   const found = locate(shell, name);
   if ('problem' in found) {
-    yield* shell.complain(`${name}: ${found.problem}`);
+    const message = `${name}: ${found.problem}`;
+    yield* shell.complain(message);
+    shell.reportFailure({ status: found.status, words: [name, ...args], message });
     return found.status;
   }
   const { path, program } = found;
@@ -133,7 +135,7 @@ export function* runScript(shell: Shell, text: string, start: ScriptStart): Fibe
     if (body !== undefined) inner.functions.set(name, body);
     inner.exportedFunctions.add(name);
   }
-  inner.tested = 0;
+  inner.handled = shell.handled;
   inner.depth = shell.depth;
   inner.descriptors = shell.descriptors.copy();
   return yield* live(inner, () => runText(inner, savedByEditor.test(text) ? decodeFile(text) : text));

@@ -31,6 +31,16 @@ export interface System {
   readonly evaluate: (shell: Shell, script: ScriptNode) => Fiber<number>;
   /** Set where a condition is looked at: programs change nothing that others see. Told why one cannot be run. */
   readonly onlyLooks?: (refused: string) => void;
+  /** Receives each failure that the script does not handle with `||`, `!`, `if`, `while` or `until`. */
+  readonly onFailure?: ((failure: CommandFailure) => void) | undefined;
+}
+
+export interface CommandFailure {
+  readonly status: number;
+  /** The words of the command. Absent when only the status of a statement is known, as in an ERR trap. */
+  readonly words?: readonly string[];
+  /** What the command wrote to standard error. */
+  readonly message?: string;
 }
 
 /** What a program is started with. */
@@ -99,6 +109,8 @@ export class Shell {
   substituted: number | undefined;
   /** How deep it is in conditions, where a failure is an answer and `set -e` does not count it. */
   tested = 0;
+  /** Like `tested`, but inherited by child shells, and without `a && b`, which does not handle a failure of `a`. */
+  handled = 0;
   loops = 0;
   line = 1;
   /** Lines before the text that runs, when that is part of another. */
@@ -159,6 +171,7 @@ export class Shell {
     copy.status = this.status;
     copy.pipeStatus = this.pipeStatus;
     copy.tested = this.tested;
+    copy.handled = this.handled;
     copy.line = this.line;
     copy.lineOffset = this.lineOffset;
     copy.frames = this.frames;
@@ -202,6 +215,11 @@ export class Shell {
   /** The file of the code that is running: the script, a sourced file, or the file that defined the current function. */
   get source(): string {
     return this.frames[0]?.source ?? this.name;
+  }
+
+  /** Reports a failure to the system, unless the script handles it. */
+  reportFailure(failure: CommandFailure): void {
+    if (this.handled === 0 && this.system.onlyLooks === undefined) this.system.onFailure?.(failure);
   }
 
   get isInFunction(): boolean {

@@ -21,7 +21,7 @@ const clientStart = 50 * millisecond;
 
 export function dockerProgram(surroundings: Surroundings, system: LabSystem): Program {
   const { session } = surroundings;
-  return atTerminal(surroundings, function* (args, terminal) {
+  return reporting('docker', surroundings, function* (args, terminal) {
     if (terminal.onlyLooks) return yield* dockerLook(args, dockerHost(session, terminal), terminal);
     yield* sleepUntil(session.swarm.world.now + clientStart);
     session.tell('command', 'operator', `on ${terminal.env.get('HOSTNAME')}: docker ${args.join(' ')}`);
@@ -38,10 +38,32 @@ export function dockerProgram(surroundings: Surroundings, system: LabSystem): Pr
 }
 
 export function labProgram(surroundings: Surroundings): Program {
-  const { session, withRealFiles = (terminal) => terminal } = surroundings;
-  return atTerminal(surroundings, (args, terminal) =>
-    lab(args, session, withRealFiles(withWholeWords(terminal))),
-  );
+  const { session, skipsLab, withRealFiles = (terminal) => terminal } = surroundings;
+  return reporting('lab', surroundings, function* (args, terminal) {
+    if (skipsLab?.(args)) return 0;
+    return yield* lab(args, session, withRealFiles(withWholeWords(terminal)));
+  });
+}
+
+/** Reports a failure with its message, also where the shell would drop the status: in a pipeline, or before `&&`. */
+function reporting(
+  name: string,
+  surroundings: Surroundings,
+  command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
+): Program {
+  if (surroundings.onFailure === undefined) return atTerminal(surroundings, command);
+  return function* (call) {
+    let message = '';
+    const status = yield* atTerminal(surroundings, (args, terminal) => {
+      const err = (text: string): void => {
+        message += text;
+        terminal.err(text);
+      };
+      return command(args, { ...terminal, err });
+    })(call);
+    if (status !== 0) call.shell.reportFailure({ status, words: [name, ...call.args], message });
+    return status;
+  };
 }
 
 export function requestProgram(surroundings: Surroundings): Program {

@@ -55,6 +55,7 @@ function* runWith(shell: Shell, env: ReadonlyMap<string, string>, words: readonl
   const { system, proc, host, cwd, name } = shell;
   const inner = createShell(system, proc, { env, host, cwd, name });
   inner.line = shell.line;
+  inner.handled = shell.handled;
   inner.descriptors = shell.descriptors.copy();
   return yield* live(inner, () => runWords(inner, words, true));
 }

@@ -14,7 +14,7 @@ import type { Reader } from '../../store/reader.ts';
 import { isWanted, seatsOf } from '../converged.ts';
 
 /** The first thing that is not as it should be in a swarm without faults; undefined when it is at rest. */
-export function whatIsWrong(swarm: Swarm): string | undefined {
+export function whyNotSettled(swarm: Swarm): string | undefined {
   if (isLost(swarm) || areSeveral(swarm)) return undefined;
   return (
     convergence(swarm) ??

@@ -1,32 +1,44 @@
-// The containers of a service that run, whatever the managers know of them.
+// Tracks the running containers of a service on the machines, independently of what the managers know.
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
-import type { Mount } from '../../model/spec.ts';
+import type { Mount, PortConfig } from '../../model/spec.ts';
 import type { SimEvent } from '../../sim/event.ts';
 import type { Watcher } from '../../sim/world.ts';
 import { taskName } from '../task-changes.ts';
 
 export interface RunningContainer {
   readonly taskId: string;
-  /** `web.1`; of a global service `agent.worker1`. */
+  /** `web.1`, or `agent.worker1` for a global service. */
   readonly task: string;
   readonly machine: string;
   readonly mounts: readonly Mount[];
+  readonly ports: readonly PortConfig[];
 }
 
-/** Looks at a machine again only when something has happened there, for promises are looked at after every event. */
+const trackers = new WeakMap<Swarm, Map<string, RunningContainers>>();
+
+/** Rescans only the machine that handled an event, because conditions are evaluated after every event. */
 export class RunningContainers implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #service: string;
   readonly #byMachine = new Map<string, readonly RunningContainer[]>();
-  /** Counts up whenever one begins or ends to run. */
+  count = 0;
+  /** Increases whenever a container starts or stops running. */
   changes = 0;
 
-  constructor(swarm: Swarm, service: string) {
+  /** All probes of a service share one tracker, because a watcher stays for the life of its world. */
+  static of(swarm: Swarm, service: string): RunningContainers {
+    const byService = trackers.get(swarm) ?? new Map<string, RunningContainers>();
+    const tracker = byService.get(service) ?? new RunningContainers(swarm, service);
+    trackers.set(swarm, byService.set(service, tracker));
+    return tracker;
+  }
+
+  private constructor(swarm: Swarm, service: string) {
     this.#swarm = swarm;
     this.#service = service;
-    this.#lookAtAll();
+    this.#scanAll();
     swarm.watch(this);
   }
 
@@ -34,22 +46,16 @@ export class RunningContainers implements Watcher<SwarmTypes> {
     return [...this.#byMachine.values()].flat();
   }
 
-  get count(): number {
-    let count = 0;
-    for (const running of this.#byMachine.values()) count += running.length;
-    return count;
-  }
-
   handled({ kind, to }: SimEvent<SwarmTypes>): void {
-    if (kind === 'fault') this.#lookAtAll();
-    else this.#lookAt(to);
+    if (kind === 'fault') this.#scanAll();
+    else this.#scan(to);
   }
 
-  #lookAtAll(): void {
-    for (const { name } of this.#swarm.machines) this.#lookAt(name);
+  #scanAll(): void {
+    for (const { name } of this.#swarm.machines) this.#scan(name);
   }
 
-  #lookAt(machine: string): void {
+  #scan(machine: string): void {
     const before = this.#byMachine.get(machine) ?? [];
     const { world } = this.#swarm;
     const agent = world.isPaused(machine) ? undefined : this.#swarm.memoryOf(machine)?.agent;
@@ -63,11 +69,18 @@ export class RunningContainers implements Watcher<SwarmTypes> {
     }
     if (isSame && count === before.length) return;
     this.changes += 1;
+    this.count += count - before.length;
     const now: RunningContainer[] = [];
     for (const { phase, taskId, mounts } of agent?.containers.values() ?? []) {
       const task = agent?.tasks.get(taskId)?.task;
       if (phase === 'running' && task?.serviceAnnotations.name === this.#service)
-        now.push({ taskId, task: taskName(task, machine), machine, mounts });
+        now.push({
+          taskId,
+          task: taskName(task, machine),
+          machine,
+          mounts,
+          ports: task.endpoint?.ports ?? [],
+        });
     }
     this.#byMachine.set(machine, now);
   }

@@ -1,0 +1,52 @@
+// The condition language as data. `lab wait`, `lab expect` and properties all use it (docs/properties.md).
+
+import type { NodeState, UpdateState } from '../../model/state.ts';
+
+export type Comparison = '>=' | '<=' | '>' | '<' | '=';
+
+/** A statement about a swarm that is true or false at each moment. */
+export type Condition =
+  // What really happens on the machines.
+  | {
+      readonly kind: 'running';
+      readonly service: string;
+      readonly comparison: Comparison;
+      readonly count: number;
+    }
+  | { readonly kind: 'responds'; readonly service: string }
+  | { readonly kind: 'keeps its data'; readonly service: string }
+  | { readonly kind: 'has quorum' }
+  | { readonly kind: 'converged'; readonly service?: string }
+  | { readonly kind: 'all converged' }
+  | { readonly kind: 'all settled' }
+  | { readonly kind: 'leader'; readonly node?: string }
+  | { readonly kind: 'managers'; readonly count: number }
+  // What the managers have recorded.
+  | { readonly kind: 'node'; readonly node: string; readonly state: NodeState }
+  | { readonly kind: 'tasks'; readonly service: string; readonly count: number; readonly node?: string }
+  | { readonly kind: 'update'; readonly service: string; readonly state: UpdateState | 'ended' }
+  | { readonly kind: 'failed'; readonly service: string }
+  | { readonly kind: 'image'; readonly service: string; readonly image: string };
+
+export type ConditionOf<K extends Condition['kind']> = Extract<Condition, { readonly kind: K }>;
+
+/** When a property's condition must be true. */
+export type Operator = 'always' | 'eventually';
+
+/** A condition with a temporal operator, such as `always web.running >= 1 within 30s`. */
+export interface Property {
+  /** As the user wrote it. */
+  readonly text: string;
+  readonly operator: Operator;
+  readonly condition: Condition;
+  /** Microseconds; undefined selects the default of the condition and operator. */
+  readonly within: number | undefined;
+}
+
+export function serviceOf(condition: Condition): string | undefined {
+  return 'service' in condition ? condition.service : undefined;
+}
+
+export function nodeOf(condition: Condition): string | undefined {
+  return 'node' in condition ? condition.node : undefined;
+}
