@@ -1,6 +1,6 @@
 // Patterns of bash: `*.txt`, `[a-z]?`, `@(a|b)`. A character after a backslash is itself.
 
-import type { FileTree } from './files.ts';
+import { absolute, type FileTree } from './files.ts';
 
 const special = /[\\*?[\]()|+@!]/g;
 
@@ -161,7 +161,7 @@ export function pathsLike(
     found = found.flatMap((base) => below(base, part, cwd, files, options));
     if (!isLast) {
       found = found
-        .filter((path) => files.find(placeOf(path, cwd))?.kind === 'folder')
+        .filter((path) => files.find(absolute(path, cwd))?.kind === 'folder')
         .map((path) => `${path}/`);
     }
   }
@@ -179,9 +179,9 @@ function below(
   if (part === '**' && options.has('globstar')) return deep(base, cwd, files);
   if (!isPattern(part)) {
     const path = base + unescaped(part);
-    return files.find(placeOf(path, cwd), false) === undefined ? [] : [path];
+    return files.find(absolute(path, cwd), false) === undefined ? [] : [path];
   }
-  const folder = files.find(placeOf(base, cwd));
+  const folder = files.find(absolute(base, cwd));
   if (folder?.kind !== 'folder') return [];
   const regex = new RegExp(`^(?:${regexOf(part)})$`, options.has('nocaseglob') ? 'i' : '');
   const seesHidden = part.startsWith('.') || options.has('dotglob');
@@ -192,15 +192,11 @@ function below(
 
 /** All folders below, and the one itself. */
 function deep(base: string, cwd: string, files: FileTree): readonly string[] {
-  const folder = files.find(placeOf(base, cwd));
+  const folder = files.find(absolute(base, cwd));
   if (folder?.kind !== 'folder') return [];
   const inner = [...folder.entries].flatMap(([name, node]) => {
     if (name.startsWith('.')) return [];
     return node.kind === 'folder' ? [base + name, ...deep(`${base}${name}/`, cwd, files)] : [base + name];
   });
   return inner.filter((path) => path !== '');
-}
-
-function placeOf(path: string, cwd: string): string {
-  return path.startsWith('/') ? path : `${cwd}/${path}`;
 }
