@@ -4,21 +4,21 @@
 import { assert, unreachable } from '../sim/assert.ts';
 import { type Container, type KeptContainer, logKey } from './container.ts';
 import type { AgentContext, AgentEvent, AgentRecord } from './context.ts';
-import { pullEnded, pullSilent, pullStarted } from './images.ts';
-import { tellFollowers } from './logs.ts';
-import { passOn } from './network/gossip.ts';
-import { containersChanged, networkMoment } from './network/network.ts';
-import { closeEnded } from './network/serve.ts';
+import { handlePullTimeout, pullEnded, pullStarted } from './images.ts';
+import { publishNewLines } from './logs.ts';
+import { gossipRound } from './network/gossip.ts';
+import { containersChanged, handleNetworkTimer } from './network/network.ts';
+import { closeRequestsOfExited } from './network/serve.ts';
 import { createNetworkState } from './network/state.ts';
-import { containerMoment, killContainer } from './program.ts';
-import { learnManagers } from './remotes.ts';
+import { handleContainerTimer, killContainer } from './program.ts';
+import { updateManagers } from './remotes.ts';
 import { sendReports } from './reports.ts';
 import {
   callTimedOut,
   closeSession,
   connect,
+  handleReply,
   sendHeartbeat,
-  takeReply,
   watchDescription,
 } from './session.ts';
 import type { AgentState } from './state.ts';
@@ -28,11 +28,11 @@ import {
   recoverTask,
   removeTask,
   retryTask,
-  run,
+  runTask,
   taskKey,
   volumesChanged,
 } from './task.ts';
-import { volumeMoment } from './volumes.ts';
+import { handleVolumeTimer } from './volumes.ts';
 
 export type { AgentContext, AgentEvent, AgentNote, AgentRecord, AgentTimer } from './context.ts';
 export type { AgentState } from './state.ts';
@@ -78,14 +78,14 @@ export function bootAgent(
     }
     // The task of this log is gone: its container was still stopping when the machine died.
     if (record.kind === 'log' && !saved.has(taskKey(key.slice(logKey('').length)))) context.erase(key);
-    if (record.kind === 'managers') learnManagers(state, record.managers);
+    if (record.kind === 'managers') updateManagers(state, record.managers);
   }
   return state;
 }
 
 /** Opens the first session and continues the tasks from the disk, without waiting for a manager (E-105). */
 export function startAgent(context: AgentContext, state: AgentState): void {
-  for (const local of state.tasks.values()) run(context, state, local);
+  for (const local of state.tasks.values()) runTask(context, state, local);
   watchDescription(context, state);
   connect(context, state);
 }
@@ -95,11 +95,11 @@ export function startAgent(context: AgentContext, state: AgentState): void {
  * immediately, ignoring their grace period, because the engine does not wait for their tasks. Peers are told
  * that this node has no endpoints any more (R-N14).
  */
-export function endAgent(context: AgentContext, state: AgentState): void {
+export function stopAgent(context: AgentContext, state: AgentState): void {
   closeSession(context, state);
   for (const local of [...state.tasks.values()]) removeTask(context, state, local, killContainer);
   containersChanged(context, state);
-  passOn(context, state);
+  gossipRound(context, state);
 }
 
 /**
@@ -115,7 +115,7 @@ export function dropTasks(context: AgentContext, state: AgentState): void {
 export function handleAgent(context: AgentContext, state: AgentState, event: AgentEvent): void {
   switch (event.kind) {
     case 'agent.reply':
-      takeReply(context, state, event.reply);
+      handleReply(context, state, event.reply);
       break;
     case 'agent.connect':
       connect(context, state);
@@ -135,20 +135,20 @@ export function handleAgent(context: AgentContext, state: AgentState, event: Age
     case 'agent.container': {
       const container = state.containers.get(event.taskId);
       assert(container !== undefined, 'the timers of a container end with it');
-      containerMoment(context, container, event.what);
-      tellFollowers(context, state, container);
+      handleContainerTimer(context, container, event.what);
+      publishNewLines(context, state, container);
       containerChanged(context, state, container);
       if (container.networked) break;
       // This container has no endpoints to announce, so the scan of all containers is skipped.
-      closeEnded(context, state);
+      closeRequestsOfExited(context, state);
       sendReports(context, state);
       return;
     }
     case 'agent.volume':
-      if (volumeMoment(context, state, event.volumeId)) volumesChanged(context, state);
+      if (handleVolumeTimer(context, state, event.volumeId)) volumesChanged(context, state);
       break;
     case 'agent.pull-limit':
-      if (pullSilent(context, state, event.pull)) imagesChanged(context, state);
+      if (handlePullTimeout(context, state, event.pull)) imagesChanged(context, state);
       break;
     case 'registry.pulling':
       if (pullStarted(context, state, event)) imagesChanged(context, state);
@@ -157,7 +157,7 @@ export function handleAgent(context: AgentContext, state: AgentState, event: Age
       if (pullEnded(context, state, event)) imagesChanged(context, state);
       break;
     case 'agent.network':
-      networkMoment(context, state, event);
+      handleNetworkTimer(context, state, event);
       return;
     default:
       unreachable(event);
@@ -167,7 +167,7 @@ export function handleAgent(context: AgentContext, state: AgentState, event: Age
 }
 
 /** Applies a manual action to a task's container, if it has one, and lets the agent react to the result. */
-export function onContainer(
+export function withContainer(
   context: AgentContext,
   state: AgentState,
   taskId: string,

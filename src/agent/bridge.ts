@@ -10,7 +10,7 @@ type Bridge = 'bridge' | 'docker_gwbridge';
  * The lowest free host number on the task's bridge network. Number 1 is the gateway, and on `docker_gwbridge`
  * the routing mesh has number 2.
  */
-export function numberOnBridge(state: AgentState, task: Task): number | undefined {
+export function freeBridgeNumber(state: AgentState, task: Task): number | undefined {
   const bridge = bridgeOf(task);
   if (bridge === undefined) return undefined;
   const first = bridge === 'bridge' ? 2 : 3;

@@ -1,23 +1,23 @@
 // Calls from an agent to a manager. Each has an ID and a timeout.
 
 import { second } from '../model/duration.ts';
-import type { AgentQuestion } from '../model/messages.ts';
+import type { AgentRequest } from '../model/messages.ts';
 import { extended } from '../sim/extended.ts';
 import type { AgentContext } from './context.ts';
-import { type AgentState, nextCall, type PendingCall } from './state.ts';
+import { type AgentState, nextCallId, type PendingCall } from './state.ts';
 
 /** The timeout for the reply to a call, and for the first message of a stream (R-R167, R-R186). */
-export const callLimit = 5 * second;
+export const callTimeout = 5 * second;
 
 /** Sends a call to a manager and starts its timeout. */
 export function sendCall(
   context: AgentContext,
   state: AgentState,
   manager: string,
-  request: AgentQuestion,
+  request: AgentRequest,
 ): PendingCall {
-  const id = nextCall(state);
-  const timer = context.later(callLimit, { kind: 'agent.limit', call: id });
+  const id = nextCallId(state);
+  const timer = context.later(callTimeout, { kind: 'agent.limit', call: id });
   context.call(manager, extended(request, { id, nodeId: context.nodeId, sessionId: state.sessionId }));
   return { call: id, timer };
 }

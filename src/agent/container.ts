@@ -16,7 +16,7 @@ import { effectiveHealthCheck, type Health, type Probes } from './health.ts';
 import { imageIdOf } from './local-images.ts';
 
 /** The exit code of a killed program: 128 + SIGKILL. */
-export const killedCode = 137;
+export const killedExitCode = 137;
 /** The exit code the daemon reports for a container that ran when the machine died. */
 const lostExitCode = 255;
 
@@ -219,7 +219,7 @@ export function keepContainer(container: Container): KeptContainer | undefined {
   };
   // A container that a user is stopping is handed over as already exited.
   const quits = phase === 'running' && (quitCode !== undefined || killAt !== undefined);
-  if (quits) return { ...common, phase: 'exited', pid: 0, exitCode: quitCode ?? killedCode };
+  if (quits) return { ...common, phase: 'exited', pid: 0, exitCode: quitCode ?? killedExitCode };
   return { ...common, phase, pid, exitCode };
 }
 

@@ -32,9 +32,9 @@ export type AgentTimer =
   /** A timer of a task's container. */
   | { readonly kind: 'agent.container'; readonly taskId: string; readonly what: ContainerMoment }
   /** A timer of the node's data plane. */
-  | ({ readonly kind: 'agent.network' } & NetworkMoment);
+  | ({ readonly kind: 'agent.network' } & NetworkTimer);
 
-export type NetworkMoment =
+export type NetworkTimer =
   /** Time for the next gossip round. */
   | { readonly what: 'news' }
   /** Time to probe the next peer. */
@@ -132,11 +132,11 @@ export interface AgentContext {
   /** Whether the machine has the image with this digest, under any name. */
   hasImage(digest: string): boolean;
   /** Stores the image that was pulled for `reference`. */
-  keepImage(reference: string, digest: string): void;
+  storeImage(reference: string, digest: string): void;
   /** The script of an image on this host. */
   behaviour(image: string): ImageBehaviour;
   /** Creates the named volume on this machine if it does not exist. */
-  demandVolume(name: string): void;
+  ensureVolume(name: string): void;
   /** Whether the machine's own file system has this path. */
   hasPath(path: string): boolean;
   /** Writes a value under its key to the disk. */
@@ -144,5 +144,5 @@ export interface AgentContext {
   /** Removes a key from the disk. */
   erase(key: string): void;
   /** Called with the swarm's record of this node, whose role may have changed (R-R163). */
-  nodeSeen(node: Node): void;
+  onNodeUpdate(node: Node): void;
 }

@@ -75,7 +75,7 @@ export function effectiveHealthCheck(
  * Microseconds until the next probe. Probes are more frequent in the start period, until the first one
  * passes.
  */
-export function probeWait(check: HealthCheck, health: Health, uptime: number): number {
+export function nextProbeDelay(check: HealthCheck, health: Health, uptime: number): number {
   return inStartPeriod(check, health, uptime) ? check.startInterval : check.interval;
 }
 
@@ -98,7 +98,7 @@ export function probeResult(
  * period do not count.
  * @param uptime the container's uptime when the probe started
  */
-export function judgeProbe(check: HealthCheck, health: Health, passed: boolean, uptime: number): void {
+export function applyProbeResult(check: HealthCheck, health: Health, passed: boolean, uptime: number): void {
   if (passed) {
     health.status = 'healthy';
     health.failures = 0;

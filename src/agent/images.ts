@@ -4,9 +4,9 @@ import { parseImage } from '../model/image.ts';
 import type { PullMessage, PullReplyMessage, PullStartedMessage } from '../model/messages.ts';
 import { assert } from '../sim/assert.ts';
 import type { AgentContext } from './context.ts';
-import { isImageId, noImage } from './local-images.ts';
+import { isImageId, noSuchImageError } from './local-images.ts';
 import { beginPull, type PullContext, pullTimedOut, transferStarted } from './pull.ts';
-import { type AgentState, type LocalTask, nextCall } from './state.ts';
+import { type AgentState, type LocalTask, nextCallId } from './state.ts';
 
 /**
  * Pulls the image of a task, unless the task names it by ID, or by a digest that the node has. Concurrent
@@ -14,14 +14,14 @@ import { type AgentState, type LocalTask, nextCall } from './state.ts';
  * (R-O132).
  * @returns whether the task can proceed
  */
-export function demandImage(context: AgentContext, state: AgentState, local: LocalTask): boolean {
+export function ensureImage(context: AgentContext, state: AgentState, local: LocalTask): boolean {
   const { image, registryAuth: auth } = local.task.spec.container;
   if (local.pull === 'ended' || isPinned(context, image)) return true;
   if (local.pull !== undefined) return false;
   const shared = [...state.pulls.values()].find(
     ({ message }) => message.image === image && message.auth === auth,
   );
-  local.pull = shared?.message.id ?? nextCall(state);
+  local.pull = shared?.message.id ?? nextCallId(state);
   if (shared === undefined) {
     const { platform } = state.description;
     const message: PullMessage = { kind: 'registry.pull', id: local.pull, image, auth, platform };
@@ -40,16 +40,16 @@ function isPinned(context: AgentContext, image: string): boolean {
  * Why a container cannot be created from an image; undefined if it can. A scripted pull error stands for a
  * problem with the machine, such as a full disk, so its text is reported here too.
  */
-export function missingImage(context: AgentContext, image: string): string | undefined {
+export function missingImageError(context: AgentContext, image: string): string | undefined {
   if (context.findImage(image) !== undefined) return undefined;
   const { pull } = context.behaviour(image);
-  return pull?.kind === 'error' ? pull.text : noImage(image);
+  return pull?.kind === 'error' ? pull.text : noSuchImageError(image);
 }
 
 function pullContext(context: AgentContext): PullContext {
   return {
     send: (message) => context.pull(message),
-    limit: ({ id }, delay) => context.later(delay, { kind: 'agent.pull-limit', pull: id }),
+    startTimeout: ({ id }, delay) => context.later(delay, { kind: 'agent.pull-limit', pull: id }),
     cancel: (timerId) => context.cancel(timerId),
   };
 }
@@ -82,7 +82,7 @@ export function pullEnded(
   const pull = state.pulls.get(id);
   if (pull === undefined) return false;
   context.cancel(pull.timer);
-  if (error === undefined) context.keepImage(pull.message.image, digest);
+  if (error === undefined) context.storeImage(pull.message.image, digest);
   endPull(context, state, id, error);
   return true;
 }
@@ -91,7 +91,7 @@ export function pullEnded(
  * Handles the timeout of a pull.
  * @returns whether the pull has ended
  */
-export function pullSilent(context: AgentContext, state: AgentState, id: number): boolean {
+export function handlePullTimeout(context: AgentContext, state: AgentState, id: number): boolean {
   const pull = state.pulls.get(id);
   assert(pull !== undefined, 'the timer of a pull ends with it');
   const reason = pullTimedOut(pullContext(context), pull);

@@ -1,7 +1,13 @@
 // A machine's local image store. It belongs to the engine, so a machine outside a swarm has one too.
 
 import { hexOf } from '../model/hex.ts';
-import { familiarImage, type ImageReference, parseImage, readImage, withDefaultTag } from '../model/image.ts';
+import {
+  familiarImage,
+  type ImageReference,
+  parseImage,
+  tryParseImage,
+  withDefaultTag,
+} from '../model/image.ts';
 import { imageName } from '../model/image-behaviour.ts';
 import { memoized } from '../model/memoized.ts';
 
@@ -50,13 +56,13 @@ export function storedReference(reference: ImageReference): string {
 }
 
 /** The engine's error message for an image that it does not have. */
-export function noImage(text: string): string {
+export function noSuchImageError(text: string): string {
   return `No such image: ${displayReference(text)}`;
 }
 
 function displayReference(text: string): string {
   if (isImageId(text)) return text;
-  const reference = readImage(text);
+  const reference = tryParseImage(text);
   // A bare hexadecimal ID does not parse as a reference.
   return reference === undefined ? `sha256:${text}` : familiarImage(withDefaultTag(reference));
 }

@@ -6,7 +6,7 @@ import type { Task } from '../model/objects.ts';
 import type { Labels } from '../model/spec.ts';
 import type { Container } from './container.ts';
 import type { AgentContext } from './context.ts';
-import { type AgentState, nextCall } from './state.ts';
+import { type AgentState, nextCallId } from './state.ts';
 
 /** A subscription that follows the logs. Plain data. */
 export interface FollowedLogs {
@@ -40,7 +40,7 @@ export function publishLogs(
 }
 
 /** Sends the new lines of a container, if there are any, to the subscriptions that follow it. */
-export function tellFollowers(context: AgentContext, state: AgentState, container: Container): void {
+export function publishNewLines(context: AgentContext, state: AgentState, container: Container): void {
   const { session } = state;
   const task = state.tasks.get(container.taskId)?.task;
   if (state.followed.size === 0 || session.phase !== 'open' || task === undefined) return;
@@ -49,7 +49,7 @@ export function tellFollowers(context: AgentContext, state: AgentState, containe
     if (!matchesRequest(task, request)) continue;
     const newLines = container.written - (told.get(task.id) ?? 0);
     told.set(task.id, container.written);
-    const lines = wantedOf(container.lines.slice(Math.max(container.lines.length - newLines, 0)), request);
+    const lines = filterLines(container.lines.slice(Math.max(container.lines.length - newLines, 0)), request);
     if (newLines === 0 || lines.length === 0) continue;
     const logs = [taskLog(context, task, container, lines)];
     publish(context, state, session.manager, subscription, followed, logs);
@@ -67,7 +67,7 @@ function publish(
   followed.parts += 1;
   context.call(manager, {
     method: 'dispatcher.publish',
-    id: nextCall(state),
+    id: nextCallId(state),
     nodeId: context.nodeId,
     sessionId: state.sessionId,
     subscription,
@@ -93,10 +93,10 @@ function selectLines(lines: readonly LogLine[], request: LogRequest): readonly L
   const { tail } = request;
   // Like the engine, applies `tail` first and then filters by stream and time.
   const last = tail === undefined ? lines : lines.slice(Math.max(lines.length - tail, 0));
-  return wantedOf(last, request);
+  return filterLines(last, request);
 }
 
-function wantedOf(lines: readonly LogLine[], { streams, since }: LogRequest): readonly LogLine[] {
+function filterLines(lines: readonly LogLine[], { streams, since }: LogRequest): readonly LogLine[] {
   return lines.filter(({ at, stream }) => at >= since && streams.includes(stream));
 }
 

@@ -2,10 +2,10 @@
 // output, signals and exit. task.ts decides what an exit means for the task.
 
 import { second } from '../model/duration.ts';
-import { defaultStartTime, defaultStopTime, drawTime, nextOutput } from '../model/image-behaviour.ts';
+import { defaultStartTime, defaultStopTime, nextOutput, randomDuration } from '../model/image-behaviour.ts';
 import type { LogLine } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
-import { asksToEnd, killSignal } from '../model/signal.ts';
+import { isTerminationSignal, killSignal } from '../model/signal.ts';
 import type { HealthCheck } from '../model/spec.ts';
 import { assert, unreachable } from '../sim/assert.ts';
 import {
@@ -13,11 +13,11 @@ import {
   type ContainerFile,
   createContainer,
   type KeptContainer,
-  killedCode,
+  killedExitCode,
   logKey,
 } from './container.ts';
 import type { AgentContext, ContainerMoment } from './context.ts';
-import { judgeProbe, type ProbeResult, probeResult, probeWait, recordProbe } from './health.ts';
+import { applyProbeResult, nextProbeDelay, type ProbeResult, probeResult, recordProbe } from './health.ts';
 
 /** The daemon's exit code for a program that it could not start. */
 const notStartedExitCode = 128;
@@ -69,7 +69,7 @@ export function startContainer(
   const time =
     start?.kind === 'time'
       ? start.time
-      : drawTime(defaultStartTime, (bound) => context.random(`start/${context.host}`, bound));
+      : randomDuration(defaultStartTime, (bound) => context.random(`start/${context.host}`, bound));
   setTimer(context, container, 'started', time);
 }
 
@@ -79,20 +79,20 @@ export function startContainer(
  */
 export function stopContainer(context: AgentContext, container: Container): void {
   if (container.phase === 'created' || container.phase === 'exited' || container.stopping) return;
-  container.stopping = { exitCode: killedCode, killed: true };
+  container.stopping = { exitCode: killedExitCode, killed: true };
   if (container.networked) setTimer(context, container, 'signal', drainTime);
   else signal(context, container, container.stopping);
 }
 
 /** Ends the program at once, as `docker kill` does, or the kernel when memory runs out. */
 export function killContainer(context: AgentContext, container: Container): void {
-  if (container.phase === 'starting') end(context, container, killedCode);
+  if (container.phase === 'starting') end(context, container, killedExitCode);
   else if (container.phase === 'running') kill(context, container);
 }
 
 function kill(context: AgentContext, container: Container): void {
   container.signals.push(killSignal);
-  end(context, container, killedCode);
+  end(context, container, killedExitCode);
 }
 
 /**
@@ -103,7 +103,9 @@ export function signalContainer(context: AgentContext, container: Container, num
   if (number === killSignal) killContainer(context, container);
   if (container.phase !== 'running') return;
   container.signals.push(number);
-  const stop = asksToEnd(number, container.stopSignal) ? reactToTermination(context, container) : undefined;
+  const stop = isTerminationSignal(number, container.stopSignal)
+    ? reactToTermination(context, container)
+    : undefined;
   if (stop === undefined) return;
   container.quitCode = stop.code;
   setTimer(context, container, 'quit', stop.after);
@@ -115,7 +117,7 @@ export function signalContainer(context: AgentContext, container: Container, num
  * @param number the signal; undefined: the container's stop signal
  * @param grace microseconds until the kill; undefined: the container's grace period; negative: never kill
  */
-export function stopByHand(
+export function stopManually(
   context: AgentContext,
   container: Container,
   number: number | undefined,
@@ -142,7 +144,11 @@ export function hangContainer(context: AgentContext, container: Container): void
 }
 
 /** Handles a timer of a container. */
-export function containerMoment(context: AgentContext, container: Container, what: ContainerMoment): void {
+export function handleContainerTimer(
+  context: AgentContext,
+  container: Container,
+  what: ContainerMoment,
+): void {
   container.timers.delete(what);
   switch (what) {
     case 'started':
@@ -154,7 +160,7 @@ export function containerMoment(context: AgentContext, container: Container, wha
       // The last lines come before the end.
       if (outputDue(container)?.at === run.after) write(context, container);
       container.outOfMemory = run.kind === 'out-of-memory';
-      end(context, container, run.kind === 'exit' ? run.code : killedCode);
+      end(context, container, run.kind === 'exit' ? run.code : killedExitCode);
       break;
     }
     case 'lacks':
@@ -214,7 +220,7 @@ function scheduleDependencyCalls(context: AgentContext, { taskId }: Container): 
 }
 
 /** Records that a dependency, which the program needs before it listens, is unavailable. */
-export function lackedByProgram(context: AgentContext, container: Container, service: string): void {
+export function reportMissingDependency(context: AgentContext, container: Container, service: string): void {
   container.lacks = service;
   setTimer(context, container, 'lacks', 0);
 }
@@ -226,7 +232,7 @@ function signal(
 ): void {
   // A program that does not run yet cannot catch the signal.
   if (container.phase === 'starting') {
-    end(context, container, killedCode);
+    end(context, container, killedExitCode);
     return;
   }
   container.stopped = true;
@@ -253,7 +259,7 @@ function reactToTermination(
   const { stop } = container.behaviour;
   if (stop !== undefined) return stop.kind === 'exit' ? stop : undefined;
   if (container.health.status === 'unhealthy') return undefined;
-  const after = drawTime(defaultStopTime, (bound) => context.random(`stop/${context.host}`, bound));
+  const after = randomDuration(defaultStopTime, (bound) => context.random(`stop/${context.host}`, bound));
   return { after, code: 0 };
 }
 
@@ -298,7 +304,7 @@ function scheduleProbe(context: AgentContext, container: Container, check: Healt
     context,
     container,
     'probe',
-    probeWait(check, container.health, context.now() - container.startedAt),
+    nextProbeDelay(check, container.health, context.now() - container.startedAt),
   );
 }
 
@@ -317,7 +323,7 @@ function finishProbe(context: AgentContext, container: Container, result: ProbeR
   const { healthCheck, health, probes, startedAt } = container;
   assert(healthCheck !== undefined, 'only a container with a health check has probe results');
   const begunAt = recordProbe(probes, result, context.now());
-  judgeProbe(healthCheck, health, result === 'passed', begunAt - startedAt);
+  applyProbeResult(healthCheck, health, result === 'passed', begunAt - startedAt);
   // An unhealthy container will be stopped: it is not probed again.
   if (health.status !== 'unhealthy') scheduleProbe(context, container, healthCheck);
 }

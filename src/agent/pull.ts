@@ -20,7 +20,7 @@ export interface PullContext {
   /** Sends the pull request to the registry. It may be lost silently. */
   send(message: PullMessage): void;
   /** Sets the timer that calls `pullTimedOut` after `delay` microseconds. */
-  limit(message: PullMessage, delay: number): number;
+  startTimeout(message: PullMessage, delay: number): number;
   cancel(timerId: number): void;
 }
 
@@ -30,14 +30,14 @@ export function beginPull(context: PullContext, message: PullMessage): Pull {
 
 function request(context: PullContext, message: PullMessage): number {
   context.send(message);
-  return context.limit(message, replyTimeout);
+  return context.startTimeout(message, replyTimeout);
 }
 
 /** The registry has announced that the transfer takes `time` microseconds. */
 export function transferStarted(context: PullContext, pull: Pull, time: number): void {
   context.cancel(pull.timer);
   pull.started = true;
-  pull.timer = context.limit(pull.message, time + replyTimeout);
+  pull.timer = context.startTimeout(pull.message, time + replyTimeout);
 }
 
 /**

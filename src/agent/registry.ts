@@ -5,10 +5,10 @@ import { decodeBase64 } from '../model/base64.ts';
 import { ParseFailure } from '../model/failure.ts';
 import {
   defaultPullTime,
-  drawTime,
   type ImageBehaviour,
   imageDigest,
   imageName,
+  randomDuration,
   registryOf,
   repositoryOf,
 } from '../model/image-behaviour.ts';
@@ -68,7 +68,7 @@ export function handlePull(
   const time =
     behaviour.pull?.kind === 'time'
       ? behaviour.pull.time
-      : drawTime(defaultPullTime, (bound) => context.random(`pull/${from}`, bound));
+      : randomDuration(defaultPullTime, (bound) => context.random(`pull/${from}`, bound));
   const digest = imageDigest(image, behaviour.content);
   context.send(from, { kind: 'registry.pulling', id, image, digest, time });
   context.later(time, { kind: 'registry.done', to: from, pull, digest });

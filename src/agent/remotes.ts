@@ -33,7 +33,7 @@ function chancesOf({ peer, weight }: Remote): number {
 }
 
 /** Replaces the known managers with the current list. */
-export function learnManagers(state: AgentState, managers: readonly ManagerPeer[]): void {
+export function updateManagers(state: AgentState, managers: readonly ManagerPeer[]): void {
   const old = new Map(state.remotes);
   state.remotes.clear();
   for (const peer of managers) {
@@ -48,7 +48,7 @@ export function knownManagers(state: AgentState): readonly ManagerPeer[] {
 }
 
 /** Lowers the weight of a manager whose session has ended or could not be opened. */
-export function blameManager(state: AgentState, host: string): void {
+export function penalizeManager(state: AgentState, host: string): void {
   const remote = state.remotes.get(host);
   if (remote !== undefined) {
     state.remotes.set(host, { peer: remote.peer, weight: observe(remote.weight, -observation) });

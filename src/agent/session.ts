@@ -10,7 +10,7 @@ import { sendCall } from './calls.ts';
 import type { AgentContext } from './context.ts';
 import { publishLogs } from './logs.ts';
 import { nodeChanged } from './network/network.ts';
-import { blameManager, chooseManager, knownManagers, learnManagers } from './remotes.ts';
+import { chooseManager, knownManagers, penalizeManager, updateManagers } from './remotes.ts';
 import { queueAllReports } from './reports.ts';
 import type { AgentState, OpenSession, PendingCall } from './state.ts';
 
@@ -64,14 +64,14 @@ function end(context: AgentContext, state: AgentState): void {
       break;
     case 'opening':
       context.cancel(session.pending.timer);
-      blameManager(state, session.manager);
+      penalizeManager(state, session.manager);
       break;
     case 'open':
       state.followed.clear();
       context.cancel(session.heartbeat.timer);
       if (session.assignments.timer !== undefined) context.cancel(session.assignments.timer);
       if (session.report !== undefined) context.cancel(session.report.timer);
-      blameManager(state, session.manager);
+      penalizeManager(state, session.manager);
       break;
     case 'closed':
       break;
@@ -105,7 +105,7 @@ export function sendHeartbeat(context: AgentContext, state: AgentState): void {
  * Handles a manager's reply or pushed message. One that matches no current call is from an older session and
  * is dropped.
  */
-export function takeReply(context: AgentContext, state: AgentState, reply: DispatcherReply): void {
+export function handleReply(context: AgentContext, state: AgentState, reply: DispatcherReply): void {
   const { session } = state;
   if (session.phase === 'opening' && reply.id === session.pending.call) {
     if (reply.method === 'dispatcher.error') fail(context, state, errorText(reply));
@@ -208,10 +208,10 @@ function handleSessionMessage(
   { managers, node, networks }: DispatcherReplyOf<'dispatcher.session'>,
 ): void {
   const listed = knownManagers(state);
-  learnManagers(state, managers);
+  updateManagers(state, managers);
   if (!equalData(listed, managers)) context.save('managers', { kind: 'managers', managers });
   nodeChanged(state, node, networks);
-  context.nodeSeen(node);
+  context.onNodeUpdate(node);
 }
 
 /**

@@ -103,7 +103,7 @@ export interface AgentState {
 }
 
 /** Allocates an ID for a call or a pull. */
-export function nextCall(state: AgentState): number {
+export function nextCallId(state: AgentState): number {
   state.lastCall += 1;
   return state.lastCall;
 }

@@ -10,7 +10,7 @@ import type { PortConfig } from '../model/spec.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { expandContainerSpec } from '../model/template.ts';
 import { assert } from '../sim/assert.ts';
-import { numberOnBridge } from './bridge.ts';
+import { freeBridgeNumber } from './bridge.ts';
 import {
   type Container,
   createContainer,
@@ -21,8 +21,8 @@ import {
 } from './container.ts';
 import type { AgentContext } from './context.ts';
 import { filesOf } from './files.ts';
-import { demandImage, missingImage } from './images.ts';
-import { demandVolumes, missingSource, wrongMount } from './mounts.ts';
+import { ensureImage, missingImageError } from './images.ts';
+import { ensureVolumes, invalidMountError, missingSourceError } from './mounts.ts';
 import { adoptContainer, drainTime, startContainer, stopContainer } from './program.ts';
 import type { AgentState, LocalTask } from './state.ts';
 import { hasVolumes } from './volumes.ts';
@@ -31,7 +31,7 @@ import { hasVolumes } from './volumes.ts';
 const retryDelay = second;
 /** The poll interval and the timeout of the wait for the node's network attachments. */
 const attachmentPollInterval = 100 * millisecond;
-export const attachmentLimit = 30 * second;
+export const attachmentTimeout = 30 * second;
 /** The lowest port that a node gives to a task that asks for any port. */
 const firstFreePort = 32_768;
 
@@ -50,7 +50,7 @@ type Step = 'moved' | 'busy' | 'unattached' | 'draining' | 'parked' | 'retry';
 export function startTask(context: AgentContext, state: AgentState, task: Task): void {
   const local = addLocalTask(state, task);
   saveTask(context, task);
-  run(context, state, local);
+  runTask(context, state, local);
 }
 
 function addLocalTask(state: AgentState, task: Task): LocalTask {
@@ -92,7 +92,7 @@ export function updateTask(context: AgentContext, state: AgentState, local: Loca
   local.task = { ...assigned, status: local.task.status };
   saveTask(context, local.task);
   if (!local.busy) {
-    run(context, state, local);
+    runTask(context, state, local);
     return;
   }
   // The update interrupts the operation in progress, which counts as a temporary failure (R-O7).
@@ -125,21 +125,21 @@ export function retryTask(context: AgentContext, state: AgentState, taskId: stri
   const local = state.tasks.get(taskId);
   assert(local !== undefined, 'the timers of a task end with it');
   local.retry = undefined;
-  run(context, state, local);
+  runTask(context, state, local);
 }
 
 /** Continues the task of a container whose state has changed. */
 export function containerChanged(context: AgentContext, state: AgentState, container: Container): void {
   if (container.leaving) dropContainer(context, state, container);
   const local = state.tasks.get(container.taskId);
-  if (local?.busy) run(context, state, local);
+  if (local?.busy) runTask(context, state, local);
 }
 
 /** Continues the tasks whose pulls have ended. */
 export function imagesChanged(context: AgentContext, state: AgentState): void {
   for (const local of state.tasks.values()) {
     if (local.busy && local.pull === 'ended' && local.task.status.state === TaskState.Preparing)
-      run(context, state, local);
+      runTask(context, state, local);
   }
 }
 
@@ -148,12 +148,12 @@ export function volumesChanged(context: AgentContext, state: AgentState): void {
   for (const local of state.tasks.values()) {
     const { status, volumes } = local.task;
     if (local.busy && volumes !== undefined && status.state === TaskState.Preparing)
-      run(context, state, local);
+      runTask(context, state, local);
   }
 }
 
 /** Advances a task as far as possible. */
-export function run(context: AgentContext, state: AgentState, local: LocalTask): void {
+export function runTask(context: AgentContext, state: AgentState, local: LocalTask): void {
   if (local.retry !== undefined) context.cancel(local.retry);
   local.retry = undefined;
   let step: Step;
@@ -211,16 +211,17 @@ function advance(context: AgentContext, state: AgentState, local: LocalTask): St
 function prepare(context: AgentContext, state: AgentState, local: LocalTask): Step {
   // A container of the same name is still being removed.
   if (state.containers.has(local.task.id)) return 'retry';
-  if (unattached(state, local.task).length > 0) {
+  if (missingAttachments(state, local.task).length > 0) {
     local.unattachedSince ??= context.now();
-    if (context.now() - local.unattachedSince < attachmentLimit) return 'unattached';
+    if (context.now() - local.unattachedSince < attachmentTimeout) return 'unattached';
     return fail(context, state, local, 'node is missing network attachments, ip addresses may be exhausted');
   }
   const { mounts } = expandContainerSpec(local.task.spec.container, local.task, context.description());
-  demandVolumes(context, mounts);
+  ensureVolumes(context, mounts);
   if (!hasVolumes(state, local.task)) return 'busy';
-  if (!demandImage(context, state, local)) return 'busy';
-  const missing = missingSource(context, mounts) ?? missingImage(context, local.task.spec.container.image);
+  if (!ensureImage(context, state, local)) return 'busy';
+  const missing =
+    missingSourceError(context, mounts) ?? missingImageError(context, local.task.spec.container.image);
   if (missing !== undefined) return fail(context, state, local, missing);
   state.containers.set(local.task.id, createContainer(context, local.task));
   return move(context, state, local, TaskState.Ready, 'prepared');
@@ -230,7 +231,7 @@ function prepare(context: AgentContext, state: AgentState, local: LocalTask): St
  * The task's networks on which the node has no address of its own. An exhausted subnet has none left for it
  * (R-A53).
  */
-export function unattached({ network }: AgentState, { networks }: Task): Task['networks'] {
+export function missingAttachments({ network }: AgentState, { networks }: Task): Task['networks'] {
   return networks.filter(
     ({ networkId, addresses }) => addresses.length > 0 && !network.addresses.has(networkId),
   );
@@ -268,7 +269,7 @@ function startWithFiles(
 ): Step {
   const found = filesOf(state, local.task);
   if ('error' in found) return fail(context, state, local, `starting container failed: ${found.error}`);
-  startContainer(context, container, found.files, numberOnBridge(state, local.task));
+  startContainer(context, container, found.files, freeBridgeNumber(state, local.task));
   return 'busy';
 }
 
@@ -306,7 +307,7 @@ function exitError(container: Container): string {
 /** Why a container cannot be created from the task's spec; undefined when it can. */
 function specError(context: AgentContext, task: Task): string | undefined {
   const { container } = task.spec;
-  const mount = wrongMount(container.mounts);
+  const mount = invalidMountError(container.mounts);
   if (mount !== undefined) return mount;
   try {
     expandContainerSpec(container, task, context.description());

@@ -1,7 +1,7 @@
 // A node's cluster volumes: staged once the swarm has published them to the node, and unstaged when a manager
 // removes them. They are lost in a crash, after which the managers send them again.
 
-import { csiFails, csiPause, csiTime } from '../model/csi.ts';
+import { csiBackoff, csiFails, csiTime } from '../model/csi.ts';
 import type { AssignedVolume, Assignments } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
 import { assert } from '../sim/assert.ts';
@@ -62,14 +62,14 @@ function startOperation(context: AgentContext, volume: LocalVolume): void {
  * Handles the end of a CSI operation. A failed one is retried.
  * @returns true if the volume has become ready
  */
-export function volumeMoment(context: AgentContext, state: AgentState, volumeId: string): boolean {
+export function handleVolumeTimer(context: AgentContext, state: AgentState, volumeId: string): boolean {
   const volume = state.volumes.get(volumeId);
   assert(volume !== undefined, 'the timer of a volume ends with it');
   volume.timer = undefined;
   const { spec } = volume.assigned;
   if (csiFails(spec, volume.phase === 'staging' ? 'stage' : 'unstage')) {
     volume.failures += 1;
-    volume.timer = context.later(csiPause(volume.failures), { kind: 'agent.volume', volumeId });
+    volume.timer = context.later(csiBackoff(volume.failures), { kind: 'agent.volume', volumeId });
     return false;
   }
   if (volume.phase === 'staging') {

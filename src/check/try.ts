@@ -1,6 +1,6 @@
 // Runs a plan with its promises and all invariants watched. Part of the rim: waits for the terminals.
 
-import { BrokenInvariant } from '../invariants/invariant.ts';
+import { BrokenInvariant } from '../invariants/harness/invariant.ts';
 import { ScenarioFailure } from '../lab/failure.ts';
 import type { Plan } from '../lab/plan/plan.ts';
 import { play } from '../lab/plan/run.ts';
@@ -83,7 +83,8 @@ class TooLong extends Error {}
 /** The failure of a run that could not continue. */
 function failureOf(error: unknown, at: number): PropertyFailure {
   const violated = { verdict: 'violated', at, subject: 'last' } as const;
-  if (error instanceof BrokenInvariant) return { promise: error.invariant, ...violated, found: error.facts };
+  if (error instanceof BrokenInvariant)
+    return { promise: error.invariant, ...violated, found: error.details };
   if (error instanceof TooLong) return { promise: 'the run ends', ...violated, found: 'it was stopped' };
   const [found = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
   const promise = error instanceof ScenarioFailure ? 'every line can be typed' : 'the simulation goes on';

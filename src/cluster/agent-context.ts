@@ -9,9 +9,9 @@ import type { GossipMessage, TrafficMessage } from '../model/traffic.ts';
 import { assert } from '../sim/assert.ts';
 import type { Context } from '../sim/context.ts';
 import { extended } from '../sim/extended.ts';
-import { keepImage } from './images.ts';
+import { storeImage } from './images.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
-import { demandVolume, hasPath, syncSoon } from './volumes.ts';
+import { ensureVolume, hasPath, syncSoon } from './volumes.ts';
 
 /** The directory of the agent's database on disk: one file per key. */
 export const agentPrefix = 'agent/';
@@ -100,8 +100,8 @@ export class HostAgentContext implements AgentContext {
     return this.#memory.images.has(imageIdOf(digest));
   }
 
-  keepImage(reference: string, digest: string): void {
-    keepImage(this.#context, this.#memory, reference, digest);
+  storeImage(reference: string, digest: string): void {
+    storeImage(this.#context, this.#memory, reference, digest);
   }
 
   /** A retagged image keeps the script of its original name, unless the new name has one. */
@@ -109,8 +109,8 @@ export class HostAgentContext implements AgentContext {
     return behaviourOf(this.#config.images, this.host, image, this.findImage(image));
   }
 
-  demandVolume(name: string): void {
-    demandVolume(this.#context, this.#memory, name);
+  ensureVolume(name: string): void {
+    ensureVolume(this.#context, this.#memory, name);
   }
 
   hasPath(path: string): boolean {
@@ -127,7 +127,7 @@ export class HostAgentContext implements AgentContext {
     syncSoon(this.#context, this.#memory);
   }
 
-  nodeSeen(node: Node): void {
+  onNodeUpdate(node: Node): void {
     assert(this.#onNode !== undefined, 'a dispatcher reply is handled with a node listener');
     this.#onNode(this.#context, this.#memory, node);
   }

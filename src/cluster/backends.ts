@@ -64,12 +64,12 @@ export function nextBackend(
 }
 
 /** Avoids a backend for `failTimeout`. A sole backend is never avoided. */
-export function avoid({ backends }: Backends, index: number, now: number): void {
+export function avoidBackend({ backends }: Backends, index: number, now: number): void {
   if (backends.length > 1) backendAt(backends, index).failure = { at: now, triedAt: now };
 }
 
 /** Records a response. A request that was already in flight at the failure does not clear it. */
-export function noteSuccess({ backends }: Backends, index: number): void {
+export function recordSuccess({ backends }: Backends, index: number): void {
   const backend = backendAt(backends, index);
   if (backend.failure !== undefined && backend.failure.triedAt > backend.failure.at) {
     backend.failure = undefined;
@@ -80,7 +80,7 @@ export function noteSuccess({ backends }: Backends, index: number): void {
  * Applies a health check result. `rise` consecutive passes mark a backend up, and `fall` consecutive failures
  * mark it down.
  */
-export function judge(
+export function applyCheckResult(
   { rise, fall }: { readonly rise: number; readonly fall: number },
   { backends }: Backends,
   index: number,

@@ -46,12 +46,12 @@ export function assembleSwarm(swarm: Swarm): void {
       labels: makeLabels([...spec.labels, ...(labels ?? [])]),
       availability: availability ?? spec.availability,
     };
-    swarm.ask(first.name, { method: 'node.update', nodeId, version: meta.version, spec: wanted });
+    swarm.call(first.name, { method: 'node.update', nodeId, version: meta.version, spec: wanted });
   }
 }
 
 function listRecords(swarm: Swarm, host: string, kind: Kind): RecordTables {
-  const result = swarm.ask(host, { method: 'list', kind });
+  const result = swarm.call(host, { method: 'list', kind });
   assert(result.kind === 'records', 'a list is answered with records');
   return result.tables;
 }

@@ -1,8 +1,8 @@
 // Manual container commands on a node: `docker kill`, `stop` and `rm`, and a simulated hang.
 
-import { type AgentState, onContainer } from '../agent/agent.ts';
+import { type AgentState, withContainer } from '../agent/agent.ts';
 import type { AgentContext } from '../agent/context.ts';
-import { hangContainer, killContainer, signalContainer, stopByHand } from '../agent/program.ts';
+import { hangContainer, killContainer, signalContainer, stopManually } from '../agent/program.ts';
 import { dropContainer } from '../agent/task.ts';
 import { unreachable } from '../sim/assert.ts';
 import type { NodeCommand } from './types.ts';
@@ -13,7 +13,7 @@ export function handleContainer(
   agent: AgentState,
   command: Extract<NodeCommand, { readonly taskId: string }>,
 ): void {
-  onContainer(context, agent, command.taskId, (container) => {
+  withContainer(context, agent, command.taskId, (container) => {
     switch (command.kind) {
       case 'node.kill':
         killContainer(context, container);
@@ -22,7 +22,7 @@ export function handleContainer(
         signalContainer(context, container, command.signal);
         return;
       case 'node.stop':
-        stopByHand(context, container, command.signal, command.grace);
+        stopManually(context, container, command.signal, command.grace);
         return;
       case 'node.remove-container':
         dropContainer(context, agent, container);

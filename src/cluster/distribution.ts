@@ -3,7 +3,7 @@
 
 import { second } from '../model/duration.ts';
 import type { LookedUpMessage } from '../model/messages.ts';
-import { answerError, type NodeContext, nextCall } from './identity.ts';
+import { answerError, type NodeContext, nextCallId } from './identity.ts';
 import type { NodeCommand, NodeConfig, NodeMemory } from './types.ts';
 
 /** The timeout for the registry's reply. */
@@ -15,7 +15,7 @@ export function lookUpImage(
   memory: NodeMemory,
   { command, image, auth }: Extract<NodeCommand, { readonly kind: 'node.look-up' }>,
 ): void {
-  const id = nextCall(memory);
+  const id = nextCallId(memory);
   memory.lookUps.set(id, {
     command,
     timer: context.later(lookUpTimeout, { kind: 'node.look-up-limit', call: id }),

@@ -54,7 +54,7 @@ export function setIdentity(context: NodeContext, memory: NodeMemory, identity: 
 }
 
 /** Deletes all swarm state from memory and disk, because the node has left its swarm. */
-export function forgetSwarm(context: NodeContext, memory: NodeMemory): void {
+export function deleteSwarmState(context: NodeContext, memory: NodeMemory): void {
   const agentFiles = context.files().filter((file) => file.startsWith(agentPrefix));
   for (const task of memory.agent?.tasks.keys() ?? []) agentFiles.push(`${agentPrefix}task/${task}`);
   for (const task of memory.agent?.containers.keys() ?? []) agentFiles.push(`${agentPrefix}log/${task}`);
@@ -67,14 +67,14 @@ export function forgetSwarm(context: NodeContext, memory: NodeMemory): void {
   ]))
     context.replace(file, []);
   context.sync({ kind: 'node.saved' });
-  dropSwarmPart(context, memory);
+  stopSwarmComponents(context, memory);
   memory.leaving = undefined;
   memory.locked = undefined;
   memory.lockKey = '';
 }
 
 /** Drops the node's in-memory swarm state, which stops its manager and agent. The disk is unchanged. */
-export function dropSwarmPart(context: NodeContext, memory: NodeMemory): void {
+export function stopSwarmComponents(context: NodeContext, memory: NodeMemory): void {
   memory.identity = undefined;
   memory.manager = undefined;
   memory.agent = undefined;
@@ -139,7 +139,7 @@ function nextLife(memory: NodeMemory): number {
 }
 
 /** Allocates an ID for a call of this node. */
-export function nextCall(memory: NodeMemory): number {
+export function nextCallId(memory: NodeMemory): number {
   memory.lastCall += 1;
   return memory.lastCall;
 }

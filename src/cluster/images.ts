@@ -52,7 +52,7 @@ export function readImages(context: Context<SwarmTypes>): LocalImages {
 }
 
 /** Stores the image that was pulled for `reference`. */
-export function keepImage(
+export function storeImage(
   context: Context<SwarmTypes>,
   memory: NodeMemory,
   reference: string,

@@ -1,22 +1,22 @@
 // `docker swarm init`, including `--force-new-cluster`, and the errors of a node that is not a manager.
 
-import { dropTasks, endAgent } from '../agent/agent.ts';
-import { initManager, restartAlone } from '../manager/manager.ts';
+import { dropTasks, stopAgent } from '../agent/agent.ts';
+import { initManager, restartAsNewCluster } from '../manager/manager.ts';
 import { formatId } from '../model/ids.ts';
 import type { CallError } from '../model/messages.ts';
 import { advertisedAddress } from './address.ts';
 import {
   alreadyInSwarm,
   answerError,
-  dropSwarmPart,
+  deleteSwarmState,
   enterSwarm,
-  forgetSwarm,
   managerOptions,
   type NodeContext,
+  stopSwarmComponents,
   withAgent,
 } from './identity.ts';
 import { isStoppedLocked, lockedError } from './lock.ts';
-import { followLeader } from './logs.ts';
+import { breakStaleStreams } from './logs.ts';
 import type { Identity, NodeCommand, NodeConfig, NodeMemory } from './types.ts';
 
 const notInSwarm =
@@ -32,7 +32,7 @@ const notReady =
 type InitCommand = Extract<NodeCommand, { readonly kind: 'node.init' }>;
 
 /** `docker swarm init`, with or without `--force-new-cluster` (R-R112, R-R113). */
-export function beginSwarm(
+export function handleInit(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
@@ -45,7 +45,7 @@ export function beginSwarm(
   else if (isStoppedLocked(memory)) {
     answerError(context, command.command, lockedError);
     // A failed init deletes all swarm state, including what was on disk before.
-    if (!command.forceNewCluster) forgetSwarm(context, memory);
+    if (!command.forceNewCluster) deleteSwarmState(context, memory);
   } else initSwarm(context, config, memory, command);
 }
 
@@ -79,13 +79,13 @@ function forceNewCluster(
   if (manager === undefined || identity === undefined) {
     answerError(context, command, notManagerNode);
   } else if (memory.lockKey !== '') {
-    withAgent(context, config, memory, (agentContext, agent) => endAgent(agentContext, agent));
-    dropSwarmPart(context, memory);
-    followLeader(context, memory);
+    withAgent(context, config, memory, (agentContext, agent) => stopAgent(agentContext, agent));
+    stopSwarmComponents(context, memory);
+    breakStaleStreams(context, memory);
     answerError(context, command, lockedError);
   } else {
     withAgent(context, config, memory, (agentContext, agent) => dropTasks(agentContext, agent));
-    memory.manager = restartAlone(context, manager, managerOptions(config, memory));
+    memory.manager = restartAsNewCluster(context, manager, managerOptions(config, memory));
     context.note({ kind: 'answer', command, joined: identity });
   }
 }

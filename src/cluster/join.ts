@@ -13,11 +13,11 @@ import { advertisedAddress } from './address.ts';
 import {
   alreadyInSwarm,
   answerError,
+  deleteSwarmState,
   enterSwarm,
-  forgetSwarm,
   managerOptions,
   type NodeContext,
-  nextCall,
+  nextCallId,
 } from './identity.ts';
 import { isStoppedLocked, lockedError } from './lock.ts';
 import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from './types.ts';
@@ -55,7 +55,7 @@ export function beginJoin(
   }
   if (isStoppedLocked(memory)) {
     answerError(context, command, lockedError);
-    forgetSwarm(context, memory);
+    deleteSwarmState(context, memory);
     return;
   }
   if (parseJoinToken(token) === undefined) {
@@ -105,7 +105,7 @@ function begin(context: NodeContext, config: NodeConfig, memory: NodeMemory, sta
 }
 
 function sendRequest(context: NodeContext, config: NodeConfig, memory: NodeMemory, joining: Joining): void {
-  const id = nextCall(memory);
+  const id = nextCallId(memory);
   joining.call = id;
   joining.tries += 1;
   joining.refusal = undefined;

@@ -1,13 +1,13 @@
 // `docker swarm leave` (R-R136 to R-R139, R-R210). The swarm is not notified: the node's record stays, and a
 // manager that leaves with `--force` still counts towards the others' quorum.
 
-import { endAgent } from '../agent/agent.ts';
+import { stopAgent } from '../agent/agent.ts';
 import { callManager } from '../manager/manager.ts';
 import type { ManagerState } from '../manager/state.ts';
 import type { ControlReply } from '../model/calls.ts';
 import { millisecond, second } from '../model/duration.ts';
-import { answerError, forgetSwarm, type NodeContext, nextCall, withAgent } from './identity.ts';
-import { followLeader } from './logs.ts';
+import { answerError, deleteSwarmState, type NodeContext, nextCallId, withAgent } from './identity.ts';
+import { breakStaleStreams } from './logs.ts';
 import type { NodeConfig, NodeMemory } from './types.ts';
 
 /** How long the engine takes to stop its swarm components and remove its tasks' containers. */
@@ -49,7 +49,7 @@ function countManagers(
   memory: NodeMemory,
   command: number,
 ): void {
-  const id = nextCall(memory);
+  const id = nextCallId(memory);
   const limit = context.later(listTimeout, { kind: 'node.call-limit', call: id });
   memory.calls.set(id, { purpose: 'leave', command, limit });
   const call = { method: 'list', kind: 'node', id } as const;
@@ -78,15 +78,15 @@ export function refuseLeave(context: NodeContext, command: number, reply: Contro
 /** Stops the node without notifying the swarm: a manager that leaves with `--force` still counts (R-R137). */
 function stopNode(context: NodeContext, config: NodeConfig, memory: NodeMemory, command: number): void {
   memory.manager = undefined;
-  followLeader(context, memory);
+  breakStaleStreams(context, memory);
   memory.leaving = { command };
-  withAgent(context, config, memory, (agentContext, agent) => endAgent(agentContext, agent));
+  withAgent(context, config, memory, (agentContext, agent) => stopAgent(agentContext, agent));
   context.later(removalTime, { kind: 'node.leave-limit', command });
 }
 
 /** Completes a leave by deleting the machine's swarm state. */
 export function finishLeaving(context: NodeContext, memory: NodeMemory, command: number): void {
   if (memory.leaving?.command !== command) return;
-  forgetSwarm(context, memory);
+  deleteSwarmState(context, memory);
   context.note({ kind: 'answer', command, done: 'left' });
 }

@@ -7,9 +7,16 @@ import { requestKey, sendAnswer, sendConnected } from '../agent/network/serve.ts
 import type { Answer, PortAnswer, PortConnected, PortRequest } from '../model/traffic.ts';
 import { assert, unreachable } from '../sim/assert.ts';
 import type { Context } from '../sim/context.ts';
-import { avoid, type Backends, createBackends, judge, nextBackend, noteSuccess } from './backends.ts';
+import {
+  applyCheckResult,
+  avoidBackend,
+  type Backends,
+  createBackends,
+  nextBackend,
+  recordSuccess,
+} from './backends.ts';
 import { firstRetransmission, refuse } from './requests.ts';
-import { decide, type Failing, type Retries, statusOf } from './retries.ts';
+import { type BackendFailure, decideRetry, type Retries, statusOf } from './retries.ts';
 import type { SwarmTypes } from './types.ts';
 
 export interface LoadBalancerConfig {
@@ -150,7 +157,7 @@ function dispatch(
   config: LoadBalancerConfig,
   memory: LoadBalancerMemory,
   passed: Passed,
-  failure: Failing | undefined,
+  failure: BackendFailure | undefined,
 ): void {
   const next = nextBackend(memory, passed.failed, context.now());
   if (typeof next === 'number') sendToBackend(context, config, memory, next, passed);
@@ -243,10 +250,10 @@ function answered(
   if (pending.again !== undefined) context.cancel(pending.again);
   const { backend, passed, sentAt } = pending;
   if (passed === undefined) {
-    judge(config, memory, backend, outcome?.kind === 'response' && outcome.status < 400);
+    applyCheckResult(config, memory, backend, outcome?.kind === 'response' && outcome.status < 400);
   } else if (outcome?.kind === 'response') {
     const now = context.now();
-    noteSuccess(memory, backend);
+    recordSuccess(memory, backend);
     // Excludes the balancer's own TCP handshake with the backend from the processing time.
     const handshake = Math.max(0, now - sentAt - outcome.took);
     const took = Math.max(0, now - passed.takenAt - handshake);
@@ -264,18 +271,18 @@ function retry(
   config: LoadBalancerConfig,
   memory: LoadBalancerMemory,
   passed: Passed,
-  failure: Failing,
+  failure: BackendFailure,
 ): void {
   const backend = passed.failed.at(-1);
   assert(backend !== undefined, 'a backend has failed');
   const { timeout, connectTimeout = timeout, retries = 'none' } = config;
-  const decision = decide(retries, failure, passed.failed.length, connectTimeout);
+  const decision = decideRetry(retries, failure, passed.failed.length, connectTimeout);
   switch (decision.kind) {
     case 'again':
       context.later(decision.pause, { kind: 'balancer.retry', backend, passed });
       return;
     case 'next':
-      avoid(memory, backend, context.now());
+      avoidBackend(memory, backend, context.now());
       dispatch(context, config, memory, passed, failure);
       return;
     case 'give-up':
@@ -295,7 +302,7 @@ function fail(
   { retries = 'none' }: LoadBalancerConfig,
   memory: LoadBalancerMemory,
   passed: Passed,
-  failure: Failing | undefined,
+  failure: BackendFailure | undefined,
 ): void {
   const by = { taskId: '', name: context.host, host: context.host, client: passed.request.client };
   const took = context.now() - passed.takenAt;

@@ -50,7 +50,7 @@ export function readLocalNetworks(context: Context<SwarmTypes>): Map<string, Loc
  * `docker network create` with a driver that is local to the machine. The caller has checked that the name is
  * free.
  */
-export function makeLocalNetwork(
+export function createLocalNetwork(
   context: Context<SwarmTypes>,
   memory: NodeMemory,
   { network }: Extract<NodeCommand, { readonly kind: 'node.make-network' }>,
@@ -70,7 +70,7 @@ export function firstAddress({ subnet, range }: Pick<LocalNetwork, 'subnet' | 'r
   return formatIpv4(firstUsable({ subnet: parsed, ...(part !== undefined && { range: part }) }));
 }
 
-export function dropLocalNetwork(context: Context<SwarmTypes>, memory: NodeMemory, name: string): void {
+export function removeLocalNetwork(context: Context<SwarmTypes>, memory: NodeMemory, name: string): void {
   memory.localNetworks.delete(name);
   context.replace(prefix + name, []);
   syncSoon(context, memory);

@@ -30,7 +30,7 @@ export function readLock(context: NodeContext): string | undefined {
 }
 
 /** Locks the disk with the key in the cluster record. Call it after every manager event. */
-export function followLock(context: NodeContext, memory: NodeMemory): void {
+export function syncLock(context: NodeContext, memory: NodeMemory): void {
   const cluster = memory.manager?.store.tables.cluster.values().next().value;
   if (cluster === undefined || cluster.unlockKey === memory.lockKey) return;
   memory.lockKey = cluster.unlockKey;
@@ -38,7 +38,7 @@ export function followLock(context: NodeContext, memory: NodeMemory): void {
 }
 
 /** Removes the lock. Only managers are locked: a node with a worker certificate starts without a key. */
-export function unlockForGood(context: NodeContext, memory: NodeMemory): void {
+export function removeLock(context: NodeContext, memory: NodeMemory): void {
   if (memory.lockKey === '') return;
   memory.lockKey = '';
   writeLock(context, '');
@@ -51,7 +51,7 @@ function writeLock(context: NodeContext, key: string): void {
 }
 
 /** `docker swarm unlock`. Returns true if the key is correct and the node may resume (R-R215). */
-export function tryKey(
+export function tryUnlock(
   context: NodeContext,
   memory: NodeMemory,
   { command, key }: { readonly command: number; readonly key: string },

@@ -6,7 +6,7 @@ import { callManager } from '../manager/manager.ts';
 import type { ControlReply, LinesReply } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import type { CallError } from '../model/messages.ts';
-import { answerError, type NodeContext, nextCall } from './identity.ts';
+import { answerError, type NodeContext, nextCallId } from './identity.ts';
 import type { NodeCommand, NodeMemory, OpenLogs } from './types.ts';
 
 /** The timeout for a stream to open and, without `follow`, to end. */
@@ -20,7 +20,7 @@ export function openLogs(
   memory: NodeMemory,
   { command, request }: Extract<NodeCommand, { readonly kind: 'node.logs' }>,
 ): void {
-  const id = nextCall(memory);
+  const id = nextCallId(memory);
   const limit = context.later(streamTimeout, { kind: 'node.logs-limit', call: id });
   memory.logs.set(id, { command, follow: request.follow, sequence: 0, leader: undefined, limit });
   send(context, memory, { method: 'logs', id, request });
@@ -36,7 +36,7 @@ export function closeLogs(context: NodeContext, memory: NodeMemory, command: num
 }
 
 /** Relays lines to the client. If the stream is already closed, the close is sent to the broker again. */
-export function takeLines(context: NodeContext, memory: NodeMemory, reply: LinesReply): void {
+export function relayLines(context: NodeContext, memory: NodeMemory, reply: LinesReply): void {
   const { id, sequence, logs } = reply;
   const stream = memory.logs.get(id);
   if (stream === undefined) {
@@ -82,7 +82,7 @@ export function logsTimedOut(context: NodeContext, memory: NodeMemory, call: num
  * Breaks the streams whose broker is no longer the leader in this node's view, which is all of them if the
  * node has no manager any more.
  */
-export function followLeader(context: NodeContext, memory: NodeMemory): void {
+export function breakStaleStreams(context: NodeContext, memory: NodeMemory): void {
   for (const [id, stream] of memory.logs) {
     if (stream.leader !== undefined && stream.leader !== memory.manager?.raft.leader) {
       breakStream(context, memory, id, stream);

@@ -3,8 +3,8 @@
 
 import { handleAgent } from '../agent/agent.ts';
 import { keepContainer } from '../agent/container.ts';
-import { isQuery } from '../agent/network/needs.ts';
-import { type NodeTraffic, takeNetworkMessage } from '../agent/network/network.ts';
+import { isQuery } from '../agent/network/dependencies.ts';
+import { handleNetworkMessage, type NodeTraffic } from '../agent/network/network.ts';
 import { requestFrom } from '../agent/network/outgoing.ts';
 import { callManager, handleManager, replaceManager, restartManager } from '../manager/manager.ts';
 import type { ManagerRecord } from '../manager/peer.ts';
@@ -22,18 +22,18 @@ import {
   answerError,
   managerOptions,
   type NodeContext,
-  nextCall,
+  nextCallId,
   readIdentity,
   resumeAgent,
   withAgent,
 } from './identity.ts';
 import { changeImage, readImages } from './images.ts';
-import { beginSwarm, notManagerError } from './init.ts';
+import { handleInit, notManagerError } from './init.ts';
 import { beginJoin, joinAnswered, joinManagers, joinRetry, joinTimedOut, refuseConnection } from './join.ts';
 import { finishLeaving, leaveSwarm, refuseLeave } from './leave.ts';
-import { dropLocalNetwork, makeLocalNetwork, readLocalNetworks } from './local-networks.ts';
-import { followLock, readLock, tryKey } from './lock.ts';
-import { closeLogs, followLeader, logsAnswered, logsTimedOut, openLogs, takeLines } from './logs.ts';
+import { createLocalNetwork, readLocalNetworks, removeLocalNetwork } from './local-networks.ts';
+import { readLock, syncLock, tryUnlock } from './lock.ts';
+import { breakStaleStreams, closeLogs, logsAnswered, logsTimedOut, openLogs, relayLines } from './logs.ts';
 import {
   commandPullTimedOut,
   commandTransferEnded,
@@ -41,9 +41,16 @@ import {
   pullImage,
 } from './pull-command.ts';
 import { handleRequests, type RequestsContext, refuse, requestsContext } from './requests.ts';
-import { becomeManager, expelledWaited, noticeExpulsion, renew, renewalAnswered, roleSeen } from './role.ts';
+import {
+  becomeManager,
+  handleDesiredRole,
+  handleRemoval,
+  handleRemovalTimer,
+  renew,
+  renewalAnswered,
+} from './role.ts';
 import type { KeptNode, NodeCommand, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
-import { dropVolume, makeVolume, readVolumeInfo, readVolumes, writeVolume } from './volumes.ts';
+import { createVolume, readVolumeInfo, readVolumes, removeVolume, writeVolume } from './volumes.ts';
 
 /** The daemon's timeout for every request that needs a manager (R-R207). */
 const requestTimeout = 20 * second;
@@ -141,9 +148,9 @@ export function handleNode(
     case 'raft.healthy':
       if (memory.manager === undefined) return;
       handleManager(context, memory.manager, body, context.from);
-      followLeader(context, memory);
-      followLock(context, memory);
-      noticeExpulsion(context, memory);
+      breakStaleStreams(context, memory);
+      syncLock(context, memory);
+      handleRemoval(context, memory);
       return;
     case 'raft.check':
       // A joining manager answers health checks before it runs (R-R121).
@@ -213,7 +220,7 @@ export function handleNode(
       renew(context, memory);
       return;
     case 'node.expelled':
-      expelledWaited(context, config, memory, body.nodeId, body.again);
+      handleRemovalTimer(context, config, memory, body.nodeId, body.again);
       return;
     case 'node.leave-limit':
       finishLeaving(context, memory, body.command);
@@ -268,7 +275,7 @@ function handleNetwork(
   message: GossipMessage | NodeTraffic,
 ): void {
   withAgent(context, config, memory, (agentContext, agent) =>
-    takeNetworkMessage(agentContext, agent, context.from, message),
+    handleNetworkMessage(agentContext, agent, context.from, message),
   );
 }
 
@@ -291,7 +298,7 @@ function handleCommand(
 ): void {
   switch (command.kind) {
     case 'node.init':
-      beginSwarm(context, config, memory, command);
+      handleInit(context, config, memory, command);
       return;
     case 'node.join':
       beginJoin(context, config, memory, command);
@@ -300,7 +307,7 @@ function handleCommand(
       leaveSwarm(context, config, memory, command);
       return;
     case 'node.unlock':
-      if (!tryKey(context, memory, command)) return;
+      if (!tryUnlock(context, memory, command)) return;
       resume(context, config, memory);
       context.note({ kind: 'answer', command: command.command, done: 'unlocked' });
       return;
@@ -326,16 +333,16 @@ function handleCommand(
       changeImage(context, memory, command);
       return;
     case 'node.make-volume':
-      makeVolume(context, memory, command);
+      createVolume(context, memory, command);
       return;
     case 'node.drop-volume':
-      dropVolume(context, memory, command.name);
+      removeVolume(context, memory, command.name);
       return;
     case 'node.make-network':
-      makeLocalNetwork(context, memory, command);
+      createLocalNetwork(context, memory, command);
       return;
     case 'node.drop-network':
-      dropLocalNetwork(context, memory, command.name);
+      removeLocalNetwork(context, memory, command.name);
       return;
     case 'node.pruned':
       context.note({ kind: 'pruned', what: command.what });
@@ -367,7 +374,7 @@ function sendCall(
     answerError(context, command, notManagerError(memory));
     return;
   }
-  const id = nextCall(memory);
+  const id = nextCallId(memory);
   const limit = context.later(requestTimeout, { kind: 'node.call-limit', call: id });
   memory.calls.set(id, { purpose: 'command', command, limit });
   callManager(context, memory.manager, {
@@ -385,7 +392,7 @@ function handleReply(
   reply: ManagerReply,
 ): void {
   if (reply.method === 'control.lines') {
-    takeLines(context, memory, reply);
+    relayLines(context, memory, reply);
     return;
   }
   if (reply.method !== 'control.done' && reply.method !== 'control.failed') {
@@ -394,7 +401,7 @@ function handleReply(
       config,
       memory,
       (agentContext, agent) => handleAgent(agentContext, agent, { kind: 'agent.reply', reply }),
-      roleSeen,
+      handleDesiredRole,
     );
     return;
   }

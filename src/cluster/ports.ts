@@ -1,7 +1,7 @@
 // The port and packet size of each message, for firewall and MTU faults.
 
 import { defaultDataPathPort, defaultListenPort } from '../model/defaults.ts';
-import { overlayHeader } from '../model/traffic.ts';
+import { vxlanOverhead } from '../model/traffic.ts';
 import type { SwarmTypes } from './types.ts';
 
 const gossipPort = 7946;
@@ -46,5 +46,5 @@ export function portOf(body: SwarmTypes['body']): string {
  */
 export function packetOf(body: SwarmTypes['body']): number {
   if (body.kind !== 'overlay.answered' || body.answer.kind !== 'response') return 0;
-  return body.answer.packet + overlayHeader;
+  return body.answer.packet + vxlanOverhead;
 }

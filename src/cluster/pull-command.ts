@@ -3,8 +3,8 @@
 import { imageIdOf } from '../agent/local-images.ts';
 import { beginPull, type Pull, type PullContext, pullTimedOut, transferStarted } from '../agent/pull.ts';
 import type { PullMessage, PullReplyMessage, PullStartedMessage } from '../model/messages.ts';
-import { answerError, type NodeContext, nextCall } from './identity.ts';
-import { keepImage } from './images.ts';
+import { answerError, type NodeContext, nextCallId } from './identity.ts';
+import { storeImage } from './images.ts';
 import type { NodeCommand, NodeConfig, NodeMemory } from './types.ts';
 
 /** A pull with the command that waits for it. Plain data. */
@@ -15,7 +15,7 @@ export interface OpenPull extends Pull {
 function pullContext(context: NodeContext, { registry }: NodeConfig): PullContext {
   return {
     send: (message) => context.send(registry, message),
-    limit: ({ id }, delay) => context.later(delay, { kind: 'node.pull-limit', pull: id }),
+    startTimeout: ({ id }, delay) => context.later(delay, { kind: 'node.pull-limit', pull: id }),
     cancel: (timerId) => context.cancel(timerId),
   };
 }
@@ -26,7 +26,7 @@ export function pullImage(
   memory: NodeMemory,
   { command, image, auth }: Extract<NodeCommand, { readonly kind: 'node.pull' }>,
 ): void {
-  const id = nextCall(memory);
+  const id = nextCallId(memory);
   const { platform } = config.description;
   const message: PullMessage = { kind: 'registry.pull', id, image, auth, platform };
   memory.pulls.set(id, { command, ...beginPull(pullContext(context, config), message) });
@@ -64,7 +64,7 @@ export function commandTransferEnded(
     answerError(context, command, { code: 'Unknown', message: error });
     return true;
   }
-  keepImage(context, memory, message.image, digest);
+  storeImage(context, memory, message.image, digest);
   context.note({ kind: 'answer', command, image: { digest, platforms: [] } });
   return true;
 }

@@ -60,7 +60,7 @@ export interface Pending {
 export const firstRetransmission = second;
 
 /** The outcome of a request for its client. `silent`: it timed out. `unknown`: the name did not resolve. */
-export type Ending = Answer | { readonly kind: 'silent' } | { readonly kind: 'unknown' };
+export type RequestOutcome = Answer | { readonly kind: 'silent' } | { readonly kind: 'unknown' };
 
 export type RequestsTimer =
   | { readonly kind: 'requests.next'; readonly stream: number }
@@ -85,7 +85,7 @@ export type RequestsNote =
   | {
       readonly kind: 'request.ended';
       readonly stream: number;
-      readonly ending: Ending;
+      readonly ending: RequestOutcome;
       /** Microseconds it took. */
       readonly time: number;
     };
@@ -267,7 +267,7 @@ function end(
   context: RequestsContext,
   requests: Requests,
   id: number,
-  ending: Ending,
+  ending: RequestOutcome,
   handshake: number,
 ): void {
   const pending = requests.pending.get(id);

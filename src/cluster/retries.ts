@@ -11,11 +11,11 @@ import { unreachable } from '../sim/assert.ts';
  *   nginx's `proxy_next_upstream error timeout` and `fail_timeout`.
  * - `none`: nowhere. This is HAProxy's `retries 0`.
  */
-export type Retries = (typeof retryWays)[number];
-export const retryWays = ['same', 'next', 'none'] as const;
+export type Retries = (typeof retryPolicies)[number];
+export const retryPolicies = ['same', 'next', 'none'] as const;
 
 /** How a backend fails a request. */
-export type Failing =
+export type BackendFailure =
   /** It refuses the connection. */
   | 'refused'
   /** The connection attempt times out. */
@@ -32,7 +32,7 @@ export type Decision =
   | { readonly kind: 'give-up' };
 
 /** HAProxy: `CONN_RETRIES`. */
-export const mostRetries = 3;
+export const maxRetries = 3;
 /** HAProxy's delay before it retries a server that has refused, unless `timeout connect` is shorter. */
 const maxRetryDelay = second;
 
@@ -40,15 +40,15 @@ const maxRetryDelay = second;
  * Applies a retry policy to a failure.
  * @param attempts the number of attempts so far
  */
-export function decide(
+export function decideRetry(
   retries: Retries,
-  failure: Failing,
+  failure: BackendFailure,
   attempts: number,
   connectTimeout: number,
 ): Decision {
   switch (retries) {
     case 'same':
-      if (attempts > mostRetries) return { kind: 'give-up' };
+      if (attempts > maxRetries) return { kind: 'give-up' };
       if (failure === 'refused') return { kind: 'again', pause: Math.min(connectTimeout, maxRetryDelay) };
       return failure === 'unreachable' ? { kind: 'again', pause: 0 } : { kind: 'give-up' };
     case 'next':
@@ -64,13 +64,13 @@ const badGateway = 502;
 const serviceUnavailable = 503;
 const gatewayTimeout = 504;
 
-const haproxy: Readonly<Record<Failing, number>> = {
+const haproxy: Readonly<Record<BackendFailure, number>> = {
   refused: serviceUnavailable,
   unreachable: serviceUnavailable,
   closed: badGateway,
   silent: gatewayTimeout,
 };
-const nginx: Readonly<Record<Failing, number>> = {
+const nginx: Readonly<Record<BackendFailure, number>> = {
   refused: badGateway,
   unreachable: gatewayTimeout,
   closed: badGateway,
@@ -81,7 +81,7 @@ const nginx: Readonly<Record<Failing, number>> = {
  * The HTTP status for a client whose request has failed.
  * @param failure the last failure; undefined if no backend was available
  */
-export function statusOf(retries: Retries, failure: Failing | undefined): number {
+export function statusOf(retries: Retries, failure: BackendFailure | undefined): number {
   if (retries === 'next') return failure === undefined ? badGateway : nginx[failure];
   return failure === undefined ? serviceUnavailable : haproxy[failure];
 }

@@ -6,10 +6,10 @@ import { managerFiles } from '../manager/storage.ts';
 import type { ControlReply } from '../model/calls.ts';
 import { hour, millisecond, second } from '../model/duration.ts';
 import type { Node } from '../model/objects.ts';
-import { type NodeContext, nextCall, setIdentity } from './identity.ts';
+import { type NodeContext, nextCallId, setIdentity } from './identity.ts';
 import { joinManagers } from './join.ts';
-import { unlockForGood } from './lock.ts';
-import { followLeader } from './logs.ts';
+import { removeLock } from './lock.ts';
+import { breakStaleStreams } from './logs.ts';
 import type { Identity, NodeConfig, NodeMemory } from './types.ts';
 
 /** The delay before the first certificate request. */
@@ -23,7 +23,7 @@ const replyTimeout = 5 * second;
 const removedWait = 16 * second;
 
 /** Starts a certificate renewal if the swarm's record of this node has a different desired role. */
-export function roleSeen(context: NodeContext, memory: NodeMemory, node: Node): void {
+export function handleDesiredRole(context: NodeContext, memory: NodeMemory, node: Node): void {
   const { identity, renewal } = memory;
   if (identity === undefined || renewal?.wanted === node.spec.role) return;
   // The role may have changed back before the node got its certificate.
@@ -39,7 +39,7 @@ export function renew(context: NodeContext, memory: NodeMemory): void {
   const { identity, renewal } = memory;
   if (identity === undefined || renewal === undefined) return;
   const hasFailed = renewal.call !== 0;
-  const id = nextCall(memory);
+  const id = nextCallId(memory);
   renewal.call = id;
   renewal.attempt += 1;
   renewal.timer = context.later(replyTimeout, { kind: 'node.renew' });
@@ -89,7 +89,7 @@ export function renewalAnswered(
   setIdentity(context, memory, { ...identity, nodeId, role });
   if (role === 'worker') {
     dropManager(context, memory);
-    unlockForGood(context, memory);
+    removeLock(context, memory);
   } else {
     const [manager] = managers;
     if (manager !== undefined && memory.manager === undefined) {
@@ -102,7 +102,7 @@ export function renewalAnswered(
 /** Stops the manager and deletes its Raft data. */
 function dropManager(context: NodeContext, memory: NodeMemory): void {
   memory.manager = undefined;
-  followLeader(context, memory);
+  breakStaleStreams(context, memory);
   if (memory.joining !== undefined) context.cancel(memory.joining.timer);
   memory.joining = undefined;
   for (const file of managerFiles) context.replace(file, []);
@@ -113,7 +113,7 @@ function dropManager(context: NodeContext, memory: NodeMemory): void {
  * Stops a manager that has learned of its removal from the Raft group. The node then waits for the worker
  * role. Call it after every manager event.
  */
-export function noticeExpulsion(context: NodeContext, memory: NodeMemory): void {
+export function handleRemoval(context: NodeContext, memory: NodeMemory): void {
   if (memory.manager?.expelled !== true || memory.identity === undefined) return;
   dropManager(context, memory);
   const { nodeId } = memory.identity;
@@ -124,7 +124,7 @@ export function noticeExpulsion(context: NodeContext, memory: NodeMemory): void 
  * After the first wait, a removed manager requests a worker certificate. After the second, it rejoins the
  * Raft group if it still has the manager role.
  */
-export function expelledWaited(
+export function handleRemovalTimer(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,

@@ -42,7 +42,7 @@ const networkDrivers = ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'
 const gibibyte = 1024 ** 3;
 
 /** What a machine's agent reports about it. */
-export function describe(machine: MachineShape): NodeDescription {
+export function describeMachine(machine: MachineShape): NodeDescription {
   return {
     hostname: machine.name,
     platform: machine.platform ?? { architecture: 'x86_64', os: 'linux' },

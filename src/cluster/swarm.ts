@@ -29,7 +29,7 @@ import type { RequestsNote, Stream } from './requests.ts';
 import {
   addressOf,
   type ClusterShape,
-  describe,
+  describeMachine,
   type MachineShape,
   outsideAddressOf,
   registryHost,
@@ -142,7 +142,7 @@ export class Swarm {
    * Replays the whole run up to now in a new swarm.
    * @param onInput called with that swarm before each input is replayed
    */
-  again(onInput: (swarm: Swarm) => void): void {
+  replay(onInput: (swarm: Swarm) => void): void {
     const swarm = new Swarm(new World(swarmProgram, this.world.seed), this.#preVote);
     swarm.#machines.push(...this.#machines);
     for (const entry of this.world.journal) {
@@ -195,7 +195,7 @@ export class Swarm {
   }
 
   /** Whether a scheduled input is still in the future, such as the restart of a machine. */
-  get isExpecting(): boolean {
+  get hasScheduledInputs(): boolean {
     const { journal, now } = this.world;
     for (; this.#journalCursor < journal.length; this.#journalCursor++) {
       this.#lastInputAt = Math.max(this.#lastInputAt, journal[this.#journalCursor]?.at ?? 0);
@@ -210,7 +210,7 @@ export class Swarm {
     const config: NodeConfig = {
       role: 'node',
       addr: addressOf(this.#machines.length),
-      description: describe(machine),
+      description: describeMachine(machine),
       raft: { preVote: this.#preVote },
       images: isFirst ? createBehaviours() : copyBehaviours(this.#registry.images),
       registry: registryHost,
@@ -221,7 +221,7 @@ export class Swarm {
   }
 
   /** Registers the machines of a replayed run. The inputs that add them are in its journal. */
-  meet(machines: readonly MachineShape[]): void {
+  registerMachines(machines: readonly MachineShape[]): void {
     for (const machine of machines.slice(this.#machines.length)) this.#machines.push(machine);
   }
 
@@ -271,7 +271,7 @@ export class Swarm {
   }
 
   /** Whether a stream has requests in flight. A machine that goes down loses its requests. */
-  areUnderWay(host: string, number: number): boolean {
+  hasRequestsInFlight(host: string, number: number): boolean {
     const state = this.world.stateOf(host);
     if (state?.role !== 'node' && state?.role !== 'client') return false;
     for (const { stream } of state.requests?.pending.values() ?? []) if (stream === number) return true;
@@ -320,20 +320,20 @@ export class Swarm {
   }
 
   /** Sends a node a command that has no answer. */
-  order(host: string, body: Exclude<NodeCommand, CommandWithAnswer>): void {
+  postCommand(host: string, body: Exclude<NodeCommand, CommandWithAnswer>): void {
     this.world.inject({ kind: 'command', host, body });
     this.world.runUntil(this.world.now);
   }
 
   /** Sends a node a command. Returns the ID of its answer. */
-  type(host: string, command: WithoutCommand<CommandWithAnswer>): number {
+  sendCommand(host: string, command: WithoutCommand<CommandWithAnswer>): number {
     this.#lastCommand += 1;
     this.world.inject({ kind: 'command', host, body: { ...command, command: this.#lastCommand } });
     return this.#lastCommand;
   }
 
   /** Discards the answer to a command, whether it has arrived or arrives later. */
-  forgetAnswer(command: number): void {
+  discardAnswer(command: number): void {
     if (!this.#answers.delete(command)) this.#discarded.add(command);
   }
 
@@ -360,7 +360,7 @@ export class Swarm {
    * the end of the stream.
    */
   openLogs(host: string, request: LogRequest): number {
-    const stream = this.type(host, { kind: 'node.logs', request });
+    const stream = this.sendCommand(host, { kind: 'node.logs', request });
     this.#lines.set(stream, []);
     return stream;
   }
@@ -385,8 +385,8 @@ export class Swarm {
   }
 
   /** Sends a control call from a node and runs the world until the answer arrives, at most 20 s (R-R207). */
-  ask(host: string, call: WithoutId<ControlCall>): ControlResult {
-    const answer = this.#await(host, this.type(host, { kind: 'node.call', call }));
+  call(host: string, call: WithoutId<ControlCall>): ControlResult {
+    const answer = this.#await(host, this.sendCommand(host, { kind: 'node.call', call }));
     if ('error' in answer) throw new CallFailure(answer.error.code, answer.error.message);
     assert('reply' in answer, 'a call is answered with a reply');
     const { reply } = answer;
@@ -396,12 +396,12 @@ export class Swarm {
 
   /** `docker swarm init` at a node. */
   init(host: string): void {
-    this.#awaitSuccess(host, this.type(host, { kind: 'node.init', forceNewCluster: false }));
+    this.#awaitSuccess(host, this.sendCommand(host, { kind: 'node.init', forceNewCluster: false }));
   }
 
   /** `docker swarm join` at a node, towards a manager. */
   join(host: string, manager: string, token: string, availability: Availability = 'active'): void {
-    this.#awaitSuccess(host, this.type(host, { kind: 'node.join', manager, token, availability }));
+    this.#awaitSuccess(host, this.sendCommand(host, { kind: 'node.join', manager, token, availability }));
   }
 
   #awaitSuccess(host: string, command: number): void {
@@ -416,7 +416,7 @@ export class Swarm {
   #await(host: string, command: number): NodeAnswer {
     this.runUntil(() => this.#answers.has(command) || !this.world.isUp(host), answerTimeout);
     const answer = this.answerTo(command);
-    if (answer === undefined) throw new CallFailure('Unavailable', noDaemon);
+    if (answer === undefined) throw new CallFailure('Unavailable', noDaemonMessage);
     return answer;
   }
 
@@ -502,7 +502,7 @@ export class Swarm {
 }
 
 /** What a client prints if no engine answers. */
-export const noDaemon =
+export const noDaemonMessage =
   'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?';
 /** A little longer than a node takes to answer with a deadline error. */
 const answerTimeout = 21 * second;

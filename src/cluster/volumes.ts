@@ -65,7 +65,7 @@ export function readVolumeInfo(context: Context<SwarmTypes>): Map<string, Volume
 }
 
 /** Creates a volume or directory if it does not exist. */
-export function demandVolume(context: Context<SwarmTypes>, memory: NodeMemory, name: string): void {
+export function ensureVolume(context: Context<SwarmTypes>, memory: NodeMemory, name: string): void {
   if (memory.volumes.has(name)) return;
   if (!name.startsWith('/')) {
     memory.volumeInfo.set(name, { createdAt: context.now(), driver: 'local', options: [], labels: [] });
@@ -74,7 +74,7 @@ export function demandVolume(context: Context<SwarmTypes>, memory: NodeMemory, n
 }
 
 /** `docker volume create`: an existing volume stays as it is. */
-export function makeVolume(
+export function createVolume(
   context: Context<SwarmTypes>,
   memory: NodeMemory,
   { name, options, labels }: Extract<NodeCommand, { readonly kind: 'node.make-volume' }>,
@@ -85,7 +85,7 @@ export function makeVolume(
 }
 
 /** `docker volume rm`. The caller has checked that no container uses the volume. */
-export function dropVolume(context: Context<SwarmTypes>, memory: NodeMemory, name: string): void {
+export function removeVolume(context: Context<SwarmTypes>, memory: NodeMemory, name: string): void {
   memory.volumes.delete(name);
   memory.volumeInfo.delete(name);
   context.replace(prefix + name, []);

@@ -23,7 +23,7 @@ export interface Address {
  * @param flags the global flags
  * @throws CommandFailure for conflicting flags
  */
-export function addressOf(flags: Flags, host: DockerHost): Address {
+export function resolveAddress(flags: Flags, host: DockerHost): Address {
   const hosts = flags.list('host');
   if (hosts.length > 0 && flags.changed('context')) {
     throw new CommandFailure('conflicting options: cannot specify both --host and --context');

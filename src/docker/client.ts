@@ -4,9 +4,9 @@ import type { Fiber } from '../engine/fiber.ts';
 import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
 import { encodeJson, readJson } from '../engine/json.ts';
 import { escapeQuery } from '../engine/query.ts';
-import { type Abilities, isOlder } from './abilities.ts';
 import type { Address } from './address.ts';
-import { Absent, CommandFailure, DaemonError } from './failure.ts';
+import { type DaemonFeatures, isOlder } from './daemon-features.ts';
+import { CommandFailure, DaemonError, NotFoundError } from './failure.ts';
 
 /** The highest API version that this client supports. */
 export const clientApiVersion = '1.50';
@@ -20,9 +20,9 @@ export interface Client {
   /** Why the engine's address could not be resolved; every request fails with it. */
   readonly failure: string | undefined;
   /** An API version that overrides negotiation. */
-  readonly demanded: string | undefined;
+  readonly pinnedVersion: string | undefined;
   /** The cached result of the first ping. */
-  abilities: Abilities | undefined;
+  features: DaemonFeatures | undefined;
 }
 
 export interface Query {
@@ -44,20 +44,20 @@ export function createClient(
   { address, endpoint, failure }: Address,
   pinnedVersion: string | undefined,
 ): Client {
-  return { address, endpoint, failure, demanded: pinnedVersion, abilities: undefined };
+  return { address, endpoint, failure, pinnedVersion, features: undefined };
 }
 
 /** Pings the engine once and caches the result. An unreachable engine is assumed to have the newest API. */
-export function* abilitiesOf(client: Client): Fiber<Abilities> {
-  client.abilities ??= yield* ping(client);
-  return client.abilities;
+export function* fetchDaemonFeatures(client: Client): Fiber<DaemonFeatures> {
+  client.features ??= yield* ping(client);
+  return client.features;
 }
 
-function* ping(client: Client): Fiber<Abilities> {
-  const newest = client.demanded ?? clientApiVersion;
+function* ping(client: Client): Fiber<DaemonFeatures> {
+  const newest = client.pinnedVersion ?? clientApiVersion;
   // An unreachable engine counts as experimental, unless its address could not even be resolved.
   const experimental = client.failure === undefined;
-  const unknown: Abilities = { version: newest, experimental, swarm: undefined, system: undefined };
+  const unknown: DaemonFeatures = { version: newest, experimental, swarm: undefined, osType: undefined };
   try {
     let response = yield* transmit(client, 'HEAD', '/_ping');
     if (response.status !== 200 && response.status !== 500)
@@ -65,13 +65,13 @@ function* ping(client: Client): Fiber<Abilities> {
     const { headers, status } = response;
     const offered = headers.get('api-version');
     const serverVersion = offered ?? (status === 200 ? fallbackVersion : newest);
-    const version = client.demanded ?? (isOlder(serverVersion, newest) ? serverVersion : newest);
+    const version = client.pinnedVersion ?? (isOlder(serverVersion, newest) ? serverVersion : newest);
     if (status !== 200) return { ...unknown, version };
     return {
       version,
       experimental: headers.get('docker-experimental') === 'true',
       swarm: headers.get('swarm'),
-      system: headers.get('ostype'),
+      osType: headers.get('ostype'),
     };
   } catch (error) {
     if (error instanceof CommandFailure) return unknown;
@@ -84,17 +84,17 @@ function* ping(client: Client): Fiber<Abilities> {
  * @throws DaemonError for an error response, CommandFailure if there is no response
  */
 export function* call(client: Client, { method, path, query, body, headers }: ApiRequest): Fiber<Response> {
-  const { version } = yield* abilitiesOf(client);
+  const { version } = yield* fetchDaemonFeatures(client);
   const target = `/v${version}${encodePath(path)}${encodeQuery(query)}`;
   const response = yield* transmit(client, method, target, body, headers);
   if (response.status >= 200 && response.status < 400) return response;
-  const text = errorMessage(client, target, response, yield* textOf(response));
-  throw response.status === 404 ? new Absent(text) : new DaemonError(text);
+  const text = errorMessage(client, target, response, yield* readBodyText(response));
+  throw response.status === 404 ? new NotFoundError(text) : new DaemonError(text);
 }
 
 /** GETs a JSON response. Its shape is not validated; `src/engine/api.ts` declares the types. */
 export function* fetchJson<T>(client: Client, path: string, query?: Query): Fiber<T> {
-  return parseAnswer(yield* fetchText(client, path, query));
+  return parseResponse(yield* fetchText(client, path, query));
 }
 
 /** GETs a JSON list. Go encodes a nil slice as `null`, which becomes an empty list. */
@@ -105,11 +105,11 @@ export function* fetchList<T>(client: Client, path: string, query?: Query): Fibe
 /** GETs a response body as unparsed text. */
 export function* fetchText(client: Client, path: string, query?: Query): Fiber<string> {
   const optionalQuery = query === undefined ? {} : { query };
-  return yield* textOf(yield* call(client, { method: 'GET', path, ...optionalQuery }));
+  return yield* readBodyText(yield* call(client, { method: 'GET', path, ...optionalQuery }));
 }
 
 export function* postJson<T>(client: Client, path: string, body: unknown, query: Query = {}): Fiber<T> {
-  return parseAnswer(yield* textOf(yield* call(client, { method: 'POST', path, query, body })));
+  return parseResponse(yield* readBodyText(yield* call(client, { method: 'POST', path, query, body })));
 }
 
 /** Sends a request and ignores the response body. */
@@ -118,7 +118,7 @@ export function* send(client: Client, request: ApiRequest): Fiber<void> {
 }
 
 /** @throws CommandFailure for invalid JSON */
-export function parseAnswer<T>(text: string): T {
+export function parseResponse<T>(text: string): T {
   try {
     // The engine is trusted to send the declared shape.
     return readJson(text) as T;
@@ -142,19 +142,19 @@ function jsonFailure(text: string): string {
 }
 
 /** Reads a whole response body, including a streamed one. */
-export function* textOf({ body }: Response): Fiber<string> {
+export function* readBodyText({ body }: Response): Fiber<string> {
   if (typeof body === 'string') return body;
   const decoder = new TextDecoder();
   let text = '';
   for (;;) {
-    const chunk = yield* nextPiece(body);
+    const chunk = yield* readChunk(body);
     if (chunk === undefined) return text + decoder.decode();
     text += decoder.decode(chunk, { stream: true });
   }
 }
 
 /** @throws CommandFailure if the connection is lost */
-export function* nextPiece(stream: Stream): Fiber<Uint8Array | undefined> {
+export function* readChunk(stream: Stream): Fiber<Uint8Array | undefined> {
   try {
     return yield* stream.next();
   } catch (error) {

@@ -16,7 +16,7 @@ export interface Command {
   readonly short: string;
   readonly long?: string;
   /** The "Aliases" line of help: `docker node ls, docker node list`. */
-  readonly spellings?: string;
+  readonly aliasesHelp?: string;
   readonly examples?: string;
   /** The allowed number of arguments. Default: any number. */
   readonly arity?: Arity;
@@ -24,7 +24,7 @@ export interface Command {
   /** If false, flag parsing stops at the first argument. */
   readonly interspersed?: false;
   /** Disables flag parsing: everything after the command name is an argument. */
-  readonly takesAll?: true;
+  readonly disableFlagParsing?: true;
   readonly commands?: readonly Command[];
   /** Absent for groups, which print their help. */
   readonly run?: (invocation: Invocation) => Fiber<number>;
@@ -57,26 +57,26 @@ export interface Invocation {
 
 /** The minimum and maximum number of arguments. */
 export interface Arity {
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   /** Report a violation with cobra's short message, without the usage. */
   readonly terse?: true;
 }
 
 export function exactly(count: number): Arity {
-  return { least: count, most: count };
+  return { min: count, max: count };
 }
 
 export function atLeast(least: number): Arity {
-  return { least, most: Number.POSITIVE_INFINITY };
+  return { min: least, max: Number.POSITIVE_INFINITY };
 }
 
 export function atMost(most: number): Arity {
-  return { least: 0, most };
+  return { min: 0, max: most };
 }
 
 export function between(least: number, most: number): Arity {
-  return { least, most };
+  return { min: least, max: most };
 }
 
 export const noArguments: Arity = exactly(0);

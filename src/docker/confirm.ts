@@ -6,11 +6,11 @@ import type { DockerHost } from './process.ts';
 /** Prompts the user. Only `y` or `Y` confirms. */
 export function* confirm(question: string, host: DockerHost): Fiber<boolean> {
   host.out(`${question}\nAre you sure you want to continue? [y/N] `);
-  return (yield* answerOf(host)).trim().toLowerCase() === 'y';
+  return (yield* readInputLine(host)).trim().toLowerCase() === 'y';
 }
 
 /** Reads one line of standard input, waiting for the user on a terminal. */
-export function* answerOf({ ask, stdin }: DockerHost): Fiber<string> {
+export function* readInputLine({ ask, stdin }: DockerHost): Fiber<string> {
   const [line = ''] = (ask === undefined ? stdin() : yield* ask()).split('\n');
   return line;
 }

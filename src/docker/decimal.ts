@@ -4,7 +4,7 @@
 const maxPrecision = 100;
 
 /** Formats `value` with `decimals` digits after the point. */
-export function fixed(value: number, decimals: number): string {
+export function formatFixed(value: number, decimals: number): string {
   const [whole = '', fraction = ''] = Math.abs(value).toFixed(maxPrecision).split('.');
   const digits = whole + fraction.slice(0, decimals);
   const rest = fraction.slice(decimals);

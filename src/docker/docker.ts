@@ -3,15 +3,15 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import { assert } from '../sim/assert.ts';
-import { isOlder } from './abilities.ts';
-import { addressOf, configFolder } from './address.ts';
-import { abilitiesOf, type Client, createClient } from './client.ts';
+import { configFolder, resolveAddress } from './address.ts';
+import { type Client, createClient, fetchDaemonFeatures } from './client.ts';
 import { type Arity, type Command, flagsOf, type Invocation, subcommand } from './command.ts';
+import { isOlder } from './daemon-features.ts';
 import { CommandFailure, failureText } from './failure.ts';
 import { type Flags, readFlags } from './flags.ts';
 import { helpText, usageLine } from './help.ts';
 import { Interrupted, untilInterrupted } from './interrupt.ts';
-import { allArguments, findCommand, type Parsed, parseWords } from './parse.ts';
+import { allArguments, findCommand, type ParsedArgs, parseCommandLine } from './parse.ts';
 import type { DockerHost } from './process.ts';
 import { rootCommand } from './root.ts';
 
@@ -41,7 +41,7 @@ function* run(args: readonly string[], host: DockerHost): Fiber<number> {
   const root = rootCommand(configFolder(host.env));
   const global = readGlobal(args, root, host);
   const { flags, words, help } = global;
-  const client = createClient(addressOf(flags, host), host.env.get('DOCKER_API_VERSION') || undefined);
+  const client = createClient(resolveAddress(flags, host), host.env.get('DOCKER_API_VERSION') || undefined);
   if (words[0] === helpCommand.name) return yield* helpTopic(root, words.slice(1), client, host);
   if (isCommand(root, words[0])) return yield* findAndRun(root, global, client, host);
   if (!help && flags.on('version')) {
@@ -53,7 +53,7 @@ function* run(args: readonly string[], host: DockerHost): Fiber<number> {
     throw new CommandFailure(`docker: unknown command: docker ${words[0]}\n\n${hint}`);
   }
   const print = help ? host.out : host.err;
-  print(helpText('docker', root, yield* abilitiesOf(client), new Set(flags.given)));
+  print(helpText('docker', root, yield* fetchDaemonFeatures(client), new Set(flags.given)));
   return 0;
 }
 
@@ -68,13 +68,13 @@ function isCommand(root: Command, word = ''): boolean {
 interface GlobalArgs {
   readonly flags: Flags;
   readonly words: readonly string[];
-  readonly help: Parsed['help'];
+  readonly help: ParsedArgs['help'];
 }
 
 /** @throws CommandFailure for invalid flags */
 function readGlobal(args: readonly string[], root: Command, host: DockerHost): GlobalArgs {
   const known = flagsOf(root);
-  const front = parseWords(args, known, false, host);
+  const front = parseCommandLine(args, known, false, host);
   const level = readFlags(known, front.given).text('log-level');
   if (!logLevels.includes(level)) throw new CommandFailure(`Unable to parse logging level: ${level}`);
   host.err(shortHelpNote.repeat(front.shortHelps));
@@ -83,7 +83,7 @@ function readGlobal(args: readonly string[], root: Command, host: DockerHost): G
     return { flags: readFlags(known, front.given), words: front.args, help: front.help };
   }
   // Without a command, docker also parses the remaining arguments for global flags.
-  const rest = parseWords(front.args, known, true, host);
+  const rest = parseCommandLine(front.args, known, true, host);
   if (rest.failure !== undefined) throw flagFailure('docker', root, rest.failure);
   host.out(shortHelpNote.repeat(rest.shortHelps));
   const flags = readFlags(known, mergeFlagValues(front.given, rest.given));
@@ -97,7 +97,7 @@ function* findAndRun(
   host: DockerHost,
 ): Fiber<number> {
   const { chain, between, words } = findCommand(root, all);
-  const { failure, help: helpRequested, shortHelps } = parseWords(between, [], true, host);
+  const { failure, help: helpRequested, shortHelps } = parseCommandLine(between, [], true, host);
   // Cobra reports a bad flag between command names without the usage text.
   if (failure !== undefined) throw new CommandFailure(failure);
   // Docker parses these flags three times, and prints the notice each time.
@@ -107,7 +107,7 @@ function* findAndRun(
 }
 
 /** Merges the flag values of two parses, keeping their order. */
-function mergeFlagValues(first: Parsed['given'], second: Parsed['given']): Parsed['given'] {
+function mergeFlagValues(first: ParsedArgs['given'], second: ParsedArgs['given']): ParsedArgs['given'] {
   const names = new Set([...first.keys(), ...second.keys()]);
   return new Map([...names].map((name) => [name, [...(first.get(name) ?? []), ...(second.get(name) ?? [])]]));
 }
@@ -135,15 +135,15 @@ function* runCommand(
   const command = chain.at(-1);
   assert(command !== undefined, 'a command line names a command');
   const parsed =
-    command.takesAll === true
+    command.disableFlagParsing === true
       ? allArguments(words)
-      : parseWords(words, flagsOf(command), command.interspersed !== false, host);
+      : parseCommandLine(words, flagsOf(command), command.interspersed !== false, host);
   const tooNew = yield* unsupported(chain, parsed.help ? new Map() : parsed.given, client);
   if (parsed.help && parsed.failure === undefined) {
     if (tooNew !== undefined) host.out(`${tooNew}\n`);
     else {
       host.out(shortHelpNote.repeat(parsed.shortHelps));
-      host.out(helpText(path, command, yield* abilitiesOf(client), new Set(parsed.given.keys())));
+      host.out(helpText(path, command, yield* fetchDaemonFeatures(client), new Set(parsed.given.keys())));
     }
     return 0;
   }
@@ -152,7 +152,7 @@ function* runCommand(
   if (command.run === undefined) {
     const [word] = parsed.args;
     if (word !== undefined) throw usageFailure(path, command, `docker: unknown command: ${path} ${word}`);
-    host.err(helpText(path, command, yield* abilitiesOf(client)));
+    host.err(helpText(path, command, yield* fetchDaemonFeatures(client)));
     return 0;
   }
   for (const flag of flagsOf(command)) {
@@ -193,7 +193,7 @@ function* unsupported(
   if (flags.length === 0 && chain.every(({ version, experimental }) => !version && !experimental)) {
     return undefined;
   }
-  const { version: apiVersion, experimental } = yield* abilitiesOf(client);
+  const { version: apiVersion, experimental } = yield* fetchDaemonFeatures(client);
   if (!experimental && chain.some((part) => part.experimental)) {
     return `${pathOf(chain)} is only supported on a Docker daemon with experimental features enabled`;
   }
@@ -219,16 +219,16 @@ function* helpTopic(
   host: DockerHost,
 ): Fiber<number> {
   const path = `docker ${helpCommand.name}`;
-  const { args, failure, help, shortHelps } = parseWords(words, [], true, host);
+  const { args, failure, help, shortHelps } = parseCommandLine(words, [], true, host);
   if (failure !== undefined) throw flagFailure(path, helpCommand, failure);
   if (help) {
     host.out(shortHelpNote.repeat(shortHelps));
-    host.out(helpText(path, helpCommand, yield* abilitiesOf(client)));
+    host.out(helpText(path, helpCommand, yield* fetchDaemonFeatures(client)));
     return 0;
   }
   const { chain, words: unknown } = findCommand(root, args);
   if (unknown.length > 0) throw new CommandFailure(`unknown help topic: ${unknown.join(' ')}`);
-  host.out(helpText(pathOf(chain), chain.at(-1) ?? root, yield* abilitiesOf(client)));
+  host.out(helpText(pathOf(chain), chain.at(-1) ?? root, yield* fetchDaemonFeatures(client)));
   return 0;
 }
 
@@ -244,7 +244,7 @@ function usageFailure(path: string, command: Command, text: string, exitCode = 1
 
 function argumentFailure(path: string, command: Command, count: number): CommandFailure | undefined {
   const { arity } = command;
-  if (arity === undefined || (count >= arity.least && count <= arity.most)) return undefined;
+  if (arity === undefined || (count >= arity.min && count <= arity.max)) return undefined;
   if (arity.terse === true) return new CommandFailure(terseArityMessage(arity, count));
   const [rule, hint] = arityMessage(arity);
   const usage = `Usage:  ${usageLine(path, command)}`;
@@ -253,20 +253,20 @@ function argumentFailure(path: string, command: Command, count: number): Command
 }
 
 /** The arity message and the first word of the help hint, which docker 28.2.2 spells in three ways (0.3). */
-function arityMessage({ least, most }: Arity): readonly [rule: string, hint: string] {
-  if (most === 0) return ['accepts no arguments', 'Run'];
-  if (least === most) return [`requires ${least} ${argumentWord(least)}`, 'Run'];
-  if (most === Number.POSITIVE_INFINITY) return [`requires at least ${least} ${argumentWord(least)}`, 'See'];
-  if (least === 0) return [`requires at most ${most} ${argumentWord(most)}`, 'SRun'];
-  return [`requires at least ${least} and at most ${most} ${argumentWord(most)}`, 'Run'];
+function arityMessage({ min, max }: Arity): readonly [rule: string, hint: string] {
+  if (max === 0) return ['accepts no arguments', 'Run'];
+  if (min === max) return [`requires ${min} ${argumentWord(min)}`, 'Run'];
+  if (max === Number.POSITIVE_INFINITY) return [`requires at least ${min} ${argumentWord(min)}`, 'See'];
+  if (min === 0) return [`requires at most ${max} ${argumentWord(max)}`, 'SRun'];
+  return [`requires at least ${min} and at most ${max} ${argumentWord(max)}`, 'Run'];
 }
 
 /** Cobra's default arity messages, which some commands use unchanged. */
-function terseArityMessage({ least, most }: Arity, count: number): string {
-  if (least === most) return `accepts ${least} arg(s), received ${count}`;
-  return count < least
-    ? `requires at least ${least} arg(s), only received ${count}`
-    : `accepts at most ${most} arg(s), received ${count}`;
+function terseArityMessage({ min, max }: Arity, count: number): string {
+  if (min === max) return `accepts ${min} arg(s), received ${count}`;
+  return count < min
+    ? `requires at least ${min} arg(s), only received ${count}`
+    : `accepts at most ${max} arg(s), received ${count}`;
 }
 
 function argumentWord(count: number): string {

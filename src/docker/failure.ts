@@ -20,7 +20,7 @@ export class CommandFailure extends Error {
 export class DaemonError extends CommandFailure {}
 
 /** The engine returned status 404. */
-export class Absent extends DaemonError {}
+export class NotFoundError extends DaemonError {}
 
 /** The message to print for an expected error. Rethrows any other error. */
 export function failureText(error: unknown): string {
@@ -35,7 +35,7 @@ export function failureText(error: unknown): string {
  * Runs a fiber.
  * @throws CommandFailure with `prefix` before the message, if the fiber fails
  */
-export function* explaining<R>(prefix: string, fiber: Fiber<R>): Fiber<R> {
+export function* withErrorPrefix<R>(prefix: string, fiber: Fiber<R>): Fiber<R> {
   try {
     return yield* fiber;
   } catch (error) {

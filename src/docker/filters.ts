@@ -1,6 +1,6 @@
 // Parsing of `--filter` and its API encoding: a map from keys to the values that match.
 
-import { compareText } from './human.ts';
+import { compareText } from './format.ts';
 
 /** Values by key, as the API takes them. */
 export type Filters = ReadonlyMap<string, ReadonlySet<string>>;

@@ -6,14 +6,14 @@ import { parseDuration } from '../model/duration.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { type Integer, integerOf } from '../model/integer.ts';
 import { quote } from '../model/quote.ts';
+import { readCsvFields } from './csv.ts';
 import type { DockerHost } from './process.ts';
-import { readFields } from './record.ts';
 
-export interface Kind {
+export interface FlagType {
   /** The type name shown in help; empty for boolean flags. */
   readonly name: string;
   /** The value used if none is given (pflag's NoOptDefVal). Such a flag takes a value only with `=`. */
-  readonly bare?: string;
+  readonly noOptDefault?: string;
   /** Defaults are quoted in help. */
   readonly quoted?: true;
   /**
@@ -26,11 +26,11 @@ export interface Kind {
 export interface Flag {
   readonly name: string;
   readonly shorthand?: string;
-  readonly kind: Kind;
+  readonly kind: FlagType;
   /** The help text, with docker's own line breaks. It is wrapped when printed. */
   readonly usage: string;
   /** The default value, shown in help. If absent, the default is the empty string. */
-  readonly initial?: string;
+  readonly defaultValue?: string;
   /** Not in help. */
   readonly hidden?: true;
   /** Printed when the flag is used: `Flag --x has been deprecated, <this>`. */
@@ -46,19 +46,19 @@ export interface Flag {
 function acceptAny(): void {}
 
 /** Accepts any string. `name` is the type name shown in help. */
-export function text(name: string): Kind {
+export function text(name: string): FlagType {
   return { name, check: acceptAny };
 }
 
-export const string: Kind = { name: 'string', quoted: true, check: acceptAny };
-export const strings: Kind = { name: 'strings', check: readFields };
-export const list: Kind = text('list');
+export const string: FlagType = { name: 'string', quoted: true, check: acceptAny };
+export const strings: FlagType = { name: 'strings', check: readCsvFields };
+export const list: FlagType = text('list');
 
 /** `key=value` or a bare key. Repeat the flag for more pairs. */
-export const map: Kind = text('map');
+export const map: FlagType = text('map');
 
 /** Like `map`, but a key must not be empty or contain whitespace. */
-export const labels: Kind = {
+export const labels: FlagType = {
   name: 'list',
   check: (text) => {
     const key = (text.split('=')[0] ?? '').replace(/^[ \t]+/, '');
@@ -68,7 +68,7 @@ export const labels: Kind = {
 };
 
 /** pflag's map type: `key=value` pairs, comma-separated or from a repeated flag. */
-export const stringToString: Kind = {
+export const stringToString: FlagType = {
   name: 'stringToString',
   check: (given) => {
     const bad = given.split(',').find((pair) => !pair.includes('='));
@@ -76,9 +76,9 @@ export const stringToString: Kind = {
   },
 };
 
-export const bool: Kind = {
+export const bool: FlagType = {
   name: '',
-  bare: 'true',
+  noOptDefault: 'true',
   check: (given) => {
     if (parseBool(given) === undefined) {
       throw new ParseFailure(`strconv.ParseBool: parsing ${quote(given)}: invalid syntax`);
@@ -86,21 +86,21 @@ export const bool: Kind = {
   },
 };
 
-export const duration: Kind = { name: 'duration', check: parseDuration };
+export const duration: FlagType = { name: 'duration', check: parseDuration };
 
-export const int: Kind = {
+export const int: FlagType = {
   name: 'int',
   check: (given) => readInteger(given, 'ParseInt', -(2n ** 63n), 2n ** 63n),
 };
-export const uint: Kind = unsigned('uint', 64n);
-export const uint32: Kind = unsigned('uint32', 32n);
+export const uint: FlagType = unsigned('uint', 64n);
+export const uint32: FlagType = unsigned('uint32', 32n);
 
-function unsigned(name: string, bits: bigint): Kind {
+function unsigned(name: string, bits: bigint): FlagType {
   return { name, check: (given) => readInteger(given, 'ParseUint', 0n, 2n ** bits) };
 }
 
 /** `name=value`. The name is lower-cased, and an empty string means no filter. */
-export const filter: Kind = {
+export const filter: FlagType = {
   name: 'filter',
   check: (given) => {
     if (given !== '' && !given.includes('=')) {

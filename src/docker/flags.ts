@@ -5,8 +5,8 @@ import { parseBool } from '../engine/query.ts';
 import { parseDuration, parseNanoseconds } from '../model/duration.ts';
 import type { Integer } from '../model/integer.ts';
 import { assert } from '../sim/assert.ts';
+import { readCsvFields } from './csv.ts';
 import { type Flag, readInteger } from './flag.ts';
-import { readFields } from './record.ts';
 
 /** Each accessor takes the name of one of the command's flags. Any other name is a bug. */
 export interface Flags {
@@ -40,7 +40,7 @@ export function readFlags(flags: readonly Flag[], given: ReadonlyMap<string, rea
     assert(known.has(name), `there is no flag --${name}`);
     return given.get(name) ?? [];
   };
-  const last = (name: string): string => values(name).at(-1) ?? known.get(name)?.initial ?? '';
+  const last = (name: string): string => values(name).at(-1) ?? known.get(name)?.defaultValue ?? '';
   return {
     changed: (name) => values(name).length > 0,
     ifGiven: (name, read) => (values(name).length > 0 ? read(name) : undefined),
@@ -56,7 +56,7 @@ export function readFlags(flags: readonly Flag[], given: ReadonlyMap<string, rea
     duration: (name) => (last(name) === '' ? 0 : parseDuration(last(name))),
     nanoseconds: (name) => (last(name) === '' ? 0 : parseNanoseconds(last(name))),
     list: values,
-    slice: (name) => values(name).flatMap(readFields),
+    slice: (name) => values(name).flatMap(readCsvFields),
     given: [...given.keys()],
   };
 }

@@ -2,8 +2,8 @@
 // terminal (80 columns).
 
 import { quote } from '../model/quote.ts';
-import { type Abilities, isOlder } from './abilities.ts';
 import { type Command, flagsOf } from './command.ts';
+import { type DaemonFeatures, isOlder } from './daemon-features.ts';
 import type { Flag } from './flag.ts';
 
 const columns = 79;
@@ -22,7 +22,7 @@ type GivenFlags = ReadonlySet<string>;
 export function helpText(
   path: string,
   command: Command,
-  abilities: Abilities,
+  abilities: DaemonFeatures,
   given: GivenFlags = new Set(),
 ): string {
   return isRoot(path) ? rootHelp(command, abilities, given) : commandHelp(path, command, abilities, given);
@@ -37,14 +37,14 @@ function isRoot(path: string): boolean {
   return !path.includes(' ');
 }
 
-function commandHelp(path: string, command: Command, abilities: Abilities, given: GivenFlags): string {
+function commandHelp(path: string, command: Command, abilities: DaemonFeatures, given: GivenFlags): string {
   const groups = command.commands !== undefined;
   const options = visibleFlags(command, abilities);
   const usage = groups
     ? `${path}${options.length > 0 ? ' [OPTIONS]' : ''} COMMAND`
     : usageLine(path, command);
   const blocks = [`Usage:  ${usage}`, (command.long ?? command.short).trim()];
-  if (command.spellings !== undefined) blocks.push(`Aliases:\n  ${command.spellings}`);
+  if (command.aliasesHelp !== undefined) blocks.push(`Aliases:\n  ${command.aliasesHelp}`);
   if (command.examples !== undefined) blocks.push(`Examples:\n${command.examples}`);
   if (options.length > 0) blocks.push(`Options:\n${flagUsages(options, given)}`);
   blocks.push(...commandBlocks(command, abilities));
@@ -52,7 +52,7 @@ function commandHelp(path: string, command: Command, abilities: Abilities, given
   return `${blocks.join('\n\n')}\n`;
 }
 
-function rootHelp(root: Command, abilities: Abilities, given: GivenFlags): string {
+function rootHelp(root: Command, abilities: DaemonFeatures, given: GivenFlags): string {
   const blocks = [
     'Usage:  docker [OPTIONS] COMMAND',
     root.short,
@@ -65,7 +65,7 @@ function rootHelp(root: Command, abilities: Abilities, given: GivenFlags): strin
 }
 
 /** The titled sections that list subcommands. */
-function commandBlocks(group: Command, abilities: Abilities): string[] {
+function commandBlocks(group: Command, abilities: DaemonFeatures): string[] {
   const all = group.commands ?? [];
   const width = Math.max(11, ...all.map(({ name }) => name.length)) + 1;
   const shown = all.filter((command) => isShown(command, abilities));
@@ -95,13 +95,13 @@ function commandBlocks(group: Command, abilities: Abilities): string[] {
   ];
 }
 
-function visibleFlags(command: Command, abilities: Abilities): readonly Flag[] {
+function visibleFlags(command: Command, abilities: DaemonFeatures): readonly Flag[] {
   return flagsOf(command).filter((flag) => isShown(flag, abilities));
 }
 
 function isShown(
   { hidden, version, swarm, experimental }: Pick<Flag, 'hidden' | 'version' | 'swarm' | 'experimental'>,
-  abilities: Abilities,
+  abilities: DaemonFeatures,
 ): boolean {
   if (hidden === true) return false;
   if (experimental === true && !abilities.experimental) return false;
@@ -123,15 +123,17 @@ function flagUsages(flags: readonly Flag[], given: GivenFlags): string {
 function flagHead({ name, shorthand, kind }: Flag): string {
   const names = shorthand === undefined ? `      --${name}` : `  -${shorthand}, --${name}`;
   const bare =
-    kind.bare === undefined || kind.name === '' ? '' : `[=${kind.quoted ? quote(kind.bare) : kind.bare}]`;
+    kind.noOptDefault === undefined || kind.name === ''
+      ? ''
+      : `[=${kind.quoted ? quote(kind.noOptDefault) : kind.noOptDefault}]`;
   return kind.name === '' ? names : `${names} ${kind.name}${bare}`;
 }
 
-function flagUsage({ name, usage, initial, kind, deprecated }: Flag, given: GivenFlags): string {
+function flagUsage({ name, usage, defaultValue, kind, deprecated }: Flag, given: GivenFlags): string {
   // For a custom value type, pflag treats a flag that was given as having a default, and prints the zero
   // value.
   const zeroValue = numberKinds.includes(kind.name) ? '0' : '';
-  const value = initial ?? (given.has(name) && !pflagKinds.includes(kind.name) ? zeroValue : undefined);
+  const value = defaultValue ?? (given.has(name) && !pflagKinds.includes(kind.name) ? zeroValue : undefined);
   const shown = value === undefined ? '' : ` (default ${kind.quoted ? quote(value) : value})`;
   return `${usage}${shown}${deprecated === undefined ? '' : ` (DEPRECATED: ${deprecated})`}`;
 }

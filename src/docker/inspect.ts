@@ -2,8 +2,8 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import { attempt } from '../model/failure.ts';
-import { concluded, failuresOf } from './each.ts';
 import { CommandFailure, failureText } from './failure.ts';
+import { collectFailures, throwIfFailed } from './for-each.ts';
 import { compactJson, indentJson } from './indent.ts';
 import type { DockerHost } from './process.ts';
 import { execute } from './template/evaluate.ts';
@@ -14,10 +14,10 @@ import { readRawJson } from './template/raw-json.ts';
 import type { GoValue } from './template/value.ts';
 
 /** The exit code of some commands for an unparsable template; the others exit with 1 (D-E69). */
-export const badTemplate = 64;
+export const badTemplateExitCode = 64;
 
 /** The object found for one argument. */
-export interface Inspected {
+export interface InspectResult {
   readonly value: GoValue;
   /** The raw response body, printed instead of `value` if there is no template. Not all commands keep it. */
   readonly raw: string | undefined;
@@ -32,20 +32,20 @@ export function* inspectAll(
   references: readonly string[],
   format: string,
   host: DockerHost,
-  find: (reference: string) => Fiber<Inspected>,
+  find: (reference: string) => Fiber<InspectResult>,
   badTemplateCode = 1,
 ): Fiber<number> {
   const template = format === '' || format === 'json' ? undefined : parseFormat(format, badTemplateCode);
-  const found: Inspected[] = [];
+  const found: InspectResult[] = [];
   let printed = '';
-  const failures = yield* failuresOf(references, function* (reference) {
+  const failures = yield* collectFailures(references, function* (reference) {
     const inspected = yield* find(reference);
     found.push(inspected);
     if (template !== undefined) printed += `${show(template, inspected)}\n`;
   });
   if (template !== undefined) host.out(printed === '' ? '\n' : printed);
   else host.out(showAll(found, format === 'json'));
-  return concluded(failures);
+  return throwIfFailed(failures);
 }
 
 /** @throws CommandFailure */
@@ -58,7 +58,7 @@ export function parseFormat(format: string, exitCode: number, name = ''): Templa
 }
 
 /** Executes the template on the typed value, and falls back to the raw JSON if that fails. */
-function show(template: Template, { value, raw }: Inspected): string {
+function show(template: Template, { value, raw }: InspectResult): string {
   if (raw === undefined) return execute(template, value);
   return (
     attempt(TemplateError, () => execute(template, value)) ??
@@ -66,7 +66,7 @@ function show(template: Template, { value, raw }: Inspected): string {
   );
 }
 
-function showAll(found: readonly Inspected[], compact: boolean): string {
+function showAll(found: readonly InspectResult[], compact: boolean): string {
   if (found.length === 0) return '[]\n';
   const raws = found.flatMap(({ raw }) => (raw === undefined ? [] : [raw.trim()]));
   const parts = raws.length > 0 ? raws : found.map(({ value }) => encodeJson(value, true));

@@ -2,7 +2,7 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { Response } from '../engine/http.ts';
-import { nextPiece } from './client.ts';
+import { readChunk } from './client.ts';
 
 /** Calls `onLine` for each non-blank line as it arrives, until the body ends. */
 export function* eachLine({ body }: Response, onLine: (line: string) => void): Fiber<void> {
@@ -16,7 +16,7 @@ export function* eachLine({ body }: Response, onLine: (line: string) => void): F
   const decoder = new TextDecoder();
   let rest = '';
   try {
-    for (let chunk = yield* nextPiece(body); chunk !== undefined; chunk = yield* nextPiece(body)) {
+    for (let chunk = yield* readChunk(body); chunk !== undefined; chunk = yield* readChunk(body)) {
       const lines = (rest + decoder.decode(chunk, { stream: true })).split('\n');
       rest = lines.pop() ?? '';
       lines.forEach(emit);

@@ -72,7 +72,7 @@ export function printRows<Row>(listing: Listing<Row>, format: Format, rows: read
  * Validates a format by executing it on a sample row.
  * @throws CommandFailure
  */
-export function tryFormat<Row>(listing: Listing<Row>, format: string, row: Row): void {
+export function validateFormat<Row>(listing: Listing<Row>, format: string, row: Row): void {
   const wrapError = (what: string, error: unknown): unknown =>
     error instanceof TemplateError
       ? new CommandFailure(`failed to ${what} template: ${error.message}`)

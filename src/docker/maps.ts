@@ -1,7 +1,7 @@
 // String maps as the API encodes them: JSON objects with sorted keys.
 
 import type { StringMap } from '../engine/api.ts';
-import { compareText } from './human.ts';
+import { compareText } from './format.ts';
 
 export function sortedMap(pairs: Iterable<readonly [key: string, value: string]>): StringMap {
   return Object.fromEntries([...new Map(pairs)].sort(([a], [b]) => compareText(a, b)));
@@ -21,6 +21,6 @@ export function splitPair(text: string): readonly [key: string, value: string] {
 }
 
 /** Parses `key=value` strings. For a duplicate key, the last value wins. */
-export function pairsOf(texts: readonly string[]): Map<string, string> {
+export function parsePairs(texts: readonly string[]): Map<string, string> {
   return new Map(texts.map(splitPair));
 }

@@ -9,7 +9,7 @@ import type { Flag } from './flag.ts';
 import { type DockerHost, FileError } from './process.ts';
 
 /** The result of parsing arguments against a set of flags. */
-export interface Parsed {
+export interface ParsedArgs {
   /** The values of each given flag, in command-line order. */
   readonly given: ReadonlyMap<string, readonly string[]>;
   readonly args: readonly string[];
@@ -22,15 +22,19 @@ export interface Parsed {
 }
 
 /** The flag that every command has. */
-const help: Flag = { name: 'help', kind: { name: '', bare: 'true', check: () => {} }, usage: 'Print usage' };
+const help: Flag = {
+  name: 'help',
+  kind: { name: '', noOptDefault: 'true', check: () => {} },
+  usage: 'Print usage',
+};
 
 /** @param interspersed false: everything after the first argument is an argument */
-export function parseWords(
+export function parseCommandLine(
   words: readonly string[],
   flags: readonly Flag[],
   interspersed: boolean,
   host: DockerHost,
-): Parsed {
+): ParsedArgs {
   const given = new Map<string, string[]>();
   const args: string[] = [];
   let helpRequested = false;
@@ -59,7 +63,7 @@ export function parseWords(
     const name = at < 0 ? body : body.slice(0, at);
     const flag = name === 'help' ? help : flags.find((candidate) => candidate.name === name);
     if (flag === undefined) throw new ParseFailure(`unknown flag: --${name}`);
-    const value = at >= 0 ? body.slice(at + 1) : (flag.kind.bare ?? rest.shift());
+    const value = at >= 0 ? body.slice(at + 1) : (flag.kind.noOptDefault ?? rest.shift());
     if (value === undefined) throw new ParseFailure(`flag needs an argument: ${word}`);
     set(flag, value);
   };
@@ -81,8 +85,8 @@ export function parseWords(
       }
       letters = '';
       if (after.length > 1 && after.startsWith('=')) set(flag, after.slice(1));
-      else if (flag.kind.bare !== undefined) {
-        set(flag, flag.kind.bare);
+      else if (flag.kind.noOptDefault !== undefined) {
+        set(flag, flag.kind.noOptDefault);
         letters = after;
       } else {
         const value = after === '' ? rest.shift() : after;
@@ -117,12 +121,12 @@ export function parseWords(
 }
 
 /** The parse result for a command with flag parsing disabled. */
-export function allArguments(words: readonly string[]): Parsed {
+export function allArguments(words: readonly string[]): ParsedArgs {
   return { given: new Map(), args: words, help: false, shortHelps: 0, failure: undefined };
 }
 
 /** The command that a command line names, and the remaining arguments. */
-export interface Found {
+export interface CommandMatch {
   /** The commands from the top level down to the match; empty for the root itself. */
   readonly chain: readonly Command[];
   /** Flags between the command names. Only `--help` is valid there. */
@@ -131,7 +135,7 @@ export interface Found {
 }
 
 /** Descends the command tree for as long as the arguments name subcommands. */
-export function findCommand(root: Command, words: readonly string[]): Found {
+export function findCommand(root: Command, words: readonly string[]): CommandMatch {
   const chain: Command[] = [];
   const between: string[] = [];
   let group = root;

@@ -1,7 +1,7 @@
 // Progress output as docker renders it: updated in place on a terminal, line by line elsewhere.
 
 /** One progress message. */
-export interface Told {
+export interface ProgressMessage {
   /**
    * The subject, such as `1/3`. On a terminal each ID has one line that is redrawn. A message without an ID
    * is printed once.
@@ -13,7 +13,7 @@ export interface Told {
 }
 
 /** Renders a message for output that is not a terminal. */
-export function plainText({ id, text, bar }: Told): string {
+export function plainText({ id, text, bar }: ProgressMessage): string {
   if (bar !== undefined) return '';
   return id === undefined ? `${text}\n` : `${id}: ${text}\n`;
 }
@@ -24,7 +24,7 @@ const minColumnsForBar = 111;
 const csi = '\u001b[';
 
 /** The terminal lines that are redrawn as progress is made. The cursor stays below them. */
-export class Drawing {
+export class ProgressDisplay {
   readonly #columns: () => number;
   /** The line of each ID, counted from the top. */
   readonly #lines = new Map<string, number>();
@@ -34,7 +34,7 @@ export class Drawing {
   }
 
   /** Returns the text and escape sequences that draw a message. */
-  draw({ id, text, bar }: Told): string {
+  draw({ id, text, bar }: ProgressMessage): string {
     if (id === undefined) {
       // The lines above can no longer be redrawn.
       this.#lines.clear();
@@ -48,7 +48,7 @@ export class Drawing {
     return `${room}${csi}${up}A${csi}2K\r${id}: ${text} ${this.#barText(bar)}\r${csi}${up}B`;
   }
 
-  #barText(bar: Told['bar']): string {
+  #barText(bar: ProgressMessage['bar']): string {
     if (bar === undefined || this.#columns() < minColumnsForBar) return '';
     const full = Math.min(barWidth, Math.trunc(Math.trunc((bar.done / bar.total) * 100) / 2));
     return `[${'='.repeat(full)}>${' '.repeat(barWidth - full)}] `;

@@ -13,7 +13,7 @@ import { type Command, type Invocation, noArguments } from './command.ts';
 import { confirm } from './confirm.ts';
 import { addFilter, encodeFilters, type Filters, readFilters } from './filters.ts';
 import { bool, type Flag, filter } from './flag.ts';
-import { preciseSize } from './human.ts';
+import { preciseSize } from './format.ts';
 
 /** @param example a filter, for help */
 export function pruneFlags(example: string, version = '1.25'): readonly Flag[] {
@@ -23,14 +23,14 @@ export function pruneFlags(example: string, version = '1.25'): readonly Flag[] {
   ];
 }
 
-export interface Pruned {
+export interface PruneResult {
   /** The report of removed objects; empty if there were none. */
   readonly text: string;
   /** Bytes. */
   readonly reclaimed: number;
 }
 
-export function* pruneContainers(client: Client, filters: Filters): Fiber<Pruned> {
+export function* pruneContainers(client: Client, filters: Filters): Fiber<PruneResult> {
   const { ContainersDeleted, SpaceReclaimed } = yield* post<ContainersPruneReport>(
     client,
     'containers',
@@ -39,17 +39,17 @@ export function* pruneContainers(client: Client, filters: Filters): Fiber<Pruned
   return { text: deletedText('Deleted Containers', ContainersDeleted), reclaimed: SpaceReclaimed };
 }
 
-export function* pruneNetworks(client: Client, filters: Filters): Fiber<Pruned> {
+export function* pruneNetworks(client: Client, filters: Filters): Fiber<PruneResult> {
   const { NetworksDeleted } = yield* post<NetworksPruneReport>(client, 'networks', filters);
   return { text: deletedText('Deleted Networks', NetworksDeleted), reclaimed: 0 };
 }
 
-export function* pruneVolumes(client: Client, filters: Filters): Fiber<Pruned> {
+export function* pruneVolumes(client: Client, filters: Filters): Fiber<PruneResult> {
   const { VolumesDeleted, SpaceReclaimed } = yield* post<VolumesPruneReport>(client, 'volumes', filters);
   return { text: deletedText('Deleted Volumes', VolumesDeleted), reclaimed: SpaceReclaimed };
 }
 
-export function* pruneImages(client: Client, filters: Filters, all: boolean): Fiber<Pruned> {
+export function* pruneImages(client: Client, filters: Filters, all: boolean): Fiber<PruneResult> {
   const imageFilters = new Map([...filters].map(([key, values]) => [key, new Set(values)] as const));
   addFilter(imageFilters, 'dangling', String(!all));
   const { ImagesDeleted, SpaceReclaimed } = yield* post<ImagesPruneReport>(client, 'images', imageFilters);
@@ -59,7 +59,7 @@ export function* pruneImages(client: Client, filters: Filters, all: boolean): Fi
   return { text: deletedText('Deleted Images', lines), reclaimed: SpaceReclaimed };
 }
 
-export function* pruneBuilds(client: Client, filters: Filters, all: boolean): Fiber<Pruned> {
+export function* pruneBuilds(client: Client, filters: Filters, all: boolean): Fiber<PruneResult> {
   const query = { all: all ? '1' : undefined, filters: encodeFilters(filters) ?? '' };
   const { CachesDeleted, SpaceReclaimed } = yield* postJson<BuildCachePruneReport>(
     client,
@@ -93,7 +93,7 @@ export function reclaimedText(bytes: number): string {
 export function pruneCommand(
   command: Pick<Command, 'short' | 'flags'>,
   warning: (invocation: Invocation) => string,
-  prune: (invocation: Invocation, filters: Filters) => Fiber<Pruned>,
+  prune: (invocation: Invocation, filters: Filters) => Fiber<PruneResult>,
 ): Command {
   return {
     name: 'prune',

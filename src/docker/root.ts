@@ -1,6 +1,5 @@
 // The tree of docker's commands.
 
-import { absentCommon, absentGroups } from './absent.ts';
 import type { Command } from './command.ts';
 import { config } from './commands/config.ts';
 import { container, containerCommands } from './commands/container.ts';
@@ -23,6 +22,7 @@ import { system } from './commands/system.ts';
 import { version } from './commands/version.ts';
 import { volume } from './commands/volume.ts';
 import { bool, list, string } from './flag.ts';
+import { unsupportedCommonCommands, unsupportedGroups } from './unsupported.ts';
 
 /** @param folder the client's configuration directory, shown in help */
 export function rootCommand(folder: string): Command {
@@ -36,7 +36,7 @@ export function rootCommand(folder: string): Command {
         name: 'config',
         kind: string,
         usage: 'Location of client config files',
-        initial: folder,
+        defaultValue: folder,
       },
       {
         name: 'context',
@@ -52,39 +52,39 @@ export function rootCommand(folder: string): Command {
         shorthand: 'l',
         kind: string,
         usage: 'Set the logging level ("debug", "info", "warn", "error", "fatal")',
-        initial: 'info',
+        defaultValue: 'info',
       },
       { name: 'tls', kind: bool, usage: 'Use TLS; implied by --tlsverify' },
       {
         name: 'tlscacert',
         kind: string,
         usage: 'Trust certs signed only by this CA',
-        initial: `${folder}/ca.pem`,
+        defaultValue: `${folder}/ca.pem`,
       },
       {
         name: 'tlscert',
         kind: string,
         usage: 'Path to TLS certificate file',
-        initial: `${folder}/cert.pem`,
+        defaultValue: `${folder}/cert.pem`,
       },
-      { name: 'tlskey', kind: string, usage: 'Path to TLS key file', initial: `${folder}/key.pem` },
+      { name: 'tlskey', kind: string, usage: 'Path to TLS key file', defaultValue: `${folder}/key.pem` },
       { name: 'tlsverify', kind: bool, usage: 'Use TLS and verify the remote' },
       { name: 'version', shorthand: 'v', kind: bool, usage: 'Print version information and quit' },
     ],
     commands: [
-      absentCommon.run,
-      absentCommon.exec,
+      unsupportedCommonCommands.run,
+      unsupportedCommonCommands.exec,
       ps,
-      absentCommon.build,
+      unsupportedCommonCommands.build,
       pull,
-      absentCommon.push,
+      unsupportedCommonCommands.push,
       images,
       login,
       logout,
-      absentCommon.search,
+      unsupportedCommonCommands.search,
       version,
       info,
-      ...absentGroups,
+      ...unsupportedGroups,
       container,
       context,
       image,

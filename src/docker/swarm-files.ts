@@ -4,19 +4,19 @@
 import type { Schema } from '../engine/api/schema.ts';
 import type { IdResponse, Secret, SecretSpec, StringMap } from '../engine/api.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { fetchJson, fetchList, fetchText, parseAnswer, postJson, send } from './client.ts';
+import { fetchJson, fetchList, fetchText, parseResponse, postJson, send } from './client.ts';
 import { atLeast, type Command, type Invocation, noArguments } from './command.ts';
 import { filterFlag, inspectFormatFlag, listFormatFlag, quietIdsFlag } from './common-flags.ts';
-import { forEach } from './each.ts';
 import { encodeFilters, readFilters } from './filters.ts';
 import { bool, type Flag, labels, string } from './flag.ts';
-import { capitalise, compareNatural } from './human.ts';
+import { forEach } from './for-each.ts';
+import { capitalise, compareNatural } from './format.ts';
 import { inspectAll, prettyAll } from './inspect.ts';
 import { type Field, type Listing, labelOf, labelText, listFormat, printRows } from './listing.ts';
-import { entriesOf, pairsOf, sortedMap } from './maps.ts';
-import { age } from './moments.ts';
+import { entriesOf, parsePairs, sortedMap } from './maps.ts';
 import { objectPath } from './object-path.ts';
 import { typed } from './template/typed.ts';
+import { age } from './time-format.ts';
 
 /** A config has the shape of a secret, without a driver and with visible data. */
 export type SwarmFile = Secret;
@@ -32,7 +32,7 @@ export interface FileKind {
   readonly version: string;
   readonly create: Command;
   /** The object type named in the error of `inspect` for an empty name. */
-  readonly inspected: string;
+  readonly inspectLabel: string;
   /** Extra columns between NAME and CREATED. */
   readonly columns: readonly Field<FileRow>[];
   readonly type: Schema<SwarmFile>;
@@ -71,7 +71,7 @@ export function* createFile(
 ): Fiber<number> {
   const spec: SecretSpec = {
     Name: name || undefined,
-    Labels: sortedMap(pairsOf(flags.list('label'))),
+    Labels: sortedMap(parsePairs(flags.list('label'))),
     ...content,
     Templating: driverNamed(flags.text('template-driver')),
   };
@@ -98,7 +98,7 @@ function remove({ noun }: FileKind): Command {
     aliases: ['remove'],
     usage: `${word} [${word}...]`,
     short: `Remove one or more ${noun}s`,
-    spellings: `docker ${noun} rm, docker ${noun} remove`,
+    aliasesHelp: `docker ${noun} rm, docker ${noun} remove`,
     arity: atLeast(1),
     run: ({ args, client, host }) =>
       forEach(args, host, (reference) =>
@@ -128,7 +128,7 @@ function list({ noun, columns }: FileKind): Command {
     aliases: ['list'],
     usage: '[OPTIONS]',
     short: `List ${noun}s`,
-    spellings: `docker ${noun} ls, docker ${noun} list`,
+    aliasesHelp: `docker ${noun} ls, docker ${noun} list`,
     arity: noArguments,
     flags: [filterFlag, listFormatFlag, quietIdsFlag],
     *run({ flags, client, host }) {
@@ -142,7 +142,7 @@ function list({ noun, columns }: FileKind): Command {
   };
 }
 
-function inspect({ noun, version, inspected, type, pretty }: FileKind): Command {
+function inspect({ noun, version, inspectLabel, type, pretty }: FileKind): Command {
   const word = noun.toUpperCase();
   const usage = 'Print the information in a human friendly format';
   return {
@@ -155,12 +155,12 @@ function inspect({ noun, version, inspected, type, pretty }: FileKind): Command 
       const format = flags.on('pretty') ? 'pretty' : flags.text('format');
       if (format === 'pretty') {
         return yield* prettyAll(args, host, function* (reference) {
-          return pretty(yield* fetchJson<SwarmFile>(client, objectPath(noun, reference, inspected)));
+          return pretty(yield* fetchJson<SwarmFile>(client, objectPath(noun, reference, inspectLabel)));
         });
       }
       return yield* inspectAll(args, format, host, function* (reference) {
-        const raw = yield* fetchText(client, objectPath(noun, reference, inspected));
-        return { value: typed(type, parseAnswer(raw)), raw };
+        const raw = yield* fetchText(client, objectPath(noun, reference, inspectLabel));
+        return { value: typed(type, parseResponse(raw)), raw };
       });
     },
   };

@@ -4,13 +4,13 @@ import type { ExternalCa } from '../engine/api.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { parseCidr } from '../model/ip.ts';
 import { quote } from '../model/quote.ts';
-import { duration, type Flag, int, type Kind, uint } from './flag.ts';
+import { readCsvFields, readCsvRecord } from './csv.ts';
+import { duration, type Flag, type FlagType, int, uint } from './flag.ts';
 import { type DockerHost, FileError } from './process.ts';
-import { readFields, readRecord } from './record.ts';
 
 const defaultListenAddress = '0.0.0.0:2377';
 
-export const nodeAddress: Kind = { name: 'node-addr', check: readListenAddress };
+export const nodeAddress: FlagType = { name: 'node-addr', check: readListenAddress };
 
 /**
  * Parses a listen address, filling in the default host and port.
@@ -35,7 +35,7 @@ export function readListenAddress(given: string): string {
   return `${host === '' ? '0.0.0.0' : host}:${port === '' ? '2377' : port}${path}`;
 }
 
-export const pemFile: Kind = {
+export const pemFile: FlagType = {
   name: 'pem-file',
   check: (path, host) => {
     if (!isPem(host.readFile(path))) throw new ParseFailure('file contents must be in PEM format');
@@ -46,7 +46,7 @@ function isPem(contents: string): boolean {
   return /-----BEGIN ([^-\n]*)-----\n[\s\S]*-----END \1-----/.test(contents);
 }
 
-export const externalCa: Kind = { name: 'external-ca', check: readExternalCa };
+export const externalCa: FlagType = { name: 'external-ca', check: readExternalCa };
 
 /** `protocol=cfssl,url=https://...[,cacert=file]`. @throws ParseFailure */
 export function readExternalCa(given: string, host: DockerHost): ExternalCa {
@@ -54,7 +54,7 @@ export function readExternalCa(given: string, host: DockerHost): ExternalCa {
   let url: string | undefined;
   let protocol = '';
   let certificate = '';
-  for (const field of readRecord(given)) {
+  for (const field of readCsvRecord(given)) {
     const at = field.indexOf('=');
     if (at < 0) throw new ParseFailure(`invalid field '${field}' must be a key=value pair`);
     const value = field.slice(at + 1);
@@ -90,7 +90,7 @@ function readCertificate(path: string, host: DockerHost): string {
   throw new ParseFailure('CA cert for external CA must be in PEM format');
 }
 
-export const addressPools: Kind = {
+export const addressPools: FlagType = {
   name: 'ipNetSlice',
   check: (given) => {
     readPools([given]);
@@ -103,7 +103,7 @@ export const addressPools: Kind = {
  */
 export function readPools(given: readonly string[]): string[] {
   const plain = given.map((text) => text.replace(/["'`]/g, '').replace(/^(?:\r?\n)+/, ''));
-  return plain.flatMap(readFields).map((pool) => readPool(pool.trim()));
+  return plain.flatMap(readCsvFields).map((pool) => readPool(pool.trim()));
 }
 
 /** The prefix of IPv4-mapped IPv6 addresses. */
@@ -138,13 +138,13 @@ export const specFlags: readonly Flag[] = [
     name: 'cert-expiry',
     kind: duration,
     usage: 'Validity period for node certificates (ns|us|ms|s|m|h)',
-    initial: '2160h0m0s',
+    defaultValue: '2160h0m0s',
   },
   {
     name: 'dispatcher-heartbeat',
     kind: duration,
     usage: 'Dispatcher heartbeat period (ns|us|ms|s|m|h)',
-    initial: '5s',
+    defaultValue: '5s',
   },
   {
     name: 'external-ca',
@@ -161,8 +161,8 @@ export const specFlags: readonly Flag[] = [
     name: 'snapshot-interval',
     kind: uint,
     usage: 'Number of log entries between Raft snapshots',
-    initial: '10000',
+    defaultValue: '10000',
     version: '1.25',
   },
-  { name: 'task-history-limit', kind: int, usage: 'Task history retention limit', initial: '5' },
+  { name: 'task-history-limit', kind: int, usage: 'Task history retention limit', defaultValue: '5' },
 ];

@@ -29,14 +29,14 @@ export function mergeSpec(spec: SwarmSpec, flags: Flags, host: DockerHost, trust
       HeartbeatPeriod:
         (flags.ifGiven('dispatcher-heartbeat', flags.nanoseconds) ?? Dispatcher.HeartbeatPeriod) || undefined,
     },
-    CAConfig: mergeAuthority(spec, flags, externalCas(flags, host, trustRoot)),
+    CAConfig: mergeCaConfig(spec, flags, externalCas(flags, host, trustRoot)),
     EncryptionConfig: {
       AutoLockManagers: flags.ifGiven('autolock', flags.on) ?? EncryptionConfig.AutoLockManagers,
     },
   };
 }
 
-export function mergeAuthority(
+export function mergeCaConfig(
   { CAConfig: config }: SwarmSpec,
   flags: Flags,
   external: readonly ExternalCa[],

@@ -3,23 +3,23 @@
 
 export interface TableStyle {
   /** The minimum column width. */
-  readonly least: number;
+  readonly minWidth: number;
   /** Spaces after the widest cell. */
   readonly padding: number;
 }
 
 /** What `docker ... ls` uses. */
-export const listStyle: TableStyle = { least: 10, padding: 3 };
+export const listStyle: TableStyle = { minWidth: 10, padding: 3 };
 
 /** Replaces tabs with the spaces that align the columns. */
-export function alignColumns(text: string, { least, padding }: TableStyle): string {
+export function alignColumns(text: string, { minWidth, padding }: TableStyle): string {
   const lines = text.split('\n').map((line) => line.split('\t'));
   const widths = lines.map(() => [] as number[]);
   const columns = Math.max(...lines.map((cells) => cells.length - 1));
   for (let column = 0; column < columns; column++) {
     for (let first = 0; first < lines.length; first++) {
       let end = first;
-      let width = least;
+      let width = minWidth;
       for (let cells = lines[end]; cells !== undefined && column < cells.length - 1; cells = lines[++end]) {
         width = Math.max(width, displayWidth(cells[column] ?? '') + padding);
       }

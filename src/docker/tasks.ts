@@ -4,12 +4,12 @@ import type { Node, Service, Task } from '../engine/api.ts';
 import { attemptFiber, type Fiber } from '../engine/fiber.ts';
 import { parseInstant } from '../engine/time.ts';
 import { humanDuration } from '../model/duration.ts';
-import { familiarImage, readImage } from '../model/image.ts';
+import { familiarImage, tryParseImage } from '../model/image.ts';
 import { type Client, fetchJson } from './client.ts';
 import type { Invocation } from './command.ts';
 import { DaemonError } from './failure.ts';
 import { bool, type Flag, string } from './flag.ts';
-import { capitalise, compareNatural, compareText, shortId } from './human.ts';
+import { capitalise, compareNatural, compareText, shortId } from './format.ts';
 import { type Listing, listFormat, printRows } from './listing.ts';
 
 /** `--format` of `node ps` and `service ps`. */
@@ -75,7 +75,7 @@ export function* printTasks(
   noTrunc = flags.on('no-trunc'),
 ): Fiber<void> {
   const format = listFormat(flags, host, 'tasksFormat');
-  const names = createNames(client, !flags.on('no-resolve'));
+  const names = createNameResolver(client, !flags.on('no-resolve'));
   const named: { task: Task; name: string }[] = [];
   for (const task of tasks) {
     const service = yield* names.service(task.ServiceID ?? '');
@@ -110,7 +110,7 @@ function createdKey({ CreatedAt: created }: Task): string {
   return String(parseInstant(created) ?? 0).padStart(20, '0');
 }
 
-export interface Names {
+export interface NameResolver {
   /** The name of a service, or its ID if the lookup fails. */
   readonly service: (id: string) => Fiber<string>;
   readonly node: (id: string) => Fiber<string>;
@@ -120,7 +120,7 @@ export interface Names {
  * Creates a caching resolver from IDs to names.
  * @param resolve if false, IDs are returned unchanged
  */
-export function createNames(client: Client, resolve: boolean): Names {
+export function createNameResolver(client: Client, resolve: boolean): NameResolver {
   const cache = new Map<string, string>();
   function* lookUp(key: string, id: string, fetchName: () => Fiber<string>): Fiber<string> {
     if (!resolve || id === '') return id;
@@ -149,7 +149,7 @@ function image({ task, noTrunc }: Row): string {
 
 /** An image's familiar name without the digest. An image without a tag is returned unchanged. */
 export function shortImage(reference: string): string {
-  const image = readImage(reference);
+  const image = tryParseImage(reference);
   if (image?.tag === undefined) return reference;
   const { domain, path, tag } = image;
   return familiarImage({ domain, path, tag });

@@ -7,7 +7,7 @@ export const availabilityFlag: Flag = {
   name: 'availability',
   kind: string,
   usage: 'Cluster Volume availability ("active", "pause", "drain")',
-  initial: 'active',
+  defaultValue: 'active',
   version: '1.42',
   swarm: 'manager',
 };

@@ -6,19 +6,19 @@ import { quote } from '../model/quote.ts';
 import type * as api from './api.ts';
 import { RequestFailure } from './failure.ts';
 import {
-  acceptFilters,
+  booleanFilter,
+  checkFilterKeys,
   type Filters,
   hasLabels,
   matchesExactly,
   matchesPattern,
-  switchOf,
   valuesFor,
 } from './filters.ts';
 import type { LocalContainer } from './local-containers.ts';
-import { type Engine, memoryOf } from './node.ts';
+import { type Engine, volatileStateOf } from './node.ts';
 
 /** A container with its list entry. */
-export interface ShownContainer extends LocalContainer {
+export interface ListedContainer extends LocalContainer {
   readonly summary: api.ContainerSummary;
 }
 
@@ -38,19 +38,19 @@ const healths = ['none', 'starting', 'healthy', 'unhealthy'];
  */
 export function filterContainers(
   engine: Engine,
-  containers: readonly ShownContainer[],
+  containers: readonly ListedContainer[],
   filters: Filters,
   all: boolean,
   limit: number,
-): readonly ShownContainer[] {
-  acceptFilters(filters, accepted);
+): readonly ListedContainer[] {
+  checkFilterKeys(filters, accepted);
   const codes = valuesFor(filters, 'exited').map(readCode);
   checkValues(filters, 'status', 'state', states);
-  const isTask = switchOf(filters, 'is-task', true);
+  const isTask = booleanFilter(filters, 'is-task', true);
   checkValues(filters, 'health', 'health', healths);
   const before = indexOfNamed(containers, filters, 'before') ?? -1;
   const since = indexOfNamed(containers, filters, 'since');
-  const { images } = memoryOf(engine);
+  const { images } = volatileStateOf(engine);
   const ancestors = valuesFor(filters, 'ancestor').flatMap(
     (image) => attempt(ParseFailure, () => findImage(images, image)) ?? [],
   );
@@ -58,7 +58,7 @@ export function filterContainers(
   const exposed = portsOf(filters, 'expose');
   const anyState = all || limit > 0 || valuesFor(filters, 'status').length > 0;
 
-  const matches = ({ container, summary }: ShownContainer): boolean => {
+  const matches = ({ container, summary }: ListedContainer): boolean => {
     const [name = ''] = summary.Names;
     const ended = container.phase === 'exited' && container.startedAt > 0;
     const ports = summary.Ports.some(
@@ -102,7 +102,7 @@ function checkValues(filters: Filters, key: string, what: string, allowed: reado
  * @throws RequestFailure 404
  */
 function indexOfNamed(
-  containers: readonly ShownContainer[],
+  containers: readonly ListedContainer[],
   filters: Filters,
   key: string,
 ): number | undefined {
@@ -116,7 +116,7 @@ function indexOfNamed(
 }
 
 /** An ID prefix matches only if it is unambiguous. */
-function hasId(containers: readonly ShownContainer[], id: string, filters: Filters): boolean {
+function hasId(containers: readonly ListedContainer[], id: string, filters: Filters): boolean {
   const beginnings = valuesFor(filters, 'id');
   return (
     beginnings.length === 0 ||

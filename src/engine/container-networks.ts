@@ -2,14 +2,14 @@
 // daemon/network.go).
 
 import { withoutPrefix } from '../agent/network/endpoints.ts';
-import { networksHere } from '../agent/network/network.ts';
+import { swarmNetworksOnNode } from '../agent/network/network.ts';
 import { hexOf } from '../model/hex.ts';
 import { endpointSettings } from './api/container.ts';
 import type * as api from './api.ts';
-import { containersHere, type LocalContainer } from './local-containers.ts';
+import { type LocalContainer, listLocalContainers } from './local-containers.ts';
 import { bridgeSubnet, findLocalNetwork, gateway, predefinedNetworks } from './local-networks.ts';
-import { macOf } from './network-users.ts';
-import { type Engine, memoryOf } from './node.ts';
+import { macOf } from './network-endpoints.ts';
+import { type Engine, volatileStateOf } from './node.ts';
 import { toMap } from './wire/common.ts';
 import { taskName } from './wire/task.ts';
 
@@ -92,7 +92,7 @@ export function containersOnLocal(
   { Name: name, IPAM }: api.Network,
 ): Record<string, api.EndpointResource> {
   if (name === gateway.name) return containersOnGateway(engine, IPAM?.Config?.[0]?.Subnet ?? '');
-  const found = containersHere(engine).flatMap((local) => {
+  const found = listLocalContainers(engine).flatMap((local) => {
     const endpoint = endpointsOf(engine, local)[name];
     if (endpoint === undefined || local.container.phase !== 'running') return [];
     const { EndpointID, MacAddress, IPAddress, IPPrefixLen } = endpoint;
@@ -113,9 +113,11 @@ export function containersOnLocal(
  * libnetwork/default_gateway.go). Internal networks need no gateway.
  */
 function containersOnGateway(engine: Engine, subnet: string): Record<string, api.EndpointResource> {
-  const { agent } = memoryOf(engine);
+  const { agent } = volatileStateOf(engine);
   const internal = new Set(
-    (agent === undefined ? [] : networksHere(agent)).flatMap(({ id, spec }) => (spec.internal ? [id] : [])),
+    (agent === undefined ? [] : swarmNetworksOnNode(agent)).flatMap(({ id, spec }) =>
+      spec.internal ? [id] : [],
+    ),
   );
   const resource = (name: string, key: string, number: number): api.EndpointResource => ({
     Name: `gateway_${name}`,
@@ -125,7 +127,7 @@ function containersOnGateway(engine: Engine, subnet: string): Record<string, api
     IPv6Address: '',
   });
   const mesh = 'ingress-sbox';
-  const found = containersHere(engine).flatMap(({ container: { id, phase, bridgeNumber }, task }) => {
+  const found = listLocalContainers(engine).flatMap(({ container: { id, phase, bridgeNumber }, task }) => {
     const needsGateway = task.networks.some(
       ({ networkId, name = '' }) => !internal.has(networkId) && !predefinedNetworks.includes(name),
     );
@@ -155,6 +157,6 @@ function randomMac(containerId: string): string {
 
 /** Resolves a network ID, which is all a task has, to a name: from the agent's cache, else from the store. */
 export function networkName(engine: Engine, networkId: string): string {
-  const cached = memoryOf(engine).agent?.network.known.get(networkId);
+  const cached = volatileStateOf(engine).agent?.network.known.get(networkId);
   return (cached ?? engine.swarm.state()?.get('network', networkId))?.spec.name ?? networkId;
 }

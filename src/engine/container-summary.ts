@@ -3,13 +3,13 @@
 import type { Container } from '../agent/container.ts';
 import { findImage } from '../agent/local-images.ts';
 import { humanDuration } from '../model/duration.ts';
-import { familiarImage, readImage, withDefaultTag } from '../model/image.ts';
+import { familiarImage, tryParseImage, withDefaultTag } from '../model/image.ts';
 import type { Task } from '../model/objects.ts';
 import type * as api from './api.ts';
 import { endpointsOf } from './container-networks.ts';
 import { hostPortsOf, networkModeOf, portKey } from './host-config.ts';
 import { type LocalContainer, labelsOf, stateOf } from './local-containers.ts';
-import { type Engine, instantOf, memoryOf } from './node.ts';
+import { type Engine, instantOf, volatileStateOf } from './node.ts';
 import { taskName } from './wire/task.ts';
 
 export function toContainerSummary(engine: Engine, local: LocalContainer): api.ContainerSummary {
@@ -52,7 +52,7 @@ export function toContainerSummary(engine: Engine, local: LocalContainer): api.C
 /** The image name, or the image ID once the name refers to another image or to none. */
 function imageNameOf(engine: Engine, { task, container }: LocalContainer): string {
   const { image } = task.spec.container;
-  return findImage(memoryOf(engine).images, image) === container.imageId
+  return findImage(volatileStateOf(engine).images, image) === container.imageId
     ? nameOfImage(image)
     : container.imageId;
 }
@@ -80,7 +80,7 @@ function statusOf(engine: Engine, { container, task }: LocalContainer): string {
 
 /** The familiar form of an image name, with the default tag added. */
 export function nameOfImage(image: string): string {
-  const reference = readImage(image);
+  const reference = tryParseImage(image);
   return reference === undefined ? image : familiarImage(withDefaultTag(reference));
 }
 

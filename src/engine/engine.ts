@@ -10,7 +10,7 @@ import { pastEvents, recordEvents } from './events.ts';
 import { RequestFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';
 import type { Endpoint, Headers, Request, Response } from './http.ts';
-import { type Engine, memoryOf, requireTyping, waitFor } from './node.ts';
+import { type Engine, requireWritable, volatileStateOf, waitFor } from './node.ts';
 import { parseQuery, unescapePart } from './query.ts';
 import { findRoute, json, type Reply, type RouteCall } from './route.ts';
 import { routes } from './routes.ts';
@@ -20,28 +20,24 @@ export interface EngineOptions {
   /** Microseconds since 1970 at virtual time 0. */
   readonly epoch: () => number;
   /** Record no events until a client first asks for them, then replay the run to recover the earlier ones. */
-  readonly eventsWhenAsked?: true;
+  readonly lazyEvents?: true;
 }
 
 /**
  * Creates the engine of a machine, which may be up or down. Event recording starts now, unless `lazyEvents`
  * is set.
  */
-export function createEngine(
-  swarm: Swarm,
-  host: string,
-  { epoch, eventsWhenAsked }: EngineOptions,
-): Endpoint {
+export function createEngine(swarm: Swarm, host: string, { epoch, lazyEvents }: EngineOptions): Endpoint {
   let recorded = false;
   const record = (): void => {
     if (recorded) return;
     recorded = true;
-    const past = eventsWhenAsked ? pastEvents(engine) : [];
+    const past = lazyEvents ? pastEvents(engine) : [];
     recordEvents(engine);
     for (const event of past) engine.events.add(event);
   };
-  const engine: Engine = { swarm, host, epoch, events: new EventLog(), record };
-  if (!eventsWhenAsked) record();
+  const engine: Engine = { swarm, host, epoch, events: new EventLog(), startRecording: record };
+  if (!lazyEvents) record();
   return { request: (request) => respond(engine, request) };
 }
 
@@ -49,15 +45,22 @@ export function createEngine(
  * Creates a read-only engine. It responds without advancing virtual time, and throws ReadOnlyViolation for
  * any request that would send a command to the node.
  */
-export function createLook(swarm: Swarm, host: string, { epoch }: EngineOptions): Endpoint {
-  const record = (): void => requireTyping(engine);
-  const engine: Engine = { swarm, host, epoch, events: new EventLog(), record, onlyLooks: true };
+export function createReadOnlyEngine(swarm: Swarm, host: string, { epoch }: EngineOptions): Endpoint {
+  const record = (): void => requireWritable(engine);
+  const engine: Engine = {
+    swarm,
+    host,
+    epoch,
+    events: new EventLog(),
+    startRecording: record,
+    readOnly: true,
+  };
   return { request: (request) => respond(engine, request) };
 }
 
 /** @throws ConnectionLost */
 function* respond(engine: Engine, request: Request): Fiber<Response> {
-  memoryOf(engine);
+  volatileStateOf(engine);
   const { world } = engine.swarm;
   // A paused machine accepts the connection but does not respond.
   yield* waitFor(engine, () => !world.isPaused(engine.host));

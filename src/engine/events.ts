@@ -6,28 +6,28 @@ import type { ImageNote, PruneNote } from '../cluster/images.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { NodeMemory } from '../cluster/types.ts';
 import { type EngineEvent, EventLog } from './event-log.ts';
-import { MachineWatch } from './machine-events.ts';
+import { LocalEventWatcher } from './machine-events.ts';
 import type { Engine } from './node.ts';
-import { SwarmWatch } from './swarm-events.ts';
+import { SwarmEventWatcher } from './swarm-events.ts';
 
 /** Starts recording into the engine's event log. */
 export function recordEvents(engine: Engine): void {
   const { swarm, host } = engine;
-  const swarmWatch = new SwarmWatch(engine);
-  const machineWatch = new MachineWatch(engine);
+  const swarmWatch = new SwarmEventWatcher(engine);
+  const machineWatch = new LocalEventWatcher(engine);
   let known: NodeMemory | undefined;
   const poll = (kind: string): void => {
     const memory = swarm.memoryOf(host);
     if (memory !== known) {
       known = memory;
       engine.events.clear();
-      machineWatch.begin(memory);
+      machineWatch.reset(memory);
     }
-    swarmWatch.look(memory);
-    if (!irrelevantKinds.test(kind)) machineWatch.look();
+    swarmWatch.poll(memory);
+    if (!irrelevantKinds.test(kind)) machineWatch.poll();
   };
   poll('');
-  watchHost(swarm, host, { onEvent: poll, onNote: (note) => machineWatch.take(note) });
+  watchHost(swarm, host, { onEvent: poll, onNote: (note) => machineWatch.onNote(note) });
 }
 
 /**
@@ -36,7 +36,7 @@ export function recordEvents(engine: Engine): void {
 export function pastEvents(engine: Engine): readonly EngineEvent[] {
   const events = new EventLog();
   let isRecording = false;
-  engine.swarm.again((swarm) => {
+  engine.swarm.replay((swarm) => {
     if (isRecording || !swarm.world.hostNames().includes(engine.host)) return;
     isRecording = true;
     recordEvents({ ...engine, swarm, events });

@@ -16,12 +16,12 @@ export class RequestFailure extends Error {
 }
 
 /** An error returned by a manager, formatted as a gRPC error (R-R206). */
-export function callRefused({ code, message }: CallError): RequestFailure {
+export function managerFailure({ code, message }: CallError): RequestFailure {
   return new RequestFailure(statusOf(code), `rpc error: code = ${code} desc = ${message}`);
 }
 
 /** An error raised by the engine itself. The nearest gRPC code selects the status. */
-export function engineRefused({ code, message }: CallError): RequestFailure {
+export function engineFailure({ code, message }: CallError): RequestFailure {
   return new RequestFailure(statusOf(code), message);
 }
 

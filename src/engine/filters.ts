@@ -47,7 +47,7 @@ function asString(value: unknown): string {
 }
 
 /** @throws RequestFailure 400 `invalid filter 'x'` for a key that is not in `accepted` */
-export function acceptFilters(filters: Filters, accepted: readonly string[]): void {
+export function checkFilterKeys(filters: Filters, accepted: readonly string[]): void {
   for (const key of filters.keys()) {
     if (!accepted.includes(key)) throw new RequestFailure(400, `invalid filter '${key}'`);
   }
@@ -84,7 +84,7 @@ export function matchesPattern(filters: Filters, key: string, ...texts: readonly
  * The value of a boolean filter; `fallback` if the key is absent.
  * @throws RequestFailure 400 if the values include neither true nor false, or both
  */
-export function switchOf(filters: Filters, key: string, fallback: boolean): boolean {
+export function booleanFilter(filters: Filters, key: string, fallback: boolean): boolean {
   const values = filters.get(key);
   if (values === undefined) return fallback;
   const yes = values.includes('1') || values.includes('true');
@@ -136,17 +136,17 @@ function splitLabel(text: string): readonly [name: string, value: string | undef
  * @param status the HTTP status for an invalid value
  * @throws RequestFailure
  */
-export function untilOf(filters: Filters, now: number, status = 400): number {
+export function untilFilter(filters: Filters, now: number, status = 400): number {
   const [value, ...others] = valuesFor(filters, 'until');
   if (others.length > 0) throw new RequestFailure(status, 'more than one until filter specified');
-  return value === undefined ? Number.POSITIVE_INFINITY : momentOf(value, now, status);
+  return value === undefined ? Number.POSITIVE_INFINITY : parseFilterTime(value, now, status);
 }
 
 /**
  * Parses a timestamp filter value to microseconds since 1970.
  * @throws RequestFailure with Go's message
  */
-export function momentOf(text: string, now: number, status: number): number {
+export function parseFilterTime(text: string, now: number, status: number): number {
   try {
     return Number(readTimestamp(text, now)) * 1_000_000;
   } catch (error) {

@@ -11,7 +11,7 @@ import type * as api from './api.ts';
 import { RequestFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';
 import { referencesOf } from './images.ts';
-import { command, type Engine, memoryOf, waitFor } from './node.ts';
+import { type Engine, sendCommand, volatileStateOf, waitFor } from './node.ts';
 
 type Step = Extract<NodeCommand, { readonly kind: 'node.untag-image' | 'node.drop-image' }>;
 
@@ -22,7 +22,7 @@ export class ImageRemoval {
   readonly #steps: Step[] = [];
 
   constructor(engine: Engine) {
-    const { images, agent } = memoryOf(engine);
+    const { images, agent } = volatileStateOf(engine);
     this.#engine = engine;
     this.#images = new Map(images);
     this.#containers = [...(agent?.containers.values() ?? [])];
@@ -54,11 +54,11 @@ export class ImageRemoval {
   }
 
   /** Sends the planned steps to the node and waits until they are applied. */
-  *finish(): Fiber<void> {
+  *apply(): Fiber<void> {
     const engine = this.#engine;
-    for (const step of this.#steps) command(engine, step);
+    for (const step of this.#steps) sendCommand(engine, step);
     const isDone = (step: Step): boolean => {
-      const { images } = memoryOf(engine);
+      const { images } = volatileStateOf(engine);
       if (step.kind === 'node.drop-image') return !images.has(step.id);
       const remaining = [...images.values()].flatMap(({ references }) => references);
       return step.references.every((reference) => !remaining.includes(reference));

@@ -1,25 +1,25 @@
 // The local images of a machine as the API reports them. Image sizes are not simulated.
 
-import { findImage, imageIdOf, type LocalImage, noImage } from '../agent/local-images.ts';
+import { findImage, imageIdOf, type LocalImage, noSuchImageError } from '../agent/local-images.ts';
 import { canonicalImage, parseImage } from '../model/image.ts';
 import type * as api from './api.ts';
 import { RequestFailure } from './failure.ts';
-import { type Engine, memoryOf } from './node.ts';
+import { type Engine, volatileStateOf } from './node.ts';
 
 /** The local images, sorted by first reference. Docker leaves the order of equally old images unspecified. */
-export function imagesHere(engine: Engine): readonly LocalImage[] {
+export function listLocalImages(engine: Engine): readonly LocalImage[] {
   const first = ({ references, digest }: LocalImage): string => references[0] ?? digest;
-  return [...memoryOf(engine).images.values()].sort((a, b) => (first(a) < first(b) ? -1 : 1));
+  return [...volatileStateOf(engine).images.values()].sort((a, b) => (first(a) < first(b) ? -1 : 1));
 }
 
 /**
  * Finds an image by reference or ID prefix.
  * @throws RequestFailure 404, or ParseFailure if the key is neither
  */
-export function imageFor(engine: Engine, key: string): LocalImage {
-  const { images } = memoryOf(engine);
+export function requireImage(engine: Engine, key: string): LocalImage {
+  const { images } = volatileStateOf(engine);
   const image = images.get(findImage(images, key) ?? '');
-  if (image === undefined) throw new RequestFailure(404, noImage(key));
+  if (image === undefined) throw new RequestFailure(404, noSuchImageError(key));
   return image;
 }
 

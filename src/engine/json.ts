@@ -40,23 +40,23 @@ function encodeMembers(value: object): string {
 
 /** Encodes a value of an API type: fields in Go's order, `omitempty` fields only if they are not empty. */
 export function encodeAs(type: Schema<unknown>, given: unknown): string {
-  const { form } = type;
+  const { structure } = type;
   const value = given ?? (type.nil ? null : type.zero());
-  if (form.kind === 'pointer') return value === null ? 'null' : encodeAs(form.element, value);
+  if (structure.kind === 'pointer') return value === null ? 'null' : encodeAs(structure.element, value);
   if (typeof value !== 'object' || value === null) return encodeJson(value);
-  switch (form.kind) {
+  switch (structure.kind) {
     case 'slice':
       assert(Array.isArray(value), 'a slice is a list');
-      return `[${value.map((item) => encodeAs(form.element, item)).join(',')}]`;
+      return `[${value.map((item) => encodeAs(structure.element, item)).join(',')}]`;
     case 'map': {
       const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-      return `{${entries.map(([key, item]) => `${encodeString(key)}:${encodeAs(form.element, item)}`).join(',')}}`;
+      return `{${entries.map(([key, item]) => `${encodeString(key)}:${encodeAs(structure.element, item)}`).join(',')}}`;
     }
     case 'struct': {
       let members = '';
-      for (const { json, shown, schema } of form.members()) {
+      for (const { json, presence, schema } of structure.members()) {
         const member: unknown = Reflect.get(value, json);
-        if (shown === 'filled' && isEmpty(schema, member)) continue;
+        if (presence === 'filled' && isEmpty(schema, member)) continue;
         members += `${members === '' ? '' : ','}"${json}":${encodeAs(schema, member)}`;
       }
       return `{${members}}`;
@@ -69,9 +69,9 @@ export function encodeAs(type: Schema<unknown>, given: unknown): string {
 /**
  * Whether Go's `omitempty` omits the value. A non-nil pointer is never empty, even if it points to a zero.
  */
-function isEmpty({ form }: Schema<unknown>, value: unknown): boolean {
+function isEmpty({ structure }: Schema<unknown>, value: unknown): boolean {
   if (value === undefined || value === null) return true;
-  if (form.kind === 'pointer' || form.kind === 'struct') return false;
+  if (structure.kind === 'pointer' || structure.kind === 'struct') return false;
   if (typeof value === 'object') return Object.keys(value).length === 0;
   return value === '' || value === 0 || value === false;
 }
@@ -79,7 +79,7 @@ function isEmpty({ form }: Schema<unknown>, value: unknown): boolean {
 /**
  * Like `encodeJson`, but escapes HTML characters, which is Go's default. Only events are encoded this way.
  */
-export function encodeJsonForHtml(value: unknown): string {
+export function encodeJsonEscapingHtml(value: unknown): string {
   return encodeJson(value).replace(/[<>&]/g, unicodeEscape);
 }
 

@@ -4,7 +4,7 @@ import type { Container } from '../agent/container.ts';
 import type { Task } from '../model/objects.ts';
 import type * as api from './api.ts';
 import { RequestFailure } from './failure.ts';
-import { type Engine, memoryOf } from './node.ts';
+import { type Engine, volatileStateOf } from './node.ts';
 import { fromMap, toMap } from './wire/common.ts';
 import { taskName } from './wire/task.ts';
 
@@ -15,8 +15,8 @@ export interface LocalContainer {
 }
 
 /** The machine's containers, newest first. */
-export function containersHere(engine: Engine): readonly LocalContainer[] {
-  const { agent } = memoryOf(engine);
+export function listLocalContainers(engine: Engine): readonly LocalContainer[] {
+  const { agent } = volatileStateOf(engine);
   const all = [...(agent?.containers.values() ?? [])].flatMap((container) => {
     const task = agent?.tasks.get(container.taskId)?.task;
     return task === undefined ? [] : [{ task, container }];
@@ -30,7 +30,7 @@ export function containersHere(engine: Engine): readonly LocalContainer[] {
  */
 export function findContainer(engine: Engine, key: string): LocalContainer {
   const name = key.replace(/^\//, '');
-  const containers = containersHere(engine);
+  const containers = listLocalContainers(engine);
   const exact = containers.filter(({ task, container }) => container.id === key || taskName(task) === name);
   const found = exact.length > 0 ? exact : containers.filter(({ container }) => container.id.startsWith(key));
   const [match, ...others] = found;

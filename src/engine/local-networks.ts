@@ -8,7 +8,7 @@ import { type IpamConfig, network as networkType } from './api/network.ts';
 import type * as api from './api.ts';
 import { RequestFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';
-import { command, type Engine, instantOf, memoryOf, waitFor } from './node.ts';
+import { type Engine, instantOf, sendCommand, volatileStateOf, waitFor } from './node.ts';
 import { formatInstant } from './time.ts';
 import { fromMap, toMap } from './wire/common.ts';
 
@@ -55,7 +55,7 @@ export const predefinedNetworks: readonly string[] = ['bridge', 'host', 'none', 
 
 /** All local networks of the machine, built-in ones first. */
 export function localNetworks(engine: Engine): readonly api.Network[] {
-  const { identity, localNetworks: stored } = memoryOf(engine);
+  const { identity, localNetworks: stored } = volatileStateOf(engine);
   const userNetworks = [...stored.values()];
   const gatewayBridge = { ...gateway, subnet: gatewaySubnet(userNetworks) };
   const builtIn = identity === undefined ? localDefinitions : [...localDefinitions, gatewayBridge];
@@ -133,7 +133,7 @@ export function findLocalNetwork(engine: Engine, key: string): api.Network | und
  * @returns the network ID
  * @throws RequestFailure
  */
-export function* makeLocalNetwork(engine: Engine, body: api.NetworkCreateRequest): Fiber<string> {
+export function* createLocalNetwork(engine: Engine, body: api.NetworkCreateRequest): Fiber<string> {
   const driver = body.Driver === '' ? 'bridge' : body.Driver;
   if (driver === 'host' || driver === 'null') {
     throw new RequestFailure(403, `only one instance of "${driver}" network is allowed`);
@@ -150,8 +150,8 @@ export function* makeLocalNetwork(engine: Engine, body: api.NetworkCreateRequest
     attachable: body.Attachable,
     ...addressesFor(engine, driver, body.IPAM?.Config ?? []),
   };
-  command(engine, { kind: 'node.make-network', network });
-  yield* waitFor(engine, () => memoryOf(engine).localNetworks.has(body.Name));
+  sendCommand(engine, { kind: 'node.make-network', network });
+  yield* waitFor(engine, () => volatileStateOf(engine).localNetworks.has(body.Name));
   return findLocalNetwork(engine, body.Name)?.Id ?? '';
 }
 
@@ -240,13 +240,13 @@ function isReserved({ base, prefix }: Subnet, address: string): boolean {
  * Removes a local network.
  * @throws RequestFailure 403 for a built-in network
  */
-export function* dropLocalNetwork(engine: Engine, { Name: name }: api.Network): Fiber<void> {
+export function* removeLocalNetwork(engine: Engine, { Name: name }: api.Network): Fiber<void> {
   if (predefinedNetworks.includes(name)) {
     throw new RequestFailure(403, `${name} is a pre-defined network and cannot be removed`);
   }
   if (name === gateway.name) {
     throw new RequestFailure(403, `error while removing network: network ${name} has active endpoints`);
   }
-  command(engine, { kind: 'node.drop-network', name });
-  yield* waitFor(engine, () => !memoryOf(engine).localNetworks.has(name));
+  sendCommand(engine, { kind: 'node.drop-network', name });
+  yield* waitFor(engine, () => !volatileStateOf(engine).localNetworks.has(name));
 }

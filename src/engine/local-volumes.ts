@@ -1,7 +1,7 @@
 // The local volumes of one machine and the containers that use them.
 
 import type * as api from './api.ts';
-import { type Engine, instantOf, memoryOf } from './node.ts';
+import { type Engine, instantOf, volatileStateOf } from './node.ts';
 import { formatInstant } from './time.ts';
 import { toMapOrNull } from './wire/common.ts';
 
@@ -10,7 +10,7 @@ export const anonymousLabel = 'com.docker.volume.anonymous';
 
 /** The machine's volumes, sorted by name. Bind-mounted directories are excluded. */
 export function localVolumes(engine: Engine): readonly api.Volume[] {
-  const memory = memoryOf(engine);
+  const memory = volatileStateOf(engine);
   const names = [...memory.volumes.keys()].filter((name) => !name.startsWith('/'));
   return names
     .sort((a, b) => (a < b ? -1 : 1))
@@ -44,8 +44,8 @@ export function plainVolumes(engine: Engine): readonly api.Volume[] {
 }
 
 /** The IDs of the containers that have a volume mounted. */
-export function usersOf(engine: Engine, name: string): readonly string[] {
-  const containers = [...(memoryOf(engine).agent?.containers.values() ?? [])];
+export function containersUsingVolume(engine: Engine, name: string): readonly string[] {
+  const containers = [...(volatileStateOf(engine).agent?.containers.values() ?? [])];
   return containers
     .filter(({ mounts }) => mounts.some(({ type, source }) => type === 'volume' && source === name))
     .map(({ id }) => id);

@@ -4,17 +4,17 @@
 import type { AgentState } from '../agent/agent.ts';
 import type { Container } from '../agent/container.ts';
 import type { ProbeResult } from '../agent/health.ts';
-import { networksHere } from '../agent/network/network.ts';
+import { swarmNetworksOnNode } from '../agent/network/network.ts';
 import type { ImageNote, PruneNote } from '../cluster/images.ts';
 import type { NodeMemory } from '../cluster/types.ts';
 import { hexOf } from '../model/hex.ts';
 import { lookupLabel } from '../model/labels.ts';
 import type { Task } from '../model/objects.ts';
 import { predefinedLabel } from '../model/validate.ts';
+import { type Attributes, emitEvent } from './emit-event.ts';
 import { labelsOf } from './local-containers.ts';
 import { findLocalNetwork } from './local-networks.ts';
 import type { Engine } from './node.ts';
-import { type Attributes, tell } from './tell.ts';
 import { driverOf } from './wire/network.ts';
 import { taskName } from './wire/task.ts';
 
@@ -45,7 +45,7 @@ interface SeenContainer {
   startedAt: number | undefined;
 }
 
-export class MachineWatch {
+export class LocalEventWatcher {
   readonly #engine: Engine;
   #memory: NodeMemory | undefined;
   #agent: AgentState | undefined;
@@ -62,7 +62,7 @@ export class MachineWatch {
   }
 
   /** Resets the baseline after the machine started or went down. */
-  begin(memory: NodeMemory | undefined): void {
+  reset(memory: NodeMemory | undefined): void {
     this.#memory = memory;
     this.#volumes = volumesOf(memory);
     this.#networks = this.#networksOf(memory);
@@ -77,7 +77,7 @@ export class MachineWatch {
     for (const container of agent?.containers.values() ?? []) this.#track(container);
   }
 
-  look(): void {
+  poll(): void {
     const memory = this.#memory;
     if (memory === undefined) return;
     const overlays = this.#overlays;
@@ -92,7 +92,7 @@ export class MachineWatch {
   }
 
   /** Emits the event for an image or prune note from the node. */
-  take(note: ImageNote | PruneNote): void {
+  onNote(note: ImageNote | PruneNote): void {
     if (note.kind === 'image') this.#emit('image', note.action, note.id, [['name', note.name]]);
     else this.#emit(note.what, 'prune', '', [['reclaimed', '0']]);
   }
@@ -293,12 +293,12 @@ export class MachineWatch {
   }
 
   #emit(type: string, action: string, id: string, attributes: Attributes): void {
-    tell(this.#engine, this.#engine.swarm.world.now, { type, action, id, scope: 'local', attributes });
+    emitEvent(this.#engine, this.#engine.swarm.world.now, { type, action, id, scope: 'local', attributes });
   }
 }
 
 function overlaysOf(agent: AgentState | undefined): ReadonlyMap<string, SeenNetwork> {
-  const networks = agent === undefined ? [] : networksHere(agent);
+  const networks = agent === undefined ? [] : swarmNetworksOnNode(agent);
   return new Map(networks.map(({ id, spec }) => [id, { id, name: spec.name, driver: driverOf(spec) }]));
 }
 

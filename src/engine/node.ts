@@ -4,13 +4,13 @@
 import { notManagerError } from '../cluster/init.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { NodeAnswer, NodeConfig, NodeMemory, WithoutId } from '../cluster/types.ts';
-import { lookAtTables } from '../manager/control/query.ts';
-import { leaderWithinReach, noLeader } from '../manager/router.ts';
+import { readTables } from '../manager/control/query.ts';
+import { noLeader, reachableLeader } from '../manager/router.ts';
 import type { ControlCall, ControlResult } from '../model/calls.ts';
 import type { Kind, Records } from '../model/objects.ts';
 import { assert } from '../sim/assert.ts';
 import type { EventLog } from './event-log.ts';
-import { callRefused, engineRefused } from './failure.ts';
+import { engineFailure, managerFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';
 import { ConnectionLost } from './http.ts';
 
@@ -22,22 +22,22 @@ export interface Engine {
   readonly epoch: () => number;
   readonly events: EventLog;
   /** Ensures that `events` holds the past events and records future ones. */
-  readonly record: () => void;
+  readonly startRecording: () => void;
   /**
    * Requests are answered immediately from the current state. They may not send commands to the node or take
    * virtual time.
    */
-  readonly onlyLooks?: true;
+  readonly readOnly?: true;
 }
 
 /** Thrown when a request to a read-only engine would send a command or take virtual time. */
-export class MoreThanALook extends Error {
-  override readonly name = 'MoreThanALook';
+export class ReadOnlyViolation extends Error {
+  override readonly name = 'ReadOnlyViolation';
 }
 
 /** @throws ReadOnlyViolation if the engine is read-only */
-export function requireTyping({ onlyLooks }: Engine): void {
-  if (onlyLooks) throw new MoreThanALook('this request is not read-only');
+export function requireWritable({ readOnly }: Engine): void {
+  if (readOnly) throw new ReadOnlyViolation('this request is not read-only');
 }
 
 /** Converts a time on the machine's clock to microseconds since 1970. */
@@ -46,7 +46,7 @@ export function instantOf(engine: Engine, time: number): number {
 }
 
 /** @throws ConnectionLost when the machine is down */
-export function memoryOf({ swarm, host }: Engine): NodeMemory {
+export function volatileStateOf({ swarm, host }: Engine): NodeMemory {
   const memory = swarm.world.isUp(host) ? swarm.memoryOf(host) : undefined;
   if (memory === undefined) throw new ConnectionLost();
   return memory;
@@ -67,32 +67,35 @@ export function* waitFor(
   until: () => boolean,
   deadline = Number.POSITIVE_INFINITY,
 ): Fiber<void> {
-  const memory = memoryOf(engine);
+  const memory = volatileStateOf(engine);
   const isAlive = (): boolean => engine.swarm.memoryOf(engine.host) === memory;
   if (!until()) yield { until: () => !isAlive() || until(), deadline };
   if (!isAlive()) throw new ConnectionLost();
 }
 
 /** Sends the node a command that has no reply. */
-export function command(engine: Engine, body: Parameters<Swarm['order']>[1]): void {
-  requireTyping(engine);
+export function sendCommand(engine: Engine, body: Parameters<Swarm['postCommand']>[1]): void {
+  requireWritable(engine);
   const { swarm, host } = engine;
   swarm.world.inject({ kind: 'command', host, body });
 }
 
 /** Sends the node a command and waits for the reply. */
-export function* order(engine: Engine, command: Parameters<Swarm['type']>[1]): Fiber<NodeAnswer> {
-  requireTyping(engine);
+export function* requestFromNode(
+  engine: Engine,
+  command: Parameters<Swarm['sendCommand']>[1],
+): Fiber<NodeAnswer> {
+  requireWritable(engine);
   const { swarm, host } = engine;
-  memoryOf(engine);
-  const commandId = swarm.type(host, command);
+  volatileStateOf(engine);
+  const commandId = swarm.sendCommand(host, command);
   let answer: NodeAnswer | undefined;
   try {
     yield* waitFor(engine, () => swarm.isAnswered(commandId));
     answer = swarm.answerTo(commandId);
   } finally {
     // The client disconnected or the machine went down.
-    if (answer === undefined) swarm.forgetAnswer(commandId);
+    if (answer === undefined) swarm.discardAnswer(commandId);
   }
   assert(answer !== undefined, 'the reply to a command is consumed only once');
   return answer;
@@ -100,27 +103,27 @@ export function* order(engine: Engine, command: Parameters<Swarm['type']>[1]): F
 
 /** @throws RequestFailure 503 if this node cannot serve the control API */
 export function requireManager(engine: Engine): void {
-  const memory = memoryOf(engine);
-  if (memory.manager === undefined) throw engineRefused(notManagerError(memory));
+  const memory = volatileStateOf(engine);
+  if (memory.manager === undefined) throw engineFailure(notManagerError(memory));
 }
 
 /**
  * Calls the control API through this node's manager.
  * @throws RequestFailure with the manager's error
  */
-export function* control(engine: Engine, call: WithoutId<ControlCall>): Fiber<ControlResult> {
+export function* callControlApi(engine: Engine, call: WithoutId<ControlCall>): Fiber<ControlResult> {
   requireManager(engine);
-  if (engine.onlyLooks && call.method === 'list')
+  if (engine.readOnly && call.method === 'list')
     return readFromLeader(engine, [call.kind, ...(call.also ?? [])]);
-  const answer = yield* order(engine, { kind: 'node.call', call });
+  const answer = yield* requestFromNode(engine, { kind: 'node.call', call });
   if ('error' in answer) {
     const { error } = answer;
     // A timeout is a gRPC error; any other error comes from the node itself.
-    throw error.code === 'DeadlineExceeded' ? callRefused(error) : engineRefused(error);
+    throw error.code === 'DeadlineExceeded' ? managerFailure(error) : engineFailure(error);
   }
   assert('reply' in answer, 'a call is answered with a reply');
   const { reply } = answer;
-  if (reply.method === 'control.failed') throw callRefused(reply.error);
+  if (reply.method === 'control.failed') throw managerFailure(reply.error);
   return reply.result;
 }
 
@@ -130,15 +133,15 @@ export function* control(engine: Engine, call: WithoutId<ControlCall>): Fiber<Co
  */
 function readFromLeader({ swarm, host }: Engine, kinds: readonly Kind[]): ControlResult {
   const manager = swarm.managerOf(host);
-  const reached = manager && leaderWithinReach(manager);
+  const reached = manager && reachableLeader(manager);
   const leader = manager?.raft.role === 'leader' ? manager : reached && swarm.managerOf(reached.host);
-  if (leader?.raft.role !== 'leader') throw callRefused({ code: 'Unknown', message: noLeader });
-  return lookAtTables(leader, kinds);
+  if (leader?.raft.role !== 'leader') throw managerFailure({ code: 'Unknown', message: noLeader });
+  return readTables(leader, kinds);
 }
 
 /** Makes a mutating control API call and returns the ID of the object it created, updated or removed. */
-export function* change(engine: Engine, call: WithoutId<ControlCall>): Fiber<string> {
-  const result = yield* control(engine, call);
+export function* mutate(engine: Engine, call: WithoutId<ControlCall>): Fiber<string> {
+  const result = yield* callControlApi(engine, call);
   assert(result.kind === 'done', 'a change is answered as done');
   return result.recordId;
 }
@@ -151,8 +154,8 @@ export type Tables = RecordLists & {
 /**
  * Reads a consistent snapshot of store tables, each sorted by ID. Tables that were not requested are empty.
  */
-export function* look(engine: Engine, kind: Kind, ...also: readonly Kind[]): Fiber<Tables> {
-  const result = yield* control(engine, { method: 'list', kind, also });
+export function* queryTables(engine: Engine, kind: Kind, ...also: readonly Kind[]): Fiber<Tables> {
+  const result = yield* callControlApi(engine, { method: 'list', kind, also });
   assert(result.kind === 'records', 'a list is answered with records');
   const { tables, managers } = result;
   return {

@@ -44,13 +44,13 @@ export function parseJsonStream(text: string): readonly Parsed[] {
       values.push(parseValue(source));
     }
   } catch (error) {
-    if (error instanceof ParseFailure) throw new BrokenJson(error.message, source.at);
+    if (error instanceof ParseFailure) throw new JsonSyntaxError(error.message, source.at);
     throw error;
   }
 }
 
 /** Go's error message, with the offset at which parsing stopped. */
-export class BrokenJson extends ParseFailure {
+export class JsonSyntaxError extends ParseFailure {
   readonly at: number;
 
   constructor(message: string, at: number) {

@@ -1,12 +1,12 @@
 // `/_ping`: the first request of every docker command. The response includes the node's swarm status.
 
-import { type Engine, memoryOf } from './node.ts';
+import { type Engine, volatileStateOf } from './node.ts';
 import type { Reply } from './route.ts';
 import { swarmState } from './swarm-state.ts';
 
 /** Handles GET and HEAD; the caller drops the body for HEAD. */
 export function ping(engine: Engine): Reply {
-  const { state, manager } = swarmState(memoryOf(engine));
+  const { state, manager } = swarmState(volatileStateOf(engine));
   const swarm = state === 'active' ? `active/${manager ? 'manager' : 'worker'}` : state;
   return {
     status: 200,

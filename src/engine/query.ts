@@ -45,7 +45,7 @@ export function escapeQuery(text: string): string {
 }
 
 /** A lenient boolean parameter: true unless it is empty or a word for false (R-D4). */
-export function isOn(query: Query, name: string): boolean {
+export function boolParameter(query: Query, name: string): boolean {
   const value = (query.get(name) ?? '').trim().toLowerCase();
   return !['', '0', 'no', 'false', 'none'].includes(value);
 }

@@ -37,7 +37,7 @@ export function json(value: unknown, status = 200): Reply {
 }
 
 /** A JSON reply encoded with the schema of an API type. */
-export function typed<T>(type: Schema<T>, value: NoInfer<T>, status = 200): Reply {
+export function typedJson<T>(type: Schema<T>, value: NoInfer<T>, status = 200): Reply {
   return { status, type: 'application/json', body: `${encodeAs(type, value)}\n` };
 }
 

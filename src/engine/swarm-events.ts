@@ -7,16 +7,16 @@ import type { ManagerState } from '../manager/state.ts';
 import type { Config, Network, Node, Records, Secret, Service } from '../model/objects.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Store } from '../store/store.ts';
+import { type Attributes, emitEvent } from './emit-event.ts';
 import type { Engine } from './node.ts';
 import { swarmState } from './swarm-state.ts';
-import { type Attributes, tell } from './tell.ts';
 
 const watchedKinds = ['node', 'service', 'network', 'secret', 'config'] as const;
 type WatchedKind = (typeof watchedKinds)[number];
 
 type SeenRecords = { readonly [K in WatchedKind]: Map<string, Records[K]> };
 
-export class SwarmWatch {
+export class SwarmEventWatcher {
   readonly #engine: Engine;
   readonly #seen: SeenRecords = {
     node: new Map(),
@@ -35,7 +35,7 @@ export class SwarmWatch {
   /**
    * Emits events for the changes since the last poll. A manager that is not ready yet tracks them silently.
    */
-  look(memory: NodeMemory | undefined): void {
+  poll(memory: NodeMemory | undefined): void {
     const manager = memory?.manager;
     if (memory === undefined || manager === undefined) return;
     const { store } = manager;
@@ -88,7 +88,7 @@ export class SwarmWatch {
     const { now } = this.#engine.swarm.world;
     const time = action === 'create' ? createdAt : action === 'update' ? updatedAt : now;
     const attributes = attributesOf(record, before);
-    tell(this.#engine, time, { type: kind, action, id: record.id, scope: 'swarm', attributes });
+    emitEvent(this.#engine, time, { type: kind, action, id: record.id, scope: 'swarm', attributes });
   }
 }
 

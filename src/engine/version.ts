@@ -5,7 +5,7 @@ import { versionResponse } from './api/info.ts';
 import type { VersionResponse } from './api.ts';
 import { RequestFailure } from './failure.ts';
 import { configOf, type Engine } from './node.ts';
-import { type Reply, typed } from './route.ts';
+import { type Reply, typedJson } from './route.ts';
 
 /** The newest API version, and the default for unversioned paths. */
 export const apiVersion = '1.50';
@@ -79,5 +79,5 @@ export function getVersion(engine: Engine): Reply {
     KernelVersion: kernelVersion,
     BuildTime: buildTime,
   };
-  return typed(versionResponse, version);
+  return typedJson(versionResponse, version);
 }

@@ -1,171 +1,171 @@
 // The list of all invariants. The core Raft invariants come first, because violating one of them soon
 // violates others, and only the first violation is reported.
 
-import { addressesAreOnRecord } from './addresses-are-on-record.ts';
-import { agentsAreServedBySession } from './agents-are-served-by-session.ts';
-import { agentsStopWhenTold } from './agents-stop-when-told.ts';
-import { allocationsAreWhole } from './allocations-are-whole.ts';
-import { answersAreCommitted } from './answers-are-committed.ts';
-import { appendsAreAnsweredTruly } from './appends-are-answered-truly.ts';
-import { campaignsInTime } from './campaigns-in-time.ts';
-import { candidatesAreMembers } from './candidates-are-members.ts';
-import { changesAreChecked } from './changes-are-checked.ts';
-import { commitsAreAgreed } from './commits-are-agreed.ts';
-import { commitsNeedAQuorum } from './commits-need-a-quorum.ts';
-import { demotionsLeaveAMajority } from './demotions-leave-a-majority.ts';
-import { dispatcherKnowsTheRecords } from './dispatcher-knows-the-records.ts';
-import { entriesFit } from './entries-fit.ts';
-import { equalStates } from './equal-states.ts';
-import { forceKeepsWhatIsCommitted } from './force-keeps-what-is-committed.ts';
-import { handedObjectsStay } from './handed-objects-stay.ts';
-import { heartbeatsCommitWhatIsThere } from './heartbeats-commit-what-is-there.ts';
-import { historyKeepsItsLimit } from './history-keeps-its-limit.ts';
-import { hostPortsAreFree } from './host-ports-are-free.ts';
-import { indexesInOrder } from './indexes-in-order.ts';
-import type { Invariant } from './invariant.ts';
-import { jobsRunOnce } from './jobs-run-once.ts';
-import { leaderAppendsOnly } from './leader-appends-only.ts';
-import { leaderCompleteness } from './leader-completeness.ts';
-import { leadersAreAnnouncedOnce } from './leaders-are-announced-once.ts';
-import { leadersAreElected } from './leaders-are-elected.ts';
-import { leadersHearAMajority } from './leaders-hear-a-majority.ts';
-import { leadersPropose } from './leaders-propose.ts';
-import { leasesHold } from './leases-hold.ts';
-import { logMatching } from './log-matching.ts';
-import { logsAreWhole } from './logs-are-whole.ts';
-import { lostNodesHaveTheirTime } from './lost-nodes-have-their-time.ts';
-import { matchesAreDurable } from './matches-are-durable.ts';
-import { maxReplicasHold } from './max-replicas-hold.ts';
-import { membersChangeOneByOne } from './members-change-one-by-one.ts';
-import { membersFollowTheLog } from './members-follow-the-log.ts';
-import { namesAreUnique } from './names-are-unique.ts';
-import { noMajorityNoHistory } from './no-majority-no-history.ts';
-import { nodeStatesFollow } from './node-states-follow.ts';
-import { nodesComeWithAToken } from './nodes-come-with-a-token.ts';
-import { oneLeaderPerTerm } from './one-leader-per-term.ts';
-import { oneVotePerTerm } from './one-vote-per-term.ts';
-import { orphansWereAbandoned } from './orphans-were-abandoned.ts';
-import { passesWaitForQuiet } from './passes-wait-for-quiet.ts';
-import { probesAreAnswered } from './probes-are-answered.ts';
-import { progressFollowsAnswers } from './progress-follows-answers.ts';
-import { progressInBounds } from './progress-in-bounds.ts';
-import { promisesAreSavedFirst } from './promises-are-saved-first.ts';
-import { promisesSurviveRestarts } from './promises-survive-restarts.ts';
-import { removedMembersStayOut } from './removed-members-stay-out.ts';
-import { replacementsWaitTheirTurn } from './replacements-wait-their-turn.ts';
-import { requestsGoToThoseThatServe } from './requests-go-to-those-that-serve.ts';
-import { reservationsFit } from './reservations-fit.ts';
-import { restartsFollowThePolicy } from './restarts-follow-the-policy.ts';
-import { schedulerKnowsTheRecords } from './scheduler-knows-the-records.ts';
-import { sessionsAreSingle } from './sessions-are-single.ts';
-import { silenceEndsSessions } from './silence-ends-sessions.ts';
-import { slotsAreFilledInOrder } from './slots-are-filled-in-order.ts';
-import { snapshotsAreTrue } from './snapshots-are-true.ts';
-import { statusesComeFromAgents } from './statuses-come-from-agents.ts';
-import { statusesTellTheTruth } from './statuses-tell-the-truth.ts';
-import { suspectsHaveTheirSay } from './suspects-have-their-say.ts';
-import { takenAddressesHaveHolders } from './taken-addresses-have-holders.ts';
-import { tasksAreWellFormed } from './tasks-are-well-formed.ts';
-import { tasksGoForward } from './tasks-go-forward.ts';
-import { tasksGoToOpenNodes } from './tasks-go-to-open-nodes.ts';
-import { tasksGoToTheBestNode } from './tasks-go-to-the-best-node.ts';
-import { tasksGoWhenEnded } from './tasks-go-when-ended.ts';
-import { tasksKeepTheirPlace } from './tasks-keep-their-place.ts';
-import { tasksMoveForAReason } from './tasks-move-for-a-reason.ts';
-import { timeoutsAreDrawnAnew } from './timeouts-are-drawn-anew.ts';
-import { transfersEnd } from './transfers-end.ts';
-import { transitionsHaveOwners } from './transitions-have-owners.ts';
-import { updatesKeepTheirPace } from './updates-keep-their-pace.ts';
-import { updatesKeepToTheirParallelism } from './updates-keep-to-their-parallelism.ts';
-import { updatesSeeTheNewest } from './updates-see-the-newest.ts';
-import { updatesStopAtFailures } from './updates-stop-at-failures.ts';
-import { versionsGrow } from './versions-grow.ts';
-import { volumesAreSharedAsAllowed } from './volumes-are-shared-as-allowed.ts';
-import { votesAreDeserved } from './votes-are-deserved.ts';
-import { waitingTasksSayWhy } from './waiting-tasks-say-why.ts';
-import { workersHoldNoVote } from './workers-hold-no-vote.ts';
+import { containerStops } from './agent/container-stops.ts';
+import { gossipSuspicion } from './agent/gossip-suspicion.ts';
+import { loadBalancing } from './agent/load-balancing.ts';
+import { serviceLogs } from './agent/service-logs.ts';
+import { statusMatchesContainer } from './agent/status-matches-container.ts';
+import { statusSource } from './agent/status-source.ts';
+import type { Invariant } from './harness/invariant.ts';
+import { messageImmutability } from './harness/message-immutability.ts';
+import { demotionQuorum } from './membership/demotion-quorum.ts';
+import { dispatcherSessions } from './membership/dispatcher-sessions.ts';
+import { heartbeatTimeout } from './membership/heartbeat-timeout.ts';
+import { membersMatchLog } from './membership/members-match-log.ts';
+import { nodeGracePeriods } from './membership/node-grace-periods.ts';
+import { nodeStateTransitions } from './membership/node-state-transitions.ts';
+import { removedMembers } from './membership/removed-members.ts';
+import { singleServerChanges } from './membership/single-server-changes.ts';
+import { uniqueSessions } from './membership/unique-sessions.ts';
+import { validJoinTokens } from './membership/valid-join-tokens.ts';
+import { workersAreNotMembers } from './membership/workers-are-not-members.ts';
+import { controlApiValidation } from './orchestration/control-api-validation.ts';
+import { immutableTaskFields } from './orchestration/immutable-task-fields.ts';
+import { jobCompletions } from './orchestration/job-completions.ts';
+import { monotonicTaskStates } from './orchestration/monotonic-task-states.ts';
+import { orphanedTasks } from './orchestration/orphaned-tasks.ts';
+import { restartDelay } from './orchestration/restart-delay.ts';
+import { restartPolicy } from './orchestration/restart-policy.ts';
+import { slotOrder } from './orchestration/slot-order.ts';
+import { taskDeletion } from './orchestration/task-deletion.ts';
+import { taskEviction } from './orchestration/task-eviction.ts';
+import { taskHistoryLimit } from './orchestration/task-history-limit.ts';
+import { taskTransitions } from './orchestration/task-transitions.ts';
+import { updateFailureAction } from './orchestration/update-failure-action.ts';
+import { updateOrderAndDelay } from './orchestration/update-order-and-delay.ts';
+import { updateParallelism } from './orchestration/update-parallelism.ts';
+import { wellFormedTasks } from './orchestration/well-formed-tasks.ts';
+import { acknowledgedWrites } from './raft/acknowledged-writes.ts';
+import { appendHandling } from './raft/append-handling.ts';
+import { appendResponses } from './raft/append-responses.ts';
+import { candidateMembership } from './raft/candidate-membership.ts';
+import { checkQuorum } from './raft/check-quorum.ts';
+import { commitAgreement } from './raft/commit-agreement.ts';
+import { commitQuorum } from './raft/commit-quorum.ts';
+import { electionQuorum } from './raft/election-quorum.ts';
+import { electionTimeout } from './raft/election-timeout.ts';
+import { entrySizeLimit } from './raft/entry-size-limit.ts';
+import { forceNewCluster } from './raft/force-new-cluster.ts';
+import { heartbeatCommitIndex } from './raft/heartbeat-commit-index.ts';
+import { indexOrder } from './raft/index-order.ts';
+import { leaderAnnouncement } from './raft/leader-announcement.ts';
+import { leaderAppendOnly } from './raft/leader-append-only.ts';
+import { leaderCompleteness } from './raft/leader-completeness.ts';
+import { leaderLease } from './raft/leader-lease.ts';
+import { leaderProposals } from './raft/leader-proposals.ts';
+import { leadershipTransfer } from './raft/leadership-transfer.ts';
+import { logMatching } from './raft/log-matching.ts';
+import { matchIndexDurability } from './raft/match-index-durability.ts';
+import { noCommitWithoutQuorum } from './raft/no-commit-without-quorum.ts';
+import { noLostUpdates } from './raft/no-lost-updates.ts';
+import { oneLeaderPerTerm } from './raft/one-leader-per-term.ts';
+import { oneVotePerTerm } from './raft/one-vote-per-term.ts';
+import { persistBeforeSend } from './raft/persist-before-send.ts';
+import { probeFlowControl } from './raft/probe-flow-control.ts';
+import { progressBounds } from './raft/progress-bounds.ts';
+import { randomizedTimeouts } from './raft/randomized-timeouts.ts';
+import { recordVersions } from './raft/record-versions.ts';
+import { restartDurability } from './raft/restart-durability.ts';
+import { snapshotContents } from './raft/snapshot-contents.ts';
+import { storeEquality } from './raft/store-equality.ts';
+import { uniqueNames } from './raft/unique-names.ts';
+import { voteGranting } from './raft/vote-granting.ts';
+import { addressAccounting } from './scheduling/address-accounting.ts';
+import { allocatorMatchesStore } from './scheduling/allocator-matches-store.ts';
+import { clusterVolumes } from './scheduling/cluster-volumes.ts';
+import { completeAllocation } from './scheduling/complete-allocation.ts';
+import { dispatcherMatchesStore } from './scheduling/dispatcher-matches-store.ts';
+import { hostPortConflicts } from './scheduling/host-port-conflicts.ts';
+import { maxReplicasPerNode } from './scheduling/max-replicas-per-node.ts';
+import { nodeRanking } from './scheduling/node-ranking.ts';
+import { pendingReasons } from './scheduling/pending-reasons.ts';
+import { resourceReservations } from './scheduling/resource-reservations.ts';
+import { schedulableNodes } from './scheduling/schedulable-nodes.ts';
+import { schedulerDebounce } from './scheduling/scheduler-debounce.ts';
+import { schedulerMatchesStore } from './scheduling/scheduler-matches-store.ts';
 
 export const allInvariants: readonly Invariant[] = [
-  promisesSurviveRestarts,
-  promisesAreSavedFirst,
+  restartDurability,
+  persistBeforeSend,
   oneVotePerTerm,
   oneLeaderPerTerm,
   leaderCompleteness,
-  leaderAppendsOnly,
+  leaderAppendOnly,
   logMatching,
-  commitsNeedAQuorum,
-  commitsAreAgreed,
-  indexesInOrder,
-  equalStates,
-  matchesAreDurable,
-  progressInBounds,
-  probesAreAnswered,
-  heartbeatsCommitWhatIsThere,
-  membersChangeOneByOne,
-  membersFollowTheLog,
-  removedMembersStayOut,
-  leadersHearAMajority,
-  leasesHold,
-  transfersEnd,
-  snapshotsAreTrue,
-  campaignsInTime,
-  candidatesAreMembers,
-  votesAreDeserved,
-  leadersAreElected,
-  timeoutsAreDrawnAnew,
-  appendsAreAnsweredTruly,
-  progressFollowsAnswers,
-  forceKeepsWhatIsCommitted,
-  leadersPropose,
-  leadersAreAnnouncedOnce,
-  demotionsLeaveAMajority,
-  workersHoldNoVote,
-  noMajorityNoHistory,
-  versionsGrow,
-  updatesSeeTheNewest,
-  namesAreUnique,
-  entriesFit,
-  answersAreCommitted,
-  nodeStatesFollow,
-  nodesComeWithAToken,
-  silenceEndsSessions,
-  sessionsAreSingle,
-  tasksAreWellFormed,
-  tasksGoForward,
-  transitionsHaveOwners,
-  tasksKeepTheirPlace,
-  tasksGoWhenEnded,
-  updatesKeepToTheirParallelism,
-  statusesComeFromAgents,
-  orphansWereAbandoned,
-  tasksGoToOpenNodes,
-  reservationsFit,
-  hostPortsAreFree,
-  maxReplicasHold,
-  addressesAreOnRecord,
-  schedulerKnowsTheRecords,
-  dispatcherKnowsTheRecords,
-  agentsStopWhenTold,
-  agentsAreServedBySession,
-  allocationsAreWhole,
-  changesAreChecked,
-  handedObjectsStay,
-  historyKeepsItsLimit,
-  jobsRunOnce,
-  logsAreWhole,
-  lostNodesHaveTheirTime,
-  passesWaitForQuiet,
-  replacementsWaitTheirTurn,
-  requestsGoToThoseThatServe,
-  restartsFollowThePolicy,
-  slotsAreFilledInOrder,
-  statusesTellTheTruth,
-  suspectsHaveTheirSay,
-  takenAddressesHaveHolders,
-  tasksGoToTheBestNode,
-  tasksMoveForAReason,
-  updatesKeepTheirPace,
-  updatesStopAtFailures,
-  volumesAreSharedAsAllowed,
-  waitingTasksSayWhy,
+  commitQuorum,
+  commitAgreement,
+  indexOrder,
+  storeEquality,
+  matchIndexDurability,
+  progressBounds,
+  probeFlowControl,
+  heartbeatCommitIndex,
+  singleServerChanges,
+  membersMatchLog,
+  removedMembers,
+  checkQuorum,
+  leaderLease,
+  leadershipTransfer,
+  snapshotContents,
+  electionTimeout,
+  candidateMembership,
+  voteGranting,
+  electionQuorum,
+  randomizedTimeouts,
+  appendHandling,
+  appendResponses,
+  forceNewCluster,
+  leaderProposals,
+  leaderAnnouncement,
+  demotionQuorum,
+  workersAreNotMembers,
+  noCommitWithoutQuorum,
+  recordVersions,
+  noLostUpdates,
+  uniqueNames,
+  entrySizeLimit,
+  acknowledgedWrites,
+  nodeStateTransitions,
+  validJoinTokens,
+  heartbeatTimeout,
+  uniqueSessions,
+  wellFormedTasks,
+  monotonicTaskStates,
+  taskTransitions,
+  immutableTaskFields,
+  taskDeletion,
+  updateParallelism,
+  statusSource,
+  orphanedTasks,
+  schedulableNodes,
+  resourceReservations,
+  hostPortConflicts,
+  maxReplicasPerNode,
+  allocatorMatchesStore,
+  schedulerMatchesStore,
+  dispatcherMatchesStore,
+  containerStops,
+  dispatcherSessions,
+  completeAllocation,
+  controlApiValidation,
+  messageImmutability,
+  taskHistoryLimit,
+  jobCompletions,
+  serviceLogs,
+  nodeGracePeriods,
+  schedulerDebounce,
+  restartDelay,
+  loadBalancing,
+  restartPolicy,
+  slotOrder,
+  statusMatchesContainer,
+  gossipSuspicion,
+  addressAccounting,
+  nodeRanking,
+  taskEviction,
+  updateOrderAndDelay,
+  updateFailureAction,
+  clusterVolumes,
+  pendingReasons,
 ];

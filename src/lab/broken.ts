@@ -1,6 +1,6 @@
 // What is said when the simulation itself breaks: a defect of ours, and no fault of whoever typed.
 
-import { BrokenInvariant } from '../invariants/invariant.ts';
+import { BrokenInvariant } from '../invariants/harness/invariant.ts';
 import { WorldError } from '../sim/world.ts';
 import type { Session } from './session.ts';
 import { formatTime } from './time.ts';
@@ -14,7 +14,7 @@ export function isBroken(error: unknown): boolean {
 export function brokenText(error: unknown, { swarm: { world } }: Session): string | undefined {
   if (error instanceof BrokenInvariant) {
     const causes = world.lastCauses.map((cause) => `\n  ${cause}`).join('');
-    return `at ${formatTime(world.now)}: an invariant is broken, which is a defect of swarmlab: ${error.invariant}: ${error.facts}${causes}`;
+    return `at ${formatTime(world.now)}: an invariant is broken, which is a defect of swarmlab: ${error.invariant}: ${error.details}${causes}`;
   }
   if (error instanceof WorldError)
     return `the simulation broke, which is a defect of swarmlab: ${error.message}`;

@@ -1,17 +1,17 @@
 // The docker clients of a scenario: whoever types at a machine runs our docker command against that machine's engine, and the world goes on
 // until it has ended. A condition of `lab.until` only looks: what it asks is answered in the same moment, and told to nobody.
 
-import { noDaemon, type Swarm } from '../cluster/swarm.ts';
+import { noDaemonMessage, type Swarm } from '../cluster/swarm.ts';
 import { defaultAddress } from '../docker/address.ts';
 import { type Client, createClient } from '../docker/client.ts';
 import { docker } from '../docker/docker.ts';
 import { failureText } from '../docker/failure.ts';
 import { emptyConfig, FileError } from '../docker/process.ts';
 import { registryOf } from '../docker/service/auth.ts';
-import { createEngine, createLook } from '../engine/engine.ts';
+import { createEngine, createReadOnlyEngine } from '../engine/engine.ts';
 import { type Fiber, sleepUntil } from '../engine/fiber.ts';
 import type { Endpoint } from '../engine/http.ts';
-import { MoreThanALook } from '../engine/node.ts';
+import { ReadOnlyViolation } from '../engine/node.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { attempt, ParseFailure } from '../model/failure.ts';
 import type { Audience } from './audience.ts';
@@ -118,10 +118,10 @@ export class DockerClients {
 
   /** The engine of a machine. */
   engine(host: string): Endpoint {
-    if (this.#looks) return createLook(this.swarm, host, { epoch: () => standardEpoch });
+    if (this.#looks) return createReadOnlyEngine(this.swarm, host, { epoch: () => standardEpoch });
     let engine = this.#engines.get(host);
     if (engine === undefined) {
-      engine = createEngine(this.swarm, host, { epoch: () => standardEpoch, eventsWhenAsked: true });
+      engine = createEngine(this.swarm, host, { epoch: () => standardEpoch, lazyEvents: true });
       this.#engines.set(host, engine);
     }
     return engine;
@@ -133,7 +133,7 @@ export class DockerClients {
     this.#audience.typed(host, line, stdin ?? '');
     this.swarm.advance(clientStart);
     try {
-      if (isSilent() && !this.swarm.runUntil(() => !isSilent(), patience)) throw new Refusal(noDaemon);
+      if (isSilent() && !this.swarm.runUntil(() => !isSilent(), patience)) throw new Refusal(noDaemonMessage);
       return act();
     } catch (error) {
       if (error instanceof Refusal) this.#audience.refused(host, error.message);
@@ -145,11 +145,11 @@ export class DockerClients {
 
   /** @throws ScenarioFailure for a line that does more than look */
   #only<R>(host: string, line: string, act: () => R): R {
-    if (this.swarm.world.isPaused(host)) throw new Refusal(noDaemon);
+    if (this.swarm.world.isPaused(host)) throw new Refusal(noDaemonMessage);
     try {
       return act();
     } catch (error) {
-      if (!(error instanceof MoreThanALook)) throw error;
+      if (!(error instanceof ReadOnlyViolation)) throw error;
       throw new ScenarioFailure(
         `at ${formatTime(this.swarm.world.now)}: a condition may only look, and \`${line}\` does more: type it before or after lab.until`,
       );
@@ -195,7 +195,7 @@ export class DockerClients {
   #drive<R>(fiber: Fiber<R>, wake?: number): R {
     if (!this.#looks) return drive(this.swarm, fiber, this.#limits, wake);
     const { done, value } = fiber.next();
-    if (done !== true) throw new MoreThanALook('this takes time');
+    if (done !== true) throw new ReadOnlyViolation('this takes time');
     return value;
   }
 }

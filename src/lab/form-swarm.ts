@@ -14,7 +14,7 @@ import { parseJson } from '../engine/parse.ts';
 import { encodeBase64 } from '../model/base64.ts';
 import { minute, second } from '../model/duration.ts';
 import { ParseFailure } from '../model/failure.ts';
-import { readImage } from '../model/image.ts';
+import { tryParseImage } from '../model/image.ts';
 import type { ApiObject, ClusterRequest, SwarmContent } from './cluster.ts';
 import { areAllConverged, Blocking } from './converged.ts';
 import { ScenarioFailure } from './failure.ts';
@@ -74,14 +74,14 @@ function letJobsEnd(swarm: Swarm, services: readonly api.ServiceSpec[]): void {
   const imageOf = ({ TaskTemplate }: api.ServiceSpec) => TaskTemplate.ContainerSpec?.Image ?? '';
   const others = new Set(services.filter((each) => !isJob(each)).map(imageOf));
   for (const image of new Set(services.filter(isJob).map(imageOf))) {
-    if (readImage(image) === undefined || others.has(image)) continue;
+    if (tryParseImage(image) === undefined || others.has(image)) continue;
     swarm.scriptImage(image, { run: { kind: 'exit', after: second, code: 0 } });
   }
 }
 
 function clientOf(swarm: Swarm): Client {
   const [first = { name: '' }] = swarm.machines;
-  const endpoint = createEngine(swarm, first.name, { epoch: () => standardEpoch, eventsWhenAsked: true });
+  const endpoint = createEngine(swarm, first.name, { epoch: () => standardEpoch, lazyEvents: true });
   return createClient({ address: defaultAddress, endpoint, failure: undefined }, undefined);
 }
 

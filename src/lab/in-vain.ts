@@ -24,7 +24,7 @@ export function isAbleToVote(swarm: Swarm, host: string): boolean {
 
 /** Why no manager will lead: too few of them run. */
 export function neverLed(swarm: Swarm): string | undefined {
-  if (swarm.isExpecting) return undefined;
+  if (swarm.hasScheduledInputs) return undefined;
   const managers = swarm.managers();
   if (managers.length === 0) return 'no manager runs';
   const shortages = managers.map(([, { members }]) => {
@@ -39,7 +39,7 @@ export function neverLed(swarm: Swarm): string | undefined {
 
 /** Whether a manager may still start or end by itself: a node takes its new role some time after its record has it (R-R128, R-R134). */
 export function areRolesChanging(swarm: Swarm): boolean {
-  if (swarm.isExpecting) return true;
+  if (swarm.hasScheduledInputs) return true;
   if (neverLed(swarm) !== undefined) return false;
   const state = swarm.state();
   return swarm.machines.some(({ name }) => {
@@ -54,7 +54,7 @@ export function areRolesChanging(swarm: Swarm): boolean {
 /** Why a node will never be in a state. */
 export function neverNode(swarm: Swarm, name: string, wanted: NodeState): string | undefined {
   const { world } = swarm;
-  if (swarm.isExpecting) return undefined;
+  if (swarm.hasScheduledInputs) return undefined;
   if (wanted === 'ready' && !world.isUp(name)) return `${name} is off`;
   if (wanted === 'ready' && world.isPaused(name)) return `${name} is frozen`;
   return neverLed(swarm);
@@ -77,7 +77,7 @@ export function neverAgain(now: UpdateState | undefined, wanted: string): string
 
 /** Why a service, or one of all, will never run all its tasks. */
 export function neverConverges(swarm: Swarm, name?: string): string | undefined {
-  if (swarm.isExpecting) return undefined;
+  if (swarm.hasScheduledInputs) return undefined;
   const state = swarm.state();
   const services = (state?.list('service') ?? []).filter(
     ({ spec }) => name === undefined || spec.name === name,

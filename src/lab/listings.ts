@@ -5,9 +5,9 @@ import { managerStatus } from '../docker/commands/node-ls.ts';
 import { tasksOf } from '../docker/commands/service-ps.ts';
 import { statusText } from '../docker/commands/volume-ls.ts';
 import { CommandFailure } from '../docker/failure.ts';
-import { compareText } from '../docker/human.ts';
+import { compareText } from '../docker/format.ts';
 import { listServices, modeText, replicasText } from '../docker/service/list.ts';
-import { createNames, shortImage } from '../docker/tasks.ts';
+import { createNameResolver, shortImage } from '../docker/tasks.ts';
 import type { Config, Network, Node, Secret, VolumeList } from '../engine/api.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import type { VolumeView } from './cluster-volume.ts';
@@ -40,7 +40,7 @@ export function* services(client: Client): Fiber<readonly ServiceView[]> {
 /** The tasks of a service, old ones included. */
 export function* tasks(client: Client, service: string): Fiber<readonly TaskView[]> {
   const { tasks: found } = yield* tasksOf(client, [service]);
-  const names = createNames(client, true);
+  const names = createNameResolver(client, true);
   const views: TaskView[] = [];
   for (const { ID, ServiceID = '', NodeID = '', Slot = 0, Spec, Status, DesiredState = '' } of found) {
     views.push({

@@ -1,7 +1,7 @@
 // A load balancer outside the swarm, as a script asks for it and looks at it.
 
 import type { LoadBalancerConfig } from '../cluster/load-balancer.ts';
-import { mostRetries, type Retries, retryWays } from '../cluster/retries.ts';
+import { maxRetries, type Retries, retryPolicies } from '../cluster/retries.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { duration, list, number, oneOf, options, text, time } from './check.ts';
 import { ScenarioFailure } from './failure.ts';
@@ -36,7 +36,7 @@ const check = options<LoadBalancerOptions>({
   connectTimeout: time,
   rise: number,
   fall: number,
-  retries: oneOf(...retryWays),
+  retries: oneOf(...retryPolicies),
 });
 
 /** @throws ScenarioFailure when there can be no such load balancer */
@@ -71,7 +71,7 @@ export function balancerConfig(given: LoadBalancerOptions): Omit<LoadBalancerCon
     timeout: answerIn,
     connectTimeout:
       connectTimeout === undefined
-        ? Math.floor(answerIn / (1 + mostRetries))
+        ? Math.floor(answerIn / (1 + maxRetries))
         : duration('loadBalancer.connectTimeout', connectTimeout),
     rise,
     fall,

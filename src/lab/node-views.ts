@@ -1,7 +1,7 @@
 // The nodes as a script sees them. A condition may ask after every event, so what depends on the records alone is kept until they change.
 
 import type { Swarm } from '../cluster/swarm.ts';
-import { reaches } from '../manager/peers.ts';
+import { isMemberReachable } from '../manager/peers.ts';
 import type { Node } from '../model/objects.ts';
 import { type NodeView, nodeView } from './views.ts';
 
@@ -34,6 +34,7 @@ function isThere(swarm: Swarm, leader: string | undefined, { id, description }: 
   if (asked === undefined) {
     return swarm.managers().some(([host]) => host === description?.hostname && !swarm.world.isPaused(host));
   }
-  for (const { nodeId, raftId } of asked.members.values()) if (nodeId === id) return reaches(asked, raftId);
+  for (const { nodeId, raftId } of asked.members.values())
+    if (nodeId === id) return isMemberReachable(asked, raftId);
   return true;
 }

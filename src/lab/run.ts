@@ -2,8 +2,8 @@
 
 import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
-import { BrokenInvariant } from '../invariants/invariant.ts';
-import { watchInvariants } from '../invariants/watch.ts';
+import { BrokenInvariant } from '../invariants/harness/invariant.ts';
+import { watchInvariants } from '../invariants/harness/watch.ts';
 import { createTrace } from '../sim/trace.ts';
 import { WorldError } from '../sim/world.ts';
 import { callback, duration, number, options, refuseMisspelt, text, time, truth } from './check.ts';
@@ -155,7 +155,7 @@ function failureText(failure: unknown, swarm: Swarm | undefined): string {
   const time = formatTime(swarm?.world.now ?? 0);
   if (failure instanceof BrokenInvariant) {
     const causes = swarm?.world.lastCauses.map((cause) => `\n  ${cause}`).join('') ?? '';
-    return `at ${time}: an invariant is broken, which is a defect of swarmlab: ${failure.invariant}: ${failure.facts}${causes}`;
+    return `at ${time}: an invariant is broken, which is a defect of swarmlab: ${failure.invariant}: ${failure.details}${causes}`;
   }
   if (failure instanceof Refusal) return `at ${time}: a command was refused: ${failure.message}`;
   if (failure instanceof Error) return `at ${time}: the script threw ${failure.name}: ${failure.message}`;

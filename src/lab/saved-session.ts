@@ -3,7 +3,7 @@
 import { type SavedSwarm, Swarm } from '../cluster/swarm.ts';
 import { sha256 } from '../docker/sha256.ts';
 import { second } from '../model/duration.ts';
-import { decodeGraph, type EncodedGraph, encodeGraph, isWhole } from '../sim/codec.ts';
+import { decodeGraph, type EncodedGraph, encodeGraph, isCompleteGraph } from '../sim/codec.ts';
 import type { Beginning } from './beginning.ts';
 import { ScenarioFailure } from './failure.ts';
 import { type Fields, fieldsOf, isFields, MissingPart } from './fields.ts';
@@ -91,7 +91,7 @@ function migrated(content: unknown, version: number): unknown {
   if (version === formatVersion) return content;
   const session = { ...fieldsOf({ content }, 'content') };
   const { world } = fieldsOf(session, 'swarm');
-  if (!isGraph(world) || !isWhole(world)) throw new MissingPart('parts of its world are missing');
+  if (!isGraph(world) || !isCompleteGraph(world)) throw new MissingPart('parts of its world are missing');
   const data = decodeGraph(world, (decoded) => {
     session.swarm = { ...fieldsOf(session, 'swarm'), world: decoded };
     for (const migrate of migrations.slice(version - 1)) migrate(session);

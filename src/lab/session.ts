@@ -4,10 +4,10 @@
 import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
 import { type DockerConfig, emptyConfig } from '../docker/process.ts';
-import { createEngine, createLook } from '../engine/engine.ts';
+import { createEngine, createReadOnlyEngine } from '../engine/engine.ts';
 import type { Endpoint } from '../engine/http.ts';
-import { MoreThanALook } from '../engine/node.ts';
-import { watchInvariants } from '../invariants/watch.ts';
+import { ReadOnlyViolation } from '../engine/node.ts';
+import { watchInvariants } from '../invariants/harness/watch.ts';
 import { assert } from '../sim/assert.ts';
 import { createTrace } from '../sim/trace.ts';
 import type { Watcher } from '../sim/world.ts';
@@ -119,14 +119,14 @@ export class Session {
   look(host: string): Endpoint {
     const engine = this.engine(host);
     const epoch = () => this.#epoch(this.#swarm.world.now);
-    const look = createLook(this.#swarm, host, { epoch });
+    const look = createReadOnlyEngine(this.#swarm, host, { epoch });
     return {
       *request(request) {
         try {
           return yield* look.request(request);
         } catch (error) {
           // Some answers take time, as logs do.
-          if (error instanceof MoreThanALook && request.method === 'GET')
+          if (error instanceof ReadOnlyViolation && request.method === 'GET')
             return yield* engine.request(request);
           throw error;
         }

@@ -1,6 +1,6 @@
 // Requests that a script sends to services: where they come from and go to, what became of them, and what curl would print.
 
-import type { Ending, RequestsNote, Target } from '../cluster/requests.ts';
+import type { RequestOutcome, RequestsNote, Target } from '../cluster/requests.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { millisecond, second } from '../model/duration.ts';
 import type { Audience } from './audience.ts';
@@ -80,7 +80,7 @@ export class Outside {
     const traffic = new Traffic(
       to,
       () => this.#swarm.stopRequests(origin.host, started),
-      () => this.#swarm.areUnderWay(origin.host, started),
+      () => this.#swarm.hasRequestsInFlight(origin.host, started),
       () => {
         this.#until(`the requests to ${to} to end`, () => traffic.ended, '1h');
         this.#audience.requested(from ?? clientName, traffic.summary());
@@ -325,7 +325,7 @@ function replyOf(
 }
 
 /** What `curl --fail` prints to its standard error (7.88). */
-function errorText(ending: Ending, to: string, milliseconds: number): string {
+function errorText(ending: RequestOutcome, to: string, milliseconds: number): string {
   const [host = '', port = String(defaultPort)] = to.replace(/\/.*$/, '').split(':');
   switch (ending.kind) {
     case 'response':

@@ -18,7 +18,7 @@ export class Volume {
   /** Writes one value, as a program does. The volume is made if it is not there; a crash within a few milliseconds undoes it. */
   write(key: string, value: string): void {
     this.#volumes();
-    this.#swarm.order(this.#host, { kind: 'node.write', volume: this.#name, key, value });
+    this.#swarm.postCommand(this.#host, { kind: 'node.write', volume: this.#name, key, value });
   }
 
   /** What was last written under a key; undefined when nothing was. */

@@ -12,7 +12,7 @@ import { reader } from '../store/store.ts';
 import type { ManagerContext } from './context.ts';
 import { memberRemoval } from './membership/join.ts';
 import { canRemove } from './membership/quorum.ts';
-import { reaches } from './peers.ts';
+import { isMemberReachable } from './peers.ts';
 import { raftEnvironment } from './raft-environment.ts';
 import type { ReactorContext } from './reactor.ts';
 import { type JobOf, type ReactorName, reactors, type TimerOf } from './reactors.ts';
@@ -111,7 +111,7 @@ export class HostLeaderContext<Name extends ReactorName>
   }
 
   isReachable(raftId: number): boolean {
-    return reaches(this.#manager, raftId);
+    return isMemberReachable(this.#manager, raftId);
   }
 
   canRemove(raftId: number): boolean {

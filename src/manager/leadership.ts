@@ -9,7 +9,8 @@ import { assert } from '../sim/assert.ts';
 import type { StoreEvent } from '../store/event.ts';
 import { begin, maxTransactionSize, type RunningTransaction } from '../store/running.ts';
 import type { ManagerContext } from './context.ts';
-import { call as callDispatcher, followMembers, stopDispatcher } from './dispatcher/dispatcher.ts';
+import { call as callDispatcher, handleMembersChanged, stopDispatcher } from './dispatcher/dispatcher.ts';
+import { lostLeadership } from './error-messages.ts';
 import { HostLeaderContext } from './leader-context.ts';
 import { raftEnvironment } from './raft-environment.ts';
 import type { JobOutcome, Reactor } from './reactor.ts';
@@ -25,7 +26,6 @@ import {
 } from './reactors.ts';
 import { sendReply } from './reply.ts';
 import type { Leadership, ManagerState } from './state.ts';
-import { lostLeadership } from './texts.ts';
 
 /** Makes the manager act as leader: its reactors start from what the store holds (R-R24). */
 export function startLeadership(context: ManagerContext, manager: ManagerState): void {
@@ -82,7 +82,7 @@ export function endLeadership(context: ManagerContext, manager: ManagerState): v
 /**
  * Delivers the committed changes of one transaction to every reactor, then the end of the commit (R-R203).
  */
-export function showChanges(
+export function notifyStoreChanges(
   context: ManagerContext,
   manager: ManagerState,
   events: readonly StoreEvent[],
@@ -116,10 +116,10 @@ function listenerOf<Name extends ReactorName>(
 }
 
 /** Notifies the dispatcher of a committed membership change. */
-export function showMembers(context: ManagerContext, manager: ManagerState): void {
+export function notifyMembersChanged(context: ManagerContext, manager: ManagerState): void {
   const { leadership } = manager;
   if (leadership === undefined) return;
-  followMembers(
+  handleMembersChanged(
     new HostLeaderContext(context, manager, leadership, 'dispatcher'),
     stateOf(leadership, 'dispatcher'),
   );

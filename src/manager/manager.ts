@@ -10,17 +10,17 @@ import { createStore, restore } from '../store/store.ts';
 import type { ManagerBody, ManagerContext } from './context.ts';
 import { fireTimer } from './leadership.ts';
 import {
-  drawRaftId,
-  joinerHealthy,
-  joinLimitReached,
+  generateRaftId,
+  handleJoinerHealthy,
+  handleJoinTimeout,
   memberChange,
   memberRemoval,
 } from './membership/join.ts';
 import type { EntryData, PeerMessage, RaftMessage, SnapshotData } from './peer.ts';
-import { connect, heardFrom, wantsAnswer, watchSilence } from './peers.ts';
+import { checkPeerTimeouts, connect, expectsResponse, markPeerActive } from './peers.ts';
 import { raftEnvironment } from './raft-environment.ts';
 import { campaignIfAlone, expel, roundSaved, runRounds } from './round.ts';
-import { retryCalls, takeCall } from './router.ts';
+import { retryCalls, routeCall } from './router.ts';
 import type { ManagerOptions, ManagerState } from './state.ts';
 import { type StoredManager, writeIdentity } from './storage.ts';
 
@@ -38,7 +38,7 @@ export function initManager(
   identity: Omit<Member, 'raftId'>,
   options: ManagerOptions,
 ): ManagerState {
-  const member = { ...identity, raftId: drawRaftId(context, () => false) };
+  const member = { ...identity, raftId: generateRaftId(context, () => false) };
   const change = memberChange('add-voter', member, member.raftId);
   const entries = [{ kind: 'configuration', term: 1, index: 1, change }] as const;
   const hardState = { term: 1, vote: 0, commit: 1 };
@@ -96,7 +96,7 @@ export function replaceManager(
  * counts as committed, and restarts the manager alone. If its own membership is not committed yet, it is
  * added in the same way. Services, nodes, tokens and tasks are kept.
  */
-export function restartAlone(
+export function restartAsNewCluster(
   context: ManagerContext,
   manager: ManagerState,
   options: ManagerOptions,
@@ -205,7 +205,7 @@ export function handleManager(
       retryCalls(context, manager);
       break;
     case 'manager.join-limit':
-      joinLimitReached(context, manager, body.check, body.phase);
+      handleJoinTimeout(context, manager, body.check, body.phase);
       break;
     case 'manager.reactor':
       fireTimer(context, manager, body);
@@ -214,7 +214,7 @@ export function handleManager(
       receive(context, manager, body.message, from);
       break;
     case 'raft.delivered':
-      heardFrom(manager, body.raftId);
+      markPeerActive(manager, body.raftId);
       break;
     case 'raft.resolve': {
       const member = manager.members.get(body.message.to);
@@ -231,7 +231,7 @@ export function handleManager(
       context.send(from, { ...body, kind: 'raft.healthy' });
       break;
     case 'raft.healthy':
-      if (body.purpose === 'join') joinerHealthy(context, manager, body.check);
+      if (body.purpose === 'join') handleJoinerHealthy(context, manager, body.check);
       else candidateHealthy(context, manager, body.check);
       break;
     default:
@@ -247,7 +247,7 @@ export function callManager(
   message: CallMessage<ManagerCall>,
 ): void {
   if (manager.expelled) return;
-  takeCall(context, manager, message);
+  routeCall(context, manager, message);
   runRounds(context, manager);
 }
 
@@ -255,7 +255,7 @@ function onTick(context: ManagerContext, manager: ManagerState): void {
   context.later(tickInterval, { kind: 'manager.tick', life: manager.life });
   tick(manager.raft, raftEnvironment(context));
   manager.leaderless = manager.raft.leader === 0 ? manager.leaderless + 1 : 0;
-  watchSilence(context, manager);
+  checkPeerTimeouts(context, manager);
   const now = context.now();
   for (const [check, { deadline }] of manager.checks) if (now >= deadline) manager.checks.delete(check);
 }
@@ -270,11 +270,11 @@ function receive(context: ManagerContext, manager: ManagerState, message: RaftMe
   if (message.to !== manager.self.raftId) {
     // A manager that was rebuilt at its old address responds for its former Raft ID, which therefore counts
     // as reachable (R-N16).
-    if (wantsAnswer(message)) context.send(from, { kind: 'raft.delivered', raftId: message.to });
+    if (expectsResponse(message)) context.send(from, { kind: 'raft.delivered', raftId: message.to });
     return;
   }
   if (message.kind === 'propose') return;
-  heardFrom(manager, message.from);
+  markPeerActive(manager, message.from);
   if (message.kind !== 'vote') {
     step(raft, raftEnvironment(context), message);
     return;

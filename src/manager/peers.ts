@@ -25,11 +25,11 @@ export function disconnect(manager: ManagerState, raftId: number): void {
 }
 
 /** Whether that member is currently reachable from this manager (R-R40). */
-export function reaches({ self, peers }: ManagerState, raftId: number): boolean {
+export function isMemberReachable({ self, peers }: ManagerState, raftId: number): boolean {
   return raftId === self.raftId || peers.get(raftId)?.active === true;
 }
 
-export function wantsAnswer(message: RaftMessage): boolean {
+export function expectsResponse(message: RaftMessage): boolean {
   return message.kind === 'append' || message.kind === 'heartbeat' || message.kind === 'snapshot';
 }
 
@@ -40,7 +40,7 @@ export function sendToPeer(context: ManagerContext, manager: ManagerState, messa
     resolve(context, manager, message);
     return;
   }
-  const peer = wantsAnswer(message) ? manager.peers.get(message.to) : undefined;
+  const peer = expectsResponse(message) ? manager.peers.get(message.to) : undefined;
   if (peer !== undefined) {
     peer.awaitingSince ??= context.now();
     if (message.kind === 'snapshot') peer.snapshotSent = true;
@@ -70,7 +70,7 @@ function resolve(
  * Raft must be notified, because the response to a snapshot that is by now older than the log does not end
  * Raft's wait. If the snapshot was lost after all, the next probe shows it.
  */
-export function heardFrom({ raft, peers }: ManagerState, raftId: number): void {
+export function markPeerActive({ raft, peers }: ManagerState, raftId: number): void {
   const peer = peers.get(raftId);
   if (peer === undefined) return;
   peer.active = true;
@@ -80,7 +80,7 @@ export function heardFrom({ raft, peers }: ManagerState, raftId: number): void {
 }
 
 /** At every tick, marks peers whose response has timed out as inactive and reports them to Raft (R-R38). */
-export function watchSilence(context: ManagerContext, manager: ManagerState): void {
+export function checkPeerTimeouts(context: ManagerContext, manager: ManagerState): void {
   const now = context.now();
   for (const [raftId, peer] of manager.peers) {
     if (peer.awaitingSince === undefined || now - peer.awaitingSince < responseTimeout) continue;

@@ -21,9 +21,9 @@ import { apply, hashStore, restore, snapshot as snapshotStore } from '../store/s
 import type { ManagerContext } from './context.ts';
 import {
   endLeadership,
+  notifyMembersChanged,
+  notifyStoreChanges,
   runWriter,
-  showChanges,
-  showMembers,
   startLeadership,
   transactionApplied,
 } from './leadership.ts';
@@ -142,7 +142,7 @@ function applyEntry(context: ManagerContext, manager: ManagerState, entry: Entry
   context.mix(hashStore(manager.store));
   if (manager.leadership === undefined) return;
   if (context.watched) context.note({ kind: 'store.changed', index: entry.index, events });
-  showChanges(context, manager, events);
+  notifyStoreChanges(context, manager, events);
   if (data.by === manager.self.raftId) transactionApplied(context, manager, data.request);
 }
 
@@ -174,7 +174,7 @@ function applyMemberChange(
     }
     memberChanged(context, manager, id);
   }
-  showMembers(context, manager);
+  notifyMembersChanged(context, manager);
 }
 
 /** Stops the manager permanently, because it is no longer a member (R-R44). */

@@ -12,14 +12,14 @@ import type {
 import { second } from '../model/duration.ts';
 import type { CallError, CallMessage } from '../model/messages.ts';
 import type { ManagerContext } from './context.ts';
-import { answerQuery } from './control/query.ts';
+import { handleQuery } from './control/query.ts';
 import { subscribe, unsubscribe } from './dispatcher/logs.ts';
+import { lostLeadership } from './error-messages.ts';
 import { HostLeaderContext } from './leader-context.ts';
 import { dispatch } from './leadership.ts';
 import { requestJoin } from './membership/join.ts';
 import { sendReply } from './reply.ts';
 import type { Leadership, ManagerState } from './state.ts';
-import { lostLeadership } from './texts.ts';
 
 /** The pause before held calls are tried again. */
 const retryInterval = second;
@@ -33,7 +33,7 @@ export const noLeader =
   "The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 
 /** Handles a call from this host or over the network. */
-export function takeCall(
+export function routeCall(
   context: ManagerContext,
   manager: ManagerState,
   message: CallMessage<ManagerCall>,
@@ -67,7 +67,7 @@ function scheduleRetry(context: ManagerContext, manager: ManagerState): void {
 }
 
 /** The leader that a manager knows and considers reachable; undefined on the leader itself. */
-export function leaderWithinReach({ raft, members, peers }: ManagerState): Member | undefined {
+export function reachableLeader({ raft, members, peers }: ManagerState): Member | undefined {
   return peers.get(raft.leader)?.active === true ? members.get(raft.leader) : undefined;
 }
 
@@ -77,7 +77,7 @@ function tryCall(context: ManagerContext, manager: ManagerState, message: CallMe
     serve(context, manager, message);
     return true;
   }
-  const leader = leaderWithinReach(manager);
+  const leader = reachableLeader(manager);
   if (leader === undefined) return false;
   if (message.forwarded) {
     const error = `more than one redirect to leader from: ${message.route.join(', ')}`;
@@ -100,14 +100,14 @@ function serve(context: ManagerContext, manager: ManagerState, message: CallMess
   switch (call.method) {
     case 'get':
     case 'list':
-      answerQuery(context, manager, call, route);
+      handleQuery(context, manager, call, route);
       return;
     case 'swarm.root':
     case 'swarm.join':
     case 'swarm.renew':
       if (manager.leadership === undefined) {
         reject(context, message, { code: 'Aborted', message: 'CA signer is stopped' });
-      } else if (call.method === 'swarm.root') answerQuery(context, manager, call, route);
+      } else if (call.method === 'swarm.root') handleQuery(context, manager, call, route);
       else queueChange(manager.leadership, call, route);
       return;
     case 'raft.join':

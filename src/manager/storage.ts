@@ -78,7 +78,10 @@ export function readStorage(read: (file: string) => readonly ManagerRecord[]): S
     else if (record.kind === 'raft.entries') {
       for (const entry of record.entries) {
         const position = entry.index - (snapshot?.index ?? 0) - 1;
-        assert(position >= 0 && position <= entries.length, `the log does not go on at index ${entry.index}`);
+        assert(
+          position >= 0 && position <= entries.length,
+          `the stored log is not contiguous at index ${entry.index}`,
+        );
         entries.length = position;
         entries.push(entry);
       }

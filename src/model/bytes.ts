@@ -7,7 +7,7 @@ const encoder = new TextEncoder();
 const escapeBase = 0xdc00;
 
 /** Matches an escaped byte, one that was not valid UTF-8, in a decoded string. */
-export const strayByte = /(?<![\ud800-\udbff])[\udc80-\udcff]/;
+export const escapedByte = /(?<![\ud800-\udbff])[\udc80-\udcff]/;
 
 export function textOfBytes(bytes: Uint8Array): string {
   try {
@@ -18,8 +18,8 @@ export function textOfBytes(bytes: Uint8Array): string {
 }
 
 export function bytesOfText(text: string): Uint8Array {
-  if (!strayByte.test(text)) return encoder.encode(text);
-  const pieces = text.split(new RegExp(`(${strayByte.source})`));
+  if (!escapedByte.test(text)) return encoder.encode(text);
+  const pieces = text.split(new RegExp(`(${escapedByte.source})`));
   // Every second piece is an escaped byte.
   const encoded = pieces.map((piece, i) =>
     i % 2 === 0 ? encoder.encode(piece) : Uint8Array.of(piece.charCodeAt(0) - escapeBase),

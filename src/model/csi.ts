@@ -47,6 +47,6 @@ const maxBackoff = 10 * minute;
  * The backoff before a manager or node retries an operation after `failures` consecutive failures, in
  * microseconds (swarmkit, volumequeue/queue.go).
  */
-export function csiPause(failures: number): number {
+export function csiBackoff(failures: number): number {
   return Math.min(baseBackoff * 2 ** failures, maxBackoff);
 }

@@ -2,12 +2,12 @@
 // passes the random source, so that the same seed gives the same identifiers.
 
 /** Returns a uniform random integer in [0, bound). */
-export type Draw = (bound: number) => number;
+export type RandomInt = (bound: number) => number;
 
 const base64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
 /** An object, node or session ID: 25 characters, base 36 (R-R11, R-R195). */
-export function formatId(random: Draw): string {
+export function formatId(random: RandomInt): string {
   return base36(25, random);
 }
 
@@ -15,12 +15,12 @@ export function formatId(random: Draw): string {
  * The digest of a root certificate in the form that join tokens have: 50 characters, base 36, the same in
  * both tokens (R-R114).
  */
-export function formatCaDigest(random: Draw): string {
+export function formatCaDigest(random: RandomInt): string {
   return base36(50, random);
 }
 
 /** The secret part of a join token: 25 characters, base 36, another one for each role (R-R114). */
-export function formatTokenSecret(random: Draw): string {
+export function formatTokenSecret(random: RandomInt): string {
   return base36(25, random);
 }
 
@@ -47,7 +47,7 @@ export function digestInHex(caDigest: string): string {
 }
 
 /** `SWMKEY-1-` and 32 random bytes in base 64, unpadded: 43 characters. */
-export function formatUnlockKey(random: Draw): string {
+export function formatUnlockKey(random: RandomInt): string {
   let key = '';
   for (let i = 0; i < 42; i++) key += base64.charAt(random(64));
   // The last character carries the remaining 4 of the 256 bits, followed by two zero bits.
@@ -55,7 +55,7 @@ export function formatUnlockKey(random: Draw): string {
 }
 
 /** `length` random digits, five for each draw. */
-function base36(length: number, random: Draw): string {
+function base36(length: number, random: RandomInt): string {
   const groups: string[] = [];
   while (5 * groups.length < length)
     groups.push(

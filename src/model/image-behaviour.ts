@@ -106,17 +106,17 @@ function nextTime(line: ScriptedLine, past: number): number {
 }
 
 /** A range of durations, [min, min + spread) microseconds, for images without a script. */
-export interface DrawnTime {
-  readonly least: number;
+export interface DurationRange {
+  readonly min: number;
   readonly spread: number;
 }
-export const defaultPullTime: DrawnTime = { least: second, spread: 2 * second };
-export const defaultStartTime: DrawnTime = { least: 100 * millisecond, spread: 400 * millisecond };
-export const defaultStopTime: DrawnTime = { least: 50 * millisecond, spread: 200 * millisecond };
+export const defaultPullTime: DurationRange = { min: second, spread: 2 * second };
+export const defaultStartTime: DurationRange = { min: 100 * millisecond, spread: 400 * millisecond };
+export const defaultStopTime: DurationRange = { min: 50 * millisecond, spread: 200 * millisecond };
 
 /** A random duration from the range. `random` returns a uniform integer in [0, bound). */
-export function drawTime(time: DrawnTime, random: (bound: number) => number): number {
-  return time.least + random(time.spread);
+export function randomDuration(time: DurationRange, random: (bound: number) => number): number {
+  return time.min + random(time.spread);
 }
 
 /**

@@ -61,7 +61,7 @@ export const parseImage = memoized((text): ImageReference => {
 });
 
 /** Like `parseImage`, but returns undefined for an invalid reference. */
-export function readImage(text: string): ImageReference | undefined {
+export function tryParseImage(text: string): ImageReference | undefined {
   return attempt(ParseFailure, () => parseImage(text));
 }
 

@@ -56,9 +56,9 @@ export interface AgentCall {
 }
 
 /** A call from an agent to the dispatcher (R-R155 to R-R184). */
-export type DispatcherCall = AgentCall & AgentQuestion;
+export type DispatcherCall = AgentCall & AgentRequest;
 
-export type AgentQuestion =
+export type AgentRequest =
   | { readonly method: 'dispatcher.session'; readonly description: NodeDescription; readonly addr: string }
   | { readonly method: 'dispatcher.heartbeat' }
   | { readonly method: 'dispatcher.assignments' }

@@ -62,6 +62,6 @@ export function stopSignalOf(configured: string): number {
  * Whether a signal asks a program with this stop signal to terminate. Apart from SIGKILL, no other signal
  * affects it.
  */
-export function asksToEnd(signal: number, stopSignal: number): boolean {
+export function isTerminationSignal(signal: number, stopSignal: number): boolean {
   return signal === stopSignal || terminationSignals.includes(signal);
 }

@@ -12,7 +12,7 @@ export type Labels = ReadonlyArray<readonly [key: string, value: string]>;
  * nanoseconds. The field holds the nearest value, which the simulation uses, and this list holds all digits,
  * keyed by the field's path in the API. Absent from a spec that has no such values.
  */
-export type Exact = ReadonlyArray<readonly [path: string, digits: string]>;
+export type ExactValues = ReadonlyArray<readonly [path: string, digits: string]>;
 
 /** A name and its labels: the head of every spec. */
 export interface Annotations {
@@ -184,7 +184,7 @@ export interface TaskSpec {
    * clients that read the service again.
    */
   readonly unsent?: readonly ('resources' | 'limits' | 'reservations')[];
-  readonly exact?: Exact;
+  readonly exact?: ExactValues;
 }
 
 export interface PortConfig {
@@ -213,7 +213,7 @@ export interface UpdateConfig {
   /** From 0 to 1, compared as a 32-bit float: the share of failures must be greater than this (R-O88). */
   readonly maxFailureRatio: number;
   readonly order: 'stop-first' | 'start-first';
-  readonly exact?: Exact;
+  readonly exact?: ExactValues;
 }
 
 export type ServiceMode =
@@ -281,7 +281,7 @@ export interface VolumeSpec extends Annotations {
   readonly limitBytes: number;
   /** Secrets for the plugin, keyed by the names that the plugin uses. */
   readonly secrets: ReadonlyArray<{ readonly key: string; readonly secret: string }>;
-  readonly exact?: Exact;
+  readonly exact?: ExactValues;
 }
 
 export interface ClusterSpec extends Annotations {
@@ -305,7 +305,7 @@ export interface ClusterSpec extends Annotations {
   readonly externalCas?: readonly ExternalCa[];
   /** For tasks whose service names no driver (R-O10). Docker's API does not set it. */
   readonly taskLogDriver?: Driver;
-  readonly exact?: Exact;
+  readonly exact?: ExactValues;
 }
 
 /** This is stored and shown. Nothing here signs certificates. */

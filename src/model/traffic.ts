@@ -2,9 +2,9 @@
 // endpoints. All are plain data.
 
 /** The usual MTU between machines, in bytes. */
-export const ordinaryPacket = 1_500;
+export const defaultMtu = 1_500;
 /** Bytes that VXLAN adds to each packet of an overlay network. */
-export const overlayHeader = 50;
+export const vxlanOverhead = 50;
 
 /** A running container's presence on one network: libnetwork's endpoint record. */
 export interface ServiceEndpoint {

@@ -5,7 +5,7 @@ import { ConstraintError, parseConstraints } from './constraint.ts';
 import { defaultClusterSpec } from './defaults.ts';
 import { formatDuration, hour, millisecond } from './duration.ts';
 import { CallFailure, ParseFailure } from './failure.ts';
-import { readImage } from './image.ts';
+import { tryParseImage } from './image.ts';
 import { cidrContains, parseCidr, parseIp } from './ip.ts';
 import { isJob } from './job.ts';
 import { lookupLabel, noLabels } from './labels.ts';
@@ -166,7 +166,7 @@ function validateReferences(references: readonly FileReference[], kind: 'secret'
 function validateContainerSpec(spec: ContainerSpec): void {
   const { image, mounts, healthCheck } = expandForDummyTask(spec);
   check(image !== '', 'ContainerSpec: image reference must be provided');
-  check(readImage(image) !== undefined, `ContainerSpec: "${image}" is not a valid repository/tag`);
+  check(tryParseImage(image) !== undefined, `ContainerSpec: "${image}" is not a valid repository/tag`);
   const targets = new Set<string>();
   for (const { target } of mounts) {
     check(!targets.has(target), `ContainerSpec: duplicate mount point: ${target}`);

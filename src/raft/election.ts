@@ -3,10 +3,10 @@
 import { allVoters, isVoter } from './configuration.ts';
 import { hasUnappliedChange, isUpToDate, lastIndex, lastTerm } from './log.ts';
 import { NONE, type VoteRequest, type VoteResponse } from './message.ts';
-import { answerVote, send } from './outbox.ts';
+import { send, sendVoteResponse } from './outbox.ts';
 import { findProgress } from './progress.ts';
 import { countVotes } from './quorum.ts';
-import { lead } from './replication.ts';
+import { startLeading } from './replication.ts';
 import { becomeCandidate, becomeFollower, becomePreCandidate } from './role.ts';
 import type { Environment, RaftState } from './state.ts';
 
@@ -54,7 +54,7 @@ function requestVotes<D, S>(
   const term = preVote ? raft.term + 1 : raft.term;
   for (const to of allVoters(raft.configuration)) {
     if (to === raft.id) {
-      answerVote(raft, to, term, preVote, true);
+      sendVoteResponse(raft, to, term, preVote, true);
       continue;
     }
     send(raft, {
@@ -74,17 +74,17 @@ function requestVotes<D, S>(
  * Answers a vote request whose term is not below the node's own, in any role (R-R61, R-R62, R-R63). A learner
  * answers too: it may be a voter already without knowing it (R-R64). etcd: `raft.Step`, case `MsgVote`.
  */
-export function judgeCandidate<D, S>(raft: RaftState<D, S>, request: VoteRequest): void {
+export function handleVoteRequest<D, S>(raft: RaftState<D, S>, request: VoteRequest): void {
   const { from, preVote } = request;
   const free =
     raft.vote === from ||
     (raft.vote === NONE && raft.leader === NONE) ||
     (preVote && request.term > raft.term);
   if (!free || !isUpToDate(raft.log, request.lastIndex, request.lastTerm)) {
-    answerVote(raft, from, raft.term, preVote, false);
+    sendVoteResponse(raft, from, raft.term, preVote, false);
     return;
   }
-  answerVote(raft, from, request.term, preVote, true);
+  sendVoteResponse(raft, from, request.term, preVote, true);
   if (preVote) return;
   raft.electionElapsed = 0;
   raft.vote = from;
@@ -103,7 +103,7 @@ export function countVote<D, S>(raft: RaftState<D, S>, env: Environment<D>, resp
   const result = countVotes(raft.progress, (id) => raft.votes.find((vote) => vote.from === id)?.granted);
   if (result === 'lost') becomeFollower(raft, env, raft.term, NONE);
   else if (result === 'won' && preVote) requestVotes(raft, env, false, false);
-  else if (result === 'won') lead(raft, env);
+  else if (result === 'won') startLeading(raft, env);
 }
 
 /**

@@ -7,7 +7,7 @@ import { lastIndex } from './log.ts';
 import { NONE } from './message.ts';
 import { findProgress, isLearner, newProgress, type Progress } from './progress.ts';
 import { proposeEntry } from './proposal.ts';
-import { advanceCommit, broadcastAppend, broadcastNews } from './replication.ts';
+import { advanceCommit, broadcastAppend, broadcastNewEntries } from './replication.ts';
 import { becomeFollower } from './role.ts';
 import type { Environment, RaftState } from './state.ts';
 
@@ -66,7 +66,7 @@ function afterSwitch<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
   }
   // The new quorum may need fewer copies than the old one.
   if (advanceCommit(raft)) broadcastAppend(raft, env);
-  else broadcastNews(raft, env);
+  else broadcastNewEntries(raft, env);
   if (!isVoter(raft.configuration, raft.transferTarget)) raft.transferTarget = NONE;
 }
 

@@ -24,7 +24,7 @@ export function sendAfterSave<D, S>(raft: RaftState<D, S>, message: Message<D, S
 }
 
 /** Queues the response to a vote request; `to` may be the node itself. */
-export function answerVote<D, S>(
+export function sendVoteResponse<D, S>(
   raft: RaftState<D, S>,
   to: number,
   term: number,

@@ -28,7 +28,7 @@ import type { Environment, RaftState } from './state.ts';
  * Makes a candidate leader and sends the empty first entry of its term to every member (§5.4.2, §8; R-R68).
  * etcd: `raft.becomeLeader`.
  */
-export function lead<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
+export function startLeading<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
   becomeLeader(raft, env);
   const self = findProgress(raft.progress, raft.id);
   assert(self !== undefined, 'only a member can win an election');
@@ -59,7 +59,7 @@ export function broadcastAppend<D, S>(raft: RaftState<D, S>, env: Environment<D>
 }
 
 /** Sends new entries, if there are any, to every other member that is not paused (R-R100). */
-export function broadcastNews<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
+export function broadcastNewEntries<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
   for (const member of raft.progress) if (member.id !== raft.id) sendAppend(raft, env, member, false);
 }
 

@@ -2,11 +2,11 @@
 // role, then the step function of the current role handles the rest.
 
 import { stepCandidate } from './candidate.ts';
-import { judgeCandidate } from './election.ts';
+import { handleVoteRequest } from './election.ts';
 import { stepFollower } from './follower.ts';
 import { stepLeader } from './leader.ts';
 import { isResponse, type Message, NONE } from './message.ts';
-import { acceptAppend, answerVote } from './outbox.ts';
+import { acceptAppend, sendVoteResponse } from './outbox.ts';
 import { findProgress } from './progress.ts';
 import type { Outcome } from './proposal.ts';
 import { becomeFollower } from './role.ts';
@@ -33,7 +33,7 @@ export function receive<D, S>(raft: RaftState<D, S>, env: Environment<D>, messag
     return 'ok';
   }
   if (message.kind === 'vote') {
-    judgeCandidate(raft, message);
+    handleVoteRequest(raft, message);
     return 'ok';
   }
   if (raft.role === 'leader') return stepLeader(raft, env, message);
@@ -74,6 +74,6 @@ function handleLowerTerm<D, S>(raft: RaftState<D, S>, message: Message<D, S>): v
   if (message.kind === 'append' || message.kind === 'heartbeat') {
     if (config.checkQuorum || config.preVote) acceptAppend(raft, message.from, 0);
   } else if (message.kind === 'vote' && message.preVote) {
-    answerVote(raft, message.from, raft.term, true, false);
+    sendVoteResponse(raft, message.from, raft.term, true, false);
   }
 }

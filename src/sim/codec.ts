@@ -90,7 +90,7 @@ export function encodeGraph<Data>(root: Data): EncodedGraph<Data> {
  * Whether an encoded graph is complete. Containers are numbered in order of discovery, so the numbering
  * reveals a missing or unreferenced container.
  */
-export function isWhole({ root, containers }: EncodedGraph<unknown>): boolean {
+export function isCompleteGraph({ root, containers }: EncodedGraph<unknown>): boolean {
   let seen = 0;
   const inOrder = (encoded: Value): boolean => {
     const number = Array.isArray(encoded) ? encoded[0] : undefined;

@@ -6,7 +6,7 @@ import { readClock } from './clock.ts';
 import { type DiskFile, fileNames, readFile } from './disk.ts';
 import type { SimEvent, WorldTypes } from './event.ts';
 import type { Host } from './host.ts';
-import type { Site } from './sites.ts';
+import type { HostEntry } from './host-cache.ts';
 
 /** The world as the program of one host sees it. It is valid only during the call to which it is passed. */
 export interface Context<T extends WorldTypes> {
@@ -78,13 +78,13 @@ export interface Program<T extends WorldTypes> {
 }
 
 /** The operations of a world that back a context. */
-export interface Hands<T extends WorldTypes> {
-  send(site: Site<T>, to: string, cause: number, body: T['body']): void;
+export interface WorldOperations<T extends WorldTypes> {
+  send(site: HostEntry<T>, to: string, cause: number, body: T['body']): void;
   later(host: Host<T>, delay: number, cause: number, body: T['body']): number;
   cancel(timerId: number): void;
   sync(host: Host<T>, cause: number, body: T['body']): void;
-  draw(stream: string, bound: number, cause: number): number;
-  tell(host: string, note: T['note'], cause: number): void;
+  random(stream: string, bound: number, cause: number): number;
+  note(host: string, note: T['note'], cause: number): void;
   mix(value: number): void;
 }
 
@@ -92,18 +92,18 @@ export interface Hands<T extends WorldTypes> {
  * The context implementation. A world has one, which always refers to the host whose event is being handled.
  */
 export class WorldContext<T extends WorldTypes> implements Context<T> {
-  readonly #world: Hands<T>;
-  #current: Site<T> | undefined;
+  readonly #world: WorldOperations<T>;
+  #current: HostEntry<T> | undefined;
   #cause = 0;
   #now = 0;
   from = '';
   watched = false;
 
-  constructor(world: Hands<T>) {
+  constructor(world: WorldOperations<T>) {
     this.#world = world;
   }
 
-  enter(site: Site<T>, event: SimEvent<T>): void {
+  enter(site: HostEntry<T>, event: SimEvent<T>): void {
     this.#current = site;
     this.#now = event.at;
     this.#cause = event.seq;
@@ -114,7 +114,7 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
     this.#current = undefined;
   }
 
-  get #site(): Site<T> {
+  get #site(): HostEntry<T> {
     assert(this.#current !== undefined, 'a context is used only while an event is handled');
     return this.#current;
   }
@@ -148,7 +148,7 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
   }
 
   random(stream: string, bound: number): number {
-    return this.#world.draw(stream, bound, this.#cause);
+    return this.#world.random(stream, bound, this.#cause);
   }
 
   append(file: string, record: T['record']): void {
@@ -172,7 +172,7 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
   }
 
   note(note: T['note']): void {
-    this.#world.tell(this.#host.name, note, this.#cause);
+    this.#world.note(this.#host.name, note, this.#cause);
   }
 
   mix(value: number): void {

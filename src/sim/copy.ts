@@ -5,16 +5,16 @@
 const immutable = new WeakSet<object>();
 
 /** Marks data and everything in it as immutable, so that `copyPlain` shares it. */
-export function handOver(data: unknown): void {
+export function markImmutable(data: unknown): void {
   if (typeof data !== 'object' || data === null || Object.isFrozen(data) || immutable.has(data)) return;
   immutable.add(data);
   if (data instanceof Map) {
     for (const [key, item] of data) {
-      handOver(key);
-      handOver(item);
+      markImmutable(key);
+      markImmutable(item);
     }
-  } else if (data instanceof Set || Array.isArray(data)) for (const item of data) handOver(item);
-  else for (const item of Object.values(data)) handOver(item);
+  } else if (data instanceof Set || Array.isArray(data)) for (const item of data) markImmutable(item);
+  else for (const item of Object.values(data)) markImmutable(item);
 }
 
 /** Deep-copies plain data. Objects that are shared in the original are shared in the copy too. */

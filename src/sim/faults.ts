@@ -1,20 +1,20 @@
 // Applies the faults of fault.ts to hosts, links and pending events.
 
-import type { Agenda } from './agenda.ts';
 import { assert, unreachable } from './assert.ts';
 import { type HostClock, readClock, setClock, worldTime } from './clock.ts';
 import { crashDisk, createDisk, flushDisk } from './disk.ts';
 import type { AddHost, FaultEvent, WorldTypes } from './event.ts';
 import { createHost, goDown, type Host } from './host.ts';
 import type { Network } from './network.ts';
+import type { PendingEvents } from './pending-events.ts';
 import type { Streams } from './random.ts';
 
 /** The part of a world that a fault can change. */
-export interface Ground<T extends WorldTypes> {
+export interface FaultTarget<T extends WorldTypes> {
   readonly now: number;
   readonly hosts: Map<string, Host<T>>;
   readonly network: Network;
-  readonly agenda: Agenda<T>;
+  readonly agenda: PendingEvents<T>;
   readonly streams: Streams;
   boot(host: Host<T>, event: FaultEvent<T>): void;
 }
@@ -23,7 +23,7 @@ export interface Ground<T extends WorldTypes> {
  * Applies the fault of `event`. A redundant fault, such as the crash of a machine that is down, has no
  * effect.
  */
-export function applyFault<T extends WorldTypes>(target: Ground<T>, event: FaultEvent<T>): void {
+export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: FaultEvent<T>): void {
   const fault = event.body;
   switch (fault.kind) {
     case 'add':
@@ -78,7 +78,7 @@ export function applyFault<T extends WorldTypes>(target: Ground<T>, event: Fault
       for (const [from, to] of pairs(target, fault.from, fault.to)) target.network.cut(from, to);
       return;
     case 'mend':
-      for (const [from, to] of pairs(target, fault.from, fault.to)) target.network.mend(from, to);
+      for (const [from, to] of pairs(target, fault.from, fault.to)) target.network.restore(from, to);
       return;
     case 'partition':
       for (const group of fault.groups) {
@@ -117,13 +117,13 @@ function assertTime(microseconds: number, what: string): void {
   );
 }
 
-function hostOf<T extends WorldTypes>(target: Ground<T>, name: string): Host<T> {
+function hostOf<T extends WorldTypes>(target: FaultTarget<T>, name: string): Host<T> {
   const host = target.hosts.get(name);
   if (host === undefined) throw new Error(`there is no host ${name}`);
   return host;
 }
 
-function addHost<T extends WorldTypes>(target: Ground<T>, add: AddHost<T>, event: FaultEvent<T>): void {
+function addHost<T extends WorldTypes>(target: FaultTarget<T>, add: AddHost<T>, event: FaultEvent<T>): void {
   assert(add.host !== '', 'a host has a name');
   assert(!target.hosts.has(add.host), `host ${add.host} already exists`);
   const host = createHost<T>(add.host, add.config);
@@ -132,7 +132,7 @@ function addHost<T extends WorldTypes>(target: Ground<T>, add: AddHost<T>, event
 }
 
 function* pairs<T extends WorldTypes>(
-  target: Ground<T>,
+  target: FaultTarget<T>,
   froms: readonly string[],
   tos: readonly string[],
 ): Generator<readonly [from: string, to: string]> {
@@ -146,7 +146,7 @@ function* pairs<T extends WorldTypes>(
 /**
  * Resumes a paused host. Its deferred events become due now, in their original order, before any other event.
  */
-function resume<T extends WorldTypes>(target: Ground<T>, host: Host<T>): void {
+function resume<T extends WorldTypes>(target: FaultTarget<T>, host: Host<T>): void {
   if (!host.paused) return;
   host.paused = false;
   target.agenda.resume(host.backlog, target.now);
@@ -161,7 +161,7 @@ const maxRatePpm = 1_000_000_000;
  * time.
  */
 function changeClock<T extends WorldTypes>(
-  target: Ground<T>,
+  target: FaultTarget<T>,
   host: Host<T>,
   ratePpm: number,
   offset: number,

@@ -136,7 +136,7 @@ export class Network {
     state.cuts += 1;
   }
 
-  mend(from: string, to: string): void {
+  restore(from: string, to: string): void {
     this.link(from, to).state.cut = false;
   }
 

@@ -6,7 +6,7 @@ interface Timed {
 }
 
 /** Negative if `one` is handled before `other`. */
-export function byTurn(one: Timed, other: Timed): number {
+export function compareEvents(one: Timed, other: Timed): number {
   return one.at - other.at || one.seq - other.seq;
 }
 
@@ -89,7 +89,7 @@ export class EventQueue<E extends Timed> {
 
   /** All pending events in the order in which they will be taken out. */
   inOrder(): E[] {
-    return this.#heap.toSorted(byTurn);
+    return this.#heap.toSorted(compareEvents);
   }
 
   /** Replaces the contents. */

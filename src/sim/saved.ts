@@ -2,20 +2,20 @@
 // depend on the programs and has a stable schema: changing it needs a migration. The programs' volatile state
 // (`memory`) is saved as it is, and only programs with the same schema can resume from it.
 
-import type { AgendaState } from './agenda.ts';
 import { decodeGraph, type EncodedGraph, encodeGraph } from './codec.ts';
 import type { Program } from './context.ts';
-import { copyPlain, handOver } from './copy.ts';
+import { copyPlain, markImmutable } from './copy.ts';
 import type { Delivery, JournalEntry, SimEvent, WorldTypes } from './event.ts';
 import type { Host } from './host.ts';
 import type { LinkState } from './network.ts';
+import type { PendingEventsState } from './pending-events.ts';
 import type { StreamState } from './random.ts';
 
 /** The complete state of a world: everything that can affect its future. */
 export interface WorldParts<T extends WorldTypes>
   extends Pick<LastingWorld<T>, 'seed' | 'now' | 'handled' | 'digest' | 'links' | 'streams' | 'journal'> {
   readonly hosts: readonly Host<T>[];
-  readonly agenda: AgendaState<T>;
+  readonly agenda: PendingEventsState<T>;
 }
 
 export interface WorldData<T extends WorldTypes> {
@@ -75,7 +75,7 @@ function splitHosts<T extends WorldTypes>(
 /** Inputs go into the durable part. Pending timers, messages and syncs go into the volatile part. */
 function splitQueue<T extends WorldTypes>({
   queue,
-}: AgendaState<T>): Pick<LastingWorld<T>, 'inputs'> & Pick<WorldMemory<T>, 'queue'> {
+}: PendingEventsState<T>): Pick<LastingWorld<T>, 'inputs'> & Pick<WorldMemory<T>, 'queue'> {
   const isInput = ({ kind }: SimEvent<T>): boolean => kind === 'fault' || kind === 'command';
   return { inputs: queue.filter(isInput), queue: queue.filter((event) => !isInput(event)) };
 }
@@ -121,11 +121,11 @@ export function decodeWorld<T extends WorldTypes>(
  * Copies the mutable state of a world. Data that was sent, written to disk or given as an input is shared.
  */
 export function copyWorld<T extends WorldTypes>(parts: WorldParts<T>): WorldParts<T> {
-  for (const { body } of parts.agenda.queue) handOver(body);
+  for (const { body } of parts.agenda.queue) markImmutable(body);
   for (const { disk } of parts.hosts) {
-    for (const { records } of disk.synced.values()) for (const record of records) handOver(record);
-    for (const write of disk.unsynced) handOver(write);
+    for (const { records } of disk.synced.values()) for (const record of records) markImmutable(record);
+    for (const write of disk.unsynced) markImmutable(write);
   }
-  for (const entry of parts.journal) handOver(entry);
+  for (const entry of parts.journal) markImmutable(entry);
   return copyPlain(parts);
 }

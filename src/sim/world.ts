@@ -2,17 +2,18 @@
 // next event. It is synchronous, in virtual time and from one seed. Everything that can change the future can
 // be saved between any two events. A loaded world continues exactly as if it had never been interrupted.
 
-import { Agenda } from './agenda.ts';
 import { assert } from './assert.ts';
 import { worldTime } from './clock.ts';
-import { type Hands, type Program, WorldContext } from './context.ts';
+import { type Program, WorldContext, type WorldOperations } from './context.ts';
 import { Digest, hashText } from './digest.ts';
 import { beginSync, endSync, flushDisk } from './disk.ts';
 import type { Delivery, FaultEvent, Input, JournalEntry, PlanStep, SimEvent, WorldTypes } from './event.ts';
-import { applyFault, type Ground } from './faults.ts';
+import { applyFault, type FaultTarget } from './faults.ts';
 import { History } from './history.ts';
 import type { Host } from './host.ts';
+import { epochOf, HostCache, type HostEntry, type Route } from './host-cache.ts';
 import { Network } from './network.ts';
+import { PendingEvents } from './pending-events.ts';
 import { Streams } from './random.ts';
 import {
   copyWorld,
@@ -22,7 +23,6 @@ import {
   type SavedWorld,
   type WorldParts,
 } from './saved.ts';
-import { epochOf, type Route, type Site, Sites } from './sites.ts';
 import { type Watcher, Watchers } from './watcher.ts';
 
 export { WorldError } from './history.ts';
@@ -43,15 +43,15 @@ export class World<T extends WorldTypes> {
   readonly seed: string;
   readonly #program: Program<T>;
   readonly #hosts = new Map<string, Host<T>>();
-  readonly #pendingEvents = new Agenda<T>();
+  readonly #pendingEvents = new PendingEvents<T>();
   readonly #digest = new Digest();
   readonly #streams: Streams;
   readonly #network: Network;
-  readonly #hostCache: Sites<T>;
+  readonly #hostCache: HostCache<T>;
   readonly #watchers = new Watchers<T>();
   readonly #journal: JournalEntry<T>[] = [];
   readonly #context: WorldContext<T>;
-  readonly #faultTarget: Ground<T>;
+  readonly #faultTarget: FaultTarget<T>;
   readonly #history = new History<T>();
   #origin: SavedWorld<T> | undefined;
   #now = 0;
@@ -63,7 +63,7 @@ export class World<T extends WorldTypes> {
     this.seed = seed;
     this.#streams = new Streams(seed, (drawn) => this.#digest.mix(drawn));
     this.#network = new Network(this.#streams);
-    this.#hostCache = new Sites(this.#hosts, this.#network);
+    this.#hostCache = new HostCache(this.#hosts, this.#network);
     this.#context = new WorldContext<T>(this.#createOperations());
     this.#faultTarget = this.#createFaultTarget();
   }
@@ -283,7 +283,7 @@ export class World<T extends WorldTypes> {
   }
 
   /** The part of this world that faults can change. */
-  #createFaultTarget(): Ground<T> {
+  #createFaultTarget(): FaultTarget<T> {
     const world = this;
     return {
       get now() {
@@ -297,7 +297,7 @@ export class World<T extends WorldTypes> {
     };
   }
 
-  #hostEntry(name: string): Site<T> {
+  #hostEntry(name: string): HostEntry<T> {
     const site = this.#hostCache.find(name);
     if (site === undefined) throw new Error(`there is no host ${name}`);
     return site;
@@ -316,15 +316,15 @@ export class World<T extends WorldTypes> {
   }
 
   /** The part of this world that programs use through their context. */
-  #createOperations(): Hands<T> {
+  #createOperations(): WorldOperations<T> {
     return {
       send: (site, to, cause, body) => this.#send(site, to, cause, body),
       later: (host, delay, cause, body) => this.#setTimer(host, delay, cause, body),
       cancel: (timerId) => this.#pendingEvents.cancel(timerId),
       sync: (host, cause, body) => this.#sync(host, cause, body),
-      draw: (stream, bound, cause) => this.#draw(stream, bound, cause),
+      random: (stream, bound, cause) => this.#draw(stream, bound, cause),
       mix: (value) => this.#digest.mix(value),
-      tell: (host, note, cause) => {
+      note: (host, note, cause) => {
         for (const watcher of this.#watchers.note) watcher.note?.(host, note, cause);
       },
     };
@@ -336,7 +336,7 @@ export class World<T extends WorldTypes> {
     return drawn;
   }
 
-  #send(site: Site<T>, to: string, cause: number, body: T['body']): void {
+  #send(site: HostEntry<T>, to: string, cause: number, body: T['body']): void {
     const due = this.#dispatch(site, to, cause, body);
     for (const watcher of this.#watchers.sent) watcher.sent?.(site.host.name, to, body, due);
   }
@@ -345,7 +345,7 @@ export class World<T extends WorldTypes> {
    * Queues a message for delivery.
    * @returns its arrival time; undefined if it is lost
    */
-  #dispatch(site: Site<T>, to: string, cause: number, body: T['body']): number | undefined {
+  #dispatch(site: HostEntry<T>, to: string, cause: number, body: T['body']): number | undefined {
     const { host } = site;
     const from = host.name;
     if (to === from) {

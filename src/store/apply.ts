@@ -2,10 +2,10 @@
 
 import type { Kind, Records } from '../model/objects.ts';
 import { assert } from '../sim/assert.ts';
-import { lend } from './buckets.ts';
+import { readBucket } from './buckets.ts';
 import type { StoreEvent } from './event.ts';
-import { nameOf } from './shelf.ts';
-import { conclude, replace, type Store, shelf } from './tables.ts';
+import { nameOf } from './record-index.ts';
+import { applyEvent, type Store, tableIndex, updateHashes } from './tables.ts';
 
 /**
  * Applies a committed entry as one transaction. Records are stored by reference, with the version and times
@@ -31,7 +31,7 @@ export function apply(
     events.push(event);
     eventsEqualActions &&= event === action;
   }
-  conclude(store, eventsEqualActions ? actions : events);
+  updateHashes(store, eventsEqualActions ? actions : events);
   return events;
 }
 
@@ -42,7 +42,7 @@ function applyAction<K extends Kind>(store: Store, action: StoreEvent<K>): Store
   if ((action.action === 'create') !== (before === undefined)) return undefined;
   if (action.action !== 'remove' && nameTaken(store, kind, action.after)) return undefined;
   const event = before === undefined ? action : withBefore(before, action);
-  replace(store, event);
+  applyEvent(store, event);
   return event;
 }
 
@@ -58,13 +58,13 @@ function withBefore<K extends Kind>(before: Records[K], action: StoreEvent<K>): 
 function nameTaken<K extends Kind>(store: Store, kind: K, record: Records[K]): boolean {
   const name = nameOf[kind](record);
   if (name === undefined) return false;
-  const holder = lend(shelf(store, kind).byName.get(name))[0];
+  const holder = readBucket(tableIndex(store, kind).byName.get(name))[0];
   return holder !== undefined && holder.id !== record.id;
 }
 
 function revert<K extends Kind>(store: Store, event: StoreEvent<K>): void {
   const { kind, id } = event;
-  if (event.action === 'create') replace(store, { action: 'remove', kind, id, before: event.after });
-  else if (event.action === 'remove') replace(store, { action: 'create', kind, id, after: event.before });
-  else replace(store, { action: 'update', kind, id, before: event.after, after: event.before });
+  if (event.action === 'create') applyEvent(store, { action: 'remove', kind, id, before: event.after });
+  else if (event.action === 'remove') applyEvent(store, { action: 'create', kind, id, after: event.before });
+  else applyEvent(store, { action: 'update', kind, id, before: event.after, after: event.before });
 }

@@ -4,31 +4,31 @@
 export interface Bucket<R> {
   records: R[];
   /** Whether a caller may hold a reference to the array. */
-  lent: boolean;
+  shared: boolean;
 }
 
 export function emptyBucket<R>(): Bucket<R> {
-  return { records: [], lent: false };
+  return { records: [], shared: false };
 }
 
 /** The records of a bucket in ascending ID order. The array never changes once it has been handed out. */
-export function lend<R>(bucket: Bucket<R> | undefined): readonly R[] {
+export function readBucket<R>(bucket: Bucket<R> | undefined): readonly R[] {
   if (bucket === undefined) return [];
-  bucket.lent = true;
+  bucket.shared = true;
   return bucket.records;
 }
 
 /**
  * Puts `record` into the bucket, in place of the one with this ID; removes that one if `record` is undefined.
  */
-export function place<R extends { readonly id: string }>(
+export function putInBucket<R extends { readonly id: string }>(
   bucket: Bucket<R>,
   id: string,
   record: R | undefined,
 ): void {
-  if (bucket.lent) {
+  if (bucket.shared) {
     bucket.records = bucket.records.slice();
-    bucket.lent = false;
+    bucket.shared = false;
   }
   const { records } = bucket;
   const at = search(records, id);

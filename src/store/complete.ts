@@ -4,7 +4,7 @@
 import type { Kind, Meta, Records, Task } from '../model/objects.ts';
 
 /** For each kind, builds a new record, not frozen yet. Fields that are undefined may be omitted. */
-export const complete: {
+export const completeRecord: {
   readonly [K in Kind]: (fields: Omit<Records[K], 'meta'>, meta: Meta) => Records[K];
 } = {
   cluster: (fields, meta) => Object.assign({}, fields, { meta }),

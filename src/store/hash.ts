@@ -37,7 +37,7 @@ export function hashRecord(record: object): number {
  * Hashes a record that leaves its table, and evicts it from the cache: Raft logs keep the record alive, and
  * every cached hash slows garbage collection.
  */
-export function hashOldRecord(record: object): number {
+export function hashAndEvictRecord(record: object): number {
   const hash = hashRecord(record);
   hashCache.delete(record);
   return hash;

@@ -3,7 +3,7 @@
 import type { Kind, Records } from '../model/objects.ts';
 import { kinds } from '../model/objects.ts';
 import type { StoreEvent } from './event.ts';
-import { addHash, hashField, hashOfFields, hashOldRecord, hashRecord, subtractHash } from './hash.ts';
+import { addHash, hashAndEvictRecord, hashField, hashOfFields, hashRecord, subtractHash } from './hash.ts';
 
 export interface Hashes {
   /**
@@ -40,7 +40,7 @@ export function hashesAfter(before: Hashes, events: readonly StoreEvent[]): Hash
   for (const event of events) {
     const at = kinds.indexOf(event.kind);
     let sum = tables[at] ?? 0;
-    if (event.action !== 'create') sum = subtractHash(sum, hashOldRecord(event.before));
+    if (event.action !== 'create') sum = subtractHash(sum, hashAndEvictRecord(event.before));
     if (event.action !== 'remove') sum = addHash(sum, hashRecord(event.after));
     tables[at] = sum;
   }

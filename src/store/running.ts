@@ -5,14 +5,14 @@
 import { enablePatches, isDraft, produceWithPatches } from 'immer';
 import type { Kind, Meta, Records } from '../model/objects.ts';
 import { assert } from '../sim/assert.ts';
-import { type Bucket, lend, place } from './buckets.ts';
-import { complete } from './complete.ts';
+import { type Bucket, putInBucket, readBucket } from './buckets.ts';
+import { completeRecord } from './complete.ts';
 import { StoreError } from './errors.ts';
 import type { Change, StoreEvent } from './event.ts';
 import { freezeAll } from './freeze.ts';
-import { type Binder, emptyShelf, foldName, nameOf, refile, type Shelf } from './shelf.ts';
+import { type BucketOps, emptyIndex, foldName, nameOf, type RecordIndex, reindex } from './record-index.ts';
 import { estimateSize } from './size.ts';
-import { type Store, shelf } from './tables.ts';
+import { type Store, tableIndex } from './tables.ts';
 import type { Transaction } from './transaction.ts';
 
 enablePatches();
@@ -51,7 +51,7 @@ interface Overlay<R> {
    * The changes of each bucket, computed from the log when they are first read. The scheduler never reads
    * them.
    */
-  index: Shelf<BucketChanges<R>> | undefined;
+  index: RecordIndex<BucketChanges<R>> | undefined;
   /** How many entries of the log the index contains. */
   indexed: number;
 }
@@ -68,12 +68,12 @@ function noChanges<R>(): BucketChanges<R> {
   return { changes: [], merged: undefined };
 }
 
-function changeBucketOps<R extends { readonly id: string }>(): Binder<R, BucketChanges<R>> {
+function changeBucketOps<R extends { readonly id: string }>(): BucketOps<R, BucketChanges<R>> {
   return {
-    make: noChanges,
+    create: noChanges,
     put(changed, id, record) {
       changed.changes.push({ id, record });
-      if (changed.merged !== undefined) place(changed.merged, id, record);
+      if (changed.merged !== undefined) putInBucket(changed.merged, id, record);
     },
     // A bucket without changes can still have records.
     isEmpty: () => false,
@@ -128,17 +128,17 @@ export function begin(
   }
 
   /** The changes of each bucket of a kind; undefined when nothing of that kind was written. */
-  function changesOf<K extends Kind>(kind: K): Shelf<BucketChanges<Records[K]>> | undefined {
+  function changesOf<K extends Kind>(kind: K): RecordIndex<BucketChanges<Records[K]>> | undefined {
     const overlay = overlays[kind];
     if (overlay === undefined) return undefined;
     const { log } = overlay;
-    const changes = overlay.index ?? emptyShelf<BucketChanges<Records[K]>>(noChanges);
+    const changes = overlay.index ?? emptyIndex<BucketChanges<Records[K]>>(noChanges);
     overlay.index = changes;
     if (overlay.indexed < log.length) {
       const ops = changeBucketOps<Records[K]>();
       for (; overlay.indexed < log.length; overlay.indexed++) {
         const change = log[overlay.indexed];
-        if (change !== undefined) refile(kind, changes, ops, change.id, change.before, change.after);
+        if (change !== undefined) reindex(kind, changes, ops, change.id, change.before, change.after);
       }
     }
     return changes;
@@ -146,7 +146,7 @@ export function begin(
 
   function findByName<K extends Kind>(kind: K, name: string): Records[K] | undefined {
     const key = foldName(name);
-    return merge(shelf(store, kind).byName.get(key), changesOf(kind)?.byName.get(key))[0];
+    return merge(tableIndex(store, kind).byName.get(key), changesOf(kind)?.byName.get(key))[0];
   }
 
   function checkName<K extends Kind>(kind: K, record: Records[K]): void {
@@ -190,22 +190,22 @@ export function begin(
     full: false,
     size: 0,
     get: find,
-    list: (kind) => merge(shelf(store, kind).all, changesOf(kind)?.all),
+    list: (kind) => merge(tableIndex(store, kind).all, changesOf(kind)?.all),
     findByName,
     tasksOfService: (serviceId) =>
-      merge(shelf(store, 'task').byService.get(serviceId), changesOf('task')?.byService.get(serviceId)),
+      merge(tableIndex(store, 'task').byService.get(serviceId), changesOf('task')?.byService.get(serviceId)),
     tasksOfNode: (nodeId) =>
-      merge(shelf(store, 'task').byNode.get(nodeId), changesOf('task')?.byNode.get(nodeId)),
+      merge(tableIndex(store, 'task').byNode.get(nodeId), changesOf('task')?.byNode.get(nodeId)),
     tasksOfSlot: (serviceId, slot) =>
       merge(
-        shelf(store, 'task').bySlot.get(serviceId)?.get(slot),
+        tableIndex(store, 'task').bySlot.get(serviceId)?.get(slot),
         changesOf('task')?.bySlot.get(serviceId)?.get(slot),
       ),
 
     create(kind, rest) {
       assert(!isDraft(rest), 'a draft must not be used outside its recipe');
       if (find(kind, rest.id) !== undefined) throw new StoreError('object already exists');
-      const record = complete[kind](rest, { version, createdAt: now, updatedAt: now });
+      const record = completeRecord[kind](rest, { version, createdAt: now, updatedAt: now });
       freezeAll(record);
       checkName(kind, record);
       write({ action: 'create', kind, id: record.id, after: record });
@@ -220,7 +220,7 @@ export function begin(
       if (patches.length === 0) return before;
       assert(edited.id === id && edited.meta === before.meta, 'a recipe must not change id or meta');
       const meta = Object.freeze({ version, createdAt: before.meta.createdAt, updatedAt: now });
-      const record = complete[kind](edited, meta);
+      const record = completeRecord[kind](edited, meta);
       // Immer has frozen the parts that it created.
       Object.freeze(record);
       checkName(kind, record);
@@ -232,7 +232,7 @@ export function begin(
       const before = find(kind, id);
       if (before === undefined) throw new StoreError('object does not exist');
       if (!changesAnyField(before, fields)) return before;
-      const record = Object.assign(complete[kind](before, metaAfter(before.meta)), fields);
+      const record = Object.assign(completeRecord[kind](before, metaAfter(before.meta)), fields);
       Object.freeze(record);
       checkName(kind, record);
       write({ action: 'update', kind, id, before, after: record });
@@ -255,12 +255,12 @@ function merge<R extends { readonly id: string }>(
   committed: Bucket<R> | undefined,
   changed: BucketChanges<R> | undefined,
 ): readonly R[] {
-  if (changed === undefined || changed.changes.length === 0) return lend(committed);
+  if (changed === undefined || changed.changes.length === 0) return readBucket(committed);
   if (changed.merged === undefined) {
-    changed.merged = { records: [...lend(committed)], lent: false };
-    for (const { id, record } of changed.changes) place(changed.merged, id, record);
+    changed.merged = { records: [...readBucket(committed)], shared: false };
+    for (const { id, record } of changed.changes) putInBucket(changed.merged, id, record);
   }
-  return lend(changed.merged);
+  return readBucket(changed.merged);
 }
 
 /** Whether an assignment changes anything. Freezes the new values. */

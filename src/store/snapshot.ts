@@ -1,9 +1,9 @@
 // Store snapshots: the whole state, taken for a Raft snapshot, and restored on a manager that receives one.
 
 import { type Kind, kinds, type Records } from '../model/objects.ts';
-import { lend } from './buckets.ts';
+import { readBucket } from './buckets.ts';
 import type { StoreEvent } from './event.ts';
-import { conclude, reader, replace, type Store, shelf } from './tables.ts';
+import { applyEvent, reader, type Store, tableIndex, updateHashes } from './tables.ts';
 
 /**
  * The whole state at one applied index, with records in ascending ID order. Plain data; the store shares the
@@ -43,7 +43,7 @@ export function snapshot(store: Store): StoreSnapshot {
 export function restore(store: Store, saved: StoreSnapshot): StoreEvent[] {
   const events = kinds.flatMap((kind) => restoreTable(store, kind, saved));
   store.version = saved.version;
-  conclude(store, events);
+  updateHashes(store, events);
   return events;
 }
 
@@ -51,7 +51,7 @@ function restoreTable<K extends Kind>(store: Store, kind: K, saved: StoreSnapsho
   const updates: StoreEvent<K>[] = [];
   const creations: StoreEvent<K>[] = [];
   const kept = new Set<string>();
-  const present = lend(shelf(store, kind).all);
+  const present = readBucket(tableIndex(store, kind).all);
   for (const after of saved.tables[kind]) {
     const { id } = after;
     kept.add(id);
@@ -61,7 +61,7 @@ function restoreTable<K extends Kind>(store: Store, kind: K, saved: StoreSnapsho
         ? { action: 'create', kind, id, after }
         : { action: 'update', kind, id, before, after };
     (before === undefined ? creations : updates).push(event);
-    replace(store, event);
+    applyEvent(store, event);
   }
   const removals: StoreEvent<K>[] = [];
   for (const before of present) {
@@ -69,7 +69,7 @@ function restoreTable<K extends Kind>(store: Store, kind: K, saved: StoreSnapsho
     if (kept.has(id)) continue;
     const event: StoreEvent<K> = { action: 'remove', kind, id, before };
     removals.push(event);
-    replace(store, event);
+    applyEvent(store, event);
   }
   return [...updates, ...creations, ...removals];
 }

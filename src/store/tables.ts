@@ -3,12 +3,12 @@
 // recomputed when it is missing.
 
 import type { Kind, Records } from '../model/objects.ts';
-import { type Bucket, lend } from './buckets.ts';
-import { type Derived, noteChange, nothingDerived, shelfOf } from './derived.ts';
+import { type Bucket, readBucket } from './buckets.ts';
+import { currentIndex, type DerivedIndex, emptyDerivedIndex, logChange } from './derived.ts';
 import type { StoreEvent } from './event.ts';
 import { type Hashes, hashesAfter, hashesOf } from './hashes.ts';
 import type { Reader } from './reader.ts';
-import { foldName, type Shelf } from './shelf.ts';
+import { foldName, type RecordIndex } from './record-index.ts';
 
 /** Plain data. Only `apply` and `restore` change it. */
 export interface Store {
@@ -17,7 +17,7 @@ export interface Store {
   version: number;
 }
 
-type DerivedTables = { readonly [K in Kind]: Derived<Records[K]> };
+type DerivedTables = { readonly [K in Kind]: DerivedIndex<Records[K]> };
 
 /** The derived data of a store. */
 interface DerivedState {
@@ -61,11 +61,11 @@ export function reader(store: Store): Reader {
 function makeReader(store: Store): Reader {
   return {
     get: (kind, id) => store.tables[kind].get(id),
-    list: (kind) => lend(shelf(store, kind).all),
-    findByName: (kind, name) => lend(shelf(store, kind).byName.get(foldName(name)))[0],
-    tasksOfService: (serviceId) => lend(shelf(store, 'task').byService.get(serviceId)),
-    tasksOfNode: (nodeId) => lend(shelf(store, 'task').byNode.get(nodeId)),
-    tasksOfSlot: (serviceId, slot) => lend(shelf(store, 'task').bySlot.get(serviceId)?.get(slot)),
+    list: (kind) => readBucket(tableIndex(store, kind).all),
+    findByName: (kind, name) => readBucket(tableIndex(store, kind).byName.get(foldName(name)))[0],
+    tasksOfService: (serviceId) => readBucket(tableIndex(store, 'task').byService.get(serviceId)),
+    tasksOfNode: (nodeId) => readBucket(tableIndex(store, 'task').byNode.get(nodeId)),
+    tasksOfSlot: (serviceId, slot) => readBucket(tableIndex(store, 'task').bySlot.get(serviceId)?.get(slot)),
   };
 }
 
@@ -77,22 +77,22 @@ export function hashStore(store: Store): number {
 }
 
 /** The up-to-date index of a kind. */
-export function shelf<K extends Kind>(store: Store, kind: K): Shelf<Bucket<Records[K]>> {
-  return shelfOf<K>(kind, store.tables[kind], derivedStateOf(store).tables[kind]);
+export function tableIndex<K extends Kind>(store: Store, kind: K): RecordIndex<Bucket<Records[K]>> {
+  return currentIndex<K>(kind, store.tables[kind], derivedStateOf(store).tables[kind]);
 }
 
 function derivedStateOf(store: Store): DerivedState {
   let cached = derivedStates.get(store);
   if (cached === undefined) {
     const tables = {
-      cluster: nothingDerived<Records['cluster']>(),
-      config: nothingDerived<Records['config']>(),
-      network: nothingDerived<Records['network']>(),
-      node: nothingDerived<Records['node']>(),
-      secret: nothingDerived<Records['secret']>(),
-      service: nothingDerived<Records['service']>(),
-      task: nothingDerived<Records['task']>(),
-      volume: nothingDerived<Records['volume']>(),
+      cluster: emptyDerivedIndex<Records['cluster']>(),
+      config: emptyDerivedIndex<Records['config']>(),
+      network: emptyDerivedIndex<Records['network']>(),
+      node: emptyDerivedIndex<Records['node']>(),
+      secret: emptyDerivedIndex<Records['secret']>(),
+      service: emptyDerivedIndex<Records['service']>(),
+      task: emptyDerivedIndex<Records['task']>(),
+      volume: emptyDerivedIndex<Records['volume']>(),
     };
     cached = { tables, hashes: undefined };
     derivedStates.set(store, cached);
@@ -101,17 +101,17 @@ function derivedStateOf(store: Store): DerivedState {
 }
 
 /** Applies an event to its table. No other function changes a table. */
-export function replace<K extends Kind>(store: Store, event: StoreEvent<K>): void {
+export function applyEvent<K extends Kind>(store: Store, event: StoreEvent<K>): void {
   const { kind, id } = event;
   const table = store.tables[kind];
   if (event.action === 'remove') table.delete(id);
   else table.set(id, event.after);
   const cached = derivedStates.get(store);
-  if (cached !== undefined) noteChange<Records[K]>(table, cached.tables[kind], event);
+  if (cached !== undefined) logChange<Records[K]>(table, cached.tables[kind], event);
 }
 
 /** Updates the hashes at the end of a transaction, after `applyEvent` has applied all its events. */
-export function conclude(store: Store, events: readonly StoreEvent[]): void {
+export function updateHashes(store: Store, events: readonly StoreEvent[]): void {
   const cached = derivedStates.get(store);
   if (cached?.hashes !== undefined) cached.hashes = hashesAfter(cached.hashes, events);
 }

@@ -4,7 +4,7 @@ import type { ManagerReply } from '../../src/model/calls.ts';
 import { millisecond, second } from '../../src/model/duration.ts';
 import type { DispatcherReply } from '../../src/model/messages.ts';
 import { isTerminal, TaskState } from '../../src/model/state.ts';
-import { createDesk, type Desk } from '../manager/dispatcher/desk.ts';
+import { createDispatcherHarness, type DispatcherHarness } from '../manager/dispatcher/harness.ts';
 import { makeCluster, makeNode } from '../manager/fixtures.ts';
 import { createWorker, latency, nodeId, task, type Worker } from './worker.ts';
 
@@ -13,12 +13,12 @@ const tick = 5 * millisecond;
 /**
  * An agent and a dispatcher, connected by a network that drops the messages that the worker's `lost` selects.
  */
-function createPair(): { desk: Desk; worker: Worker; advance(duration: number): void } {
-  const desk = createDesk((tx) => {
+function createPair(): { desk: DispatcherHarness; worker: Worker; advance(duration: number): void } {
+  const desk = createDispatcherHarness((tx) => {
     tx.create('cluster', makeCluster());
     tx.create('node', makeNode({ id: nodeId, state: 'unknown' }));
   });
-  const worker = createWorker((call) => desk.take(call));
+  const worker = createWorker((call) => desk.deliver(call));
   let delivered = 0;
   return {
     desk,

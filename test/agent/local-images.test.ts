@@ -7,7 +7,7 @@ import {
   findImage,
   imageIdOf,
   type LocalImages,
-  noImage,
+  noSuchImageError,
 } from '../../src/agent/local-images.ts';
 
 const digest = (end: string): string => `sha256:${end.padStart(64, '0')}`;
@@ -40,5 +40,5 @@ test.each([
   [`reg.example/app:1@${digest('a')}`, `reg.example/app:1@${digest('a')}`],
   [digest('a'), digest('a')],
 ])('the engine reports a missing %s as %s', (text, shown) => {
-  expect(noImage(text)).toBe(`No such image: ${shown}`);
+  expect(noSuchImageError(text)).toBe(`No such image: ${shown}`);
 });

@@ -7,9 +7,9 @@ import {
   type AgentRecord,
   type AgentState,
   bootAgent,
-  endAgent,
   handleAgent,
   startAgent,
+  stopAgent,
 } from '../../src/agent/agent.ts';
 import { addPulled, findImage, imageIdOf, type LocalImages } from '../../src/agent/local-images.ts';
 import {
@@ -37,7 +37,7 @@ import type {
 import type { NodeDescription, Task } from '../../src/model/objects.ts';
 import type { ContainerSpec } from '../../src/model/spec.ts';
 import { TaskState } from '../../src/model/state.ts';
-import { description } from '../manager/dispatcher/desk.ts';
+import { description } from '../manager/dispatcher/harness.ts';
 import { makeNode, makeTask, type TaskFields } from '../manager/fixtures.ts';
 import { defaultTaskSpec } from '../model/specs.ts';
 
@@ -182,9 +182,9 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     },
     findImage: (reference) => worker.images.get(findImage(worker.images, reference) ?? ''),
     hasImage: (digest) => worker.images.has(imageIdOf(digest)),
-    keepImage: (reference, digest) => void addPulled(worker.images, reference, digest),
+    storeImage: (reference, digest) => void addPulled(worker.images, reference, digest),
     behaviour: (image) => behaviourOf(behaviours, 'w1', image, context.findImage(image)),
-    demandVolume: (name) => void worker.volumes.add(name),
+    ensureVolume: (name) => void worker.volumes.add(name),
     hasPath: (path) => path === '/srv',
     save(key, record) {
       worker.disk.set(key, structuredClone(record));
@@ -194,7 +194,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     },
     send: () => undefined,
     note: () => undefined,
-    nodeSeen: () => undefined,
+    onNodeUpdate: () => undefined,
   };
 
   const registryContext: Parameters<typeof handlePull>[0] = {
@@ -370,7 +370,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
       agent = bootAgent(context, structuredClone(worker.disk));
       startAgent(context, agent);
     },
-    stop: () => endAgent(context, agent),
+    stop: () => stopAgent(context, agent),
     shown(id) {
       const status = agent.tasks.get(id)?.task.status;
       return status === undefined ? 'none' : `${status.state} ${status.message}: ${status.err}`;

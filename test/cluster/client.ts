@@ -1,7 +1,7 @@
 // A minimal docker client for tests: looks up records by name or ID and changes them, through the node's
 // manager and over the network. Rejections are thrown as CallFailure.
 
-import { noDaemon, type Swarm } from '../../src/cluster/swarm.ts';
+import { noDaemonMessage, type Swarm } from '../../src/cluster/swarm.ts';
 import type { NodeAnswer } from '../../src/cluster/types.ts';
 import { encodeBase64 } from '../../src/model/base64.ts';
 import type { ControlResult, ManagerView } from '../../src/model/calls.ts';
@@ -41,7 +41,7 @@ export function readLogs(swarm: Swarm, host: string, request: LogRequest, durati
   const answer = answerOf(swarm, host, stream, duration);
   const logs = swarm.takeLines(stream);
   swarm.closeLogs(host, stream);
-  if (answer === undefined && !request.follow) throw new CallFailure('Unavailable', noDaemon);
+  if (answer === undefined && !request.follow) throw new CallFailure('Unavailable', noDaemonMessage);
   if (answer !== undefined && 'error' in answer) {
     throw new CallFailure(answer.error.code, answer.error.message);
   }
@@ -58,9 +58,9 @@ export function leaveSwarm(swarm: Swarm, host: string, force: boolean): void {
   type(swarm, host, { kind: 'node.leave', force });
 }
 
-function type(swarm: Swarm, host: string, command: Parameters<Swarm['type']>[1]): void {
-  const answer = answerOf(swarm, host, swarm.type(host, command), answerLimit);
-  if (answer === undefined) throw new CallFailure('Unavailable', noDaemon);
+function type(swarm: Swarm, host: string, command: Parameters<Swarm['sendCommand']>[1]): void {
+  const answer = answerOf(swarm, host, swarm.sendCommand(host, command), answerLimit);
+  if (answer === undefined) throw new CallFailure('Unavailable', noDaemonMessage);
   if ('error' in answer) throw new CallFailure(answer.error.code, answer.error.message);
 }
 
@@ -86,7 +86,7 @@ export class Client {
   }
 
   #query(kind: Kind): Extract<ControlResult, { readonly kind: 'records' }> {
-    const result = this.#swarm.ask(this.#host, { method: 'list', kind });
+    const result = this.#swarm.call(this.#host, { method: 'list', kind });
     if (result.kind !== 'records') throw new Error(`a list was answered with ${result.kind}`);
     return result;
   }
@@ -265,8 +265,8 @@ export class Client {
     this.#change({ method: 'cluster.update', version: meta.version, spec: edit(spec), rotate });
   }
 
-  #change(call: Parameters<Swarm['ask']>[1]): string {
-    const result = this.#swarm.ask(this.#host, call);
+  #change(call: Parameters<Swarm['call']>[1]): string {
+    const result = this.#swarm.call(this.#host, call);
     if (result.kind !== 'done') throw new Error(`a change was answered with ${result.kind}`);
     return result.recordId;
   }

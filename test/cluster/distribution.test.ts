@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest';
 import type { Swarm } from '../../src/cluster/swarm.ts';
 import { second } from '../../src/model/duration.ts';
-import { assembled } from './scene.ts';
+import { assembledSwarm } from './helpers.ts';
 
 function lookUp(swarm: Swarm, image: string, wait = second): unknown {
-  const command = swarm.type('worker1', { kind: 'node.look-up', image, auth: '' });
+  const command = swarm.sendCommand('worker1', { kind: 'node.look-up', image, auth: '' });
   swarm.advance(wait);
   const answer = swarm.answerTo(command);
   if (answer === undefined) return undefined;
@@ -14,7 +14,7 @@ function lookUp(swarm: Swarm, image: string, wait = second): unknown {
 }
 
 test('a lookup returns the digest and platforms, or an error for a missing image', () => {
-  const swarm = assembled(1, 1);
+  const swarm = assembledSwarm(1, 1);
   const digest = expect.stringMatching(/^sha256:[0-9a-f]{64}$/);
   expect(lookUp(swarm, 'nginx')).toEqual({ digest, platforms: [] });
   expect(lookUp(swarm, 'docker.io/library/nginx:latest')).toEqual(lookUp(swarm, 'nginx'));
@@ -26,7 +26,7 @@ test('a lookup returns the digest and platforms, or an error for a missing image
 });
 
 test('a lookup fails when the registry is unavailable', () => {
-  const swarm = assembled(1, 1);
+  const swarm = assembledSwarm(1, 1);
   swarm.setRegistryDown(true);
   expect(lookUp(swarm, 'nginx')).toContain('connect: connection refused');
   swarm.setRegistryDown(false);

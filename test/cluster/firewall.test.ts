@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import type { Swarm } from '../../src/cluster/swarm.ts';
 import { minute, second } from '../../src/model/duration.ts';
 import { Client, leaveSwarm, readLogs } from './client.ts';
-import { expectRecovery, stage } from './play.ts';
-import { assembled, createRunning, machines, record, refusal, runningTasks } from './scene.ts';
+import { assembledSwarm, createRunning, machines, record, refusal, runningTasks } from './helpers.ts';
+import { expectRecovery, setUpTrial } from './run-trial.ts';
 
 const port = '2377/tcp';
 
@@ -62,7 +62,7 @@ test('only replies reach a closed port, and the swarm recovers once all ports ar
   const told = new Set<string>();
   fc.assert(
     fc.property(fc.nat(1_000), fc.constantFrom(1, 2, 3), steps, (seed, managers, drawn) => {
-      const swarm = stage({
+      const swarm = setUpTrial({
         seed,
         managers,
         workers: 2,
@@ -97,7 +97,7 @@ test('only replies reach a closed port, and the swarm recovers once all ports ar
 });
 
 test('the only manager: every worker is down, all containers keep running, and its own agent is unaffected', () => {
-  const swarm = assembled(1, 2);
+  const swarm = assembledSwarm(1, 2);
   createRunning(swarm, 'manager1', 'web', 6);
   const before = containersOn(swarm, 'worker1');
   const own = containersOn(swarm, 'manager1');
@@ -116,7 +116,7 @@ test('the only manager: every worker is down, all containers keep running, and i
 });
 
 test('R-R187, R-R188: agents leave a manager that is closed for one that is not, and are never down', () => {
-  const swarm = assembled(3, 5);
+  const swarm = assembledSwarm(3, 5);
   createRunning(swarm, 'manager1', 'web', 8);
   const workers = swarm.machines.map(({ name }) => name).filter((name) => name.startsWith('worker'));
   const victim = workers.map((name) => managerOfAgent(swarm, name)).find((name) => name !== 'manager1');
@@ -137,7 +137,7 @@ test('R-R187, R-R188: agents leave a manager that is closed for one that is not,
 });
 
 test('the leader: it can send but not receive, steps down within 20 s, and its node is marked down', () => {
-  const swarm = assembled(3, 2);
+  const swarm = assembledSwarm(3, 2);
   createRunning(swarm, 'manager1', 'web', 4);
   close(swarm, 'manager1');
   swarm.advance(5 * second);

@@ -8,7 +8,7 @@ import { TaskState } from '../../src/model/state.ts';
 import type { Fault } from '../../src/sim/fault.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
-import { assembled, record, runningTasks } from './scene.ts';
+import { assembledSwarm, record, runningTasks } from './helpers.ts';
 
 const published = portConfig({ targetPort: 80, publishedPort: 8080 });
 
@@ -65,7 +65,7 @@ const sizes = fc.record({
 test('three seconds after the last change, all members have the same, correct view', () => {
   fc.assert(
     fc.property(sizes, fc.integer({ min: 1, max: 12 }), ({ seed, managers, workers, replicas }, other) => {
-      const swarm = assembled(managers, workers, seed);
+      const swarm = assembledSwarm(managers, workers, seed);
       publish(swarm, replicas);
       swarm.advance(3 * second);
       expect(beliefs(swarm)).toEqual([truth(swarm)]);
@@ -80,12 +80,12 @@ test('three seconds after the last change, all members have the same, correct vi
 });
 
 test('without managers, nodes still learn that a container has died', () => {
-  const swarm = assembled(1, 3);
+  const swarm = assembledSwarm(1, 3);
   publish(swarm, 6);
   swarm.advance(3 * second);
   swarm.fault({ kind: 'crash', host: 'manager1' });
   const [victim] = [...(swarm.memoryOf('worker1')?.agent?.containers.keys() ?? [])];
-  swarm.order('worker1', { kind: 'node.kill', taskId: victim ?? '' });
+  swarm.postCommand('worker1', { kind: 'node.kill', taskId: victim ?? '' });
   swarm.advance(3 * second);
   expect(belief(swarm, 'worker2')).not.toContain(victim);
   // The manager's own containers are gone too, which no node has noticed yet.
@@ -93,7 +93,7 @@ test('without managers, nodes still learn that a container has died', () => {
 });
 
 test('a node that restarts while no manager is up is found by its peers, without endpoints', () => {
-  const swarm = assembled(1, 2);
+  const swarm = assembledSwarm(1, 2);
   publish(swarm, 6);
   swarm.addClient('client');
   const target = { kind: 'port', host: 'worker1', port: 8080, protocol: 'tcp' } as const;
@@ -109,7 +109,7 @@ test('a node that restarts while no manager is up is found by its peers, without
 });
 
 test('what one node detects about another reaches all nodes', () => {
-  const swarm = assembled(1, 3);
+  const swarm = assembledSwarm(1, 3);
   publish(swarm, 4);
   swarm.addClient('client');
   const target = { kind: 'port', host: 'worker1', port: 8080, protocol: 'tcp' } as const;
@@ -125,7 +125,7 @@ test('what one node detects about another reaches all nodes', () => {
 });
 
 test('lost updates are eventually repaired', () => {
-  const swarm = assembled(1, 2);
+  const swarm = assembledSwarm(1, 2);
   const spec = serviceSpec({ name: 'web', image: 'web:1', replicas: 6, endpoint: { ports: [published] } });
   const restart = { condition: 'none', maxAttempts: 0 } as const;
   new Client(swarm, 'manager1').createService({ ...spec, task: { ...spec.task, restart } });
@@ -136,7 +136,7 @@ test('lost updates are eventually repaired', () => {
   swarm.advance(3 * second);
   const [victim = ''] = [...(swarm.memoryOf('worker2')?.agent?.containers.keys() ?? [])];
   swarm.fault({ kind: 'partition', groups: [['worker1'], ['manager1', 'worker2']] });
-  swarm.order('worker2', { kind: 'node.kill', taskId: victim });
+  swarm.postCommand('worker2', { kind: 'node.kill', taskId: victim });
   swarm.advance(2 * second);
   swarm.fault({ kind: 'heal' });
   swarm.advance(second);
@@ -159,7 +159,7 @@ const troubles = fc.array(
 test('after any faults, requests at every node make all views converge', () => {
   fc.assert(
     fc.property(sizes, troubles, ({ seed, workers, replicas }, list) => {
-      const swarm = assembled(1, workers, seed);
+      const swarm = assembledSwarm(1, workers, seed);
       publish(swarm, replicas);
       swarm.addClient('client');
       const names = swarm.machines.map(({ name }) => name);
@@ -174,7 +174,7 @@ test('after any faults, requests at every node make all views converge', () => {
         if (what === 'cut') swarm.fault({ kind: 'partition', groups: [[host], others] });
         if (what === 'deaf') swarm.fault({ kind: 'close', host, port: '7946/udp' });
         const [taskId] = [...(swarm.memoryOf(host)?.agent?.containers.keys() ?? [])];
-        if (what === 'kill' && taskId !== undefined) swarm.order(host, { kind: 'node.kill', taskId });
+        if (what === 'kill' && taskId !== undefined) swarm.postCommand(host, { kind: 'node.kill', taskId });
         swarm.advance(seconds * second);
       }
       swarm.fault({ kind: 'heal' });
@@ -192,7 +192,7 @@ test('after any faults, requests at every node make all views converge', () => {
 });
 
 test('a closed 7946/udp fails no node, because probes fall back to TCP', () => {
-  const swarm = assembled(1, 3);
+  const swarm = assembledSwarm(1, 3);
   publish(swarm, 4);
   swarm.advance(2 * second);
   swarm.fault({ kind: 'close', host: 'worker1', port: '7946/udp' });
@@ -200,7 +200,7 @@ test('a closed 7946/udp fails no node, because probes fall back to TCP', () => {
 });
 
 test('an unreachable node is declared failed, and does not make others fail', () => {
-  const swarm = assembled(1, 3);
+  const swarm = assembledSwarm(1, 3);
   publish(swarm, 4);
   swarm.advance(2 * second);
   for (const port of ['7946/udp', '7946/tcp']) swarm.fault({ kind: 'close', host: 'worker1', port });
@@ -235,7 +235,7 @@ function givenUpAfter(swarm: Swarm, fault: Fault, by: string, whom: string): num
 
 /** A swarm with a task on every node. */
 function everywhere(workers: number): Swarm {
-  const swarm = assembled(1, workers);
+  const swarm = assembledSwarm(1, workers);
   const endpoint = { ports: [published] };
   new Client(swarm, 'manager1').createService(
     serviceSpec({ name: 'web', image: 'web:1', mode: { kind: 'global' }, endpoint }),

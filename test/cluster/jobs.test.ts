@@ -8,10 +8,10 @@ import type { ServiceMode } from '../../src/model/spec.ts';
 import { taskStateName } from '../../src/model/state.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
-import { assembled, awaitLeader, leaders } from './scene.ts';
+import { assembledSwarm, awaitLeader, leaders } from './helpers.ts';
 
 function swarmWithJob(managers: number, mode: ServiceMode): Swarm {
-  const swarm = assembled(managers, 2);
+  const swarm = assembledSwarm(managers, 2);
   swarm.scriptImage('backup', { run: { kind: 'exit', after: 10 * second, code: 0 } });
   new Client(swarm, 'manager1').createService(serviceSpec({ name: 'backup', image: 'backup', mode }));
   return swarm;
@@ -68,7 +68,7 @@ test('every update of a job starts an iteration, even a no-op or a rollback (R-O
 });
 
 test('a service that is not a job has no iterations', () => {
-  const swarm = assembled(1, 0);
+  const swarm = assembledSwarm(1, 0);
   const client = new Client(swarm, 'manager1');
   client.createService(serviceSpec({ name: 'web', image: 'nginx' }));
   client.updateService('web', (spec) => spec);

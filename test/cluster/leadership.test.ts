@@ -6,7 +6,7 @@ import { millisecond, second } from '../../src/model/duration.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
 import {
-  assembled,
+  assembledSwarm,
   awaitLeader,
   createRunning,
   leaders,
@@ -15,7 +15,7 @@ import {
   runningTasks,
   states,
   timed,
-} from './scene.ts';
+} from './helpers.ts';
 
 const deadline = 'DeadlineExceeded: context deadline exceeded';
 const noLeader =
@@ -25,7 +25,7 @@ const lostLeadership = 'Unknown: raft: failed to process the request: node lost 
 const web = serviceSpec({ name: 'web', image: 'nginx', replicas: 1 });
 
 test('R-R3: after a leader crashes another is elected by the first timeout, 10 to 20 ticks later', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   swarm.fault({ kind: 'crash', host: 'manager1' });
   const taken = awaitLeader(swarm);
   expect(taken).toBeGreaterThanOrEqual(9 * second);
@@ -38,7 +38,7 @@ test('R-R3: after a leader crashes another is elected by the first timeout, 10 t
 });
 
 test('R-R29: a manager that does not lead forwards, and answers as the leader does', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   const forwarded = record(swarm, ({ body, to }) =>
     body.kind === 'call' && body.forwarded && body.call.method === 'service.create' ? to : undefined,
   );
@@ -51,10 +51,13 @@ test('R-R29: a manager that does not lead forwards, and answers as the leader do
 });
 
 test('R-R31: a call is forwarded once only', () => {
-  const swarm = assembled(5, 0);
+  const swarm = assembledSwarm(5, 0);
   swarm.fault({ kind: 'pause', host: 'manager2' });
   // It is queued ahead of everything that manager2 has yet to receive.
-  const command = swarm.type('manager2', { kind: 'node.call', call: { method: 'list', kind: 'node' } });
+  const command = swarm.sendCommand('manager2', {
+    kind: 'node.call',
+    call: { method: 'list', kind: 'node' },
+  });
   swarm.advance(second);
   swarm.fault({ kind: 'crash', host: 'manager1' });
   awaitLeader(swarm);
@@ -72,7 +75,7 @@ test('R-R31: a call is forwarded once only', () => {
 });
 
 test('R-R27, R-R26: a leader that is cut off reads stale data and cannot write, until it steps down', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   const others = ['manager2', 'manager3'];
   swarm.fault({ kind: 'partition', groups: [['manager1'], others] });
   const cut = swarm.world.now;
@@ -89,7 +92,7 @@ test('R-R27, R-R26: a leader that is cut off reads stale data and cannot write, 
 });
 
 test('R-R27: two may lead at one moment, never in one term, and only one of them commits', () => {
-  const swarm = assembled(3, 0, 'two');
+  const swarm = assembledSwarm(3, 0, 'two');
   swarm.fault({ kind: 'partition', groups: [['manager1'], ['manager2', 'manager3']] });
   const both = swarm.runUntil(() => leaders(swarm).length === 2, 30 * second);
   // Whether the majority elects before the old leader steps down depends on timeouts. With this seed it does.
@@ -101,7 +104,7 @@ test('R-R27: two may lead at one moment, never in one term, and only one of them
 });
 
 test('R-R28 to R-R30: without a leader calls wait 20 s for one, later they fail at once', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   swarm.fault({ kind: 'crash', host: 'manager1' });
   swarm.fault({ kind: 'crash', host: 'manager2' });
   const client = new Client(swarm, 'manager3');
@@ -118,7 +121,7 @@ test('R-R28 to R-R30: without a leader calls wait 20 s for one, later they fail 
 });
 
 test('R-R30: the counter of ticks without a leader starts when the leader is known to be gone', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   swarm.fault({ kind: 'crash', host: 'manager1' });
   swarm.fault({ kind: 'crash', host: 'manager2' });
   const manager = swarm.managerOf('manager3');
@@ -128,7 +131,7 @@ test('R-R30: the counter of ticks without a leader starts when the leader is kno
 });
 
 test('a paused leader finds that it was replaced when it resumes', () => {
-  const swarm = assembled(3, 1);
+  const swarm = assembledSwarm(3, 1);
   createRunning(swarm, 'manager1', 'web', 3);
   swarm.fault({ kind: 'pause', host: 'manager1' });
   swarm.advance(30 * second);
@@ -141,7 +144,7 @@ test('a paused leader finds that it was replaced when it resumes', () => {
 });
 
 test('R-R17: a leader sends nothing before it is durable, and a slow follower delays nothing', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   const client = new Client(swarm, 'manager1');
   swarm.fault({ kind: 'slow-disk', host: 'manager3', syncLatency: 2 * second });
   expect(timed(swarm, () => client.createService(web))).toBeLessThan(second);
@@ -157,7 +160,7 @@ test('R-R17: a leader sends nothing before it is durable, and a slow follower de
 test.each([0, 1, 2, 3, 4, 5])(
   'R-R26: a leader is deposed with work waiting for its writer (write %i)',
   (writes) => {
-    const swarm = assembled(3, 1);
+    const swarm = assembledSwarm(3, 1);
     createRunning(swarm, 'manager1', 'web', 2);
     const client = new Client(swarm, 'manager1');
     client.updateService('web', (spec) => ({ ...spec, mode: { kind: 'replicated', replicas: 4 + writes } }));
@@ -166,7 +169,7 @@ test.each([0, 1, 2, 3, 4, 5])(
     swarm.fault({ kind: 'partition', groups: [['manager1'], ['manager2', 'manager3', 'worker1']] });
     for (const name of ['db', 'log']) {
       const spec = serviceSpec({ name, image: 'redis', replicas: 1 });
-      swarm.type('manager1', { kind: 'node.call', call: { method: 'service.create', spec } });
+      swarm.sendCommand('manager1', { kind: 'node.call', call: { method: 'service.create', spec } });
     }
     swarm.advance(30 * second);
     expect(leaders(swarm)).not.toContain('manager1');

@@ -5,11 +5,11 @@ import type { Swarm } from '../../src/cluster/swarm.ts';
 import { millisecond, second } from '../../src/model/duration.ts';
 import type { LogRequest } from '../../src/model/messages.ts';
 import { Client, leaveSwarm } from './client.ts';
-import { assembled, awaitLeader, createRunning, leaders, record, refusal } from './scene.ts';
+import { assembledSwarm, awaitLeader, createRunning, leaders, record, refusal } from './helpers.ts';
 
 /** Two workers with a task of `web` each, which says hello on one stream and ticks every 5 s on the other. */
 function swarmThatWrites(managers: number): { swarm: Swarm; request: LogRequest } {
-  const swarm = assembled(managers, 2);
+  const swarm = assembledSwarm(managers, 2);
   swarm.scriptImage('nginx', {
     logs: [
       { kind: 'once', after: 0, stream: 'stdout', text: 'hello' },

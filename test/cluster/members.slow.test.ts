@@ -3,9 +3,9 @@
 
 import fc from 'fast-check';
 import { it } from 'vitest';
-import { playMembers } from './play.ts';
+import { runMembershipTrial } from './run-trial.ts';
 import { memberTrials } from './trial.ts';
 
 it('keeps its invariants while members join, leave, are promoted, demoted, removed and left behind', () => {
-  fc.assert(fc.property(memberTrials, playMembers), { numRuns: 50 });
+  fc.assert(fc.property(memberTrials, runMembershipTrial), { numRuns: 50 });
 });

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { second } from '../../src/model/duration.ts';
 import { Client } from './client.ts';
-import { assembled, leaders, machines, record, refusal, states, timed } from './scene.ts';
+import { assembledSwarm, leaders, machines, record, refusal, states, timed } from './helpers.ts';
 
 const notInSwarm =
   'Unavailable: This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.';
@@ -50,7 +50,7 @@ test('R-R119, R-R120: the token decides whether a node joins as worker or as man
 });
 
 test('R-R29, R-R120: a node can join through a follower', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   swarm.addMachine({ name: 'worker1', role: 'worker' });
   swarm.addMachine({ name: 'manager4', role: 'manager' });
   const { joinTokens } = new Client(swarm, 'manager1').cluster();
@@ -63,7 +63,7 @@ test('R-R29, R-R120: a node can join through a follower', () => {
 });
 
 test('R-R116: a wrong token is refused after five tries, two seconds apart', () => {
-  const swarm = assembled(1, 0);
+  const swarm = assembledSwarm(1, 0);
   swarm.addMachine({ name: 'worker1', role: 'worker' });
   const token = new Client(swarm, 'manager1').cluster().joinTokens.worker;
   const wrong = token.slice(0, -5) + (token.endsWith('00000') ? '11111' : '00000');
@@ -82,7 +82,7 @@ test('R-R116: a wrong token is refused after five tries, two seconds apart', () 
 });
 
 test('R-R115: a malformed token is rejected before any manager is contacted', () => {
-  const swarm = assembled(1, 0);
+  const swarm = assembledSwarm(1, 0);
   swarm.addMachine({ name: 'worker1', role: 'worker' });
   swarm.advance(second);
   const calls = record(swarm, ({ body }) => (body.kind === 'call' ? body.call.method : undefined));
@@ -96,7 +96,7 @@ test('R-R115: a malformed token is rejected before any manager is contacted', ()
 });
 
 test('R-R113, R-R209: a node is part of one swarm', () => {
-  const swarm = assembled(1, 1);
+  const swarm = assembledSwarm(1, 1);
   const { worker } = new Client(swarm, 'manager1').cluster().joinTokens;
   expect(refusal(() => swarm.init('manager1'))).toBe(alreadyInSwarm);
   expect(refusal(() => swarm.init('worker1'))).toBe(alreadyInSwarm);
@@ -104,7 +104,7 @@ test('R-R113, R-R209: a node is part of one swarm', () => {
 });
 
 test('R-R208: calls at a worker, at a node in no swarm and at one that is down', () => {
-  const swarm = assembled(1, 1);
+  const swarm = assembledSwarm(1, 1);
   swarm.addMachine({ name: 'other', role: 'worker' });
   expect(refusal(() => new Client(swarm, 'worker1').list('service'))).toBe(notManager);
   expect(refusal(() => new Client(swarm, 'other').list('service'))).toBe(notInSwarm);
@@ -115,7 +115,7 @@ test('R-R208: calls at a worker, at a node in no swarm and at one that is down',
 });
 
 test('R-R123: a join that takes more than 20 s continues in the background', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   swarm.addMachine({ name: 'worker1', role: 'worker' });
   const { worker } = new Client(swarm, 'manager1').cluster().joinTokens;
   swarm.fault({ kind: 'crash', host: 'manager2' });

@@ -6,7 +6,7 @@ import { millisecond, second } from '../../src/model/duration.ts';
 import type { NodeStatus } from '../../src/model/objects.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
-import { assembled, awaitLeader, createRunning, record, runningTasks } from './scene.ts';
+import { assembledSwarm, awaitLeader, createRunning, record, runningTasks } from './helpers.ts';
 
 function statusOf(swarm: Swarm, hostname: string): NodeStatus | undefined {
   const nodes = swarm.state()?.list('node') ?? [];
@@ -16,7 +16,7 @@ function statusOf(swarm: Swarm, hostname: string): NodeStatus | undefined {
 const seeds = ['a', 'b', 'c', 'd', 'e'];
 
 test.each(seeds)('R-R169: a node is down 13.5 to 16.5 s after its last heartbeat (seed %s)', (seed) => {
-  const swarm = assembled(1, 1, seed);
+  const swarm = assembledSwarm(1, 1, seed);
   const nodeId = swarm.memoryOf('worker1')?.identity?.nodeId;
   const beats = record(swarm, ({ body }) =>
     body.kind === 'call' && body.call.method === 'dispatcher.heartbeat' && body.call.nodeId === nodeId
@@ -35,7 +35,7 @@ test.each(seeds)('R-R169: a node is down 13.5 to 16.5 s after its last heartbeat
 test.each(seeds)(
   'R-R156: a node that never registers with a new leader is down after 27 to 33 s (seed %s)',
   (seed) => {
-    const swarm = assembled(3, 1, seed);
+    const swarm = assembledSwarm(3, 1, seed);
     swarm.fault({ kind: 'crash', host: 'worker1' });
     swarm.fault({ kind: 'crash', host: 'manager1' });
     awaitLeader(swarm);
@@ -53,7 +53,7 @@ test.each(seeds)(
 );
 
 test('R-R156, R-R188: live nodes register with the new leader, and keep their tasks', () => {
-  const swarm = assembled(3, 3);
+  const swarm = assembledSwarm(3, 3);
   createRunning(swarm, 'manager1', 'web', 6);
   const before = (swarm.state()?.list('task') ?? [])
     .filter(({ nodeId }) => nodeId !== '')
@@ -69,7 +69,7 @@ test('R-R156, R-R188: live nodes register with the new leader, and keep their ta
 });
 
 test('R-R143, R-R144: without a quorum nothing changes and everything keeps running', () => {
-  const swarm = assembled(3, 2);
+  const swarm = assembledSwarm(3, 2);
   createRunning(swarm, 'manager1', 'web', 4);
   swarm.fault({ kind: 'crash', host: 'manager2' });
   swarm.fault({ kind: 'crash', host: 'manager3' });
@@ -85,7 +85,7 @@ test('R-R143, R-R144: without a quorum nothing changes and everything keeps runn
 });
 
 test.each(seeds)('R-R160: a delayed session call does not disturb a later session (seed %s)', (seed) => {
-  const swarm = assembled(3, 1, seed);
+  const swarm = assembledSwarm(3, 1, seed);
   // Calls through the followers arrive after the agent has timed out.
   const slow = { latency: 6 * second };
   swarm.fault({ kind: 'link', from: ['worker1'], to: ['manager2', 'manager3'], settings: slow });

@@ -2,13 +2,13 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { play } from './play.ts';
+import { runTrial } from './run-trial.ts';
 import { trials } from './trial.ts';
 
 it('keeps its invariants through all faults, and recovers when they are over', () => {
   fc.assert(
     fc.property(trials, (trial) => {
-      expect(play(trial).leader()).toBeDefined();
+      expect(runTrial(trial).leader()).toBeDefined();
     }),
     { numRuns: 50 },
   );

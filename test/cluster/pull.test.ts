@@ -2,15 +2,15 @@
 
 import { expect, test } from 'vitest';
 import { second } from '../../src/model/duration.ts';
-import { assembled } from './scene.ts';
+import { assembledSwarm } from './helpers.ts';
 
 const timedOut =
   'Get "https://registry-1.docker.io/v2/": net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)';
 
 test('an interrupted transfer is requested again, and a silent registry fails the pull', () => {
-  const swarm = assembled(1, 1);
+  const swarm = assembledSwarm(1, 1);
   swarm.scriptImage('app', { pull: { kind: 'time', time: 10 * second } });
-  const pull = () => swarm.type('worker1', { kind: 'node.pull', image: 'app', auth: '' });
+  const pull = () => swarm.sendCommand('worker1', { kind: 'node.pull', image: 'app', auth: '' });
   const cut = (duration: number) => {
     swarm.fault({ kind: 'cut', from: ['registry'], to: ['worker1'] });
     swarm.advance(duration);

@@ -6,7 +6,15 @@ import { millisecond, second } from '../../src/model/duration.ts';
 import { makeLabels } from '../../src/model/labels.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
-import { assembled, awaitLeader, createRunning, leaders, record, runningTasks, states } from './scene.ts';
+import {
+  assembledSwarm,
+  awaitLeader,
+  createRunning,
+  leaders,
+  record,
+  runningTasks,
+  states,
+} from './helpers.ts';
 
 /** Writes the given number of entries, one after the other. */
 function write(swarm: Swarm, at: string, count: number): void {
@@ -29,7 +37,7 @@ function baseOf(swarm: Swarm, host: string): number {
 }
 
 test('R-R147: the one manager of a swarm leads again at once', () => {
-  const swarm = assembled(1, 1);
+  const swarm = assembledSwarm(1, 1);
   createRunning(swarm, 'manager1', 'web', 2);
   swarm.fault({ kind: 'crash', host: 'manager1' });
   swarm.advance(5 * second);
@@ -44,7 +52,7 @@ describe.each([
   { from: 'a snapshot for every entry', interval: 1 },
 ])('R-R15, R-R107: a manager restarts from $from', ({ interval }) => {
   test('with what it had applied', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     snapshotEvery(swarm, interval, 0);
     write(swarm, 'manager1', 20);
     swarm.advance(2 * second);
@@ -60,7 +68,7 @@ describe.each([
   });
 
   test('R-R148: after all lose power together, no acknowledged write is lost', () => {
-    const swarm = assembled(3, 2);
+    const swarm = assembledSwarm(3, 2);
     snapshotEvery(swarm, interval, 0);
     createRunning(swarm, 'manager1', 'web', 5);
     write(swarm, 'manager2', 10);
@@ -79,7 +87,7 @@ describe.each([
 });
 
 test('R-R102: a follower that is behind the compacted log catches up by snapshot', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   snapshotEvery(swarm, 10, 0);
   swarm.fault({ kind: 'crash', host: 'manager3' });
   write(swarm, 'manager1', 40);
@@ -99,7 +107,7 @@ test('R-R102: a follower that is behind the compacted log catches up by snapshot
 });
 
 test('R-R81: a snapshot that is older than the log by the time it arrives is followed by another', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   snapshotEvery(swarm, 5, 0);
   swarm.fault({ kind: 'crash', host: 'manager3' });
   write(swarm, 'manager1', 20);
@@ -119,7 +127,7 @@ test('R-R81: a snapshot that is older than the log by the time it arrives is fol
 });
 
 test('R-R38: a snapshot that is lost in transit is sent again', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   snapshotEvery(swarm, 5, 0);
   swarm.fault({ kind: 'crash', host: 'manager3' });
   write(swarm, 'manager1', 20);
@@ -150,7 +158,7 @@ test('R-R38: a snapshot that is lost in transit is sent again', () => {
 test.each(['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'])(
   'a snapshot may overtake a round that is still being saved (seed %s)',
   (seed) => {
-    const swarm = assembled(3, 0, seed);
+    const swarm = assembledSwarm(3, 0, seed);
     snapshotEvery(swarm, 5, 5);
     new Client(swarm, 'manager1').createService(
       serviceSpec({ name: 'web', image: 'nginx', mode: { kind: 'global' } }),
@@ -168,7 +176,7 @@ test.each(['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'])(
 );
 
 test('R-R122: a manager that joins a swarm with a compacted log begins with a snapshot', () => {
-  const swarm = assembled(1, 0);
+  const swarm = assembledSwarm(1, 0);
   snapshotEvery(swarm, 5, 0);
   write(swarm, 'manager1', 20);
   swarm.addMachine({ name: 'manager2', role: 'manager' });
@@ -182,13 +190,13 @@ test('R-R122: a manager that joins a swarm with a compacted log begins with a sn
 });
 
 test('R-R15: a crash in the middle of a write leaves a torn record, which a restart truncates', () => {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   let torn = 0;
   for (let i = 0; i < 12; i++) {
     const [leader = ''] = leaders(swarm);
     swarm.fault({ kind: 'slow-disk', host: leader, syncLatency: 50 * millisecond });
     const spec = serviceSpec({ name: `s${i}`, image: 'nginx', replicas: 0 });
-    swarm.type(leader, { kind: 'node.call', call: { method: 'service.create', spec } });
+    swarm.sendCommand(leader, { kind: 'node.call', call: { method: 'service.create', spec } });
     swarm.advance(10 * millisecond);
     if (swarm.managerOf(leader)?.round !== undefined) torn += 1;
     swarm.fault({ kind: 'crash', host: leader, torn: true });

@@ -1,12 +1,12 @@
 // The retry behaviour of HAProxy and nginx, according to their sources.
 
 import { expect, test } from 'vitest';
-import { decide, type Failing, type Retries, statusOf } from '../../src/cluster/retries.ts';
+import { type BackendFailure, decideRetry, type Retries, statusOf } from '../../src/cluster/retries.ts';
 import { millisecond, second } from '../../src/model/duration.ts';
 
-const failings: readonly Failing[] = ['refused', 'unreachable', 'closed', 'silent'];
+const failings: readonly BackendFailure[] = ['refused', 'unreachable', 'closed', 'silent'];
 const outcomes = (retries: Retries, tries: number, connectTimeout = 5 * second) =>
-  failings.map((failing) => decide(retries, failing, tries, connectTimeout));
+  failings.map((failing) => decideRetry(retries, failing, tries, connectTimeout));
 const statuses = (retries: Retries) => [undefined, ...failings].map((failing) => statusOf(retries, failing));
 const giveUp = { kind: 'give-up' };
 

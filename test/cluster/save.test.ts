@@ -5,15 +5,15 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { swarmProgram } from '../../src/cluster/program.ts';
 import { type SavedSwarm, Swarm } from '../../src/cluster/swarm.ts';
-import { watchInvariants } from '../../src/invariants/watch.ts';
+import { watchInvariants } from '../../src/invariants/harness/watch.ts';
 import { volumeSpec } from '../../src/model/defaults.ts';
 import { second } from '../../src/model/duration.ts';
 import type { Mount } from '../../src/model/spec.ts';
 import { World } from '../../src/sim/world.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
-import { expectRecovery, perform, stage } from './play.ts';
-import { assembled } from './scene.ts';
+import { assembledSwarm } from './helpers.ts';
+import { expectRecovery, perform, setUpTrial } from './run-trial.ts';
 import { trials } from './trial.ts';
 
 /** A round trip through serialization. */
@@ -38,7 +38,7 @@ test('a swarm that is saved and loaded at any event continues unchanged', () => 
   fc.assert(
     fc.property(short, pauses, (trial, events) => {
       const course = (between: (swarm: Swarm) => Swarm): Swarm => {
-        let swarm = stage(trial);
+        let swarm = setUpTrial(trial);
         for (const deed of trial.deeds) {
           perform(swarm, { ...trial, deeds: [deed] });
           for (const count of events) {
@@ -63,7 +63,7 @@ test('jobs, volumes in transition and log streams are saved too', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(300), { minLength: 1, maxLength: 4 }), (counts) => {
       const course = (between: (swarm: Swarm) => Swarm): Swarm => {
-        let swarm = assembled(1, 2);
+        let swarm = assembledSwarm(1, 2);
         swarm.scriptImage('db', {
           logs: [{ kind: 'every', every: second, stream: 'stderr', text: 'tick' }],
           run: { kind: 'exit', after: 7 * second, code: 0 },
@@ -100,7 +100,7 @@ test('jobs, volumes in transition and log streams are saved too', () => {
 test('a fork and its original are independent', () => {
   fc.assert(
     fc.property(short, fc.nat(300), (trial, events) => {
-      const original = stage(trial);
+      const original = setUpTrial(trial);
       pass(original, events);
       const fork = reload(original);
       const twin = reload(original);
@@ -120,7 +120,7 @@ test('a fork and its original are independent', () => {
 test('the seed and the journal determine a run', () => {
   fc.assert(
     fc.property(short, (trial) => {
-      const swarm = stage(trial);
+      const swarm = setUpTrial(trial);
       perform(swarm, trial);
       const { seed, journal, now } = swarm.world;
       // A command returns with its answer, when other events of that microsecond may be left. The replay
@@ -138,7 +138,7 @@ test('the seed and the journal determine a run', () => {
 test('programs that restart at any event keep all invariants and all running containers', () => {
   fc.assert(
     fc.property(short, fc.nat(400), (trial, events) => {
-      const swarm = stage(trial);
+      const swarm = setUpTrial(trial);
       perform(swarm, trial);
       pass(swarm, events);
       const loaded = Swarm.load({ ...swarm.save(), memoryForm: 'another' });

@@ -8,7 +8,7 @@ import { expect, it } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import type { MachineShape } from '../../src/cluster/shape.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
-import { watchInvariants } from '../../src/invariants/watch.ts';
+import { watchInvariants } from '../../src/invariants/harness/watch.ts';
 import { matches, parseConstraints } from '../../src/model/constraint.ts';
 import { volumeSpec } from '../../src/model/defaults.ts';
 import { millisecond, minute, second } from '../../src/model/duration.ts';
@@ -218,7 +218,7 @@ function act(swarm: Swarm, step: Deed): void {
       case 'kill': {
         const containers = [...(swarm.memoryOf(step.host)?.agent?.containers.values() ?? [])];
         const victim = containers[step.pick % Math.max(containers.length, 1)];
-        if (victim !== undefined) swarm.order(step.host, { kind: 'node.kill', taskId: victim.taskId });
+        if (victim !== undefined) swarm.postCommand(step.host, { kind: 'node.kill', taskId: victim.taskId });
         break;
       }
       case 'crash':

@@ -5,12 +5,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RequestsNote } from '../../src/cluster/requests.ts';
 import { type SavedSwarm, Swarm } from '../../src/cluster/swarm.ts';
-import { watchInvariants } from '../../src/invariants/watch.ts';
+import { watchInvariants } from '../../src/invariants/harness/watch.ts';
 import { millisecond, minute, second } from '../../src/model/duration.ts';
 import type { Fault } from '../../src/sim/fault.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
-import { assembled, record, refusal, runningTasks } from './scene.ts';
+import { assembledSwarm, record, refusal, runningTasks } from './helpers.ts';
 
 const published = portConfig({ targetPort: 80, publishedPort: 8080 });
 
@@ -20,7 +20,7 @@ function spec(replicas: number, image = 'web:1') {
 
 /** A swarm with a service whose endpoints are known everywhere, and a client. */
 function serving(seed: string, workers: number, replicas: number): Swarm {
-  const swarm = assembled(1, workers, seed);
+  const swarm = assembledSwarm(1, workers, seed);
   new Client(swarm, 'manager1').createService(spec(replicas));
   if (!swarm.runUntil(() => runningTasks(swarm) >= replicas, 60 * second)) throw new Error('web runs');
   swarm.advance(2 * second);
@@ -198,7 +198,7 @@ function chatter(swarm: Swarm): number {
 }
 
 test('each node sends one probe per second while any peer has endpoints', () => {
-  const swarm = assembled(1, 3);
+  const swarm = assembledSwarm(1, 3);
   new Client(swarm, 'manager1').createService(serviceSpec({ name: 'plain', image: 'web:1', replicas: 3 }));
   swarm.advance(10 * second);
   expect(chatter(swarm)).toBe(0);

@@ -9,7 +9,7 @@ import type { Fault, LinkSettings } from '../../src/sim/fault.ts';
 export const images = ['good', 'slow', 'crashing', 'sick', 'late', 'stubborn', 'missing'] as const;
 export type Image = (typeof images)[number];
 
-export interface ServiceDraw {
+export interface TrialService {
   readonly name: string;
   /** `global`, or how many replicas. */
   readonly mode: number | 'global';
@@ -24,7 +24,7 @@ export interface ServiceDraw {
 
 /** An operator's action at a manager. It may be rejected. */
 export type Operation =
-  | { readonly does: 'create'; readonly service: ServiceDraw }
+  | { readonly does: 'create'; readonly service: TrialService }
   | { readonly does: 'image'; readonly name: string; readonly image: Image }
   | { readonly does: 'scale'; readonly name: string; readonly replicas: number }
   | { readonly does: 'rollback'; readonly name: string }
@@ -37,7 +37,7 @@ export type Operation =
   | { readonly does: 'role'; readonly node: string; readonly role: 'manager' | 'worker' }
   | { readonly does: 'remove node'; readonly node: string; readonly force: boolean };
 
-export type Deed =
+export type Action =
   | { readonly kind: 'operation'; readonly at: string; readonly operation: Operation }
   | { readonly kind: 'fault'; readonly fault: Fault }
   /** The program of one of the containers on a machine dies. */
@@ -57,8 +57,8 @@ export interface Trial {
   readonly workers: number;
   /** 0 for none. Small ones make followers catch up by snapshot. */
   readonly snapshotInterval: number;
-  readonly services: readonly ServiceDraw[];
-  readonly deeds: readonly { readonly afterMs: number; readonly deed: Deed }[];
+  readonly services: readonly TrialService[];
+  readonly deeds: readonly { readonly afterMs: number; readonly deed: Action }[];
 }
 
 const manager = fc.constantFrom('manager1', 'manager2', 'manager3', 'manager4', 'manager5');
@@ -74,7 +74,7 @@ const ratio = fc.record({ num: fc.constantFrom(0, 1, 3), den: fc.constant(10) })
 const name = fc.constantFrom('web', 'db', 'log');
 const image = fc.constantFrom(...images);
 
-const service: fc.Arbitrary<ServiceDraw> = fc.record({
+const service: fc.Arbitrary<TrialService> = fc.record({
   name,
   mode: fc.oneof(fc.integer({ min: 0, max: 6 }), fc.constant<'global'>('global')),
   image,
@@ -136,13 +136,15 @@ const fault: fc.Arbitrary<Fault> = fc.oneof(
   fc.record({ from: some, to: some, settings }).map((drawn): Fault => ({ kind: 'link', ...drawn })),
 );
 
-const deed: fc.Arbitrary<Deed> = fc.oneof(
-  { weight: 4, arbitrary: fault.map((drawn): Deed => ({ kind: 'fault', fault: drawn })) },
+const deed: fc.Arbitrary<Action> = fc.oneof(
+  { weight: 4, arbitrary: fault.map((drawn): Action => ({ kind: 'fault', fault: drawn })) },
   {
     weight: 2,
-    arbitrary: fc.record({ at: manager, operation }).map((drawn): Deed => ({ kind: 'operation', ...drawn })),
+    arbitrary: fc
+      .record({ at: manager, operation })
+      .map((drawn): Action => ({ kind: 'operation', ...drawn })),
   },
-  fc.record({ host, pick: fc.nat(5) }).map((drawn): Deed => ({ kind: 'kill', ...drawn })),
+  fc.record({ host, pick: fc.nat(5) }).map((drawn): Action => ({ kind: 'kill', ...drawn })),
 );
 
 /** Short gaps hit operations in progress; long ones let them finish. */
@@ -152,7 +154,7 @@ const gap = fc.oneof(
   fc.integer({ min: 0, max: 40_000 }),
 );
 
-function trialsOf(what: fc.Arbitrary<Deed>): fc.Arbitrary<Trial> {
+function trialsOf(what: fc.Arbitrary<Action>): fc.Arbitrary<Trial> {
   return fc.record({
     seed: fc.nat(1_000_000),
     managers: fc.constantFrom(1, 3, 3, 5),
@@ -177,20 +179,20 @@ const memberOperation: fc.Arbitrary<Operation> = fc.oneof(
     .map((drawn): Operation => ({ does: 'remove node', ...drawn })),
 );
 
-const memberDeed: fc.Arbitrary<Deed> = fc.oneof(
+const memberDeed: fc.Arbitrary<Action> = fc.oneof(
   { weight: 4, arbitrary: deed },
   {
     weight: 4,
     arbitrary: fc
       .record({ at: manager, operation: memberOperation })
-      .map((drawn): Deed => ({ kind: 'operation', ...drawn })),
+      .map((drawn): Action => ({ kind: 'operation', ...drawn })),
   },
-  fc.record({ host, force: fc.boolean() }).map((drawn): Deed => ({ kind: 'leave', ...drawn })),
+  fc.record({ host, force: fc.boolean() }).map((drawn): Action => ({ kind: 'leave', ...drawn })),
   {
     weight: 3,
-    arbitrary: fc.record({ host, at: manager, role }).map((drawn): Deed => ({ kind: 'join', ...drawn })),
+    arbitrary: fc.record({ host, at: manager, role }).map((drawn): Action => ({ kind: 'join', ...drawn })),
   },
-  manager.map((drawn): Deed => ({ kind: 'force-new-cluster', host: drawn })),
+  manager.map((drawn): Action => ({ kind: 'force-new-cluster', host: drawn })),
 );
 
 /**

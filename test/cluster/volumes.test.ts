@@ -9,7 +9,7 @@ import type { Mount, VolumeSpec } from '../../src/model/spec.ts';
 import { TaskState, taskStateName } from '../../src/model/state.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
-import { assembled, awaitLeader, leaders, record } from './scene.ts';
+import { assembledSwarm, awaitLeader, leaders, record } from './helpers.ts';
 
 const options = [
   ['create', '3s'],
@@ -53,7 +53,7 @@ function until(swarm: Swarm, condition: () => boolean, limit = minute): void {
 }
 
 test('a task waits for its volume to be created, published to its node and staged', () => {
-  const swarm = assembled(1, 2);
+  const swarm = assembledSwarm(1, 2);
   const client = new Client(swarm, 'manager1');
   createService(client, 'web', 'data');
   swarm.advance(5 * second);
@@ -74,7 +74,7 @@ test('a task waits for its volume to be created, published to its node and stage
 });
 
 test('an unused volume is unpublished, and can then be removed', () => {
-  const swarm = assembled(1, 2);
+  const swarm = assembledSwarm(1, 2);
   const client = new Client(swarm, 'manager1');
   createVolume(client, 'data');
   createService(client, 'web', 'data');
@@ -87,7 +87,7 @@ test('an unused volume is unpublished, and can then be removed', () => {
 });
 
 test('a drained volume loses its tasks, and the scheduler does not learn that it is drained (O-E60, R-S41)', () => {
-  const swarm = assembled(1, 2);
+  const swarm = assembledSwarm(1, 2);
   const client = new Client(swarm, 'manager1');
   createVolume(client, 'a', { group: 'g' });
   createVolume(client, 'b', { group: 'g' });
@@ -108,7 +108,7 @@ test('a drained volume loses its tasks, and the scheduler does not learn that it
 });
 
 test('volumes survive leader changes and machine crashes', () => {
-  const swarm = assembled(3, 1);
+  const swarm = assembledSwarm(3, 1);
   const client = new Client(swarm, 'manager1');
   createVolume(client, 'data');
   createService(client, 'web', 'data');

@@ -235,7 +235,7 @@ export const secret = {
   ID: 's1aaaaaaaaaaaaaaaaaaaaaaa',
   Spec: { Name: 'sec10', Labels: { b: '2' } },
 };
-export const driven = {
+export const driverSecret = {
   ...config,
   ID: 's2aaaaaaaaaaaaaaaaaaaaaaa',
   Spec: { Name: 'sec2', Labels: null, Driver: { Name: 'vault' } },
@@ -296,7 +296,7 @@ export const volumes = [
 ];
 
 export const web = 't1ljhihgk0p0o6dqxamwg1khf';
-export const everywhere = 'q0ov9lwgdumbgjz6l2nsfluel';
+export const globalServiceId = 'q0ov9lwgdumbgjz6l2nsfluel';
 
 export function service(id: string, name: string): object {
   return {
@@ -347,7 +347,7 @@ export const tasks = [
     'qn1mlukelel74pqaxxflcnzwo',
     { State: 'running' },
     {
-      ...{ ServiceID: everywhere, NodeID: workerId },
+      ...{ ServiceID: globalServiceId, NodeID: workerId },
       Spec: { ContainerSpec: { Image: `redis@sha256:${'b'.repeat(64)}` }, ForceUpdate: 0 },
     },
   ),
@@ -355,7 +355,7 @@ export const tasks = [
     '0uwx840yom3maaaaaaaaaaaaa',
     { State: 'pending' },
     {
-      ServiceID: everywhere,
+      ServiceID: globalServiceId,
       Spec: { ContainerSpec: { Image: 'docker.io/library/redis:7' }, ForceUpdate: 0 },
     },
   ),

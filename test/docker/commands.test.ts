@@ -6,7 +6,7 @@ import type { Command } from '../../src/docker/command.ts';
 import { bool, list, string } from '../../src/docker/flag.ts';
 import { readFlags } from '../../src/docker/flags.ts';
 import { helpText } from '../../src/docker/help.ts';
-import { type Parsed, parseWords } from '../../src/docker/parse.ts';
+import { type ParsedArgs, parseCommandLine } from '../../src/docker/parse.ts';
 import { root } from '../../src/docker/root.ts';
 import { runDocker } from './process.ts';
 
@@ -21,7 +21,7 @@ function all(path: string, command: Command): CommandWithPath[] {
 }
 
 const commands = all('docker', root);
-const abilities = { version: '1.50', experimental: true, swarm: undefined, system: 'linux' };
+const abilities = { version: '1.50', experimental: true, swarm: undefined, osType: 'linux' };
 
 describe('the command tree', () => {
   test('has more than 180 commands', () => {
@@ -40,10 +40,10 @@ describe('the command tree', () => {
     const help = helpText(path, command, abilities);
     expect(help).toMatch(/^Usage: {2}docker/);
     expect(help.endsWith('\n') && !help.endsWith('\n\n')).toBe(true);
-    for (const { name, kind, initial } of flags) {
+    for (const { name, kind, defaultValue } of flags) {
       // The default shown in help is a valid value.
-      if (initial !== undefined && !['map', 'ipNetSlice', 'stringToString'].includes(kind.name)) {
-        expect(() => readFlags(flags, new Map([[name, [initial]]])).text(name)).not.toThrow();
+      if (defaultValue !== undefined && !['map', 'ipNetSlice', 'stringToString'].includes(kind.name)) {
+        expect(() => readFlags(flags, new Map([[name, [defaultValue]]])).text(name)).not.toThrow();
       }
     }
   });
@@ -55,13 +55,13 @@ const flags = [
   { name: 'label', shorthand: 'l', kind: list, usage: '' },
 ];
 
-function parse(words: readonly string[], interspersed = true): Parsed {
+function parse(words: readonly string[], interspersed = true): ParsedArgs {
   const { host } = hostOf();
-  return parseWords(words, flags, interspersed, host);
+  return parseCommandLine(words, flags, interspersed, host);
 }
 
 /** A stub host; none of these flags uses it. */
-function hostOf(): { readonly host: Parameters<typeof parseWords>[3] } {
+function hostOf(): { readonly host: Parameters<typeof parseCommandLine>[3] } {
   const never = (): never => {
     throw new Error('nobody needs this');
   };

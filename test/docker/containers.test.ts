@@ -2,8 +2,8 @@
 // with the real client.
 
 import { describe, expect, test } from 'vitest';
+import { runConcurrently } from '../../src/docker/concurrent.ts';
 import { docker } from '../../src/docker/docker.ts';
-import { sideBySide } from '../../src/docker/side-by-side.ts';
 import { type Fiber, sleepUntil } from '../../src/engine/fiber.ts';
 import { Session } from '../../src/lab/session.ts';
 import { dockerHost } from '../../src/lab/terminal.ts';
@@ -160,9 +160,7 @@ describe('a container', () => {
     const id = machine.serve('slow', slow);
     expect(machine.run(`restart ${id}`)).toMatchObject({
       stdout: '',
-      stderr: expect.stringMatching(
-        /^Error response from daemon: a container that has ended has ended its task.*\n$/,
-      ),
+      stderr: expect.stringMatching(/^Error response from daemon: a task container cannot be restarted.*\n$/),
       exitCode: 1,
     });
     expect(machine.state(id)).toBe('running/0');
@@ -244,11 +242,11 @@ describe('concurrent fibers', () => {
     };
     const done = drive(
       swarm,
-      sideBySide([sleeper('late', 2, 3), sleeper('bad', 4), sleeper('now'), sleeper('soon', 1, 1)]),
+      runConcurrently([sleeper('late', 2, 3), sleeper('bad', 4), sleeper('now'), sleeper('soon', 1, 1)]),
     );
     expect(ends).toEqual(['now 0', 'soon 2', 'bad 4', 'late 5']);
     expect(done).toEqual([{}, { failure: new Error('why') }, {}, {}]);
-    expect(drive(swarm, sideBySide([]))).toEqual([]);
+    expect(drive(swarm, runConcurrently([]))).toEqual([]);
   });
 
   test('release their resources when interrupted', () => {
@@ -261,7 +259,7 @@ describe('concurrent fibers', () => {
         held -= 1;
       }
     };
-    const both = sideBySide([holder(), holder()]);
+    const both = runConcurrently([holder(), holder()]);
     both.next();
     expect(held).toBe(2);
     expect(() => both.throw(new Error('Ctrl-C'))).toThrow('Ctrl-C');

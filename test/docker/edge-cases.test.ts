@@ -4,12 +4,15 @@
 import { describe, expect, test } from 'vitest';
 import { emptyConfig } from '../../src/docker/process.ts';
 import { info, leaderId, swarm } from './canned-objects.ts';
-import { type Answer, refusal } from './fake-engine.ts';
+import { type CannedResponse, errorResponse } from './fake-engine.ts';
 import { type Options, runDocker } from './process.ts';
 
 /** The default engine with some responses overridden. */
 function withResponses(bodies: Readonly<Record<string, unknown>>): Options {
-  const answers = Object.entries(bodies).map(([request, body]): [string, Answer] => [request, { body }]);
+  const answers = Object.entries(bodies).map(([request, body]): [string, CannedResponse] => [
+    request,
+    { body },
+  ]);
   return { engine: { answers: Object.fromEntries(answers) } };
 }
 
@@ -18,7 +21,7 @@ function withSwarm(part: object): Options {
 }
 
 function withError(request: string, status: number, message: string): Options {
-  return { engine: { answers: { [request]: refusal(status, message) } } };
+  return { engine: { answers: { [request]: errorResponse(status, message) } } };
 }
 
 describe('versions', () => {

@@ -1,8 +1,8 @@
 // Variants of the default engine: other API versions, other swarm states and other responses.
 
 import { info, leaderId, swarm } from './canned-objects.ts';
-import { refusal } from './fake-engine.ts';
-import type { Variant } from './ordinary.ts';
+import type { Variant } from './default-engine.ts';
+import { errorResponse } from './fake-engine.ts';
 
 function withInfo(part: object, more: object = {}): Variant {
   return { answers: { 'GET /info': { body: { ...info, ...more, Swarm: { ...info.Swarm, ...part } } } } };
@@ -48,9 +48,9 @@ export const engines: ReadonlyMap<string, Variant> = new Map<string, Variant>([
     {
       answers: {
         ...withInfo(inactive).answers,
-        'GET /nodes': refusal(503, noManager),
-        'GET /swarm': refusal(503, 'not a manager '),
-        'POST /swarm/leave': refusal(503, 'This node is not part of a swarm'),
+        'GET /nodes': errorResponse(503, noManager),
+        'GET /swarm': errorResponse(503, 'not a manager '),
+        'POST /swarm/leave': errorResponse(503, 'This node is not part of a swarm'),
       },
     },
   ],
@@ -60,7 +60,7 @@ export const engines: ReadonlyMap<string, Variant> = new Map<string, Variant>([
     {
       answers: {
         ...withInfo({ ...inactive, LocalNodeState: 'locked' }).answers,
-        'POST /swarm/unlock': refusal(401, 'invalid key string'),
+        'POST /swarm/unlock': errorResponse(401, 'invalid key string'),
       },
     },
   ],
@@ -109,16 +109,18 @@ export const engines: ReadonlyMap<string, Variant> = new Map<string, Variant>([
   ['without certificates', withSwarm({ TLSInfo: {} })],
   ['with autolock', withSwarm({ Spec: { ...swarm.Spec, EncryptionConfig: { AutoLockManagers: true } } })],
   ['with an empty key', { answers: { 'GET /swarm/unlockkey': { body: { UnlockKey: '' } } } }],
-  ['that keeps its key', { answers: { 'GET /swarm/unlockkey': refusal(503, 'no key') } }],
+  ['that keeps its key', { answers: { 'GET /swarm/unlockkey': errorResponse(503, 'no key') } }],
   [
     'with several addresses',
     {
-      answers: { 'POST /swarm/init': refusal(400, 'could not choose an IP address to advertise since ...') },
+      answers: {
+        'POST /swarm/init': errorResponse(400, 'could not choose an IP address to advertise since ...'),
+      },
     },
   ],
   [
     'without addresses',
-    { answers: { 'POST /swarm/init': refusal(400, "could not find the system's IP address") } },
+    { answers: { 'POST /swarm/init': errorResponse(400, "could not find the system's IP address") } },
   ],
   ['that answers in bare words', { answers: { 'POST /swarm/init': { body: 'abc' } } }],
   [
@@ -151,9 +153,9 @@ export const engines: ReadonlyMap<string, Variant> = new Map<string, Variant>([
       },
     },
   ],
-  ['without the image', { answers: { 'POST /images/create': refusal(404, 'pull access denied') } }],
-  ['that knows nobody', { answers: { 'POST /auth': refusal(401, 'incorrect username or password') } }],
-  ['that knows no such filter', { answers: { 'GET /events': refusal(400, "invalid filter 'x'") } }],
+  ['without the image', { answers: { 'POST /images/create': errorResponse(404, 'pull access denied') } }],
+  ['that knows nobody', { answers: { 'POST /auth': errorResponse(401, 'incorrect username or password') } }],
+  ['that knows no such filter', { answers: { 'GET /events': errorResponse(400, "invalid filter 'x'") } }],
   [
     'with a container that starts',
     {

@@ -4,9 +4,9 @@
 
 import type { Fiber } from '../../src/engine/fiber.ts';
 import type { Endpoint, Request, Response, Stream } from '../../src/engine/http.ts';
-import { atOnce } from './run-process.ts';
+import { yieldOnce } from './run-process.ts';
 
-export interface Answer {
+export interface CannedResponse {
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
   /** A string is sent unchanged, anything else as JSON. */
@@ -18,7 +18,7 @@ export interface Answer {
 }
 
 /** Keyed by method and path, without API version or query: `GET /nodes`. */
-export type Answers = Readonly<Record<string, Answer>>;
+export type CannedResponses = Readonly<Record<string, CannedResponse>>;
 
 /** The stored objects, keyed by the first path segment. */
 export interface Contents {
@@ -31,13 +31,13 @@ export interface Contents {
   readonly tasks?: readonly (readonly object[])[];
 }
 
-export interface Setting {
+export interface FakeEngineOptions {
   /** Headers of ping responses. Null omits a header. */
   readonly headers?: Readonly<Record<string, string | null>>;
   /** The status of `HEAD /_ping`, and of the `GET` that may follow it. */
   readonly head?: number;
   readonly get?: number;
-  readonly answers?: Answers | ((call: string, request: Request) => Answer | undefined);
+  readonly answers?: CannedResponses | ((call: string, request: Request) => CannedResponse | undefined);
   /** An engine without contents knows only the paths in `answers`. */
   readonly contents?: Contents;
 }
@@ -52,11 +52,11 @@ const defaultHeaders = {
 };
 
 /** A request as text, with its body after it. */
-export function lineOf({ method, target, body }: Request): string {
+export function formatRequest({ method, target, body }: Request): string {
   return `${method} ${decodeURIComponent(target)} ${body}`.trim();
 }
 
-export function refusal(status: number, message: string): Answer {
+export function errorResponse(status: number, message: string): CannedResponse {
   return { status, body: { message } };
 }
 
@@ -66,11 +66,11 @@ export class FakeEngine implements Endpoint {
   readonly requests: Request[] = [];
   /** How many streams the client has closed. */
   closed = 0;
-  readonly #setting: Setting;
+  readonly #setting: FakeEngineOptions;
   readonly #objects: Map<string, StoredObject[]> | undefined;
   #taskPolls = 0;
 
-  constructor(setting: Setting = {}) {
+  constructor(setting: FakeEngineOptions = {}) {
     this.#setting = setting;
     const { tasks: _, ...objects } = setting.contents ?? {};
     this.#objects =
@@ -80,11 +80,11 @@ export class FakeEngine implements Endpoint {
 
   /** Requests as text, without the API version. */
   get calls(): readonly string[] {
-    return this.requests.map((request) => lineOf(request).replace(/ \/v[\d.]+/, ' '));
+    return this.requests.map((request) => formatRequest(request).replace(/ \/v[\d.]+/, ' '));
   }
 
   *request(request: Request): Fiber<Response> {
-    yield* atOnce();
+    yield* yieldOnce();
     const { status, headers, body, isOpen } = this.answer(request);
     const streams = /\/(?:events|images\/create|logs)(?:\?|$)/.test(request.target) && status === 200;
     return { status, headers, body: streams ? this.#stream(body, isOpen) : body.toString('utf8') };
@@ -105,17 +105,17 @@ export class FakeEngine implements Endpoint {
     return encodeResponse(
       this.#cannedResponse(`${method} ${path}`, request) ??
         this.#storedResponse(method, path, request.body, filters) ??
-        refusal(404, 'page not found'),
+        errorResponse(404, 'page not found'),
     );
   }
 
-  #cannedResponse(call: string, request: Request): Answer | undefined {
+  #cannedResponse(call: string, request: Request): CannedResponse | undefined {
     const { answers = {} } = this.#setting;
     return typeof answers === 'function' ? answers(call, request) : answers[call];
   }
 
   /** Responds from the stored objects. */
-  #storedResponse(method: string, path: string, body: string, filters: Filters): Answer | undefined {
+  #storedResponse(method: string, path: string, body: string, filters: Filters): CannedResponse | undefined {
     if (this.#objects === undefined) return undefined;
     const [, kind = '', ref = '', action] = /^\/([^/]+)(?:\/([^/]+)(?:\/(.*))?)?$/.exec(path) ?? [];
     if (kind === 'info') return { body: { Swarm: { NodeID: 'n1', ControlAvailable: true } } };
@@ -130,13 +130,13 @@ export class FakeEngine implements Endpoint {
       return { status: 201, body: { ID: stored.ID, Id: stored.Id, Warnings: null } };
     }
     const at = objects.findIndex((object) => identifies(object, ref));
-    if (at < 0) return refusal(404, `${kind.slice(0, -1)} ${ref} not found`);
+    if (at < 0) return errorResponse(404, `${kind.slice(0, -1)} ${ref} not found`);
     if (method === 'GET') return { body: objects[at] };
     if (method === 'DELETE') objects.splice(at, 1);
     return action === 'update' ? { body: { Warnings: null } } : {};
   }
 
-  #tasks(ref: string): Answer {
+  #tasks(ref: string): CannedResponse {
     const rounds = this.#setting.contents?.tasks ?? [[]];
     const tasks = rounds[Math.min(this.#taskPolls, rounds.length - 1)] ?? [];
     if (ref === '') this.#taskPolls += 1;
@@ -161,8 +161,8 @@ export class FakeEngine implements Endpoint {
 }
 
 function encodeResponse(
-  { status = 200, headers = {}, body = '', bytes, isOpen = false }: Answer,
-  more: Setting['headers'] = {},
+  { status = 200, headers = {}, body = '', bytes, isOpen = false }: CannedResponse,
+  more: FakeEngineOptions['headers'] = {},
 ) {
   const sent = new Map<string, string>();
   for (const [name, value] of Object.entries({

@@ -1,15 +1,15 @@
 // Runs swarmlab's docker client against the default engine.
 
-import { lineOf } from './fake-engine.ts';
-import { ordinaryEngine, type Variant } from './ordinary.ts';
-import { type Printed, runProcess, type Surroundings } from './run-process.ts';
+import { defaultEngine, type Variant } from './default-engine.ts';
+import { formatRequest } from './fake-engine.ts';
+import { type ProcessOptions, type ProcessOutput, runProcess } from './run-process.ts';
 
 export interface Options
-  extends Partial<Pick<Surroundings, 'env' | 'files' | 'stdin' | 'now' | 'config' | 'interrupted'>> {
+  extends Partial<Pick<ProcessOptions, 'env' | 'files' | 'stdin' | 'now' | 'config' | 'interrupted'>> {
   readonly engine?: Variant;
 }
 
-export interface Answered extends Printed {
+export interface DockerResult extends ProcessOutput {
   /** `GET /v1.50/nodes`, with the body of a request after it; pings are left out. */
   readonly requests: readonly string[];
   readonly pings: readonly string[];
@@ -19,8 +19,8 @@ export interface Answered extends Printed {
 export const engineAddress = 'tcp://127.0.0.1:23751';
 
 /** Runs one command line, given as an argument list. */
-export function runDocker(args: readonly string[], options: Options = {}): Answered {
-  const endpoint = ordinaryEngine(options.engine);
+export function runDocker(args: readonly string[], options: Options = {}): DockerResult {
+  const endpoint = defaultEngine(options.engine);
   const printed = runProcess(args, {
     env: { HOME: '/root' },
     folder: '/',
@@ -28,5 +28,5 @@ export function runDocker(args: readonly string[], options: Options = {}): Answe
     endpoint,
     connect: (address) => (address === engineAddress ? endpoint : undefined),
   });
-  return { ...printed, requests: endpoint.requests.map(lineOf), pings: endpoint.pings };
+  return { ...printed, requests: endpoint.requests.map(formatRequest), pings: endpoint.pings };
 }

@@ -1,9 +1,9 @@
 // Progress rendering. The expected output was recorded from docker 28.2.2 on terminals of 120 and 80 columns.
 
 import { describe, expect, test } from 'vitest';
-import { Drawing, plainText, type Told } from '../../src/docker/progress.ts';
+import { ProgressDisplay, type ProgressMessage, plainText } from '../../src/docker/progress.ts';
 
-const messages: readonly Told[] = [
+const messages: readonly ProgressMessage[] = [
   { id: 'overall progress', text: '0 out of 1 tasks' },
   { id: '1/1', text: ' ' },
   { id: '1/1', text: 'pending  ', bar: { done: 3, total: 9 } },
@@ -20,7 +20,7 @@ describe.each([
   [80, () => ''],
 ])('at %i columns', (columns, shown) => {
   test('progress is redrawn in place', () => {
-    const drawing = new Drawing(() => columns);
+    const drawing = new ProgressDisplay(() => columns);
     expect(messages.map((each) => drawing.draw(each))).toEqual([
       '\n\u001b[1A\u001b[2K\roverall progress: 0 out of 1 tasks \r\u001b[1B',
       '\n\u001b[1A\u001b[2K\r1/1:   \r\u001b[1B',
@@ -34,7 +34,7 @@ describe.each([
 });
 
 test('a message without an ID ends the redrawn block', () => {
-  const drawing = new Drawing(() => 80);
+  const drawing = new ProgressDisplay(() => 80);
   drawing.draw({ id: 'job progress', text: '1 out of 1 complete' });
   expect(drawing.draw({ text: 'job complete' })).toBe('job complete\n');
   expect(drawing.draw({ id: 'job progress', text: 'again' })).toMatch(/^\n/);

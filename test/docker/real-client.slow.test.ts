@@ -9,9 +9,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { isInstalled } from '../installed.ts';
+import { defaultEngine } from './default-engine.ts';
 import { engines } from './engines.ts';
-import { lineOf } from './fake-engine.ts';
-import { ordinaryEngine } from './ordinary.ts';
+import { formatRequest } from './fake-engine.ts';
 import { engineAddress } from './process.ts';
 import { files, home, parts, type Recording, readRecordings } from './recording.ts';
 
@@ -26,7 +26,7 @@ describe.skipIf(!hasDocker)('the real client still behaves as it was recorded', 
   const folder = mkdtempSync(join(tmpdir(), 'docker-recordings-'));
   let server: Server;
   let address = '';
-  let engine = ordinaryEngine();
+  let engine = defaultEngine();
 
   beforeAll(async () => {
     for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
@@ -81,7 +81,7 @@ describe.skipIf(!hasDocker)('the real client still behaves as it was recorded', 
       stdout: withoutAddress(printed.stdout),
       stderr: withoutAddress(printed.stderr),
       exitCode: exitCode ?? -1,
-      requests: engine.requests.map(lineOf),
+      requests: engine.requests.map(formatRequest),
     };
   }
 
@@ -89,7 +89,7 @@ describe.skipIf(!hasDocker)('the real client still behaves as it was recorded', 
     const wrong: unknown[] = [];
     for (const recording of sample(readRecordings(part))) {
       if (recording.continues !== true) rmSync(join(folder, '.docker'), { recursive: true, force: true });
-      engine = ordinaryEngine(engines.get(recording.engine ?? ''));
+      engine = defaultEngine(engines.get(recording.engine ?? ''));
       const again = await run(recording);
       const { stdout = '', stderr = '', exitCode = 0, requests = [], now } = recording;
       if (now !== undefined || mentionsConfigDir(stdout + stderr)) continue;

@@ -6,7 +6,7 @@ import { type DockerConfig, emptyConfig, FileError } from '../../src/docker/proc
 import type { Fiber } from '../../src/engine/fiber.ts';
 import type { Endpoint } from '../../src/engine/http.ts';
 
-export interface Surroundings {
+export interface ProcessOptions {
   readonly endpoint: Endpoint;
   /** Resolves an address to an engine. Default: `endpoint` for every address. */
   readonly connect?: (address: string) => Endpoint | undefined;
@@ -27,7 +27,7 @@ export interface Surroundings {
   readonly interrupted?: ((passed: number) => boolean) | undefined;
 }
 
-export interface Printed {
+export interface ProcessOutput {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
@@ -37,7 +37,7 @@ const second = 1_000_000;
 const maxDuration = 3_600 * second;
 
 /** Runs one command line, given as an argument list. */
-export function runProcess(args: readonly string[], options: Surroundings): Printed {
+export function runProcess(args: readonly string[], options: ProcessOptions): ProcessOutput {
   const { endpoint, connect, env, folder, files = {}, stdin = '', interrupted } = options;
   const { now: start = 0, config = emptyConfig() } = options;
   let now = start;
@@ -49,7 +49,7 @@ export function runProcess(args: readonly string[], options: Surroundings): Prin
     now: () => now,
     *sleep(microseconds) {
       now += microseconds;
-      yield* atOnce();
+      yield* yieldOnce();
     },
     stdin: () => stdin,
     readFile: (path) => {
@@ -78,7 +78,7 @@ export function runProcess(args: readonly string[], options: Surroundings): Prin
 }
 
 /** Yields once and resumes immediately, to stand in for an asynchronous operation. */
-export function* atOnce(): Fiber<void> {
+export function* yieldOnce(): Fiber<void> {
   yield { until: () => true, deadline: Number.POSITIVE_INFINITY };
 }
 

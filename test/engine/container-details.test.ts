@@ -2,14 +2,14 @@
 // that the tests cite.
 
 import { describe, expect, test } from 'vitest';
-import { numberOnBridge } from '../../src/agent/bridge.ts';
+import { freeBridgeNumber } from '../../src/agent/bridge.ts';
 import type * as api from '../../src/engine/api.ts';
-import { Bench, refusal } from './drive.ts';
+import { EngineHarness, statusAndMessage } from './drive.ts';
 
 const second = 1_000_000;
 
 /** The container of a service's only task, once it runs. */
-function details(bench: Bench, spec: unknown, version = ''): api.ContainerDetails {
+function details(bench: EngineHarness, spec: unknown, version = ''): api.ContainerDetails {
   const created = bench.send('manager1', 'POST', '/services/create', spec);
   expect(created.status).toBe(201);
   bench.swarm.advance(10 * second);
@@ -29,7 +29,7 @@ function hostPort(TargetPort: number, PublishedPort: number, Protocol = 'tcp'): 
 // daemon/cluster/executor/container/container.go (hostConfig, resources, applyPrivileges),
 // daemon/daemon_unix.go (adaptContainerSettings).
 test("HostConfig reflects the service's container spec", () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const { HostConfig } = details(
     bench,
     service(
@@ -90,14 +90,14 @@ test.each([
   ['local', /^$/],
 ])('LogPath for the log driver %s', (Name, path) => {
   const task = Name === undefined ? {} : { LogDriver: { Name } };
-  expect(details(Bench.assembled(1, 0), service({}, task)).LogPath).toMatch(path);
+  expect(details(EngineHarness.assembled(1, 0), service({}, task)).LogPath).toMatch(path);
 });
 
 describe('networks', () => {
   // daemon/container_operations.go (buildEndpointDNSNames, updateJoinInfo),
   // libnetwork/drivers/overlay/ov_endpoint.go (the hardware address).
   test('an overlay network gives an address and names, and no gateway', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     bench.send('manager1', 'POST', '/networks/create', { Name: 'back', Driver: 'overlay' });
     const container = details(
       bench,
@@ -125,18 +125,18 @@ describe('networks', () => {
 
   // api/server/router/container/inspect.go
   test('up to API 1.44 DNS names are listed as aliases, except on predefined networks', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     bench.send('manager1', 'POST', '/networks/create', { Name: 'back', Driver: 'overlay' });
     const old = details(bench, service({ Hostname: 'h' }, { Networks: [{ Target: 'back' }] }), '/v1.44');
     expect(old.NetworkSettings?.Networks?.back?.Aliases).toEqual([old.Id.slice(0, 12), 'h']);
-    const plain = details(Bench.assembled(1, 0), service({}), '/v1.44');
+    const plain = details(EngineHarness.assembled(1, 0), service({}), '/v1.44');
     expect(plain.NetworkSettings?.Networks?.bridge?.Aliases).toBeNull();
   });
 
   // daemon/container_operations.go (updateContainerNetworkSettings), daemon/inspect.go
   // (getDefaultNetworkSettings)
   test('a container without a network gets the lowest free address on bridge and is listed there', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     const first = details(bench, service({}));
     const place = { Gateway: '172.17.0.1', IPAddress: '172.17.0.2', IPPrefixLen: 16 };
     expect(first.NetworkSettings).toMatchObject({
@@ -160,15 +160,15 @@ describe('networks', () => {
 
   // daemon/start.go (Cleanup): the addresses of a container are released when it has exited.
   test('a container keeps its address while it stops, even if its task is gone', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     details(bench, service({}));
     const agent = bench.swarm.memoryOf('manager1')?.agent;
     const [local] = agent?.tasks.values() ?? [];
-    expect(agent && local && numberOnBridge({ ...agent, tasks: new Map() }, local.task)).toBe(3);
+    expect(agent && local && freeBridgeNumber({ ...agent, tasks: new Map() }, local.task)).toBe(3);
   });
 
   test("on the `host` network a container has the machine's hostname", () => {
-    const host = details(Bench.assembled(1, 0), service({}, { Networks: [{ Target: 'host' }] }));
+    const host = details(EngineHarness.assembled(1, 0), service({}, { Networks: [{ Target: 'host' }] }));
     expect(host.HostConfig?.NetworkMode).toBe('host');
     expect(host.Config?.Hostname).toBe('manager1');
     expect(host.NetworkSettings).toMatchObject({
@@ -179,7 +179,7 @@ describe('networks', () => {
 
   // libnetwork/drivers_linux.go: every engine has the driver, so the scheduler finds it.
   test('a task runs on a macvlan network, without an address', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     bench.send('manager1', 'POST', '/networks/create', { Name: 'lan', Driver: 'macvlan', Scope: 'swarm' });
     const container = details(bench, service({}, { Networks: [{ Target: 'lan' }] }));
     expect(container.NetworkSettings?.Networks?.lan).toMatchObject({ IPAddress: '', MacAddress: '' });
@@ -188,7 +188,7 @@ describe('networks', () => {
 
 // libnetwork/drivers/bridge/port_mapping_linux.go: one binding each for IPv4 and IPv6.
 test('host ports appear in inspect and in lists', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const EndpointSpec = { Ports: [hostPort(80, 8080), hostPort(53, 0, 'udp')] };
   const { NetworkSettings, Config } = details(bench, service({}, {}, { EndpointSpec }));
   expect(NetworkSettings?.Ports).toEqual({
@@ -208,7 +208,7 @@ test('host ports appear in inspect and in lists', () => {
 
 // daemon/commit.go (merge)
 test("the health check is the service's, with defaults from the image's, exact to the nanosecond", () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const ofImage = { interval: 7 * second, timeout: 0, retries: 4, startPeriod: 0, startInterval: 0 };
   bench.swarm.scriptImage('nginx', { healthCheck: { ...ofImage, test: ['CMD', 'image'] } });
   const Healthcheck = { Test: ['CMD', 'own'], Timeout: 1_000_001 };
@@ -222,7 +222,7 @@ test("the health check is the service's, with defaults from the image's, exact t
 
 // volume/mounts/linux_parser.go, daemon/volumes_unix.go
 test("mounts are the service's, with the daemon's defaults", () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const Mounts = [
     { Type: 'volume', Source: 'v', Target: '/v' },
     {
@@ -254,10 +254,10 @@ test("mounts are the service's, with the daemon's defaults", () => {
 });
 
 test('sizes are included on request', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const { Id, SizeRw } = details(bench, service({}));
   expect(SizeRw).toBeUndefined();
   const sized = bench.get<api.ContainerDetails>('manager1', `/containers/${Id}/json?size=1`);
   expect([sized.SizeRw, sized.SizeRootFs]).toEqual([0, 0]);
-  expect(refusal(bench.send('manager1', 'GET', '/containers/nope/json?size=1'))[0]).toBe(404);
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/containers/nope/json?size=1'))[0]).toBe(404);
 });

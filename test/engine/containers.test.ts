@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
 import { Fibers } from '../../src/lab/fibers.ts';
 import type { ImageBehaviour } from '../../src/model/image-behaviour.ts';
-import { type Answer, Bench } from './drive.ts';
+import { EngineHarness, type TestResponse } from './drive.ts';
 
 const second = 1_000_000;
 const image = 'app:1';
@@ -14,8 +14,8 @@ function running(
   behaviour: ImageBehaviour = {},
   container: Partial<api.ContainerSpec> = {},
   replicas = 1,
-): Bench {
-  const bench = Bench.assembled(1, 0);
+): EngineHarness {
+  const bench = EngineHarness.assembled(1, 0);
   bench.swarm.scriptImage(image, behaviour);
   const spec = {
     Name: 'web',
@@ -27,35 +27,35 @@ function running(
   return bench;
 }
 
-function all(bench: Bench): readonly api.ContainerSummary[] {
+function all(bench: EngineHarness): readonly api.ContainerSummary[] {
   return bench.get('manager1', '/containers/json?all=1');
 }
 
 /** The container of the first task. */
-function first(bench: Bench): { readonly id: string; readonly name: string } {
+function first(bench: EngineHarness): { readonly id: string; readonly name: string } {
   const found = all(bench).at(-1);
   if (found === undefined) throw new Error('there is no container');
   return { id: found.Id, name: found.Names[0] ?? '' };
 }
 
-function post(bench: Bench, act: string, id = first(bench).id): Answer {
+function post(bench: EngineHarness, act: string, id = first(bench).id): TestResponse {
   return bench.send('manager1', 'POST', `/containers/${id}/${act}`);
 }
 
 /** The status and message of an error response. */
-function errorOf({ status, text }: Answer): readonly [number, string] {
+function errorOf({ status, text }: TestResponse): readonly [number, string] {
   const { message }: { message: string } = JSON.parse(text);
   return [status, message];
 }
 
 function inspect(
-  bench: Bench,
+  bench: EngineHarness,
   id: string,
 ): { readonly State: { readonly Status: string; readonly ExitCode: number } } {
   return bench.get('manager1', `/containers/${id}/json`);
 }
 
-function ends(bench: Bench): readonly string[] {
+function ends(bench: EngineHarness): readonly string[] {
   return bench
     .get<readonly api.Task[]>('manager1', '/tasks')
     .map(({ Status: { State, Err } }) => `${State}${Err ? `: ${Err}` : ''}`)
@@ -63,7 +63,7 @@ function ends(bench: Bench): readonly string[] {
 }
 
 /** The status of a response and how long it takes, in seconds rounded to a tenth. */
-function timed(bench: Bench, act: () => Answer): readonly [status: number, seconds: number] {
+function timed(bench: EngineHarness, act: () => TestResponse): readonly [status: number, seconds: number] {
   const from = bench.swarm.world.now;
   const { status } = act();
   return [status, Math.round((bench.swarm.world.now - from) / (second / 10)) / 10];
@@ -223,7 +223,7 @@ describe('a container', () => {
   });
 
   test('finishes starting before a request acts on it', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     bench.swarm.scriptImage(image, {
       pull: { kind: 'time', time: 0 },
       start: { kind: 'time', time: 20 * second },
@@ -261,7 +261,7 @@ describe('a container', () => {
 
 describe('container wait', () => {
   /** Starts a wait request; `text` returns the body received so far. */
-  function waiting(bench: Bench, query = '', id = first(bench).id): { readonly text: () => string } {
+  function waiting(bench: EngineHarness, query = '', id = first(bench).id): { readonly text: () => string } {
     const fibers = new Fibers(bench.swarm);
     let text = '';
     fibers.start(bench.start('manager1', 'POST', `/containers/${id}/wait${query}`), (end) => {
@@ -319,7 +319,7 @@ describe('container logs', () => {
     ],
   };
 
-  function lines(bench: Bench, query: string, id = first(bench).id): readonly string[] {
+  function lines(bench: EngineHarness, query: string, id = first(bench).id): readonly string[] {
     const { status, text } = bench.send(
       'manager1',
       'GET',
@@ -330,7 +330,7 @@ describe('container logs', () => {
   }
 
   /** The Unix time of `seconds` seconds ago. */
-  function ago(bench: Bench, seconds: number): string {
+  function ago(bench: EngineHarness, seconds: number): string {
     return `${Math.floor((1_767_607_200 * second + bench.swarm.world.now) / second) - seconds}`;
   }
 
@@ -373,7 +373,7 @@ describe('container logs', () => {
   });
 
   test("include the log driver's details but no swarm IDs", () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     bench.swarm.scriptImage(image, talking);
     const spec = {
       Name: 'web',
@@ -391,7 +391,7 @@ describe('container logs', () => {
 
   // moby v28.2.2, daemon/logs.go and daemon/logger/logger.go.
   test('cannot be read with the log driver `none`, locally or through the swarm', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     bench.swarm.scriptImage(image, talking);
     const TaskTemplate = { ContainerSpec: { Image: image }, LogDriver: { Name: 'none' } };
     bench.send('manager1', 'POST', '/services/create', { Name: 'web', TaskTemplate, Mode: {} });

@@ -26,7 +26,7 @@ export function drive<R>(swarm: Swarm, fiber: Fiber<R>): R {
   }
 }
 
-export interface Answer {
+export interface TestResponse {
   readonly status: number;
   readonly headers: Response['headers'];
   /** The body; for a stream, everything up to its end. */
@@ -35,13 +35,16 @@ export interface Answer {
 }
 
 /** The status and message of an error response. */
-export function refusal({ status, text }: Pick<Answer, 'status' | 'text'>): readonly [number, string] {
+export function statusAndMessage({
+  status,
+  text,
+}: Pick<TestResponse, 'status' | 'text'>): readonly [number, string] {
   const { message }: { message: string } = JSON.parse(text);
   return [status, message];
 }
 
 /** A swarm with an engine on every machine. */
-export class Bench {
+export class EngineHarness {
   readonly swarm: Swarm;
   readonly #engines = new Map<string, Endpoint>();
 
@@ -53,12 +56,12 @@ export class Bench {
   }
 
   /** Machines that have not joined a swarm. */
-  static bare(managers: number, workers: number, seed = 'engine'): Bench {
-    return new Bench(Swarm.create(seed, ordinaryCluster(managers, workers)));
+  static bare(managers: number, workers: number, seed = 'engine'): EngineHarness {
+    return new EngineHarness(Swarm.create(seed, ordinaryCluster(managers, workers)));
   }
 
-  static assembled(managers: number, workers: number, seed = 'engine'): Bench {
-    const bench = Bench.bare(managers, workers, seed);
+  static assembled(managers: number, workers: number, seed = 'engine'): EngineHarness {
+    const bench = EngineHarness.bare(managers, workers, seed);
     assembleSwarm(bench.swarm);
     return bench;
   }
@@ -88,7 +91,7 @@ export class Bench {
     target: string,
     body?: unknown,
     headers: readonly [string, string][] = [],
-  ): Answer {
+  ): TestResponse {
     const response = drive(this.swarm, this.start(host, method, target, body, headers));
     if (typeof response.body === 'string') {
       return { ...response, text: response.body, bytes: new TextEncoder().encode(response.body) };

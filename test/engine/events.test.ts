@@ -6,11 +6,11 @@ import type * as api from '../../src/engine/api.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import type { ImageBehaviour } from '../../src/model/image-behaviour.ts';
 import { Client } from '../cluster/client.ts';
-import { Bench, drive, epoch } from './drive.ts';
+import { drive, EngineHarness, epoch } from './drive.ts';
 
 const second = 1_000_000;
 
-function eventsOf(bench: Bench, host: string, filters: unknown = {}): readonly api.Event[] {
+function eventsOf(bench: EngineHarness, host: string, filters: unknown = {}): readonly api.Event[] {
   const until = 1_767_607_200 + Math.ceil(bench.swarm.world.now / second);
   const query = `since=1&until=${until}&filters=${encodeURIComponent(JSON.stringify(filters))}`;
   const lines = bench.send(host, 'GET', `/events?${query}`).text.split('\n');
@@ -56,7 +56,7 @@ test('R-R203: every manager reports each committed change once and in order', ()
   const kinds = ['node', 'service', 'network', 'secret', 'config'];
   fc.assert(
     fc.property(fc.nat(1_000), deeds, (seed, drawn) => {
-      const bench = Bench.assembled(3, 2, String(seed));
+      const bench = EngineHarness.assembled(3, 2, String(seed));
       bench.swarm.advance(5 * second);
       const written: string[] = [];
       bench.swarm.watch({
@@ -110,7 +110,7 @@ test('R-R203: every manager reports each committed change once and in order', ()
 });
 
 test('swarm network events carry only the name: create, allocation update, remove', () => {
-  const bench = Bench.assembled(2, 0);
+  const bench = EngineHarness.assembled(2, 0);
   bench.send('manager1', 'POST', '/networks/create', overlay('back'));
   bench.swarm.advance(second);
   bench.send('manager1', 'DELETE', '/networks/back');
@@ -127,7 +127,7 @@ test('swarm network events carry only the name: create, allocation update, remov
 });
 
 test('an update event lists what changed, and a new spec does not report the previous update state', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.send('manager1', 'POST', '/services/create', service('web', {}));
   bench.swarm.advance(10 * second);
   for (const image of ['nginx:1.26', 'nginx:1.27']) {
@@ -148,7 +148,7 @@ test('an update event lists what changed, and a new spec does not report the pre
 });
 
 test('a role change is reported when it takes effect, not when it is requested', () => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   const worker = bench
     .get<readonly api.Node[]>('manager1', '/nodes')
     .find(({ Spec }) => Spec.Role === 'worker');
@@ -164,8 +164,8 @@ test('a role change is reported when it takes effect, not when it is requested',
 });
 
 /** On worker1: a network, a port in ingress mode, and two volumes. */
-function setUp(): { readonly bench: Bench; readonly id: string; readonly network: string } {
-  const bench = Bench.assembled(1, 1);
+function setUp(): { readonly bench: EngineHarness; readonly id: string; readonly network: string } {
+  const bench = EngineHarness.assembled(1, 1);
   bench.send('manager1', 'POST', '/networks/create', overlay('back'));
   const [back] = bench.get<readonly api.Network[]>('manager1', '/networks?filters={"name":["back"]}');
   const mounts = [
@@ -247,7 +247,7 @@ test('network and volume filters match by name and ID, regardless of the event t
 });
 
 test('a task without networks connects to the local bridge', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.send('manager1', 'POST', '/services/create', service('web', {}));
   bench.swarm.advance(10 * second);
   const [bridge] = bench.get<readonly api.Network[]>('manager1', '/networks?filters={"name":["bridge"]}');
@@ -256,7 +256,7 @@ test('a task without networks connects to the local bridge', () => {
 });
 
 test('a task on a predefined network reports the local network, not its swarm counterpart', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const [host] = bench.get<readonly api.Network[]>('manager1', '/networks?filters={"name":["host"]}');
   const { Id: swarmId } = bench.get<api.Network>('manager1', '/networks/host?scope=swarm');
   bench.send('manager1', 'POST', '/services/create', service('web', { Networks: [{ Target: swarmId }] }));
@@ -269,8 +269,8 @@ describe('a container is ended', () => {
   const quick = { kind: 'exit', after: second, code: 3 } as const;
 
   /** A summary of worker1's events for a service's only container after it has started. */
-  function eventsAfter(behaviour: ImageBehaviour, act: (bench: Bench, id: string) => void): string[] {
-    const bench = Bench.assembled(1, 1);
+  function eventsAfter(behaviour: ImageBehaviour, act: (bench: EngineHarness, id: string) => void): string[] {
+    const bench = EngineHarness.assembled(1, 1);
     bench.swarm.scriptImage('nginx:1.25', behaviour);
     const template = {
       ContainerSpec: { Image: 'nginx:1.25', StopGracePeriod: 4_000_000_000, StopSignal: 'SIGUSR1' },
@@ -289,11 +289,11 @@ describe('a container is ended', () => {
     return lines.slice(lines.indexOf('start') + 1);
   }
 
-  const post = (path: string) => (bench: Bench, id: string) =>
+  const post = (path: string) => (bench: EngineHarness, id: string) =>
     void bench.send('worker1', 'POST', `/containers/${id}/${path}`);
-  const removeService = (bench: Bench) => void bench.send('manager1', 'DELETE', '/services/web');
+  const removeService = (bench: EngineHarness) => void bench.send('manager1', 'DELETE', '/services/web');
 
-  test.each<[string, ImageBehaviour, (bench: Bench, id: string) => void, readonly string[]]>([
+  test.each<[string, ImageBehaviour, (bench: EngineHarness, id: string) => void, readonly string[]]>([
     ['docker kill', { stop: quick }, post('kill'), ['kill 9', 'die 137']],
     ['a signal that it ignores', { stop: quick }, post('kill?signal=HUP'), ['kill 1']],
     ['docker stop', { stop: quick }, post('stop'), ['kill 10', 'die 3', 'stop']],
@@ -323,7 +323,7 @@ describe('a container is ended', () => {
 describe('a health check', () => {
   /** worker1's events for a container with a health check, and its final health. */
   function checked(behaviour: ImageBehaviour, test: readonly string[]) {
-    const bench = Bench.assembled(1, 1);
+    const bench = EngineHarness.assembled(1, 1);
     bench.swarm.scriptImage('nginx:1.25', behaviour);
     const Healthcheck = { Test: test, Interval: 5e9, Timeout: 2e9, Retries: 1 };
     const template = {
@@ -392,7 +392,7 @@ describe('a health check', () => {
 });
 
 test('creating and removing local networks and volumes', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   bench.send('manager1', 'POST', '/networks/create', { Name: 'own' });
   bench.send('manager1', 'POST', '/volumes/create', { Name: 'data' });
   bench.send('manager1', 'POST', '/volumes/create', { Name: 'data' });
@@ -413,7 +413,7 @@ test('creating and removing local networks and volumes', () => {
 });
 
 test('a container that never ran has no network events and no duration', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.swarm.scriptImage('nginx:1.25', { start: { kind: 'error', text: 'exec format error' } });
   bench.send(
     'manager1',
@@ -446,7 +446,7 @@ test('a restarted engine has no old events and none for existing objects, except
 
 test('a new engine reports no events for existing objects', () => {
   const { bench } = setUp();
-  const again = new Bench(bench.swarm);
+  const again = new EngineHarness(bench.swarm);
   for (const host of ['manager1', 'worker1']) {
     expect(eventsOf(bench, host).length).toBeGreaterThan(0);
     expect(eventsOf(again, host)).toEqual([]);
@@ -454,7 +454,7 @@ test('a new engine reports no events for existing objects', () => {
 });
 
 test('a manager that catches up from a snapshot reports the differences, then continues entry by entry', () => {
-  const bench = Bench.assembled(3, 0);
+  const bench = EngineHarness.assembled(3, 0);
   new Client(bench.swarm, 'manager1').updateCluster((spec) => ({
     ...spec,
     snapshotInterval: 1,
@@ -480,7 +480,7 @@ test('a manager that catches up from a snapshot reports the differences, then co
 });
 
 test('D-E54 an event has the same date as other timestamps of that instant, even if the epoch moves', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   let shown = epoch;
   const engine = createEngine(bench.swarm, 'manager1', { epoch: () => shown });
   const ask = (method: string, target: string, body = '') => {

@@ -3,18 +3,18 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
 import { matchesExpression, matchesGlob } from '../../src/engine/pattern.ts';
-import { Bench, refusal } from './drive.ts';
+import { EngineHarness, statusAndMessage } from './drive.ts';
 
 type Filters = Readonly<Record<string, readonly string[]>>;
 
-let bench: Bench;
+let bench: EngineHarness;
 
 /**
  * Two tasks of web with a label, a volume and a network; one task of db with an image health check and a host
  * port.
  */
 beforeAll(() => {
-  bench = Bench.assembled(1, 0);
+  bench = EngineHarness.assembled(1, 0);
   const send = (path: string, body: unknown): { readonly Id: string } => {
     const { status, text } = bench.send('manager1', 'POST', path, body);
     expect(status, text).toBe(201);
@@ -126,7 +126,7 @@ describe('R-D9 docker ps', () => {
       'error while looking up for expose x: strconv.ParseUint: parsing "x": invalid syntax',
     ],
   ])('rejects %j', (filters, status, text) => {
-    expect(refusal(ask('/containers/json', filters))).toEqual([status, text]);
+    expect(statusAndMessage(ask('/containers/json', filters))).toEqual([status, text]);
   });
 
   test('lists relative to a container, and up to a limit', () => {
@@ -138,7 +138,7 @@ describe('R-D9 docker ps', () => {
   });
 
   test('filters exited containers by exit code if all are requested', () => {
-    const own = Bench.assembled(1, 0);
+    const own = EngineHarness.assembled(1, 0);
     own.swarm.scriptImage('job:1', { run: { kind: 'exit', after: 0, code: 3 } });
     const TaskTemplate = { ContainerSpec: { Image: 'job:1' }, RestartPolicy: { Condition: 'none' } };
     own.send('manager1', 'POST', '/services/create', { Name: 'job', TaskTemplate });
@@ -187,7 +187,7 @@ describe('docker network ls', () => {
     ],
     [{ dangling: ['0', '1'] }, 400, 'got more than one value for filter key "dangling"'],
   ])('rejects %j', (filters, status, text) => {
-    expect(refusal(ask('/networks', filters))).toEqual([status, text]);
+    expect(statusAndMessage(ask('/networks', filters))).toEqual([status, text]);
   });
 });
 
@@ -210,7 +210,7 @@ describe('docker volume ls', () => {
     [{ dangling: ['x'] }, "invalid filter 'dangling=[x]'"],
     [{ dangling: ['0', '1'] }, "invalid filter 'dangling=[0 1]'"],
   ])('rejects %j', (filters, text) => {
-    expect(refusal(ask('/volumes', filters))).toEqual([400, text]);
+    expect(statusAndMessage(ask('/volumes', filters))).toEqual([400, text]);
   });
 });
 

@@ -3,39 +3,42 @@
 import { describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
 import { imageDigest } from '../../src/model/image-behaviour.ts';
-import { type Answer, Bench, refusal } from './drive.ts';
+import { EngineHarness, statusAndMessage, type TestResponse } from './drive.ts';
 
 const redis = imageDigest('redis:7');
 
-function pull(bench: Bench, name: string): Answer {
+function pull(bench: EngineHarness, name: string): TestResponse {
   const [image, tag] = name.split(':');
   return bench.send('manager1', 'POST', `/images/create?fromImage=${image}&tag=${tag}`);
 }
 
 /** The references of each image. */
-function shown(bench: Bench, filters: Readonly<Record<string, readonly string[]>> = {}): readonly string[][] {
+function shown(
+  bench: EngineHarness,
+  filters: Readonly<Record<string, readonly string[]>> = {},
+): readonly string[][] {
   const query = encodeURIComponent(JSON.stringify(filters));
   const images = bench.get<readonly api.ImageSummary[]>('manager1', `/images/json?filters=${query}`);
   return images.map(({ RepoTags, RepoDigests }) => [...RepoTags, ...RepoDigests]);
 }
 
-function tag(bench: Bench, source: string, repo: string, as: string): Answer {
+function tag(bench: EngineHarness, source: string, repo: string, as: string): TestResponse {
   return bench.send('manager1', 'POST', `/images/${source}/tag?repo=${repo}&tag=${as}`);
 }
 
-function remove(bench: Bench, key: string, query = ''): unknown {
+function remove(bench: EngineHarness, key: string, query = ''): unknown {
   const { status, text } = bench.send('manager1', 'DELETE', `/images/${key}${query}`);
-  return status === 200 ? JSON.parse(text) : refusal({ status, text });
+  return status === 200 ? JSON.parse(text) : statusAndMessage({ status, text });
 }
 
 /** One machine that has pulled redis:7. */
-function pulled(): Bench {
-  const bench = Bench.bare(1, 0);
+function pulled(): EngineHarness {
+  const bench = EngineHarness.bare(1, 0);
   expect(pull(bench, 'redis:7').status).toBe(200);
   return bench;
 }
 
-function idOf(bench: Bench, key: string): string {
+function idOf(bench: EngineHarness, key: string): string {
   return bench.get<{ readonly Id: string }>('manager1', `/images/${key}/json`).Id;
 }
 
@@ -75,13 +78,13 @@ test.each([
     "pull access denied for gone, repository does not exist or may require 'docker login': denied: requested access to the resource is denied",
   ],
 ] as const)('a pull is refused when the registry says %s', (kind, status, text) => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   bench.swarm.scriptImage('gone:1', { pull: { kind } });
-  expect(refusal(pull(bench, 'gone:1'))).toEqual([status, text]);
+  expect(statusAndMessage(pull(bench, 'gone:1'))).toEqual([status, text]);
 });
 
 test('an interrupted transfer ends the stream with the error', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   bench.swarm.scriptImage('app:1', { platforms: [{ os: 'linux', architecture: 'arm64' }] });
   const { status, text } = pull(bench, 'app:1');
   expect(status).toBe(200);
@@ -90,11 +93,11 @@ test('an interrupted transfer ends the stream with the error', () => {
 
 // api/server/router/distribution/distribution_routes.go (getDistributionInfo), and R-O132.
 test('a task can name an image by ID, without contacting the registry', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   pull(bench, 'redis:7');
   const id = idOf(bench, 'redis:7');
   const asked = bench.send('manager1', 'GET', `/distribution/${id}/json`);
-  expect(refusal(asked)).toEqual([500, 'no manifest found for full image ID']);
+  expect(statusAndMessage(asked)).toEqual([500, 'no manifest found for full image ID']);
   bench.swarm.setRegistryDown(true);
   bench.send('manager1', 'POST', '/services/create', {
     Name: 'r',
@@ -129,11 +132,11 @@ describe('docker tag', () => {
     ],
     ['redis:7', 'sha256', '1', 400, 'refusing to create an ambiguous tag using digest algorithm as name'],
   ])('%s as %s:%s is rejected', (source, repo, as, status, text) => {
-    expect(refusal(tag(pulled(), source, repo, as))).toEqual([status, text]);
+    expect(statusAndMessage(tag(pulled(), source, repo, as))).toEqual([status, text]);
   });
 
   test("containers started from the new name have the image's behaviour", () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     bench.swarm.scriptImage('app:1', { run: { kind: 'exit', after: 0, code: 7 } });
     bench.swarm.scriptImage('mine:1', { pull: { kind: 'denied' } });
     pull(bench, 'app:1');
@@ -187,7 +190,7 @@ describe('docker rmi', () => {
   });
 
   test('keeps images that containers use', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     const spec = { Name: 'r', TaskTemplate: { ContainerSpec: { Image: 'redis:7' } } };
     bench.send('manager1', 'POST', '/services/create', spec);
     bench.swarm.advance(10_000_000);
@@ -233,7 +236,7 @@ test('docker images filters by reference and rejects unknown filters', () => {
   expect(shown(bench, { until: ['1h'] })).toEqual([]);
   expect(shown(bench, { until: ['1ms'] })).toHaveLength(2);
   const list = (filters: unknown) =>
-    refusal(
+    statusAndMessage(
       bench.send('manager1', 'GET', `/images/json?filters=${encodeURIComponent(JSON.stringify(filters))}`),
     );
   expect(list({ nonsense: ['1'] })).toEqual([400, "invalid filter 'nonsense'"]);

@@ -16,7 +16,7 @@ import {
   struct,
   text,
 } from '../../src/engine/api/schema.ts';
-import { encodeJson, encodeJsonForHtml } from '../../src/engine/json.ts';
+import { encodeJson, encodeJsonEscapingHtml } from '../../src/engine/json.ts';
 import { parseJson } from '../../src/engine/parse.ts';
 
 test('map keys are sorted, fields keep their order, and undefined is omitted', () => {
@@ -35,7 +35,7 @@ test('map keys are sorted, fields keep their order, and undefined is omitted', (
 
 test('HTML is escaped only where the daemon escapes it, and large integers are exact', () => {
   expect(encodeJson({ a: '<&>' })).toBe('{"a":"<&>"}');
-  expect(encodeJsonForHtml({ a: '<&>\u2028', t: 1_795_424_242_525_000_001n })).toBe(
+  expect(encodeJsonEscapingHtml({ a: '<&>\u2028', t: 1_795_424_242_525_000_001n })).toBe(
     '{"a":"\\u003c\\u0026\\u003e\\u2028","t":1795424242525000001}',
   );
 });

@@ -3,10 +3,10 @@
 // manager/controlapi); ListSecrets and ListConfigs do not.
 
 import { expect, test } from 'vitest';
-import { Bench } from './drive.ts';
+import { EngineHarness } from './drive.ts';
 
 test('service, node and task names are case-sensitive; config and secret names are not', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const service = { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx' } } };
   expect(bench.send('manager1', 'POST', '/services/create', service)).toMatchObject({ status: 201 });
   bench.swarm.world.runUntil(bench.swarm.world.now + 30_000_000);
@@ -28,7 +28,7 @@ test('service, node and task names are case-sensitive; config and secret names a
 
 // `getNetwork` in moby's daemon/cluster/helpers.go returns an untyped "not found" error, which becomes a 500.
 test('a service joins a network by its exact name', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const network = { Name: 'front', Driver: 'overlay' };
   expect(bench.send('manager1', 'POST', '/networks/create', network)).toMatchObject({ status: 201 });
   const join = (name: string, Target: string): number => {

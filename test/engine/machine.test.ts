@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
-import { Bench, drive, refusal } from './drive.ts';
+import { drive, EngineHarness, statusAndMessage } from './drive.ts';
 
 /** A single-node swarm with a started service. */
-function running(container: api.ContainerSpec = { Image: 'nginx:1.25' }, logs = false): Bench {
-  const bench = Bench.assembled(1, 0);
+function running(container: api.ContainerSpec = { Image: 'nginx:1.25' }, logs = false): EngineHarness {
+  const bench = EngineHarness.assembled(1, 0);
   if (logs) {
     bench.swarm.scriptImage('nginx:1.25', {
       logs: [
@@ -25,7 +25,7 @@ function running(container: api.ContainerSpec = { Image: 'nginx:1.25' }, logs = 
   return bench;
 }
 
-function containers(bench: Bench, query = ''): readonly api.ContainerSummary[] {
+function containers(bench: EngineHarness, query = ''): readonly api.ContainerSummary[] {
   return bench.get('manager1', `/containers/json${query}`);
 }
 
@@ -58,7 +58,7 @@ test('docker ps lists task containers, including stopped ones on request', () =>
 test('killing or force-removing a container ends its task', () => {
   const bench = running();
   const [container] = containers(bench);
-  expect(refusal(bench.send('manager1', 'DELETE', `/containers/${container?.Id}`))[0]).toBe(409);
+  expect(statusAndMessage(bench.send('manager1', 'DELETE', `/containers/${container?.Id}`))[0]).toBe(409);
   expect(bench.send('manager1', 'DELETE', `/containers/${container?.Id}?force=1`)).toMatchObject({
     status: 204,
     text: '',
@@ -66,7 +66,7 @@ test('killing or force-removing a container ends its task', () => {
   bench.swarm.advance(2_000_000);
   const states = bench.get<readonly api.Task[]>('manager1', '/tasks').map(({ Status }) => Status.State);
   expect(states).toContain('failed');
-  expect(refusal(bench.send('manager1', 'POST', '/containers/nope/kill'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'POST', '/containers/nope/kill'))).toEqual([
     404,
     'cannot kill container: nope: No such container: nope',
   ]);
@@ -118,7 +118,7 @@ test("docker logs shows a container's output and follows it until the container 
 });
 
 test("images are pulled over the network once, with the registry's messages", () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const pull = (image: string) =>
     bench.send('manager1', 'POST', `/images/create?fromImage=${image}&tag=7`).text;
   const from = bench.swarm.world.now;
@@ -134,14 +134,14 @@ test("images are pulled over the network once, with the registry's messages", ()
   const images = bench.get<readonly api.ImageSummary[]>('manager1', '/images/json');
   expect(images.map(({ RepoTags }) => RepoTags)).toEqual([['redis:7']]);
   expect(bench.get('manager1', '/images/redis:7/json')).toMatchObject({ RepoTags: ['redis:7'], Os: 'linux' });
-  expect(refusal(bench.send('manager1', 'GET', '/images/nope/json'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/images/nope/json'))).toEqual([
     404,
     'No such image: nope:latest',
   ]);
 });
 
 test('tasks use an image that was already pulled', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.send('manager1', 'POST', '/images/create?fromImage=nginx&tag=1.25');
   bench.swarm.setRegistryDown(true);
   const spec = {
@@ -172,11 +172,11 @@ test('volumes can be created, inspected, used and removed, and survive a crash',
     'used',
     'v1',
   ]);
-  expect(refusal(bench.send('manager1', 'DELETE', '/volumes/used'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'DELETE', '/volumes/used'))).toEqual([
     409,
     expect.stringMatching(/^remove used: volume is in use - \[[0-9a-f]{64}\]$/),
   ]);
-  expect(refusal(bench.send('manager1', 'DELETE', '/volumes/nope'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'DELETE', '/volumes/nope'))).toEqual([
     404,
     'get nope: no such volume',
   ]);
@@ -192,7 +192,7 @@ test('volumes can be created, inspected, used and removed, and survive a crash',
 });
 
 test('cluster volumes are created by managers', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const body = {
     Name: 'data',
     Driver: 'csi',
@@ -215,30 +215,30 @@ test('cluster volumes are created by managers', () => {
 });
 
 test('every machine has the predefined networks; a swarm node also has docker_gwbridge and ingress', () => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   const names = (host: string) =>
     bench.get<readonly api.Network[]>(host, '/networks').map(({ Name }) => Name);
   expect(names('worker1')).toEqual(['bridge', 'host', 'none', 'docker_gwbridge', 'ingress']);
   expect(names('manager1')).toEqual(['bridge', 'host', 'none', 'docker_gwbridge', 'ingress']);
-  expect(Bench.bare(1, 0).get<readonly api.Network[]>('manager1', '/networks').length).toBe(3);
+  expect(EngineHarness.bare(1, 0).get<readonly api.Network[]>('manager1', '/networks').length).toBe(3);
   expect(
-    refusal(bench.send('worker1', 'POST', '/networks/create', { Name: 'n', Driver: 'overlay' }))[0],
+    statusAndMessage(bench.send('worker1', 'POST', '/networks/create', { Name: 'n', Driver: 'overlay' }))[0],
   ).toBe(403);
   expect(
-    refusal(bench.send('manager1', 'POST', '/networks/create', { Name: 'host', Driver: 'overlay' })),
+    statusAndMessage(bench.send('manager1', 'POST', '/networks/create', { Name: 'host', Driver: 'overlay' })),
   ).toEqual([403, 'operation is not permitted on predefined host network']);
-  expect(refusal(bench.send('manager1', 'DELETE', '/networks/bridge'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'DELETE', '/networks/bridge'))).toEqual([
     403,
     'bridge is a pre-defined network and cannot be removed',
   ]);
 });
 
 test('a local network can be created, survives a crash, and cannot be used by services', () => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   const made = bench.send('manager1', 'POST', '/networks/create', { Name: 'mynet', Labels: { a: 'b' } });
   expect(made.status).toBe(201);
   const { Id }: api.NetworkCreateResponse = JSON.parse(made.text);
-  expect(refusal(bench.send('manager1', 'POST', '/networks/create', { Name: 'mynet' }))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'POST', '/networks/create', { Name: 'mynet' }))).toEqual([
     409,
     'network with name mynet already exists',
   ]);
@@ -247,7 +247,7 @@ test('a local network can be created, survives a crash, and cannot be used by se
     TaskTemplate: { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: 'mynet' }], ForceUpdate: 0 },
     Mode: {},
   };
-  expect(refusal(bench.send('manager1', 'POST', '/services/create', spec))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'POST', '/services/create', spec))).toEqual([
     403,
     'The network mynet cannot be used with services. Only networks scoped to the swarm can be used, such as those created with the overlay driver.',
   ]);
@@ -267,7 +267,7 @@ test('a local network can be created, survives a crash, and cannot be used by se
 });
 
 test('a service on a predefined network is attached to its swarm counterpart', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const spec = {
     Name: 'web',
     TaskTemplate: { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: 'host' }], ForceUpdate: 0 },
@@ -286,7 +286,7 @@ test('a service on a predefined network is attached to its swarm counterpart', (
 });
 
 test("network inspect lists the node's containers, and with verbose the services", () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.send('manager1', 'POST', '/networks/create', {
     Name: 'net1',
     Driver: 'overlay',
@@ -339,7 +339,7 @@ test('container and image events are emitted and can be filtered', () => {
 });
 
 test('a new manager reports new changes, not existing objects', () => {
-  const bench = Bench.assembled(2, 0);
+  const bench = EngineHarness.assembled(2, 0);
   bench.send('manager1', 'POST', '/configs/create', { Name: 'c', Data: 'aGk=' });
   const ofSwarm = encodeURIComponent('{"scope":["swarm"]}');
   const response = drive(bench.swarm, bench.start('manager2', 'GET', `/events?since=1&filters=${ofSwarm}`));
@@ -351,7 +351,7 @@ test('a new manager reports new changes, not existing objects', () => {
 });
 
 test('an engine has the built-in drivers (moby, daemon/logdrivers_linux.go, libnetwork/drivers_linux.go)', () => {
-  const { Plugins } = Bench.bare(1, 0).get<api.Info>('manager1', '/info');
+  const { Plugins } = EngineHarness.bare(1, 0).get<api.Info>('manager1', '/info');
   const drivers = [
     'awslogs',
     'fluentd',
@@ -368,11 +368,11 @@ test('an engine has the built-in drivers (moby, daemon/logdrivers_linux.go, libn
 });
 
 test('any login succeeds, and an invalid event time range is rejected', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const login = bench.send('manager1', 'POST', '/auth', { username: 'a', password: 'b' });
   expect(login.text).toBe('{"IdentityToken":"","Status":"Login Succeeded"}\n');
   expect(bench.send('manager1', 'POST', '/auth', {}).status).toBe(401);
-  expect(refusal(bench.send('manager1', 'GET', '/events?since=2&until=1'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/events?since=2&until=1'))).toEqual([
     400,
     '`since` time (2) cannot be after `until` time (1)',
   ]);

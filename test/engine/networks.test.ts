@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
-import { Bench, refusal } from './drive.ts';
+import { EngineHarness, statusAndMessage } from './drive.ts';
 
-function create(bench: Bench, body: object, host = 'manager1') {
+function create(bench: EngineHarness, body: object, host = 'manager1') {
   return bench.send(host, 'POST', '/networks/create', body);
 }
 
@@ -33,17 +33,17 @@ test.each([
   ],
   [{ Subnet: '10.9.0.0/24', Gateway: 'x' }, 'invalid gateway x: invalid address'],
 ])('the engine validates the IPAM config: %j', (config, message) => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   for (const Driver of ['overlay', 'bridge']) {
     const answer = create(bench, { Name: 'n', Driver, IPAM: { Config: [config] } });
-    expect(refusal(answer)).toEqual([400, `invalid network config:\n${message}`]);
+    expect(statusAndMessage(answer)).toEqual([400, `invalid network config:\n${message}`]);
   }
 });
 
 test('host bits of an IPv6 subnet are checked if IPv6 is enabled, and printed as in Go', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const body = { Name: 'n', IPAM: { Config: [{ Subnet: 'FD00:0:0:1::5/64' }] } };
-  expect(refusal(create(bench, { ...body, EnableIPv6: true }))).toEqual([
+  expect(statusAndMessage(create(bench, { ...body, EnableIPv6: true }))).toEqual([
     400,
     'invalid network config:\ninvalid subnet fd00:0:0:1::5/64: it should be fd00:0:0:1::/64',
   ]);
@@ -58,27 +58,30 @@ test.each([
   [{ Driver: 'bridge', Ingress: true }, 403, 'Ingress network can only be global scope network'],
   [{ Driver: 'overlay', EnableIPv4: false }, 400, 'IPv4 cannot be disabled in a Swarm scoped network'],
 ])('the engine rejects a network that its driver cannot create: %j', (parts, status, message) => {
-  expect(refusal(create(Bench.assembled(1, 0), { Name: 'n', ...parts }))).toEqual([status, message]);
+  expect(statusAndMessage(create(EngineHarness.assembled(1, 0), { Name: 'n', ...parts }))).toEqual([
+    status,
+    message,
+  ]);
 });
 
 // moby v28.2.2, libnetwork/network.go, ipamAllocateVersion, and libnetwork/ipams/defaultipam.
 test('a local network gets the requested subnet unless it overlaps another', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const plan = (name: string, ...Config: object[]) => create(bench, { Name: name, IPAM: { Config } });
   const configOf = (name: string) => bench.get<api.Network>('manager1', `/networks/${name}`).IPAM.Config;
   expect(plan('two', { Subnet: '10.50.0.0/24' }).status).toBe(201);
   expect(configOf('two')).toEqual([{ Subnet: '10.50.0.0/24' }]);
   for (const Subnet of ['10.50.0.0/24', '10.0.0.0/8', '172.17.5.0/24']) {
-    expect(refusal(plan('three', { Subnet }))).toEqual([
+    expect(statusAndMessage(plan('three', { Subnet }))).toEqual([
       403,
       'invalid pool request: Pool overlaps with other one on this address space',
     ]);
   }
-  expect(refusal(plan('three', { Subnet: '10.51.0.0/24', Gateway: '10.51.0.0' }))).toEqual([
+  expect(statusAndMessage(plan('three', { Subnet: '10.51.0.0/24', Gateway: '10.51.0.0' }))).toEqual([
     500,
     'failed to allocate gateway (10.51.0.0): Address already in use',
   ]);
-  expect(refusal(plan('three', { Subnet: '10.51.0.0/24' }, { Subnet: '10.52.0.0/24' }))).toEqual([
+  expect(statusAndMessage(plan('three', { Subnet: '10.51.0.0/24' }, { Subnet: '10.52.0.0/24' }))).toEqual([
     403,
     "bridge driver doesn't support multiple subnets",
   ]);
@@ -93,7 +96,7 @@ test('a local network gets the requested subnet unless it overlaps another', () 
 
 // moby v28.2.2, libnetwork/network.go, ipamAllocateVersion: the gateway first, then the auxiliary addresses.
 test('a local network keeps its IP range and auxiliary addresses', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const plan = (name: string, config: object) => create(bench, { Name: name, IPAM: { Config: [config] } });
   const config = {
     Subnet: '10.50.0.0/16',
@@ -104,7 +107,7 @@ test('a local network keeps its IP range and auxiliary addresses', () => {
   expect(plan('office', config).status).toBe(201);
   expect(configOf('office')).toEqual([config]);
   const taken = (AuxiliaryAddresses: object) =>
-    refusal(plan('other', { Subnet: '10.51.0.0/16', AuxiliaryAddresses }));
+    statusAndMessage(plan('other', { Subnet: '10.51.0.0/16', AuxiliaryAddresses }));
   expect(taken({ a: '10.51.0.1' })).toEqual([
     500,
     'failed to allocate secondary ip address (a:10.51.0.1): Address already in use',
@@ -119,7 +122,7 @@ test('a local network keeps its IP range and auxiliary addresses', () => {
 // moby v28.2.2, libnetwork/cnmallocator/networkallocator.go, allocatePools;
 // daemon/cluster/convert/network.go, BasicNetworkCreateToGRPC, which leaves auxiliary addresses out.
 test('a swarm network allocates all addresses from its IP range', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const range = { Subnet: '10.60.0.0/24', IPRange: '10.60.0.128/29' };
   const config = { ...range, AuxiliaryAddresses: { router: '10.60.0.129' } };
   create(bench, { Name: 'shop', Driver: 'overlay', IPAM: { Config: [config] } });
@@ -136,16 +139,16 @@ test('a swarm network allocates all addresses from its IP range', () => {
 
 // moby v28.2.2, daemon/network.go, createNetwork, and libnetwork/controller.go, NewNetwork.
 test('creating a swarm network requires a manager', () => {
-  const bench = Bench.assembled(1, 1);
-  expect(refusal(create(bench, { Name: 'n', Driver: 'overlay' }, 'worker1'))).toEqual([
+  const bench = EngineHarness.assembled(1, 1);
+  expect(statusAndMessage(create(bench, { Name: 'n', Driver: 'overlay' }, 'worker1'))).toEqual([
     403,
     'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.',
   ]);
-  expect(refusal(create(bench, { Name: 'n', Scope: 'swarm' }, 'worker1'))).toEqual([
+  expect(statusAndMessage(create(bench, { Name: 'n', Scope: 'swarm' }, 'worker1'))).toEqual([
     403,
     'Cannot create a multi-host network from a worker node. Please create the network from a manager node.',
   ]);
-  expect(refusal(create(Bench.bare(1, 0), { Name: 'n', Scope: 'swarm' }))).toEqual([
+  expect(statusAndMessage(create(EngineHarness.bare(1, 0), { Name: 'n', Scope: 'swarm' }))).toEqual([
     403,
     'cannot create a swarm scoped network when swarm is not active',
   ]);
@@ -153,7 +156,7 @@ test('creating a swarm network requires a manager', () => {
 
 // moby v28.2.2, daemon/cluster/convert/network.go, BasicNetworkFromGRPC.
 test('a swarm network whose subnet cannot be allocated shows no driver', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   create(bench, { Name: 'proxy', Driver: 'overlay', IPAM: { Config: [{ Subnet: '10.0.0.0/16' }] } });
   bench.swarm.advance(1_000_000);
   expect(bench.get<api.Network>('manager1', '/networks/proxy')).toMatchObject({
@@ -176,7 +179,7 @@ const attached = (target: string, node: string) => ({
 // moby v28.2.2, daemon/cluster/executor/container/adapter.go, createNetworks and removeNetworks, and
 // libnetwork/network.go, lbSandboxName.
 test('an overlay network is on a node from when a task needs it until its last container there has stopped', () => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   const { swarm } = bench;
   swarm.scriptImage('nginx', { stop: { kind: 'exit', after: 5_000_000, code: 0 } });
   const names = (host: string) =>
@@ -206,26 +209,26 @@ test('an overlay network is on a node from when a task needs it until its last c
 });
 
 test('a network that still exists on a node can be neither recreated nor used there', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.swarm.scriptImage('nginx', { stop: { kind: 'exit', after: 5_000_000, code: 0 } });
   create(bench, { Name: 'shop', Driver: 'overlay' });
   bench.send('manager1', 'POST', '/services/create', attached('shop', 'manager1'));
   bench.swarm.advance(10_000_000);
   bench.send('manager1', 'DELETE', '/services/s');
   bench.send('manager1', 'DELETE', '/networks/shop');
-  expect(refusal(create(bench, { Name: 'shop', Driver: 'overlay' }))).toEqual([
+  expect(statusAndMessage(create(bench, { Name: 'shop', Driver: 'overlay' }))).toEqual([
     409,
     'network with name shop already exists',
   ]);
   const again = bench.send('manager1', 'POST', '/services/create', attached('shop', 'manager1'));
-  expect(refusal(again)[1]).toBe('network shop not found');
+  expect(statusAndMessage(again)[1]).toBe('network shop not found');
   bench.swarm.advance(10_000_000);
   expect(create(bench, { Name: 'shop', Driver: 'overlay' }).status).toBe(201);
 });
 
 // moby v28.2.2, daemon/cluster/executor/container/container.go, getEndpointConfig.
 test('a container lists its networks by name and can be filtered by them', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   create(bench, { Name: 'shop', Driver: 'overlay' });
   bench.send('manager1', 'POST', '/services/create', attached('shop', 'manager1'));
   bench.swarm.advance(10_000_000);
@@ -245,7 +248,7 @@ test('a container lists its networks by name and can be filtered by them', () =>
 
 // moby v28.2.2, libnetwork/default_gateway.go, setupDefaultGW and needDefaultGW.
 test('docker_gwbridge lists the containers that use it as a gateway, and the routing mesh', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const gateways = () =>
     Object.values(bench.get<api.Network>('manager1', '/networks/docker_gwbridge').Containers ?? {}).map(
       ({ Name, IPv4Address }) => [Name, IPv4Address],
@@ -272,7 +275,7 @@ test('docker_gwbridge lists the containers that use it as a gateway, and the rou
 // moby v28.2.2, libnetwork/default_gateway_linux.go, createGWNetwork: it names no subnet, so it gets the
 // first that is free.
 test('docker_gwbridge avoids subnets that were in use before the machine joined', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const subnetOf = (name: string) =>
     bench.get<api.Network>('manager1', `/networks/${name}`).IPAM.Config?.[0]?.Subnet;
   create(bench, { Name: 'one' });
@@ -283,7 +286,7 @@ test('docker_gwbridge avoids subnets that were in use before the machine joined'
 });
 
 test('a container on a node-local network is shown without an address', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.send('manager1', 'POST', '/services/create', attached('host', 'manager1'));
   bench.swarm.advance(10_000_000);
   const [container] = bench.get<readonly api.ContainerSummary[]>('manager1', '/containers/json');

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Bench, refusal } from './drive.ts';
+import { EngineHarness, statusAndMessage } from './drive.ts';
 
 const large = '9007199254740993';
 const largest = '9223372036854775807';
@@ -13,17 +13,17 @@ function spec(task: string, rest = '"Mode":{"Replicated":{"Replicas":1}}'): stri
   return `{"Name":"a","TaskTemplate":{${task}},${rest}}`;
 }
 
-function create(bench: Bench, body: string): void {
+function create(bench: EngineHarness, body: string): void {
   const { status, text } = bench.send('manager1', 'POST', '/services/create', body);
   expect([status, text]).toEqual([201, expect.stringContaining('"ID"')]);
 }
 
-function inspected(bench: Bench, target = '/services/a'): string {
+function inspected(bench: EngineHarness, target = '/services/a'): string {
   return bench.send('manager1', 'GET', target).text;
 }
 
 test('every integer and duration of a service round-trips, also in its tasks and previous spec', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const task = [
     `"ContainerSpec":{"Image":"nginx","Mounts":[{"Type":"tmpfs","Target":"/t","TmpfsOptions":{"SizeBytes":${large}}}]`,
     '"StopGracePeriod":1000000001',
@@ -55,7 +55,7 @@ test('every integer and duration of a service round-trips, also in its tasks and
 });
 
 test('incrementing ForceUpdate changes the spec, even beyond 2^53', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const forced = (count: string): string => spec(`"ContainerSpec":{"Image":"nginx"},"ForceUpdate":${count}`);
   create(bench, forced('9007199254740993'));
   bench.swarm.advance(20_000_000);
@@ -66,7 +66,7 @@ test('incrementing ForceUpdate changes the spec, even beyond 2^53', () => {
 });
 
 test('arbitrary durations and integers round-trip', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   create(bench, spec('"ContainerSpec":{"Image":"nginx"}'));
   fc.assert(
     fc.property(
@@ -90,7 +90,7 @@ test('arbitrary durations and integers round-trip', () => {
 });
 
 test('integers in swarm and volume specs round-trip', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const { Spec, Version } = JSON.parse(inspected(bench, '/swarm'));
   const body = JSON.stringify(Spec)
     .replace(/"SnapshotInterval":[0-9]+/, `"SnapshotInterval":${largestUnsigned}`)
@@ -124,19 +124,19 @@ test.each([
   ],
   ['"RestartPolicy":{"Delay":1.5}', 'RestartPolicy.Delay', 'number 1.5', 'RestartPolicy', 'time.Duration'],
 ])('%s is out of range', (task, path, value, struct, type) => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const answer = bench.send('manager1', 'POST', '/services/create', spec(task));
   const message = `invalid JSON: json: cannot unmarshal ${value} into Go struct field ${struct}.TaskTemplate.${path} of type ${type}`;
-  expect(refusal(answer)).toEqual([400, message]);
+  expect(statusAndMessage(answer)).toEqual([400, message]);
 });
 
 // strconv.ParseUint accepts 64 bits; the manager then rejects the version as out of sequence.
 test('a version has 64 bits', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const body = spec('"ContainerSpec":{"Image":"nginx"}');
   create(bench, body);
   const update = (version: string) =>
-    refusal(bench.send('manager1', 'POST', `/services/a/update?version=${version}`, body));
+    statusAndMessage(bench.send('manager1', 'POST', `/services/a/update?version=${version}`, body));
   expect(update(largestUnsigned)).toEqual([500, 'rpc error: code = Unknown desc = update out of sequence']);
   expect(update('18446744073709551616')).toEqual([
     400,

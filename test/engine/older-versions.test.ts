@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
-import { Bench, refusal } from './drive.ts';
+import { EngineHarness, statusAndMessage } from './drive.ts';
 
 const newest: api.ServiceSpec = {
   Name: 'web',
@@ -35,7 +35,7 @@ const newest: api.ServiceSpec = {
 
 /** The newest fields that survive when a client of this version sends them. */
 function kept(version: string): readonly string[] {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   expect(bench.send('manager1', 'POST', `${version}/services/create`, newest).status).toBe(201);
   const { TaskTemplate: task } = bench.get<api.Service>('manager1', '/services/web').Spec;
   const container = task.ContainerSpec ?? {};
@@ -69,7 +69,7 @@ test("a service keeps only the fields of the client's API version", () => {
 });
 
 test('a job from a client that predates jobs becomes an ordinary service', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const job = { ...newest, Mode: { ReplicatedJob: {} } };
   bench.send('manager1', 'POST', '/v1.40/services/create', job);
   expect(bench.get<api.Service>('manager1', '/services/web').Spec.Mode).toEqual({
@@ -80,7 +80,7 @@ test('a job from a client that predates jobs becomes an ordinary service', () =>
 // daemon/cluster/services.go, CreateService and imageWithDigestString
 describe('before 1.30 the engine asks the registry for the digest', () => {
   test('and pins the image', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     const { Descriptor } = bench.get<api.Distribution>('manager1', '/distribution/nginx/json');
     bench.send('manager1', 'POST', '/v1.29/services/create', newest);
     const { Spec, Version } = bench.get<api.Service>('manager1', '/services/web');
@@ -91,7 +91,7 @@ describe('before 1.30 the engine asks the registry for the digest', () => {
   });
 
   test('and warns when there is none', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     bench.swarm.scriptImage('nginx', { pull: { kind: 'unknown' } });
     const { status, text } = bench.send('manager1', 'POST', '/v1.29/services/create', newest);
     expect(status).toBe(201);
@@ -101,10 +101,10 @@ describe('before 1.30 the engine asks the registry for the digest', () => {
 
 // swarm/cluster_routes.go
 test('config and secret templating requires 1.37', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   for (const what of ['config', 'secret']) {
     const file = { Name: 'f', Data: 'YQ==', Templating: { Name: 'golang' } };
-    expect(refusal(bench.send('manager1', 'POST', `/v1.36/${what}s/create`, file))).toEqual([
+    expect(statusAndMessage(bench.send('manager1', 'POST', `/v1.36/${what}s/create`, file))).toEqual([
       400,
       `${what} templating is not supported on the specified API version: 1.36`,
     ]);
@@ -115,7 +115,7 @@ test('config and secret templating requires 1.37', () => {
 // swarm/cluster_routes.go, initCluster
 test('address pools require 1.39, the data path port 1.40', () => {
   const begun = (version: string): readonly unknown[] => {
-    const bench = Bench.bare(1, 0);
+    const bench = EngineHarness.bare(1, 0);
     const body = {
       ListenAddr: '0.0.0.0:2377',
       DefaultAddrPool: ['10.9.0.0/16'],
@@ -133,7 +133,7 @@ test('address pools require 1.39, the data path port 1.40', () => {
 
 // system/system_routes.go, getInfo, and system/info_response.go: with old fields, all are ordered by name.
 test('info has the fields that a client expects', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const info = (version: string): Record<string, unknown> => bench.get('manager1', `/${version}/info`);
   expect(info('v1.50')).not.toHaveProperty('BridgeNfIptables');
   const old = info('v1.24');
@@ -151,7 +151,7 @@ test('info has the fields that a client expects', () => {
 
 // volume/volume_routes.go
 test('cluster volumes require 1.42', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.send('manager1', 'POST', '/volumes/create', { Name: 'far', Driver: 'csi', ClusterVolumeSpec: {} });
   const listed = (version: string) =>
     bench.get<api.VolumeList>('manager1', `/${version}/volumes`).Volumes?.map((volume) => volume?.Name);
@@ -164,7 +164,7 @@ test('cluster volumes require 1.42', () => {
 
 // image/image_routes.go, getImagesJSON
 test('images have VirtualSize before 1.44, and accept `filter` before 1.41', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   for (const name of ['nginx', 'redis'])
     bench.send('manager1', 'POST', `/images/create?fromImage=${name}&tag=1`);
   const list = (target: string) => bench.get<readonly api.ImageSummary[]>('manager1', target);
@@ -176,7 +176,7 @@ test('images have VirtualSize before 1.44, and accept `filter` before 1.41', () 
 
 // container/container_routes.go and swarm/helpers.go: getContainersLogs, swarmLogs
 test('logs always use the raw stream type before 1.42', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.send('manager1', 'POST', '/services/create', { ...newest, Mode: { Replicated: {} } });
   bench.swarm.advance(10_000_000);
   const type = (version: string) =>

@@ -4,20 +4,20 @@
 import { describe, expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
 import { imageDigest } from '../../src/model/image-behaviour.ts';
-import { Bench, refusal } from './drive.ts';
+import { EngineHarness, statusAndMessage } from './drive.ts';
 
 type Filters = Readonly<Record<string, readonly string[]>>;
 
 /** Returns the prune report or the error. */
-function prune(bench: Bench, what: string, filters: Filters = {}, version = 'v1.50'): unknown {
+function prune(bench: EngineHarness, what: string, filters: Filters = {}, version = 'v1.50'): unknown {
   const query = encodeURIComponent(JSON.stringify(filters));
   const { status, text } = bench.send('manager1', 'POST', `/${version}/${what}/prune?filters=${query}`);
-  return status === 200 ? JSON.parse(text) : refusal({ status, text });
+  return status === 200 ? JSON.parse(text) : statusAndMessage({ status, text });
 }
 
 /** A single-node swarm that runs web with the volume `data`. */
-function running(): Bench {
-  const bench = Bench.assembled(1, 0);
+function running(): EngineHarness {
+  const bench = EngineHarness.assembled(1, 0);
   const Mounts = [{ Type: 'volume', Source: 'data', Target: '/data' }];
   const spec = { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx:1', Mounts } } };
   expect(bench.send('manager1', 'POST', '/services/create', spec).status).toBe(201);
@@ -25,7 +25,7 @@ function running(): Bench {
   return bench;
 }
 
-function killed(bench: Bench): string {
+function killed(bench: EngineHarness): string {
   const [container] = bench.get<readonly api.ContainerSummary[]>('manager1', '/containers/json');
   bench.send('manager1', 'POST', `/containers/${container?.Id}/kill`);
   return container?.Id ?? '';
@@ -108,7 +108,7 @@ describe('images', () => {
 
 describe('networks', () => {
   test('are removed swarm first, then local; used and built-in ones stay', () => {
-    const bench = Bench.assembled(1, 0);
+    const bench = EngineHarness.assembled(1, 0);
     const create = (Name: string, more: object) => {
       const { text } = bench.send('manager1', 'POST', '/networks/create', { Name, ...more });
       return JSON.parse(text).Id;
@@ -130,7 +130,7 @@ describe('networks', () => {
 
 describe('volumes', () => {
   /** One in use, one with a name, one with options, one without a name. */
-  function stocked(): { readonly bench: Bench; readonly anonymous: string } {
+  function stocked(): { readonly bench: EngineHarness; readonly anonymous: string } {
     const bench = running();
     const create = (body: object) =>
       JSON.parse(bench.send('manager1', 'POST', '/volumes/create', body).text).Name;
@@ -198,7 +198,7 @@ test('docker system df counts objects and their users', () => {
     Volumes: [{ Name: 'data' }, { Name: 'named' }],
     BuildCache: [],
   });
-  expect(refusal(bench.send('manager1', 'GET', '/system/df?type=x'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/system/df?type=x'))).toEqual([
     400,
     'unknown object type: x',
   ]);
@@ -222,7 +222,7 @@ test.each([
     'manager1',
     '/containers/json',
   );
-  const [status, text] = refusal(bench.send('manager1', method, target.replace('/web/', `/${Id}/`)));
+  const [status, text] = statusAndMessage(bench.send('manager1', method, target.replace('/web/', `/${Id}/`)));
   expect(status).toBe(501);
   expect(text).not.toBe('');
 });
@@ -230,5 +230,8 @@ test.each([
 test('no plugin is installed', () => {
   const bench = running();
   expect(bench.get('manager1', '/plugins')).toEqual([]);
-  expect(refusal(bench.send('manager1', 'GET', '/plugins/x/json'))).toEqual([404, 'plugin "x" not found']);
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/plugins/x/json'))).toEqual([
+    404,
+    'plugin "x" not found',
+  ]);
 });

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { routes } from '../../src/engine/routes.ts';
 import type { Kind } from '../../src/model/objects.ts';
-import { Bench, drive } from './drive.ts';
+import { drive, EngineHarness } from './drive.ts';
 
 const service = {
   Name: 'web',
@@ -164,14 +164,14 @@ const request = fc.record({
 const kinds: readonly Kind[] = ['cluster', 'config', 'network', 'node', 'secret', 'service', 'volume'];
 
 /** All user-supplied specs, without the state that the swarm derives from them. */
-function specs(bench: Bench): unknown {
+function specs(bench: EngineHarness): unknown {
   const state = bench.swarm.state();
   return kinds.map((kind) => (state?.list(kind) ?? []).map(({ id, spec }) => [id, spec]));
 }
 
 /** One manager, one worker, a machine outside the swarm, a network and a service. */
-function prepare(): Bench {
-  const bench = Bench.bare(1, 2);
+function prepare(): EngineHarness {
+  const bench = EngineHarness.bare(1, 2);
   const listen = { ListenAddr: '0.0.0.0:2377' };
   expect(bench.send('manager1', 'POST', '/swarm/init', listen).status).toBe(200);
   const { JoinTokens } = bench.get<{ JoinTokens: { Worker: string } }>('manager1', '/swarm');
@@ -227,7 +227,7 @@ test.each([
   ['runs of a job', { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 10_001 } }],
   ['runs of a job at once', { ReplicatedJob: { MaxConcurrent: 10_001, TotalCompletions: 1 } }],
 ])('a service beyond the task limit is rejected: too many %s', (_, Mode) => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   const { status, text } = bench.send('manager1', 'POST', '/services/create', { ...plain, Mode });
   expect([status, text]).toEqual([
     400,

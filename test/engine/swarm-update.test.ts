@@ -3,18 +3,18 @@
 
 import { expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
-import { Bench, refusal } from './drive.ts';
+import { EngineHarness, statusAndMessage } from './drive.ts';
 
-function swarm(bench: Bench): api.Swarm {
+function swarm(bench: EngineHarness): api.Swarm {
   return bench.get('manager1', '/swarm');
 }
 
-function update(bench: Bench, spec: unknown) {
+function update(bench: EngineHarness, spec: unknown) {
   return bench.send('manager1', 'POST', `/swarm/update?version=${swarm(bench).Version.Index}`, spec);
 }
 
 test('omitted fields become zero, not the default', () => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   expect(update(bench, { Raft: { SnapshotInterval: 7 } }).status).toBe(200);
   expect(swarm(bench).Spec).toEqual({
     Name: 'default',
@@ -33,16 +33,16 @@ test('omitted fields become zero, not the default', () => {
 });
 
 test('a given period is validated', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const answer = update(bench, { CAConfig: { NodeCertExpiry: 3_599_999_999_999 } });
-  expect(refusal(answer)).toEqual([
+  expect(statusAndMessage(answer)).toEqual([
     400,
     'rpc error: code = InvalidArgument desc = minimum certificate expiry time is: 1h0m0s',
   ]);
 });
 
 test('a custom root CA is applied once, and neither it nor a task log driver is returned', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const { Spec, JoinTokens } = swarm(bench);
   const root = '-----BEGIN CERTIFICATE-----\nAA\n-----END CERTIFICATE-----\n';
   const CAConfig = { ...Spec.CAConfig, SigningCACert: root, SigningCAKey: root };

@@ -4,30 +4,30 @@
 import { describe, expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
-import { addressesAreOnRecord } from '../../src/invariants/addresses-are-on-record.ts';
-import { agentsStopWhenTold } from '../../src/invariants/agents-stop-when-told.ts';
-import { campaignsInTime } from '../../src/invariants/campaigns-in-time.ts';
-import { candidatesAreMembers } from '../../src/invariants/candidates-are-members.ts';
-import { demotionsLeaveAMajority } from '../../src/invariants/demotions-leave-a-majority.ts';
-import { handedObjectsStay } from '../../src/invariants/handed-objects-stay.ts';
-import { heartbeatsCommitWhatIsThere } from '../../src/invariants/heartbeats-commit-what-is-there.ts';
-import { History } from '../../src/invariants/history.ts';
-import type { Invariant } from '../../src/invariants/invariant.ts';
-import { leadersAreAnnouncedOnce } from '../../src/invariants/leaders-are-announced-once.ts';
-import { leadersHearAMajority } from '../../src/invariants/leaders-hear-a-majority.ts';
-import { leadersPropose } from '../../src/invariants/leaders-propose.ts';
-import { leasesHold } from '../../src/invariants/leases-hold.ts';
-import { matchesAreDurable } from '../../src/invariants/matches-are-durable.ts';
-import { membersChangeOneByOne } from '../../src/invariants/members-change-one-by-one.ts';
-import { membersFollowTheLog } from '../../src/invariants/members-follow-the-log.ts';
-import { noMajorityNoHistory } from '../../src/invariants/no-majority-no-history.ts';
-import { progressInBounds } from '../../src/invariants/progress-in-bounds.ts';
-import { promisesAreSavedFirst } from '../../src/invariants/promises-are-saved-first.ts';
-import { removedMembersStayOut } from '../../src/invariants/removed-members-stay-out.ts';
-import { sessionsAreSingle } from '../../src/invariants/sessions-are-single.ts';
-import { silenceEndsSessions } from '../../src/invariants/silence-ends-sessions.ts';
-import { snapshotsAreTrue } from '../../src/invariants/snapshots-are-true.ts';
-import { transfersEnd } from '../../src/invariants/transfers-end.ts';
+import { containerStops } from '../../src/invariants/agent/container-stops.ts';
+import { History } from '../../src/invariants/harness/history.ts';
+import type { Invariant } from '../../src/invariants/harness/invariant.ts';
+import { messageImmutability } from '../../src/invariants/harness/message-immutability.ts';
+import { demotionQuorum } from '../../src/invariants/membership/demotion-quorum.ts';
+import { heartbeatTimeout } from '../../src/invariants/membership/heartbeat-timeout.ts';
+import { membersMatchLog } from '../../src/invariants/membership/members-match-log.ts';
+import { removedMembers } from '../../src/invariants/membership/removed-members.ts';
+import { singleServerChanges } from '../../src/invariants/membership/single-server-changes.ts';
+import { uniqueSessions } from '../../src/invariants/membership/unique-sessions.ts';
+import { candidateMembership } from '../../src/invariants/raft/candidate-membership.ts';
+import { checkQuorum } from '../../src/invariants/raft/check-quorum.ts';
+import { electionTimeout } from '../../src/invariants/raft/election-timeout.ts';
+import { heartbeatCommitIndex } from '../../src/invariants/raft/heartbeat-commit-index.ts';
+import { leaderAnnouncement } from '../../src/invariants/raft/leader-announcement.ts';
+import { leaderLease } from '../../src/invariants/raft/leader-lease.ts';
+import { leaderProposals } from '../../src/invariants/raft/leader-proposals.ts';
+import { leadershipTransfer } from '../../src/invariants/raft/leadership-transfer.ts';
+import { matchIndexDurability } from '../../src/invariants/raft/match-index-durability.ts';
+import { noCommitWithoutQuorum } from '../../src/invariants/raft/no-commit-without-quorum.ts';
+import { persistBeforeSend } from '../../src/invariants/raft/persist-before-send.ts';
+import { progressBounds } from '../../src/invariants/raft/progress-bounds.ts';
+import { snapshotContents } from '../../src/invariants/raft/snapshot-contents.ts';
+import { allocatorMatchesStore } from '../../src/invariants/scheduling/allocator-matches-store.ts';
 import { memberRemoval } from '../../src/manager/membership/join.ts';
 import type { ManagerState } from '../../src/manager/state.ts';
 import { minute, second } from '../../src/model/duration.ts';
@@ -64,7 +64,7 @@ function isolate(swarm: Swarm, host: string): void {
 
 const cases: readonly Tampering[] = [
   {
-    invariant: addressesAreOnRecord,
+    invariant: allocatorMatchesStore,
     by: 'a port that is held for a service without ports',
     tamper(swarm) {
       const { allocator } = defined(managerOf(swarm, 'manager1').leadership?.reactors);
@@ -75,7 +75,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: promisesAreSavedFirst,
+    invariant: persistBeforeSend,
     by: 'a vote that was not saved',
     tamper(swarm) {
       const { raft } = managerOf(swarm, 'manager2');
@@ -85,7 +85,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: promisesAreSavedFirst,
+    invariant: persistBeforeSend,
     by: 'an entry that was not saved',
     tamper(swarm) {
       const { raft } = managerOf(swarm, 'manager2');
@@ -96,7 +96,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: promisesAreSavedFirst,
+    invariant: persistBeforeSend,
     by: 'a term that was not saved',
     tamper(swarm) {
       const { raft } = managerOf(swarm, 'manager2');
@@ -106,14 +106,14 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: matchesAreDurable,
+    invariant: matchIndexDurability,
     by: 'a match index that is too high',
     tamper(swarm) {
       progressOf(swarm).match = 99;
     },
   },
   {
-    invariant: progressInBounds,
+    invariant: progressBounds,
     by: 'a next index that is not above the match index',
     tamper(swarm) {
       const progress = progressOf(swarm);
@@ -121,7 +121,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: heartbeatsCommitWhatIsThere,
+    invariant: heartbeatCommitIndex,
     by: 'a heartbeat that commits more than is known to match',
     tamper(swarm) {
       const { id: from, term, log } = managerOf(swarm, 'manager1').raft;
@@ -131,7 +131,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: membersChangeOneByOne,
+    invariant: singleServerChanges,
     by: 'two changes at once',
     tamper(swarm) {
       const { log, term, id } = managerOf(swarm, 'manager3').raft;
@@ -141,7 +141,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: membersFollowTheLog,
+    invariant: membersMatchLog,
     by: 'a member that is not in the list',
     tamper(swarm) {
       managerOf(swarm, 'manager3').members.delete(managerOf(swarm, 'manager2').raft.id);
@@ -149,7 +149,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: membersFollowTheLog,
+    invariant: membersMatchLog,
     by: 'a configuration that never existed',
     tamper(swarm) {
       const { raft } = managerOf(swarm, 'manager3');
@@ -157,7 +157,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: leadersHearAMajority,
+    invariant: checkQuorum,
     by: 'a leader that counts silent members as active',
     tamper(swarm) {
       isolate(swarm, 'manager1');
@@ -168,7 +168,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: transfersEnd,
+    invariant: leadershipTransfer,
     by: 'an entry appended during a transfer',
     tamper(swarm) {
       isolate(swarm, 'manager1');
@@ -178,7 +178,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: transfersEnd,
+    invariant: leadershipTransfer,
     by: 'a transfer that never times out',
     tamper(swarm) {
       isolate(swarm, 'manager1');
@@ -191,7 +191,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: snapshotsAreTrue,
+    invariant: snapshotContents,
     by: 'a snapshot with the wrong term',
     tamper(swarm) {
       const { raft, store, members } = managerOf(swarm, 'manager1');
@@ -203,7 +203,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: snapshotsAreTrue,
+    invariant: snapshotContents,
     by: 'a snapshot with the wrong state',
     tamper(swarm) {
       const { raft, store, members } = managerOf(swarm, 'manager1');
@@ -218,7 +218,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: campaignsInTime,
+    invariant: electionTimeout,
     by: 'a campaign that comes too early',
     tamper(swarm) {
       isolate(swarm, 'manager3');
@@ -226,7 +226,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: campaignsInTime,
+    invariant: electionTimeout,
     by: 'a campaign that never starts',
     tamper(swarm) {
       isolate(swarm, 'manager3');
@@ -235,7 +235,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: candidatesAreMembers,
+    invariant: candidateMembership,
     by: 'a candidate that is not a member',
     tamper(swarm) {
       const { raft } = managerOf(swarm, 'manager3');
@@ -245,14 +245,14 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: leadersPropose,
+    invariant: leaderProposals,
     by: 'an entry proposed by another member',
     tamper(swarm) {
       insertEntry(swarm, managerOf(swarm, 'manager2'), []);
     },
   },
   {
-    invariant: leadersAreAnnouncedOnce,
+    invariant: leaderAnnouncement,
     by: 'a follower that acts as leader',
     tamper(swarm) {
       const manager = managerOf(swarm, 'manager2');
@@ -262,7 +262,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: demotionsLeaveAMajority,
+    invariant: demotionQuorum,
     by: 'a demotion while the others are silent',
     tamper(swarm) {
       const leader = managerOf(swarm, 'manager1');
@@ -274,20 +274,20 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: noMajorityNoHistory,
+    invariant: noCommitWithoutQuorum,
     by: 'a manager that commits alone',
     tamper(swarm) {
       isolate(swarm, 'manager1');
       swarm.fault({ kind: 'crash', host: 'manager2' });
       const spec = serviceSpec({ name: 'web', image: 'nginx' });
-      swarm.type('manager1', { kind: 'node.call', call: { method: 'service.create', spec } });
+      swarm.sendCommand('manager1', { kind: 'node.call', call: { method: 'service.create', spec } });
       swarm.advance(3 * minute);
       const { log } = managerOf(swarm, 'manager1').raft;
       log.committed = lastIndex(log);
     },
   },
   {
-    invariant: silenceEndsSessions,
+    invariant: heartbeatTimeout,
     by: 'a node that the dispatcher has lost track of',
     tamper(swarm) {
       const { leadership } = managerOf(swarm, 'manager1');
@@ -295,7 +295,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: silenceEndsSessions,
+    invariant: heartbeatTimeout,
     by: 'a node marked down right after a heartbeat',
     tamper(swarm) {
       const leadership = defined(managerOf(swarm, 'manager1').leadership);
@@ -306,7 +306,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: sessionsAreSingle,
+    invariant: uniqueSessions,
     by: 'one session shared by two nodes',
     tamper(swarm) {
       const nodes = defined(managerOf(swarm, 'manager1').leadership?.reactors).dispatcher.nodes;
@@ -320,7 +320,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: handedObjectsStay,
+    invariant: messageImmutability,
     by: 'receivers that modify their messages',
     tamper(swarm) {
       swarm.watch({ handled: ({ body }) => Object.assign(body, { read: true }) });
@@ -330,7 +330,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: agentsStopWhenTold,
+    invariant: containerStops,
     by: 'an agent that stops a container by itself',
     tamper(swarm) {
       new Client(swarm, 'manager1').createService(serviceSpec({ name: 'web', image: 'nginx', replicas: 3 }));
@@ -357,7 +357,7 @@ function standaloneChecks(swarm: Swarm, invariant: Invariant) {
   return { checks, result };
 }
 
-describe(leasesHold.name, () => {
+describe(leaderLease.name, () => {
   test.each([
     ['a live leader', { leader: 7, electionElapsed: 3 }, false, true],
     ['no leader', { leader: 0, electionElapsed: 3 }, false, false],
@@ -368,15 +368,18 @@ describe(leasesHold.name, () => {
     assembleSwarm(swarm);
     const manager = managerOf(swarm, 'manager1');
     const { id: to, term } = manager.raft;
-    const { checks, result } = standaloneChecks(swarm, leasesHold);
+    const { checks, result } = standaloneChecks(swarm, leaderLease);
     const asks = { kind: 'vote', preVote: false, lastIndex: 1, lastTerm: 1 } as const;
     const request = { ...asks, from: 8, to, term, transfer };
-    checks.asked?.({ host: 'manager1', request, term: term - 1, vote: 0, leader, electionElapsed }, manager);
+    checks.voteDecided?.(
+      { host: 'manager1', request, term: term - 1, vote: 0, leader, electionElapsed },
+      manager,
+    );
     expect(result.broken).toBe(broken);
   });
 });
 
-test(removedMembersStayOut.name, () => {
+test(removedMembers.name, () => {
   const swarm = Swarm.create('removed', ordinaryCluster(1, 0));
   assembleSwarm(swarm);
   const manager = managerOf(swarm, 'manager1');
@@ -384,7 +387,7 @@ test(removedMembersStayOut.name, () => {
   const { baseIndex, applied, committed } = log;
   const last = { lastIndex: lastIndex(log), lastTerm: term };
   const now = { term, vote, role, leader, transferTarget, baseIndex, applied, committed, ...last };
-  const { checks, result } = standaloneChecks(swarm, removedMembersStayOut);
+  const { checks, result } = standaloneChecks(swarm, removedMembers);
   const sight = { host: 'manager1', manager, now: { ...now, configuration } };
   const savedBefore = { term, vote, ...last };
   const message = { kind: 'heartbeat', from: 8, to: id, term, commit: 0, context: '' } as const;

@@ -4,20 +4,20 @@
 import { describe, expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
-import { commitsAreAgreed } from '../../src/invariants/commits-are-agreed.ts';
-import { commitsNeedAQuorum } from '../../src/invariants/commits-need-a-quorum.ts';
-import { equalStates } from '../../src/invariants/equal-states.ts';
-import { History } from '../../src/invariants/history.ts';
-import { indexesInOrder } from '../../src/invariants/indexes-in-order.ts';
-import { BrokenInvariant } from '../../src/invariants/invariant.ts';
-import { leaderAppendsOnly } from '../../src/invariants/leader-appends-only.ts';
-import { leaderCompleteness } from '../../src/invariants/leader-completeness.ts';
-import { logMatching } from '../../src/invariants/log-matching.ts';
-import { oneLeaderPerTerm } from '../../src/invariants/one-leader-per-term.ts';
-import { oneVotePerTerm } from '../../src/invariants/one-vote-per-term.ts';
-import { probesAreAnswered } from '../../src/invariants/probes-are-answered.ts';
-import { promisesSurviveRestarts } from '../../src/invariants/promises-survive-restarts.ts';
-import { watchInvariants } from '../../src/invariants/watch.ts';
+import { History } from '../../src/invariants/harness/history.ts';
+import { BrokenInvariant } from '../../src/invariants/harness/invariant.ts';
+import { watchInvariants } from '../../src/invariants/harness/watch.ts';
+import { commitAgreement } from '../../src/invariants/raft/commit-agreement.ts';
+import { commitQuorum } from '../../src/invariants/raft/commit-quorum.ts';
+import { indexOrder } from '../../src/invariants/raft/index-order.ts';
+import { leaderAppendOnly } from '../../src/invariants/raft/leader-append-only.ts';
+import { leaderCompleteness } from '../../src/invariants/raft/leader-completeness.ts';
+import { logMatching } from '../../src/invariants/raft/log-matching.ts';
+import { oneLeaderPerTerm } from '../../src/invariants/raft/one-leader-per-term.ts';
+import { oneVotePerTerm } from '../../src/invariants/raft/one-vote-per-term.ts';
+import { probeFlowControl } from '../../src/invariants/raft/probe-flow-control.ts';
+import { restartDurability } from '../../src/invariants/raft/restart-durability.ts';
+import { storeEquality } from '../../src/invariants/raft/store-equality.ts';
 import { second } from '../../src/model/duration.ts';
 import { lastIndex, lastTerm } from '../../src/raft/index.ts';
 import { apply } from '../../src/store/store.ts';
@@ -88,14 +88,14 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: indexesInOrder,
+    invariant: indexOrder,
     by: 'a commit index that goes back',
     tamper(swarm) {
       managerOf(swarm, 'manager1').raft.log.committed -= 1;
     },
   },
   {
-    invariant: indexesInOrder,
+    invariant: indexOrder,
     by: 'a vote that changes within its term',
     tamper(swarm) {
       const { raft } = managerOf(swarm, 'manager2');
@@ -124,26 +124,26 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: leaderAppendsOnly,
+    invariant: leaderAppendOnly,
     by: 'a leader that drops an entry',
     tamper(swarm) {
       managerOf(swarm, 'manager1').raft.log.entries.length -= 1;
     },
   },
   {
-    invariant: commitsNeedAQuorum,
+    invariant: commitQuorum,
     by: 'a leader that commits an entry that only it has',
     tamper(swarm) {
       swarm.fault({ kind: 'cut', from: ['manager1'], to: ['manager2', 'manager3'] });
       const spec = serviceSpec({ name: 'web', image: 'nginx' });
-      swarm.type('manager1', { kind: 'node.call', call: { method: 'service.create', spec } });
+      swarm.sendCommand('manager1', { kind: 'node.call', call: { method: 'service.create', spec } });
       swarm.advance(second / 10);
       const { log } = managerOf(swarm, 'manager1').raft;
       log.committed = lastIndex(log);
     },
   },
   {
-    invariant: commitsAreAgreed,
+    invariant: commitAgreement,
     by: 'a follower that commits a different entry',
     tamper(swarm) {
       forgeEntry(swarm, true);
@@ -152,7 +152,7 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: equalStates,
+    invariant: storeEquality,
     by: 'a modified store',
     tamper(swarm) {
       const { store } = managerOf(swarm, 'manager3');
@@ -167,7 +167,7 @@ const cases: readonly Tampering[] = [
 
 breakEach(cases, 3 * second);
 
-describe(promisesSurviveRestarts.name, () => {
+describe(restartDurability.name, () => {
   test.each([
     ['a term', { term: 9 }, true],
     ['a vote', { vote: 7 }, true],
@@ -182,7 +182,7 @@ describe(promisesSurviveRestarts.name, () => {
     const { baseIndex, applied, committed } = log;
     const last = { lastIndex: lastIndex(log), lastTerm: lastTerm(log) };
     let found = false;
-    const checks = promisesSurviveRestarts.watch(
+    const checks = restartDurability.watch(
       (condition) => {
         found ||= !condition;
       },
@@ -240,7 +240,7 @@ describe('a manager that is off is probed', () => {
   /** @param before runs before each of 25 changes */
   function change(before: (swarm: Swarm) => void): void {
     const swarm = Swarm.create('s56', ordinaryCluster(3, 0));
-    watchInvariants(swarm, [probesAreAnswered]);
+    watchInvariants(swarm, [probeFlowControl]);
     assembleSwarm(swarm);
     swarm.fault({ kind: 'crash', host: 'manager3' });
     // Appends wait for the leader's disk, and some are resent to manager2. With this seed, both coincide with
@@ -268,6 +268,6 @@ describe('a manager that is off is probed', () => {
     const forget = (swarm: Swarm): void => {
       for (const member of managerOf(swarm, 'manager1').raft.progress) member.paused = false;
     };
-    expect(() => change(forget)).toThrow(probesAreAnswered.name);
+    expect(() => change(forget)).toThrow(probeFlowControl.name);
   });
 });

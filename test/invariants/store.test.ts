@@ -3,26 +3,26 @@
 import { describe, expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
-import { answersAreCommitted } from '../../src/invariants/answers-are-committed.ts';
-import { entriesFit } from '../../src/invariants/entries-fit.ts';
-import { hostPortsAreFree } from '../../src/invariants/host-ports-are-free.ts';
-import { maxReplicasHold } from '../../src/invariants/max-replicas-hold.ts';
-import { namesAreUnique } from '../../src/invariants/names-are-unique.ts';
-import { nodeStatesFollow } from '../../src/invariants/node-states-follow.ts';
-import { nodesComeWithAToken } from '../../src/invariants/nodes-come-with-a-token.ts';
-import { orphansWereAbandoned } from '../../src/invariants/orphans-were-abandoned.ts';
-import { reservationsFit } from '../../src/invariants/reservations-fit.ts';
-import { statusesComeFromAgents } from '../../src/invariants/statuses-come-from-agents.ts';
-import { tasksAreWellFormed } from '../../src/invariants/tasks-are-well-formed.ts';
-import { tasksGoForward } from '../../src/invariants/tasks-go-forward.ts';
-import { tasksGoToOpenNodes } from '../../src/invariants/tasks-go-to-open-nodes.ts';
-import { tasksGoWhenEnded } from '../../src/invariants/tasks-go-when-ended.ts';
-import { tasksKeepTheirPlace } from '../../src/invariants/tasks-keep-their-place.ts';
-import { transitionsHaveOwners } from '../../src/invariants/transitions-have-owners.ts';
-import { updatesKeepToTheirParallelism } from '../../src/invariants/updates-keep-to-their-parallelism.ts';
-import { updatesSeeTheNewest } from '../../src/invariants/updates-see-the-newest.ts';
-import { versionsGrow } from '../../src/invariants/versions-grow.ts';
-import { workersHoldNoVote } from '../../src/invariants/workers-hold-no-vote.ts';
+import { statusSource } from '../../src/invariants/agent/status-source.ts';
+import { nodeStateTransitions } from '../../src/invariants/membership/node-state-transitions.ts';
+import { validJoinTokens } from '../../src/invariants/membership/valid-join-tokens.ts';
+import { workersAreNotMembers } from '../../src/invariants/membership/workers-are-not-members.ts';
+import { immutableTaskFields } from '../../src/invariants/orchestration/immutable-task-fields.ts';
+import { monotonicTaskStates } from '../../src/invariants/orchestration/monotonic-task-states.ts';
+import { orphanedTasks } from '../../src/invariants/orchestration/orphaned-tasks.ts';
+import { taskDeletion } from '../../src/invariants/orchestration/task-deletion.ts';
+import { taskTransitions } from '../../src/invariants/orchestration/task-transitions.ts';
+import { updateParallelism } from '../../src/invariants/orchestration/update-parallelism.ts';
+import { wellFormedTasks } from '../../src/invariants/orchestration/well-formed-tasks.ts';
+import { acknowledgedWrites } from '../../src/invariants/raft/acknowledged-writes.ts';
+import { entrySizeLimit } from '../../src/invariants/raft/entry-size-limit.ts';
+import { noLostUpdates } from '../../src/invariants/raft/no-lost-updates.ts';
+import { recordVersions } from '../../src/invariants/raft/record-versions.ts';
+import { uniqueNames } from '../../src/invariants/raft/unique-names.ts';
+import { hostPortConflicts } from '../../src/invariants/scheduling/host-port-conflicts.ts';
+import { maxReplicasPerNode } from '../../src/invariants/scheduling/max-replicas-per-node.ts';
+import { resourceReservations } from '../../src/invariants/scheduling/resource-reservations.ts';
+import { schedulableNodes } from '../../src/invariants/scheduling/schedulable-nodes.ts';
 import type { ManagerState } from '../../src/manager/state.ts';
 import type { ManagerCall } from '../../src/model/calls.ts';
 import { emptyPlacement, emptyResources } from '../../src/model/defaults.ts';
@@ -32,7 +32,7 @@ import { TaskState } from '../../src/model/state.ts';
 import { ordinaryCluster } from '../cluster/shape.ts';
 import { makeCluster, makeNode, makeService, type TaskFields } from '../manager/fixtures.ts';
 import { defaultTaskSpec, portConfig } from '../model/specs.ts';
-import { Told } from './told.ts';
+import { CommitFeed } from './commit-feed.ts';
 
 /** A manager that leads its own swarm. */
 function aManager(): ManagerState {
@@ -45,16 +45,16 @@ function aManager(): ManagerState {
 
 const assigned: TaskFields = { id: 't1', nodeId: 'n1', state: TaskState.Assigned };
 
-describe(tasksGoForward.name, () => {
+describe(monotonicTaskStates.name, () => {
   test('the observed state', () => {
-    const feed = new Told(tasksGoForward).tasks(assigned);
+    const feed = new CommitFeed(monotonicTaskStates).tasks(assigned);
     expect(feed.tasks({ ...assigned, state: TaskState.Running }).broken).toBe(false);
     expect(feed.tasks({ ...assigned, state: TaskState.Running }).broken).toBe(false);
     expect(feed.tasks({ ...assigned, state: TaskState.Starting }).broken).toBe(true);
   });
 
   test('the desired state', () => {
-    const feed = new Told(tasksGoForward).tasks({ ...assigned, desiredState: TaskState.Ready });
+    const feed = new CommitFeed(monotonicTaskStates).tasks({ ...assigned, desiredState: TaskState.Ready });
     expect(feed.tasks({ ...assigned, desiredState: TaskState.Shutdown }).broken).toBe(false);
     expect(feed.tasks({ ...assigned, desiredState: TaskState.Running }).broken).toBe(true);
   });
@@ -68,16 +68,16 @@ test.each<[string, Partial<Task>, boolean]>([
   ['another spec', { spec: defaultTaskSpec('redis') }, true],
   ['an equal spec', { spec: defaultTaskSpec('nginx') }, false],
   ['another state', { desiredState: TaskState.Shutdown }, false],
-])(`${tasksKeepTheirPlace.name}: %s`, (_, change, broken) => {
-  const feed = new Told(tasksKeepTheirPlace).tasks({ id: 't1' }).tasks(assigned);
+])(`${immutableTaskFields.name}: %s`, (_, change, broken) => {
+  const feed = new CommitFeed(immutableTaskFields).tasks({ id: 't1' }).tasks(assigned);
   expect(feed.broken).toBe(false);
   expect(feed.tasks({ ...assigned, ...change, state: TaskState.Running }).broken).toBe(broken);
 });
 
-describe(tasksGoWhenEnded.name, () => {
+describe(taskDeletion.name, () => {
   const running: TaskFields = { id: 't1', nodeId: 'n1', serviceId: 's1', slot: 1 };
   const stopping: TaskFields = { ...running, desiredState: TaskState.Remove };
-  const begin = (...tasks: TaskFields[]) => new Told(tasksGoWhenEnded).service(1).tasks(...tasks);
+  const begin = (...tasks: TaskFields[]) => new CommitFeed(taskDeletion).service(1).tasks(...tasks);
 
   test('a running task', () => {
     expect(begin(running).remove('task', 't1').broken).toBe(true);
@@ -108,7 +108,7 @@ describe(tasksGoWhenEnded.name, () => {
   });
 });
 
-describe(updatesKeepToTheirParallelism.name, () => {
+describe(updateParallelism.name, () => {
   const old = (slot: number): TaskFields => ({
     id: `old${slot}`,
     nodeId: 'n1',
@@ -117,13 +117,13 @@ describe(updatesKeepToTheirParallelism.name, () => {
     specVersion: 1,
   });
   /** The updater creates a task for a slot and stops the old one. */
-  const replace = (feed: Told, slot: number, fields: Partial<TaskFields> = {}) => {
+  const replace = (feed: CommitFeed, slot: number, fields: Partial<TaskFields> = {}) => {
     const stopped = { ...old(slot), desiredState: TaskState.Shutdown };
     const fresh = { ...old(slot), id: `new${slot}`, specVersion: 2, state: TaskState.New };
     return feed.tasks({ ...stopped, ...fields }, { ...fresh, nodeId: '', desiredState: TaskState.Ready });
   };
   const begin = () =>
-    new Told(updatesKeepToTheirParallelism)
+    new CommitFeed(updateParallelism)
       .service(1)
       .nodes(makeNode({ id: 'n1' }))
       .tasks(old(1), old(2), old(3));
@@ -153,18 +153,18 @@ describe(updatesKeepToTheirParallelism.name, () => {
   });
 });
 
-describe(reservationsFit.name, () => {
+describe(resourceReservations.name, () => {
   const spec = { ...defaultTaskSpec('nginx'), reservations: { ...emptyResources, nanoCpus: 2e9 } };
   const two: TaskFields[] = ['t1', 't2'].map((id) => ({ ...assigned, id, spec }));
 
   test('a third task of 2 CPUs on 4', () => {
-    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1' })).tasks(...two);
+    const feed = new CommitFeed(resourceReservations).nodes(makeNode({ id: 'n1' })).tasks(...two);
     expect(feed.broken).toBe(false);
     expect(feed.tasks({ ...assigned, id: 't3', spec }).broken).toBe(true);
   });
 
   test('an ended task reserves nothing, but a stopping task still does', () => {
-    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1' })).tasks(...two);
+    const feed = new CommitFeed(resourceReservations).nodes(makeNode({ id: 'n1' })).tasks(...two);
     feed.tasks({ ...assigned, spec, state: TaskState.Failed });
     expect(feed.tasks({ ...assigned, id: 't3', spec }).broken).toBe(false);
     feed.tasks({ ...assigned, id: 't3', spec, desiredState: TaskState.Shutdown });
@@ -172,14 +172,16 @@ describe(reservationsFit.name, () => {
   });
 
   test('a node that shrinks is not a violation by itself', () => {
-    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1' })).tasks(...two);
+    const feed = new CommitFeed(resourceReservations).nodes(makeNode({ id: 'n1' })).tasks(...two);
     expect(feed.nodes(makeNode({ id: 'n1', resources: { nanoCpus: 1e9 } })).broken).toBe(false);
   });
 
   test('generic resources count too', () => {
     const gpus = (value: number) => [{ kind: 'gpu', value }];
     const greedy = { ...defaultTaskSpec('nginx'), reservations: { ...emptyResources, generic: gpus(2) } };
-    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1', resources: { generic: gpus(3) } }));
+    const feed = new CommitFeed(resourceReservations).nodes(
+      makeNode({ id: 'n1', resources: { generic: gpus(3) } }),
+    );
     const holding = { ...assigned, spec: greedy };
     expect(feed.tasks(holding).broken).toBe(false);
     expect(feed.tasks({ ...holding, id: 't2' }).broken).toBe(true);
@@ -187,12 +189,12 @@ describe(reservationsFit.name, () => {
 
   test('memory counts like CPUs', () => {
     const hungry = { ...defaultTaskSpec('nginx'), reservations: { ...emptyResources, memoryBytes: 2 ** 40 } };
-    const feed = new Told(reservationsFit).nodes(makeNode({ id: 'n1' }));
+    const feed = new CommitFeed(resourceReservations).nodes(makeNode({ id: 'n1' }));
     expect(feed.tasks({ ...assigned, spec: hungry }).broken).toBe(true);
   });
 });
 
-describe(hostPortsAreFree.name, () => {
+describe(hostPortConflicts.name, () => {
   const publish = (publishedPort: number, protocol: 'tcp' | 'udp'): Pick<Task, 'endpoint'> => {
     const ports = [portConfig({ targetPort: 80, publishedPort, protocol, publishMode: 'host' })];
     return { endpoint: { spec: { mode: 'vip', ports }, ports, virtualIps: [] } };
@@ -204,19 +206,19 @@ describe(hostPortsAreFree.name, () => {
     ['another port', publish(81, 'tcp'), false],
     ['a port of the node’s own choice', publish(0, 'tcp'), false],
   ])('%s', (_, endpoint, broken) => {
-    const feed = new Told(hostPortsAreFree).tasks({ ...assigned, ...publish(80, 'tcp') });
+    const feed = new CommitFeed(hostPortConflicts).tasks({ ...assigned, ...publish(80, 'tcp') });
     expect(feed.tasks({ ...assigned, id: 't2', ...endpoint }).broken).toBe(broken);
   });
 });
 
-test(maxReplicasHold.name, () => {
+test(maxReplicasPerNode.name, () => {
   const spec = { ...defaultTaskSpec('nginx'), placement: { ...emptyPlacement, maxReplicas: 1 } };
   const task: TaskFields = { ...assigned, spec, serviceId: 's1' };
-  const feed = new Told(maxReplicasHold).tasks(task);
+  const feed = new CommitFeed(maxReplicasPerNode).tasks(task);
   expect(feed.tasks({ ...task, id: 't2', nodeId: 'n2' }).broken).toBe(false);
   expect(feed.tasks({ ...task, id: 't3', serviceId: 's2' }).broken).toBe(false);
   expect(feed.tasks({ ...task, id: 't4' }).broken).toBe(true);
-  const leaving = new Told(maxReplicasHold).tasks({ ...task, desiredState: TaskState.Shutdown });
+  const leaving = new CommitFeed(maxReplicasPerNode).tasks({ ...task, desiredState: TaskState.Shutdown });
   expect(leaving.tasks({ ...task, id: 't2' }).broken).toBe(false);
 });
 
@@ -228,59 +230,59 @@ test.each([
   ['down', 'ready', false],
   ['down', 'unknown', true],
   ['ready', 'disconnected', true],
-] as const)(`${nodeStatesFollow.name}: from %s to %s`, (from, to, broken) => {
-  const feed = new Told(nodeStatesFollow).nodes(makeNode({ id: 'n1', state: from }));
+] as const)(`${nodeStateTransitions.name}: from %s to %s`, (from, to, broken) => {
+  const feed = new CommitFeed(nodeStateTransitions).nodes(makeNode({ id: 'n1', state: from }));
   expect(feed.nodes(makeNode({ id: 'n1', state: to })).broken).toBe(broken);
 });
 
-test(versionsGrow.name, () => {
-  const feed = new Told(versionsGrow).service(0);
+test(recordVersions.name, () => {
+  const feed = new CommitFeed(recordVersions).service(0);
   expect(feed.broken).toBe(false);
   expect(feed.service(1).broken).toBe(false);
   expect(feed.service(1).broken).toBe(true);
   expect(feed.service(0).broken).toBe(true);
   expect(feed.service(5).broken).toBe(true);
   // One transaction may write twice.
-  expect(new Told(versionsGrow).tasks(assigned, { ...assigned, slot: 2 }).broken).toBe(false);
+  expect(new CommitFeed(recordVersions).tasks(assigned, { ...assigned, slot: 2 }).broken).toBe(false);
 });
 
-test(answersAreCommitted.name, () => {
-  const feed = new Told(answersAreCommitted).service(0);
+test(acknowledgedWrites.name, () => {
+  const feed = new CommitFeed(acknowledgedWrites).service(0);
   expect(feed.answer('s1').broken).toBe(false);
   expect(feed.answer('s2').broken).toBe(true);
 });
 
-test(updatesSeeTheNewest.name, () => {
-  const feed = new Told(updatesSeeTheNewest).service(0);
+test(noLostUpdates.name, () => {
+  const feed = new CommitFeed(noLostUpdates).service(0);
   expect(feed.service(1).broken).toBe(false);
   // Entry 2 wrote it.
   expect(feed.service(1).broken).toBe(true);
 });
 
-test(namesAreUnique.name, () => {
-  const feed = new Told(namesAreUnique).service(0, 's1', 'web').service(1, 's2', 'db');
+test(uniqueNames.name, () => {
+  const feed = new CommitFeed(uniqueNames).service(0, 's1', 'web').service(1, 's2', 'db');
   expect(feed.broken).toBe(false);
   const after = {
     ...makeService({ id: 's3', name: 'WEB' }),
     meta: { version: 2, createdAt: 0, updatedAt: 0 },
   };
   expect(feed.events({ action: 'create', kind: 'service', id: 's3', after }).broken).toBe(true);
-  expect(new Told(namesAreUnique).service(0, 's1', 'web').remove('service', 's1').broken).toBe(false);
-  const again = new Told(namesAreUnique).service(0, 's1', 'web').remove('service', 's1');
+  expect(new CommitFeed(uniqueNames).service(0, 's1', 'web').remove('service', 's1').broken).toBe(false);
+  const again = new CommitFeed(uniqueNames).service(0, 's1', 'web').remove('service', 's1');
   expect(again.service(2, 's2', 'web').broken).toBe(false);
   expect(again.service(3, 's1', 'log').broken).toBe(true);
 });
 
-test(entriesFit.name, () => {
-  const feed = new Told(entriesFit);
+test(entrySizeLimit.name, () => {
+  const feed = new CommitFeed(entrySizeLimit);
   feed.bytes = 1_572_864;
   expect(feed.service(0).broken).toBe(false);
   feed.bytes += 1;
   expect(feed.service(1).broken).toBe(true);
 });
 
-test(workersHoldNoVote.name, () => {
-  const feed = new Told(workersHoldNoVote).nodes(makeNode({ id: 'n1', role: 'manager' }));
+test(workersAreNotMembers.name, () => {
+  const feed = new CommitFeed(workersAreNotMembers).nodes(makeNode({ id: 'n1', role: 'manager' }));
   feed.members.set(1, { raftId: 1, nodeId: 'n1', host: 'manager1', addr: '10.0.0.1:2377' });
   expect(feed.nodes(makeNode({ id: 'n1', role: 'worker' })).broken).toBe(true);
   feed.members.clear();
@@ -288,11 +290,11 @@ test(workersHoldNoVote.name, () => {
   expect(feed.nodes(makeNode({ id: 'n1', role: 'worker' })).broken).toBe(false);
 });
 
-describe(nodesComeWithAToken.name, () => {
+describe(validJoinTokens.name, () => {
   const cluster = { ...makeCluster(), joinTokens: { worker: 'W', manager: 'M' } };
 
   test('no token, and the token of another role', () => {
-    const feed = new Told(nodesComeWithAToken).cluster(cluster);
+    const feed = new CommitFeed(validJoinTokens).cluster(cluster);
     expect(feed.nodes(makeNode({ id: 'n1' })).broken).toBe(true);
     const call = { method: 'swarm.join', id: 1, hostname: 'n2', addr: '', availability: 'active' } as const;
     feed.call({ ...call, token: 'W' }, aManager());
@@ -301,7 +303,7 @@ describe(nodesComeWithAToken.name, () => {
   });
 
   test('the first manager, and one that was removed', () => {
-    const feed = new Told(nodesComeWithAToken).cluster(cluster);
+    const feed = new CommitFeed(validJoinTokens).cluster(cluster);
     feed.members.set(1, { raftId: 1, nodeId: 'n1', host: 'manager1', addr: '10.0.0.1:2377' });
     expect(feed.nodes(makeNode({ id: 'n1', role: 'manager' })).broken).toBe(false);
     feed.cluster({ ...cluster, blacklist: ['n1'] }).remove('node', 'n1');
@@ -315,25 +317,25 @@ test.each([
   ['ready', 'pause', true],
   ['unknown', 'active', true],
   ['down', 'active', true],
-] as const)(`${tasksGoToOpenNodes.name}: %s and %s`, (state, availability, broken) => {
+] as const)(`${schedulableNodes.name}: %s and %s`, (state, availability, broken) => {
   const manager = aManager();
   const scheduler = manager.leadership?.reactors?.scheduler;
   if (scheduler === undefined) throw new Error('it leads');
   scheduler.pass = { jobs: [], decisions: undefined, done: 0 };
-  const feed = new Told(tasksGoToOpenNodes).nodes(makeNode({ id: 'n1', state, availability }));
+  const feed = new CommitFeed(schedulableNodes).nodes(makeNode({ id: 'n1', state, availability }));
   expect(feed.leader(manager).tasks(assigned).broken).toBe(broken);
 });
 
-describe(orphansWereAbandoned.name, () => {
+describe(orphanedTasks.name, () => {
   const orphaned: TaskFields = { ...assigned, state: TaskState.Orphaned };
 
   test('a node that is deleted', () => {
-    const feed = new Told(orphansWereAbandoned).nodes(makeNode({ id: 'n1' })).tasks(assigned);
+    const feed = new CommitFeed(orphanedTasks).nodes(makeNode({ id: 'n1' })).tasks(assigned);
     expect(feed.remove('node', 'n1').tasks(orphaned).broken).toBe(false);
   });
 
   test('a node that still exists', () => {
-    const feed = new Told(orphansWereAbandoned).nodes(makeNode({ id: 'n1' })).tasks(assigned);
+    const feed = new CommitFeed(orphanedTasks).nodes(makeNode({ id: 'n1' })).tasks(assigned);
     expect(feed.tasks(orphaned).broken).toBe(true);
   });
 
@@ -342,14 +344,14 @@ describe(orphansWereAbandoned.name, () => {
     ['less than a day', 23 * hour, 1, true],
     ['a day under two leaders', 24 * hour, 2, true],
   ])('a node that is down for %s', (_, time, term, broken) => {
-    const feed = new Told(orphansWereAbandoned).nodes(makeNode({ id: 'n1', state: 'down' })).tasks(assigned);
+    const feed = new CommitFeed(orphanedTasks).nodes(makeNode({ id: 'n1', state: 'down' })).tasks(assigned);
     feed.now = time;
     feed.term = term;
     expect(feed.tasks(orphaned).broken).toBe(broken);
   });
 });
 
-test(statusesComeFromAgents.name, () => {
+test(statusSource.name, () => {
   const manager = aManager();
   const nodeId = manager.self.nodeId;
   const sessionId = manager.leadership?.reactors?.dispatcher.nodes.get(nodeId)?.session?.id ?? '';
@@ -364,7 +366,7 @@ test(statusesComeFromAgents.name, () => {
     state: TaskState.Running,
     status: { appliedAt: timestamp, timestamp },
   });
-  const feed = new Told(statusesComeFromAgents).tasks(task);
+  const feed = new CommitFeed(statusSource).tasks(task);
   expect(feed.call(report(sessionId, 1), manager).tasks(running(1)).broken).toBe(false);
   expect(feed.tasks(running(2)).broken).toBe(true);
   expect(feed.call(report('another', 3), manager).tasks(running(3)).broken).toBe(true);
@@ -378,11 +380,11 @@ test.each<[string, TaskFields, boolean]>([
   ['a failed task without a node', { id: 't1', serviceId: 's1', state: TaskState.Failed }, true],
   ['one that was given up while it waited', { id: 't1', serviceId: 's1', state: TaskState.Shutdown }, false],
   ['one that is removed', { id: 't1', serviceId: 's1', nodeId: 'n1', state: TaskState.Remove }, true],
-])(`${tasksAreWellFormed.name}: %s`, (_, task, broken) => {
-  expect(new Told(tasksAreWellFormed).service(0).tasks(task).broken).toBe(broken);
+])(`${wellFormedTasks.name}: %s`, (_, task, broken) => {
+  expect(new CommitFeed(wellFormedTasks).service(0).tasks(task).broken).toBe(broken);
 });
 
-describe(transitionsHaveOwners.name, () => {
+describe(taskTransitions.name, () => {
   const of = (state: TaskState, message: string, err = '', appliedAt?: number): TaskFields => ({
     id: 't1',
     nodeId: state >= TaskState.Assigned ? 'n1' : '',
@@ -426,7 +428,7 @@ describe(transitionsHaveOwners.name, () => {
     ],
     ['runs again', [start, wait, place, run, of(Complete, 'finished', '', 2)], of(Failed, '', 'no', 3), true],
   ])('a task %s', (_, before, last, broken) => {
-    const feed = new Told(transitionsHaveOwners).nodes(makeNode({ id: 'n1' }));
+    const feed = new CommitFeed(taskTransitions).nodes(makeNode({ id: 'n1' }));
     for (const task of before) feed.tasks(task);
     if (feed.broken && before[0] === start) throw new Error('the way there is legal');
     expect(feed.tasks(last).broken).toBe(broken);
@@ -434,10 +436,10 @@ describe(transitionsHaveOwners.name, () => {
 
   test('a task is orphaned with its node', () => {
     const lost = of(TaskState.Orphaned, 'Task belonged to a node that has been deleted');
-    const feed = new Told(transitionsHaveOwners).nodes(makeNode({ id: 'n1' }));
+    const feed = new CommitFeed(taskTransitions).nodes(makeNode({ id: 'n1' }));
     for (const task of [start, wait, place, run]) feed.tasks(task);
     expect(feed.remove('node', 'n1').tasks(lost).broken).toBe(false);
-    const there = new Told(transitionsHaveOwners).nodes(makeNode({ id: 'n1' })).tasks(start, wait, place);
+    const there = new CommitFeed(taskTransitions).nodes(makeNode({ id: 'n1' })).tasks(start, wait, place);
     expect(there.tasks(lost).broken).toBe(true);
   });
 });

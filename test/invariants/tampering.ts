@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
-import { BrokenInvariant, type Invariant } from '../../src/invariants/invariant.ts';
-import { watchInvariants } from '../../src/invariants/watch.ts';
+import { BrokenInvariant, type Invariant } from '../../src/invariants/harness/invariant.ts';
+import { watchInvariants } from '../../src/invariants/harness/watch.ts';
 import type { RaftMessage } from '../../src/manager/peer.ts';
 import type { ManagerState } from '../../src/manager/state.ts';
 import { second } from '../../src/model/duration.ts';

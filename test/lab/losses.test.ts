@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { retryWays } from '../../src/cluster/retries.ts';
+import { retryPolicies } from '../../src/cluster/retries.ts';
 import type { ImageScript } from '../../src/lab/image.ts';
 import type { Lab } from '../../src/lab/lab.ts';
 import type { ServiceOptions } from '../../src/lab/options.ts';
@@ -121,7 +121,7 @@ const balancerRows = [...readFileSync('docs/requests.md', 'utf8').matchAll(balan
 );
 
 test('there are rows for every kind of retries', () => {
-  expect(balancerRows.length).toBe(2 * retryWays.length);
+  expect(balancerRows.length).toBe(2 * retryPolicies.length);
 });
 
 test.each(balancerRows)(
@@ -131,7 +131,7 @@ test.each(balancerRows)(
       publish(lab, 3, backends === 'in host mode' ? '8080:80/tcp/host' : '8080:80');
       lab.loadBalancer('lb', {
         backends: ['worker1:8080', 'worker2:8080', 'worker3:8080'],
-        retries: retryWays.find((way) => way === retries) ?? 'same',
+        retries: retryPolicies.find((way) => way === retries) ?? 'same',
       });
       const traffic = lab.traffic({ to: 'lb', perSecond: 20, timeout: '5s' });
       lab.wait('3s');

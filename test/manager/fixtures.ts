@@ -15,11 +15,11 @@ import { TaskState } from '../../src/model/state.ts';
 import { clusterSpec, defaultTaskSpec, type ServiceRequest, serviceSpec } from '../model/specs.ts';
 
 /** A record before the store has given it `meta`. */
-export type Fresh<K extends Kind> = Omit<Records[K], 'meta'>;
+export type NewRecord<K extends Kind> = Omit<Records[K], 'meta'>;
 
 const gibibyte = 1024 ** 3;
 
-export interface NodeFields extends Partial<Omit<Fresh<'node'>, 'spec' | 'status'>> {
+export interface NodeFields extends Partial<Omit<NewRecord<'node'>, 'spec' | 'status'>> {
   readonly id: string;
   /** Default: the ID. */
   readonly hostname?: string;
@@ -33,7 +33,7 @@ export interface NodeFields extends Partial<Omit<Fresh<'node'>, 'spec' | 'status
 }
 
 /** A ready, active linux/x86_64 worker with 4 CPUs and 8 GiB. `role` sets the desired and the actual role. */
-export function makeNode(fields: NodeFields): Fresh<'node'> {
+export function makeNode(fields: NodeFields): NewRecord<'node'> {
   const { hostname = fields.id, labels = [], engineLabels = [], availability = 'active', ...rest } = fields;
   const {
     state = 'ready',
@@ -63,31 +63,31 @@ export function makeNode(fields: NodeFields): Fresh<'node'> {
 export interface ServiceFields extends Partial<ServiceRequest> {
   readonly id: string;
   /** A whole spec instead of its parts. */
-  readonly spec?: Fresh<'service'>['spec'];
+  readonly spec?: NewRecord<'service'>['spec'];
   /** Fields of the record outside its spec. */
-  readonly record?: Partial<Omit<Fresh<'service'>, 'id' | 'spec'>>;
+  readonly record?: Partial<Omit<NewRecord<'service'>, 'id' | 'spec'>>;
 }
 
 /**
  * A replicated service of one replica, named like its ID, image `nginx`, and whatever parts of a spec the
  * test gives.
  */
-export function makeService(fields: ServiceFields): Fresh<'service'> {
+export function makeService(fields: ServiceFields): NewRecord<'service'> {
   const { id, spec, record, name = id, image = 'nginx', ...request } = fields;
   return { id, spec: spec ?? serviceSpec({ name, image, ...request }), specVersion: 0, ...record };
 }
 
-export interface TaskFields extends Partial<Omit<Fresh<'task'>, 'status'>> {
+export interface TaskFields extends Partial<Omit<NewRecord<'task'>, 'status'>> {
   readonly id: string;
   /** The task's service: provides ID, names, spec, spec version and endpoint spec as at creation (R-O10). */
-  readonly service?: Fresh<'service'>;
+  readonly service?: NewRecord<'service'>;
   /** The observed state; running by default. */
   readonly state?: TaskStatus['state'];
   readonly status?: Partial<TaskStatus>;
 }
 
 /** A running task in slot 1 with desired state running; by default without a service or a node. */
-export function makeTask(fields: TaskFields): Fresh<'task'> {
+export function makeTask(fields: TaskFields): NewRecord<'task'> {
   const { service, state = TaskState.Running, status, ...record } = fields;
   const name = service?.spec.name ?? '';
   return {
@@ -108,7 +108,7 @@ export function makeTask(fields: TaskFields): Fresh<'task'> {
 }
 
 /** The cluster object, with ID `cluster`. */
-export function makeCluster(spec: Partial<ClusterSpec> = {}): Fresh<'cluster'> {
+export function makeCluster(spec: Partial<ClusterSpec> = {}): NewRecord<'cluster'> {
   return {
     id: 'cluster',
     spec: clusterSpec(spec),
@@ -123,12 +123,12 @@ export function makeCluster(spec: Partial<ClusterSpec> = {}): Fresh<'cluster'> {
 }
 
 /** An overlay network that has not been allocated, named like its ID. */
-export function makeNetwork(fields: Partial<NetworkSpec> & { readonly id: string }): Fresh<'network'> {
+export function makeNetwork(fields: Partial<NetworkSpec> & { readonly id: string }): NewRecord<'network'> {
   const { id, ...spec } = fields;
   return { id, spec: networkSpec({ name: id, ...spec }) };
 }
 
 /** A config or secret, named like its ID. */
-export function makeFile(id: string): Fresh<'config'> & Fresh<'secret'> {
+export function makeFile(id: string): NewRecord<'config'> & NewRecord<'secret'> {
   return { id, spec: fileSpec({ name: id }) };
 }

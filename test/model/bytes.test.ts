@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeBase64, encodeBase64 } from '../../src/model/base64.ts';
-import { bytesOfText, strayByte, textOfBytes } from '../../src/model/bytes.ts';
+import { bytesOfText, escapedByte, textOfBytes } from '../../src/model/bytes.ts';
 
 test('all bytes round-trip through a string and through Base64', () => {
   const near = fc.constantFrom(0x41, 0x80, 0xbf, 0xc2, 0xe0, 0xa0, 0xed, 0xef, 0xbb, 0xf0, 0x90, 0xf4, 0xff);
@@ -27,5 +27,5 @@ test('valid UTF-8 decodes to plain text, including its byte order mark', () => {
       expect(textOfBytes(new TextEncoder().encode(`\ufeff${text}`))).toBe(`\ufeff${text}`);
     }),
   );
-  expect(textOfBytes(Buffer.from('caf\xe9', 'latin1'))).toMatch(strayByte);
+  expect(textOfBytes(Buffer.from('caf\xe9', 'latin1'))).toMatch(escapedByte);
 });

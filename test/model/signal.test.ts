@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ParseFailure } from '../../src/model/failure.ts';
-import { asksToEnd, isSignal, parseSignal, stopSignalOf } from '../../src/model/signal.ts';
+import { isSignal, isTerminationSignal, parseSignal, stopSignalOf } from '../../src/model/signal.ts';
 
 describe('a signal', () => {
   it.each([
@@ -32,7 +32,7 @@ describe('a signal', () => {
     expect(['', 'SIGUSR1', 'nonsense'].map(stopSignalOf)).toEqual([15, 10, 15]);
     const ends = (stopSignal: string) =>
       ['HUP', 'INT', 'QUIT', 'USR1', 'TERM', 'WINCH'].filter((name) =>
-        asksToEnd(parseSignal(name), stopSignalOf(stopSignal)),
+        isTerminationSignal(parseSignal(name), stopSignalOf(stopSignal)),
       );
     expect(ends('')).toEqual(['INT', 'QUIT', 'TERM']);
     expect(ends('USR1')).toEqual(['INT', 'QUIT', 'USR1', 'TERM']);

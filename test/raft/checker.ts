@@ -65,19 +65,19 @@ export class Checker {
       this.#onlyVote(from, term, to);
     const durable = this.#cluster.host(from).durable.hardState?.term ?? 0;
     const ownTerm = carriesOwnTerm(message);
-    hold(!ownTerm || durable >= term, `node ${from} spoke in term ${term}, durable is ${durable}`);
+    assertHolds(!ownTerm || durable >= term, `node ${from} spoke in term ${term}, durable is ${durable}`);
   }
 
   #onlyLeader(term: number, id: number): void {
     const other = this.#leaders.get(term) ?? id;
-    hold(other === id, `election safety: ${other} and ${id} both led term ${term}`);
+    assertHolds(other === id, `election safety: ${other} and ${id} both led term ${term}`);
     this.#leaders.set(term, id);
   }
 
   #onlyVote(voter: number, term: number, candidate: number): void {
     const key = `${voter}/${term}`;
     const other = this.#votes.get(key) ?? candidate;
-    hold(other === candidate, `node ${voter} voted for ${other} and ${candidate} in term ${term}`);
+    assertHolds(other === candidate, `node ${voter} voted for ${other} and ${candidate} in term ${term}`);
     this.#votes.set(key, candidate);
   }
 
@@ -86,15 +86,18 @@ export class Checker {
     const { baseIndex, applied, applying, committed, entries } = raft.log;
     const durableTerm = durable.hardState?.term ?? 0;
     const last = this.#last.get(raft.id);
-    hold(durableTerm >= (last?.durableTerm ?? 0), `the durable term of node ${raft.id} went back`);
+    assertHolds(durableTerm >= (last?.durableTerm ?? 0), `the durable term of node ${raft.id} went back`);
     if (last !== undefined && last.raft === raft) {
-      hold(raft.term >= last.term, `the term of node ${raft.id} went back to ${raft.term}`);
-      hold(committed >= last.commit, `the commit index of node ${raft.id} went back to ${committed}`);
-      hold(applied >= last.applied, `the applied index of node ${raft.id} went back to ${applied}`);
+      assertHolds(raft.term >= last.term, `the term of node ${raft.id} went back to ${raft.term}`);
+      assertHolds(committed >= last.commit, `the commit index of node ${raft.id} went back to ${committed}`);
+      assertHolds(applied >= last.applied, `the applied index of node ${raft.id} went back to ${applied}`);
     }
     const ordered = baseIndex <= applied || raft.log.receivedSnapshot !== null;
-    hold(ordered && applied <= applying && applying <= committed, `node ${raft.id}: indexes out of order`);
-    hold(committed <= baseIndex + entries.length, `node ${raft.id} committed beyond its log`);
+    assertHolds(
+      ordered && applied <= applying && applying <= committed,
+      `node ${raft.id}: indexes out of order`,
+    );
+    assertHolds(committed <= baseIndex + entries.length, `node ${raft.id} committed beyond its log`);
     this.#last.set(raft.id, { raft, durableTerm, term: raft.term, commit: committed, applied });
   }
 
@@ -107,7 +110,10 @@ export class Checker {
       if (known === undefined) {
         this.#history.set(entry.index, { entry: text, term: entry.term, seenInTerm: raft.term });
       } else {
-        hold(known.entry === text, `index ${entry.index} is committed as ${known.entry} and as ${text}`);
+        assertHolds(
+          known.entry === text,
+          `index ${entry.index} is committed as ${known.entry} and as ${text}`,
+        );
       }
     }
   }
@@ -119,7 +125,7 @@ export class Checker {
     for (const [index, { term, seenInTerm }] of this.#history) {
       if (seenInTerm >= raft.term || index <= baseIndex) continue;
       const held = entries[index - baseIndex - 1]?.term === term;
-      hold(held, `leader ${raft.id} of term ${raft.term} lacks committed entry ${index}`);
+      assertHolds(held, `leader ${raft.id} of term ${raft.term} lacks committed entry ${index}`);
     }
   }
 
@@ -129,7 +135,7 @@ export class Checker {
     if (applied === 0 || raft.log.receivedSnapshot !== null) return;
     const state = JSON.stringify([content, memberLists(raft.configuration)]);
     const known = this.#states.get(applied) ?? state;
-    hold(known === state, `at ${applied} node ${raft.id} has ${state}, others had ${known}`);
+    assertHolds(known === state, `at ${applied} node ${raft.id} has ${state}, others had ${known}`);
     this.#states.set(applied, state);
   }
 }
@@ -154,11 +160,11 @@ function checkLogMatching(a: Raft, b: Raft): void {
     const [one, other] = [left[at], right[at]];
     if (one?.term === other?.term) agree = true;
     const same = one === other || JSON.stringify(one) === JSON.stringify(other);
-    hold(!agree || same, `log matching: nodes ${a.id} and ${b.id} differ at ${one?.index}`);
+    assertHolds(!agree || same, `log matching: nodes ${a.id} and ${b.id} differ at ${one?.index}`);
   }
 }
 
 /** @throws Error unless the condition holds */
-export function hold(condition: boolean, violation: string): void {
+export function assertHolds(condition: boolean, violation: string): void {
   if (!condition) throw new Error(violation);
 }

@@ -10,8 +10,8 @@ import {
   CHANGING_MEMBERS,
   checkedRun,
   FIXED_MEMBERS,
+  LEADER_CHURN,
   leaderOf,
-  ROUGH,
   runOf,
   runTicks,
   start,
@@ -29,7 +29,7 @@ describe('figure 3', () => {
 
   test('holds in every run with constant leader changes', () => {
     fc.assert(
-      fc.property(runOf(ROUGH, 3), (run) => {
+      fc.property(runOf(LEADER_CHURN, 3), (run) => {
         checkedRun(run);
       }),
       { numRuns: 2_000 },

@@ -20,7 +20,7 @@ import {
 } from '../../src/raft/index.ts';
 import { Checker } from './checker.ts';
 import { Cluster, type ClusterOptions, type Raft } from './cluster.ts';
-import { watchPromises } from './promises.ts';
+import { watchInvariants } from './step-invariants.ts';
 
 const NODES = 5;
 
@@ -65,7 +65,7 @@ export interface Action {
 export interface Run {
   readonly voters: number;
   readonly options: ClusterOptions;
-  readonly luck: number;
+  readonly timeoutSeed: number;
   readonly actions: readonly Action[];
 }
 
@@ -91,7 +91,7 @@ export function runOf(kinds: readonly Action['kind'][], nodes = NODES): fc.Arbit
   return fc.record({
     voters: fc.integer({ min: 3, max: nodes }),
     options: fc.record({ config }),
-    luck: fc.nat(),
+    timeoutSeed: fc.nat(),
     actions: fc.array(actionOf(kinds, nodes), { minLength: 10, maxLength: 100, size: 'max' }),
   });
 }
@@ -103,7 +103,7 @@ export const FIXED_MEMBERS = KINDS.filter((kind) => kind !== 'change');
  * Constant leader changes: leaders are elected and deposed before more than one node has received their
  * entries. This reaches the cases of §5.4.2.
  */
-export const ROUGH: readonly Action['kind'][] = [
+export const LEADER_CHURN: readonly Action['kind'][] = [
   'usurp',
   'usurp',
   'usurp',
@@ -130,8 +130,8 @@ function seededEnvironment(seed: number): Environment<string> {
 }
 
 /** A cluster at the beginning of a run. */
-export function start({ voters, options, luck }: Run): Cluster {
-  return new Cluster(voters, { ...options, spares: NODES - voters, env: seededEnvironment(luck) });
+export function start({ voters, options, timeoutSeed }: Run): Cluster {
+  return new Cluster(voters, { ...options, spares: NODES - voters, env: seededEnvironment(timeoutSeed) });
 }
 
 type ActionHandler = (cluster: Cluster, action: Action) => void;
@@ -244,7 +244,7 @@ export function act(cluster: Cluster, action: Action): void {
 /** Performs a whole run, checked after every message and after every action. */
 export function checkedRun(run: Run): { cluster: Cluster; checker: Checker } {
   const cluster = start(run);
-  watchPromises(cluster);
+  watchInvariants(cluster);
   const checker = new Checker(cluster);
   for (const action of run.actions) {
     act(cluster, action);

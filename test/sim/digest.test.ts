@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Digest } from '../../src/sim/digest.ts';
-import { type Act, Stage } from './puppet.ts';
+import { type PuppetAction, PuppetWorld } from './puppet.ts';
 
 function digestOf(...datas: readonly unknown[]): string {
   const digest = new Digest();
@@ -76,17 +76,17 @@ test('it continues from a saved state', () => {
 });
 
 /** The digest of a world in which m1 does this. */
-function runOf(acts: readonly Act[], wait = 0, host = 'm1'): string {
-  const stage = new Stage(['m1', 'm2']);
+function runOf(acts: readonly PuppetAction[], wait = 0, host = 'm1'): string {
+  const stage = new PuppetWorld(['m1', 'm2']);
   stage
-    .pass(wait)
-    .tell(host, ...acts)
-    .pass(10_000);
+    .advance(wait)
+    .command(host, ...acts)
+    .advance(10_000);
   return stage.world.digest;
 }
 
 test('a run differs when a body, a time, a host, a draw or what is mixed in does', () => {
-  const timer: Act = { kind: 'later', delay: 10, label: 'a' };
+  const timer: PuppetAction = { kind: 'later', delay: 10, label: 'a' };
   const runs = [
     runOf([]),
     runOf([], 1),
@@ -109,8 +109,8 @@ test('a run differs when a fault does, however deeply nested the difference', ()
     [['m1'], ['m2', 'm3']],
     [['m2'], ['m1', 'm3']],
   ].map((groups) => {
-    const stage = new Stage(['m1', 'm2', 'm3']);
-    return stage.strike({ kind: 'partition', groups }).world.digest;
+    const stage = new PuppetWorld(['m1', 'm2', 'm3']);
+    return stage.applyFaults({ kind: 'partition', groups }).world.digest;
   });
   expect(digests[0]).not.toBe(digests[1]);
 });

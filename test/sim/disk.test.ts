@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { World } from '../../src/sim/world.ts';
 import { planEnd, plans, seeds } from './plans.ts';
-import { Stage } from './puppet.ts';
+import { PuppetWorld } from './puppet.ts';
 import { type Toy, toy, toyHosts } from './toy.ts';
 
 const crash = { kind: 'crash', host: 'm1' } as const;
@@ -19,63 +19,63 @@ function append(...records: readonly number[]) {
 const sync = { kind: 'sync', label: 'a' } as const;
 
 test('a crash loses unsynced writes and keeps synced ones', () => {
-  const stage = new Stage(['m1'], ['log']);
-  stage.tell('m1', ...append(1, 2), sync).pass(1_000);
-  stage.tell('m1', ...append(3), sync).pass(999);
-  stage.tell('m1', ...append(4));
-  expect(stage.heard()).toEqual(['m1 synced a']);
-  stage.strike(crash, restart).pass(10_000);
-  expect(stage.heard()).toEqual(['m1 boot', 'm1 log: 1 2']);
+  const stage = new PuppetWorld(['m1'], ['log']);
+  stage.command('m1', ...append(1, 2), sync).advance(1_000);
+  stage.command('m1', ...append(3), sync).advance(999);
+  stage.command('m1', ...append(4));
+  expect(stage.takeNotes()).toEqual(['m1 synced a']);
+  stage.applyFaults(crash, restart).advance(10_000);
+  expect(stage.takeNotes()).toEqual(['m1 boot', 'm1 log: 1 2']);
 });
 
 test('a sync covers what was written before it began, and no more', () => {
-  const stage = new Stage(['m1'], ['log']);
-  stage.tell('m1', ...append(1), sync).pass(500);
-  stage.tell('m1', ...append(2)).pass(500);
-  expect(stage.heard()).toEqual(['m1 synced a']);
-  stage.strike(crash, restart);
-  expect(stage.heard()).toEqual(['m1 boot', 'm1 log: 1']);
+  const stage = new PuppetWorld(['m1'], ['log']);
+  stage.command('m1', ...append(1), sync).advance(500);
+  stage.command('m1', ...append(2)).advance(500);
+  expect(stage.takeNotes()).toEqual(['m1 synced a']);
+  stage.applyFaults(crash, restart);
+  expect(stage.takeNotes()).toEqual(['m1 boot', 'm1 log: 1']);
 });
 
 test('a sync that waits for another covers what was written before it began, and no more', () => {
-  const stage = new Stage(['m1'], ['log']);
-  stage.tell('m1', ...append(1), sync, ...append(2), sync, ...append(3)).pass(2_000);
-  expect(stage.heard()).toEqual(['m1 synced a', 'm1 synced a']);
-  stage.strike(crash, restart);
-  expect(stage.heard()).toEqual(['m1 boot', 'm1 log: 1 2']);
+  const stage = new PuppetWorld(['m1'], ['log']);
+  stage.command('m1', ...append(1), sync, ...append(2), sync, ...append(3)).advance(2_000);
+  expect(stage.takeNotes()).toEqual(['m1 synced a', 'm1 synced a']);
+  stage.applyFaults(crash, restart);
+  expect(stage.takeNotes()).toEqual(['m1 boot', 'm1 log: 1 2']);
 });
 
 test('a sync completes while its machine is paused, before the program is notified', () => {
-  const stage = new Stage(['m1'], ['log']);
+  const stage = new PuppetWorld(['m1'], ['log']);
   stage
-    .tell('m1', ...append(1), sync)
-    .strike({ kind: 'pause', host: 'm1' })
-    .pass(1_000);
-  stage.strike(crash, restart).pass(1_000);
-  expect(stage.heard()).toEqual(['m1 boot', 'm1 log: 1']);
+    .command('m1', ...append(1), sync)
+    .applyFaults({ kind: 'pause', host: 'm1' })
+    .advance(1_000);
+  stage.applyFaults(crash, restart).advance(1_000);
+  expect(stage.takeNotes()).toEqual(['m1 boot', 'm1 log: 1']);
 });
 
 test('a stopped process keeps everything it wrote', () => {
-  const stage = new Stage(['m1'], ['log']);
-  stage.tell('m1', ...append(1), sync, ...append(2)).strike(stop, crash, restart);
-  expect(stage.heard()).toEqual(['m1 boot', 'm1 log: 1 2']);
+  const stage = new PuppetWorld(['m1'], ['log']);
+  stage.command('m1', ...append(1), sync, ...append(2)).applyFaults(stop, crash, restart);
+  expect(stage.takeNotes()).toEqual(['m1 boot', 'm1 log: 1 2']);
 });
 
 test('a wipe empties the disk of a machine that is down', () => {
-  const stage = new Stage(['m1'], ['log']);
-  stage.tell('m1', ...append(1), sync).pass(1_000);
-  stage.strike(stop, { kind: 'wipe', host: 'm1' }, restart);
-  expect(stage.heard()).toEqual(['m1 synced a', 'm1 boot', 'm1 log: ']);
+  const stage = new PuppetWorld(['m1'], ['log']);
+  stage.command('m1', ...append(1), sync).advance(1_000);
+  stage.applyFaults(stop, { kind: 'wipe', host: 'm1' }, restart);
+  expect(stage.takeNotes()).toEqual(['m1 synced a', 'm1 boot', 'm1 log: ']);
 });
 
 test('syncs end in order, one after the other, and take as long as the disk needs', () => {
-  const stage = new Stage(['m1']);
-  stage.tell('m1', { kind: 'sync', label: 'default' }).pass(5_000);
-  stage.strike({ kind: 'slow-disk', host: 'm1', syncLatency: 3_000 });
-  stage.tell('m1', { kind: 'sync', label: 'slow' }, { kind: 'sync', label: 'queued' });
-  stage.strike({ kind: 'slow-disk', host: 'm1', syncLatency: 10 });
-  stage.tell('m1', { kind: 'sync', label: 'fast' }).pass(20_000);
-  expect(stage.said.map(({ at, text }) => [at, text])).toEqual([
+  const stage = new PuppetWorld(['m1']);
+  stage.command('m1', { kind: 'sync', label: 'default' }).advance(5_000);
+  stage.applyFaults({ kind: 'slow-disk', host: 'm1', syncLatency: 3_000 });
+  stage.command('m1', { kind: 'sync', label: 'slow' }, { kind: 'sync', label: 'queued' });
+  stage.applyFaults({ kind: 'slow-disk', host: 'm1', syncLatency: 10 });
+  stage.command('m1', { kind: 'sync', label: 'fast' }).advance(20_000);
+  expect(stage.notes.map(({ at, text }) => [at, text])).toEqual([
     [1_000, 'synced default'],
     [8_000, 'synced slow'],
     [11_000, 'synced queued'],
@@ -84,13 +84,13 @@ test('syncs end in order, one after the other, and take as long as the disk need
 });
 
 test('a file is replaced atomically, and its content is not shared with the writer', () => {
-  const stage = new Stage(['m1'], ['log']);
+  const stage = new PuppetWorld(['m1'], ['log']);
   const records = [7, 8];
-  stage.tell('m1', ...append(1, 2), { kind: 'replace', file: 'log', records }, sync);
+  stage.command('m1', ...append(1, 2), { kind: 'replace', file: 'log', records }, sync);
   records.push(9);
-  stage.pass(1_000).tell('m1', { kind: 'replace', file: 'log', records: [10] });
-  stage.strike(crash, restart);
-  expect(stage.heard()).toEqual(['m1 synced a', 'm1 boot', 'm1 log: 7 8']);
+  stage.advance(1_000).command('m1', { kind: 'replace', file: 'log', records: [10] });
+  stage.applyFaults(crash, restart);
+  expect(stage.takeNotes()).toEqual(['m1 synced a', 'm1 boot', 'm1 log: 7 8']);
 });
 
 test('what a program read at boot is not changed by later writes', () => {
@@ -127,40 +127,40 @@ test('what a program read at boot is not changed by later writes', () => {
 test('a torn crash keeps the first of the unsynced writes, and a damaged part of the next', () => {
   const found = new Set<string>();
   for (let seed = 0; seed < 40; seed++) {
-    const stage = new Stage(['m1'], ['log'], `seed ${seed}`);
-    stage.tell('m1', ...append(1), sync).pass(1_000);
-    stage.tell('m1', ...append(2, 3)).heard();
-    stage.strike({ ...crash, torn: true }, restart);
-    found.add(stage.heard()[1] ?? '');
+    const stage = new PuppetWorld(['m1'], ['log'], `seed ${seed}`);
+    stage.command('m1', ...append(1), sync).advance(1_000);
+    stage.command('m1', ...append(2, 3)).takeNotes();
+    stage.applyFaults({ ...crash, torn: true }, restart);
+    found.add(stage.takeNotes()[1] ?? '');
     // The next write replaces the damaged record.
     stage
-      .tell('m1', ...append(9), sync)
-      .pass(1_000)
-      .heard();
-    stage.strike(crash, restart);
-    expect(stage.heard()[1]).toMatch(/ 9$/);
+      .command('m1', ...append(9), sync)
+      .advance(1_000)
+      .takeNotes();
+    stage.applyFaults(crash, restart);
+    expect(stage.takeNotes()[1]).toMatch(/ 9$/);
   }
   expect([...found].sort((a, b) => (a < b ? -1 : 1))).toEqual(['m1 log: 1 2 torn', 'm1 log: 1 torn']);
 });
 
 test('a torn crash damages a new file, never one that is being replaced, and nothing if all was synced', () => {
-  const fresh = new Stage(['m1'], ['log']);
-  fresh.tell('m1', ...append(1)).strike({ ...crash, torn: true }, restart);
-  expect(fresh.heard()).toEqual(['m1 boot', 'm1 log:  torn']);
+  const fresh = new PuppetWorld(['m1'], ['log']);
+  fresh.command('m1', ...append(1)).applyFaults({ ...crash, torn: true }, restart);
+  expect(fresh.takeNotes()).toEqual(['m1 boot', 'm1 log:  torn']);
 
-  const replaced = new Stage(['m1'], ['log']);
-  replaced.tell('m1', ...append(1), sync).pass(1_000);
-  replaced.tell('m1', { kind: 'replace', file: 'log', records: [2] }).heard();
-  replaced.strike({ ...crash, torn: true }, restart);
-  expect(replaced.heard()).toEqual(['m1 boot', 'm1 log: 1']);
+  const replaced = new PuppetWorld(['m1'], ['log']);
+  replaced.command('m1', ...append(1), sync).advance(1_000);
+  replaced.command('m1', { kind: 'replace', file: 'log', records: [2] }).takeNotes();
+  replaced.applyFaults({ ...crash, torn: true }, restart);
+  expect(replaced.takeNotes()).toEqual(['m1 boot', 'm1 log: 1']);
 
-  const synced = new Stage(['m1'], ['log']);
+  const synced = new PuppetWorld(['m1'], ['log']);
   synced
-    .tell('m1', ...append(1), sync)
-    .pass(1_000)
-    .heard();
-  synced.strike({ ...crash, torn: true }, restart);
-  expect(synced.heard()).toEqual(['m1 boot', 'm1 log: 1']);
+    .command('m1', ...append(1), sync)
+    .advance(1_000)
+    .takeNotes();
+  synced.applyFaults({ ...crash, torn: true }, restart);
+  expect(synced.takeNotes()).toEqual(['m1 boot', 'm1 log: 1']);
 });
 
 /** A model of one host's disk, built from the toy's notes and the faults. */

@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import type { Context } from '../../src/sim/context.ts';
 import { createTrace } from '../../src/sim/trace.ts';
 import { World, WorldError } from '../../src/sim/world.ts';
-import { type Act, type Puppet, puppet, Stage } from './puppet.ts';
+import { type Puppet, type PuppetAction, PuppetWorld, puppet } from './puppet.ts';
 
 test('an error in a program reports the chain of events that led to it, newest first', () => {
-  const fail: Act = { kind: 'fail', message: 'out of cheese' };
-  const stage = new Stage(['m1', 'm2']);
-  stage.strike({ kind: 'link', from: ['m2'], to: ['m1'], settings: { latency: 300, jitter: 0 } });
-  const timer: Act = {
+  const fail: PuppetAction = { kind: 'fail', message: 'out of cheese' };
+  const stage = new PuppetWorld(['m1', 'm2']);
+  stage.applyFaults({ kind: 'link', from: ['m2'], to: ['m1'], settings: { latency: 300, jitter: 0 } });
+  const timer: PuppetAction = {
     kind: 'later',
     delay: 10,
     label: 'a',
@@ -18,7 +18,7 @@ test('an error in a program reports the chain of events that led to it, newest f
   };
   let caught: unknown;
   try {
-    stage.tell('m2', timer).pass(1_000);
+    stage.command('m2', timer).advance(1_000);
   } catch (error) {
     caught = error;
   }
@@ -35,10 +35,10 @@ test('an error in a program reports the chain of events that led to it, newest f
 });
 
 test('an invalid fault is reported with its host', () => {
-  expect(() => new Stage([]).strike({ kind: 'restart', host: 'm1' })).toThrow(
+  expect(() => new PuppetWorld([]).applyFaults({ kind: 'restart', host: 'm1' })).toThrow(
     'there is no host m1\n  at 0 us, event 1: fault restart for m1',
   );
-  expect(() => new Stage(['m1']).strike({ kind: 'cut', from: ['m1'], to: ['m2'] })).toThrow(
+  expect(() => new PuppetWorld(['m1']).applyFaults({ kind: 'cut', from: ['m1'], to: ['m2'] })).toThrow(
     'there is no host m2\n  at 0 us, event 2: fault cut for the network',
   );
 });
@@ -61,7 +61,7 @@ test('a context cannot be used after the call it was passed to', () => {
 });
 
 test.each([-1, 0.5, Number.NaN])('a delay of %d is refused', (delay) => {
-  expect(() => new Stage(['m1']).tell('m1', { kind: 'later', delay, label: 'a' })).toThrow(
+  expect(() => new PuppetWorld(['m1']).command('m1', { kind: 'later', delay, label: 'a' })).toThrow(
     'a whole number of microseconds',
   );
 });
@@ -126,14 +126,14 @@ test('a trace shows Maps and Sets as lists, in their order', () => {
 });
 
 test('a watcher is called before and after an event is handled, and for the notes in between', () => {
-  const stage = new Stage(['m1']);
+  const stage = new PuppetWorld(['m1']);
   const told: string[] = [];
   stage.world.watch({
     event: ({ seq, body }) => told.push(`event ${seq}: ${body.kind}`),
     note: (_host, { text }, cause) => told.push(`note during ${cause}: ${text}`),
     handled: ({ seq }) => told.push(`handled ${seq}`),
   });
-  stage.tell('m1', { kind: 'send', to: 'm1', label: 'a' });
+  stage.command('m1', { kind: 'send', to: 'm1', label: 'a' });
   expect(told).toEqual([
     'event 2: do',
     'handled 2',

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { LinkSettings } from '../../src/sim/fault.ts';
 import { World } from '../../src/sim/world.ts';
 import { planEnd, plans, seeds } from './plans.ts';
-import { Stage } from './puppet.ts';
+import { PuppetWorld } from './puppet.ts';
 import { type Toy, toy } from './toy.ts';
 
 const always = { num: 1, den: 1 };
@@ -15,10 +15,11 @@ function link(settings: Partial<LinkSettings>) {
 }
 
 /** Sends messages from m1 to m2, `gap` apart, and returns how they arrived. */
-function burst(stage: Stage, count: number, gap: number): number[] {
-  for (let i = 0; i < count; i++) stage.tell('m1', { kind: 'send', to: 'm2', label: String(i) }).pass(gap);
-  stage.pass(1_000_000);
-  return stage.heard().map((line) => Number(line.split(' ')[2]));
+function burst(stage: PuppetWorld, count: number, gap: number): number[] {
+  for (let i = 0; i < count; i++)
+    stage.command('m1', { kind: 'send', to: 'm2', label: String(i) }).advance(gap);
+  stage.advance(1_000_000);
+  return stage.takeNotes().map((line) => Number(line.split(' ')[2]));
 }
 
 function numbers(count: number): number[] {
@@ -26,25 +27,25 @@ function numbers(count: number): number[] {
 }
 
 test("a message takes its link's latency plus up to its jitter, separately per direction", () => {
-  const stage = new Stage(['m1', 'm2']);
-  stage.strike(link({ latency: 5_000, jitter: 100 }));
+  const stage = new PuppetWorld(['m1', 'm2']);
+  stage.applyFaults(link({ latency: 5_000, jitter: 100 }));
   const taken = new Set<number>();
   for (let i = 0; i < 2_000; i++) {
-    stage.tell('m1', { kind: 'send', to: 'm2', label: 'a' });
+    stage.command('m1', { kind: 'send', to: 'm2', label: 'a' });
     const sent = stage.world.now;
-    stage.pass(10_000);
-    taken.add((stage.said.pop()?.at ?? 0) - sent);
+    stage.advance(10_000);
+    taken.add((stage.notes.pop()?.at ?? 0) - sent);
   }
   expect(Math.min(...taken)).toBe(5_000);
   expect(Math.max(...taken)).toBe(5_100);
-  stage.tell('m2', { kind: 'send', to: 'm1', label: 'back' }).pass(500);
-  expect(stage.heard()).toEqual(['m1 message back from m2']);
+  stage.command('m2', { kind: 'send', to: 'm1', label: 'back' }).advance(500);
+  expect(stage.takeNotes()).toEqual(['m1 message back from m2']);
 });
 
 test('a message to the same host bypasses the network and arrives right after the current event', () => {
-  const stage = new Stage(['m1']);
-  stage.tell('m1', { kind: 'later', delay: 0, label: 'first' }, { kind: 'send', to: 'm1', label: 'a' });
-  expect(stage.heard()).toEqual(['m1 timer first', 'm1 message a from m1']);
+  const stage = new PuppetWorld(['m1']);
+  stage.command('m1', { kind: 'later', delay: 0, label: 'first' }, { kind: 'send', to: 'm1', label: 'a' });
+  expect(stage.takeNotes()).toEqual(['m1 timer first', 'm1 message a from m1']);
   expect(stage.world.now).toBe(0);
 });
 
@@ -52,64 +53,64 @@ test('messages of a link keep their order, whatever happens to its latency', () 
   const change = fc.record({ latency: fc.nat(20_000), jitter: fc.nat(20_000) });
   fc.assert(
     fc.property(seeds, fc.array(change, { maxLength: 8 }), fc.nat(3_000), (seed, changes, gap) => {
-      const stage = new Stage(['m1', 'm2'], [], seed);
+      const stage = new PuppetWorld(['m1', 'm2'], [], seed);
       const expected: string[] = [];
       for (const [i, settings] of changes.entries()) {
-        stage.strike(link(settings));
+        stage.applyFaults(link(settings));
         for (const part of ['a', 'b']) {
-          stage.tell('m1', { kind: 'send', to: 'm2', label: `${i}${part}` }).pass(gap);
+          stage.command('m1', { kind: 'send', to: 'm2', label: `${i}${part}` }).advance(gap);
           expected.push(`m2 message ${i}${part} from m1`);
         }
       }
-      stage.pass(1_000_000);
-      expect(stage.heard()).toEqual(expected);
+      stage.advance(1_000_000);
+      expect(stage.takeNotes()).toEqual(expected);
     }),
   );
 });
 
 test('a link that reorders lets messages overtake each other and loses none', () => {
-  const stage = new Stage(['m1', 'm2']);
-  stage.strike(link({ reorder: { num: 1, den: 2 } }));
+  const stage = new PuppetWorld(['m1', 'm2']);
+  stage.applyFaults(link({ reorder: { num: 1, den: 2 } }));
   const arrived = burst(stage, 100, 10);
   expect(arrived).not.toEqual(numbers(100));
   expect(arrived.toSorted((a, b) => a - b)).toEqual(numbers(100));
 });
 
 test('a link that duplicates delivers twice, in order', () => {
-  const stage = new Stage(['m1', 'm2']);
-  stage.strike(link({ duplicate: always }));
+  const stage = new PuppetWorld(['m1', 'm2']);
+  stage.applyFaults(link({ duplicate: always }));
   expect(burst(stage, 50, 1_000)).toEqual(numbers(50).flatMap((i) => [i, i]));
 });
 
 test('a link drops messages at its loss rate: all, none, or about that share', () => {
-  const stage = new Stage(['m1', 'm2']);
-  stage.strike(link({ loss: always }));
+  const stage = new PuppetWorld(['m1', 'm2']);
+  stage.applyFaults(link({ loss: always }));
   expect(burst(stage, 50, 10)).toEqual([]);
-  stage.strike(link({ loss: { num: 1, den: 4 } }));
+  stage.applyFaults(link({ loss: { num: 1, den: 4 } }));
   const arrived = burst(stage, 2_000, 10).length;
   expect(arrived).toBeGreaterThan(1_400);
   expect(arrived).toBeLessThan(1_600);
-  stage.strike(link({ loss: { num: 0, den: 1 } }));
+  stage.applyFaults(link({ loss: { num: 0, den: 1 } }));
   expect(burst(stage, 50, 10)).toEqual(numbers(50));
 });
 
 test('a cut blocks one direction and loses what is in flight, until it is restored', () => {
-  const stage = new Stage(['m1', 'm2']);
-  stage.tell('m1', { kind: 'send', to: 'm2', label: 'in flight' });
-  stage.tell('m2', { kind: 'send', to: 'm1', label: 'the other way' });
-  stage.strike({ kind: 'cut', from: ['m1'], to: ['m2'] });
+  const stage = new PuppetWorld(['m1', 'm2']);
+  stage.command('m1', { kind: 'send', to: 'm2', label: 'in flight' });
+  stage.command('m2', { kind: 'send', to: 'm1', label: 'the other way' });
+  stage.applyFaults({ kind: 'cut', from: ['m1'], to: ['m2'] });
   expect([stage.world.isCut('m1', 'm2'), stage.world.isCut('m2', 'm1')]).toEqual([true, false]);
-  stage.tell('m1', { kind: 'send', to: 'm2', label: 'too late' }).pass(100);
-  stage.strike({ kind: 'mend', from: ['m1'], to: ['m2'] });
-  stage.tell('m1', { kind: 'send', to: 'm2', label: 'mended' }).pass(1_000);
-  expect(stage.heard().toSorted((a, b) => (a < b ? -1 : 1))).toEqual([
+  stage.command('m1', { kind: 'send', to: 'm2', label: 'too late' }).advance(100);
+  stage.applyFaults({ kind: 'mend', from: ['m1'], to: ['m2'] });
+  stage.command('m1', { kind: 'send', to: 'm2', label: 'mended' }).advance(1_000);
+  expect(stage.takeNotes().toSorted((a, b) => (a < b ? -1 : 1))).toEqual([
     'm1 message the other way from m2',
     'm2 message mended from m1',
   ]);
 });
 
 test('asking whether a link is cut leaves no trace in the world', () => {
-  const stage = new Stage(['m1', 'm2']);
+  const stage = new PuppetWorld(['m1', 'm2']);
   const before = JSON.stringify(stage.world.save());
   expect(stage.world.isCut('m1', 'm2')).toBe(false);
   expect(JSON.stringify(stage.world.save())).toBe(before);
@@ -117,35 +118,35 @@ test('asking whether a link is cut leaves no trace in the world', () => {
 
 test('a partition cuts both directions between its groups, but not within them; heal restores all links', () => {
   const hosts = ['m1', 'm2', 'm3', 'm4'];
-  const stage = new Stage(hosts);
-  stage.strike({ kind: 'partition', groups: [['m1', 'm2'], ['m3'], ['m4']] });
+  const stage = new PuppetWorld(hosts);
+  stage.applyFaults({ kind: 'partition', groups: [['m1', 'm2'], ['m3'], ['m4']] });
   const passing = () => {
     for (const to of hosts)
-      for (const from of hosts) if (from !== to) stage.tell(from, { kind: 'send', to, label: 'a' });
-    stage.pass(10_000);
+      for (const from of hosts) if (from !== to) stage.command(from, { kind: 'send', to, label: 'a' });
+    stage.advance(10_000);
     const cut = hosts.flatMap((from) => hosts.filter((to) => from !== to && stage.world.isCut(from, to)));
-    return { cut: cut.length, heard: stage.heard().toSorted((a, b) => (a < b ? -1 : 1)) };
+    return { cut: cut.length, heard: stage.takeNotes().toSorted((a, b) => (a < b ? -1 : 1)) };
   };
   expect(passing()).toEqual({ cut: 10, heard: ['m1 message a from m2', 'm2 message a from m1'] });
-  stage.strike({ kind: 'heal' });
+  stage.applyFaults({ kind: 'heal' });
   expect(passing()).toMatchObject({ cut: 0, heard: { length: 12 } });
 });
 
 test('a closed port drops what arrives there from other machines, whenever it was sent, until it is open', () => {
-  const stage = new Stage(['m1', 'm2']);
+  const stage = new PuppetWorld(['m1', 'm2']);
   const send = (from: string, to: string) => {
-    for (const label of ['ssh', 'http']) stage.tell(from, { kind: 'send', to, label });
+    for (const label of ['ssh', 'http']) stage.command(from, { kind: 'send', to, label });
   };
   send('m1', 'm2');
-  stage.strike({ kind: 'close', host: 'm2', port: 'http' });
-  stage.pass(1_000);
-  expect(stage.heard()).toEqual(['m2 message ssh from m1']);
+  stage.applyFaults({ kind: 'close', host: 'm2', port: 'http' });
+  stage.advance(1_000);
+  expect(stage.takeNotes()).toEqual(['m2 message ssh from m1']);
 
   send('m1', 'm2');
   send('m2', 'm1');
   send('m2', 'm2');
-  stage.strike({ kind: 'heal' }).pass(1_000);
-  expect(stage.heard().toSorted((a, b) => (a < b ? -1 : 1))).toEqual([
+  stage.applyFaults({ kind: 'heal' }).advance(1_000);
+  expect(stage.takeNotes().toSorted((a, b) => (a < b ? -1 : 1))).toEqual([
     'm1 message http from m2',
     'm1 message ssh from m2',
     'm2 message http from m2',
@@ -154,35 +155,37 @@ test('a closed port drops what arrives there from other machines, whenever it wa
   ]);
 
   send('m1', 'm2');
-  stage.strike({ kind: 'open', host: 'm2', port: 'http' }).pass(1_000);
-  expect(stage.heard()).toEqual(['m2 message ssh from m1', 'm2 message http from m1']);
+  stage.applyFaults({ kind: 'open', host: 'm2', port: 'http' }).advance(1_000);
+  expect(stage.takeNotes()).toEqual(['m2 message ssh from m1', 'm2 message http from m1']);
 });
 
 test('a machine that crashes keeps its ports closed', () => {
-  const stage = new Stage(['m1', 'm2']);
-  stage.strike(
+  const stage = new PuppetWorld(['m1', 'm2']);
+  stage.applyFaults(
     { kind: 'close', host: 'm2', port: 'http' },
     { kind: 'crash', host: 'm2' },
     { kind: 'restart', host: 'm2' },
   );
-  stage.heard();
-  stage.tell('m1', { kind: 'send', to: 'm2', label: 'http' }).pass(1_000);
-  expect(stage.heard()).toEqual([]);
+  stage.takeNotes();
+  stage.command('m1', { kind: 'send', to: 'm2', label: 'http' }).advance(1_000);
+  expect(stage.takeNotes()).toEqual([]);
 });
 
 test('heal restores cut links and keeps their settings', () => {
-  const stage = new Stage(['m1', 'm2']);
-  stage.strike(
+  const stage = new PuppetWorld(['m1', 'm2']);
+  stage.applyFaults(
     link({ latency: 70_000, jitter: 0 }),
     { kind: 'cut', from: ['m1'], to: ['m2'] },
     { kind: 'heal' },
   );
-  stage.tell('m1', { kind: 'send', to: 'm2', label: 'a' }).pass(100_000);
-  expect(stage.said.map(({ at }) => at)).toEqual([70_000]);
+  stage.command('m1', { kind: 'send', to: 'm2', label: 'a' }).advance(100_000);
+  expect(stage.notes.map(({ at }) => at)).toEqual([70_000]);
 });
 
 test.each([{ latency: -1 }, { latency: 0.5 }, { jitter: Number.NaN }])('a link refuses %o', (settings) => {
-  expect(() => new Stage(['m1', 'm2']).strike(link(settings))).toThrow('a whole number of microseconds');
+  expect(() => new PuppetWorld(['m1', 'm2']).applyFaults(link(settings))).toThrow(
+    'a whole number of microseconds',
+  );
 });
 
 test('no message crosses a cut', () => {

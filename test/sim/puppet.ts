@@ -6,9 +6,19 @@ import type { WorldTypes } from '../../src/sim/event.ts';
 import type { Fault } from '../../src/sim/fault.ts';
 import { World } from '../../src/sim/world.ts';
 
-export type Act =
-  | { readonly kind: 'send'; readonly to: string; readonly label: string; readonly acts?: readonly Act[] }
-  | { readonly kind: 'later'; readonly delay: number; readonly label: string; readonly acts?: readonly Act[] }
+export type PuppetAction =
+  | {
+      readonly kind: 'send';
+      readonly to: string;
+      readonly label: string;
+      readonly acts?: readonly PuppetAction[];
+    }
+  | {
+      readonly kind: 'later';
+      readonly delay: number;
+      readonly label: string;
+      readonly acts?: readonly PuppetAction[];
+    }
   | { readonly kind: 'cancel'; readonly label: string }
   | { readonly kind: 'append'; readonly file: string; readonly record: number }
   | { readonly kind: 'replace'; readonly file: string; readonly records: readonly number[] }
@@ -23,7 +33,7 @@ export interface Puppet extends WorldTypes {
   body: {
     readonly kind: 'do' | 'message' | 'timer' | 'synced';
     readonly label: string;
-    readonly acts: readonly Act[];
+    readonly acts: readonly PuppetAction[];
   };
   record: number;
   note: { readonly kind: 'said'; readonly text: string; readonly clock: number };
@@ -33,7 +43,7 @@ function say(context: Context<Puppet>, text: string): void {
   context.note({ kind: 'said', text, clock: context.now() });
 }
 
-function perform(context: Context<Puppet>, state: Puppet['state'], act: Act): void {
+function perform(context: Context<Puppet>, state: Puppet['state'], act: PuppetAction): void {
   switch (act.kind) {
     case 'send':
       context.send(act.to, { kind: 'message', label: act.label, acts: act.acts ?? [] });
@@ -84,7 +94,7 @@ export const puppet: Program<Puppet> = {
 };
 
 /** A note of a puppet. */
-export interface Said {
+export interface PuppetNote {
   readonly at: number;
   readonly host: string;
   readonly text: string;
@@ -93,47 +103,47 @@ export interface Said {
 }
 
 /** A world of puppets that takes commands as it runs and collects their notes. */
-export class Stage {
+export class PuppetWorld {
   readonly world: World<Puppet>;
-  readonly said: Said[] = [];
+  readonly notes: PuppetNote[] = [];
 
   constructor(hosts: readonly string[], files: readonly string[] = [], seed = 'stage') {
     this.world = new World<Puppet>(puppet, seed);
-    const { world, said } = this;
+    const { world, notes } = this;
     world.watch({
       note: (host, { text, clock }) => {
-        said.push({ at: world.now, host, text, clock });
+        notes.push({ at: world.now, host, text, clock });
       },
     });
     for (const host of hosts) {
       world.inject({ kind: 'fault', fault: { kind: 'add', host, config: { files } } });
     }
     world.runUntil(0);
-    said.length = 0;
+    notes.length = 0;
   }
 
   /** Sends `host` a command immediately. */
-  tell(host: string, ...acts: readonly Act[]): this {
+  command(host: string, ...acts: readonly PuppetAction[]): this {
     this.world.inject({ kind: 'command', host, body: { kind: 'do', label: '', acts } });
     this.world.runUntil(this.world.now);
     return this;
   }
 
   /** Applies faults immediately. */
-  strike(...faults: readonly Fault[]): this {
+  applyFaults(...faults: readonly Fault[]): this {
     for (const fault of faults) this.world.inject({ kind: 'fault', fault });
     this.world.runUntil(this.world.now);
     return this;
   }
 
   /** Advances virtual time by `time` microseconds. */
-  pass(time: number): this {
+  advance(time: number): this {
     this.world.runUntil(this.world.now + time);
     return this;
   }
 
   /** The notes since the last call. */
-  heard(): string[] {
-    return this.said.splice(0).map(({ host, text }) => `${host} ${text}`);
+  takeNotes(): string[] {
+    return this.notes.splice(0).map(({ host, text }) => `${host} ${text}`);
   }
 }

@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Act, Stage } from './puppet.ts';
+import { type PuppetAction, PuppetWorld } from './puppet.ts';
 
-function draw(stream: string, bound: number): Act {
+function draw(stream: string, bound: number): PuppetAction {
   return { kind: 'draw', stream, bound };
 }
 
@@ -17,8 +17,8 @@ test('a draw added to one stream changes no other', () => {
       const act = ({ stream, bound }: { stream: string; bound: number }) => draw(stream, bound);
       const more = plain.map(act);
       for (const place of places) more.splice(place, 0, draw('new', 6));
-      const others = new Stage(['m1']).tell('m1', ...plain.map(act)).heard();
-      const all = new Stage(['m1']).tell('m1', ...more).heard();
+      const others = new PuppetWorld(['m1']).command('m1', ...plain.map(act)).takeNotes();
+      const all = new PuppetWorld(['m1']).command('m1', ...more).takeNotes();
       expect(all.filter((line) => !line.startsWith('m1 new'))).toEqual(others);
     }),
   );
@@ -26,10 +26,10 @@ test('a draw added to one stream changes no other', () => {
 
 test('a fault that draws changes no latency', () => {
   const arrivals = (lossy: boolean) => {
-    const stage = new Stage(['m1', 'm2', 'm3']);
+    const stage = new PuppetWorld(['m1', 'm2', 'm3']);
     const loss = { num: 1, den: 2 };
     if (lossy)
-      stage.strike({
+      stage.applyFaults({
         kind: 'link',
         from: ['m1'],
         to: ['m3'],
@@ -37,11 +37,11 @@ test('a fault that draws changes no latency', () => {
       });
     for (let i = 0; i < 20; i++) {
       stage
-        .tell('m1', { kind: 'send', to: 'm3', label: 'x' }, { kind: 'send', to: 'm2', label: String(i) })
-        .pass(100);
+        .command('m1', { kind: 'send', to: 'm3', label: 'x' }, { kind: 'send', to: 'm2', label: String(i) })
+        .advance(100);
     }
-    stage.pass(10_000);
-    return stage.said.filter(({ host }) => host === 'm2').map(({ at }) => at);
+    stage.advance(10_000);
+    return stage.notes.filter(({ host }) => host === 'm2').map(({ at }) => at);
   };
   expect(arrivals(true)).toEqual(arrivals(false));
 });
@@ -49,9 +49,9 @@ test('a fault that draws changes no latency', () => {
 test('streams differ by name and by seed', () => {
   const drawn = (seed: string, stream: string) => {
     const acts = Array.from({ length: 8 }, () => draw(stream, 1_000_000));
-    return new Stage(['m1'], [], seed)
-      .tell('m1', ...acts)
-      .heard()
+    return new PuppetWorld(['m1'], [], seed)
+      .command('m1', ...acts)
+      .takeNotes()
       .map((line) => line.split(': ')[1]);
   };
   const all = [drawn('1', 'a'), drawn('1', 'b'), drawn('2', 'a')];
@@ -62,9 +62,9 @@ test('streams differ by name and by seed', () => {
 test('a draw is an integer below its bound, and uniformly distributed', () => {
   for (const bound of [1, 2, 10, 4_294_967_296, Number.MAX_SAFE_INTEGER]) {
     const acts = Array.from({ length: 4_000 }, () => draw('a', bound));
-    const drawn = new Stage(['m1'])
-      .tell('m1', ...acts)
-      .heard()
+    const drawn = new PuppetWorld(['m1'])
+      .command('m1', ...acts)
+      .takeNotes()
       .map((line) => Number(line.split(': ')[1]));
     expect(drawn.every((number) => Number.isSafeInteger(number) && number >= 0 && number < bound)).toBe(true);
     const lower = drawn.filter((number) => number < bound / 2).length;
@@ -73,7 +73,7 @@ test('a draw is an integer below its bound, and uniformly distributed', () => {
 });
 
 test.each([0, -1, 0.5, Number.NaN])('a draw below %d is refused', (bound) => {
-  expect(() => new Stage(['m1']).tell('m1', draw('a', bound))).toThrow(
+  expect(() => new PuppetWorld(['m1']).command('m1', draw('a', bound))).toThrow(
     'a draw needs a positive integer bound',
   );
 });

@@ -158,7 +158,7 @@ export function nextTask(balancer: Balancer): string | undefined {
 }
 
 /** Whether an address is a service's virtual IP, programmed or not. */
-export function isVirtual({ balancers }: NetworkState, networkId: string, address: string): boolean {
+export function isVirtualIp({ balancers }: NetworkState, networkId: string, address: string): boolean {
   for (const balancer of balancers.values()) {
     if (balancer.networkId === networkId && balancer.virtualIp === address) return true;
   }

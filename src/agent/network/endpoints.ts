@@ -8,7 +8,7 @@ import type { Container } from '../container.ts';
 import type { AgentState } from '../state.ts';
 
 /** Whether any local container, running or not, is attached to a swarm network. */
-export function takesPart(state: AgentState): boolean {
+export function hasNetworkedContainer(state: AgentState): boolean {
   for (const { networked } of state.containers.values()) if (networked) return true;
   return false;
 }
@@ -17,7 +17,7 @@ export function takesPart(state: AgentState): boolean {
  * This node's endpoints, in the order in which their tasks were assigned.
  * @param known the previous endpoints; those of unchanged containers are reused
  */
-export function ownEndpoints(
+export function localEndpoints(
   state: AgentState,
   known: readonly ServiceEndpoint[],
 ): readonly ServiceEndpoint[] {
@@ -39,7 +39,7 @@ export function ownEndpoints(
  * Whether these are this node's current endpoints. Called at every event, so it allocates nothing. Only
  * `disabled` is compared, because the rest of a task's endpoint never changes.
  */
-export function areOwn(state: AgentState, endpoints: readonly ServiceEndpoint[]): boolean {
+export function endpointsAreCurrent(state: AgentState, endpoints: readonly ServiceEndpoint[]): boolean {
   let at = 0;
   for (const { task } of state.tasks.values()) {
     const container = state.containers.get(task.id);

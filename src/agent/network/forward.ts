@@ -20,7 +20,7 @@ const idleTimeout = 900 * second;
  * Serves a request from the container that has bound its port in host mode.
  * @returns false if there is no such container
  */
-export function takeOnHostPort(context: AgentContext, state: AgentState, request: PortRequest): boolean {
+export function serveOnHostPort(context: AgentContext, state: AgentState, request: PortRequest): boolean {
   const { id, route, client, port, protocol, confirm } = request;
   const container = findByHostPort(state, port, protocol);
   if (container === undefined) return false;
@@ -101,7 +101,7 @@ function targetPort({ ports }: Balancer, published: number, protocol: Protocol):
  * Sends a local container's request to a container address. If no container has that address, the request is
  * lost.
  */
-export function sendTo(
+export function sendToContainer(
   context: AgentContext,
   state: AgentState,
   request: Omit<OverlayRequest, 'kind'>,
@@ -143,7 +143,11 @@ function forward(
 }
 
 /** Handles a request that arrived over the overlay network. */
-export function takeOverlay(context: AgentContext, state: AgentState, request: OverlayRequest): void {
+export function handleOverlayRequest(
+  context: AgentContext,
+  state: AgentState,
+  request: OverlayRequest,
+): void {
   deliver(context, state, request, true);
 }
 
@@ -158,7 +162,7 @@ function deliver(
 }
 
 /** Forwards a response from the overlay network towards the client. */
-export function passAnswer(context: AgentContext, state: AgentState, message: OverlayAnswer): void {
+export function forwardAnswer(context: AgentContext, state: AgentState, message: OverlayAnswer): void {
   const { id, route, answer } = message;
   // The client is on this node.
   const back = route.length === 0 ? [context.host] : route;

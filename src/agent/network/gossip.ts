@@ -28,7 +28,7 @@ export function announce(
   const own = state.network.nodes.get(context.host);
   if (own !== undefined && equalData(own.endpoints, endpoints)) return;
   if (own === undefined) join(context, state);
-  put(context, state, ownRecord(context, (own?.version ?? 0) + 1, endpoints));
+  storeRecord(context, state, ownRecord(context, (own?.version ?? 0) + 1, endpoints));
 }
 
 /**
@@ -43,7 +43,7 @@ export function join(context: AgentContext, state: AgentState): void {
 }
 
 /** Stops the join retries, because a peer has replied. */
-export function joined(context: AgentContext, { network }: AgentState): void {
+export function stopJoinRetries(context: AgentContext, { network }: AgentState): void {
   if (network.joinTimer === undefined) return;
   context.cancel(network.joinTimer);
   network.joinTimer = undefined;
@@ -75,13 +75,13 @@ export function recordsOf(state: AgentState): readonly NodeEndpoints[] {
 }
 
 /** Merges a record from a peer. If it is new to this node, it is relayed. */
-export function learn(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
+export function mergeRecord(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
   const known = state.network.nodes.get(record.host);
   if (record.host === context.host) {
     const isAccurate = record.state === 'alive' && equalData(record.endpoints, known?.endpoints ?? []);
     if (record.version > (known?.version ?? 0) || !isAccurate) refute(context, state, record.version);
   } else if (known === undefined || record.version > known.version || isNewFailure(record, known)) {
-    put(context, state, record);
+    storeRecord(context, state, record);
   }
 }
 
@@ -93,11 +93,11 @@ function isNewFailure(record: NodeEndpoints, known: NodeEndpoints): boolean {
 export function refute(context: AgentContext, state: AgentState, version: number): void {
   const own = state.network.nodes.get(context.host);
   if (version < (own?.version ?? 0)) return;
-  put(context, state, ownRecord(context, version + 1, own?.endpoints ?? []));
+  storeRecord(context, state, ownRecord(context, version + 1, own?.endpoints ?? []));
 }
 
 /** Stores a node's record, updates the balancers, and queues the record for gossip. */
-export function put(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
+export function storeRecord(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
   const { nodes, news, watch } = state.network;
   const before = nodes.get(record.host);
   nodes.set(record.host, record);
@@ -126,7 +126,7 @@ function startRounds(context: AgentContext, { network }: AgentState): void {
 }
 
 /** Runs one gossip round: sends all queued updates to a few random peers. */
-export function passOn(context: AgentContext, state: AgentState): void {
+export function gossipRound(context: AgentContext, state: AgentState): void {
   const { network } = state;
   network.newsTimer = undefined;
   const records: NodeEndpoints[] = [];
@@ -145,12 +145,16 @@ export function passOn(context: AgentContext, state: AgentState): void {
   }
   const message: GossipMessage = { kind: 'gossip.news', records, suspicions };
   const alive = peersOf(context, state).filter((host) => network.nodes.get(host)?.state !== 'failed');
-  for (const host of draw(context, alive, fanOut)) context.send(host, message);
+  for (const host of sampleHosts(context, alive, fanOut)) context.send(host, message);
   if (network.news.size > 0 || network.suspicions.size > 0) startRounds(context, state);
 }
 
 /** A random sample of `count` hosts, or all of them if there are no more than that. */
-export function draw(context: AgentContext, hosts: readonly string[], count: number): readonly string[] {
+export function sampleHosts(
+  context: AgentContext,
+  hosts: readonly string[],
+  count: number,
+): readonly string[] {
   if (hosts.length <= count) return hosts;
   const remaining = [...hosts];
   const drawn: string[] = [];

@@ -8,7 +8,17 @@ import { hour, millisecond, second } from '../../model/duration.ts';
 import type { GossipMessage, NodeEndpoints, Suspicion } from '../../model/traffic.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
-import { draw, joined, learn, peersOf, put, recordsOf, refute, spreadSuspicion, syncWith } from './gossip.ts';
+import {
+  mergeRecord,
+  peersOf,
+  recordsOf,
+  refute,
+  sampleHosts,
+  spreadSuspicion,
+  stopJoinRetries,
+  storeRecord,
+  syncWith,
+} from './gossip.ts';
 import type { Suspected, Watch } from './state.ts';
 
 const probeInterval = second;
@@ -26,7 +36,7 @@ const probesPerSync = 30;
 const reapTime = 24 * hour;
 
 /** Starts probing if any peer has endpoints. Call it after every gossip message. */
-export function watchOthers(context: AgentContext, state: AgentState): void {
+export function startProbing(context: AgentContext, state: AgentState): void {
   const { network } = state;
   if (network.watch !== undefined || !peersHaveEndpoints(context, state)) return;
   network.watch = {
@@ -81,7 +91,7 @@ export function probe(context: AgentContext, state: AgentState): void {
     });
     if (watch.count % probesPerSync === 0) syncWith(context, state, [host]);
   }
-  syncWith(context, state, draw(context, [...watch.failed.keys()], 1));
+  syncWith(context, state, sampleHosts(context, [...watch.failed.keys()], 1));
 }
 
 /** Each pass probes every live peer once, in random order. */
@@ -110,14 +120,14 @@ function reapFailed(context: AgentContext, { network }: AgentState, { failed }: 
 }
 
 /** The direct probe has timed out: asks peers for indirect probes, and tries TCP. */
-export function askOthers(context: AgentContext, state: AgentState): void {
+export function probeIndirectly(context: AgentContext, state: AgentState): void {
   const { nodes, watch } = state.network;
   if (watch?.probed === undefined) return;
   const { host: about } = watch.probed;
   const helpers = peersOf(context, state).filter(
     (host) => host !== about && nodes.get(host)?.state === 'alive' && !watch.suspected.has(host),
   );
-  for (const helper of draw(context, helpers, indirectProbes))
+  for (const helper of sampleHosts(context, helpers, indirectProbes))
     context.send(helper, { kind: 'gossip.ask', about });
   context.send(about, { kind: 'gossip.dial' });
 }
@@ -130,7 +140,7 @@ function acknowledgeProbe(context: AgentContext, state: AgentState, host: string
   watch.probed = undefined;
 }
 
-export function takeGossip(
+export function handleGossip(
   context: AgentContext,
   state: AgentState,
   from: string,
@@ -138,7 +148,7 @@ export function takeGossip(
 ): void {
   switch (message.kind) {
     case 'gossip.news':
-      for (const record of message.records) learn(context, state, record);
+      for (const record of message.records) mergeRecord(context, state, record);
       for (const suspicion of message.suspicions) suspect(context, state, suspicion);
       return;
     case 'gossip.sync':
@@ -146,7 +156,7 @@ export function takeGossip(
       for (const record of message.records) merge(context, state, record);
       return;
     case 'gossip.synced':
-      joined(context, state);
+      stopJoinRetries(context, state);
       for (const record of message.records) merge(context, state, record);
       return;
     case 'gossip.ping':
@@ -179,9 +189,9 @@ export function takeGossip(
  */
 function merge(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
   const { host, version } = record;
-  if (host === context.host || record.state === 'alive') learn(context, state, record);
+  if (host === context.host || record.state === 'alive') mergeRecord(context, state, record);
   else if (state.network.nodes.get(host)?.state === 'alive') {
-    learn(context, state, { ...record, state: 'alive' });
+    mergeRecord(context, state, { ...record, state: 'alive' });
     suspect(context, state, { host, version, from: context.host });
   }
 }
@@ -247,7 +257,7 @@ function decimalLogarithm(number: number): number {
 }
 
 /** Declares a suspected node failed when its suspicion times out. */
-export function giveUp(context: AgentContext, state: AgentState, host: string): void {
+export function declareFailed(context: AgentContext, state: AgentState, host: string): void {
   const { nodes, watch } = state.network;
   const known = nodes.get(host);
   const suspected = watch?.suspected.get(host);
@@ -256,5 +266,5 @@ export function giveUp(context: AgentContext, state: AgentState, host: string): 
   // It has refuted the suspicion, or a peer has declared it failed already.
   if (known.version > suspected.version || known.state === 'failed') return;
   context.note({ kind: 'network.gave-up', node: host });
-  put(context, state, { ...known, state: 'failed' });
+  storeRecord(context, state, { ...known, state: 'failed' });
 }

@@ -8,7 +8,7 @@ import { ingressOf } from './endpoints.ts';
 import type { NetworkState } from './state.ts';
 
 /** The addresses of a name, on the first of the task's networks where it resolves. */
-export interface Resolved {
+export interface Resolution {
   readonly networkId: string;
   /** In ascending order, without duplicates; the real server shuffles them. Never empty. */
   readonly addresses: readonly string[];
@@ -24,7 +24,7 @@ export interface Resolved {
  * network, whose name is case-sensitive.
  * @returns undefined if the name resolves on none of the task's networks
  */
-export function resolveName(state: AgentState, task: Task, name: string): Resolved | undefined {
+export function resolveName(state: AgentState, task: Task, name: string): Resolution | undefined {
   const wanted = name.replace(/\.$/, '');
   const own = searchOrder(state, task);
   const onAny = resolveOnNetworks(state, own, wanted);
@@ -45,7 +45,7 @@ function resolveOnNetworks(
   state: AgentState,
   networks: readonly string[],
   query: string,
-): Resolved | undefined {
+): Resolution | undefined {
   const name = query.toLowerCase();
   for (const networkId of networks) {
     const addresses = new Set([

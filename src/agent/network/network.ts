@@ -5,22 +5,27 @@ import type { Network, Node } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import type { GossipMessage, PortConnected, TrafficMessage } from '../../model/traffic.ts';
 import { unreachable } from '../../sim/assert.ts';
-import type { AgentContext, NetworkMoment } from '../context.ts';
+import type { AgentContext, NetworkTimer } from '../context.ts';
 import type { AgentState } from '../state.ts';
-import { areOwn, ownEndpoints, takesPart, withoutPrefix } from './endpoints.ts';
-import { passAnswer, takeOnHostPort, takeOverlay } from './forward.ts';
-import { announce, join, passOn } from './gossip.ts';
-import { askOthers, giveUp, probe, takeGossip, watchOthers } from './members.ts';
-import { askAtStart, askForRequest, queryAnswered, queryWaited } from './needs.ts';
-import { endIntroduction, sendOut } from './outgoing.ts';
-import { closeEnded, sendConnected, served } from './serve.ts';
+import {
+  callDependenciesAtStart,
+  callDependenciesForRequest,
+  handleQueryAnswer,
+  handleQueryTimer,
+} from './dependencies.ts';
+import { endpointsAreCurrent, hasNetworkedContainer, localEndpoints, withoutPrefix } from './endpoints.ts';
+import { forwardAnswer, handleOverlayRequest, serveOnHostPort } from './forward.ts';
+import { announce, gossipRound, join } from './gossip.ts';
+import { declareFailed, handleGossip, probe, probeIndirectly, startProbing } from './members.ts';
+import { endInitialSync, sendToService } from './outgoing.ts';
+import { closeRequestsOfExited, finishServing, sendConnected } from './serve.ts';
 
 /** Announces endpoint changes to peers. Call it after anything that may have changed the containers. */
 export function containersChanged(context: AgentContext, state: AgentState): void {
-  closeEnded(context, state);
+  closeRequestsOfExited(context, state);
   const own = state.network.nodes.get(context.host);
-  if (own === undefined ? !takesPart(state) : areOwn(state, own.endpoints)) return;
-  announce(context, state, ownEndpoints(state, own?.endpoints ?? []));
+  if (own === undefined ? !hasNetworkedContainer(state) : endpointsAreCurrent(state, own.endpoints)) return;
+  announce(context, state, localEndpoints(state, own?.endpoints ?? []));
 }
 
 /** Applies a manager's update of this node: its addresses (R-A50) and their networks. */
@@ -41,7 +46,7 @@ export function nodeChanged(state: AgentState, node: Node, networks: readonly Ne
  * The swarm networks that exist on this node. Ingress always exists. An overlay network exists from when a
  * task on it is preparing until the last container on it has stopped, even if it was removed from the swarm.
  */
-export function networksHere(state: AgentState): readonly Network[] {
+export function swarmNetworksOnNode(state: AgentState): readonly Network[] {
   const { addresses, known } = state.network;
   return [...known.values()].filter(({ id, spec }) =>
     spec.ingress ? addresses.has(id) : isNeeded(state, id),
@@ -60,7 +65,7 @@ function isNeeded(state: AgentState, id: string): boolean {
 /** Traffic addressed to a node or its containers, as opposed to an external client. */
 export type NodeTraffic = Exclude<TrafficMessage, PortConnected>;
 
-export function takeNetworkMessage(
+export function handleNetworkMessage(
   context: AgentContext,
   state: AgentState,
   from: string,
@@ -68,61 +73,61 @@ export function takeNetworkMessage(
 ): void {
   switch (message.kind) {
     case 'request': {
-      if (takeOnHostPort(context, state, message)) return;
+      if (serveOnHostPort(context, state, message)) return;
       const { id, connection, route, client, port, protocol, confirm } = message;
-      sendOut(context, state, { to: 'port', id, connection, route, client, port, protocol, confirm });
+      sendToService(context, state, { to: 'port', id, connection, route, client, port, protocol, confirm });
       return;
     }
     case 'overlay.request':
-      takeOverlay(context, state, message);
+      handleOverlayRequest(context, state, message);
       return;
     case 'overlay.connected':
       sendConnected(context, { ...message, overlay: false });
       return;
     case 'overlay.answered':
-      passAnswer(context, state, message);
+      forwardAnswer(context, state, message);
       return;
     case 'request.answered':
-      queryAnswered(context, state, message);
+      handleQueryAnswer(context, state, message);
       return;
     default:
-      takeGossip(context, state, from, message);
-      watchOthers(context, state);
-      if (message.kind === 'gossip.synced') endIntroduction(context, state);
+      handleGossip(context, state, from, message);
+      startProbing(context, state);
+      if (message.kind === 'gossip.synced') endInitialSync(context, state);
   }
 }
 
-export function networkMoment(context: AgentContext, state: AgentState, moment: NetworkMoment): void {
+export function handleNetworkTimer(context: AgentContext, state: AgentState, moment: NetworkTimer): void {
   switch (moment.what) {
     case 'news':
-      passOn(context, state);
+      gossipRound(context, state);
       return;
     case 'probe':
       probe(context, state);
       return;
     case 'silence':
-      askOthers(context, state);
+      probeIndirectly(context, state);
       return;
     case 'given-up':
-      giveUp(context, state, moment.host);
+      declareFailed(context, state, moment.host);
       return;
     case 'join':
       join(context, state);
       return;
     case 'introduction':
-      endIntroduction(context, state);
+      endInitialSync(context, state);
       return;
     case 'served':
-      served(context, state, moment.key);
+      finishServing(context, state, moment.key);
       return;
     case 'start':
-      askAtStart(context, state, moment.taskId);
+      callDependenciesAtStart(context, state, moment.taskId);
       return;
     case 'asks':
-      askForRequest(context, state, moment.key);
+      callDependenciesForRequest(context, state, moment.key);
       return;
     case 'query':
-      queryWaited(context, state, moment.id);
+      handleQueryTimer(context, state, moment.id);
       return;
     default:
       unreachable(moment);

@@ -5,9 +5,9 @@ import { parseIpv4 } from '../../model/ip.ts';
 import type { PortRequest } from '../../model/traffic.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
-import { isVirtual } from './balancers.ts';
+import { isVirtualIp } from './balancers.ts';
 import { withoutPrefix } from './endpoints.ts';
-import { balance, sendTo } from './forward.ts';
+import { balance, sendToContainer } from './forward.ts';
 import { announce, peersOf } from './gossip.ts';
 import { networkOfAddress, resolveName } from './names.ts';
 import type { Waiting } from './state.ts';
@@ -19,7 +19,7 @@ const initialSyncTimeout = second;
  * Sends a request to a service. A node that knows no peer's endpoints joins the gossip first and waits for
  * the sync. A real node would have joined when its engine started.
  */
-export function sendOut(context: AgentContext, state: AgentState, waiting: Waiting): void {
+export function sendToService(context: AgentContext, state: AgentState, waiting: Waiting): void {
   const { network } = state;
   if (!network.nodes.has(context.host)) {
     const alone = network.nodes.size === 0 && peersOf(context, state).length > 0;
@@ -33,7 +33,7 @@ export function sendOut(context: AgentContext, state: AgentState, waiting: Waiti
   else network.introduction.waiting.push(waiting);
 }
 
-export function endIntroduction(context: AgentContext, state: AgentState): void {
+export function endInitialSync(context: AgentContext, state: AgentState): void {
   const { introduction } = state.network;
   if (introduction === undefined) return;
   state.network.introduction = undefined;
@@ -75,8 +75,8 @@ export function requestFrom(
   const attached = task.networks.find((each) => each.networkId === networkId);
   const client = withoutPrefix(attached?.addresses[0] ?? '');
   const route = [context.host];
-  if (isVirtual(state.network, networkId, address)) {
-    sendOut(context, state, {
+  if (isVirtualIp(state.network, networkId, address)) {
+    sendToService(context, state, {
       to: 'service',
       id,
       connection,
@@ -86,6 +86,6 @@ export function requestFrom(
       virtualIp: address,
       port,
     });
-  } else sendTo(context, state, { id, route, client, networkId, address, port });
+  } else sendToContainer(context, state, { id, route, client, networkId, address, port });
   return address;
 }

@@ -2,7 +2,7 @@
 // when a container exits.
 
 import { millisecond } from '../../model/duration.ts';
-import { type Answer, ordinaryPacket, overlayHeader } from '../../model/traffic.ts';
+import { type Answer, defaultMtu, vxlanOverhead } from '../../model/traffic.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
@@ -19,7 +19,7 @@ const internalServerError = 500;
 const smallPacket = 300;
 
 /** A request that has arrived at this node for one of its containers. */
-export type Arrival = Omit<Serving, 'taskId' | 'timer' | 'askedAt'>;
+export type IncomingRequest = Omit<Serving, 'taskId' | 'timer' | 'askedAt'>;
 
 /**
  * Delivers a request to a container. It is refused if the container is gone or does not listen.
@@ -29,7 +29,7 @@ export function serve(
   context: AgentContext,
   state: AgentState,
   container: Container | undefined,
-  arrival: Arrival,
+  arrival: IncomingRequest,
   confirm = false,
 ): void {
   const key = requestKey(arrival);
@@ -50,7 +50,7 @@ function begin(
   context: AgentContext,
   state: AgentState,
   container: Container,
-  arrival: Arrival,
+  arrival: IncomingRequest,
   key: string,
 ): void {
   const { behaviour, health, taskId } = container;
@@ -75,7 +75,7 @@ function startProcessingTimer(context: AgentContext, { behaviour }: Container, k
 }
 
 /** Starts processing a request whose dependency calls have all succeeded. */
-export function startWork(context: AgentContext, state: AgentState, key: string): void {
+export function startProcessing(context: AgentContext, state: AgentState, key: string): void {
   const serving = state.network.serving.get(key);
   const container = serving && state.containers.get(serving.taskId);
   if (serving === undefined || container === undefined) return;
@@ -100,13 +100,13 @@ function hasHung(context: AgentContext, { behaviour: { health }, startedAt }: Co
 }
 
 /** Sends the response when the processing time has passed. */
-export function served(context: AgentContext, state: AgentState, key: string): void {
+export function finishServing(context: AgentContext, state: AgentState, key: string): void {
   assert(state.network.serving.has(key), 'a request is served once');
   respond(context, state, key, false);
 }
 
 /** Responds with an error, because a dependency call has failed. */
-export function failedToServe(context: AgentContext, state: AgentState, key: string): void {
+export function failRequest(context: AgentContext, state: AgentState, key: string): void {
   if (state.network.serving.has(key)) respond(context, state, key, true);
 }
 
@@ -125,7 +125,7 @@ function respond(context: AgentContext, state: AgentState, key: string, lacks: b
     kind: 'response',
     status: failed ? internalServerError : ok,
     took: serving.askedAt === undefined ? time : context.now() - serving.askedAt,
-    packet: Math.min(Math.max(bytes, smallPacket), (serving.mtu ?? ordinaryPacket) - overlayHeader),
+    packet: Math.min(Math.max(bytes, smallPacket), (serving.mtu ?? defaultMtu) - vxlanOverhead),
     by: {
       taskId: serving.taskId,
       name: task === undefined ? serving.taskId : taskName(task),
@@ -136,7 +136,7 @@ function respond(context: AgentContext, state: AgentState, key: string, lacks: b
 }
 
 /** Closes the connections of requests whose container has exited. */
-export function closeEnded(context: AgentContext, state: AgentState): void {
+export function closeRequestsOfExited(context: AgentContext, state: AgentState): void {
   const { serving } = state.network;
   if (serving.size === 0) return;
   for (const [key, request] of serving) {
@@ -148,13 +148,13 @@ export function closeEnded(context: AgentContext, state: AgentState): void {
 }
 
 /** Ends a request to a local container and sends its outcome. */
-function finish(context: AgentContext, state: AgentState, request: Arrival, answer: Answer): void {
+function finish(context: AgentContext, state: AgentState, request: IncomingRequest, answer: Answer): void {
   endConnection(state, request);
   sendAnswer(context, request, answer);
 }
 
 /** Closes the connection of an answered request, unless it is a keep-alive connection. */
-export function endConnection({ network }: AgentState, request: Pick<Arrival, 'id' | 'route'>): void {
+export function endConnection({ network }: AgentState, request: Pick<IncomingRequest, 'id' | 'route'>): void {
   const key = requestKey(request);
   if (network.connections.get(key)?.kept === false) network.connections.delete(key);
 }
@@ -162,7 +162,7 @@ export function endConnection({ network }: AgentState, request: Pick<Arrival, 'i
 /** Sends an answer to the previous hop. */
 export function sendAnswer(
   context: Pick<AgentContext, 'send'>,
-  { id, route, overlay }: Pick<Arrival, 'id' | 'route' | 'overlay'>,
+  { id, route, overlay }: Pick<IncomingRequest, 'id' | 'route' | 'overlay'>,
   answer: Answer,
 ): void {
   const kind = overlay ? 'overlay.answered' : 'request.answered';
@@ -172,7 +172,7 @@ export function sendAnswer(
 /** Notifies the previous hop that a request's connection is established. */
 export function sendConnected(
   context: Pick<AgentContext, 'send'>,
-  { id, route, overlay }: Pick<Arrival, 'id' | 'route' | 'overlay'>,
+  { id, route, overlay }: Pick<IncomingRequest, 'id' | 'route' | 'overlay'>,
 ): void {
   const kind = overlay ? 'overlay.connected' : 'request.connected';
   context.send(senderOf(route), { kind, id, route: route.slice(0, -1) });
@@ -185,6 +185,6 @@ function senderOf(route: readonly string[]): string {
 }
 
 /** Identifies a request by its client and ID. */
-export function requestKey({ id, route }: Pick<Arrival, 'id' | 'route'>): string {
+export function requestKey({ id, route }: Pick<IncomingRequest, 'id' | 'route'>): string {
   return `${route[0] ?? ''}/${id}`;
 }

@@ -50,7 +50,7 @@ export function writeMarks(swarm: Swarm, members: readonly Member[]): readonly M
       ),
   );
   for (const { machine, volume, key } of marks)
-    swarm.order(machine, { kind: 'node.write', volume, key, value: 'kept' });
+    swarm.postCommand(machine, { kind: 'node.write', volume, key, value: 'kept' });
   return marks;
 }
 

@@ -1,6 +1,6 @@
 // Deploys a stack, as its operator would, and waits until it is at rest. Part of the rim: waits for the terminals.
 
-import { partsAt, textAt } from '../../docker/compose/read.ts';
+import { mappingsAt, stringAt } from '../../docker/compose/read.ts';
 import type { Beginning } from '../../lab/beginning.ts';
 import { ScenarioFailure } from '../../lab/failure.ts';
 import type { PlanLine } from '../../lab/plan/plan.ts';
@@ -44,8 +44,8 @@ export async function deploy(
 function mountedBy({ config }: OpenStack): ReadonlyMap<string, readonly string[]> {
   return new Map(
     [...config.services].map(([key, service]) => {
-      const binds = partsAt(service, 'volumes').filter((mount) => textAt(mount, 'type') === 'bind');
-      return [key, binds.map((mount) => textAt(mount, 'source')).filter(isOwnDirectory)] as const;
+      const binds = mappingsAt(service, 'volumes').filter((mount) => stringAt(mount, 'type') === 'bind');
+      return [key, binds.map((mount) => stringAt(mount, 'source')).filter(isOwnDirectory)] as const;
     }),
   );
 }

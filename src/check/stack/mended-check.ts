@@ -1,7 +1,7 @@
 // The check of a stack with mends: each that is proposed has been tried.
 
 import { isExternal } from '../../docker/compose/convert/namespace.ts';
-import { numberAt, partAt, partsAt, textAt, textsAt } from '../../docker/compose/read.ts';
+import { mappingAt, mappingsAt, numberAt, stringAt, stringsAt } from '../../docker/compose/read.ts';
 import { type ClusterRequest, namesOf } from '../../lab/cluster.ts';
 import { changed } from './change.ts';
 import { type CheckSettings, checkStack, checkSwarm } from './check.ts';
@@ -133,27 +133,27 @@ function reasonFor({ name, service }: Weakness, accept: readonly Acceptance[]): 
 
 function weakIn({ stack, config }: OpenStack, { service: name }: Weakness, { images }: CheckSettings): Weak {
   const service = config.services.get(name) ?? new Map();
-  const placement = partAt(partAt(service, 'deploy') ?? new Map(), 'placement') ?? new Map();
+  const placement = mappingAt(mappingAt(service, 'deploy') ?? new Map(), 'placement') ?? new Map();
   const reserved = ['deploy', 'resources', 'reservations'].reduce(
-    (part, key) => partAt(part, key) ?? new Map(),
+    (part, key) => mappingAt(part, key) ?? new Map(),
     service,
   );
-  const joined = [...(partAt(service, 'networks')?.keys() ?? [])];
+  const joined = [...(mappingAt(service, 'networks')?.keys() ?? [])];
   const isOwn = (network: string): boolean => !isExternal(config.networks.get(network) ?? new Map());
-  const image = textAt(service, 'image');
-  const [port] = partsAt(service, 'ports');
-  const mounts = partsAt(service, 'volumes').map((mount): [string, string | undefined] => [
-    textAt(mount, 'target'),
-    textAt(mount, 'type') === 'volume' ? textAt(mount, 'source') || undefined : undefined,
+  const image = stringAt(service, 'image');
+  const [port] = mappingsAt(service, 'ports');
+  const mounts = mappingsAt(service, 'volumes').map((mount): [string, string | undefined] => [
+    stringAt(mount, 'target'),
+    stringAt(mount, 'type') === 'volume' ? stringAt(mount, 'source') || undefined : undefined,
   ]);
   return {
     fullName: `${stack}_${name}`,
-    isChecked: partAt(service, 'healthcheck') !== undefined,
-    constraints: textsAt(placement, 'constraints'),
+    isChecked: mappingAt(service, 'healthcheck') !== undefined,
+    constraints: stringsAt(placement, 'constraints'),
     mounts: new Map(mounts),
     networks: joined.length === 0 ? ['default'] : joined.filter(isOwn),
     reservations: {
-      nanoCpus: Number(textAt(reserved, 'cpus')) * 1e9,
+      nanoCpus: Number(stringAt(reserved, 'cpus')) * 1e9,
       memoryBytes: numberAt(reserved, 'memory') ?? 0,
     },
     nature: new Natures(images ?? new Map()).of(image),

@@ -2,7 +2,7 @@
 
 import type { Config } from '../../docker/compose/config.ts';
 import { defaultNetwork } from '../../docker/compose/convert/networks.ts';
-import { pairsAt, partAt, textAt, textsAt } from '../../docker/compose/read.ts';
+import { mappingAt, pairsAt, stringAt, stringsAt } from '../../docker/compose/read.ts';
 import type { Mapping } from '../../docker/compose/value.ts';
 import type { ImageNature } from './images.ts';
 
@@ -12,7 +12,7 @@ export function needsIn(
   natureOf: (image: string) => ImageNature,
 ): ReadonlyMap<string, readonly string[]> {
   const isStore = (service: Mapping): boolean => {
-    const { data = [], isDatabase } = natureOf(textAt(service, 'image'));
+    const { data = [], isDatabase } = natureOf(stringAt(service, 'image'));
     return isDatabase || data.length > 0;
   };
   const stores = [...services].filter(([, service]) => isStore(service));
@@ -31,7 +31,7 @@ export function needsIn(
 
 /** In `depends_on`, or as the host of an address or a variable: `postgres://app@db/app`, `DB_HOST: db`. */
 function names(service: Mapping, name: string): boolean {
-  if (textsAt(service, 'depends_on').includes(name)) return true;
+  if (stringsAt(service, 'depends_on').includes(name)) return true;
   return pairsAt(service, 'environment').some(([, value]) =>
     value.split(/[,;\s]/).some((part) => /^(?:.*(?:@|\/\/))?([\w.-]+)(?:[:/?].*)?$/.exec(part)?.[1] === name),
   );
@@ -43,6 +43,6 @@ function areTogether(one: Mapping, other: Mapping): boolean {
 }
 
 function networksOf(service: Mapping): readonly string[] {
-  const networks = partAt(service, 'networks');
+  const networks = mappingAt(service, 'networks');
   return networks === undefined || networks.size === 0 ? [defaultNetwork] : [...networks.keys()];
 }

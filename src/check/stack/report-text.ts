@@ -27,7 +27,7 @@ export function reportText(result: MendedResult, file: string, paint: Paint): st
     ...weaknesses.map((weakness, i) => weaknessText(weakness, i + 1, result.mended, paint)),
     ...(held.length === 0
       ? []
-      : [`${heldTitle}:\n${alignColumns(rows.join('\n'), { least: 0, padding: 2 })}`]),
+      : [`${heldTitle}:\n${alignColumns(rows.join('\n'), { minWidth: 0, padding: 2 })}`]),
     ...otherParts(result).map(({ title, lines }) =>
       lines.length === 1 && title.length < 20
         ? `${title}: ${lines[0]}`

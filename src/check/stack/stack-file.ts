@@ -3,8 +3,8 @@
 
 import type { Config } from '../../docker/compose/config.ts';
 import { convertConfigs, convertSecrets } from '../../docker/compose/convert/file-objects.ts';
-import { loadConfig, RefusedKeys, readComposeFiles } from '../../docker/compose/files.ts';
-import { partAt, textAt, textsAt } from '../../docker/compose/read.ts';
+import { ForbiddenKeysError, loadConfig, readComposeFiles } from '../../docker/compose/files.ts';
+import { mappingAt, stringAt, stringsAt } from '../../docker/compose/read.ts';
 import { isMapping, isSequence, type Mapping, type Value } from '../../docker/compose/value.ts';
 import { explainKeys } from '../../docker/compose/warnings.ts';
 import { CommandFailure, failureText } from '../../docker/failure.ts';
@@ -82,7 +82,7 @@ function first<R>(attempts: readonly (() => R)[]): R {
     }
   }
   throw new ScenarioFailure(
-    refusal instanceof RefusedKeys
+    refusal instanceof ForbiddenKeysError
       ? `Compose file contains unsupported options:\n\n${explainKeys(refusal.reasons)}`
       : failureText(refusal),
   );
@@ -100,15 +100,15 @@ function opened(
   });
   const config = loadConfig(readComposeFiles([fileName], host), host, false, () => {});
   for (const [key, service] of config.services) {
-    const image = textAt(service, 'image');
+    const image = stringAt(service, 'image');
     try {
       if (image === '') throw new ParseFailure('no image specified');
       parseImage(image);
     } catch (error) {
       throw new CommandFailure(`invalid image reference for service ${key}: ${failureText(error)}`);
     }
-    const placement = partAt(partAt(service, 'deploy') ?? new Map(), 'placement') ?? new Map();
-    parseConstraints(textsAt(placement, 'constraints'));
+    const placement = mappingAt(mappingAt(service, 'deploy') ?? new Map(), 'placement') ?? new Map();
+    parseConstraints(stringsAt(placement, 'constraints'));
   }
   convertSecrets(stack, config.secrets, host);
   convertConfigs(stack, config.configs, host);

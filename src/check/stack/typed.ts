@@ -1,6 +1,6 @@
 // What somebody types until a stack is deployed: with these lines alone everybody can do the same.
 
-import { textAt } from '../../docker/compose/read.ts';
+import { stringAt } from '../../docker/compose/read.ts';
 import type { PlanLine } from '../../lab/plan/plan.ts';
 import { quoted } from '../../lab/words.ts';
 import type { ImageNature } from './images.ts';
@@ -18,7 +18,7 @@ export function setUpLines(
   directories: Directories,
   natureOf: (image: string) => ImageNature,
 ): readonly Line[] {
-  const images = new Set([...stack.config.services.values()].map((service) => textAt(service, 'image')));
+  const images = new Set([...stack.config.services.values()].map((service) => stringAt(service, 'image')));
   const made = [...directories].filter(([, paths]) => paths.length > 0);
   return [
     ...[...images].map((image) => ({ type: imageLine(image, natureOf(image)) })),

@@ -6,7 +6,7 @@ import { quote } from '../../model/quote.ts';
 import { exactly } from '../command.ts';
 import { readContent } from '../content.ts';
 import { CommandFailure, failureText } from '../failure.ts';
-import { capitalise } from '../human.ts';
+import { capitalise } from '../format.ts';
 import type { DockerHost } from '../process.ts';
 import { createFile, creationFlags, fileCommand, labelLines, type SwarmFile } from '../swarm-files.ts';
 import { printTime } from '../template/print.ts';
@@ -26,7 +26,7 @@ export const config = fileCommand({
     },
   },
   // The typo is in docker 28.2.2.
-  inspected: 'contig',
+  inspectLabel: 'contig',
   columns: [],
   type: configType,
   pretty,

@@ -2,11 +2,11 @@
 
 import { container } from '../../engine/api/container.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { fetchText, parseAnswer } from '../client.ts';
+import { fetchText, parseResponse } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
 import { inspectFormatFlag } from '../common-flags.ts';
 import { bool } from '../flag.ts';
-import { badTemplate, inspectAll } from '../inspect.ts';
+import { badTemplateExitCode, inspectAll } from '../inspect.ts';
 import { objectPath } from '../object-path.ts';
 import { typed } from '../template/typed.ts';
 
@@ -27,8 +27,8 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
     host,
     function* (reference) {
       const raw = yield* fetchText(client, `${objectPath('container', reference)}/json`, query);
-      return { value: typed(container, parseAnswer<unknown>(raw)), raw };
+      return { value: typed(container, parseResponse<unknown>(raw)), raw };
     },
-    badTemplate,
+    badTemplateExitCode,
   );
 }

@@ -5,14 +5,14 @@ import { call, fetchJson } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command.ts';
 import { bool, string } from '../flag.ts';
 import { objectPath } from '../object-path.ts';
-import { copyFrames, copyPieces, readPieces, streamOf } from '../service/log-frames.ts';
+import { copyChunks, copyFrames, createChunkReader, streamOf } from '../service/log-frames.ts';
 import { flagTimestamp } from '../timestamp.ts';
 
 export const containerLogs: Command = {
   name: 'logs',
   usage: '[OPTIONS] CONTAINER',
   short: 'Fetch the logs of a container',
-  spellings: 'docker container logs, docker logs',
+  aliasesHelp: 'docker container logs, docker logs',
   arity: exactly(1),
   flags: [
     { name: 'details', kind: bool, usage: 'Show extra details provided to logs' },
@@ -36,7 +36,7 @@ export const containerLogs: Command = {
       shorthand: 'n',
       kind: string,
       usage: 'Number of lines to show from the end of the logs',
-      initial: 'all',
+      defaultValue: 'all',
     },
   ],
   run,
@@ -60,9 +60,9 @@ function* run({ args: [reference = ''], flags, client, host }: Invocation): Fibe
   };
   const response = yield* call(client, { method: 'GET', path: `/containers/${Id}/logs`, query });
   const stream = streamOf(response);
-  const nextPiece = readPieces(stream);
+  const nextPiece = createChunkReader(stream);
   try {
-    yield* Config.Tty ? copyPieces(nextPiece, host) : copyFrames(nextPiece, host);
+    yield* Config.Tty ? copyChunks(nextPiece, host) : copyFrames(nextPiece, host);
   } finally {
     stream.close();
   }

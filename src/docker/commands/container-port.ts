@@ -6,14 +6,14 @@ import { quote } from '../../model/quote.ts';
 import { fetchJson } from '../client.ts';
 import { between, type Command, type Invocation } from '../command.ts';
 import { CommandFailure } from '../failure.ts';
-import { compareNatural } from '../human.ts';
+import { compareNatural } from '../format.ts';
 import { objectPath } from '../object-path.ts';
 
 export const containerPort: Command = {
   name: 'port',
   usage: 'CONTAINER [PRIVATE_PORT[/PROTO]]',
   short: 'List port mappings or a specific mapping for the container',
-  spellings: 'docker container port, docker port',
+  aliasesHelp: 'docker container port, docker port',
   arity: between(1, 2),
   run,
 };

@@ -3,17 +3,17 @@
 import type { Fiber } from '../../engine/fiber.ts';
 import { send } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
-import { Absent, CommandFailure } from '../failure.ts';
+import { forEachConcurrently } from '../concurrent.ts';
+import { CommandFailure, NotFoundError } from '../failure.ts';
 import { bool } from '../flag.ts';
 import { objectPath } from '../object-path.ts';
-import { forAllAtOnce } from '../side-by-side.ts';
 
 export const containerRm: Command = {
   name: 'rm',
   aliases: ['remove'],
   usage: '[OPTIONS] CONTAINER [CONTAINER...]',
   short: 'Remove one or more containers',
-  spellings: 'docker container rm, docker container remove, docker rm',
+  aliasesHelp: 'docker container rm, docker container remove, docker rm',
   arity: atLeast(1),
   flags: [
     {
@@ -37,8 +37,8 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   const queryFlag = (name: string): string | undefined => (flags.on(name) ? '1' : undefined);
   const query = { force: queryFlag('force'), link: queryFlag('link'), v: queryFlag('volumes') };
   // With `--force`, a missing container is not an error.
-  const isWarning = (failure: unknown): boolean => flags.on('force') && failure instanceof Absent;
-  return yield* forAllAtOnce(
+  const isWarning = (failure: unknown): boolean => flags.on('force') && failure instanceof NotFoundError;
+  return yield* forEachConcurrently(
     args,
     host,
     function* (container) {

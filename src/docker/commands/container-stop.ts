@@ -4,11 +4,11 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { type Query, send } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
 import { signalFlag } from '../common-flags.ts';
-import { forEach } from '../each.ts';
+import { forEachConcurrently } from '../concurrent.ts';
 import { CommandFailure } from '../failure.ts';
 import { type Flag, int } from '../flag.ts';
+import { forEach } from '../for-each.ts';
 import { objectPath } from '../object-path.ts';
-import { forAllAtOnce } from '../side-by-side.ts';
 
 const flags: readonly Flag[] = [
   signalFlag,
@@ -26,12 +26,12 @@ export const containerStop: Command = {
   name: 'stop',
   usage: '[OPTIONS] CONTAINER [CONTAINER...]',
   short: 'Stop one or more running containers',
-  spellings: 'docker container stop, docker stop',
+  aliasesHelp: 'docker container stop, docker stop',
   arity: atLeast(1),
   flags,
   *run(invocation) {
     const query = queryOf(invocation);
-    return yield* forAllAtOnce(invocation.args, invocation.host, (container) =>
+    return yield* forEachConcurrently(invocation.args, invocation.host, (container) =>
       sendAction(invocation, container, 'stop', query),
     );
   },
@@ -41,7 +41,7 @@ export const containerRestart: Command = {
   name: 'restart',
   usage: '[OPTIONS] CONTAINER [CONTAINER...]',
   short: 'Restart one or more containers',
-  spellings: 'docker container restart, docker restart',
+  aliasesHelp: 'docker container restart, docker restart',
   arity: atLeast(1),
   flags,
   *run(invocation) {

@@ -1,8 +1,8 @@
 // docker container, and its top-level shortcuts
 
-import { absentInContainer, ofContainersAbsent } from '../absent.ts';
 import type { Command } from '../command.ts';
 import { pruneCommand, pruneContainers, pruneFlags } from '../prune.ts';
+import { unsupportedContainerCommands, unsupportedContainerSubcommands } from '../unsupported.ts';
 import { containerInspect } from './container-inspect.ts';
 import { containerKill } from './container-kill.ts';
 import { containerLogs } from './container-logs.ts';
@@ -19,7 +19,7 @@ const shared: readonly Command[] = [
   containerRestart,
   containerStop,
   containerWait,
-  ...ofContainersAbsent,
+  ...unsupportedContainerCommands,
 ];
 
 /** The top-level shortcuts: `docker kill`, `docker logs` and so on. `docker rm` has no aliases. */
@@ -35,5 +35,12 @@ export const container: Command = {
   name: 'container',
   short: 'Manage containers',
   section: 'management',
-  commands: [containerLs, containerInspect, containerPrune, containerRm, ...shared, ...absentInContainer],
+  commands: [
+    containerLs,
+    containerInspect,
+    containerPrune,
+    containerRm,
+    ...shared,
+    ...unsupportedContainerSubcommands,
+  ],
 };

@@ -1,23 +1,23 @@
 // docker context
 
 import { quote } from '../../model/quote.ts';
-import { absent } from '../absent.ts';
 import { configFolder, contextNotFound, currentContext, defaultAddress, defaultContext } from '../address.ts';
 import { type Arity, type Command, exactly, type Invocation } from '../command.ts';
 import { inspectFormatFlag, listFormatFlag } from '../common-flags.ts';
-import { forEach } from '../each.ts';
 import { CommandFailure } from '../failure.ts';
 import { bool, string, stringToString } from '../flag.ts';
 import type { Flags } from '../flags.ts';
-import { compareNatural, ellipsis } from '../human.ts';
+import { forEach } from '../for-each.ts';
+import { compareNatural, ellipsis } from '../format.ts';
 import { immediate } from '../immediate.ts';
-import { badTemplate, inspectAll } from '../inspect.ts';
+import { badTemplateExitCode, inspectAll } from '../inspect.ts';
 import { type Listing, listFormat, printRows } from '../listing.ts';
-import { pairsOf } from '../maps.ts';
+import { parsePairs } from '../maps.ts';
 import type { ContextRecord, DockerHost } from '../process.ts';
 import { sha256 } from '../sha256.ts';
 import { typed } from '../template/typed.ts';
 import { contextListing } from '../types/context.ts';
+import { unsupportedCommand } from '../unsupported.ts';
 
 const defaultDescription = 'Current DOCKER_HOST based configuration';
 const namePattern = '^[a-zA-Z0-9][a-zA-Z0-9_.+-]+$';
@@ -28,7 +28,7 @@ function terse(arity: Arity): Arity {
 
 const endpointFlags = [
   { name: 'description', kind: string, usage: 'Description of the context' },
-  { name: 'docker', kind: stringToString, usage: 'set the docker endpoint', initial: '[]' },
+  { name: 'docker', kind: stringToString, usage: 'set the docker endpoint', defaultValue: '[]' },
 ];
 
 /** The long help, which documents the `--docker` flag. */
@@ -102,7 +102,7 @@ const endpointKeys: readonly string[] = ['from', 'host', 'ca', 'cert', 'key', 's
 
 /** @throws CommandFailure */
 function endpointHost(flags: Flags, host: DockerHost, verb: string): string {
-  const pairs = pairsOf(flags.list('docker').flatMap((given) => given.split(',')));
+  const pairs = parsePairs(flags.list('docker').flatMap((given) => given.split(',')));
   const unknown = [...pairs.keys()].find((key) => !endpointKeys.includes(key));
   if (unknown !== undefined) {
     throw new CommandFailure(`unable to ${verb} docker endpoint config: unrecognized config key: ${unknown}`);
@@ -160,7 +160,7 @@ const ls: Command = {
   aliases: ['list'],
   usage: '[OPTIONS]',
   short: 'List contexts',
-  spellings: 'docker context ls, docker context list',
+  aliasesHelp: 'docker context ls, docker context list',
   arity: exactly(0),
   flags: [listFormatFlag, { name: 'quiet', shorthand: 'q', kind: bool, usage: 'Only show context names' }],
   run: immediate(({ flags, host, context }) => {
@@ -221,8 +221,8 @@ const remove: Command = {
   aliases: ['remove'],
   usage: 'CONTEXT [CONTEXT...]',
   short: 'Remove one or more contexts',
-  spellings: 'docker context rm, docker context remove',
-  arity: { least: 1, most: Number.POSITIVE_INFINITY },
+  aliasesHelp: 'docker context rm, docker context remove',
+  arity: { min: 1, max: Number.POSITIVE_INFINITY },
   flags: [{ name: 'force', shorthand: 'f', kind: bool, usage: 'Force the removal of a context in use' }],
   run: ({ args, flags, host, context }) =>
     forEach(args, host, function* (name) {
@@ -269,7 +269,7 @@ function runInspect({ args, flags, host, context }: Invocation): ReturnType<type
       });
       return { value, raw: undefined };
     },
-    badTemplate,
+    badTemplateExitCode,
   );
 }
 
@@ -279,8 +279,8 @@ export const context: Command = {
   section: 'management',
   commands: [
     create,
-    absent('export', 'Export a context to a tar archive FILE or a tar stream on STDOUT.'),
-    absent('import', 'Import a context from a tar or zip file'),
+    unsupportedCommand('export', 'Export a context to a tar archive FILE or a tar stream on STDOUT.'),
+    unsupportedCommand('import', 'Import a context from a tar or zip file'),
     inspect,
     ls,
     remove,

@@ -9,7 +9,7 @@ import { type Command, type Invocation, noArguments } from '../command.ts';
 import { listFormatFlag } from '../common-flags.ts';
 import { CommandFailure } from '../failure.ts';
 import { bool } from '../flag.ts';
-import { decimalSize, preciseSize } from '../human.ts';
+import { decimalSize, preciseSize } from '../format.ts';
 import { parseFormat } from '../inspect.ts';
 import { type Listing, printRows, rowOf } from '../listing.ts';
 import { execute } from '../template/evaluate.ts';
@@ -120,14 +120,14 @@ function sum<T>(list: readonly T[], size: (item: T) => number): number {
 }
 
 /** An image is shown by its first tag. */
-function imageRow(image: ImageSummary, whole: boolean, now: number): ImageRow {
+function imageRow(image: ImageSummary, noTrunc: boolean, now: number): ImageRow {
   const [first] = image.RepoTags;
   const none = '<none>';
   const name =
     first === undefined
       ? { repository: none, tag: none }
       : { repository: repositoryOf(first), tag: parseImage(first).tag ?? none };
-  return { image, ...name, digest: '', whole, now };
+  return { image, ...name, digest: '', noTrunc, now };
 }
 
 const imageTable =
@@ -156,7 +156,9 @@ const buildTable =
 
 function renderTables({ Images, Containers, Volumes }: DiskUsage, now: number): string {
   const images = (Images ?? []).map((image) => imageRow(image, false, now));
-  const containers = (Containers ?? []).map((container): ContainerRow => ({ container, whole: false, now }));
+  const containers = (Containers ?? []).map(
+    (container): ContainerRow => ({ container, noTrunc: false, now }),
+  );
   const print = <T>(rows: readonly T[], of: Listing<T>, text: string): string =>
     printRows(of, { text, quiet: false }, rows);
   return [
@@ -209,17 +211,17 @@ function renderTemplate({ Images, Containers, Volumes }: DiskUsage, format: stri
     embedded: false,
     value: slice(`[]${type}`, items.map(of)),
   });
-  const whole = !isTable;
+  const noTrunc = !isTable;
   const all: GoValue = {
     kind: 'struct',
     type: 'formatter.diskUsageContext',
     methods: new Map(),
     fields: [
       list('Images', imageListing.type, Images ?? [], (image) =>
-        rowOf(imageListing, imageRow(image, whole, now)),
+        rowOf(imageListing, imageRow(image, noTrunc, now)),
       ),
       list('Containers', containerListing.type, Containers ?? [], (container) =>
-        rowOf(containerListing, { container, whole, now }),
+        rowOf(containerListing, { container, noTrunc, now }),
       ),
       list('Volumes', volumeListing.type, Volumes ?? [], (volume: Volume) => rowOf(volumeListing, volume)),
       list('BuildCache', buildListing.type, [], (none: never) => rowOf(buildListing, none)),

@@ -6,13 +6,13 @@ import type { Event } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { formatInstantPadded } from '../../engine/time.ts';
 import { readTimestamp } from '../../engine/timestamp.ts';
-import { call, parseAnswer } from '../client.ts';
+import { call, parseResponse } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command.ts';
 import { eventFormatFlag, filterFlag } from '../common-flags.ts';
 import { CommandFailure } from '../failure.ts';
 import { encodeFilters, readFilters } from '../filters.ts';
 import { string } from '../flag.ts';
-import { badTemplate } from '../inspect.ts';
+import { badTemplateExitCode } from '../inspect.ts';
 import { eachLine } from '../lines.ts';
 import { entriesOf } from '../maps.ts';
 import { execute } from '../template/evaluate.ts';
@@ -24,7 +24,7 @@ export const events: Command = {
   name: 'events',
   usage: '[OPTIONS]',
   short: 'Get real time events from the server',
-  spellings: 'docker system events, docker events',
+  aliasesHelp: 'docker system events, docker events',
   arity: noArguments,
   flags: [
     filterFlag,
@@ -63,13 +63,13 @@ function readTemplate(format: string): Template | undefined {
     return template;
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
-    throw new CommandFailure(`Error parsing format: ${error.message}`, badTemplate);
+    throw new CommandFailure(`Error parsing format: ${error.message}`, badTemplateExitCode);
   }
 }
 
 function show(template: Template, line: string): string {
   try {
-    return execute(template, typed(pointer(event), parseAnswer(line)));
+    return execute(template, typed(pointer(event), parseResponse(line)));
   } catch (error) {
     if (error instanceof TemplateError) throw new CommandFailure(error.message);
     throw error;
@@ -78,7 +78,7 @@ function show(template: Template, line: string): string {
 
 /** `2026-11-23T08:57:22.525000000Z service create <id> (name=web)` */
 function eventLine(line: string): string {
-  const { Type, Action, Actor, time = 0, timeNano } = parseAnswer<Event>(line);
+  const { Type, Action, Actor, time = 0, timeNano } = parseResponse<Event>(line);
   // Simulated engines have microsecond resolution.
   const micros = timeNano ? Number(BigInt(timeNano) / 1_000n) : Number(time) * 1_000_000;
   const attributes = entriesOf(Actor.Attributes).map(([key, value]) => `${key}=${value}`);

@@ -3,15 +3,15 @@
 import type { ImageDeleteResponse } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { canonicalImage, type ImageReference, parseImage, withDefaultTag } from '../../model/image.ts';
-import { absentInImage, ofImagesAbsent } from '../absent.ts';
-import { call, fetchText, parseAnswer, send, textOf } from '../client.ts';
+import { call, fetchText, parseResponse, readBodyText, send } from '../client.ts';
 import { atLeast, type Command, exactly, type Invocation } from '../command.ts';
 import { inspectFormatFlag } from '../common-flags.ts';
-import { Absent, CommandFailure, failureText } from '../failure.ts';
+import { CommandFailure, failureText, NotFoundError } from '../failure.ts';
 import { bool, string, strings } from '../flag.ts';
 import { inspectAll } from '../inspect.ts';
 import { pruneCommand, pruneFlags, pruneImages } from '../prune.ts';
 import { fromJson } from '../template/value.ts';
+import { unsupportedImageCommands, unsupportedImageSubcommands } from '../unsupported.ts';
 import { imageLs } from './images.ts';
 import { imagePull } from './pull.ts';
 
@@ -20,7 +20,7 @@ const imageRm: Command = {
   aliases: ['rmi', 'remove'],
   usage: '[OPTIONS] IMAGE [IMAGE...]',
   short: 'Remove one or more images',
-  spellings: 'docker image rm, docker image remove, docker rmi',
+  aliasesHelp: 'docker image rm, docker image remove, docker rmi',
   arity: atLeast(1),
   flags: [
     { name: 'force', shorthand: 'f', kind: bool, usage: 'Force removal of the image' },
@@ -45,13 +45,13 @@ function* remove({ args, flags, client, host }: Invocation): Fiber<number> {
   for (const image of args) {
     try {
       const response = yield* call(client, { method: 'DELETE', path: `/images/${image}`, query });
-      const records = parseAnswer<readonly ImageDeleteResponse[]>(yield* textOf(response));
+      const records = parseResponse<readonly ImageDeleteResponse[]>(yield* readBodyText(response));
       for (const { Deleted, Untagged } of records) {
         host.out(Deleted ? `Deleted: ${Deleted}\n` : `Untagged: ${Untagged}\n`);
       }
     } catch (error) {
       failures.push(failureText(error));
-      fatal ||= !(error instanceof Absent);
+      fatal ||= !(error instanceof NotFoundError);
     }
   }
   if (failures.length === 0) return 0;
@@ -65,7 +65,7 @@ const imageTag: Command = {
   name: 'tag',
   usage: 'SOURCE_IMAGE[:TAG] TARGET_IMAGE[:TAG]',
   short: 'Create a tag TARGET_IMAGE that refers to SOURCE_IMAGE',
-  spellings: 'docker image tag, docker tag',
+  aliasesHelp: 'docker image tag, docker tag',
   arity: exactly(2),
   interspersed: false,
   *run({ args: [source = '', target = ''], client }) {
@@ -110,7 +110,7 @@ If the image or the server is not multi-platform capable, the command will error
   *run({ args, flags, client, host }) {
     return yield* inspectAll(args, flags.text('format'), host, function* (reference) {
       const raw = yield* fetchText(client, `/images/${reference}/json`);
-      return { value: fromJson(parseAnswer(raw)), raw };
+      return { value: fromJson(parseResponse(raw)), raw };
     });
   },
 };
@@ -146,8 +146,8 @@ export const image: Command = {
     imagePull,
     imageRm,
     imageTag,
-    ...ofImagesAbsent,
-    ...absentInImage,
+    ...unsupportedImageCommands,
+    ...unsupportedImageSubcommands,
   ],
 };
 
@@ -155,5 +155,5 @@ export const image: Command = {
 export const imageCommands: readonly Command[] = [
   imageTag,
   { ...imageRm, name: 'rmi', aliases: [] },
-  ...ofImagesAbsent,
+  ...unsupportedImageCommands,
 ];

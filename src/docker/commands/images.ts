@@ -3,16 +3,16 @@
 import type { ImageSummary } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
-import { familiarImage, type ImageReference, readImage } from '../../model/image.ts';
+import { familiarImage, type ImageReference, tryParseImage } from '../../model/image.ts';
 import { fetchList } from '../client.ts';
 import { atMost, type Command, type Invocation } from '../command.ts';
 import { filterFlag, listFormatFlag } from '../common-flags.ts';
 import { CommandFailure } from '../failure.ts';
 import { addFilter, encodeFilters, readFilters } from '../filters.ts';
 import { bool } from '../flag.ts';
-import { decimalSize, preciseSize, shortId } from '../human.ts';
+import { decimalSize, preciseSize, shortId } from '../format.ts';
 import { type Listing, listFormat, printRows } from '../listing.ts';
-import { secondsText } from '../moments.ts';
+import { formatUnixSeconds } from '../time-format.ts';
 
 /** docker image ls */
 export const imageLs: Command = {
@@ -20,7 +20,7 @@ export const imageLs: Command = {
   aliases: ['list'],
   usage: '[OPTIONS] [REPOSITORY[:TAG]]',
   short: 'List images',
-  spellings: 'docker image ls, docker image list, docker images',
+  aliasesHelp: 'docker image ls, docker image list, docker images',
   arity: atMost(1),
   flags: [
     {
@@ -52,7 +52,7 @@ export interface ImageRow {
   readonly repository: string;
   readonly tag: string;
   readonly digest: string;
-  readonly whole: boolean;
+  readonly noTrunc: boolean;
   readonly now: number;
 }
 
@@ -62,12 +62,12 @@ const unknown = 'N/A';
 export const imageListing: Listing<ImageRow> = {
   type: '*formatter.imageContext',
   fields: [
-    ['ID', 'IMAGE ID', ({ image, whole }) => (whole ? image.Id : shortId(image.Id))],
+    ['ID', 'IMAGE ID', ({ image, noTrunc }) => (noTrunc ? image.Id : shortId(image.Id))],
     ['Repository', 'REPOSITORY', ({ repository }) => repository],
     ['Tag', 'TAG', ({ tag }) => tag],
     ['Digest', 'DIGEST', ({ digest }) => digest],
     ['CreatedSince', 'CREATED', ({ image, now }) => `${humanDuration(now - image.Created * 1_000_000)} ago`],
-    ['CreatedAt', 'CREATED AT', ({ image }) => secondsText(image.Created)],
+    ['CreatedAt', 'CREATED AT', ({ image }) => formatUnixSeconds(image.Created)],
     ['Size', 'SIZE', ({ image }) => decimalSize(image.Size)],
     [
       'Containers',
@@ -109,7 +109,7 @@ function* run({ args: [reference], flags, client, host }: Invocation): Fiber<num
   const digests = flags.on('digests');
   const format = listFormat(flags, host, 'imagesFormat');
   const withDigests = digests || /\{\{[^}]*\.Digest/.test(format.text);
-  const rest = { whole: flags.on('no-trunc'), now: host.now() };
+  const rest = { noTrunc: flags.on('no-trunc'), now: host.now() };
   const rows = found.flatMap((image) =>
     namesOf(image, digests, withDigests).map((name) => ({ image, ...name, ...rest })),
   );
@@ -150,7 +150,7 @@ function group(
 ): Map<string, string[]> {
   const grouped = new Map<string, string[]>();
   for (const reference of references) {
-    const image = readImage(reference);
+    const image = tryParseImage(reference);
     const value = image && part(image);
     if (image === undefined || value === undefined) continue;
     const name = familiarImage({ domain: image.domain, path: image.path });

@@ -9,8 +9,8 @@ import { clientVersion } from '../client-version.ts';
 import { type Command, type Invocation, noArguments } from '../command.ts';
 import { inspectFormatFlag } from '../common-flags.ts';
 import { CommandFailure, failureText } from '../failure.ts';
-import { binarySize, compareText } from '../human.ts';
-import { badTemplate, parseFormat } from '../inspect.ts';
+import { binarySize, compareText } from '../format.ts';
+import { badTemplateExitCode, parseFormat } from '../inspect.ts';
 import type { DockerHost } from '../process.ts';
 import { execute } from '../template/evaluate.ts';
 import { isFunction } from '../template/functions.ts';
@@ -18,14 +18,14 @@ import { encodeJson } from '../template/json.ts';
 import { parseTemplate, TemplateError } from '../template/parse.ts';
 import { typed } from '../template/typed.ts';
 import type { GoValue } from '../template/value.ts';
-import { dockerInfo, ownInfo } from '../types/info.ts';
+import { clientOnlyInfo, dockerInfo } from '../types/info.ts';
 
 /** docker system info */
 export const systemInfo: Command = {
   name: 'info',
   usage: '[OPTIONS]',
   short: 'Display system-wide information',
-  spellings: 'docker system info, docker info',
+  aliasesHelp: 'docker system info, docker info',
   arity: noArguments,
   flags: [inspectFormatFlag],
   run,
@@ -80,7 +80,7 @@ function* fetchInfo(client: Client): Fiber<{ readonly found: Info | undefined; r
 function needsEngine(format: string, ClientInfo: object): boolean {
   if (!/\.[a-zA-Z]/.test(format)) return true;
   try {
-    execute(parseTemplate(format, isFunction), typed(ownInfo, { ClientInfo }));
+    execute(parseTemplate(format, isFunction), typed(clientOnlyInfo, { ClientInfo }));
     return false;
   } catch (error) {
     if (error instanceof TemplateError) return true;
@@ -93,7 +93,7 @@ function show(format: string, value: GoValue, host: DockerHost): void {
     host.out(`${encodeJson(value)}\n`);
     return;
   }
-  const template = parseFormat(format, badTemplate);
+  const template = parseFormat(format, badTemplateExitCode);
   try {
     host.out(`${execute(template, value)}\n`);
   } catch (error) {

@@ -10,12 +10,12 @@ import { task } from '../../engine/api/task.ts';
 import { volume } from '../../engine/api/volume.ts';
 import type { Info } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson, fetchText, parseAnswer, type Query } from '../client.ts';
+import { type Client, fetchJson, fetchText, parseResponse, type Query } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
 import { inspectFormatFlag } from '../common-flags.ts';
-import { Absent, CommandFailure } from '../failure.ts';
+import { CommandFailure, NotFoundError } from '../failure.ts';
 import { bool, string } from '../flag.ts';
-import { badTemplate, type Inspected, inspectAll } from '../inspect.ts';
+import { badTemplateExitCode, type InspectResult, inspectAll } from '../inspect.ts';
 import { typed } from '../template/typed.ts';
 import { fromJson } from '../template/value.ts';
 
@@ -79,7 +79,7 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   }
   const candidates = type === '' ? kinds : kinds.filter(({ name }) => name === type);
   const size = flags.on('size') ? '1' : undefined;
-  function* find(reference: string): Fiber<Inspected> {
+  function* find(reference: string): Fiber<InspectResult> {
     let isManager: boolean | undefined;
     for (const kind of candidates) {
       if (kind.managerOnly && type === '') {
@@ -96,7 +96,7 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
     }
     throw new CommandFailure(`Error: No such ${type === '' ? 'object' : type}: ${reference}`);
   }
-  return yield* inspectAll(args, flags.text('format'), host, find, badTemplate);
+  return yield* inspectAll(args, flags.text('format'), host, find, badTemplateExitCode);
 }
 
 /** @param isOnlyKind no other type will be tried, so a 404 is an error */
@@ -106,11 +106,11 @@ function* fetchKind(
   reference: string,
   query: Query | undefined,
   isOnlyKind: boolean,
-): Fiber<Inspected | undefined> {
+): Fiber<InspectResult | undefined> {
   const request = fetchText(client, path(reference), query);
-  const raw = isOnlyKind ? yield* request : yield* attemptFiber(Absent, request);
+  const raw = isOnlyKind ? yield* request : yield* attemptFiber(NotFoundError, request);
   if (raw === undefined) return undefined;
-  const json = parseAnswer<unknown>(raw);
+  const json = parseResponse<unknown>(raw);
   return { value: schema === undefined ? fromJson(json) : typed(schema, json), raw };
 }
 

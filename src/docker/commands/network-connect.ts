@@ -5,7 +5,7 @@ import { send } from '../client.ts';
 import { type Command, exactly } from '../command.ts';
 import { CommandFailure } from '../failure.ts';
 import { bool, int, list, string, strings } from '../flag.ts';
-import { pairsOf, sortedMap } from '../maps.ts';
+import { parsePairs, sortedMap } from '../maps.ts';
 import { objectPath } from '../object-path.ts';
 
 export const networkConnect: Command = {
@@ -42,7 +42,7 @@ export const networkConnect: Command = {
       },
       Links: links.length === 0 ? null : links,
       Aliases: flags.slice('alias'),
-      DriverOpts: sortedMap(pairsOf(options)),
+      DriverOpts: sortedMap(parsePairs(options)),
       GwPriority: flags.integer('gw-priority'),
     };
     const body = { Container: container, EndpointConfig: endpoint };

@@ -6,7 +6,7 @@ import { postJson } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command.ts';
 import { bool, labels, map, string, strings } from '../flag.ts';
 import { readIpam } from '../ipam.ts';
-import { pairsOf, sortedMap } from '../maps.ts';
+import { parsePairs, sortedMap } from '../maps.ts';
 
 export const networkCreate: Command = {
   name: 'create',
@@ -24,7 +24,7 @@ export const networkCreate: Command = {
       name: 'aux-address',
       kind: map,
       usage: 'Auxiliary IPv4 or IPv6 addresses used by Network driver',
-      initial: 'map[]',
+      defaultValue: 'map[]',
     },
     {
       name: 'config-from',
@@ -43,19 +43,19 @@ export const networkCreate: Command = {
       shorthand: 'd',
       kind: string,
       usage: 'Driver to manage the Network',
-      initial: 'bridge',
+      defaultValue: 'bridge',
     },
     { name: 'gateway', kind: strings, usage: 'IPv4 or IPv6 Gateway for the master subnet' },
     { name: 'ingress', kind: bool, usage: 'Create swarm routing-mesh network', version: '1.29' },
     { name: 'internal', kind: bool, usage: 'Restrict external access to the network' },
     { name: 'ip-range', kind: strings, usage: 'Allocate container ip from a sub-range' },
-    { name: 'ipam-driver', kind: string, usage: 'IP Address Management Driver', initial: 'default' },
-    { name: 'ipam-opt', kind: map, usage: 'Set IPAM driver specific options', initial: 'map[]' },
+    { name: 'ipam-driver', kind: string, usage: 'IP Address Management Driver', defaultValue: 'default' },
+    { name: 'ipam-opt', kind: map, usage: 'Set IPAM driver specific options', defaultValue: 'map[]' },
     {
       name: 'ipv4',
       kind: bool,
       usage: 'Enable or disable IPv4 address assignment',
-      initial: 'true',
+      defaultValue: 'true',
     },
     { name: 'ipv6', kind: bool, usage: 'Enable or disable IPv6 address assignment' },
     { name: 'label', kind: labels, usage: 'Set metadata on a network' },
@@ -64,7 +64,7 @@ export const networkCreate: Command = {
       shorthand: 'o',
       kind: map,
       usage: 'Set driver specific options',
-      initial: 'map[]',
+      defaultValue: 'map[]',
     },
     { name: 'scope', kind: string, usage: "Control the network's scope", version: '1.30' },
     {
@@ -81,7 +81,7 @@ function* run({ args: [name = ''], flags, client, host }: Invocation): Fiber<num
     subnets: flags.slice('subnet'),
     ranges: flags.slice('ip-range'),
     gateways: flags.slice('gateway'),
-    reserved: pairsOf(flags.list('aux-address')),
+    reserved: parsePairs(flags.list('aux-address')),
   });
   const from = flags.text('config-from');
   const request: NetworkCreateRequest = {
@@ -91,7 +91,7 @@ function* run({ args: [name = ''], flags, client, host }: Invocation): Fiber<num
     EnableIPv6: flags.ifGiven('ipv6', flags.on),
     IPAM: {
       Driver: flags.text('ipam-driver'),
-      Options: sortedMap(pairsOf(flags.list('ipam-opt'))),
+      Options: sortedMap(parsePairs(flags.list('ipam-opt'))),
       Config: ipam,
     },
     Internal: flags.on('internal'),
@@ -99,8 +99,8 @@ function* run({ args: [name = ''], flags, client, host }: Invocation): Fiber<num
     Ingress: flags.on('ingress'),
     ConfigOnly: flags.on('config-only'),
     ConfigFrom: from === '' ? null : { Network: from },
-    Options: sortedMap(pairsOf(flags.list('opt'))),
-    Labels: sortedMap(pairsOf(flags.list('label'))),
+    Options: sortedMap(parsePairs(flags.list('opt'))),
+    Labels: sortedMap(parsePairs(flags.list('label'))),
     Name: name,
   };
   const { Id: id } = yield* postJson<NetworkCreateResponse>(client, '/networks/create', request);

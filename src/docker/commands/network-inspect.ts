@@ -1,11 +1,11 @@
 // docker network inspect
 
 import { network as networkType } from '../../engine/api/network.ts';
-import { fetchText, parseAnswer } from '../client.ts';
+import { fetchText, parseResponse } from '../client.ts';
 import { atLeast, type Command } from '../command.ts';
 import { inspectFormatFlag } from '../common-flags.ts';
 import { bool } from '../flag.ts';
-import { badTemplate, inspectAll } from '../inspect.ts';
+import { badTemplateExitCode, inspectAll } from '../inspect.ts';
 import { objectPath } from '../object-path.ts';
 import { typed } from '../template/typed.ts';
 
@@ -26,9 +26,9 @@ export const networkInspect: Command = {
       host,
       function* (reference) {
         const raw = yield* fetchText(client, objectPath('network', reference), query);
-        return { value: typed(networkType, parseAnswer(raw)), raw };
+        return { value: typed(networkType, parseResponse(raw)), raw };
       },
-      badTemplate,
+      badTemplateExitCode,
     );
   },
 };

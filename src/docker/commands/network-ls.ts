@@ -6,7 +6,7 @@ import { type Command, noArguments } from '../command.ts';
 import { listFormatFlag } from '../common-flags.ts';
 import { encodeFilters, readFilters } from '../filters.ts';
 import { bool, filter } from '../flag.ts';
-import { compareNatural, shortId } from '../human.ts';
+import { compareNatural, shortId } from '../format.ts';
 import { type Listing, labelOf, labelText, listFormat, printRows } from '../listing.ts';
 import { printTime } from '../template/print.ts';
 
@@ -43,7 +43,7 @@ export const networkLs: Command = {
   aliases: ['list'],
   usage: '[OPTIONS]',
   short: 'List networks',
-  spellings: 'docker network ls, docker network list',
+  aliasesHelp: 'docker network ls, docker network list',
   arity: noArguments,
   flags: [
     {

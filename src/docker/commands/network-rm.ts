@@ -5,7 +5,7 @@ import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { type Client, fetchJson, send } from '../client.ts';
 import { atLeast, type Command, type Invocation, noArguments } from '../command.ts';
 import { confirm } from '../confirm.ts';
-import { Absent, CommandFailure, failureText } from '../failure.ts';
+import { CommandFailure, failureText, NotFoundError } from '../failure.ts';
 import { readFilters } from '../filters.ts';
 import { bool } from '../flag.ts';
 import { objectPath } from '../object-path.ts';
@@ -16,7 +16,7 @@ export const networkRm: Command = {
   aliases: ['remove'],
   usage: 'NETWORK [NETWORK...]',
   short: 'Remove one or more networks',
-  spellings: 'docker network rm, docker network remove',
+  aliasesHelp: 'docker network rm, docker network remove',
   arity: atLeast(1),
   flags: [
     {
@@ -43,7 +43,7 @@ function* remove({ args, flags, client, host }: Invocation): Fiber<number> {
       yield* send(client, { method: 'DELETE', path: objectPath('network', reference) });
       host.out(`${reference}\n`);
     } catch (error) {
-      if (flags.on('force') && error instanceof Absent) continue;
+      if (flags.on('force') && error instanceof NotFoundError) continue;
       host.err(`${failureText(error)}\n`);
       failed = true;
     }

@@ -3,11 +3,11 @@
 import { node as nodeType } from '../../engine/api/node.ts';
 import type { Node } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { fetchText, parseAnswer } from '../client.ts';
+import { fetchText, parseResponse } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
 import { inspectFormatFlag } from '../common-flags.ts';
 import { bool } from '../flag.ts';
-import { binarySize, capitalise, compareText } from '../human.ts';
+import { binarySize, capitalise, compareText } from '../format.ts';
 import { inspectAll, prettyAll } from '../inspect.ts';
 import { nodeReference } from '../nodes.ts';
 import { objectPath } from '../object-path.ts';
@@ -32,12 +32,12 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   }
   if (flags.on('pretty') || flags.text('format') === 'pretty') {
     return yield* prettyAll(args, host, function* (reference) {
-      return prettyNode(parseAnswer<Node>(yield* fetchNode(reference)));
+      return prettyNode(parseResponse<Node>(yield* fetchNode(reference)));
     });
   }
   return yield* inspectAll(args, flags.text('format'), host, function* (reference) {
     const text = yield* fetchNode(reference);
-    return { value: typed(nodeType, parseAnswer(text)), raw: undefined };
+    return { value: typed(nodeType, parseResponse(text)), raw: undefined };
   });
 }
 

@@ -6,7 +6,7 @@ import { fetchJson, fetchList } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command.ts';
 import { filterFlag, listFormatFlag, quietIdsFlag } from '../common-flags.ts';
 import { encodeFilters, readFilters } from '../filters.ts';
-import { capitalise, compareNatural } from '../human.ts';
+import { capitalise, compareNatural } from '../format.ts';
 import { type Listing, listFormat, printRows } from '../listing.ts';
 
 export const nodeLs: Command = {
@@ -14,7 +14,7 @@ export const nodeLs: Command = {
   aliases: ['list'],
   usage: '[OPTIONS]',
   short: 'List nodes in the swarm',
-  spellings: 'docker node ls, docker node list',
+  aliasesHelp: 'docker node ls, docker node list',
   arity: noArguments,
   flags: [filterFlag, listFormatFlag, quietIdsFlag],
   run,

@@ -5,8 +5,8 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson, fetchList } from '../client.ts';
 import type { Command, Invocation } from '../command.ts';
 import { filterFlag } from '../common-flags.ts';
-import { concluded, failuresOf } from '../each.ts';
 import { addFilter, encodeFilters, readFilters } from '../filters.ts';
+import { collectFailures, throwIfFailed } from '../for-each.ts';
 import { nodeReference } from '../nodes.ts';
 import { objectPath } from '../object-path.ts';
 import { printTasks, taskFlags, taskFormatFlag } from '../tasks.ts';
@@ -24,11 +24,11 @@ function* run(invocation: Invocation): Fiber<number> {
   const tasks: Task[] = [];
   // The filter accumulates: each request names all nodes so far, so their tasks are listed again (D-E9).
   const filters = readFilters(flags.list('filter'));
-  const failures = yield* failuresOf(args.length === 0 ? ['self'] : args, function* (reference) {
+  const failures = yield* collectFailures(args.length === 0 ? ['self'] : args, function* (reference) {
     const path = objectPath('node', yield* nodeReference(client, reference));
     addFilter(filters, 'node', (yield* fetchJson<Node>(client, path)).ID);
     tasks.push(...(yield* fetchList<Task>(client, '/tasks', { filters: encodeFilters(filters) })));
   });
   if (failures.length === 0 || tasks.length > 0) yield* printTasks(tasks, invocation);
-  return concluded(failures);
+  return throwIfFailed(failures);
 }

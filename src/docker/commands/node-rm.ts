@@ -3,8 +3,8 @@
 import type { Fiber } from '../../engine/fiber.ts';
 import { send } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
-import { forEach } from '../each.ts';
 import { bool } from '../flag.ts';
+import { forEach } from '../for-each.ts';
 import { objectPath } from '../object-path.ts';
 
 export const nodeRm: Command = {
@@ -12,7 +12,7 @@ export const nodeRm: Command = {
   aliases: ['remove'],
   usage: '[OPTIONS] NODE [NODE...]',
   short: 'Remove one or more nodes from the swarm',
-  spellings: 'docker node rm, docker node remove',
+  aliasesHelp: 'docker node rm, docker node remove',
   arity: atLeast(1),
   flags: [{ name: 'force', shorthand: 'f', kind: bool, usage: 'Force remove a node from the swarm' }],
   run,

@@ -6,7 +6,7 @@ import { atLeast, type Command, exactly, type Invocation } from '../command.ts';
 import { CommandFailure } from '../failure.ts';
 import { list, string } from '../flag.ts';
 import type { Flags } from '../flags.ts';
-import { pairsOf } from '../maps.ts';
+import { parsePairs } from '../maps.ts';
 import { updateNodes } from '../nodes.ts';
 
 export const nodeUpdate: Command = {
@@ -65,7 +65,7 @@ function* update({ args, flags, client, host }: Invocation): Fiber<number> {
  */
 function changedLabels({ Labels: before }: NodeSpec, flags: Flags): NodeSpec['Labels'] {
   const labels = new Map(Object.entries(before ?? {}));
-  for (const [key, value] of pairsOf(flags.list('label-add'))) labels.set(key, value);
+  for (const [key, value] of parsePairs(flags.list('label-add'))) labels.set(key, value);
   for (const key of flags.list('label-rm')) {
     if (!labels.delete(key)) throw new CommandFailure(`key ${key} doesn't exist in node's labels`);
   }

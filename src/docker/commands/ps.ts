@@ -10,7 +10,7 @@ import { filterFlag, listFormatFlag } from '../common-flags.ts';
 import { encodeFilters, readFilters } from '../filters.ts';
 import { bool, int } from '../flag.ts';
 import type { Flags } from '../flags.ts';
-import { compareText, decimalSize, ellipsis, shortId } from '../human.ts';
+import { compareText, decimalSize, ellipsis, shortId } from '../format.ts';
 import {
   type Format,
   type Listing,
@@ -18,11 +18,11 @@ import {
   labelText,
   listFormat,
   printRows,
-  tryFormat,
+  validateFormat,
 } from '../listing.ts';
-import { secondsText } from '../moments.ts';
 import type { DockerHost } from '../process.ts';
 import { shortImage } from '../tasks.ts';
+import { formatUnixSeconds } from '../time-format.ts';
 
 /** docker container ls */
 export const containerLs: Command = {
@@ -30,7 +30,7 @@ export const containerLs: Command = {
   aliases: ['ps', 'list'],
   usage: '[OPTIONS]',
   short: 'List containers',
-  spellings: 'docker container ls, docker container list, docker container ps, docker ps',
+  aliasesHelp: 'docker container ls, docker container list, docker container ps, docker ps',
   arity: noArguments,
   flags: [
     {
@@ -46,7 +46,7 @@ export const containerLs: Command = {
       shorthand: 'n',
       kind: int,
       usage: 'Show n last created containers (includes all states)',
-      initial: '-1',
+      defaultValue: '-1',
     },
     {
       name: 'latest',
@@ -65,7 +65,7 @@ export const ps: Command = { ...containerLs, name: 'ps', aliases: [], section: '
 
 export interface ContainerRow {
   readonly container: Container;
-  readonly whole: boolean;
+  readonly noTrunc: boolean;
   readonly now: number;
 }
 
@@ -80,12 +80,12 @@ const table = '{{.ID}}\t{{.Image}}\t{{.Command}}\t{{.RunningFor}}\t{{.Status}}\t
 export const containerListing: Listing<ContainerRow> = {
   type: '*formatter.ContainerContext',
   fields: [
-    ['ID', 'CONTAINER ID', ({ container, whole }) => (whole ? container.Id : shortId(container.Id))],
+    ['ID', 'CONTAINER ID', ({ container, noTrunc }) => (noTrunc ? container.Id : shortId(container.Id))],
     ['Names', 'NAMES', names],
     ['Image', 'IMAGE', image],
     ['Platform', 'PLATFORM', () => undefined],
     ['Command', 'COMMAND', command],
-    ['CreatedAt', 'CREATED AT', ({ container }) => secondsText(container.Created)],
+    ['CreatedAt', 'CREATED AT', ({ container }) => formatUnixSeconds(container.Created)],
     [
       'RunningFor',
       'CREATED',
@@ -134,7 +134,7 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
   });
   const rows = containers.map((container) => ({
     container,
-    whole: flags.on('no-trunc'),
+    noTrunc: flags.on('no-trunc'),
     now: host.now(),
   }));
   const sized = flags.on('size') ? { ...containerListing, table: `${table}\t{{.Size}}` } : containerListing;
@@ -148,7 +148,8 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
  */
 function readFormat(flags: Flags, host: DockerHost): Format {
   const given = flags.text('format');
-  if (given !== '') tryFormat(containerListing, given, { container: emptyContainer, whole: false, now: 0 });
+  if (given !== '')
+    validateFormat(containerListing, given, { container: emptyContainer, noTrunc: false, now: 0 });
   if (given === '' || !flags.on('quiet')) return listFormat(flags, host, 'psFormat');
   host.err('WARNING: Ignoring custom format, because both --format and --quiet are set.\n');
   return { text: given === 'raw' ? 'raw' : 'table', quiet: true };
@@ -171,30 +172,30 @@ const emptyContainer: Container = {
 };
 
 /** The container's own name, or all names with `--no-trunc`. Names that contain a slash belong to links. */
-function names({ container, whole }: ContainerRow): string {
+function names({ container, noTrunc }: ContainerRow): string {
   const own = container.Names.map((name) => name.replace(/^\//, ''));
-  return whole ? own.join(',') : (own.find((name) => !name.includes('/')) ?? '');
+  return noTrunc ? own.join(',') : (own.find((name) => !name.includes('/')) ?? '');
 }
 
-function image({ container, whole }: ContainerRow): string {
+function image({ container, noTrunc }: ContainerRow): string {
   if (container.Image === '') return '<no image>';
-  if (whole) return container.Image;
+  if (noTrunc) return container.Image;
   const short = shortId(container.ImageID);
   return short === shortId(container.Image) ? short : shortImage(container.Image);
 }
 
-function command({ container, whole }: ContainerRow): string {
-  return quote(whole ? container.Command : ellipsis(container.Command, 20));
+function command({ container, noTrunc }: ContainerRow): string {
+  return quote(noTrunc ? container.Command : ellipsis(container.Command, 20));
 }
 
 function sizeText({ SizeRw: own = 0, SizeRootFs: all = 0 }: Container): string {
   return all > 0 ? `${decimalSize(own)} (virtual ${decimalSize(all)})` : decimalSize(own);
 }
 
-function mounts({ container, whole }: ContainerRow): string {
+function mounts({ container, noTrunc }: ContainerRow): string {
   return container.Mounts.map(({ Name, Source }) => {
     const name = Name || Source;
-    return whole ? name : ellipsis(name, 15);
+    return noTrunc ? name : ellipsis(name, 15);
   }).join(',');
 }
 

@@ -3,7 +3,7 @@
 import type { PullProgress } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { canonicalImage, parseImage, withDefaultTag } from '../../model/image.ts';
-import { call, parseAnswer } from '../client.ts';
+import { call, parseResponse } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command.ts';
 import { CommandFailure } from '../failure.ts';
 import { bool, string } from '../flag.ts';
@@ -15,7 +15,7 @@ export const imagePull: Command = {
   name: 'pull',
   usage: '[OPTIONS] NAME[:TAG|@DIGEST]',
   short: 'Download an image from a registry',
-  spellings: 'docker image pull, docker pull',
+  aliasesHelp: 'docker image pull, docker pull',
   arity: exactly(1),
   flags: [
     {
@@ -28,7 +28,7 @@ export const imagePull: Command = {
       name: 'disable-content-trust',
       kind: bool,
       usage: 'Skip image verification',
-      initial: 'true',
+      defaultValue: 'true',
     },
     {
       name: 'platform',
@@ -58,7 +58,7 @@ function* run({ args: [name = ''], flags, client, host }: Invocation): Fiber<num
   };
   const headers = new Map([['x-registry-auth', registryAuth(name, host.config)]]);
   const response = yield* call(client, { method: 'POST', path: '/images/create', query, headers });
-  yield* eachLine(response, (line) => printProgress(parseAnswer(line), quiet ? () => {} : host.out));
+  yield* eachLine(response, (line) => printProgress(parseResponse(line), quiet ? () => {} : host.out));
   host.out(`${canonicalImage(wanted)}\n`);
   return 0;
 }

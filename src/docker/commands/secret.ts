@@ -7,7 +7,7 @@ import { between, type Invocation } from '../command.ts';
 import { readContent } from '../content.ts';
 import { CommandFailure } from '../failure.ts';
 import { string } from '../flag.ts';
-import { capitalise } from '../human.ts';
+import { capitalise } from '../format.ts';
 import {
   createFile,
   creationFlags,
@@ -32,7 +32,7 @@ export const secret = fileCommand({
     ],
     run: create,
   },
-  inspected: 'secret',
+  inspectLabel: 'secret',
   columns: [['Driver', 'DRIVER', ({ file }) => file.Spec.Driver?.Name ?? '']],
   type: secretType,
   pretty,

@@ -18,8 +18,8 @@ import {
   secret,
   ulimit,
   variables,
-} from '../service/kinds.ts';
-import { concludeChange } from '../service/progress.ts';
+} from '../service/flag-types.ts';
+import { finishServiceChange } from '../service/progress.ts';
 import { createService } from '../service/requests.ts';
 import { sharedFlags } from '../service/shared-flags.ts';
 
@@ -50,7 +50,7 @@ const ownFlags: readonly Flag[] = [
     name: 'mode',
     kind: string,
     usage: 'Service mode ("replicated", "global", "replicated-job", "global-job")',
-    initial: 'replicated',
+    defaultValue: 'replicated',
   },
   { name: 'mount', kind: mount, usage: 'Attach a filesystem mount to the service' },
   { name: 'name', kind: string, usage: 'Service name' },
@@ -59,7 +59,7 @@ const ownFlags: readonly Flag[] = [
   { name: 'publish', shorthand: 'p', kind: port, usage: 'Publish a port as a node port' },
   { name: 'secret', kind: secret, usage: 'Specify secrets to expose to the service', version: '1.25' },
   { name: 'sysctl', kind: list, usage: 'Sysctl options', version: '1.40' },
-  { name: 'ulimit', kind: ulimit, usage: 'Ulimit options', initial: '[]', version: '1.41' },
+  { name: 'ulimit', kind: ulimit, usage: 'Ulimit options', defaultValue: '[]', version: '1.41' },
 ];
 
 export const serviceCreate: Command = {
@@ -77,6 +77,9 @@ function* run(invocation: Invocation): Fiber<number> {
   const { flags, client } = invocation;
   const spec = yield* createSpec(invocation);
   const auth = authOf(spec, invocation);
-  const { id, warnings } = yield* createService(client, spec, { auth, query: !flags.on('no-resolve-image') });
-  return yield* concludeChange(invocation, id, warnings);
+  const { id, warnings } = yield* createService(client, spec, {
+    auth,
+    queryRegistry: !flags.on('no-resolve-image'),
+  });
+  return yield* finishServiceChange(invocation, id, warnings);
 }

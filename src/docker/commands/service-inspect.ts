@@ -3,10 +3,10 @@
 import { service as serviceType } from '../../engine/api/service.ts';
 import type { Network, Service } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson, fetchText, parseAnswer } from '../client.ts';
+import { type Client, fetchJson, fetchText, parseResponse } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
 import { inspectFormatFlag } from '../common-flags.ts';
-import { Absent, CommandFailure, DaemonError } from '../failure.ts';
+import { CommandFailure, DaemonError, NotFoundError } from '../failure.ts';
 import { bool } from '../flag.ts';
 import { inspectAll } from '../inspect.ts';
 import { servicePath } from '../service/find.ts';
@@ -36,7 +36,7 @@ function* run(invocation: Invocation): Fiber<number> {
     : given || (host.config.formats.get('serviceInspectFormat') ?? '');
   if (format === 'pretty') return yield* inspectPretty(invocation);
   return yield* inspectAll(args, format, host, function* (ref) {
-    return { value: typed(serviceType, parseAnswer(yield* fetchService(client, ref))), raw: undefined };
+    return { value: typed(serviceType, parseResponse(yield* fetchService(client, ref))), raw: undefined };
   });
 }
 
@@ -44,7 +44,7 @@ function* run(invocation: Invocation): Fiber<number> {
 function* inspectPretty({ args, client, host }: Invocation): Fiber<number> {
   let text = '';
   for (const ref of args) {
-    const service = parseAnswer<Service>(yield* fetchService(client, ref));
+    const service = parseResponse<Service>(yield* fetchService(client, ref));
     const names: string[] = [];
     for (const { Target = '' } of service.Spec.TaskTemplate.Networks ?? []) {
       names.push(yield* networkName(client, Target));
@@ -58,7 +58,7 @@ function* inspectPretty({ args, client, host }: Invocation): Fiber<number> {
 /** @returns JSON @throws CommandFailure when there is no such service */
 function* fetchService(client: Client, ref: string): Fiber<string> {
   const found = fetchText(client, servicePath(ref), { insertDefaults: 'true' });
-  const text = yield* attemptFiber(Absent, found);
+  const text = yield* attemptFiber(NotFoundError, found);
   if (text === undefined) throw new CommandFailure(`Error: no such service: ${ref}`);
   return text;
 }

@@ -4,11 +4,17 @@ import type { Task } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { type Client, call, fetchJson } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command.ts';
-import { Absent, CommandFailure } from '../failure.ts';
+import { CommandFailure, NotFoundError } from '../failure.ts';
 import { bool, string } from '../flag.ts';
 import { findService } from '../service/find.ts';
-import { copyPieces, type PieceReader, readFrames, readPieces, streamOf } from '../service/log-frames.ts';
-import { createLineWriter } from '../service/log-lines.ts';
+import {
+  type ChunkReader,
+  copyChunks,
+  createChunkReader,
+  readFrames,
+  streamOf,
+} from '../service/log-frames.ts';
+import { createLineFormatter } from '../service/log-lines.ts';
 import { flagTimestamp } from '../timestamp.ts';
 
 export const serviceLogs: Command = {
@@ -35,7 +41,7 @@ export const serviceLogs: Command = {
       shorthand: 'n',
       kind: string,
       usage: 'Number of lines to show from the end of the logs',
-      initial: 'all',
+      defaultValue: 'all',
     },
     { name: 'timestamps', shorthand: 't', kind: bool, usage: 'Show timestamps' },
   ],
@@ -55,9 +61,9 @@ function* run(invocation: Invocation): Fiber<number> {
   if (isTerminal && !flags.on('raw')) throw new CommandFailure('tty service logs only supported with --raw');
   const response = yield* call(client, { method: 'GET', path: `${path}/logs`, query: logQuery(invocation) });
   const stream = streamOf(response);
-  const nextPiece = readPieces(stream);
+  const nextPiece = createChunkReader(stream);
   try {
-    if (isTerminal) yield* copyPieces(nextPiece, host);
+    if (isTerminal) yield* copyChunks(nextPiece, host);
     else yield* printLines(nextPiece, slotDigits, invocation);
   } finally {
     stream.close();
@@ -66,16 +72,16 @@ function* run(invocation: Invocation): Fiber<number> {
 }
 
 function* printLines(
-  nextPiece: PieceReader,
+  nextPiece: ChunkReader,
   slotDigits: number,
   { flags, client, host }: Invocation,
 ): Fiber<void> {
-  const lineOf = createLineWriter(client, {
+  const lineOf = createLineFormatter(client, {
     timestamps: flags.on('timestamps'),
     details: flags.on('details'),
     resolve: !flags.on('no-resolve'),
     taskIds: !flags.on('no-task-ids'),
-    wholeIds: flags.on('no-trunc'),
+    noTrunc: flags.on('no-trunc'),
     slotDigits,
   });
   const nextFrame = readFrames(nextPiece);
@@ -91,7 +97,7 @@ function* printLines(
  * @throws CommandFailure if neither exists
  */
 function* findSource(client: Client, ref: string): Fiber<Source> {
-  const service = yield* attemptFiber(Absent, findService(client, ref));
+  const service = yield* attemptFiber(NotFoundError, findService(client, ref));
   if (service !== undefined) {
     const { Mode, TaskTemplate } = service.Spec;
     const replicas = Mode.Replicated?.Replicas;
@@ -102,7 +108,7 @@ function* findSource(client: Client, ref: string): Fiber<Source> {
     };
   }
   const path = `/tasks/${ref.trim()}`;
-  const task = yield* attemptFiber(Absent, fetchJson<Task>(client, path));
+  const task = yield* attemptFiber(NotFoundError, fetchJson<Task>(client, path));
   if (task === undefined) throw new CommandFailure(`no such task or service: ${ref}`);
   const { Spec, Slot = 0 } = task;
   return { path, isTerminal: Spec.ContainerSpec?.TTY === true, slotDigits: String(Slot).length };

@@ -12,7 +12,7 @@ export const serviceLs: Command = {
   aliases: ['list'],
   usage: '[OPTIONS]',
   short: 'List services',
-  spellings: 'docker service ls, docker service list',
+  aliasesHelp: 'docker service ls, docker service list',
   arity: noArguments,
   flags: [filterFlag, listFormatFlag, quietIdsFlag],
   run,

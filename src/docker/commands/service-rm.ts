@@ -3,7 +3,7 @@
 import type { Fiber } from '../../engine/fiber.ts';
 import { send } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
-import { forEach } from '../each.ts';
+import { forEach } from '../for-each.ts';
 import { servicePath } from '../service/find.ts';
 
 export const serviceRm: Command = {
@@ -11,7 +11,7 @@ export const serviceRm: Command = {
   aliases: ['remove'],
   usage: 'SERVICE [SERVICE...]',
   short: 'Remove one or more services',
-  spellings: 'docker service rm, docker service remove',
+  aliasesHelp: 'docker service rm, docker service remove',
   arity: atLeast(1),
   run,
 };

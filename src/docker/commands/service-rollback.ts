@@ -3,8 +3,8 @@
 import type { Fiber } from '../../engine/fiber.ts';
 import { type Command, exactly, type Invocation } from '../command.ts';
 import { findService } from '../service/find.ts';
-import { specForm } from '../service/form.ts';
-import { concludeChange } from '../service/progress.ts';
+import { normalizeSpec } from '../service/normalize-spec.ts';
+import { finishServiceChange } from '../service/progress.ts';
 import { updateService } from '../service/requests.ts';
 import { detachFlag, quietFlag } from '../service/wait-flags.ts';
 
@@ -27,7 +27,12 @@ function* run(invocation: Invocation): Fiber<number> {
   const service = yield* findService(client, ref);
   const { ID: id, Version, Spec } = service;
   // The API requires a spec, but the engine ignores it and restores the previous one.
-  const options = { auth: undefined, query: false, rollback: 'previous' };
-  const warnings = yield* updateService(client, { id, version: Version.Index ?? 0 }, specForm(Spec), options);
-  return yield* concludeChange(invocation, ref, warnings);
+  const options = { auth: undefined, queryRegistry: false, rollback: 'previous' };
+  const warnings = yield* updateService(
+    client,
+    { id, version: Version.Index ?? 0 },
+    normalizeSpec(Spec),
+    options,
+  );
+  return yield* finishServiceChange(invocation, ref, warnings);
 }

@@ -5,12 +5,12 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { quote } from '../../model/quote.ts';
 import type { Client } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
-import { concluded, failuresOf } from '../each.ts';
-import { CommandFailure, explaining } from '../failure.ts';
+import { CommandFailure, withErrorPrefix } from '../failure.ts';
+import { collectFailures, throwIfFailed } from '../for-each.ts';
 import { splitPair } from '../maps.ts';
 import type { DockerHost } from '../process.ts';
 import { findService } from '../service/find.ts';
-import { specForm } from '../service/form.ts';
+import { normalizeSpec } from '../service/normalize-spec.ts';
 import { waitOnService } from '../service/progress.ts';
 import { updateService } from '../service/requests.ts';
 import { detachFlag } from '../service/wait-flags.ts';
@@ -36,15 +36,15 @@ function* run({ path, args, flags, client, host, command }: Invocation): Fiber<n
     );
   }
   const scaled: string[] = [];
-  const scaleFailures = yield* failuresOf(args, function* (arg) {
+  const scaleFailures = yield* collectFailures(args, function* (arg) {
     const [ref, replicas] = splitPair(arg);
-    yield* explaining(ref, scale(client, ref, replicas, host));
+    yield* withErrorPrefix(ref, scale(client, ref, replicas, host));
     scaled.push(ref);
   });
-  const waitFailures = yield* failuresOf(flags.on('detach') ? [] : scaled, (ref) =>
-    explaining(ref, waitOnService(client, ref, false, host)),
+  const waitFailures = yield* collectFailures(flags.on('detach') ? [] : scaled, (ref) =>
+    withErrorPrefix(ref, waitOnService(client, ref, false, host)),
   );
-  return concluded([...scaleFailures, ...waitFailures]);
+  return throwIfFailed([...scaleFailures, ...waitFailures]);
 }
 
 function readReplicas(text: string): number {
@@ -60,9 +60,9 @@ function readReplicas(text: string): number {
 function* scale(client: Client, ref: string, count: string, host: DockerHost): Fiber<void> {
   const replicas = readReplicas(count);
   const service = yield* findService(client, ref);
-  const spec = specForm({ ...service.Spec, Mode: withReplicas(service.Spec.Mode, replicas) });
+  const spec = normalizeSpec({ ...service.Spec, Mode: withReplicas(service.Spec.Mode, replicas) });
   const target = { id: service.ID, version: service.Version.Index ?? 0 };
-  const warnings = yield* updateService(client, target, spec, { auth: undefined, query: false });
+  const warnings = yield* updateService(client, target, spec, { auth: undefined, queryRegistry: false });
   for (const warning of warnings) host.err(`${warning}\n`);
   host.out(`${ref} scaled to ${replicas}\n`);
 }

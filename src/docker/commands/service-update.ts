@@ -6,7 +6,6 @@ import { CommandFailure } from '../failure.ts';
 import { bool, type Flag, labels, list, string } from '../flag.ts';
 import { authOf } from '../service/auth.ts';
 import { findService } from '../service/find.ts';
-import { specForm } from '../service/form.ts';
 import {
   command,
   config,
@@ -21,8 +20,9 @@ import {
   secret,
   ulimit,
   variables,
-} from '../service/kinds.ts';
-import { concludeChange } from '../service/progress.ts';
+} from '../service/flag-types.ts';
+import { normalizeSpec } from '../service/normalize-spec.ts';
+import { finishServiceChange } from '../service/progress.ts';
 import { updateService } from '../service/requests.ts';
 import { sharedFlags } from '../service/shared-flags.ts';
 import { updateSpec } from '../service/update-spec.ts';
@@ -90,7 +90,7 @@ const ownFlags: readonly Flag[] = [
     name: 'ulimit-add',
     kind: ulimit,
     usage: 'Add or update a ulimit option',
-    initial: '[]',
+    defaultValue: '[]',
     version: '1.41',
   },
   { name: 'ulimit-rm', kind: list, usage: 'Remove a ulimit option', version: '1.41' },
@@ -117,7 +117,7 @@ function* run(invocation: Invocation): Fiber<number> {
   if (isRollback && flags.given.some((name) => !rollbackFlags.includes(name))) {
     throw new CommandFailure('other flags may not be combined with --rollback');
   }
-  const spec = yield* updateSpec(invocation, specForm(service.Spec));
+  const spec = yield* updateSpec(invocation, normalizeSpec(service.Spec));
   const auth = authOf(spec, invocation);
   const warnings = yield* updateService(
     client,
@@ -125,10 +125,10 @@ function* run(invocation: Invocation): Fiber<number> {
     spec,
     {
       auth,
-      query: flags.changed('image') && !flags.on('no-resolve-image'),
+      queryRegistry: flags.changed('image') && !flags.on('no-resolve-image'),
       ...(auth === undefined && { authFrom: 'spec' }),
       ...(isRollback && { rollback: 'previous' }),
     },
   );
-  return yield* concludeChange(invocation, ref, warnings);
+  return yield* finishServiceChange(invocation, ref, warnings);
 }

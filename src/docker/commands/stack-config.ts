@@ -1,11 +1,11 @@
 // docker stack config
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { abilitiesOf } from '../client.ts';
+import { fetchDaemonFeatures } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command.ts';
 import { loadConfig, readComposeFiles } from '../compose/files.ts';
 import { printConfig } from '../compose/print.ts';
-import { composeFileFlag, orchestratorFlag, warner } from '../compose/stack.ts';
+import { composeFileFlag, createWarningLogger, orchestratorFlag } from '../compose/stack.ts';
 import { bool } from '../flag.ts';
 
 export const stackConfig: Command = {
@@ -27,8 +27,8 @@ export const stackConfig: Command = {
 
 function* run({ flags, client, host }: Invocation): Fiber<number> {
   // Docker pings before every command. The result is ignored, even if the engine is unreachable (D-E68).
-  yield* abilitiesOf(client);
+  yield* fetchDaemonFeatures(client);
   const files = readComposeFiles(flags.slice('compose-file'), host);
-  host.out(printConfig(loadConfig(files, host, flags.on('skip-interpolation'), warner(host))));
+  host.out(printConfig(loadConfig(files, host, flags.on('skip-interpolation'), createWarningLogger(host))));
   return 0;
 }

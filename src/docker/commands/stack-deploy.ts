@@ -11,37 +11,37 @@ import type {
 } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { parseImage } from '../../model/image.ts';
-import { isOlder } from '../abilities.ts';
-import { abilitiesOf, type Client, fetchJson, postJson, send } from '../client.ts';
+import { type Client, fetchDaemonFeatures, fetchJson, postJson, send } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command.ts';
 import type { Config } from '../compose/config.ts';
 import { convertConfigs, convertSecrets, fileRequests, objectName } from '../compose/convert/file-objects.ts';
 import { imageLabel, isPredefined, stackFilters } from '../compose/convert/namespace.ts';
 import { convertNetworks } from '../compose/convert/networks.ts';
 import { convertService } from '../compose/convert/service.ts';
-import { loadConfig, RefusedKeys, readComposeFiles } from '../compose/files.ts';
-import { partAt, partsAt, textAt } from '../compose/read.ts';
-import { checkStackName, composeFileFlag, orchestratorFlag, warner } from '../compose/stack.ts';
+import { ForbiddenKeysError, loadConfig, readComposeFiles } from '../compose/files.ts';
+import { mappingAt, mappingsAt, stringAt } from '../compose/read.ts';
+import { checkStackName, composeFileFlag, createWarningLogger, orchestratorFlag } from '../compose/stack.ts';
 import type { Mapping } from '../compose/value.ts';
 import { deprecatedKeys, explainKeys, unsupportedKeys } from '../compose/warnings.ts';
-import { concluded, failuresOf } from '../each.ts';
-import { Absent, CommandFailure, explaining, failureText } from '../failure.ts';
+import { isOlder } from '../daemon-features.ts';
+import { CommandFailure, failureText, NotFoundError, withErrorPrefix } from '../failure.ts';
 import { encodeFilters } from '../filters.ts';
 import { bool, string } from '../flag.ts';
-import { compareText } from '../human.ts';
+import { collectFailures, throwIfFailed } from '../for-each.ts';
+import { compareText } from '../format.ts';
 import type { DockerHost } from '../process.ts';
 import { registryAuth } from '../service/auth.ts';
 import { waitOnService } from '../service/progress.ts';
 import { resolveConfigs, resolveSecrets } from '../service/references.ts';
 import { createService, updateService } from '../service/requests.ts';
-import { firstWithConfigs, named, removeAll } from './stack-rm.ts';
+import { firstWithConfigs, removeAll, toNamedObject } from './stack-rm.ts';
 
 export const stackDeploy: Command = {
   name: 'deploy',
   aliases: ['up'],
   usage: '[OPTIONS] STACK',
   short: 'Deploy a new stack or update an existing stack',
-  spellings: 'docker stack deploy, docker stack up',
+  aliasesHelp: 'docker stack deploy, docker stack up',
   arity: exactly(1),
   handlesInterrupt: true,
   flags: [
@@ -52,7 +52,7 @@ export const stackDeploy: Command = {
       shorthand: 'd',
       kind: bool,
       usage: 'Exit immediately instead of waiting for the stack services to converge',
-      initial: 'true',
+      defaultValue: 'true',
     },
     {
       name: 'prune',
@@ -66,7 +66,7 @@ export const stackDeploy: Command = {
       kind: string,
       usage:
         'Query the registry to resolve image digest and supported platforms ("always", "changed", "never")',
-      initial: 'always',
+      defaultValue: 'always',
       version: '1.30',
     },
     {
@@ -104,7 +104,7 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   if (!['always', 'changed', 'never'].includes(resolve)) {
     throw new CommandFailure(`Invalid option ${resolve} for flag --resolve-image`);
   }
-  const { version } = yield* abilitiesOf(client);
+  const { version } = yield* fetchDaemonFeatures(client);
   if (flags.on('detach') && !flags.changed('detach')) {
     host.err(
       'Since --detach=false was not specified, tasks will be created in the background.\n' +
@@ -132,16 +132,16 @@ function loadStack(names: readonly string[], host: DockerHost): Config {
   const contents = files.files.map(({ content }) => content);
   let config: Config;
   try {
-    config = loadConfig(files, host, false, warner(host));
+    config = loadConfig(files, host, false, createWarningLogger(host));
   } catch (error) {
-    if (!(error instanceof RefusedKeys)) throw error;
+    if (!(error instanceof ForbiddenKeysError)) throw error;
     throw new CommandFailure(`Compose file contains unsupported options:\n\n${explainKeys(error.reasons)}\n`);
   }
   const unsupported = unsupportedKeys(contents);
   if (unsupported.length > 0) host.err(`Ignoring unsupported options: ${unsupported.join(', ')}\n\n`);
   const deprecated = deprecatedKeys(contents);
   if (deprecated.size > 0) host.err(`Ignoring deprecated options:\n\n${explainKeys(deprecated)}\n\n`);
-  for (const [key, service] of config.services) checkImage(key, textAt(service, 'image'));
+  for (const [key, service] of config.services) checkImage(key, stringAt(service, 'image'));
   return config;
 }
 
@@ -172,7 +172,7 @@ function* prune({ stack, config, client, host }: Deployment): Fiber<void> {
   }
   const prefix = `${stack}_`;
   const obsolete = services
-    .map(named)
+    .map(toNamedObject)
     .filter(({ name }) => !config.services.has(name.startsWith(prefix) ? name.slice(prefix.length) : name));
   yield* removeAll('service', obsolete, client, host);
 }
@@ -183,24 +183,24 @@ function* stackServices(client: Client, stack: string): Fiber<readonly Service[]
 
 /** Existing networks are left unchanged. */
 function* createNetworks({ stack, version, config, client, host }: Deployment): Fiber<void> {
-  const { own, external } = convertNetworks(stack, config);
+  const { toCreate, external } = convertNetworks(stack, config);
   for (const name of external) {
     if (!isPredefined(name)) yield* checkExternal(name, client);
   }
   const filters = encodeFilters(stackFilters(stack));
   const check = isOlder(version, firstWithUniqueNetworks);
   const existing = yield* fetchJson<readonly Network[]>(client, '/networks', { filters });
-  for (const network of own) {
+  for (const network of toCreate) {
     if (existing.some(({ Name }) => Name === network.Name)) continue;
     host.out(`Creating network ${network.Name}\n`);
     const request = { ...network, ...(check && { CheckDuplicate: true }) };
     const created = postJson(client, '/networks/create', request);
-    yield* explaining(`failed to create network ${network.Name}`, created);
+    yield* withErrorPrefix(`failed to create network ${network.Name}`, created);
   }
 }
 
 function* checkExternal(name: string, client: Client): Fiber<void> {
-  const network = yield* attemptFiber(Absent, fetchJson<Network>(client, `/networks/${name}`));
+  const network = yield* attemptFiber(NotFoundError, fetchJson<Network>(client, `/networks/${name}`));
   if (network === undefined) {
     throw new CommandFailure(
       `network "${name}" is declared as external, but could not be found. You need to create a swarm-scoped network before the stack is deployed`,
@@ -235,16 +235,19 @@ function* store(
     );
   }
   const { Name: name = '' } = spec;
-  const existing = yield* attemptFiber(Absent, fetchJson<Secret | SwarmConfig>(client, `/${kind}s/${name}`));
+  const existing = yield* attemptFiber(
+    NotFoundError,
+    fetchJson<Secret | SwarmConfig>(client, `/${kind}s/${name}`),
+  );
   if (existing === undefined) {
     host.out(`Creating ${kind} ${name}\n`);
-    yield* explaining(`failed to create ${kind} ${name}`, postJson(client, `/${kind}s/create`, spec));
+    yield* withErrorPrefix(`failed to create ${kind} ${name}`, postJson(client, `/${kind}s/create`, spec));
     return;
   }
   const path = `/${kind}s/${existing.ID}/update`;
   const query = { version: String(existing.Version.Index ?? 0) };
   const update = send(client, { method: 'POST', path, query, body: spec });
-  yield* explaining(`failed to update ${kind} ${name}`, update);
+  yield* withErrorPrefix(`failed to update ${kind} ${name}`, update);
 }
 
 /** @returns the service IDs */
@@ -256,7 +259,7 @@ function* deployServices(
   const { stack, version, config, client, host } = deployment;
   const specs: ServiceSpec[] = [];
   for (const key of config.services.keys()) {
-    const spec = yield* explaining(`service ${key}`, specOf(deployment, key));
+    const spec = yield* withErrorPrefix(`service ${key}`, specOf(deployment, key));
     specs.push(isOlder(version, firstWithTaskNetworks) ? withLegacyNetworks(spec) : spec);
   }
   const existing = yield* stackServices(client, stack);
@@ -268,8 +271,8 @@ function* deployServices(
     const service = existing.find(({ Spec }) => Spec.Name === name);
     if (service === undefined) {
       host.out(`Creating service ${name}\n`);
-      const created = createService(client, spec, { auth, query: resolve !== 'never' });
-      ids.push((yield* explaining(`failed to create service ${name}`, created)).id);
+      const created = createService(client, spec, { auth, queryRegistry: resolve !== 'never' });
+      ids.push((yield* withErrorPrefix(`failed to create service ${name}`, created)).id);
       continue;
     }
     host.out(`Updating service ${name} (id: ${service.ID})\n`);
@@ -288,8 +291,8 @@ function* deployServices(
     };
     const query = resolve === 'always' || (resolve === 'changed' && !same);
     const target = { id: service.ID, version: service.Version.Index ?? 0 };
-    const updated = updateService(client, target, sent, { auth, query });
-    const warnings = yield* explaining(`failed to update service ${name}`, updated);
+    const updated = updateService(client, target, sent, { auth, queryRegistry: query });
+    const warnings = yield* withErrorPrefix(`failed to update service ${name}`, updated);
     for (const warning of warnings) host.err(`${warning}\n`);
     ids.push(service.ID);
   }
@@ -300,11 +303,11 @@ function* specOf({ stack, config, client }: Deployment, key: string): Fiber<Serv
   const service: Mapping = config.services.get(key) ?? new Map();
   const secrets = yield* resolveSecrets(
     client,
-    fileRequests('secret', stack, partsAt(service, 'secrets'), config.secrets),
+    fileRequests('secret', stack, mappingsAt(service, 'secrets'), config.secrets),
   );
-  const requests = fileRequests('config', stack, partsAt(service, 'configs'), config.configs);
+  const requests = fileRequests('config', stack, mappingsAt(service, 'configs'), config.configs);
   // The config of a credential spec is read by the runtime and not mounted as a file.
-  const credential = textAt(partAt(service, 'credential_spec') ?? new Map(), 'config');
+  const credential = stringAt(mappingAt(service, 'credential_spec') ?? new Map(), 'config');
   const runtime =
     credential === '' ? [] : [{ name: objectName('config', stack, credential, config.configs) }];
   const configs = yield* resolveConfigs(client, [...requests, ...runtime]);
@@ -330,9 +333,9 @@ function* waitOnServices(
   client: Client,
   host: DockerHost,
 ): Fiber<void> {
-  const failures = yield* failuresOf(ids, function* (id) {
+  const failures = yield* collectFailures(ids, function* (id) {
     // Ctrl-C also skips the remaining services.
-    if (!host.interrupted()) yield* explaining(id, waitOnService(client, id, quiet, host));
+    if (!host.interrupted()) yield* withErrorPrefix(id, waitOnService(client, id, quiet, host));
   });
-  concluded(failures);
+  throwIfFailed(failures);
 }

@@ -9,7 +9,7 @@ import { namespaceLabel } from '../compose/convert/namespace.ts';
 import { orchestratorFlag } from '../compose/stack.ts';
 import { CommandFailure } from '../failure.ts';
 import { encodeFilters } from '../filters.ts';
-import { compareNatural } from '../human.ts';
+import { compareNatural } from '../format.ts';
 import { type Listing, printRows } from '../listing.ts';
 
 export const stackLs: Command = {
@@ -17,7 +17,7 @@ export const stackLs: Command = {
   aliases: ['list'],
   usage: '[OPTIONS]',
   short: 'List stacks',
-  spellings: 'docker stack ls, docker stack list',
+  aliasesHelp: 'docker stack ls, docker stack list',
   arity: noArguments,
   flags: [orchestratorFlag, listFormatFlag],
   run,

@@ -3,17 +3,17 @@
 import type { Config, Network, Secret, Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
-import { isOlder } from '../abilities.ts';
-import { sleepUntilChange } from '../again.ts';
-import { abilitiesOf, type Client, fetchJson, send } from '../client.ts';
+import { type Client, fetchDaemonFeatures, fetchJson, send } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command.ts';
 import { stackFilters } from '../compose/convert/namespace.ts';
 import { checkStackName, orchestratorFlag } from '../compose/stack.ts';
-import { concluded } from '../each.ts';
+import { isOlder } from '../daemon-features.ts';
 import { failureText } from '../failure.ts';
 import { encodeFilters } from '../filters.ts';
 import { bool } from '../flag.ts';
-import { compareText } from '../human.ts';
+import { throwIfFailed } from '../for-each.ts';
+import { compareText } from '../format.ts';
+import { sleepUntilChange } from '../polling.ts';
 import type { DockerHost } from '../process.ts';
 
 export const stackRm: Command = {
@@ -21,7 +21,7 @@ export const stackRm: Command = {
   aliases: ['remove', 'down'],
   usage: '[OPTIONS] STACK [STACK...]',
   short: 'Remove one or more stacks',
-  spellings: 'docker stack rm, docker stack remove, docker stack down',
+  aliasesHelp: 'docker stack rm, docker stack remove, docker stack down',
   arity: atLeast(1),
   flags: [
     orchestratorFlag,
@@ -30,7 +30,7 @@ export const stackRm: Command = {
       shorthand: 'd',
       kind: bool,
       usage: 'Do not wait for stack removal',
-      initial: 'true',
+      defaultValue: 'true',
     },
   ],
   run,
@@ -41,7 +41,7 @@ export const firstWithConfigs = '1.30';
 
 function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   for (const name of args) checkStackName(name);
-  const hasConfigs = !isOlder((yield* abilitiesOf(client)).version, firstWithConfigs);
+  const hasConfigs = !isOlder((yield* fetchDaemonFeatures(client)).version, firstWithConfigs);
   const failures: string[] = [];
   for (const name of args) {
     const filters = encodeFilters(stackFilters(name));
@@ -54,9 +54,9 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
       continue;
     }
     const removed = [
-      yield* removeAll('service', sortByName(services.map(named)), client, host),
-      yield* removeAll('secret', secrets.map(named), client, host),
-      yield* removeAll('config', configs.map(named), client, host),
+      yield* removeAll('service', sortByName(services.map(toNamedObject)), client, host),
+      yield* removeAll('secret', secrets.map(toNamedObject), client, host),
+      yield* removeAll('config', configs.map(toNamedObject), client, host),
       yield* removeAll(
         'network',
         networks.map(({ Id, Name }) => ({ id: Id, name: Name })),
@@ -68,25 +68,25 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
     else if (!flags.on('detach')) failures.push(...(yield* waitForTasks(name, client, host)));
     if (host.interrupted()) return interruptedCode;
   }
-  return concluded(failures);
+  return throwIfFailed(failures);
 }
 
-export interface Named {
+export interface NamedObject {
   readonly id: string;
   readonly name: string;
 }
 
-export function named({
+export function toNamedObject({
   ID,
   Spec,
 }: {
   readonly ID: string;
   readonly Spec: { readonly Name?: string | undefined };
-}): Named {
+}): NamedObject {
   return { id: ID, name: Spec.Name ?? '' };
 }
 
-function sortByName(objects: readonly Named[]): readonly Named[] {
+function sortByName(objects: readonly NamedObject[]): readonly NamedObject[] {
   return [...objects].sort((a, b) => compareText(a.name, b.name));
 }
 
@@ -96,7 +96,7 @@ function sortByName(objects: readonly Named[]): readonly Named[] {
  */
 export function* removeAll(
   kind: 'service' | 'secret' | 'config' | 'network',
-  objects: readonly Named[],
+  objects: readonly NamedObject[],
   client: Client,
   host: DockerHost,
 ): Fiber<boolean> {

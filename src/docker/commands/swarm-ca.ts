@@ -4,16 +4,16 @@ import type { Node, Swarm, SwarmSpec, TlsInfo } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
 import { increment } from '../../model/integer.ts';
-import { repeated } from '../again.ts';
 import { type Client, fetchJson, fetchList } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command.ts';
 import { CommandFailure } from '../failure.ts';
 import { bool, duration } from '../flag.ts';
 import type { Flags } from '../flags.ts';
+import { cachedPoll } from '../polling.ts';
 import type { DockerHost } from '../process.ts';
 import { sha256 } from '../sha256.ts';
 import { externalCa, pemFile } from '../swarm-flags.ts';
-import { externalCas, mergeAuthority, updateSwarm } from '../swarm-spec.ts';
+import { externalCas, mergeCaConfig, updateSwarm } from '../swarm-spec.ts';
 
 export const swarmCa: Command = {
   name: 'ca',
@@ -40,7 +40,7 @@ export const swarmCa: Command = {
       name: 'cert-expiry',
       kind: duration,
       usage: 'Validity period for node certificates (ns|us|ms|s|m|h)',
-      initial: '2160h0m0s',
+      defaultValue: '2160h0m0s',
       version: '1.30',
     },
     {
@@ -110,7 +110,7 @@ function rotatedCaConfig(spec: SwarmSpec, flags: Flags, host: DockerHost): Swarm
       'the --ca-cert flag requires that a --ca-key flag and/or --external-ca flag be provided as well',
     );
   }
-  const merged = mergeAuthority(spec, flags, externalCas(flags, host, certificate));
+  const merged = mergeCaConfig(spec, flags, externalCas(flags, host, certificate));
   if (certificate === '' && key === '') return { ...merged, ForceRotate: increment(merged.ForceRotate ?? 0) };
   return { ...merged, SigningCACert: certificate || undefined, SigningCAKey: key || undefined };
 }
@@ -119,8 +119,8 @@ function rotatedCaConfig(spec: SwarmSpec, flags: Flags, host: DockerHost): Swarm
 function* waitForRotation(client: Client, host: DockerHost, print: (text: string) => void): Fiber<void> {
   print('desired root digest: \n  rotated TLS certificates: \n  rotated CA certificates:  \n');
   let done = false;
-  const nextSwarm = repeated(host, () => fetchJson<Swarm>(client, '/swarm'));
-  const nextNodes = repeated(host, () => fetchList<Node>(client, '/nodes'));
+  const nextSwarm = cachedPoll(host, () => fetchJson<Swarm>(client, '/swarm'));
+  const nextNodes = cachedPoll(host, () => fetchList<Node>(client, '/nodes'));
   for (;;) {
     const swarm = yield* nextSwarm();
     if (done) return;

@@ -8,8 +8,8 @@ import { type Command, type Invocation, noArguments } from '../command.ts';
 import { CommandFailure, DaemonError } from '../failure.ts';
 import { bool, uint32 } from '../flag.ts';
 import { addressPools, readListenAddress, readPools, specFlags } from '../swarm-flags.ts';
+import { fetchUnlockKey, printJoinCommand, unlockText } from '../swarm-instructions.ts';
 import { mergeSpec } from '../swarm-spec.ts';
-import { fetchUnlockKey, printJoinCommand, unlockText } from '../swarm-texts.ts';
 import { advertiseFlags, readAvailability } from './swarm-join.ts';
 
 export const swarmInit: Command = {
@@ -35,14 +35,14 @@ export const swarmInit: Command = {
       name: 'default-addr-pool',
       kind: addressPools,
       usage: 'default address pool in CIDR format',
-      initial: '[]',
+      defaultValue: '[]',
       version: '1.39',
     },
     {
       name: 'default-addr-pool-mask-length',
       kind: uint32,
       usage: 'default address pool subnet mask length',
-      initial: '24',
+      defaultValue: '24',
       version: '1.39',
     },
     { name: 'force-new-cluster', kind: bool, usage: 'Force create a new cluster from current state' },

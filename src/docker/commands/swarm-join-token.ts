@@ -6,8 +6,8 @@ import { fetchJson } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command.ts';
 import { CommandFailure } from '../failure.ts';
 import { bool } from '../flag.ts';
+import { ownNodeId, printJoinCommand } from '../swarm-instructions.ts';
 import { updateSwarm } from '../swarm-spec.ts';
-import { ownNodeId, printJoinCommand } from '../swarm-texts.ts';
 
 export const swarmJoinToken: Command = {
   name: 'join-token',

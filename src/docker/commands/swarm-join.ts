@@ -19,7 +19,7 @@ export const advertiseFlags: readonly Flag[] = [
     name: 'availability',
     kind: string,
     usage: 'Availability of the node ("active", "pause", "drain")',
-    initial: 'active',
+    defaultValue: 'active',
   },
   {
     name: 'data-path-addr',
@@ -31,7 +31,7 @@ export const advertiseFlags: readonly Flag[] = [
     name: 'listen-addr',
     kind: nodeAddress,
     usage: 'Listen address (format: "<ip|interface>[:port]")',
-    initial: '0.0.0.0:2377',
+    defaultValue: '0.0.0.0:2377',
   },
 ];
 

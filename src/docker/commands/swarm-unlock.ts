@@ -4,11 +4,11 @@ import type { Info, Swarm, UnlockKey } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson, send } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command.ts';
-import { answerOf } from '../confirm.ts';
+import { readInputLine } from '../confirm.ts';
 import { CommandFailure } from '../failure.ts';
 import { bool } from '../flag.ts';
+import { fetchUnlockKey, unlockText } from '../swarm-instructions.ts';
 import { updateSwarm } from '../swarm-spec.ts';
-import { fetchUnlockKey, unlockText } from '../swarm-texts.ts';
 
 export const swarmUnlock: Command = {
   name: 'unlock',
@@ -37,7 +37,7 @@ function* unlock({ client, host }: Invocation): Fiber<number> {
   if (state === 'inactive') throw new CommandFailure('Error: This node is not part of a swarm');
   if (state !== 'locked') throw new CommandFailure('Error: swarm is not locked');
   if (host.ask !== undefined) host.out('Enter unlock key: ');
-  const line = yield* answerOf(host);
+  const line = yield* readInputLine(host);
   const body: UnlockKey = { UnlockKey: line.trim() };
   yield* send(client, { method: 'POST', path: '/swarm/unlock', body });
   return 0;

@@ -2,13 +2,13 @@
 
 import type { Swarm } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { abilitiesOf, fetchJson } from '../client.ts';
+import { fetchDaemonFeatures, fetchJson } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command.ts';
 import { bool } from '../flag.ts';
 import { helpText } from '../help.ts';
 import { specFlags } from '../swarm-flags.ts';
+import { fetchUnlockKey, unlockText } from '../swarm-instructions.ts';
 import { mergeSpec, updateSwarm } from '../swarm-spec.ts';
-import { fetchUnlockKey, unlockText } from '../swarm-texts.ts';
 
 export const swarmUpdate: Command = {
   name: 'update',
@@ -25,7 +25,7 @@ export const swarmUpdate: Command = {
 
 function* run({ path, command, flags, client, host }: Invocation): Fiber<number> {
   if (flags.given.length === 0) {
-    host.out(helpText(path, command, yield* abilitiesOf(client)));
+    host.out(helpText(path, command, yield* fetchDaemonFeatures(client)));
     return 0;
   }
   const swarm = yield* fetchJson<Swarm>(client, '/swarm');

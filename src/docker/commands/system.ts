@@ -5,7 +5,7 @@ import { confirm } from '../confirm.ts';
 import { CommandFailure } from '../failure.ts';
 import { readFilters } from '../filters.ts';
 import { bool } from '../flag.ts';
-import { compareNatural } from '../human.ts';
+import { compareNatural } from '../format.ts';
 import {
   pruneBuilds,
   pruneContainers,

@@ -3,19 +3,19 @@
 import type { VersionComponent, VersionResponse } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { currentContext } from '../address.ts';
-import { abilitiesOf, clientApiVersion, fetchJson } from '../client.ts';
+import { clientApiVersion, fetchDaemonFeatures, fetchJson } from '../client.ts';
 import { clientVersion } from '../client-version.ts';
 import { type Command, type Invocation, noArguments } from '../command.ts';
 import { inspectFormatFlag } from '../common-flags.ts';
 import { CommandFailure, failureText } from '../failure.ts';
-import { badTemplate, parseFormat } from '../inspect.ts';
+import { badTemplateExitCode, parseFormat } from '../inspect.ts';
 import { entriesOf } from '../maps.ts';
-import { buildTime } from '../moments.ts';
 import { alignColumns } from '../table.ts';
 import { execute } from '../template/evaluate.ts';
 import { encodeJson } from '../template/json.ts';
 import { TemplateError } from '../template/parse.ts';
 import { typed } from '../template/typed.ts';
+import { buildTime } from '../time-format.ts';
 import { versionInfo } from '../types/info.ts';
 
 /** The version response of any engine. Old engines omit `Platform`. */
@@ -36,8 +36,8 @@ export const version: Command = {
 function* run({ flags, client, host, context }: Invocation): Fiber<number> {
   const format = flags.text('format');
   const template =
-    format === '' || format === 'json' ? undefined : parseFormat(format, badTemplate, 'version');
-  const { version: apiVersion } = yield* abilitiesOf(client);
+    format === '' || format === 'json' ? undefined : parseFormat(format, badTemplateExitCode, 'version');
+  const { version: apiVersion } = yield* fetchDaemonFeatures(client);
   const clientInfo = {
     ...clientVersion,
     ApiVersion: apiVersion,
@@ -99,7 +99,7 @@ function withBuildTime(component: VersionComponent): VersionComponent {
 
 /** Columns here are wider than in lists. */
 function align(lines: readonly string[]): string {
-  return `${alignColumns(lines.join('\n'), { least: 20, padding: 1 })}\n`;
+  return `${alignColumns(lines.join('\n'), { minWidth: 20, padding: 1 })}\n`;
 }
 
 function clientText(clientInfo: ClientVersion): string {

@@ -7,9 +7,9 @@ import { atMost, type Command, type Invocation } from '../command.ts';
 import { CommandFailure } from '../failure.ts';
 import { type Flag, labels, list, map, string } from '../flag.ts';
 import type { Flags } from '../flags.ts';
-import { entriesOf, pairsOf, sortedMap } from '../maps.ts';
+import { entriesOf, parsePairs, sortedMap } from '../maps.ts';
+import { bytes } from '../service/flag-types.ts';
 import { readBytes } from '../service/flag-values.ts';
-import { bytes } from '../service/kinds.ts';
 import { availabilityFlag } from '../volumes.ts';
 
 /** Cluster volume flags need API 1.42 and appear in help only on managers. */
@@ -34,15 +34,15 @@ const clusterFlags: readonly Flag[] = [
     name: 'scope',
     kind: string,
     usage: 'Cluster Volume access scope ("single", "multi")',
-    initial: 'single',
+    defaultValue: 'single',
     ...clusterOnly,
   },
-  { name: 'secret', kind: map, usage: 'Cluster Volume secrets', initial: 'map[]', ...clusterOnly },
+  { name: 'secret', kind: map, usage: 'Cluster Volume secrets', defaultValue: 'map[]', ...clusterOnly },
   {
     name: 'sharing',
     kind: string,
     usage: 'Cluster Volume access sharing ("none", "readonly", "onewriter", "all")',
-    initial: 'none',
+    defaultValue: 'none',
     ...clusterOnly,
   },
   {
@@ -61,7 +61,7 @@ const clusterFlags: readonly Flag[] = [
     name: 'type',
     kind: string,
     usage: 'Cluster Volume access type ("mount", "block")',
-    initial: 'block',
+    defaultValue: 'block',
     ...clusterOnly,
   },
 ];
@@ -80,7 +80,7 @@ export const volumeCreate: Command = {
       shorthand: 'd',
       kind: string,
       usage: 'Specify volume driver name',
-      initial: 'local',
+      defaultValue: 'local',
     },
     { name: 'label', kind: labels, usage: 'Set metadata for a volume' },
     { name: 'name', kind: string, usage: 'Specify volume name', hidden: true },
@@ -89,7 +89,7 @@ export const volumeCreate: Command = {
       shorthand: 'o',
       kind: map,
       usage: 'Set driver specific options',
-      initial: 'map[]',
+      defaultValue: 'map[]',
     },
     ...clusterFlags,
   ],
@@ -102,8 +102,8 @@ function* run({ args: [argument], flags, client, host }: Invocation): Fiber<numb
       'conflicting options: cannot specify a volume-name through both --name and as a positional arg',
     );
   }
-  const options = pairsOf(flags.list('opt'));
-  const volumeLabels = pairsOf(flags.list('label'));
+  const options = parsePairs(flags.list('opt'));
+  const volumeLabels = parsePairs(flags.list('label'));
   const isClusterVolume = clusterFlags.some(
     ({ name }) => flags.changed(name) && !secondaryFlags.includes(name),
   );
@@ -120,7 +120,7 @@ function* run({ args: [argument], flags, client, host }: Invocation): Fiber<numb
 }
 
 function clusterSpec(flags: Flags): ClusterVolumeSpec {
-  const secrets = entriesOf(sortedMap(pairsOf(flags.list('secret'))));
+  const secrets = entriesOf(sortedMap(parsePairs(flags.list('secret'))));
   return {
     Group: flags.text('group') || undefined,
     AccessMode: {
@@ -144,5 +144,5 @@ function clusterSpec(flags: Flags): ClusterVolumeSpec {
 
 function topologies(given: readonly string[]): VolumeTopology[] | undefined {
   if (given.length === 0) return undefined;
-  return given.map((topology) => ({ Segments: sortedMap(pairsOf(topology.split(','))) }));
+  return given.map((topology) => ({ Segments: sortedMap(parsePairs(topology.split(','))) }));
 }

@@ -1,10 +1,10 @@
 // docker volume inspect
 
 import { volume as volumeType } from '../../engine/api/volume.ts';
-import { fetchText, parseAnswer } from '../client.ts';
+import { fetchText, parseResponse } from '../client.ts';
 import { atLeast, type Command } from '../command.ts';
 import { inspectFormatFlag } from '../common-flags.ts';
-import { badTemplate, inspectAll } from '../inspect.ts';
+import { badTemplateExitCode, inspectAll } from '../inspect.ts';
 import { objectPath } from '../object-path.ts';
 import { typed } from '../template/typed.ts';
 
@@ -21,9 +21,9 @@ export const volumeInspect: Command = {
       host,
       function* (reference) {
         const text = yield* fetchText(client, objectPath('volume', reference));
-        return { value: typed(volumeType, parseAnswer(text)), raw: undefined };
+        return { value: typed(volumeType, parseResponse(text)), raw: undefined };
       },
-      badTemplate,
+      badTemplateExitCode,
     );
   },
 };

@@ -7,7 +7,7 @@ import { type Command, type Invocation, noArguments } from '../command.ts';
 import { listFormatFlag } from '../common-flags.ts';
 import { encodeFilters, readFilters } from '../filters.ts';
 import { bool, filter } from '../flag.ts';
-import { compareNatural, decimalSize } from '../human.ts';
+import { compareNatural, decimalSize } from '../format.ts';
 import { type Listing, labelOf, labelText, listFormat, printRows } from '../listing.ts';
 
 /** Shown for a value that is unknown or does not apply. */
@@ -63,7 +63,7 @@ export const volumeLs: Command = {
   aliases: ['list'],
   usage: '[OPTIONS]',
   short: 'List volumes',
-  spellings: 'docker volume ls, docker volume list',
+  aliasesHelp: 'docker volume ls, docker volume list',
   arity: noArguments,
   flags: [
     {

@@ -2,10 +2,10 @@
 
 import { send } from '../client.ts';
 import { atLeast, type Command } from '../command.ts';
-import { forEach } from '../each.ts';
 import { CommandFailure } from '../failure.ts';
 import { readFilters } from '../filters.ts';
 import { bool } from '../flag.ts';
+import { forEach } from '../for-each.ts';
 import { objectPath } from '../object-path.ts';
 import { pruneCommand, pruneFlags, pruneVolumes } from '../prune.ts';
 
@@ -15,7 +15,7 @@ export const volumeRm: Command = {
   usage: '[OPTIONS] VOLUME [VOLUME...]',
   short: 'Remove one or more volumes',
   long: 'Remove one or more volumes. You cannot remove a volume that is in use by a container.',
-  spellings: 'docker volume rm, docker volume remove',
+  aliasesHelp: 'docker volume rm, docker volume remove',
   arity: atLeast(1),
   flags: [
     {

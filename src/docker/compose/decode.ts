@@ -7,7 +7,7 @@ import { parseBytes } from '../../model/size.ts';
 import { CommandFailure } from '../failure.ts';
 import { parseRatio } from '../service/numbers.ts';
 import { type Expanded, expand } from './expand.ts';
-import { type Field, type Holding, isZero, type Shape } from './shape.ts';
+import { type Field, type FieldType, isZero, type Shape } from './shape.ts';
 import {
   type Float,
   goType,
@@ -42,7 +42,7 @@ function decodePart(shape: Shape, source: Mapping, path: string, context: Decode
     if (given === undefined || given === null) continue;
     const fieldPath = path === '' ? field.name : `${path}.${field.name}`;
     const value = decodeField(field, given, fieldPath, context);
-    if (value !== undefined && (field.kept || !isZero(value))) part.set(field.key, value);
+    if (value !== undefined && (field.keepZero || !isZero(value))) part.set(field.key, value);
   }
   return part;
 }
@@ -59,11 +59,11 @@ function decodeField(
     context.problems.push(`error decoding '${fieldPath}${expanded.at ?? ''}': ${expanded.problem}`);
     return undefined;
   }
-  return decodeValue(field.holding, expanded.value, fieldPath, context);
+  return decodeValue(field.fieldType, expanded.value, fieldPath, context);
 }
 
 function decodeValue(
-  fieldType: Holding,
+  fieldType: FieldType,
   value: Value,
   fieldPath: string,
   context: DecodeContext,

@@ -3,9 +3,9 @@
 
 import type { PortConfig } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { splitWords } from '../service/words.ts';
+import { splitWords } from '../service/shell-words.ts';
 import { readMount } from './mount.ts';
-import { parsePorts, showPort } from './ports.ts';
+import { formatPortWithAddress, parsePorts } from './ports.ts';
 import type { Expansion } from './shape.ts';
 import {
   goType,
@@ -129,7 +129,7 @@ function expandPorts(value: Value, warn: (message: string) => void): Expanded {
     const expanded = attempt(() => {
       const { ports: parsed, address } = parsePorts(printValue(item));
       for (const port of address === '' ? [] : parsed) {
-        const shown = showPort(address, port);
+        const shown = formatPortWithAddress(address, port);
         warn(`ignoring IP-address (${shown}) service will listen on '0.0.0.0'`);
       }
       return parsed.map(longPort);

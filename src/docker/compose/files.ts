@@ -6,10 +6,10 @@ import type { DockerHost } from '../process.ts';
 import type { Config } from './config.ts';
 import { interpolate } from './interpolation.ts';
 import { merge } from './merge.ts';
-import { statedVersion, validate } from './schema/validate.ts';
+import { declaredVersion, validate } from './schema/validate.ts';
 import { loadSections } from './sections.ts';
 import type { Mapping } from './value.ts';
-import { refusedKeys } from './warnings.ts';
+import { forbiddenKeys } from './warnings.ts';
 import { readYaml } from './yaml/read.ts';
 
 export interface ComposeFile {
@@ -25,7 +25,7 @@ export interface ComposeFiles {
 }
 
 /** Thrown when a compose file has keys that are forbidden in a stack. */
-export class RefusedKeys extends CommandFailure {
+export class ForbiddenKeysError extends CommandFailure {
   /** The explanation for each key. */
   readonly reasons: ReadonlyMap<string, string>;
 
@@ -63,14 +63,14 @@ export function loadConfig(
   skipInterpolation: boolean,
   warn: (message: string) => void,
 ): Config {
-  const version = statedVersion(files[0]?.content ?? new Map());
+  const version = declaredVersion(files[0]?.content ?? new Map());
   const configs = files.map(({ content }) => {
-    const declared = statedVersion(content);
+    const declared = declaredVersion(content);
     if (declared !== version) {
       throw new CommandFailure(`version mismatched between two composefiles : ${version} and ${declared}`);
     }
-    const forbidden = refusedKeys(content);
-    if (forbidden.size > 0) throw new RefusedKeys(forbidden);
+    const forbidden = forbiddenKeys(content);
+    if (forbidden.size > 0) throw new ForbiddenKeysError(forbidden);
     const file = skipInterpolation ? content : interpolate(content, host.env);
     validate(file, version);
     return loadSections(file, folder, host, warn);

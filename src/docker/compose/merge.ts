@@ -1,10 +1,10 @@
 // Merges configs: each extends and overrides the earlier ones. Zero and empty values never override.
 
 import { type Config, extensionsOf, type Section } from './config.ts';
-import { type Holding, isZero, type ListMerge, type Shape, serviceShape } from './shape.ts';
+import { type FieldType, isZero, type ListMerge, type Shape, serviceShape } from './shape.ts';
 import { isMapping, isSequence, type Mapping, printValue, type Sequence, type Value } from './value.ts';
 
-type MapType = Extract<Holding, { readonly kind: 'map' }>;
+type MapType = Extract<FieldType, { readonly kind: 'map' }>;
 
 /** The version and the top-level extensions come from the first config. */
 export function merge(configs: readonly Config[]): Config {
@@ -58,7 +58,7 @@ function mergePart(shape: Shape, base: Mapping, override: Mapping): Mapping {
       if (later !== undefined) merged.set(field.key, later);
       continue;
     }
-    const value = mergeValue(field.holding, earlier, later, field.kept === true);
+    const value = mergeValue(field.fieldType, earlier, later, field.keepZero === true);
     merged.set(field.key, value);
   }
   return merged;
@@ -71,7 +71,12 @@ function mergeAny(base: Value, override: Value): Value {
 }
 
 /** @param keepZero a count of zero also overrides */
-function mergeValue(fieldType: Holding, base: Value, override: Value | undefined, keepZero: boolean): Value {
+function mergeValue(
+  fieldType: FieldType,
+  base: Value,
+  override: Value | undefined,
+  keepZero: boolean,
+): Value {
   switch (fieldType.kind) {
     case 'list':
       if (!isSequence(base)) return override ?? base;

@@ -28,7 +28,10 @@ export function parsePorts(text: string): Ports {
 }
 
 /** Formats a port with its address as the CLI does: `127.0.0.1:8001:80/tcp`, `[::1]:8001:80/tcp`. */
-export function showPort(address: string, { PublishedPort, TargetPort, Protocol }: PortConfig): string {
+export function formatPortWithAddress(
+  address: string,
+  { PublishedPort, TargetPort, Protocol }: PortConfig,
+): string {
   const host = address.includes(':') ? `[${address}]` : address;
   return `${host}:${PublishedPort ?? ''}:${TargetPort ?? 0}/${Protocol}`;
 }

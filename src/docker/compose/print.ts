@@ -4,8 +4,8 @@ import { formatNanoseconds } from '../../model/duration.ts';
 import { type Config, extensionsOf, type Section } from './config.ts';
 import {
   type Field,
+  type FieldType,
   fileObjectShape,
-  type Holding,
   isZero,
   networkShape,
   type Shape,
@@ -49,8 +49,8 @@ function printExtensions(extensions: Mapping): Mapping {
 function printPart(shape: Shape, source: Mapping): Mapping {
   const printed = new Map<string, Value>();
   for (const field of shape) {
-    const value = source.get(field.key) ?? (field.shown ? zeroOf(field.holding) : undefined);
-    if (value === undefined || (isZero(value) && !field.kept && !field.shown)) continue;
+    const value = source.get(field.key) ?? (field.alwaysPrint ? zeroOf(field.fieldType) : undefined);
+    if (value === undefined || (isZero(value) && !field.keepZero && !field.alwaysPrint)) continue;
     const item = printField(field, value);
     if (isPrinted(field, item)) printed.set(field.key, item);
   }
@@ -58,12 +58,12 @@ function printPart(shape: Shape, source: Mapping): Mapping {
 }
 
 /** Empty values are omitted unless their presence is significant. */
-function isPrinted({ key, holding, kept, shown }: Field, item: Value): boolean {
-  const isSignificant = (kept && holding.kind !== 'list') || shown || key === 'external';
+function isPrinted({ key, fieldType, keepZero, alwaysPrint }: Field, item: Value): boolean {
+  const isSignificant = (keepZero && fieldType.kind !== 'list') || alwaysPrint || key === 'external';
   return isSignificant || !isZero(item);
 }
 
-function zeroOf(fieldType: Holding): Value {
+function zeroOf(fieldType: FieldType): Value {
   return fieldType.kind === 'text' ? '' : integer(0);
 }
 
@@ -71,10 +71,10 @@ function printField(field: Field, value: Value): Value {
   if (field.key === 'external' && isMapping(value)) {
     return value.has('name') ? value : (value.get('external') ?? false);
   }
-  return printTyped(field.holding, value);
+  return printTyped(field.fieldType, value);
 }
 
-function printTyped(fieldType: Holding, value: Value): Value {
+function printTyped(fieldType: FieldType, value: Value): Value {
   switch (fieldType.kind) {
     case 'duration':
       return formatNanoseconds(isNumber(value) && value.kind === 'integer' ? BigInt(value.digits) : 0);

@@ -3,12 +3,12 @@
 import { type Integer, integerOf } from '../../model/integer.ts';
 import { isMapping, isNumber, isSequence, type Mapping, type Value } from './value.ts';
 
-export function textAt(source: Mapping, key: string): string {
+export function stringAt(source: Mapping, key: string): string {
   const value = source.get(key);
   return typeof value === 'string' ? value : '';
 }
 
-export function isOn(source: Mapping, key: string): boolean {
+export function booleanAt(source: Mapping, key: string): boolean {
   return source.get(key) === true;
 }
 
@@ -26,24 +26,24 @@ export function numberAt(source: Mapping, key: string): number | undefined {
   return value.kind === 'integer' ? Number(value.digits) : value.value;
 }
 
-export function textsAt(source: Mapping, key: string): readonly string[] {
+export function stringsAt(source: Mapping, key: string): readonly string[] {
   const value = source.get(key);
   return isSequence(value) ? value.filter((item) => typeof item === 'string') : [];
 }
 
-export function partAt(source: Mapping, key: string): Mapping | undefined {
+export function mappingAt(source: Mapping, key: string): Mapping | undefined {
   const value = source.get(key);
   return isMapping(value) ? value : undefined;
 }
 
-export function partsAt(source: Mapping, key: string): readonly Mapping[] {
+export function mappingsAt(source: Mapping, key: string): readonly Mapping[] {
   const value = source.get(key);
   return isSequence(value) ? value.filter(isMapping) : [];
 }
 
 /** The entries of a string map. */
 export function pairsAt(source: Mapping, key: string): readonly (readonly [string, string])[] {
-  return [...(partAt(source, key) ?? [])].map(([name, value]) => [name, asString(value)] as const);
+  return [...(mappingAt(source, key) ?? [])].map(([name, value]) => [name, asString(value)] as const);
 }
 
 function asString(value: Value): string {

@@ -7,7 +7,7 @@ import type { DockerHost } from '../process.ts';
 import { readEnvironment } from '../service/environment.ts';
 import { type Config, extensionsOf, type Section } from './config.ts';
 import { decode } from './decode.ts';
-import { statedVersion } from './schema/validate.ts';
+import { declaredVersion } from './schema/validate.ts';
 import { fileObjectShape, networkShape, serviceShape, volumeShape } from './shape.ts';
 import { isMapping, isSequence, type Mapping, sortedEntries, type Value } from './value.ts';
 
@@ -25,7 +25,7 @@ export function loadSections(
   host: DockerHost,
   warn: (message: string) => void,
 ): Config {
-  const context = { version: statedVersion(file), folder, host, warn };
+  const context = { version: declaredVersion(file), folder, host, warn };
   const section = (key: string, load: (name: string, source: Value) => Mapping): Section => {
     const sources = file.get(key);
     if (!isMapping(sources)) return new Map();

@@ -4,7 +4,7 @@
 import type { Value } from './value.ts';
 
 /** The type of a decoded field. */
-export type Holding =
+export type FieldType =
   /**
    * Durations are integer nanoseconds and sizes are bytes. Counts are unsigned; short counts have 32 bits and
    * wrap around.
@@ -12,10 +12,10 @@ export type Holding =
   | {
       readonly kind: 'text' | 'boolean' | 'integer' | 'count' | 'short count' | 'float' | 'duration' | 'size';
     }
-  | { readonly kind: 'list'; readonly items: Holding; readonly merge?: ListMerge }
+  | { readonly kind: 'list'; readonly items: FieldType; readonly merge?: ListMerge }
   | {
       readonly kind: 'map';
-      readonly values: Holding;
+      readonly values: FieldType;
       /** Values may be null, and an empty value does not override a non-empty one. */
       readonly nullable?: true;
     }
@@ -28,13 +28,13 @@ export type ListMerge = 'replace' | { readonly by: string };
 
 export interface Field {
   readonly key: string;
-  readonly holding: Holding;
+  readonly fieldType: FieldType;
   /** The name in error messages. */
   readonly name: string;
   /** Kept even if zero or empty, because its presence is significant. */
-  readonly kept?: true;
+  readonly keepZero?: true;
   /** Printed even if the file omits it. */
-  readonly shown?: true;
+  readonly alwaysPrint?: true;
   /** The short-syntax expansion to apply before decoding. */
   readonly expand?: Expansion;
 }
@@ -58,22 +58,22 @@ export type Expansion =
 
 export type Shape = readonly Field[];
 
-const text: Holding = { kind: 'text' };
-const boolean: Holding = { kind: 'boolean' };
-const count: Holding = { kind: 'count' };
-const shortCount: Holding = { kind: 'short count' };
-const float: Holding = { kind: 'float' };
-const duration: Holding = { kind: 'duration' };
-const size: Holding = { kind: 'size' };
-const texts: Holding = { kind: 'list', items: text };
-const textMap: Holding = { kind: 'map', values: text };
-const nullableMap: Holding = { kind: 'map', values: text, nullable: true };
+const text: FieldType = { kind: 'text' };
+const boolean: FieldType = { kind: 'boolean' };
+const count: FieldType = { kind: 'count' };
+const shortCount: FieldType = { kind: 'short count' };
+const float: FieldType = { kind: 'float' };
+const duration: FieldType = { kind: 'duration' };
+const size: FieldType = { kind: 'size' };
+const texts: FieldType = { kind: 'list', items: text };
+const textMap: FieldType = { kind: 'map', values: text };
+const nullableMap: FieldType = { kind: 'map', values: text, nullable: true };
 
-function list(shape: Shape, by?: string): Holding {
+function list(shape: Shape, by?: string): FieldType {
   return { kind: 'list', items: part(shape), ...(by !== undefined && { merge: { by } }) };
 }
 
-function part(shape: Shape): Holding {
+function part(shape: Shape): FieldType {
   return { kind: 'part', shape };
 }
 
@@ -81,16 +81,16 @@ function part(shape: Shape): Holding {
  * The default name in error messages is the capitalized key (`Deploy`), or the key itself if it contains `_`
  * or `-` (`shm_size`).
  */
-function field(key: string, holding: Holding, overrides: Partial<Field> = {}): Field {
+function field(key: string, holding: FieldType, overrides: Partial<Field> = {}): Field {
   const name = /[_-]/.test(key) ? key : `${key.slice(0, 1).toUpperCase()}${key.slice(1)}`;
-  return { key, holding, name, ...overrides };
+  return { key, fieldType: holding, name, ...overrides };
 }
 
 const textList = { expand: 'text list' } as const;
 const pairs = { expand: 'pairs' } as const;
 const nullablePairs = { expand: 'nullable pairs' } as const;
-const kept = { kept: true } as const;
-const shown = { shown: true } as const;
+const keepZero = { keepZero: true } as const;
+const alwaysPrint = { alwaysPrint: true } as const;
 
 const build: Shape = [
   field('context', text),
@@ -108,11 +108,11 @@ const file: Shape = [
   field('target', text),
   field('uid', text, { name: 'UID' }),
   field('gid', text, { name: 'GID' }),
-  field('mode', shortCount, kept),
+  field('mode', shortCount, keepZero),
 ];
 
 const updateConfig: Shape = [
-  field('parallelism', count, kept),
+  field('parallelism', count, keepZero),
   field('delay', duration),
   field('failure_action', text),
   field('monitor', duration),
@@ -123,17 +123,17 @@ const updateConfig: Shape = [
 const genericResource: Shape = [
   field(
     'discrete_resource_spec',
-    part([field('kind', text, shown), field('value', { kind: 'integer' }, shown)]),
-    kept,
+    part([field('kind', text, alwaysPrint), field('value', { kind: 'integer' }, alwaysPrint)]),
+    keepZero,
   ),
 ];
 
 const deploy: Shape = [
   field('mode', text),
-  field('replicas', count, kept),
+  field('replicas', count, keepZero),
   field('labels', textMap, pairs),
-  field('update_config', part(updateConfig), kept),
-  field('rollback_config', part(updateConfig), kept),
+  field('update_config', part(updateConfig), keepZero),
+  field('rollback_config', part(updateConfig), keepZero),
   field(
     'resources',
     part([
@@ -144,7 +144,7 @@ const deploy: Shape = [
           field('memory', size, { name: 'memory' }),
           field('pids', { kind: 'integer' }, { name: 'pids' }),
         ]),
-        kept,
+        keepZero,
       ),
       field(
         'reservations',
@@ -153,7 +153,7 @@ const deploy: Shape = [
           field('memory', size, { name: 'memory' }),
           field('generic_resources', list(genericResource)),
         ]),
-        kept,
+        keepZero,
       ),
     ]),
   ),
@@ -161,11 +161,11 @@ const deploy: Shape = [
     'restart_policy',
     part([
       field('condition', text),
-      field('delay', duration, kept),
-      field('max_attempts', count, kept),
-      field('window', duration, kept),
+      field('delay', duration, keepZero),
+      field('max_attempts', count, keepZero),
+      field('window', duration, keepZero),
     ]),
-    kept,
+    keepZero,
   ),
   field(
     'placement',
@@ -180,11 +180,11 @@ const deploy: Shape = [
 
 const healthcheck: Shape = [
   field('test', { kind: 'list', items: text }, { expand: 'health test' }),
-  field('timeout', duration, kept),
-  field('interval', duration, kept),
-  field('retries', count, kept),
-  field('start_period', duration, kept),
-  field('start_interval', duration, kept),
+  field('timeout', duration, keepZero),
+  field('interval', duration, keepZero),
+  field('retries', count, keepZero),
+  field('start_period', duration, keepZero),
+  field('start_interval', duration, keepZero),
   field('disable', boolean),
 ];
 
@@ -214,16 +214,16 @@ const volumeMount: Shape = [
   field('target', text),
   field('read_only', boolean),
   field('consistency', text),
-  field('bind', part([field('propagation', text)]), kept),
+  field('bind', part([field('propagation', text)]), keepZero),
   field(
     'volume',
     part([field('nocopy', boolean, { name: 'nocopy' }), field('subpath', text, { name: 'subpath' })]),
-    kept,
+    keepZero,
   ),
-  field('tmpfs', part([field('size', { kind: 'integer' })]), kept),
+  field('tmpfs', part([field('size', { kind: 'integer' })]), keepZero),
 ];
 
-const command: Holding = { kind: 'list', items: text, merge: 'replace' };
+const command: FieldType = { kind: 'list', items: text, merge: 'replace' };
 
 export const serviceShape: Shape = [
   field('build', part(build), { expand: 'context' }),
@@ -238,8 +238,8 @@ export const serviceShape: Shape = [
   field('depends_on', texts),
   field('deploy', part(deploy)),
   field('devices', texts),
-  field('dns', texts, { expand: 'text list', kept: true }),
-  field('dns_search', texts, { expand: 'text list', kept: true }),
+  field('dns', texts, { expand: 'text list', keepZero: true }),
+  field('dns_search', texts, { expand: 'text list', keepZero: true }),
   field('domainname', text),
   field('entrypoint', command, { expand: 'command' }),
   field('environment', nullableMap, nullablePairs),
@@ -248,9 +248,9 @@ export const serviceShape: Shape = [
   field('external_links', texts),
   field('extra_hosts', texts, { expand: 'hosts' }),
   field('hostname', text),
-  field('healthcheck', part(healthcheck), { kept: true, name: 'HealthCheck' }),
+  field('healthcheck', part(healthcheck), { keepZero: true, name: 'HealthCheck' }),
   field('image', text),
-  field('init', boolean, kept),
+  field('init', boolean, keepZero),
   field('ipc', text),
   field('isolation', text),
   field('labels', textMap, pairs),
@@ -258,7 +258,7 @@ export const serviceShape: Shape = [
   field(
     'logging',
     { kind: 'part', shape: [field('driver', text), field('options', textMap, pairs)], merge: 'logging' },
-    kept,
+    keepZero,
   ),
   field('mac_address', text),
   field('network_mode', text),
@@ -272,7 +272,7 @@ export const serviceShape: Shape = [
   field('security_opt', texts),
   field('shm_size', text),
   field('stdin_open', boolean),
-  field('stop_grace_period', duration, kept),
+  field('stop_grace_period', duration, keepZero),
   field('stop_signal', text),
   field('sysctls', textMap, pairs),
   field('tmpfs', texts, textList),
@@ -312,17 +312,17 @@ const clusterSpec: Shape = [
     part([
       field('scope', text),
       field('sharing', text),
-      field('mount_volume', part([field('fs_type', text), field('mount_flags', texts)]), kept),
-      field('block_volume', part([]), kept),
+      field('mount_volume', part([field('fs_type', text), field('mount_flags', texts)]), keepZero),
+      field('block_volume', part([]), keepZero),
     ]),
-    kept,
+    keepZero,
   ),
   field(
     'accessibility_requirements',
     part([field('requisite', list(topology)), field('preferred', list(topology))]),
-    kept,
+    keepZero,
   ),
-  field('capacity_range', part([field('required_bytes', size), field('limit_bytes', size)]), kept),
+  field('capacity_range', part([field('required_bytes', size), field('limit_bytes', size)]), keepZero),
   field('secrets', list([field('key', text), field('secret', text)])),
   field('availability', text),
 ];
@@ -333,7 +333,7 @@ export const volumeShape: Shape = [
   field('driver_opts', textMap, pairs),
   external,
   field('labels', textMap, pairs),
-  field('x-cluster-spec', part(clusterSpec), kept),
+  field('x-cluster-spec', part(clusterSpec), keepZero),
 ];
 
 /** Secrets and configs. */

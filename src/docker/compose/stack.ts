@@ -28,7 +28,7 @@ export function checkStackName(name: string): void {
 }
 
 /** Returns a function that writes a warning to stderr as a log line. */
-export function warner(host: DockerHost): (message: string) => void {
+export function createWarningLogger(host: DockerHost): (message: string) => void {
   return (message) => {
     const time = formatInstant(host.now()).replace(/\.\d+/, '');
     const plain = /^[A-Za-z0-9._/@^+-]+$/.test(message);

@@ -1,7 +1,16 @@
 // The value tree of a compose file, with the types that Go's YAML decoder produces. Each loading step builds
 // a new tree; none mutates its input.
 
-export type Value = null | boolean | string | Integer | Float | Instant | Sequence | Mapping | OddMapping;
+export type Value =
+  | null
+  | boolean
+  | string
+  | Integer
+  | Float
+  | Instant
+  | Sequence
+  | Mapping
+  | NonStringKeyMapping;
 
 export interface Integer {
   readonly kind: 'integer';
@@ -26,7 +35,7 @@ export type Sequence = readonly Value[];
 export type Mapping = ReadonlyMap<string, Value>;
 
 /** A mapping with a non-string key. These are rejected anywhere in a compose file. */
-export interface OddMapping {
+export interface NonStringKeyMapping {
   readonly kind: 'odd mapping';
   readonly entries: readonly (readonly [Value, Value])[];
 }

@@ -47,7 +47,7 @@ const unsupported: readonly string[] = [
 ];
 
 /** The forbidden keys in a file, each with its explanation. */
-export function refusedKeys(file: Mapping): ReadonlyMap<string, string> {
+export function forbiddenKeys(file: Mapping): ReadonlyMap<string, string> {
   return presentKeys(forbidden, [file]);
 }
 

@@ -2,9 +2,9 @@
 
 import type { NetworkAttachmentConfig } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
+import { readCsvRecord } from '../csv.ts';
 import { readInteger } from '../flag.ts';
 import { sortedMap, splitPair } from '../maps.ts';
-import { readRecord } from '../record.ts';
 
 /** Keys that apply only to containers. Services accept and ignore them. */
 const ignoredKeys: readonly string[] = ['ip', 'ip6', 'mac-address', 'link-local-ip'];
@@ -18,7 +18,7 @@ export function parseAttachment(text: string): NetworkAttachmentConfig {
   let target = '';
   const aliases: string[] = [];
   const options = new Map<string, string>();
-  for (const field of readRecord(text)) {
+  for (const field of readCsvRecord(text)) {
     const at = field.indexOf('=');
     const key = field.slice(0, Math.max(at, 0)).trim().toLowerCase();
     if (key === '') throw new ParseFailure(`invalid field ${field}`);

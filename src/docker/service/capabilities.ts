@@ -1,6 +1,6 @@
 // `--cap-add` and `--cap-drop`: which Linux capabilities a service's containers gain and lose.
 
-import { compareText } from '../human.ts';
+import { compareText } from '../format.ts';
 
 export interface Capabilities {
   readonly add: readonly string[];

@@ -3,11 +3,17 @@
 
 import type { Service } from '../../engine/api.ts';
 import { second } from '../../model/duration.ts';
-import type { Told } from '../progress.ts';
-import { hasKnownMode, lookAt, noProgress, type Sight, type TaskProgress } from './task-progress.ts';
+import type { ProgressMessage } from '../progress.ts';
+import {
+  computeProgress,
+  hasKnownMode,
+  noProgress,
+  type TaskProgress,
+  type TaskSnapshot,
+} from './task-progress.ts';
 
 /** The state carried from one poll to the next. Times are in microseconds. */
-export interface Watch {
+export interface ConvergenceState {
   /** The service at the first poll. */
   readonly first: Service | undefined;
   readonly progress: TaskProgress;
@@ -18,12 +24,12 @@ export interface Watch {
   readonly monitor: number;
   readonly rollingBack: boolean;
   /** Printed after the service has converged. */
-  readonly farewell: Told | undefined;
+  readonly finalMessage: ProgressMessage | undefined;
 }
 
-export interface Round {
-  readonly watch: Watch;
-  readonly told: readonly Told[];
+export interface PollResult {
+  readonly state: ConvergenceState;
+  readonly messages: readonly ProgressMessage[];
   /** Undefined to keep polling. */
   readonly end: 'done' | { readonly failure: string } | undefined;
 }
@@ -31,55 +37,63 @@ export interface Round {
 /** The monitoring period if the update config sets none, regardless of the orchestrator's own period. */
 const defaultMonitor = 5 * second;
 
-export const newWatch: Watch = {
+export const initialConvergenceState: ConvergenceState = {
   first: undefined,
   progress: noProgress,
   converged: false,
   convergedAt: undefined,
   monitor: defaultMonitor,
   rollingBack: false,
-  farewell: undefined,
+  finalMessage: undefined,
 };
 
 /**
  * The first half of a poll: evaluates the service and its update status.
  * @param ref the service name or ID as the user gave it
  */
-export function seeService(before: Watch, service: Service, ref: string, now: number): Round {
+export function checkService(
+  before: ConvergenceState,
+  service: Service,
+  ref: string,
+  now: number,
+): PollResult {
   const monitor = service.Spec.UpdateConfig?.Monitor;
-  const watch: Watch = {
+  const watch: ConvergenceState = {
     ...before,
     first: before.first ?? service,
     monitor: monitor ? Math.trunc(Number(monitor) / 1_000) : before.monitor,
   };
   if (before.first === undefined && !hasKnownMode(service)) {
-    return { watch, told: [], end: { failure: 'unrecognized service mode' } };
+    return { state: watch, messages: [], end: { failure: 'unrecognized service mode' } };
   }
   const result = checkUpdateStatus(watch, service);
   if (result.end !== undefined) return result;
-  const { converged, convergedAt = now, farewell } = result.watch;
-  if (!converged || now - convergedAt < result.watch.monitor) return result;
-  const last = farewell === undefined ? [] : [farewell];
-  const verified: Told = { id: 'verify', text: `Service ${ref} converged` };
-  return { ...result, told: [...result.told, verified, ...last], end: 'done' };
+  const { converged, convergedAt = now, finalMessage } = result.state;
+  if (!converged || now - convergedAt < result.state.monitor) return result;
+  const last = finalMessage === undefined ? [] : [finalMessage];
+  const verified: ProgressMessage = { id: 'verify', text: `Service ${ref} converged` };
+  return { ...result, messages: [...result.messages, verified, ...last], end: 'done' };
 }
 
-function checkUpdateStatus(watch: Watch, { UpdateStatus }: Service): Round {
+function checkUpdateStatus(watch: ConvergenceState, { UpdateStatus }: Service): PollResult {
   const { State: state, Message: message = '' } = UpdateStatus ?? {};
-  const keepPolling = (change: Partial<Watch>, output: readonly Told[] = []): Round => ({
-    watch: { ...watch, ...change },
-    told: output,
+  const keepPolling = (
+    change: Partial<ConvergenceState>,
+    output: readonly ProgressMessage[] = [],
+  ): PollResult => ({
+    state: { ...watch, ...change },
+    messages: output,
     end: undefined,
   });
   switch (state) {
     case 'updating':
       return keepPolling({ rollingBack: false });
     case 'completed':
-      return watch.converged ? keepPolling({}) : { watch, told: [], end: 'done' };
+      return watch.converged ? keepPolling({}) : { state: watch, messages: [], end: 'done' };
     case 'paused':
-      return { watch, told: [], end: { failure: `service update paused: ${message}` } };
+      return { state: watch, messages: [], end: { failure: `service update paused: ${message}` } };
     case 'rollback_paused':
-      return { watch, told: [], end: { failure: `service rollback paused: ${message}` } };
+      return { state: watch, messages: [], end: { failure: `service rollback paused: ${message}` } };
     case 'rollback_started':
       return keepPolling(
         { rollingBack: true },
@@ -88,7 +102,7 @@ function checkUpdateStatus(watch: Watch, { UpdateStatus }: Service): Round {
     case 'rollback_completed':
       return keepPolling({
         rollingBack: true,
-        ...(!watch.converged && { farewell: { text: `rollback: ${message}` } }),
+        ...(!watch.converged && { finalMessage: { text: `rollback: ${message}` } }),
       });
     default:
       return keepPolling({});
@@ -96,30 +110,33 @@ function checkUpdateStatus(watch: Watch, { UpdateStatus }: Service): Round {
 }
 
 /** The second half of a poll: evaluates the service's tasks. */
-export function seeTasks(
-  before: Watch,
+export function checkTasks(
+  before: ConvergenceState,
   service: Service,
-  snapshot: Omit<Sight, 'rollingBack'>,
+  snapshot: Omit<TaskSnapshot, 'rollingBack'>,
   now: number,
-): Round {
+): PollResult {
   const { rollingBack, monitor } = before;
-  const report = lookAt(before.progress, before.first ?? service, service, { ...snapshot, rollingBack });
-  const { progress, told: output, converged } = report;
-  const watch: Watch = { ...before, progress, converged };
+  const report = computeProgress(before.progress, before.first ?? service, service, {
+    ...snapshot,
+    rollingBack,
+  });
+  const { progress, messages: output, converged } = report;
+  const watch: ConvergenceState = { ...before, progress, converged };
   if (!converged) {
     const lost = before.convergedAt === undefined ? [] : [{ id: 'verify', text: 'Detected task failure' }];
-    return { watch: { ...watch, convergedAt: undefined }, told: [...output, ...lost], end: undefined };
+    return { state: { ...watch, convergedAt: undefined }, messages: [...output, ...lost], end: undefined };
   }
   // A completed job needs no monitoring period.
   if (service.JobStatus !== undefined)
-    return { watch, told: [...output, { text: 'job complete' }], end: 'done' };
+    return { state: watch, messages: [...output, { text: 'job complete' }], end: 'done' };
   const convergedAt = before.convergedAt ?? now;
   const left = monitor - (now - convergedAt);
   // Docker rounds down and adds one. On a real clock some time has always passed, so that equals rounding up.
   const text = `Waiting ${Math.ceil(left / second)} seconds to verify that tasks are stable...`;
   return {
-    watch: { ...watch, convergedAt },
-    told: left > 0 ? [...output, { id: 'verify', text }] : output,
+    state: { ...watch, convergedAt },
+    messages: left > 0 ? [...output, { id: 'verify', text }] : output,
     end: undefined,
   };
 }

@@ -15,23 +15,23 @@ import type { Client } from '../client.ts';
 import type { Invocation } from '../command.ts';
 import { CommandFailure } from '../failure.ts';
 import type { Flags } from '../flags.ts';
-import { pairsOf, sortedMap } from '../maps.ts';
+import { parsePairs, sortedMap } from '../maps.ts';
 import type { DockerHost } from '../process.ts';
 import { parseExtraHost, parseNameServer, parseSearchDomain } from './addresses.ts';
 import { parseAttachment } from './attachments.ts';
 import { newCapabilities } from './capabilities.ts';
 import { readCredentialSpec, withConfigId } from './credential-spec.ts';
 import { readEnvironment } from './environment.ts';
+import { logDriver, restartPolicy, updateConfig } from './flag-groups.ts';
 import { readBytes, readCpus } from './flag-values.ts';
 import { readGenericResources } from './generic-resources.ts';
-import { logDriver, restartPolicy, updateConfig } from './groups.ts';
 import { newHealthcheck } from './healthcheck.ts';
 import { parseMount } from './mounts.ts';
 import { networkId, sortAttachments } from './networks.ts';
 import { parsePublish } from './publish.ts';
 import { parseFileRequest, resolveConfigs, resolveSecrets } from './references.ts';
+import { splitWords } from './shell-words.ts';
 import { parseUlimit, sortUlimits } from './ulimits.ts';
-import { splitWords } from './words.ts';
 
 /**
  * @returns the spec, with the names of networks, secrets and configs resolved to IDs
@@ -57,7 +57,7 @@ export function* createSpec({ flags, args, client, host }: Invocation): Fiber<Se
   const configs = yield* configReferences(flags, client, credential);
   return {
     Name: flags.text('name'),
-    Labels: sortedMap(pairsOf(flags.list('label'))),
+    Labels: sortedMap(parsePairs(flags.list('label'))),
     TaskTemplate: {
       ContainerSpec: {
         ...container(flags, args, host),
@@ -103,7 +103,7 @@ function container(flags: Flags, [image, ...args]: readonly string[], { cwd }: D
   const capabilities = newCapabilities(flags.list('cap-add'), flags.list('cap-drop'));
   return {
     Image: image,
-    Labels: sortedMap(pairsOf(flags.list('container-label'))),
+    Labels: sortedMap(parsePairs(flags.list('container-label'))),
     Command: splitWords(flags.text('entrypoint')),
     Args: args,
     Hostname: flags.text('hostname'),
@@ -123,7 +123,7 @@ function container(flags: Flags, [image, ...args]: readonly string[], { cwd }: D
       Options: flags.list('dns-option'),
     },
     Isolation: flags.text('isolation'),
-    Sysctls: sortedMap(pairsOf(flags.list('sysctl'))),
+    Sysctls: sortedMap(parsePairs(flags.list('sysctl'))),
     CapabilityAdd: capabilities.add,
     CapabilityDrop: capabilities.drop,
     Ulimits: sortUlimits(flags.list('ulimit').map(parseUlimit)),

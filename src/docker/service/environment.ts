@@ -1,6 +1,6 @@
 // `--env` and `--env-file`: the variables of a service's containers.
 
-import { bytesOfText, strayByte } from '../../model/bytes.ts';
+import { bytesOfText, escapedByte } from '../../model/bytes.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { CommandFailure, failureText } from '../failure.ts';
 import { splitPair } from '../maps.ts';
@@ -12,7 +12,7 @@ export function checkVariable(text: string): void {
 }
 
 /** Expands a bare `K` to `K=value` from the client's environment, or leaves it if `K` is not set. */
-export function withOwnValue(text: string, env: DockerHost['env']): string {
+export function expandFromEnv(text: string, env: DockerHost['env']): string {
   const value = text.includes('=') ? undefined : env.get(text);
   return value === undefined ? text : `${text}=${value}`;
 }
@@ -28,7 +28,7 @@ export function readEnvironment(
 ): readonly string[] {
   const variables = [
     ...files.flatMap((file) => readFile(file, host)),
-    ...given.map((text) => withOwnValue(text, host.env)),
+    ...given.map((text) => expandFromEnv(text, host.env)),
   ];
   let kept: string[] = [];
   for (const variable of variables) {
@@ -49,7 +49,7 @@ function readFile(path: string, host: DockerHost): readonly string[] {
       const [name] = splitPair(line);
       if (name === '') throw unreadable(path, `no variable name on line '${line}'`);
       if (/\s/.test(name)) throw unreadable(path, `variable '${name}' contains whitespaces`);
-      const variable = withOwnValue(line, host.env);
+      const variable = expandFromEnv(line, host.env);
       return variable.includes('=') ? [variable] : [];
     });
 }
@@ -59,7 +59,7 @@ function linesOf(path: string, host: DockerHost): readonly string[] {
   for (const [i, line] of lines.entries()) {
     const bytes = bytesOfText(line.replace(/\r$/, ''));
     if (bytes.length >= lineLengthLimit) throw unreadable(path, 'bufio.Scanner: token too long');
-    if (strayByte.test(line)) {
+    if (escapedByte.test(line)) {
       throw unreadable(path, `invalid utf8 bytes at line ${i + 1}: [${bytes.join(' ')}]`);
     }
   }

@@ -4,7 +4,7 @@ import type { GenericResource } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { type Integer, integerOf } from '../../model/integer.ts';
 import { CommandFailure } from '../failure.ts';
-import { compareText } from '../human.ts';
+import { compareText } from '../format.ts';
 import { splitPair } from '../maps.ts';
 
 /** @throws ParseFailure unless the value has the form `name=value` */

@@ -3,7 +3,7 @@
 import type { HealthConfig } from '../../engine/api.ts';
 import { CommandFailure } from '../failure.ts';
 import type { Flags } from '../flags.ts';
-import { changedAny } from './groups.ts';
+import { changedAny } from './flag-groups.ts';
 
 /** Disables the image's health check. */
 const none: HealthConfig = { Test: ['NONE'] };

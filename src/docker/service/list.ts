@@ -5,7 +5,7 @@ import type { Fiber } from '../../engine/fiber.ts';
 import type { Integer } from '../../model/integer.ts';
 import { type Client, fetchJson } from '../client.ts';
 import { encodeFilters, type Filters } from '../filters.ts';
-import { compareNatural, shortId } from '../human.ts';
+import { compareNatural, shortId } from '../format.ts';
 import type { Listing } from '../listing.ts';
 import { activeNodes } from '../nodes.ts';
 import { shortImage } from '../tasks.ts';

@@ -2,7 +2,7 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import type { Response, Stream } from '../../engine/http.ts';
-import { nextPiece } from '../client.ts';
+import { readChunk } from '../client.ts';
 import { CommandFailure } from '../failure.ts';
 import type { DockerHost } from '../process.ts';
 
@@ -12,20 +12,20 @@ export interface Frame {
 }
 
 /** Returns the next chunk of a body, or undefined at its end. */
-export type PieceReader = () => Fiber<Uint8Array | undefined>;
+export type ChunkReader = () => Fiber<Uint8Array | undefined>;
 
 const headerLength = 8;
 const systemError = 3;
 
-export function readPieces(stream: Stream): PieceReader {
-  return () => nextPiece(stream);
+export function createChunkReader(stream: Stream): ChunkReader {
+  return () => readChunk(stream);
 }
 
 /**
  * Creates a frame reader. An incomplete last frame is dropped. The reader throws CommandFailure for an error
  * frame from the engine and for an invalid header.
  */
-export function readFrames(nextBytes: PieceReader): () => Fiber<Frame | undefined> {
+export function readFrames(nextBytes: ChunkReader): () => Fiber<Frame | undefined> {
   let bytes: Uint8Array = new Uint8Array();
   return function* () {
     while (frameLength(bytes) > bytes.length) {
@@ -41,7 +41,7 @@ export function readFrames(nextBytes: PieceReader): () => Fiber<Frame | undefine
 }
 
 /** Prints the logs of a TTY container, which are a single stream without frames. */
-export function* copyPieces(nextPiece: PieceReader, host: DockerHost): Fiber<void> {
+export function* copyChunks(nextPiece: ChunkReader, host: DockerHost): Fiber<void> {
   const decoder = new TextDecoder();
   for (let chunk = yield* nextPiece(); chunk !== undefined; chunk = yield* nextPiece()) {
     host.out(decoder.decode(chunk, { stream: true }));
@@ -49,7 +49,7 @@ export function* copyPieces(nextPiece: PieceReader, host: DockerHost): Fiber<voi
 }
 
 /** Prints each frame unchanged to stdout or stderr. */
-export function* copyFrames(nextPiece: PieceReader, host: DockerHost): Fiber<void> {
+export function* copyFrames(nextPiece: ChunkReader, host: DockerHost): Fiber<void> {
   const nextFrame = readFrames(nextPiece);
   for (let frame = yield* nextFrame(); frame !== undefined; frame = yield* nextFrame()) {
     if (frame.stream === 'stdout') host.out(frame.text);

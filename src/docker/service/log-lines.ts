@@ -5,15 +5,15 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { quote } from '../../model/quote.ts';
 import { type Client, fetchJson } from '../client.ts';
 import { CommandFailure } from '../failure.ts';
-import { compareText, shortId } from '../human.ts';
-import { createNames } from '../tasks.ts';
+import { compareText, shortId } from '../format.ts';
+import { createNameResolver } from '../tasks.ts';
 
 export interface LineOptions {
   readonly timestamps: boolean;
   readonly details: boolean;
   readonly resolve: boolean;
   readonly taskIds: boolean;
-  readonly wholeIds: boolean;
+  readonly noTrunc: boolean;
   /** The number of digits in the highest slot. Shorter prefixes are padded. */
   readonly slotDigits: number;
 }
@@ -29,8 +29,8 @@ const origin = {
  * Creates a formatter for frames of the form `[<timestamp> ]<details> <message>`. The formatter throws
  * CommandFailure if the origin is missing.
  */
-export function createLineWriter(client: Client, options: LineOptions): (text: string) => Fiber<string> {
-  const names = createNames(client, options.resolve);
+export function createLineFormatter(client: Client, options: LineOptions): (text: string) => Fiber<string> {
+  const names = createNameResolver(client, options.resolve);
   const prefixes = new Map<string, string>();
 
   function* prefixOf(node: string, service: string, task: string): Fiber<string> {
@@ -40,7 +40,7 @@ export function createLineWriter(client: Client, options: LineOptions): (text: s
     const nodeName = yield* names.node(node);
     const serviceName = yield* names.service(service);
     const { ID, Slot = 0 } = yield* fetchJson<Task>(client, `/tasks/${task}`);
-    const id = options.taskIds ? `.${options.wholeIds ? ID : shortId(ID)}` : '';
+    const id = options.taskIds ? `.${options.noTrunc ? ID : shortId(ID)}` : '';
     const padding = ' '.repeat(Math.max(0, options.slotDigits - String(Slot).length));
     const prefix = `${serviceName}.${Slot}${id}@${nodeName}${padding}`;
     prefixes.set(key, prefix);

@@ -4,9 +4,9 @@ import type { BindOptions, Mount, StringMap, TmpfsOptions } from '../../engine/a
 import { parseBool } from '../../engine/query.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { parseBytes } from '../../model/size.ts';
+import { readCsvRecord } from '../csv.ts';
 import { sortedMap } from '../maps.ts';
 import { absolutePath } from '../path.ts';
-import { readRecord } from '../record.ts';
 import { readDigits } from './numbers.ts';
 
 const modeLimit = 2 ** 32;
@@ -47,7 +47,7 @@ interface BindDraft {
  */
 export function parseMount(text: string, cwd: string): Mount {
   const draft: Draft = { type: 'volume', source: '', target: '', readOnly: false, consistency: '' };
-  for (const field of readRecord(text)) readField(draft, field, cwd);
+  for (const field of readCsvRecord(text)) readField(draft, field, cwd);
   check(draft);
   return finish(draft);
 }

@@ -3,7 +3,7 @@
 import type { Network, NetworkAttachmentConfig } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { type Client, fetchJson } from '../client.ts';
-import { compareText } from '../human.ts';
+import { compareText } from '../format.ts';
 import { objectPath } from '../object-path.ts';
 
 /** @throws DaemonError when there is no such network in the swarm */

@@ -12,7 +12,7 @@ import type {
 import { parseInstant } from '../../engine/time.ts';
 import { formatNanoseconds, humanDuration } from '../../model/duration.ts';
 import type { Integer } from '../../model/integer.ts';
-import { binarySize } from '../human.ts';
+import { binarySize } from '../format.ts';
 import { entriesOf } from '../maps.ts';
 import { formatFloat } from '../template/print.ts';
 

@@ -4,16 +4,16 @@
 import type { Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
-import { isOlder } from '../abilities.ts';
-import { newsFor, repeated, sleepThroughRounds } from '../again.ts';
-import { abilitiesOf, type Client, fetchJson } from '../client.ts';
+import { type Client, fetchDaemonFeatures, fetchJson } from '../client.ts';
 import type { Invocation } from '../command.ts';
+import { isOlder } from '../daemon-features.ts';
 import { CommandFailure } from '../failure.ts';
 import { encodeFilters } from '../filters.ts';
 import { activeNodes } from '../nodes.ts';
+import { cachedPoll, skipUnchangedPolls, watchForChange } from '../polling.ts';
 import type { DockerHost } from '../process.ts';
-import { Drawing, plainText, type Told } from '../progress.ts';
-import { newWatch, type Round, seeService, seeTasks } from './convergence.ts';
+import { ProgressDisplay, type ProgressMessage, plainText } from '../progress.ts';
+import { checkService, checkTasks, initialConvergenceState, type PollResult } from './convergence.ts';
 import { findService } from './find.ts';
 
 const pollInterval = 200 * millisecond;
@@ -25,7 +25,7 @@ const firstWithProgress = '1.29';
  * `--detach` is set.
  * @param ref the service name or ID to print
  */
-export function* concludeChange(
+export function* finishServiceChange(
   { flags, client, host }: Invocation,
   ref: string,
   warnings: readonly string[],
@@ -43,39 +43,41 @@ export function* concludeChange(
  * @throws CommandFailure if an update or rollback is paused; DaemonError if the service is gone
  */
 export function* waitOnService(client: Client, ref: string, quiet: boolean, host: DockerHost): Fiber<void> {
-  if (isOlder((yield* abilitiesOf(client)).version, firstWithProgress)) return;
+  if (isOlder((yield* fetchDaemonFeatures(client)).version, firstWithProgress)) return;
   const { columns } = host;
-  const display = columns && new Drawing(columns);
-  const print = (messages: readonly Told[]): void => {
+  const display = columns && new ProgressDisplay(columns);
+  const print = (messages: readonly ProgressMessage[]): void => {
     if (!quiet) for (const message of messages) host.out(display?.draw(message) ?? plainText(message));
   };
-  const isFinished = ({ told: output, end }: Round): boolean => {
+  const isFinished = ({ messages: output, end }: PollResult): boolean => {
     print(output);
     if (end !== undefined && end !== 'done') throw new CommandFailure(end.failure);
     return end === 'done';
   };
-  let watch = newWatch;
+  let watch = initialConvergenceState;
   let last: { readonly service: Service; readonly snapshot: TaskListing } | undefined;
   let id = '';
-  const nextService = repeated(host, () => findService(client, ref));
-  const nextSnapshot = repeated(host, () => fetchTasks(client, id));
+  const nextService = cachedPoll(host, () => findService(client, ref));
+  const nextSnapshot = cachedPoll(host, () => fetchTasks(client, id));
   for (;;) {
     const start = host.now();
-    const hasChanged = newsFor(host);
+    const hasChanged = watchForChange(host);
     const service = yield* nextService();
     id = service.ID;
-    const first = seeService(watch, service, ref, host.now());
+    const first = checkService(watch, service, ref, host.now());
     if (isFinished(first)) return;
     const snapshot = yield* nextSnapshot();
-    const second = seeTasks(first.watch, service, snapshot, host.now());
+    const second = checkTasks(first.state, service, snapshot, host.now());
     if (isFinished(second)) return;
-    watch = second.watch;
+    watch = second.state;
     // Skip polls only after two identical ones, since the first may print more than later ones. Never skip
     // while converged, because the output counts down.
     const isSame = service === last?.service && snapshot === last.snapshot && !watch.converged;
     last = { service, snapshot };
     if (isSame)
-      yield* sleepThroughRounds(host, hasChanged, pollInterval, host.now() - start, () => print(second.told));
+      yield* skipUnchangedPolls(host, hasChanged, pollInterval, host.now() - start, () =>
+        print(second.messages),
+      );
     else yield* host.sleep(pollInterval);
     if (host.interrupted()) {
       if (!watch.converged) {

@@ -3,7 +3,7 @@
 import type { PortConfig } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { parseIp } from '../../model/ip.ts';
-import { readRecord } from '../record.ts';
+import { readCsvRecord } from '../csv.ts';
 import { readDigits } from './numbers.ts';
 
 const protocols: readonly string[] = ['tcp', 'udp', 'sctp'];
@@ -22,7 +22,7 @@ function parseLong(text: string): PortConfig {
   let target = 0;
   let published = 0;
   let mode = 'ingress';
-  for (const field of readRecord(text)) {
+  for (const field of readCsvRecord(text)) {
     const at = field.indexOf('=');
     if (at < 1) throw new ParseFailure(`invalid field: ${field}`);
     const key = field.slice(0, at).toLowerCase();

@@ -4,10 +4,10 @@ import type { Config, ConfigReference, Secret, SecretReference } from '../../eng
 import type { Fiber } from '../../engine/fiber.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { type Client, fetchJson } from '../client.ts';
+import { readCsvRecord } from '../csv.ts';
 import { CommandFailure } from '../failure.ts';
 import { encodeFilters } from '../filters.ts';
 import { readInteger } from '../flag.ts';
-import { readRecord } from '../record.ts';
 
 type Kind = 'secret' | 'config';
 
@@ -33,7 +33,7 @@ const defaultMode = 0o444;
  * @throws ParseFailure with docker's message
  */
 export function parseFileRequest(kind: Kind, text: string): FileRequest {
-  const fields = readRecord(text);
+  const fields = readCsvRecord(text);
   const [only = ''] = fields;
   let request: FileRequest = { name: '', target: '', uid: '0', gid: '0', mode: defaultMode };
   if (fields.length === 1 && !only.includes('=')) return { ...request, name: only, target: only };

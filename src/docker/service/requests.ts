@@ -9,12 +9,19 @@ import type {
   ServiceUpdateResponse,
 } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { familiarImage, readImage, withDefaultTag } from '../../model/image.ts';
+import { familiarImage, tryParseImage, withDefaultTag } from '../../model/image.ts';
 import type { Integer } from '../../model/integer.ts';
-import { isOlder } from '../abilities.ts';
-import { abilitiesOf, type Client, call, parseAnswer, type Query, textOf } from '../client.ts';
+import {
+  type Client,
+  call,
+  fetchDaemonFeatures,
+  parseResponse,
+  type Query,
+  readBodyText,
+} from '../client.ts';
+import { isOlder } from '../daemon-features.ts';
 import { CommandFailure } from '../failure.ts';
-import { specForm } from './form.ts';
+import { normalizeSpec } from './normalize-spec.ts';
 
 /** The first API version that can resolve image digests. */
 const firstWithDigests = '1.30';
@@ -23,18 +30,22 @@ export interface SendOptions {
   /** The `X-Registry-Auth` header from `--with-registry-auth`; omitted if undefined. */
   readonly auth: string | undefined;
   /** Ask a registry for the image's digest. */
-  readonly query: boolean;
+  readonly queryRegistry: boolean;
 }
 
-export interface Created {
+export interface CreateServiceResult {
   readonly id: string;
   readonly warnings: readonly string[];
 }
 
-export function* createService(client: Client, spec: ServiceSpec, options: SendOptions): Fiber<Created> {
+export function* createService(
+  client: Client,
+  spec: ServiceSpec,
+  options: SendOptions,
+): Fiber<CreateServiceResult> {
   const { sent, warning } = yield* resolveImage(client, spec, options);
   const text = yield* post(client, '/services/create', {}, sent, options);
-  const { ID, Warnings } = parseAnswer<ServiceCreateResponse>(text);
+  const { ID, Warnings } = parseResponse<ServiceCreateResponse>(text);
   return { id: ID, warnings: [...(Warnings ?? []), ...warning] };
 }
 
@@ -55,7 +66,7 @@ export function* updateService(
     version: String(version),
   };
   const text = yield* post(client, `/services/${id}/update`, query, sent, options);
-  const { Warnings } = parseAnswer<ServiceUpdateResponse>(text);
+  const { Warnings } = parseResponse<ServiceUpdateResponse>(text);
   return [...(Warnings ?? []), ...warning];
 }
 
@@ -67,19 +78,19 @@ function* post(
   { auth }: SendOptions,
 ): Fiber<string> {
   const request = { method: 'POST', path, query, body: spec, headers: authHeaders(auth) } as const;
-  return yield* textOf(yield* call(client, request));
+  return yield* readBodyText(yield* call(client, request));
 }
 
 function* resolveImage(
   client: Client,
   spec: ServiceSpec,
-  { query, auth }: SendOptions,
+  { queryRegistry, auth }: SendOptions,
 ): Fiber<{ readonly sent: ServiceSpec; readonly warning: readonly string[] }> {
   const given = spec.TaskTemplate.ContainerSpec?.Image ?? '';
-  const named = readImage(given);
+  const named = tryParseImage(given);
   const image = named === undefined ? given : familiarImage(withDefaultTag(named));
   const tagged = withImage(spec, image, undefined);
-  if (!query || isOlder((yield* abilitiesOf(client)).version, firstWithDigests)) {
+  if (!queryRegistry || isOlder((yield* fetchDaemonFeatures(client)).version, firstWithDigests)) {
     return { sent: tagged, warning: [] };
   }
   const found = yield* inspectDistribution(client, image, auth);
@@ -98,7 +109,7 @@ function* inspectDistribution(
   try {
     const path = `/distribution/${image}/json`;
     const response = yield* call(client, { method: 'GET', path, headers: authHeaders(auth) });
-    return parseAnswer<Distribution>(yield* textOf(response));
+    return parseResponse<Distribution>(yield* readBodyText(response));
   } catch (error) {
     if (error instanceof CommandFailure) return undefined;
     throw error;
@@ -111,7 +122,7 @@ function withImage(
   platforms: readonly Platform[] | undefined,
 ): ServiceSpec {
   const { ContainerSpec: container, Placement: placement } = spec.TaskTemplate;
-  return specForm({
+  return normalizeSpec({
     ...spec,
     TaskTemplate: {
       ...spec.TaskTemplate,
@@ -123,7 +134,7 @@ function withImage(
 
 /** An image that already has a digest keeps it, since a second digest would make the reference invalid. */
 function withDigest(image: string, digest: string): string {
-  const pinned = readImage(`${image}@${digest}`);
+  const pinned = tryParseImage(`${image}@${digest}`);
   return pinned === undefined ? image : familiarImage(pinned);
 }
 

@@ -3,7 +3,7 @@
 // defaults.
 
 import { bool, duration, type Flag, int, list, string, uint } from '../flag.ts';
-import { bytes, command, credentialSpec, decimal, period, ratio, variables } from './kinds.ts';
+import { bytes, command, credentialSpec, decimal, period, ratio, variables } from './flag-types.ts';
 import { detachFlag, quietFlag } from './wait-flags.ts';
 
 interface SharedFlag extends Flag {

@@ -4,8 +4,8 @@
 import type { Service, Task } from '../../engine/api.ts';
 import { assert } from '../../sim/assert.ts';
 import { CommandFailure } from '../failure.ts';
-import { compareText, shortId } from '../human.ts';
-import type { Told } from '../progress.ts';
+import { compareText, shortId } from '../format.ts';
+import type { ProgressMessage } from '../progress.ts';
 
 /** The state carried over from earlier polls. */
 export interface TaskProgress {
@@ -19,14 +19,14 @@ export interface TaskProgress {
   readonly nodes: readonly string[];
 }
 
-export interface Look {
+export interface ProgressReport {
   readonly progress: TaskProgress;
-  readonly told: readonly Told[];
+  readonly messages: readonly ProgressMessage[];
   readonly converged: boolean;
 }
 
 /** The inputs of one poll, apart from the service itself. */
-export interface Sight {
+export interface TaskSnapshot {
   readonly tasks: readonly Task[];
   /** Nodes that are not down. */
   readonly activeNodes: ReadonlySet<string>;
@@ -70,7 +70,12 @@ export function hasKnownMode({ Spec: { Mode } }: Service): boolean {
  * @param first the service at the first poll, which determines the mode and a job's target counts
  * @throws CommandFailure if a replicated service no longer has a replica count
  */
-export function lookAt(progress: TaskProgress, first: Service, service: Service, snapshot: Sight): Look {
+export function computeProgress(
+  progress: TaskProgress,
+  first: Service,
+  service: Service,
+  snapshot: TaskSnapshot,
+): ProgressReport {
   assert(hasKnownMode(first), 'progress requires a known service mode');
   const { Global, ReplicatedJob, GlobalJob } = first.Spec.Mode;
   if (GlobalJob !== undefined) return globalJobProgress(progress, service, snapshot);
@@ -90,8 +95,12 @@ export function lookAt(progress: TaskProgress, first: Service, service: Service,
   return replicatedProgress(progress, Number(replicas), snapshot);
 }
 
-function replicatedProgress(progress: TaskProgress, replicas: number, snapshot: Sight): Look {
-  const output: Told[] = [];
+function replicatedProgress(
+  progress: TaskProgress,
+  replicas: number,
+  snapshot: TaskSnapshot,
+): ProgressReport {
+  const output: ProgressMessage[] = [];
   if (!progress.started) {
     output.push(overall(0, replicas, snapshot));
     if (replicas <= maxTaskLines) {
@@ -116,19 +125,23 @@ function replicatedProgress(progress: TaskProgress, replicas: number, snapshot: 
   const converged = count === replicas;
   return {
     progress: { ...progress, started: true, done: wasDone || converged, slots },
-    told: output,
+    messages: output,
     converged,
   };
 }
 
 /** The nodes of a global service are derived from its tasks, which are all created at once. */
-function globalProgress(progress: TaskProgress, snapshot: Sight): Look {
+function globalProgress(progress: TaskProgress, snapshot: TaskSnapshot): ProgressReport {
   const byNode = [...currentTasks(snapshot.tasks, ({ NodeID = '' }) => NodeID)].sort(([a], [b]) =>
     compareText(a, b),
   );
   const total = byNode.length;
   if (!progress.started && total === 0) {
-    return { progress, told: [{ id: 'overall progress', text: 'waiting for new tasks' }], converged: false };
+    return {
+      progress,
+      messages: [{ id: 'overall progress', text: 'waiting for new tasks' }],
+      converged: false,
+    };
   }
   const output = progress.started ? [] : [overall(0, total, snapshot)];
   const wasDone = progress.done && byNode.every(([, task]) => task.Status.State === 'running');
@@ -139,16 +152,20 @@ function globalProgress(progress: TaskProgress, snapshot: Sight): Look {
   const count = onActive.filter(([, task]) => isRunning(task)).length;
   if (!wasDone) output.push(overall(count, total, snapshot));
   const converged = count === total;
-  return { progress: { ...progress, started: true, done: wasDone || converged }, told: output, converged };
+  return {
+    progress: { ...progress, started: true, done: wasDone || converged },
+    messages: output,
+    converged,
+  };
 }
 
 function replicatedJobProgress(
   progress: TaskProgress,
   { concurrent, total }: { readonly concurrent: number; readonly total: number },
   tasks: readonly Task[],
-): Look {
+): ProgressReport {
   const digits = String(concurrent).length;
-  const overallOf = (count: number, completed: number): readonly Told[] => {
+  const overallOf = (count: number, completed: number): readonly ProgressMessage[] => {
     const wanted = Math.min(total - completed, concurrent);
     return [
       jobOverall(completed, total),
@@ -158,7 +175,7 @@ function replicatedJobProgress(
       },
     ];
   };
-  const output: Told[] = [];
+  const output: ProgressMessage[] = [];
   if (!progress.started) {
     output.push(...overallOf(0, 0));
     if (total <= maxTaskLines)
@@ -176,12 +193,16 @@ function replicatedJobProgress(
     if (task?.Status.State === 'complete') completeTasks++;
   }
   output.push(...overallOf(activeTasks, completeTasks));
-  return { progress: { ...progress, started: true }, told: output, converged: completeTasks === total };
+  return { progress: { ...progress, started: true }, messages: output, converged: completeTasks === total };
 }
 
-function globalJobProgress(progress: TaskProgress, service: Service, { tasks, activeNodes }: Sight): Look {
+function globalJobProgress(
+  progress: TaskProgress,
+  service: Service,
+  { tasks, activeNodes }: TaskSnapshot,
+): ProgressReport {
   if (!progress.started && tasks.length === 0 && activeNodes.size > 0) {
-    return { progress, told: [{ id: 'job progress', text: 'waiting for tasks' }], converged: false };
+    return { progress, messages: [{ id: 'job progress', text: 'waiting for tasks' }], converged: false };
   }
   const jobTasks = iterationTasks(tasks, service);
   const nodes = progress.started ? progress.nodes : [...new Set(jobTasks.map(({ NodeID = '' }) => NodeID))];
@@ -195,7 +216,7 @@ function globalJobProgress(progress: TaskProgress, service: Service, { tasks, ac
   const completed = shown.filter(([, task]) => task.Status.State === 'complete').length;
   return {
     progress: { ...progress, started: true, nodes },
-    told: [
+    messages: [
       ...(progress.started ? [] : [jobOverall(0, total)]),
       ...taskMessages,
       jobOverall(completed, total),
@@ -258,18 +279,18 @@ function isRunning({ DesiredState, Status }: Task): boolean {
   return Status.State === 'running' && rank(DesiredState) <= running;
 }
 
-function overall(count: number, total: number, { rollingBack }: Sight): Told {
+function overall(count: number, total: number, { rollingBack }: TaskSnapshot): ProgressMessage {
   const text = `${rollingBack ? 'rolling back update: ' : ''}${count} out of ${total} tasks`;
   return { id: 'overall progress', text };
 }
 
-function jobOverall(completed: number, total: number): Told {
+function jobOverall(completed: number, total: number): ProgressMessage {
   const text = `${String(completed).padStart(String(total).length)} out of ${total} complete`;
   return { id: 'job progress', text, ...(total > 0 && { bar: { done: completed, total } }) };
 }
 
 /** A task's error or progress bar. A terminal task without an error has no message. */
-function serviceTask(id: string, task: Task): readonly Told[] {
+function serviceTask(id: string, task: Task): readonly ProgressMessage[] {
   const problem = errorOf(task);
   if (problem !== undefined) return [{ id, text: problem }];
   const state = rank(task.Status.State);
@@ -278,7 +299,7 @@ function serviceTask(id: string, task: Task): readonly Told[] {
 }
 
 /** Like `serviceTask`, but the bar ends at `complete`. A missing task has an empty state. */
-function jobTask(id: string, task: Task | undefined): Told {
+function jobTask(id: string, task: Task | undefined): ProgressMessage {
   const problem = task && errorOf(task);
   if (problem !== undefined) return { id, text: problem };
   return {

@@ -4,7 +4,7 @@ import type { Ulimit } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { type Integer, integerOf } from '../../model/integer.ts';
 import { quote } from '../../model/quote.ts';
-import { compareText } from '../human.ts';
+import { compareText } from '../format.ts';
 
 const names: readonly string[] = [
   'core',

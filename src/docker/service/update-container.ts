@@ -3,18 +3,18 @@
 import type { ContainerSpec, Mount } from '../../engine/api.ts';
 import { CommandFailure } from '../failure.ts';
 import type { Flags } from '../flags.ts';
-import { compareText } from '../human.ts';
+import { compareText } from '../format.ts';
 import { splitPair } from '../maps.ts';
 import type { DockerHost } from '../process.ts';
 import { parseExtraHost, parseNameServer, parseSearchDomain } from './addresses.ts';
 import { updatedCapabilities } from './capabilities.ts';
-import { withOwnValue } from './environment.ts';
-import { changedAny } from './groups.ts';
+import { expandFromEnv } from './environment.ts';
+import { changedAny } from './flag-groups.ts';
 import { updateHosts } from './hosts.ts';
 import { parseMount } from './mounts.ts';
+import { splitWords } from './shell-words.ts';
 import { parseUlimit, sortUlimits } from './ulimits.ts';
 import { updateMap, updateSorted, updateVariables } from './update-lists.ts';
-import { splitWords } from './words.ts';
 
 /**
  * Does not update the health check.
@@ -27,7 +27,7 @@ export function updateContainer(flags: Flags, container: ContainerSpec, host: Do
     Labels: updateMap(container.Labels, flags.list('container-label-add'), flags.list('container-label-rm')),
     Env: updateVariables(
       container.Env,
-      flags.list('env-add').map((text) => withOwnValue(text, host.env)),
+      flags.list('env-add').map((text) => expandFromEnv(text, host.env)),
       flags.list('env-rm'),
     ),
     Mounts: updateMounts(flags, container.Mounts ?? [], host),

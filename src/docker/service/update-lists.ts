@@ -1,7 +1,7 @@
 // Applies `--x-add` and `--x-rm` flags to string lists and maps.
 
 import type { StringMap } from '../../engine/api.ts';
-import { compareText } from '../human.ts';
+import { compareText } from '../format.ts';
 import { entriesOf, sortedMap, splitPair } from '../maps.ts';
 
 /** The current and added values minus the removed ones, sorted. */

@@ -2,7 +2,7 @@
 
 import type { Integer } from '../../model/integer.ts';
 import { encodeJson } from './json.ts';
-import { plain, print, printf, println } from './print.ts';
+import { formatValue, print, printf, println } from './print.ts';
 import { bool, type GoValue, integer, invalid, isTrue, slice, string, typeOf } from './value.ts';
 
 /** An error from a template function. The evaluator adds the function name and position. */
@@ -60,7 +60,7 @@ export const functions: ReadonlyMap<string, TemplateFunction> = new Map([
     'call',
     variadic(['any', 'any'], ([value = invalid]) => {
       if (value.kind === 'invalid') throw new FunctionFailure('call of nil');
-      throw new FunctionFailure(`non-function ${plain(value)} of type ${typeOf(value)}`);
+      throw new FunctionFailure(`non-function ${formatValue(value)} of type ${typeOf(value)}`);
     }),
   ],
   ['eq', variadic(['any', 'any'], ([first = invalid, ...others]) => bool(equalsOne(first, others)))],
@@ -251,14 +251,14 @@ function equals(a: GoValue, b: GoValue): boolean {
   }
   const nonComparable = [a, b].find(({ kind }) => kind === 'slice' || kind === 'map');
   if (nonComparable !== undefined && one === undefined && other === undefined) {
-    throw new FunctionFailure(`non-comparable type ${plain(nonComparable)}: ${typeOf(nonComparable)}`);
+    throw new FunctionFailure(`non-comparable type ${formatValue(nonComparable)}: ${typeOf(nonComparable)}`);
   }
   if (one === undefined && other === undefined) {
     const isNil = (value: GoValue): boolean =>
       value.kind === 'invalid' ||
       value.kind === 'interface' ||
       (value.kind === 'pointer' && value.to === undefined);
-    return isNil(a) === isNil(b) && (isNil(a) || plain(a) === plain(b));
+    return isNil(a) === isNil(b) && (isNil(a) || formatValue(a) === formatValue(b));
   }
   const nil = [a, b].some(({ kind }) => kind === 'invalid' || kind === 'interface');
   if (nil) return false;

@@ -5,18 +5,18 @@ import { decodeBase64 } from '../../model/base64.ts';
 import { formatNanoseconds } from '../../model/duration.ts';
 import type { Integer } from '../../model/integer.ts';
 import { quote } from '../../model/quote.ts';
-import { fixed } from '../decimal.ts';
+import { formatFixed } from '../decimal.ts';
 import { type GoInteger, type GoStruct, type GoValue, typeOf } from './value.ts';
 
 /** What an action prints. */
 export function printValue(value: GoValue): string {
   if (value.kind === 'invalid') return '<no value>';
   if (value.kind === 'pointer') return value.to === undefined ? '<nil>' : printValue(value.to);
-  return plain(value);
+  return formatValue(value);
 }
 
 /** Go's `%v`. @param named `%+v`: structs with the names of their fields */
-export function plain(value: GoValue, named = false): string {
+export function formatValue(value: GoValue, named = false): string {
   switch (value.kind) {
     case 'invalid':
     case 'interface':
@@ -41,7 +41,7 @@ export function plain(value: GoValue, named = false): string {
       return structText(value, named);
     case 'pointer':
       if (value.to === undefined) return '<nil>';
-      return value.to.kind === 'struct' ? `&${plain(value.to, named)}` : address;
+      return value.to.kind === 'struct' ? `&${formatValue(value.to, named)}` : address;
   }
 }
 
@@ -61,23 +61,23 @@ function formatFileMode(mode: number): string {
 const address = '0xc000012345';
 
 function nested(value: GoValue, named: boolean): string {
-  return value.kind === 'pointer' && value.to !== undefined ? address : plain(value, named);
+  return value.kind === 'pointer' && value.to !== undefined ? address : formatValue(value, named);
 }
 
 function structText({ type, fields }: GoStruct, named: boolean): string {
   // This struct has a `String` method.
-  if (type === 'swarm.Version') return fields.map(({ value }) => plain(value)).join('');
+  if (type === 'swarm.Version') return fields.map(({ value }) => formatValue(value)).join('');
   const texts = fields.map(({ name, value }) => (named ? `${name}:` : '') + nested(value, named));
   return `{${texts.join(' ')}}`;
 }
 
 /** `2026-11-23 08:53:51.102 +0000 UTC`. @param text RFC 3339 in UTC */
 export function printTime(text: string = zeroInstant): string {
-  return `${withoutZeros(text).replace('T', ' ').replace(/Z$/, '')} +0000 UTC`;
+  return `${trimTrailingZeros(text).replace('T', ' ').replace(/Z$/, '')} +0000 UTC`;
 }
 
 /** Trims trailing zeros from a timestamp's fractional seconds, as Go does. */
-export function withoutZeros(instant: string): string {
+export function trimTrailingZeros(instant: string): string {
   return instant.replace(/\.([0-9]*?)0+(Z|[+-])/, (_whole, digits: string, zone: string) =>
     digits === '' ? zone : `.${digits}${zone}`,
   );
@@ -103,14 +103,14 @@ export function print(values: readonly GoValue[]): string {
     .map((value, index) => {
       const before = values[index - 1];
       const needsSpace = before !== undefined && before.kind !== 'string' && value.kind !== 'string';
-      return (needsSpace ? ' ' : '') + plain(value);
+      return (needsSpace ? ' ' : '') + formatValue(value);
     })
     .join('');
 }
 
 /** `println`. */
 export function println(values: readonly GoValue[]): string {
-  return `${values.map((value) => plain(value)).join(' ')}\n`;
+  return `${values.map((value) => formatValue(value)).join(' ')}\n`;
 }
 
 interface Directive {
@@ -149,12 +149,12 @@ export function printf(format: string, values: readonly GoValue[]): string {
   );
   const extra = values.slice(used);
   if (extra.length === 0) return text;
-  return `${text}%!(EXTRA ${extra.map((value) => `${typeOf(value)}=${plain(value)}`).join(', ')})`;
+  return `${text}%!(EXTRA ${extra.map((value) => `${typeOf(value)}=${formatValue(value)}`).join(', ')})`;
 }
 
 /** What Go prints where a verb does not fit a value. */
 function badVerb({ verb }: Directive, value: GoValue): string {
-  return `%!${verb}(${typeOf(value)}=${plain(value)})`;
+  return `%!${verb}(${typeOf(value)}=${formatValue(value)})`;
 }
 
 function pad({ flags, width }: Directive, text: string, value: GoValue): string {
@@ -173,7 +173,7 @@ function formatVerb(directive: Directive, value: GoValue): string | undefined {
   if (verb === 'v')
     return flags.includes('#') && value.kind === 'string'
       ? quote(value.text)
-      : plain(value, flags.includes('+'));
+      : formatValue(value, flags.includes('+'));
   switch (value.kind) {
     case 'string':
       return formatText(directive, value.text);
@@ -186,14 +186,14 @@ function formatVerb(directive: Directive, value: GoValue): string | undefined {
     case 'slice': {
       if (value.base64 !== undefined && verb !== 'd')
         return formatText(directive, decodeBase64(value.base64));
-      const items = (value.items ?? []).map((item) => formatVerb(directive, item) ?? plain(item));
+      const items = (value.items ?? []).map((item) => formatVerb(directive, item) ?? formatValue(item));
       return `[${items.join(' ')}]`;
     }
     case 'invalid':
     case 'interface':
       return verb === 's' || verb === 'd' ? `%!${verb}(<nil>)` : undefined;
     default:
-      return verb === 's' ? plain(value) : undefined;
+      return verb === 's' ? formatValue(value) : undefined;
   }
 }
 
@@ -239,7 +239,7 @@ function formatDecimal(verb: string, precision: number | undefined, value: numbe
   switch (verb) {
     case 'f':
     case 'F':
-      return fixed(value, precision ?? 6);
+      return formatFixed(value, precision ?? 6);
     case 'e':
       return exponential(value.toExponential(precision ?? 6));
     case 'E':

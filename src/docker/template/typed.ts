@@ -5,12 +5,12 @@ import type { NamedField, Schema } from '../../engine/api/schema.ts';
 import { zeroInstant } from '../../engine/time.ts';
 import { decodeBase64 } from '../../model/base64.ts';
 import { bytesOfText } from '../../model/bytes.ts';
-import { withoutZeros } from './print.ts';
+import { trimTrailingZeros } from './print.ts';
 import { fromJson, type GoField, type GoValue } from './value.ts';
 
 /** @param json the result of `parseResponse`; undefined for a missing field */
-export function typed({ type, form }: Schema<unknown>, json: unknown): GoValue {
-  switch (form.kind) {
+export function typed({ type, structure }: Schema<unknown>, json: unknown): GoValue {
+  switch (structure.kind) {
     case 'text':
       return { kind: 'string', type, text: textOf(json) };
     case 'bool':
@@ -24,7 +24,7 @@ export function typed({ type, form }: Schema<unknown>, json: unknown): GoValue {
     case 'float':
       return { kind: 'float', type, value: typeof json === 'number' ? json : 0 };
     case 'instant':
-      return { kind: 'time', type: 'time.Time', text: withoutZeros(textOf(json) || zeroInstant) };
+      return { kind: 'time', type: 'time.Time', text: trimTrailingZeros(textOf(json) || zeroInstant) };
     case 'bytes': {
       const base64 = textOf(json);
       const data = bytesOfText(decodeBase64(base64));
@@ -37,28 +37,28 @@ export function typed({ type, form }: Schema<unknown>, json: unknown): GoValue {
       return {
         kind: 'pointer',
         type,
-        to: json === undefined || json === null ? undefined : typed(form.element, json),
+        to: json === undefined || json === null ? undefined : typed(structure.element, json),
       };
     case 'slice':
       return {
         kind: 'slice',
         type,
-        items: Array.isArray(json) ? json.map((item) => typed(form.element, item)) : undefined,
+        items: Array.isArray(json) ? json.map((item) => typed(structure.element, item)) : undefined,
       };
     case 'map': {
       const entries = isObject(json)
-        ? new Map(Object.entries(json).map(([key, item]) => [key, typed(form.element, item)]))
+        ? new Map(Object.entries(json).map(([key, item]) => [key, typed(structure.element, item)]))
         : undefined;
       return { kind: 'map', type, entries };
     }
     case 'struct': {
       const members = new Map<string, unknown>(isObject(json) ? Object.entries(json) : []);
-      const fieldOf = ({ name, json: key, shown, schema }: NamedField): GoField => {
-        const embedded = shown === 'embedded';
+      const fieldOf = ({ name, json: key, presence, schema }: NamedField): GoField => {
+        const embedded = presence === 'embedded';
         const value = typed(schema, embedded ? json : members.get(key));
-        return { name, json: key, omitEmpty: shown === 'filled', embedded, value };
+        return { name, json: key, omitEmpty: presence === 'filled', embedded, value };
       };
-      return { kind: 'struct', type, fields: form.fields().map(fieldOf), methods: new Map() };
+      return { kind: 'struct', type, fields: structure.fields().map(fieldOf), methods: new Map() };
     }
   }
 }

@@ -26,7 +26,7 @@ const clientInfo = struct('system.clientInfo', {
 });
 
 /** The client-only part of `docker info`. */
-export const ownInfo = struct('system.sparseInfo', { ClientInfo: pointer(clientInfo) });
+export const clientOnlyInfo = struct('system.sparseInfo', { ClientInfo: pointer(clientInfo) });
 
 /** The full `docker info`: engine and client. */
 export const dockerInfo = struct('system.dockerInfo', {

@@ -27,8 +27,8 @@ export const version = struct('swarm.Version', { Index: optional(uint64) });
 const meta = struct('swarm.Meta', { Version: version, CreatedAt: instant, UpdatedAt: instant });
 
 /** The ID and metadata fields of every swarm object. */
-export const identified = { ID: text, Meta: embedded(meta) };
-const head = struct('', identified);
+export const objectMetaFields = { ID: text, Meta: embedded(meta) };
+const head = struct('', objectMetaFields);
 export type Meta = TypeOf<typeof head>;
 
 export const annotations = struct('swarm.Annotations', { Name: optional(text), Labels: labels });

@@ -1,6 +1,6 @@
 // Configs and secrets: Go's types swarm.Config and swarm.Secret.
 
-import { annotations, driver, identified } from './common.ts';
+import { annotations, driver, objectMetaFields } from './common.ts';
 import { bytes, embedded, optional, pointer, struct, type TypeOf } from './schema.ts';
 
 export const configSpec = struct('swarm.ConfigSpec', {
@@ -10,7 +10,7 @@ export const configSpec = struct('swarm.ConfigSpec', {
 });
 export type ConfigSpec = TypeOf<typeof configSpec>;
 
-export const config = struct('swarm.Config', { ...identified, Spec: configSpec });
+export const config = struct('swarm.Config', { ...objectMetaFields, Spec: configSpec });
 export type Config = TypeOf<typeof config>;
 
 export const secretSpec = struct('swarm.SecretSpec', {
@@ -22,5 +22,5 @@ export const secretSpec = struct('swarm.SecretSpec', {
 });
 export type SecretSpec = TypeOf<typeof secretSpec>;
 
-export const secret = struct('swarm.Secret', { ...identified, Spec: secretSpec });
+export const secret = struct('swarm.Secret', { ...objectMetaFields, Spec: secretSpec });
 export type Secret = TypeOf<typeof secret>;

@@ -1,6 +1,6 @@
 // Nodes: Go's type swarm.Node.
 
-import { annotations, identified, platform, resources, tlsInfo } from './common.ts';
+import { annotations, objectMetaFields, platform, resources, tlsInfo } from './common.ts';
 import {
   bool,
   embedded,
@@ -59,7 +59,7 @@ const managerStatus = struct('swarm.ManagerStatus', {
 });
 
 export const node = struct('swarm.Node', {
-  ...identified,
+  ...objectMetaFields,
   Spec: nodeSpec,
   Description: nodeDescription,
   Status: nodeStatus,

@@ -9,16 +9,16 @@ import type { NumberText, Parsed } from '../parse.ts';
 export interface Schema<T, Nil extends boolean = boolean> {
   /** The Go type name. */
   readonly type: string;
-  readonly form: Form;
+  readonly structure: SchemaStructure;
   /** Whether the type can be nil (null in JSON): pointers, slices and maps. */
   readonly nil: Nil;
   /** The zero value, used for null list items and for requests without a body. */
   readonly zero: () => T;
-  readonly read: (value: Parsed, place: Place) => T;
+  readonly read: (value: Parsed, place: DecodeLocation) => T;
 }
 
 /** The structure of a type. */
-export type Form =
+export type SchemaStructure =
   | { readonly kind: 'text' | 'bool' | 'integer' | 'float' | 'bytes' | 'instant' | 'any' }
   | { readonly kind: 'pointer' | 'slice' | 'map'; readonly element: Schema<unknown> }
   | {
@@ -36,7 +36,7 @@ type Presence = 'always' | 'filled' | 'embedded';
 
 export interface Field<S extends Schema<unknown>, W extends Presence> {
   readonly schema: S;
-  readonly shown: W;
+  readonly presence: W;
   /** The Go field name, if it differs from the JSON name. */
   readonly name: string | undefined;
 }
@@ -55,7 +55,7 @@ interface Member extends NamedField {
 type Fields = Readonly<Record<string, Schema<unknown> | Field<Schema<unknown>, Presence>>>;
 
 /** The location of a value, for error messages. */
-export interface Place {
+export interface DecodeLocation {
   /** The enclosing struct; empty at the top level. */
   readonly struct: string;
   /** The dotted field path from the top level. */
@@ -90,7 +90,7 @@ export function decode<T>(value: Parsed, schema: Schema<T>): T {
   return value === null ? schema.zero() : schema.read(value, { struct: '', path: '' });
 }
 
-function mismatch(value: string, type: string, { struct, path }: Place): ParseFailure {
+function mismatch(value: string, type: string, { struct, path }: DecodeLocation): ParseFailure {
   const where = struct === '' ? 'value' : `struct field ${struct}.${path}`;
   return new ParseFailure(`json: cannot unmarshal ${value} into Go ${where} of type ${type}`);
 }
@@ -119,7 +119,7 @@ function isList(value: Parsed): value is readonly Parsed[] {
 export function textType(type: string, kind: 'text' | 'instant' = 'text'): Schema<string, false> {
   return {
     type,
-    form: { kind },
+    structure: { kind },
     nil: false,
     zero: () => '',
     read: (value, place) => {
@@ -135,7 +135,7 @@ export const instant = textType('time.Time', 'instant');
 
 export const bool: Schema<boolean, false> = {
   type: 'bool',
-  form: { kind: 'bool' },
+  structure: { kind: 'bool' },
   nil: false,
   zero: () => false,
   read: (value, place) => {
@@ -150,7 +150,7 @@ function integerType(type: string, min: bigint, max: bigint): Schema<Integer, fa
   const form = min < 0n ? /^-?[0-9]+$/ : /^[0-9]+$/;
   return {
     type,
-    form: { kind: 'integer' },
+    structure: { kind: 'integer' },
     nil: false,
     zero: () => 0,
     read: (value, place) => {
@@ -183,7 +183,7 @@ export const duration = integerType('time.Duration', min, max);
 
 export const float32: Schema<number, false> = {
   type: 'float32',
-  form: { kind: 'float' },
+  structure: { kind: 'float' },
   nil: false,
   zero: () => 0,
   read: (value, place) => {
@@ -197,7 +197,7 @@ export const float32: Schema<number, false> = {
 /** Base64 bytes, validated but not decoded. */
 export const bytes: Schema<string, false> = {
   type: '[]uint8',
-  form: { kind: 'bytes' },
+  structure: { kind: 'bytes' },
   nil: false,
   zero: () => '',
   read: (value, place) => {
@@ -215,21 +215,21 @@ export const bytes: Schema<string, false> = {
 /** Any JSON value, unchanged. */
 export const any: Schema<unknown, true> = {
   type: 'interface {}',
-  form: { kind: 'any' },
+  structure: { kind: 'any' },
   nil: true,
   zero: () => null,
   read: (value) => value,
 };
 
 export function pointer<T>(element: Schema<T>): Schema<T, true> {
-  return { ...element, type: `*${element.type}`, form: { kind: 'pointer', element }, nil: true };
+  return { ...element, type: `*${element.type}`, structure: { kind: 'pointer', element }, nil: true };
 }
 
 export function slice<T>(element: Schema<T>): Schema<readonly T[], true> {
   const type = `[]${element.type}`;
   return {
     type,
-    form: { kind: 'slice', element },
+    structure: { kind: 'slice', element },
     nil: true,
     zero: () => [],
     read: (value, place) => {
@@ -244,7 +244,7 @@ export function map<T>(element: Schema<T>): Schema<Readonly<Record<string, T>>, 
   const type = `map[string]${element.type}`;
   return {
     type,
-    form: { kind: 'map', element },
+    structure: { kind: 'map', element },
     nil: true,
     zero: () => ({}),
     read: (value, place) => {
@@ -262,7 +262,7 @@ export const labels = map(text);
 
 /** A field that is always encoded and whose Go name differs from its JSON name. */
 export function named<S extends Schema<unknown>>(name: string, schema: S): Field<S, 'always'> {
-  return { schema, shown: 'always', name };
+  return { schema, presence: 'always', name };
 }
 
 /**
@@ -270,12 +270,12 @@ export function named<S extends Schema<unknown>>(name: string, schema: S): Field
  * @param name the Go field name, if it differs from the JSON name
  */
 export function optional<S extends Schema<unknown>>(schema: S, name?: string): Field<S, 'filled'> {
-  return { schema, shown: 'filled', name };
+  return { schema, presence: 'filled', name };
 }
 
 /** An embedded struct, whose fields are promoted to the enclosing struct. */
 export function embedded<S extends Schema<unknown>>(schema: S): Field<S, 'embedded'> {
-  return { schema, shown: 'embedded', name: undefined };
+  return { schema, presence: 'embedded', name: undefined };
 }
 
 /** @param type the qualified Go name: `swarm.ServiceSpec` */
@@ -286,22 +286,22 @@ export function struct<const F extends Fields>(type: string, table: F): Schema<S
       ([json, field]): NamedField =>
         'schema' in field
           ? { ...field, json, name: field.name ?? json }
-          : { schema: field, shown: 'always', json, name: json },
+          : { schema: field, presence: 'always', json, name: json },
     ),
   );
   const members = once(() => fields().flatMap(membersOf));
   const byName = once(() => new Map(members().map((member) => [member.json.toLowerCase(), member])));
   const zero = once(() => {
-    const empty = members().map(({ json, shown, schema }): [string, unknown] => [
+    const empty = members().map(({ json, presence, schema }): [string, unknown] => [
       json,
-      shown === 'filled' ? undefined : schema.nil ? null : schema.zero(),
+      presence === 'filled' ? undefined : schema.nil ? null : schema.zero(),
     ]);
     // The compiler cannot infer that this loop gives each field the type that `Struct` declares.
     return Object.fromEntries(empty) as Struct<F>;
   });
   return {
     type,
-    form: { kind: 'struct', fields, members },
+    structure: { kind: 'struct', fields, members },
     nil: false,
     zero,
     read: (value, place) => {
@@ -330,8 +330,8 @@ function once<T>(make: () => T): () => T {
 }
 
 function membersOf(field: NamedField): readonly Member[] {
-  if (field.shown !== 'embedded') return [{ ...field, path: field.json }];
-  const { form } = field.schema;
-  assert(form.kind === 'struct', 'only structs are embedded');
-  return form.members().map((member) => ({ ...member, path: `${field.json}.${member.path}` }));
+  if (field.presence !== 'embedded') return [{ ...field, path: field.json }];
+  const { structure } = field.schema;
+  assert(structure.kind === 'struct', 'only structs are embedded');
+  return structure.members().map((member) => ({ ...member, path: `${field.json}.${member.path}` }));
 }

@@ -1,6 +1,6 @@
 // Services: Go's type swarm.Service, and the specs of their tasks.
 
-import { annotations, driver, identified, platform, resources, version } from './common.ts';
+import { annotations, driver, objectMetaFields, platform, resources, version } from './common.ts';
 import { containerSpec } from './container-spec.ts';
 import {
   duration,
@@ -155,7 +155,7 @@ const serviceStatus = struct('swarm.ServiceStatus', {
 export type ServiceStatus = TypeOf<typeof serviceStatus>;
 
 export const service = struct('swarm.Service', {
-  ...identified,
+  ...objectMetaFields,
   Spec: serviceSpec,
   PreviousSpec: optional(pointer(serviceSpec)),
   Endpoint: endpoint,

@@ -1,6 +1,6 @@
 // Swarm settings (Go's type swarm.Swarm) and the init, join and unlock requests.
 
-import { annotations, driver, identified, tlsInfo } from './common.ts';
+import { annotations, driver, objectMetaFields, tlsInfo } from './common.ts';
 import {
   bool,
   duration,
@@ -54,7 +54,7 @@ export const swarmSpec = struct('swarm.Spec', {
 export type SwarmSpec = TypeOf<typeof swarmSpec>;
 
 export const clusterInfo = struct('swarm.ClusterInfo', {
-  ...identified,
+  ...objectMetaFields,
   Spec: swarmSpec,
   TLSInfo: tlsInfo,
   RootRotationInProgress: bool,

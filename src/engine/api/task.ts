@@ -1,6 +1,6 @@
 // Tasks and their network attachments: Go's type swarm.Task.
 
-import { annotations, driver, genericResource, identified, version } from './common.ts';
+import { annotations, driver, genericResource, objectMetaFields, version } from './common.ts';
 import {
   bool,
   embedded,
@@ -27,7 +27,7 @@ export type IpamOptions = TypeOf<typeof ipamOptions>;
 
 /** A network as embedded in a task; the `/networks` routes use a different type. */
 const network = struct('swarm.Network', {
-  ...identified,
+  ...objectMetaFields,
   Spec: struct('swarm.NetworkSpec', {
     Annotations: embedded(annotations),
     DriverConfiguration: optional(pointer(driver)),
@@ -69,7 +69,7 @@ const volumeAttachment = struct('swarm.VolumeAttachment', {
 });
 
 export const task = struct('swarm.Task', {
-  ...identified,
+  ...objectMetaFields,
   Annotations: embedded(annotations),
   Spec: taskSpec,
   ServiceID: optional(text),

@@ -1,6 +1,6 @@
 // Local and cluster volumes: Go's type volume.Volume.
 
-import { identified } from './common.ts';
+import { objectMetaFields } from './common.ts';
 import {
   any,
   int64,
@@ -61,7 +61,7 @@ const info = struct('volume.Info', {
 });
 
 const clusterVolume = struct('volume.ClusterVolume', {
-  ...identified,
+  ...objectMetaFields,
   Spec: clusterVolumeSpec,
   PublishStatus: optional(slice(pointer(publishStatus))),
   Info: optional(pointer(info)),

@@ -5,9 +5,9 @@ import { filterContainers } from '../container-filters.ts';
 import { toContainerSummary } from '../container-summary.ts';
 import { RequestFailure } from '../failure.ts';
 import { parseFilters } from '../filters.ts';
-import { containersHere } from '../local-containers.ts';
+import { listLocalContainers } from '../local-containers.ts';
 import type { Engine } from '../node.ts';
-import { isOn } from '../query.ts';
+import { boolParameter } from '../query.ts';
 import { json, type Reply, type RouteCall } from '../route.ts';
 
 export function listContainers(engine: Engine, { query }: RouteCall): Reply {
@@ -15,12 +15,18 @@ export function listContainers(engine: Engine, { query }: RouteCall): Reply {
   if (!/^([+-]?[0-9]+)?$/.test(limit)) {
     throw new RequestFailure(500, `strconv.Atoi: parsing ${JSON.stringify(limit)}: invalid syntax`);
   }
-  const listed = containersHere(engine).map((local) => ({
+  const listed = listLocalContainers(engine).map((local) => ({
     ...local,
     summary: toContainerSummary(engine, local),
   }));
-  const found = filterContainers(engine, listed, parseFilters(query), isOn(query, 'all'), Number(limit));
+  const found = filterContainers(
+    engine,
+    listed,
+    parseFilters(query),
+    boolParameter(query, 'all'),
+    Number(limit),
+  );
   // Container and image sizes are not simulated.
-  const sizes = isOn(query, 'size') ? { SizeRw: 0, SizeRootFs: 0 } : {};
+  const sizes = boolParameter(query, 'size') ? { SizeRw: 0, SizeRootFs: 0 } : {};
   return json(found.map(({ summary }): api.ContainerSummary => ({ ...summary, ...sizes })));
 }

@@ -6,10 +6,10 @@ import { detailsOf } from '../container-details.ts';
 import { findContainer, type LocalContainer } from '../local-containers.ts';
 import { predefinedNetworks } from '../local-networks.ts';
 import type { Engine } from '../node.ts';
-import { isOn } from '../query.ts';
-import { type Reply, type Route, type RouteCall, typed } from '../route.ts';
+import { boolParameter } from '../query.ts';
+import { type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { isOlder } from '../version.ts';
-import { containerActRoutes } from './container-acts.ts';
+import { containerActionRoutes } from './container-actions.ts';
 import { listContainers } from './container-list.ts';
 import { checkStreams, containerLogs } from './logs.ts';
 
@@ -17,7 +17,7 @@ export const containerRoutes: readonly Route[] = [
   { method: 'GET', path: '/containers/json', handle: listContainers },
   { method: 'GET', path: '/containers/{}/json', handle: inspect },
   { method: 'GET', path: '/containers/{}/logs', handle: logs },
-  ...containerActRoutes,
+  ...containerActionRoutes,
 ];
 
 /**
@@ -30,10 +30,10 @@ function inspect(engine: Engine, { query, params: [key = ''], version }: RouteCa
   const local = findContainer(engine, key);
   const details = detailsOf(engine, local);
   const { NetworkSettings: settings } = details;
-  return typed(containerType, {
+  return typedJson(containerType, {
     ...details,
     // Container and image sizes are not simulated.
-    ...(isOn(query, 'size') && { SizeRw: 0, SizeRootFs: 0 }),
+    ...(boolParameter(query, 'size') && { SizeRw: 0, SizeRootFs: 0 }),
     NetworkSettings:
       settings === null || !isOlder(version, namesVersion)
         ? settings

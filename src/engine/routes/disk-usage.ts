@@ -4,10 +4,10 @@
 import type * as api from '../api.ts';
 import { toContainerSummary } from '../container-summary.ts';
 import { RequestFailure } from '../failure.ts';
-import { imagesHere, toImageSummary } from '../images.ts';
-import { containersHere } from '../local-containers.ts';
-import { plainVolumes, usersOf } from '../local-volumes.ts';
-import { type Engine, memoryOf } from '../node.ts';
+import { listLocalImages, toImageSummary } from '../images.ts';
+import { listLocalContainers } from '../local-containers.ts';
+import { containersUsingVolume, plainVolumes } from '../local-volumes.ts';
+import { type Engine, volatileStateOf } from '../node.ts';
 import { unescapePart } from '../query.ts';
 import { json, type Reply, type Route, type RouteCall } from '../route.ts';
 import { isOlder } from '../version.ts';
@@ -23,11 +23,11 @@ function diskUsage(engine: Engine, { request, version }: RouteCall): Reply {
   if (unknown !== undefined) throw new RequestFailure(400, `unknown object type: ${unknown}`);
   const only = <T>(type: string, list: () => readonly T[]): readonly T[] | null =>
     requested.includes(type) ? list() : null;
-  const containers = [...(memoryOf(engine).agent?.containers.values() ?? [])];
+  const containers = [...(volatileStateOf(engine).agent?.containers.values() ?? [])];
   const usage: api.DiskUsage = {
     LayersSize: 0,
     Images: only('image', () =>
-      imagesHere(engine).map((image) => {
+      listLocalImages(engine).map((image) => {
         const summary = toImageSummary(engine, image);
         const users = containers.filter(({ imageId }) => imageId === summary.Id);
         const size = isOlder(version, '1.44') ? { VirtualSize: summary.Size } : {};
@@ -35,12 +35,12 @@ function diskUsage(engine: Engine, { request, version }: RouteCall): Reply {
       }),
     ),
     Containers: only('container', () =>
-      containersHere(engine).map((local) => toContainerSummary(engine, local)),
+      listLocalContainers(engine).map((local) => toContainerSummary(engine, local)),
     ),
     Volumes: only('volume', () =>
       plainVolumes(engine).map((volume) => ({
         ...volume,
-        UsageData: { RefCount: usersOf(engine, volume.Name).length, Size: 0 },
+        UsageData: { RefCount: containersUsingVolume(engine, volume.Name).length, Size: 0 },
       })),
     ),
     BuildCache: only('build-cache', () => []),

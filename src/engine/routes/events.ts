@@ -14,8 +14,8 @@ import {
   valuesFor,
 } from '../filters.ts';
 import { ConnectionLost, type Stream } from '../http.ts';
-import { encodeJsonForHtml } from '../json.ts';
-import { type Engine, instantOf, memoryOf, waitFor } from '../node.ts';
+import { encodeJsonEscapingHtml } from '../json.ts';
+import { type Engine, instantOf, volatileStateOf, waitFor } from '../node.ts';
 import type { Query } from '../query.ts';
 import type { Reply, Route, RouteCall } from '../route.ts';
 import { parseUnixTime } from '../time.ts';
@@ -30,7 +30,7 @@ function follow(engine: Engine, { query }: RouteCall): Reply {
     throw new RequestFailure(400, `\`since\` time (${from}) cannot be after \`until\` time (${to})`);
   }
   const filters = parseFilters(query);
-  engine.record();
+  engine.startRecording();
   const epoch = engine.epoch();
   const range = {
     since: (since ?? Number.NEGATIVE_INFINITY) - epoch,
@@ -60,7 +60,7 @@ function streamOf(engine: Engine, first: number, { since, until }: Range, filter
   const { events, swarm } = engine;
   let seen = first;
   let closed = false;
-  const memoryAtOpen = memoryOf(engine);
+  const memoryAtOpen = volatileStateOf(engine);
   return {
     *next(): Fiber<Uint8Array | undefined> {
       while (!closed) {
@@ -85,7 +85,7 @@ function linesOf(engine: Engine, events: readonly EngineEvent[]): Uint8Array {
     const time = Math.floor(instant / 1_000_000);
     // Nanoseconds since 1970 do not fit a number.
     const timeNano = BigInt(instant) * 1_000n;
-    return `${encodeJsonForHtml({ Type, Action, Actor, scope, time, timeNano })}\n`;
+    return `${encodeJsonEscapingHtml({ Type, Action, Actor, scope, time, timeNano })}\n`;
   });
   return new TextEncoder().encode(lines.join(''));
 }

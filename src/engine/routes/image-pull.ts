@@ -8,7 +8,7 @@ import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import type { Stream } from '../http.ts';
 import { encodeJson } from '../json.ts';
-import { type Engine, memoryOf, requireTyping, waitFor } from '../node.ts';
+import { type Engine, requireWritable, volatileStateOf, waitFor } from '../node.ts';
 import type { Reply, RouteCall } from '../route.ts';
 
 /** A failure before the registry returns a manifest is an HTTP error; a later failure ends the stream. */
@@ -20,12 +20,14 @@ export function* pull(engine: Engine, { request, query }: RouteCall): Fiber<Repl
   const reference = tag === '' ? image : `${image}${tag.includes(':') ? '@' : ':'}${tag}`;
   const name = familiarImage(withDefaultTag(parseImage(reference)));
   const auth = request.headers.get('x-registry-auth') ?? '';
-  requireTyping(engine);
+  requireWritable(engine);
   const previousDigest = digestOf(engine, name);
   const { swarm, host } = engine;
-  const commandId = swarm.type(host, { kind: 'node.pull', image: name, auth });
+  const commandId = swarm.sendCommand(host, { kind: 'node.pull', image: name, auth });
   const hasStarted = (): boolean =>
-    [...memoryOf(engine).pulls.values()].some(({ command, started }) => command === commandId && started);
+    [...volatileStateOf(engine).pulls.values()].some(
+      ({ command, started }) => command === commandId && started,
+    );
   let failed = true;
   try {
     yield* waitFor(engine, () => swarm.isAnswered(commandId) || hasStarted());
@@ -35,7 +37,7 @@ export function* pull(engine: Engine, { request, query }: RouteCall): Fiber<Repl
     }
     failed = false;
   } finally {
-    if (failed) swarm.forgetAnswer(commandId);
+    if (failed) swarm.discardAnswer(commandId);
   }
   return { status: 200, type: 'application/json', body: progressOf(engine, name, commandId, previousDigest) };
 }
@@ -55,7 +57,7 @@ function progressOf(
     new TextEncoder().encode(progress.map((each) => `${encodeJson(each)}\r\n`).join(''));
   let stage: 'begun' | 'waiting' | 'ended' = 'begun';
   const close = (): void => {
-    if (stage !== 'ended') swarm.forgetAnswer(commandId);
+    if (stage !== 'ended') swarm.discardAnswer(commandId);
     stage = 'ended';
   };
   return {
@@ -86,6 +88,6 @@ function progressOf(
 
 function digestOf(engine: Engine, name: string): string | undefined {
   const reference = storedReference(parseImage(name));
-  const { images } = memoryOf(engine);
+  const { images } = volatileStateOf(engine);
   return [...images.values()].find(({ references }) => references.includes(reference))?.digest;
 }

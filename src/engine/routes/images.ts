@@ -10,20 +10,28 @@ import { readBody } from '../body.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import {
-  acceptFilters,
+  booleanFilter,
+  checkFilterKeys,
   type Filters,
   hasLabels,
-  momentOf,
   parseFilters,
-  switchOf,
+  parseFilterTime,
   valuesFor,
 } from '../filters.ts';
 import { ImageRemoval } from '../image-removal.ts';
-import { builtAt, imageFor, imagesHere, referencesOf, toImageSummary } from '../images.ts';
-import { command, configOf, type Engine, instantOf, memoryOf, order, waitFor } from '../node.ts';
+import { builtAt, listLocalImages, referencesOf, requireImage, toImageSummary } from '../images.ts';
+import {
+  configOf,
+  type Engine,
+  instantOf,
+  requestFromNode,
+  sendCommand,
+  volatileStateOf,
+  waitFor,
+} from '../node.ts';
 import { imageAsOf } from '../older-versions.ts';
 import { matchesGlob } from '../pattern.ts';
-import { isOn } from '../query.ts';
+import { boolParameter } from '../query.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
 import { formatInstant } from '../time.ts';
 import { goArchitecture, isOlder } from '../version.ts';
@@ -45,7 +53,7 @@ function* distribution(engine: Engine, { request, params: [image = ''] }: RouteC
   }
   parseImage(image);
   const auth = request.headers.get('x-registry-auth') ?? '';
-  const answer = yield* order(engine, { kind: 'node.look-up', image, auth });
+  const answer = yield* requestFromNode(engine, { kind: 'node.look-up', image, auth });
   if ('error' in answer) throw registryFailure(answer.error.message);
   assert('image' in answer, 'a look-up is answered with an image');
   const { digest, platforms } = answer.image;
@@ -68,10 +76,10 @@ function list(engine: Engine, { query, version }: RouteCall): Reply {
   const name = isOlder(version, '1.41') ? (query.get('filter') ?? '') : '';
   const filters =
     name === '' ? given : new Map([...given, ['reference', [...valuesFor(given, 'reference'), name]]]);
-  acceptFilters(filters, ['before', 'dangling', 'label', 'reference', 'since', 'until']);
-  const dangling = switchOf(filters, 'dangling', false);
+  checkFilterKeys(filters, ['before', 'dangling', 'label', 'reference', 'since', 'until']);
+  const dangling = booleanFilter(filters, 'dangling', false);
   const matchesTime = timeFilter(engine, filters);
-  const found = imagesHere(engine).flatMap((image) => {
+  const found = listLocalImages(engine).flatMap((image) => {
     const references = image.references.filter((reference) => matchesReference(filters, reference));
     const { tags } = referencesOf({ references });
     if (!matchesTime(image) || !hasLabels(filters, 'label', {})) return [];
@@ -105,11 +113,11 @@ function matchesReference(filters: Filters, reference: string): boolean {
 function timeFilter(engine: Engine, filters: Filters): (image: LocalImage) => boolean {
   const buildTimesOf = (key: string): number[] =>
     valuesFor(filters, key).map((other) => {
-      imageFor(engine, other);
+      requireImage(engine, other);
       return builtAt(engine);
     });
   const now = instantOf(engine, engine.swarm.world.now);
-  const until = valuesFor(filters, 'until').map((text) => momentOf(text, now, 500));
+  const until = valuesFor(filters, 'until').map((text) => parseFilterTime(text, now, 500));
   const before = [...buildTimesOf('before'), ...until];
   const since = buildTimesOf('since');
   return () =>
@@ -118,7 +126,7 @@ function timeFilter(engine: Engine, filters: Filters): (image: LocalImage) => bo
 }
 
 function inspect(engine: Engine, { params: [key = ''] }: RouteCall): Reply {
-  const image = imageFor(engine, key);
+  const image = requireImage(engine, key);
   const { tags, digests } = referencesOf(image);
   const { platform } = configOf(engine).description;
   return json({
@@ -150,17 +158,17 @@ function* tag(engine: Engine, { query, params: [key = ''] }: RouteCall): Fiber<R
   if (repositoryOf(name) === 'sha256') {
     throw new RequestFailure(400, 'refusing to create an ambiguous tag using digest algorithm as name');
   }
-  const id = imageIdOf(imageFor(engine, key).digest);
-  command(engine, { kind: 'node.tag-image', id, reference: name });
-  yield* waitFor(engine, () => memoryOf(engine).images.get(id)?.references.includes(name) !== false);
+  const id = imageIdOf(requireImage(engine, key).digest);
+  sendCommand(engine, { kind: 'node.tag-image', id, reference: name });
+  yield* waitFor(engine, () => volatileStateOf(engine).images.get(id)?.references.includes(name) !== false);
   return empty(201);
 }
 
 function* remove(engine: Engine, { query, params: [key = ''] }: RouteCall): Fiber<Reply> {
-  imageFor(engine, key);
+  requireImage(engine, key);
   const removal = new ImageRemoval(engine);
-  const records = removal.remove(key, isOn(query, 'force'));
-  yield* removal.finish();
+  const records = removal.remove(key, boolParameter(query, 'force'));
+  yield* removal.apply();
   return json(records);
 }
 

@@ -8,10 +8,10 @@ import { info as infoType } from '../api/info.ts';
 import type * as api from '../api.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
-import { configOf, type Engine, instantOf, look, memoryOf } from '../node.ts';
+import { configOf, type Engine, instantOf, queryTables, volatileStateOf } from '../node.ts';
 import { infoAsOf } from '../older-versions.ts';
 import { ping } from '../ping.ts';
-import { json, type Reply, type Route, type RouteCall, typed } from '../route.ts';
+import { json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { swarmState } from '../swarm-state.ts';
 import { formatInstant } from '../time.ts';
 import { getVersion, isOlder, kernelVersion } from '../version.ts';
@@ -41,7 +41,7 @@ function managerAddress({ swarm }: Engine, host: string): string {
 }
 
 function* swarmInfo(engine: Engine): Fiber<api.SwarmInfo> {
-  const memory = memoryOf(engine);
+  const memory = volatileStateOf(engine);
   const { state, manager } = swarmState(memory);
   const inSwarm = state !== 'inactive' && state !== 'locked';
   const summary = manager ? yield* clusterInfo(engine) : undefined;
@@ -69,7 +69,7 @@ interface ClusterSummary {
 /** If the control API fails, the error is reported in the info and the request still succeeds. */
 function* clusterInfo(engine: Engine): Fiber<ClusterSummary> {
   try {
-    const { cluster, node, managers } = yield* look(engine, 'cluster', 'node');
+    const { cluster, node, managers } = yield* queryTables(engine, 'cluster', 'node');
     const [own] = cluster;
     return {
       error: '',
@@ -100,7 +100,7 @@ function remoteManagers(
 
 function* info(engine: Engine, { version }: RouteCall): Fiber<Reply> {
   const swarm = yield* swarmInfo(engine);
-  const memory = memoryOf(engine);
+  const memory = volatileStateOf(engine);
   const { hostname, platform, resources, engineLabels, plugins } = configOf(engine).description;
   const containers = [...(memory.agent?.containers.values() ?? [])];
   const running = containers.filter(({ phase }) => phase === 'running').length;
@@ -160,7 +160,7 @@ function* info(engine: Engine, { version }: RouteCall): Fiber<Reply> {
     CDISpecDirs: ['/etc/cdi', '/var/run/cdi'],
     Warnings: warnings.length === 0 ? null : warnings,
   };
-  return isOlder(version, '1.50') ? json(infoAsOf(response, version)) : typed(infoType, response);
+  return isOlder(version, '1.50') ? json(infoAsOf(response, version)) : typedJson(infoType, response);
 }
 
 /** The daemon ID, which is unrelated to the swarm node ID. */

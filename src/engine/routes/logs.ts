@@ -3,12 +3,20 @@
 import { detailsOf, keepsLogs } from '../../agent/logs.ts';
 import type { LogLine, LogRequest, LogStream, TaskLog } from '../../model/messages.ts';
 import type { Labels } from '../../model/spec.ts';
-import { callRefused, RequestFailure } from '../failure.ts';
+import { managerFailure, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { ConnectionLost, type Stream } from '../http.ts';
 import type { LocalContainer } from '../local-containers.ts';
-import { type Engine, instantOf, look, memoryOf, requireManager, requireTyping, waitFor } from '../node.ts';
-import { escapeQuery, isOn, type Query } from '../query.ts';
+import {
+  type Engine,
+  instantOf,
+  queryTables,
+  requireManager,
+  requireWritable,
+  volatileStateOf,
+  waitFor,
+} from '../node.ts';
+import { boolParameter, escapeQuery, type Query } from '../query.ts';
 import type { Reply, RouteCall } from '../route.ts';
 import { formatInstantPadded, parseUnixTime } from '../time.ts';
 import { isOlder } from '../version.ts';
@@ -18,7 +26,7 @@ export function* serviceLogs(engine: Engine, call: RouteCall): Fiber<Reply> {
   const [key = ''] = call.params;
   checkStreams(call.query);
   requireManager(engine);
-  const { service } = yield* look(engine, 'service');
+  const { service } = yield* queryTables(engine, 'service');
   const { id, spec } = findService(key, service);
   return open(engine, call, { kind: 'service', id }, spec.task.container.tty === true);
 }
@@ -27,7 +35,7 @@ export function* taskLogs(engine: Engine, call: RouteCall): Fiber<Reply> {
   const [key = ''] = call.params;
   checkStreams(call.query);
   requireManager(engine);
-  const { task } = yield* look(engine, 'task');
+  const { task } = yield* queryTables(engine, 'task');
   const { id, spec } = findTask(key, task);
   return open(engine, call, { kind: 'task', id }, spec.container.tty === true);
 }
@@ -47,10 +55,11 @@ export function containerLogs(
   const since = sinceOf(engine, query);
   const until = untilOf(engine, query);
   const tty = task.spec.container.tty === true;
-  const options = { tty, timestamps: isOn(query, 'timestamps') };
-  const details = isOn(query, 'details') ? attributesOf(detailsOf(task, container)) : undefined;
+  const options = { tty, timestamps: boolParameter(query, 'timestamps') };
+  const details = boolParameter(query, 'details') ? attributesOf(detailsOf(task, container)) : undefined;
   // A container that is not running has nothing to follow.
-  const follow = isOn(query, 'follow') && (container.phase === 'running' || container.phase === 'starting');
+  const follow =
+    boolParameter(query, 'follow') && (container.phase === 'running' || container.phase === 'starting');
   const tail = lineCountOf(query);
   let sent = tail === undefined ? 0 : Math.max(container.written - tail, 0);
   let closed = false;
@@ -64,7 +73,7 @@ export function containerLogs(
         const end = unsent.findIndex(({ at }) => at > until);
         if (end >= 0) closed = true;
         const wanted = (end < 0 ? unsent : unsent.slice(0, end)).filter(
-          ({ at, stream }) => at >= since && isOn(query, stream),
+          ({ at, stream }) => at >= since && boolParameter(query, stream),
         );
         if (wanted.length > 0) return concat(wanted.map((line) => frameOf(engine, line, options, details)));
         if (!follow || container.phase === 'exited') return undefined;
@@ -94,28 +103,28 @@ function untilOf(engine: Engine, query: Query): number {
 
 /** @param status the HTTP status if neither stdout nor stderr is requested */
 export function checkStreams(query: Query, status = 500): void {
-  if (isOn(query, 'stdout') || isOn(query, 'stderr')) return;
+  if (boolParameter(query, 'stdout') || boolParameter(query, 'stderr')) return;
   throw new RequestFailure(status, 'Bad parameters: you must choose at least one stream');
 }
 
 function open(engine: Engine, { query, version }: RouteCall, of: LogRequest['of'], tty: boolean): Reply {
   const streams: LogStream[] = [];
-  if (isOn(query, 'stdout')) streams.push('stdout');
-  if (isOn(query, 'stderr')) streams.push('stderr');
+  if (boolParameter(query, 'stdout')) streams.push('stdout');
+  if (boolParameter(query, 'stderr')) streams.push('stderr');
   const request = {
     of,
     streams,
-    follow: isOn(query, 'follow'),
+    follow: boolParameter(query, 'follow'),
     since: sinceOf(engine, query),
     ...tailOf(query),
   };
-  requireTyping(engine);
+  requireWritable(engine);
   const stream = engine.swarm.openLogs(engine.host, request);
-  const options = { tty, timestamps: isOn(query, 'timestamps') };
+  const options = { tty, timestamps: boolParameter(query, 'timestamps') };
   return {
     status: 200,
     type: streamType(tty, version),
-    body: streamOf(engine, stream, options, isOn(query, 'details')),
+    body: streamOf(engine, stream, options, boolParameter(query, 'details')),
   };
 }
 
@@ -151,7 +160,7 @@ interface Options {
 function streamOf(engine: Engine, stream: number, options: Options, details: boolean): Stream {
   const { swarm, host } = engine;
   let ended = false;
-  const memoryAtOpen = memoryOf(engine);
+  const memoryAtOpen = volatileStateOf(engine);
   return {
     *next(): Fiber<Uint8Array | undefined> {
       if (ended) return undefined;
@@ -180,9 +189,9 @@ function streamOf(engine: Engine, stream: number, options: Options, details: boo
 
 /** The error that explains missing lines; empty if there is none. */
 function endErrorOf(answer: NonNullable<ReturnType<Engine['swarm']['answerTo']>>): string {
-  if ('error' in answer) return callRefused(answer.error).message;
+  if ('error' in answer) return managerFailure(answer.error).message;
   if (!('logs' in answer) || answer.logs.warning === '') return '';
-  return callRefused({ code: 'Unknown', message: answer.logs.warning }).message;
+  return managerFailure({ code: 'Unknown', message: answer.logs.warning }).message;
 }
 
 const streamNumbers = { stdout: 1, stderr: 2 } as const;

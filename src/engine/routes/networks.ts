@@ -2,7 +2,6 @@
 
 import { lookupLabel } from '../../model/labels.ts';
 import { predefinedLabel } from '../../model/validate.ts';
-import { checkAddressPlan } from '../address-plan.ts';
 import { networkCreateRequest, network as networkType } from '../api/network.ts';
 import { slice } from '../api/schema.ts';
 import type * as api from '../api.ts';
@@ -10,13 +9,19 @@ import { readBody } from '../body.ts';
 import { containersOnLocal } from '../container-networks.ts';
 import { RequestFailure } from '../failure.ts';
 import { attemptFiber, type Fiber } from '../fiber.ts';
-import { acceptFilters, matchesExactly, matchesPrefix, parseFilters } from '../filters.ts';
-import { dropLocalNetwork, localNetworks, makeLocalNetwork, predefinedNetworks } from '../local-networks.ts';
+import { checkFilterKeys, matchesExactly, matchesPrefix, parseFilters } from '../filters.ts';
+import { checkIpamConfig } from '../ipam-config.ts';
+import {
+  createLocalNetwork,
+  localNetworks,
+  predefinedNetworks,
+  removeLocalNetwork,
+} from '../local-networks.ts';
+import { inspectSwarmNetworks, withVerboseDetails } from '../network-endpoints.ts';
 import { filterNetworks } from '../network-filters.ts';
-import { inDetail, swarmNetworksHere } from '../network-users.ts';
-import { change, type Engine, look, memoryOf, type Tables } from '../node.ts';
-import { isOn, parseBool } from '../query.ts';
-import { empty, json, type Reply, type Route, type RouteCall, typed } from '../route.ts';
+import { type Engine, mutate, queryTables, type Tables, volatileStateOf } from '../node.ts';
+import { boolParameter, parseBool } from '../query.ts';
+import { empty, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { isOlder } from '../version.ts';
 import { fromNetworkRequest, toNetwork } from '../wire/network.ts';
 
@@ -30,8 +35,8 @@ export const networkRoutes: readonly Route[] = [
 
 /** The tables for swarm networks; undefined if this node is not a manager or the query fails. */
 export function* swarmTables(engine: Engine): Fiber<Tables | undefined> {
-  if (memoryOf(engine).manager === undefined) return undefined;
-  return yield* attemptFiber(RequestFailure, look(engine, 'network', 'service', 'task', 'node'));
+  if (volatileStateOf(engine).manager === undefined) return undefined;
+  return yield* attemptFiber(RequestFailure, queryTables(engine, 'network', 'service', 'task', 'node'));
 }
 
 /** The networks present on this node, followed by the remaining swarm networks. */
@@ -40,7 +45,7 @@ function networksOf(engine: Engine, swarm: readonly api.Network[]): readonly api
     ...network,
     Containers: containersOnLocal(engine, network),
   }));
-  const here = [...own, ...swarmNetworksHere(engine)];
+  const here = [...own, ...inspectSwarmNetworks(engine)];
   return [...here, ...swarm.filter(({ Id }) => !here.some((known) => known.Id === Id))];
 }
 
@@ -58,7 +63,7 @@ export function swarmNetworks(
 
 function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
-  acceptFilters(filters, ['dangling', 'driver', 'id', 'label', 'name', 'scope', 'type']);
+  checkFilterKeys(filters, ['dangling', 'driver', 'id', 'label', 'name', 'scope', 'type']);
   const swarm = swarmNetworks(engine, yield* swarmTables(engine));
   const here = networksOf(engine, []);
   // For networks not present on this node, the manager matches the exact name or an ID prefix.
@@ -69,7 +74,7 @@ function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
       matchesPrefix(filters, 'id', Id),
   );
   const networks = filterNetworks([...here, ...elsewhere], filters);
-  return typed(
+  return typedJson(
     slice(networkType),
     // Before API 1.28, lists included each network's containers.
     isOlder(version, '1.28')
@@ -107,9 +112,9 @@ function* inspect(engine: Engine, { query, params: [key = ''] }: RouteCall): Fib
       `network ${key} is ambiguous (${found.length} matches found based on ${by})`,
     );
   }
-  return typed(
+  return typedJson(
     networkType,
-    isOn(query, 'verbose') && tables !== undefined ? inDetail(network, tables) : network,
+    boolParameter(query, 'verbose') && tables !== undefined ? withVerboseDetails(network, tables) : network,
   );
 }
 
@@ -125,17 +130,17 @@ function* create(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   if (taken || networksOf(engine, []).some(({ Name }) => Name === body.Name)) {
     throw new RequestFailure(409, `network with name ${body.Name} already exists`);
   }
-  const memory = memoryOf(engine);
+  const memory = volatileStateOf(engine);
   if (body.Driver === 'overlay' && memory.manager === undefined) {
     throw new RequestFailure(
       403,
       'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.',
     );
   }
-  checkAddressPlan(body);
+  checkIpamConfig(body);
   checkDriver(body);
   if (body.Driver !== 'overlay' && body.Scope !== 'swarm') {
-    const id = yield* makeLocalNetwork(engine, body);
+    const id = yield* createLocalNetwork(engine, body);
     return created(id);
   }
   if (memory.manager === undefined) {
@@ -146,7 +151,7 @@ function* create(engine: Engine, { request }: RouteCall): Fiber<Reply> {
         : 'Cannot create a multi-host network from a worker node. Please create the network from a manager node.',
     );
   }
-  return created(yield* change(engine, { method: 'network.create', spec: fromNetworkRequest(body) }));
+  return created(yield* mutate(engine, { method: 'network.create', spec: fromNetworkRequest(body) }));
 }
 
 const drivers: readonly string[] = ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'];
@@ -180,7 +185,7 @@ function* remove(engine: Engine, { params: [key = ''] }: RouteCall): Fiber<Reply
   if (others.length > 0) {
     throw new RequestFailure(400, `network ${key} is ambiguous (${found.length} matches found)`);
   }
-  if (network.Scope === 'local') yield* dropLocalNetwork(engine, network);
-  else yield* change(engine, { method: 'network.remove', networkId: network.Id });
+  if (network.Scope === 'local') yield* removeLocalNetwork(engine, network);
+  else yield* mutate(engine, { method: 'network.remove', networkId: network.Id });
   return empty(204);
 }

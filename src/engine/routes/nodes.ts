@@ -9,7 +9,7 @@ import { readBody } from '../body.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import {
-  acceptFilters,
+  checkFilterKeys,
   type Filters,
   matchesLabels,
   matchesPrefix,
@@ -17,9 +17,9 @@ import {
   valuesFor,
 } from '../filters.ts';
 import { find } from '../lookup.ts';
-import { change, type Engine, look, requireManager, type Tables } from '../node.ts';
-import { isOn, parseVersion } from '../query.ts';
-import { empty, type Reply, type Route, type RouteCall, typed } from '../route.ts';
+import { type Engine, mutate, queryTables, requireManager, type Tables } from '../node.ts';
+import { boolParameter, parseVersion } from '../query.ts';
+import { empty, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { fromNodeSpec, toNode } from '../wire/node.ts';
 import { toTlsInfo } from '../wire/tls.ts';
 
@@ -45,21 +45,21 @@ function nodeConverter(engine: Engine, { cluster, managers }: Tables): (node: No
 function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
   requireManager(engine);
-  acceptFilters(filters, ['name', 'id', 'label', 'role', 'membership', 'node.label']);
+  checkFilterKeys(filters, ['name', 'id', 'label', 'role', 'membership', 'node.label']);
   const roles = valuesFor(filters, 'role')
     .filter((word) => word !== '')
     .map(roleOf);
   const memberships = valuesFor(filters, 'membership')
     .filter((word) => word !== '')
     .map(membershipOf);
-  const tables = yield* look(engine, 'node', 'cluster');
+  const tables = yield* queryTables(engine, 'node', 'cluster');
   const found = tables.node.filter(
     (node) =>
       matches(node, filters) &&
       (roles.length === 0 || roles.includes(node.role)) &&
       (memberships.length === 0 || memberships.includes('accepted')),
   );
-  return typed(slice(node), found.map(nodeConverter(engine, tables)));
+  return typedJson(slice(node), found.map(nodeConverter(engine, tables)));
 }
 
 function matches({ id, spec, description }: Node, filters: Filters): boolean {
@@ -85,8 +85,8 @@ function membershipOf(word: string): 'accepted' | 'pending' {
 }
 
 function* inspect(engine: Engine, { params: [key = ''] }: RouteCall): Fiber<Reply> {
-  const tables = yield* look(engine, 'node', 'cluster');
-  return typed(node, nodeConverter(engine, tables)(findNode(key, tables.node)));
+  const tables = yield* queryTables(engine, 'node', 'cluster');
+  return typedJson(node, nodeConverter(engine, tables)(findNode(key, tables.node)));
 }
 
 function* update(engine: Engine, { request, query, params: [key = ''] }: RouteCall): Fiber<Reply> {
@@ -94,14 +94,14 @@ function* update(engine: Engine, { request, query, params: [key = ''] }: RouteCa
   const version = parseVersion(query, 'node');
   requireManager(engine);
   const spec = fromNodeSpec(body);
-  const { node } = yield* look(engine, 'node');
-  yield* change(engine, { method: 'node.update', nodeId: findNode(key, node).id, version, spec });
+  const { node } = yield* queryTables(engine, 'node');
+  yield* mutate(engine, { method: 'node.update', nodeId: findNode(key, node).id, version, spec });
   return empty();
 }
 
 function* remove(engine: Engine, { query, params: [key = ''] }: RouteCall): Fiber<Reply> {
-  const { node } = yield* look(engine, 'node');
-  const force = isOn(query, 'force');
-  yield* change(engine, { method: 'node.remove', nodeId: findNode(key, node).id, force });
+  const { node } = yield* queryTables(engine, 'node');
+  const force = boolParameter(query, 'force');
+  yield* mutate(engine, { method: 'node.remove', nodeId: findNode(key, node).id, force });
   return empty();
 }

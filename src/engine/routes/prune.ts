@@ -7,20 +7,20 @@ import type * as api from '../api.ts';
 import { RequestFailure } from '../failure.ts';
 import { attemptFiber, type Fiber } from '../fiber.ts';
 import {
-  acceptFilters,
+  booleanFilter,
+  checkFilterKeys,
   type Filters,
   isPrunedByLabels,
   parseFilters,
-  switchOf,
-  untilOf,
+  untilFilter,
   valuesFor,
 } from '../filters.ts';
 import { ImageRemoval } from '../image-removal.ts';
-import { builtAt, imagesHere, referencesOf } from '../images.ts';
-import { containersHere, labelsOf } from '../local-containers.ts';
-import { dropLocalNetwork, localNetworks, predefinedNetworks } from '../local-networks.ts';
-import { anonymousLabel, plainVolumes, usersOf } from '../local-volumes.ts';
-import { change, command, type Engine, instantOf, memoryOf, waitFor } from '../node.ts';
+import { builtAt, listLocalImages, referencesOf } from '../images.ts';
+import { labelsOf, listLocalContainers } from '../local-containers.ts';
+import { localNetworks, predefinedNetworks, removeLocalNetwork } from '../local-networks.ts';
+import { anonymousLabel, containersUsingVolume, plainVolumes } from '../local-volumes.ts';
+import { type Engine, instantOf, mutate, sendCommand, volatileStateOf, waitFor } from '../node.ts';
 import { parseBool } from '../query.ts';
 import { json, type Reply, type Route, type RouteCall } from '../route.ts';
 import { parseInstant } from '../time.ts';
@@ -46,24 +46,24 @@ function orNull<T>(list: readonly T[]): readonly T[] | null {
 }
 
 function emitPruneEvent(engine: Engine, what: 'container' | 'image' | 'network' | 'volume'): void {
-  command(engine, { kind: 'node.pruned', what });
+  sendCommand(engine, { kind: 'node.pruned', what });
 }
 
 /** Removes exited containers, and those of tasks that have not started yet. */
 function* pruneContainers(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
-  acceptFilters(filters, commonFilters);
-  const until = untilOf(filters, nowOf(engine));
-  const idle = containersHere(engine).filter(
+  checkFilterKeys(filters, commonFilters);
+  const until = untilFilter(filters, nowOf(engine));
+  const idle = listLocalContainers(engine).filter(
     ({ container, task }) =>
       (container.phase === 'created' || container.phase === 'exited') &&
       instantOf(engine, task.meta.createdAt) <= until &&
       isPrunedByLabels(filters, labelsOf(task)),
   );
   const isGone = ({ container }: (typeof idle)[number]): boolean =>
-    memoryOf(engine).agent?.containers.get(container.taskId) !== container;
+    volatileStateOf(engine).agent?.containers.get(container.taskId) !== container;
   for (const { container } of idle) {
-    command(engine, { kind: 'node.remove-container', taskId: container.taskId });
+    sendCommand(engine, { kind: 'node.remove-container', taskId: container.taskId });
   }
   // One may have been started meanwhile.
   yield* waitFor(engine, () =>
@@ -80,11 +80,11 @@ function* pruneContainers(engine: Engine, { query }: RouteCall): Fiber<Reply> {
 /** Removes untagged images or, with `dangling=false`, all unused images. */
 function* pruneImages(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
-  acceptFilters(filters, ['dangling', ...commonFilters]);
-  const danglingOnly = switchOf(filters, 'dangling', true);
-  const until = untilOf(filters, nowOf(engine), 500);
+  checkFilterKeys(filters, ['dangling', ...commonFilters]);
+  const danglingOnly = booleanFilter(filters, 'dangling', true);
+  const until = untilFilter(filters, nowOf(engine), 500);
   const removal = new ImageRemoval(engine);
-  const deleted = imagesHere(engine).flatMap((image) => {
+  const deleted = listLocalImages(engine).flatMap((image) => {
     const { all, tags } = referencesOf(image);
     if (builtAt(engine) > until || !isPrunedByLabels(filters, {}) || (danglingOnly && tags.length > 0))
       return [];
@@ -92,7 +92,7 @@ function* pruneImages(engine: Engine, { query }: RouteCall): Fiber<Reply> {
     // Images in use are skipped.
     return keys.flatMap((key) => attempt(RequestFailure, () => removal.remove(key, false)) ?? []);
   });
-  yield* removal.finish();
+  yield* removal.apply();
   emitPruneEvent(engine, 'image');
   const report: api.ImagesPruneReport = { ImagesDeleted: orNull(deleted), SpaceReclaimed: 0 };
   return json(report);
@@ -101,24 +101,24 @@ function* pruneImages(engine: Engine, { query }: RouteCall): Fiber<Reply> {
 /** Removes unused swarm networks if this node is a manager, then unused local networks. */
 function* pruneNetworks(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
-  acceptFilters(filters, commonFilters);
-  const until = untilOf(filters, nowOf(engine));
+  checkFilterKeys(filters, commonFilters);
+  const until = untilFilter(filters, nowOf(engine));
   const matches = ({ Created, Labels }: api.Network): boolean =>
     (parseInstant(Created) ?? 0) <= until && isPrunedByLabels(filters, Labels ?? {});
   const deleted: string[] = [];
   const swarmScoped = swarmNetworks(engine, yield* swarmTables(engine));
   for (const network of swarmScoped.filter((each) => !each.Ingress && matches(each))) {
-    const removal = change(engine, { method: 'network.remove', networkId: network.Id });
+    const removal = mutate(engine, { method: 'network.remove', networkId: network.Id });
     // Networks that a service uses are skipped.
     if ((yield* attemptFiber(RequestFailure, removal)) !== undefined) deleted.push(network.Name);
   }
-  const { localNetworks: userNetworks } = memoryOf(engine);
+  const { localNetworks: userNetworks } = volatileStateOf(engine);
   const unused = localNetworks(engine).filter(
     (network) =>
       userNetworks.has(network.Name) && !predefinedNetworks.includes(network.Name) && matches(network),
   );
   for (const network of unused) {
-    yield* dropLocalNetwork(engine, network);
+    yield* removeLocalNetwork(engine, network);
     deleted.push(network.Name);
   }
   emitPruneEvent(engine, 'network');
@@ -131,15 +131,15 @@ function* pruneVolumes(engine: Engine, { query, version }: RouteCall): Fiber<Rep
   const filters = new Map(parseFilters(query));
   if (isOlder(version, '1.42')) filters.set('all', [...new Set([...valuesFor(filters, 'all'), 'true'])]);
   const all = allFilterOf(filters);
-  acceptFilters(filters, ['all', 'label', 'label!']);
+  checkFilterKeys(filters, ['all', 'label', 'label!']);
   const deleted = plainVolumes(engine).filter(
     ({ Name, Labels }) =>
-      usersOf(engine, Name).length === 0 &&
+      containersUsingVolume(engine, Name).length === 0 &&
       (all || Object.hasOwn(Labels ?? {}, anonymousLabel)) &&
       isPrunedByLabels(filters, Labels ?? {}),
   );
-  for (const { Name: name } of deleted) command(engine, { kind: 'node.drop-volume', name });
-  yield* waitFor(engine, () => deleted.every(({ Name }) => !memoryOf(engine).volumes.has(Name)));
+  for (const { Name: name } of deleted) sendCommand(engine, { kind: 'node.drop-volume', name });
+  yield* waitFor(engine, () => deleted.every(({ Name }) => !volatileStateOf(engine).volumes.has(Name)));
   emitPruneEvent(engine, 'volume');
   const report: api.VolumesPruneReport = {
     VolumesDeleted: deleted.map(({ Name }) => Name),

@@ -20,11 +20,19 @@ import {
 import { swarm, swarmInitRequest, swarmJoinRequest, swarmSpec, unlockRequest } from '../api/swarm.ts';
 import type * as api from '../api.ts';
 import { readBody } from '../body.ts';
-import { callRefused, engineRefused, RequestFailure } from '../failure.ts';
+import { engineFailure, managerFailure, RequestFailure } from '../failure.ts';
 import { type Fiber, sleepUntil } from '../fiber.ts';
-import { change, configOf, type Engine, look, memoryOf, order, waitFor } from '../node.ts';
-import { isOn, parseBool, parseVersion, type Query } from '../query.ts';
-import { empty, json, type Reply, type Route, type RouteCall, typed } from '../route.ts';
+import {
+  configOf,
+  type Engine,
+  mutate,
+  queryTables,
+  requestFromNode,
+  volatileStateOf,
+  waitFor,
+} from '../node.ts';
+import { boolParameter, parseBool, parseVersion, type Query } from '../query.ts';
+import { empty, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { swarmState } from '../swarm-state.ts';
 import { isOlder } from '../version.ts';
 import { emptyClusterSpec, fromSwarmSpec, toSwarm } from '../wire/cluster.ts';
@@ -54,15 +62,18 @@ const joinTimeoutMessage =
 const notInSwarm = 'This node is not part of a swarm';
 
 function requireNoSwarm(engine: Engine): void {
-  const { state } = swarmState(memoryOf(engine));
+  const { state } = swarmState(volatileStateOf(engine));
   if (state !== 'inactive') throw new RequestFailure(503, alreadyInSwarm);
 }
 
 function* init(engine: Engine, { request, version }: RouteCall): Fiber<Reply> {
   const body = adjustForVersion(readBody(request, swarmInitRequest), version);
   if (!body.ForceNewCluster) requireNoSwarm(engine);
-  else if (swarmState(memoryOf(engine)).state !== 'inactive' && memoryOf(engine).manager === undefined) {
-    throw engineRefused(notManagerNode);
+  else if (
+    swarmState(volatileStateOf(engine)).state !== 'inactive' &&
+    volatileStateOf(engine).manager === undefined
+  ) {
+    throw engineFailure(notManagerNode);
   }
   const own = configOf(engine).addr;
   const listen = sanitizeAddress('ListenAddr', body.ListenAddr);
@@ -72,25 +83,25 @@ function* init(engine: Engine, { request, version }: RouteCall): Fiber<Reply> {
   checkDataPathAddress(body.DataPathAddr, own);
   checkAddressPools(body.DefaultAddrPool, body.SubnetSize);
   const port = dataPathPort(body.DataPathPort);
-  const answer = yield* order(engine, {
+  const answer = yield* requestFromNode(engine, {
     kind: 'node.init',
     forceNewCluster: body.ForceNewCluster,
     seed: seedOf(body, port),
     ...(advertised !== undefined && { advertised }),
   });
-  if ('error' in answer) throw engineRefused(answer.error);
-  yield* waitFor(engine, () => swarmState(memoryOf(engine)).state === 'active');
+  if ('error' in answer) throw engineFailure(answer.error);
+  yield* waitFor(engine, () => swarmState(volatileStateOf(engine)).state === 'active');
   const cluster = yield* waitForCluster(engine);
   // Autolock is the only setting that is reset when the request omits it (R-R152).
   const spec = fromSwarmSpec(body.Spec, cluster.spec, cluster.spec);
   try {
     const call = { method: 'cluster.update', version: cluster.meta.version, rotate: [] } as const;
-    yield* change(engine, { ...call, spec });
+    yield* mutate(engine, { ...call, spec });
   } catch (error) {
     if (!(error instanceof RequestFailure)) throw error;
     throw new RequestFailure(500, `error updating cluster settings: ${error.message}`);
   }
-  return json(memoryOf(engine).identity?.nodeId ?? '');
+  return json(volatileStateOf(engine).identity?.nodeId ?? '');
 }
 
 /** Drops the fields that the client's API version does not have. */
@@ -126,7 +137,7 @@ function parseNewAvailability(text: string): Availability {
 /** Waits for the cluster object. The first leader creates it shortly after the node becomes ready. */
 function* waitForCluster(engine: Engine): Fiber<Cluster> {
   for (let tries = 0; tries < clusterAttempts; tries++) {
-    const [cluster] = (yield* look(engine, 'cluster')).cluster;
+    const [cluster] = (yield* queryTables(engine, 'cluster')).cluster;
     if (cluster !== undefined) return cluster;
     yield* sleepUntil(engine.swarm.world.now + clusterRetryDelay);
   }
@@ -153,7 +164,7 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   checkDataPathAddress(body.DataPathAddr, own);
   const availability = parseNewAvailability(body.Availability);
   const deadline = engine.swarm.world.now + joinWait;
-  const answer = yield* order(engine, {
+  const answer = yield* requestFromNode(engine, {
     kind: 'node.join',
     ...machineAt(engine, manager),
     token: body.JoinToken,
@@ -161,7 +172,7 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
     ...(advertised !== undefined && { advertised }),
   });
   if ('error' in answer) throw joinFailure(answer.error);
-  const isReady = (): boolean => swarmState(memoryOf(engine)).state === 'active';
+  const isReady = (): boolean => swarmState(volatileStateOf(engine)).state === 'active';
   yield* waitFor(engine, isReady, deadline);
   if (!isReady()) throw new RequestFailure(503, joinTimeoutMessage);
   return empty();
@@ -196,28 +207,28 @@ function advertisedAt({ swarm }: Engine, host: string): string | undefined {
 /** Errors from the swarm keep their gRPC code. Errors raised by this node have no status (500), or 503. */
 function joinFailure(error: CallError): RequestFailure {
   if (error.message === 'invalid join token') return new RequestFailure(500, error.message);
-  if (error.message.startsWith('connection error')) return callRefused(error);
+  if (error.message.startsWith('connection error')) return managerFailure(error);
   const own = error.code === 'Unavailable' || error.message.startsWith('remote CA does not match');
-  return own ? engineRefused(error) : callRefused(error);
+  return own ? engineFailure(error) : managerFailure(error);
 }
 
 function* leave(engine: Engine, { query }: RouteCall): Fiber<Reply> {
-  return yield* runCommand(engine, { kind: 'node.leave', force: isOn(query, 'force') });
+  return yield* runCommand(engine, { kind: 'node.leave', force: boolParameter(query, 'force') });
 }
 
 /** Sends a command and replies with an empty body or with the node's error. */
-function* runCommand(engine: Engine, command: Parameters<typeof order>[1]): Fiber<Reply> {
-  const answer: NodeAnswer = yield* order(engine, command);
-  if ('error' in answer) throw engineRefused(answer.error);
+function* runCommand(engine: Engine, command: Parameters<typeof requestFromNode>[1]): Fiber<Reply> {
+  const answer: NodeAnswer = yield* requestFromNode(engine, command);
+  if ('error' in answer) throw engineFailure(answer.error);
   return empty();
 }
 
 function* inspect(engine: Engine): Fiber<Reply> {
-  return typed(swarm, toSwarm(yield* currentCluster(engine), engine.epoch()));
+  return typedJson(swarm, toSwarm(yield* currentCluster(engine), engine.epoch()));
 }
 
 function* currentCluster(engine: Engine): Fiber<Cluster> {
-  const [cluster] = (yield* look(engine, 'cluster')).cluster;
+  const [cluster] = (yield* queryTables(engine, 'cluster')).cluster;
   if (cluster === undefined) throw new RequestFailure(503, notInSwarm);
   return cluster;
 }
@@ -247,16 +258,16 @@ function* update(engine: Engine, { request, query }: RouteCall): Fiber<Reply> {
   const cluster = yield* currentCluster(engine);
   checkSpecName(body);
   const spec = fromSwarmSpec(body, emptyClusterSpec, cluster.spec);
-  yield* change(engine, { method: 'cluster.update', version, spec, rotate });
+  yield* mutate(engine, { method: 'cluster.update', version, spec, rotate });
   return empty();
 }
 
 function* unlock(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   const { UnlockKey: key } = readBody(request, unlockRequest);
-  const memory = memoryOf(engine);
+  const memory = volatileStateOf(engine);
   if (memory.locked === undefined) {
     if (memory.manager !== undefined) throw new RequestFailure(409, 'swarm is not locked');
-    throw engineRefused(notManagerError(memory));
+    throw engineFailure(notManagerError(memory));
   }
   return yield* runCommand(engine, { kind: 'node.unlock', key });
 }

@@ -8,15 +8,15 @@ import { task as taskType } from '../api/task.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import {
-  acceptFilters,
+  checkFilterKeys,
   type Filters,
   matchesLabels,
   matchesPrefix,
   parseFilters,
   valuesFor,
 } from '../filters.ts';
-import { type Engine, look, requireManager } from '../node.ts';
-import { type Reply, type Route, type RouteCall, typed } from '../route.ts';
+import { type Engine, queryTables, requireManager } from '../node.ts';
+import { type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { readerOf } from '../tables.ts';
 import { taskName, toTask } from '../wire/task.ts';
 import { findService, findTask } from './find.ts';
@@ -38,8 +38,8 @@ const accepted = ['name', 'id', 'label', 'service', 'node', 'desired-state', '_u
 function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
   requireManager(engine);
-  const tables = yield* look(engine, 'task', 'service', 'node', 'network');
-  acceptFilters(filters, accepted);
+  const tables = yield* queryTables(engine, 'task', 'service', 'node', 'network');
+  checkFilterKeys(filters, accepted);
   const chosen = { services: servicesOf(filters, tables.service), nodes: nodesOf(filters, tables.node) };
   const states = valuesFor(filters, 'desired-state')
     .filter((word) => word !== '')
@@ -60,7 +60,7 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
     );
   });
   const networks = byId(tables.network);
-  return typed(
+  return typedJson(
     slice(taskType),
     found.map((task) => toTask(task, networks, engine.epoch())),
   );
@@ -90,6 +90,6 @@ function desiredState(word: string): TaskState {
 }
 
 function* inspect(engine: Engine, { params: [key = ''] }: RouteCall): Fiber<Reply> {
-  const { task, network } = yield* look(engine, 'task', 'network');
-  return typed(taskType, toTask(findTask(key, task), byId<Network>(network), engine.epoch()));
+  const { task, network } = yield* queryTables(engine, 'task', 'network');
+  return typedJson(taskType, toTask(findTask(key, task), byId<Network>(network), engine.epoch()));
 }

@@ -8,17 +8,25 @@ import { readBody } from '../body.ts';
 import { RequestFailure } from '../failure.ts';
 import { attemptFiber, type Fiber } from '../fiber.ts';
 import {
-  acceptFilters,
+  booleanFilter,
+  checkFilterKeys,
   hasLabels,
   matchesExactly,
   matchesPattern,
   parseFilters,
-  switchOf,
 } from '../filters.ts';
-import { anonymousLabel, localVolumes, usersOf } from '../local-volumes.ts';
-import { change, command, type Engine, look, memoryOf, requireManager, waitFor } from '../node.ts';
-import { isOn, parseVersion } from '../query.ts';
-import { empty, json, type Reply, type Route, type RouteCall, typed } from '../route.ts';
+import { anonymousLabel, containersUsingVolume, localVolumes } from '../local-volumes.ts';
+import {
+  type Engine,
+  mutate,
+  queryTables,
+  requireManager,
+  sendCommand,
+  volatileStateOf,
+  waitFor,
+} from '../node.ts';
+import { boolParameter, parseVersion } from '../query.ts';
+import { empty, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { isOlder } from '../version.ts';
 import { fromMap, toMap } from '../wire/common.ts';
 import { fromVolumeRequest, toClusterVolume } from '../wire/volume.ts';
@@ -36,28 +44,28 @@ const clusterVersion = '1.42';
 
 /** The cluster volumes; empty if this node is not a manager, the client is too old or the query fails. */
 function* clusterVolumes(engine: Engine, version: string): Fiber<readonly Volume[]> {
-  if (memoryOf(engine).manager === undefined || isOlder(version, clusterVersion)) return [];
-  return (yield* attemptFiber(RequestFailure, look(engine, 'volume')))?.volume ?? [];
+  if (volatileStateOf(engine).manager === undefined || isOlder(version, clusterVersion)) return [];
+  return (yield* attemptFiber(RequestFailure, queryTables(engine, 'volume')))?.volume ?? [];
 }
 
 /** Filters apply only to local volumes; cluster volumes are always listed. */
 function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
-  acceptFilters(filters, ['dangling', 'driver', 'label', 'name']);
-  const dangling = filters.has('dangling') ? switchOf(filters, 'dangling', false) : undefined;
+  checkFilterKeys(filters, ['dangling', 'driver', 'label', 'name']);
+  const dangling = filters.has('dangling') ? booleanFilter(filters, 'dangling', false) : undefined;
   const here = localVolumes(engine).filter(
     ({ Name, Driver, Labels }) =>
       matchesPattern(filters, 'name', Name) &&
       matchesExactly(filters, 'driver', Driver) &&
       hasLabels(filters, 'label', Labels ?? {}) &&
-      (dangling === undefined || dangling === (usersOf(engine, Name).length === 0)),
+      (dangling === undefined || dangling === (containersUsingVolume(engine, Name).length === 0)),
   );
   const clusterScoped = yield* clusterVolumes(engine, version);
   const response: api.VolumeList = {
     Volumes: [...here, ...clusterScoped.map((volume) => toClusterVolume(volume, engine.epoch()))],
     Warnings: null,
   };
-  return typed(volumeList, response);
+  return typedJson(volumeList, response);
 }
 
 /** Finds a cluster volume by full ID, name or unique ID prefix. */
@@ -72,10 +80,10 @@ function findClusterVolume(key: string, volumes: readonly Volume[]): Volume | un
 
 function* inspect(engine: Engine, { params: [name = ''], version }: RouteCall): Fiber<Reply> {
   const local = localVolumes(engine).find((volume) => volume.Name === name);
-  if (local !== undefined) return typed(volumeType, local);
+  if (local !== undefined) return typedJson(volumeType, local);
   const found = findClusterVolume(name, yield* clusterVolumes(engine, version));
   if (found === undefined) throw missing(name);
-  return typed(volumeType, toClusterVolume(found, engine.epoch()));
+  return typedJson(volumeType, toClusterVolume(found, engine.epoch()));
 }
 
 function missing(name: string): RequestFailure {
@@ -91,10 +99,10 @@ function* create(engine: Engine, { request, version }: RouteCall): Fiber<Reply> 
     const rest = { name: Name, labels: fromMap(Labels), driver: Driver, driverOptions: fromMap(DriverOpts) };
     requireManager(engine);
     const spec = fromVolumeRequest(ClusterVolumeSpec, rest);
-    const id = yield* change(engine, { method: 'volume.create', spec });
-    const created = (yield* look(engine, 'volume')).volume.find((volume) => volume.id === id);
+    const id = yield* mutate(engine, { method: 'volume.create', spec });
+    const created = (yield* queryTables(engine, 'volume')).volume.find((volume) => volume.id === id);
     if (created === undefined) throw missing(Name);
-    return typed(volumeType, toClusterVolume(created, engine.epoch()), 201);
+    return typedJson(volumeType, toClusterVolume(created, engine.epoch()), 201);
   }
   if (Driver !== '' && Driver !== 'local') {
     throw new RequestFailure(
@@ -113,37 +121,37 @@ function* create(engine: Engine, { request, version }: RouteCall): Fiber<Reply> 
         : `create ${name}: ${JSON.stringify(name)} includes invalid characters for a local volume name, ${rule}`;
     throw new RequestFailure(400, text);
   }
-  memoryOf(engine);
+  volatileStateOf(engine);
   const labels = { ...Labels, ...(Name === '' && { [anonymousLabel]: '' }) };
   const created = { name, options: fromMap(DriverOpts), labels: fromMap(labels) };
-  command(engine, { kind: 'node.make-volume', ...created });
-  yield* waitFor(engine, () => memoryOf(engine).volumes.has(name));
+  sendCommand(engine, { kind: 'node.make-volume', ...created });
+  yield* waitFor(engine, () => volatileStateOf(engine).volumes.has(name));
   const volume = localVolumes(engine).find((each) => each.Name === name);
-  return json({ ...volume, Labels: toMap(memoryOf(engine).volumeInfo.get(name)?.labels ?? []) }, 201);
+  return json({ ...volume, Labels: toMap(volatileStateOf(engine).volumeInfo.get(name)?.labels ?? []) }, 201);
 }
 
 function* update(engine: Engine, { request, query, params: [key = ''] }: RouteCall): Fiber<Reply> {
   requireManager(engine);
   const version = parseVersion(query, 'volume');
   const { Spec } = readBody(request, volumeUpdateRequest);
-  const found = findClusterVolume(key, (yield* look(engine, 'volume')).volume);
+  const found = findClusterVolume(key, (yield* queryTables(engine, 'volume')).volume);
   if (found === undefined) throw new RequestFailure(404, `volume ${key} not found`);
   if (Spec === undefined) return empty();
   const { name, labels, driver, driverOptions } = found.spec;
   const spec = fromVolumeRequest(Spec, { name, labels, driver, driverOptions });
-  yield* change(engine, { method: 'volume.update', volumeId: found.id, version, spec });
+  yield* mutate(engine, { method: 'volume.update', volumeId: found.id, version, spec });
   return empty();
 }
 
 function* remove(engine: Engine, { query, params: [name = ''], version }: RouteCall): Fiber<Reply> {
-  const force = isOn(query, 'force');
+  const force = boolParameter(query, 'force');
   if (localVolumes(engine).some((volume) => volume.Name === name)) {
-    const users = usersOf(engine, name);
+    const users = containersUsingVolume(engine, name);
     if (users.length > 0) {
       throw new RequestFailure(409, `remove ${name}: volume is in use - [${users.join(', ')}]`);
     }
-    command(engine, { kind: 'node.drop-volume', name });
-    yield* waitFor(engine, () => !memoryOf(engine).volumes.has(name));
+    sendCommand(engine, { kind: 'node.drop-volume', name });
+    yield* waitFor(engine, () => !volatileStateOf(engine).volumes.has(name));
     return empty(204);
   }
   const found = findClusterVolume(name, yield* clusterVolumes(engine, version));
@@ -151,6 +159,6 @@ function* remove(engine: Engine, { query, params: [name = ''], version }: RouteC
     if (force) return empty(204);
     throw missing(name);
   }
-  yield* change(engine, { method: 'volume.remove', volumeId: found.id, force });
+  yield* mutate(engine, { method: 'volume.remove', volumeId: found.id, force });
   return empty(204);
 }

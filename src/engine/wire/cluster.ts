@@ -7,7 +7,7 @@ import { swarmSpec } from '../api/swarm.ts';
 import type * as api from '../api.ts';
 import { RequestFailure } from '../failure.ts';
 import { fromMap, toMap, toMeta } from './common.ts';
-import { exactOf, fromNanoseconds, numberOf, shortOf, toNanoseconds, withExact } from './exact.ts';
+import { exactOf, fromNanoseconds, numberOf, toInt32, toNanoseconds, withExact } from './exact.ts';
 import { toTlsInfo } from './tls.ts';
 
 export function toClusterInfo(cluster: Cluster, epoch: number): api.ClusterInfo {
@@ -92,8 +92,8 @@ export function fromSwarmSpec(spec: api.SwarmSpec, base: ClusterSpec, current: C
     snapshotInterval: numberOf(Raft.SnapshotInterval || base.snapshotInterval),
     keepOldSnapshots: numberOf(Raft.KeepOldSnapshots ?? base.keepOldSnapshots),
     logEntriesForSlowFollowers: numberOf(Raft.LogEntriesForSlowFollowers || base.logEntriesForSlowFollowers),
-    heartbeatTick: shortOf(Raft.HeartbeatTick || base.heartbeatTick) >>> 0,
-    electionTick: shortOf(Raft.ElectionTick || base.electionTick) >>> 0,
+    heartbeatTick: toInt32(Raft.HeartbeatTick || base.heartbeatTick) >>> 0,
+    electionTick: toInt32(Raft.ElectionTick || base.electionTick) >>> 0,
     dispatcherHeartbeat: fromNanoseconds(Dispatcher.HeartbeatPeriod ?? 0) || base.dispatcherHeartbeat,
     certificateExpiry: fromNanoseconds(CAConfig.NodeCertExpiry ?? 0) || base.certificateExpiry,
     autoLock: spec.EncryptionConfig.AutoLockManagers,

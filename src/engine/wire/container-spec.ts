@@ -12,7 +12,7 @@ import {
   fromNanoseconds,
   fromOptionalNanoseconds,
   numberOf,
-  shortOf,
+  toInt32,
   toNanoseconds,
   toOptionalNanoseconds,
 } from './exact.ts';
@@ -126,7 +126,7 @@ export function fromContainerSpec(spec: api.ContainerSpec): ContainerSpec {
         test: health.Test ?? [],
         interval: fromNanoseconds(health.Interval ?? 0),
         timeout: fromNanoseconds(health.Timeout ?? 0),
-        retries: shortOf(health.Retries ?? 0),
+        retries: toInt32(health.Retries ?? 0),
         startPeriod: fromNanoseconds(health.StartPeriod ?? 0),
         startInterval: fromNanoseconds(health.StartInterval ?? 0),
       },

@@ -3,7 +3,7 @@
 // unchanged.
 
 import { type Integer, integerOf } from '../../model/integer.ts';
-import type { Exact } from '../../model/spec.ts';
+import type { ExactValues } from '../../model/spec.ts';
 import type { Schema } from '../api/schema.ts';
 import type * as api from '../api.ts';
 
@@ -14,7 +14,7 @@ export function numberOf(integer: Integer): number {
 }
 
 /** Truncates to 32 bits, as SwarmKit stores the API's `int` fields. */
-export function shortOf(integer: Integer): number {
+export function toInt32(integer: Integer): number {
   return Number(BigInt.asIntN(32, BigInt(integer)));
 }
 
@@ -45,26 +45,26 @@ export function fromOptionalNanoseconds(nanoseconds: api.Nanoseconds | undefined
 }
 
 /** Collects the integers that the model cannot represent exactly, as the spec's `exact` field. */
-export function exactOf<T>(type: Schema<T>, value: NoInfer<T>): { readonly exact?: Exact } {
+export function exactOf<T>(type: Schema<T>, value: NoInfer<T>): { readonly exact?: ExactValues } {
   const found = [...inexactIntegers(type, value, [])];
   return found.length === 0 ? {} : { exact: found };
 }
 
 function* inexactIntegers(
-  { type, form }: Schema<unknown>,
+  { type, structure }: Schema<unknown>,
   value: unknown,
   path: readonly string[],
 ): Generator<readonly [path: string, digits: string]> {
-  if (form.kind === 'pointer') yield* inexactIntegers(form.element, value, path);
+  if (structure.kind === 'pointer') yield* inexactIntegers(structure.element, value, path);
   else if (typeof value === 'number' || typeof value === 'bigint') {
     const isExact =
       type === 'time.Duration' ? roundTrips(value) : type === 'int' || typeof value === 'number';
     if (!isExact) yield [path.join('.'), String(value)];
-  } else if (form.kind === 'slice' && Array.isArray(value)) {
+  } else if (structure.kind === 'slice' && Array.isArray(value)) {
     for (const [index, item] of value.entries())
-      yield* inexactIntegers(form.element, item, [...path, String(index)]);
-  } else if (form.kind === 'struct' && typeof value === 'object' && value !== null) {
-    for (const { json, schema } of form.members()) {
+      yield* inexactIntegers(structure.element, item, [...path, String(index)]);
+  } else if (structure.kind === 'struct' && typeof value === 'object' && value !== null) {
+    for (const { json, schema } of structure.members()) {
       const member: unknown = Reflect.get(value, json);
       // Absent, zero and empty values are always exact.
       if (member) yield* inexactIntegers(schema, member, [...path, json]);
@@ -80,7 +80,7 @@ function roundTrips(nanoseconds: api.Nanoseconds): boolean {
  * Restores the exact integers in place.
  * @param converted an API value freshly converted from the model
  */
-export function withExact<T extends object>(converted: T, exact: Exact = []): T {
+export function withExact<T extends object>(converted: T, exact: ExactValues = []): T {
   for (const [path, digits] of exact) {
     const keys = path.split('.');
     const last = keys.pop() ?? '';

@@ -3,7 +3,7 @@
 import { docker } from '../../docker/docker.ts';
 import type { DockerHost } from '../../docker/process.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { MoreThanALook } from '../../engine/node.ts';
+import { ReadOnlyViolation } from '../../engine/node.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** Runs a docker command, and refuses one that would change something. */
@@ -15,7 +15,7 @@ export function* dockerLook(
   try {
     return yield* docker(words, host);
   } catch (error) {
-    if (!(error instanceof MoreThanALook)) throw error;
+    if (!(error instanceof ReadOnlyViolation)) throw error;
     onlyLooks?.(`a condition may only look, and \`docker ${words.join(' ')}\` does more`);
     return 1;
   }

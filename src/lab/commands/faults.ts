@@ -165,8 +165,13 @@ export const faults: readonly LabCommand[] = [
     short: 'Let a clock run fast or slow, or make it jump',
     arity: exactly(1),
     flags: [
-      { name: 'percent', kind: clockSpeed, usage: 'Its speed: 200 is twice as fast as time', initial: '100' },
-      { name: 'offset', kind: shift, usage: 'How far it jumps ahead, once', initial: '0s' },
+      {
+        name: 'percent',
+        kind: clockSpeed,
+        usage: 'Its speed: 200 is twice as fast as time',
+        defaultValue: '100',
+      },
+      { name: 'offset', kind: shift, usage: 'How far it jumps ahead, once', defaultValue: '0s' },
     ],
     run: (call) => {
       const { flags, session } = call;

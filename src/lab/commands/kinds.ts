@@ -1,12 +1,12 @@
 // What flags of the lab may be given: ranges, checked while the line is read, before anything is done to the world.
 
-import type { Kind } from '../../docker/flag.ts';
+import type { FlagType } from '../../docker/flag.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { isWhole } from '../check.ts';
 
 /** A whole number within a range. */
-export function whole(from: number, to: number): Kind {
+export function whole(from: number, to: number): FlagType {
   return {
     name: 'int',
     check: (given) => {
@@ -17,7 +17,7 @@ export function whole(from: number, to: number): Kind {
 }
 
 /** One of a few words. */
-export function word(...words: readonly string[]): Kind {
+export function word(...words: readonly string[]): FlagType {
   return {
     name: 'string',
     check: (given) => {
@@ -28,7 +28,7 @@ export function word(...words: readonly string[]): Kind {
 }
 
 /** A probability in per cent, to a tenth: links and images know no finer ones. */
-export const percent: Kind = {
+export const percent: FlagType = {
   name: 'percent',
   check: (given) => {
     if (!/^\d{1,3}(?:\.\d)?$/.test(given) || Number(given) > 100)
@@ -37,7 +37,7 @@ export const percent: Kind = {
 };
 
 /** The speed of a clock, in per cent of time's. */
-export const clockSpeed: Kind = {
+export const clockSpeed: FlagType = {
   name: 'percent',
   check: (given) => {
     if (!/^\d{1,4}(?:\.\d{1,4})?$/.test(given) || Number(given) < 1 || Number(given) > 1_000)
@@ -46,19 +46,19 @@ export const clockSpeed: Kind = {
 };
 
 /** A duration that may be none, such as `500ms` or `0s`. */
-export const time: Kind = { name: 'duration', check: (given) => checkDuration(given, 0) };
+export const time: FlagType = { name: 'duration', check: (given) => checkDuration(given, 0) };
 
 /** A duration that is more than nothing. */
-export const someTime: Kind = { name: 'duration', check: (given) => checkDuration(given, 1) };
+export const someTime: FlagType = { name: 'duration', check: (given) => checkDuration(given, 1) };
 
 /** A duration, or a negative one. */
-export const shift: Kind = { name: 'duration', check: (given) => checkDuration(given, -mostTime) };
+export const shift: FlagType = { name: 'duration', check: (given) => checkDuration(given, -mostTime) };
 
 /** A thousand days, in microseconds: who asks for more has mistyped it. */
 const mostTime = 86_400_000_000_000;
 
 /** A duration, or the word for a program that does not stop by itself. */
-export const stopTime: Kind = {
+export const stopTime: FlagType = {
   name: 'duration',
   check: (given) => {
     if (given !== 'ignores') checkDuration(given, 0);
@@ -78,7 +78,7 @@ function checkDuration(given: string, least: number): void {
 }
 
 /** Any text but the empty one. */
-export const seedText: Kind = {
+export const seedText: FlagType = {
   name: 'string',
   check: (given) => {
     if (given === '') throw new ParseFailure('a seed is any text but the empty one');

@@ -3,7 +3,7 @@
 import type { Command } from '../../docker/command.ts';
 import { readFlags } from '../../docker/flags.ts';
 import { helpText, usageLine } from '../../docker/help.ts';
-import { parseWords } from '../../docker/parse.ts';
+import { parseCommandLine } from '../../docker/parse.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { ScenarioFailure } from '../failure.ts';
 import type { Session } from '../session.ts';
@@ -35,7 +35,7 @@ export const labCommands: readonly LabCommand[] = [
 const summary = 'What happens to the machines, and what somebody sees who looks at them from outside';
 
 /** Every command and flag is shown to everybody. */
-const abilities = { version: '1.50', experimental: true, swarm: undefined, system: undefined };
+const abilities = { version: '1.50', experimental: true, swarm: undefined, osType: undefined };
 
 /** Runs `lab ...`. @param words what follows the word `lab` @returns its exit code: 0, 1 for what cannot be done, 2 for what is no command, 130 for what Ctrl-C ended */
 export function* lab(words: readonly string[], session: Session, terminal: Terminal): Fiber<number> {
@@ -62,7 +62,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     return asked ? 0 : usageError;
   }
   const flags = command.flags ?? [];
-  const parsed = parseWords(rest, flags, true, dockerHost(session, terminal));
+  const parsed = parseCommandLine(rest, flags, true, dockerHost(session, terminal));
   if (parsed.help) {
     terminal.out(labHelp(path, command));
     return 0;
@@ -138,8 +138,8 @@ function commandList(commands: readonly LabCommand[]): string {
 }
 
 function arityFailure({ arity }: LabCommand, count: number): string | undefined {
-  if (arity === undefined || (count >= arity.least && count <= arity.most)) return undefined;
-  const most = count < arity.least ? arity.least : arity.most;
-  const bound = count < arity.least ? 'at least' : 'at most';
-  return `it takes ${arity.least === arity.most ? '' : `${bound} `}${most} ${most === 1 ? 'argument' : 'arguments'}, not ${count}`;
+  if (arity === undefined || (count >= arity.min && count <= arity.max)) return undefined;
+  const most = count < arity.min ? arity.min : arity.max;
+  const bound = count < arity.min ? 'at least' : 'at most';
+  return `it takes ${arity.min === arity.max ? '' : `${bound} `}${most} ${most === 1 ? 'argument' : 'arguments'}, not ${count}`;
 }

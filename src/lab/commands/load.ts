@@ -16,16 +16,16 @@ export const load: LabCommand = {
   long: `TARGET is a published port of a machine, worker2:8080; from a container it may be the name of a service, db or tasks.db:5432. Several are asked at the same time, each at the rate given, and reported one by one.`,
   arity: atLeast(1),
   flags: [
-    { name: 'rate', kind: whole(1, 10_000), usage: 'Requests a second', initial: '10' },
+    { name: 'rate', kind: whole(1, 10_000), usage: 'Requests a second', defaultValue: '10' },
     { name: 'every', kind: someTime, usage: 'From one request to the next, instead of a rate' },
     { name: 'keep-alive', kind: bool, usage: 'Send all of them over one connection, until it fails' },
-    { name: 'for', kind: someTime, usage: 'For how long', initial: '10s' },
+    { name: 'for', kind: someTime, usage: 'For how long', defaultValue: '10s' },
     {
       name: 'from',
       kind: string,
       usage: 'A machine, a task (web.1) or a service; default: outside the swarm',
     },
-    { name: 'timeout', kind: someTime, usage: 'How long an answer may take', initial: '1s' },
+    { name: 'timeout', kind: someTime, usage: 'How long an answer may take', defaultValue: '1s' },
     {
       name: 'most-failed',
       kind: whole(0, 1_000_000_000),

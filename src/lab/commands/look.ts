@@ -63,7 +63,7 @@ const story: LabCommand = {
   short: 'Tell what has happened, the last 20 lines of it',
   arity: noArguments,
   flags: [
-    { name: 'last', shorthand: 'n', kind: whole(0, 1_000_000), usage: 'How many lines', initial: '20' },
+    { name: 'last', shorthand: 'n', kind: whole(0, 1_000_000), usage: 'How many lines', defaultValue: '20' },
     { name: 'all', kind: bool, usage: 'All of it' },
   ],
   run: ({ flags, session, terminal }) => {
@@ -85,7 +85,13 @@ const log: LabCommand = {
   long: 'What each entry changes, and which managers have it, those that are off on their disks. One that is not committed may be lost. Without a manager it is that of the leader.',
   arity: between(0, 1),
   flags: [
-    { name: 'last', shorthand: 'n', kind: whole(0, 1_000_000), usage: 'How many entries', initial: '20' },
+    {
+      name: 'last',
+      shorthand: 'n',
+      kind: whole(0, 1_000_000),
+      usage: 'How many entries',
+      defaultValue: '20',
+    },
   ],
   run: ({ args: [name], flags, session, terminal }) => {
     const { lab, swarm } = session;

@@ -1,6 +1,6 @@
 // The stage: which machines there are, whether the registry serves, what volumes hold, by which seed all is drawn.
 
-import { retryWays } from '../../cluster/retries.ts';
+import { retryPolicies } from '../../cluster/retries.ts';
 import { atLeast, atMost, between, exactly, noArguments } from '../../docker/command.ts';
 import { bool, string, strings } from '../../docker/flag.ts';
 import type { Flags } from '../../docker/flags.ts';
@@ -28,8 +28,13 @@ const cluster: LabCommand = {
       kind: string,
       usage: 'The machines and services of a real swarm, from a file with what docker prints of them',
     },
-    { name: 'managers', kind: whole(1, flagLimits.managers), usage: 'manager1, manager2 ...', initial: '3' },
-    { name: 'workers', kind: whole(0, flagLimits.workers), usage: 'worker1, worker2 ...', initial: '3' },
+    {
+      name: 'managers',
+      kind: whole(1, flagLimits.managers),
+      usage: 'manager1, manager2 ...',
+      defaultValue: '3',
+    },
+    { name: 'workers', kind: whole(0, flagLimits.workers), usage: 'worker1, worker2 ...', defaultValue: '3' },
     { name: 'fresh', kind: bool, usage: 'Leave the machines outside of any swarm' },
     { name: 'seed', kind: seedText, usage: 'The seed that decides every draw (default: the seed of now)' },
     { name: 'pre-vote', kind: bool, usage: 'Managers ask before an election whether they would win it' },
@@ -144,7 +149,12 @@ const node: LabCommand = {
       short: 'Turn on a new machine, and let it join the swarm',
       arity: exactly(1),
       flags: [
-        { name: 'role', kind: string, usage: 'worker, manager, or none to stay outside', initial: 'worker' },
+        {
+          name: 'role',
+          kind: string,
+          usage: 'worker, manager, or none to stay outside',
+          defaultValue: 'worker',
+        },
       ],
       run: (call) => addNode(call),
     },
@@ -191,7 +201,7 @@ function* join({ session, terminal }: LabCall, name: string, role: NodeRole, man
   const { swarm } = session;
   const tokens = swarm.state()?.list('cluster')[0]?.joinTokens;
   if (tokens === undefined) throw new Error('a manager that leads has a cluster');
-  const command = swarm.type(name, {
+  const command = swarm.sendCommand(name, {
     kind: 'node.join',
     manager,
     token: tokens[role],
@@ -270,9 +280,9 @@ const balancer: LabCommand = {
   long: 'It checks the health of what is behind it, and answers at NAME:80 unless --port says otherwise.',
   arity: atLeast(2),
   flags: [
-    { name: 'port', kind: whole(1, 65_535), usage: 'Where it listens', initial: '80' },
-    { name: 'health-every', kind: someTime, usage: 'From one health check to the next', initial: '2s' },
-    { name: 'timeout', kind: someTime, usage: 'How long an answer may take', initial: '1s' },
+    { name: 'port', kind: whole(1, 65_535), usage: 'Where it listens', defaultValue: '80' },
+    { name: 'health-every', kind: someTime, usage: 'From one health check to the next', defaultValue: '2s' },
+    { name: 'timeout', kind: someTime, usage: 'How long an answer may take', defaultValue: '1s' },
     {
       name: 'connect-timeout',
       kind: someTime,
@@ -282,15 +292,15 @@ const balancer: LabCommand = {
       name: 'rise',
       kind: whole(1, 1_000),
       usage: 'So many good checks in a row bring a machine back',
-      initial: '2',
+      defaultValue: '2',
     },
-    { name: 'fall', kind: whole(1, 1_000), usage: 'So many bad ones take it out', initial: '3' },
+    { name: 'fall', kind: whole(1, 1_000), usage: 'So many bad ones take it out', defaultValue: '3' },
     {
       name: 'retries',
-      kind: word(...retryWays),
+      kind: word(...retryPolicies),
       usage:
         'Who gets a request that a machine has failed: "same", that machine three times more if it takes no connection, as with HAProxy; "next", the next one, as with nginx; or "none"',
-      initial: 'same',
+      defaultValue: 'same',
     },
   ],
   run: ({ args, flags, session }) => {
@@ -305,7 +315,7 @@ const balancer: LabCommand = {
       ...(connectTimeout !== undefined && { connectTimeout }),
       rise: flags.number('rise'),
       fall: flags.number('fall'),
-      retries: retryWays.find((way) => way === flags.text('retries')) ?? 'same',
+      retries: retryPolicies.find((way) => way === flags.text('retries')) ?? 'same',
     });
   },
 };

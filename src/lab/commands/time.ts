@@ -24,7 +24,7 @@ A wait for a condition fails at the timeout, or as soon as the condition can no 
 
 ${conditionHelp}`,
   arity: atLeast(1),
-  flags: [{ name: 'timeout', kind: time, usage: 'Maximum virtual time to wait', initial: '5m' }],
+  flags: [{ name: 'timeout', kind: time, usage: 'Maximum virtual time to wait', defaultValue: '5m' }],
   run: (call) => waitFor(call),
 };
 

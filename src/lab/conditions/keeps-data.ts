@@ -18,7 +18,7 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
     const isPresent = swarm.memoryOf(container.machine)?.volumes.get(source)?.has(key) === true;
     if (!isPresent && markers.has(key)) loss ??= lossText(container, target);
     else if (!isPresent && source !== '')
-      swarm.order(container.machine, { kind: 'node.write', volume: source, key, value: 'kept' });
+      swarm.postCommand(container.machine, { kind: 'node.write', volume: source, key, value: 'kept' });
     markers.add(key);
   };
   function* run(onSample: () => void): Fiber<void> {

@@ -2,10 +2,15 @@
 // by the rules of docs/rules, from outside, in everything that runs.
 
 import type { Swarm } from '../../cluster/swarm.ts';
-import { convergence, isLost, isNodeGone } from '../../invariants/convergence.ts';
-import { isSound, lacksAddress, lacksVolume, mayLoseVolume } from '../../invariants/soundness.ts';
+import { findUnconverged, isNodeGone, isQuorumLostForever } from '../../invariants/harness/convergence.ts';
+import {
+  isRunnable,
+  lacksAddress,
+  lacksVolume,
+  mayLoseVolume,
+} from '../../invariants/harness/runnable-tasks.ts';
 import { loadState } from '../../manager/scheduler/state.ts';
-import { judgeNodes } from '../../manager/scheduler/verdict.ts';
+import { evaluateNodes } from '../../manager/scheduler/verdict.ts';
 import { csiFails } from '../../model/csi.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Node, Service, Task } from '../../model/objects.ts';
@@ -15,9 +20,9 @@ import { isWanted, seatsOf } from '../converged.ts';
 
 /** The first thing that is not as it should be in a swarm without faults; undefined when it is at rest. */
 export function whyNotSettled(swarm: Swarm): string | undefined {
-  if (isLost(swarm) || areSeveral(swarm)) return undefined;
+  if (isQuorumLostForever(swarm) || areSeveral(swarm)) return undefined;
   return (
-    convergence(swarm) ??
+    findUnconverged(swarm) ??
     nodesWrong(swarm) ??
     servicesWrong(swarm) ??
     volumesWrong(swarm) ??
@@ -66,7 +71,7 @@ function servicesWrong(swarm: Swarm): string | undefined {
   const state = stateOf(swarm);
   for (const service of state.list('service')) {
     const { mode, task } = service.spec;
-    if (!isSound(swarm, state, task) || (mode.kind !== 'replicated' && mayLoseVolume(task))) continue;
+    if (!isRunnable(swarm, state, task) || (mode.kind !== 'replicated' && mayLoseVolume(task))) continue;
     const wrong = serviceWrong(swarm, state, service);
     if (wrong !== undefined) return `service ${service.spec.name}: ${wrong}`;
   }
@@ -107,7 +112,7 @@ function waitsInVain(swarm: Swarm, state: Reader, service: Service, task: Task):
   const known = swarm.leadership()?.reactors?.scheduler.volumes.values() ?? [];
   if (mayLoseVolume(task.spec) && [...known].some(({ volume }) => volume.spec.availability !== 'active'))
     return undefined;
-  const free = judgeNodes(loadState(state), task, state, swarm.world.now).find(
+  const free = evaluateNodes(loadState(state), task, state, swarm.world.now).find(
     ({ nodeId, failing }) => failing.length === 0 && (task.nodeId === '' || task.nodeId === nodeId),
   );
   return free && `task ${task.id} waits, and node ${free.nodeId} could take it`;

@@ -6,10 +6,10 @@ import type { Node, Service, Task } from '../../model/objects.ts';
 import type { NodeSpec, ServiceSpec } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
 import type { Input } from '../../sim/event.ts';
+import { currentOutage } from './availability.ts';
 import { listOf } from './explanation.ts';
-import { awayNow } from './presence.ts';
 import { leaderOf, type RunRecord, stateOf } from './record.ts';
-import { isSameSeat } from './seat.ts';
+import { isSameSlot } from './slot.ts';
 
 /** A suggested fix: its description, and the inputs that carry it out. */
 export interface Advice {
@@ -26,7 +26,7 @@ const maxTrialEvents = 100_000;
  * Tries each fix and joins the descriptions of those that work. Returns undefined if none works, or if the
  * problem resolves itself.
  */
-export function tried(
+export function verifiedAdvice(
   record: RunRecord,
   advice: readonly Advice[],
   helps: (world: SwarmWorld) => boolean,
@@ -45,21 +45,21 @@ export function tried(
 }
 
 /** The advice to restore these machines, if a trial shows that it works. */
-export function backAdvice(record: RunRecord, hosts: readonly string[]): string | undefined {
-  const restore = bringBack(record, hosts);
-  return restore && tried(record, [restore], takePart(record, hosts));
+export function restoreAdvice(record: RunRecord, hosts: readonly string[]): string | undefined {
+  const restore = restoreHosts(record, hosts);
+  return restore && verifiedAdvice(record, [restore], haveReconnected(record, hosts));
 }
 
 /** The fix for machines that are off, paused or unreachable. Undefined if all of them are available. */
-export function bringBack(record: RunRecord, hosts: readonly string[]): Advice | undefined {
+export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advice | undefined {
   const outages = hosts.flatMap((host) => {
-    const found = awayNow(record, host);
+    const found = currentOutage(record, host);
     return found === undefined ? [] : [{ host, ...found }];
   });
   const off = outages.filter(({ state }) => state === 'off').map(({ host }) => host);
   const frozen = outages.filter(({ state }) => state === 'frozen').map(({ host }) => host);
   const cut = outages.filter(({ state }) => state === 'cut off');
-  const closed = cut.flatMap(({ blow }) => (blow?.event.body.kind === 'close' ? [blow.event.body] : []));
+  const closed = cut.flatMap(({ cause }) => (cause?.event.body.kind === 'close' ? [cause.event.body] : []));
   const texts = [
     ...(off.length > 0 ? [`Turn ${listOf(off)} on again.`] : []),
     ...(frozen.length > 0 ? [`Let ${listOf(frozen)} go on.`] : []),
@@ -98,7 +98,7 @@ export function forceNewCluster(host: string): Advice {
 }
 
 /** Creates a directory that a task bind-mounts. */
-export function makeFolder(host: string, path: string): Advice {
+export function createDirectory(host: string, path: string): Advice {
   return {
     text: `Make the directory: lab volume ${host} ${path} KEY VALUE.`,
     inputs: [commandInput(host, { kind: 'node.make-volume', name: path, options: [], labels: [] })],
@@ -134,7 +134,7 @@ export function forceUpdate(record: RunRecord, text: string, service: Service): 
 }
 
 /** `forceUpdate` with the default description, for a service that is stuck. */
-export function forceUpdateOf(record: RunRecord, service: Service): Advice | undefined {
+export function forceUpdateAdvice(record: RunRecord, service: Service): Advice | undefined {
   return forceUpdate(record, `Force an update: docker service update --force ${service.spec.name}.`, service);
 }
 
@@ -161,7 +161,7 @@ export function isUsable(world: SwarmWorld, nodeId: string): boolean {
 }
 
 /** Success condition: the service has running tasks in more slots than now. */
-export function runsMore(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
+export function runsMoreSlots(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
   const runningSlots = (world: SwarmWorld) =>
     new Set(runningTasks(world, serviceId).map(({ slot, nodeId }) => (slot === 0 ? nodeId : slot))).size;
   const before = runningSlots(record.world);
@@ -169,9 +169,9 @@ export function runsMore(record: RunRecord, serviceId: string): (world: SwarmWor
 }
 
 /** Success condition: a task is running in this task's slot that is not running now. */
-export function runsInSeat(record: RunRecord, task: Task): (world: SwarmWorld) => boolean {
+export function runsInSlot(record: RunRecord, task: Task): (world: SwarmWorld) => boolean {
   const running = (world: SwarmWorld) =>
-    runningTasks(world, task.serviceId).filter((each) => isSameSeat(each, task));
+    runningTasks(world, task.serviceId).filter((each) => isSameSlot(each, task));
   const before = new Set(running(record.world).map(({ id }) => id));
   return (world) => running(world).some(({ id }) => !before.has(id));
 }
@@ -183,7 +183,7 @@ function runningTasks(world: SwarmWorld, serviceId: string): readonly Task[] {
 }
 
 /** Success condition: the leader has heard from all these machines again. */
-export function takePart(record: RunRecord, hosts: readonly string[]): (world: SwarmWorld) => boolean {
+export function haveReconnected(record: RunRecord, hosts: readonly string[]): (world: SwarmWorld) => boolean {
   // Each heartbeat starts a new grace period, so the node's timer changes.
   const graceTimerOf = (world: SwarmWorld, host: string) => {
     const [, manager] = leaderOf(world) ?? [];
@@ -199,7 +199,7 @@ export function takePart(record: RunRecord, hosts: readonly string[]): (world: S
 }
 
 /** Success condition: the service has a running task that is not running now. */
-export function runsAnew(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
+export function runsNewTask(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
   const running = (world: SwarmWorld) =>
     (stateOf(world)?.tasksOfService(serviceId) ?? []).filter(
       ({ status }) => status.state === TaskState.Running,

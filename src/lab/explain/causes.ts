@@ -5,13 +5,13 @@
 import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import { assert } from '../../sim/assert.ts';
+import { lastDisruption } from './disruptions.ts';
 import type { ExplanationLink } from './explanation.ts';
+import { changeLink, rootLink } from './links.ts';
 import { raftNotes, rootBefore } from './raft-facts.ts';
 import type { Change, Event, RunRecord } from './record.ts';
 import { rootOf } from './root.ts';
-import { isSameSeat } from './seat.ts';
-import { lastSilence } from './silence.ts';
-import { changeLink, rootLink } from './words.ts';
+import { isSameSlot } from './slot.ts';
 
 /** The links from the root cause to the change itself, oldest first. */
 export function causesOf(record: RunRecord, change: Change): readonly ExplanationLink[] {
@@ -51,7 +51,7 @@ function stepBefore(
 function rootLinks(record: RunRecord, event: Event): readonly ExplanationLink[] {
   const root = rootLink(record, event);
   const awaited = awaitedBy(record, event);
-  const silence = awaited === undefined ? undefined : lastSilence(record, awaited, event.seq);
+  const silence = awaited === undefined ? undefined : lastDisruption(record, awaited, event.seq);
   return silence === undefined ? [root] : [silence.link, root];
 }
 
@@ -69,7 +69,7 @@ function awaitedBy(record: RunRecord, { body, seq }: Event): string | undefined 
  * The earlier change that caused `change`, in cases where the changes show this better than the events do.
  */
 function earlierChange(record: RunRecord, change: Change): Change | undefined {
-  const { event, decided } = change;
+  const { event, origin } = change;
   if (event.kind === 'node' && event.action === 'update' && event.before.status.state === 'unknown') {
     // A node is registering with a new leader, which only the change of leader made necessary.
     return record.lastChange(
@@ -82,7 +82,7 @@ function earlierChange(record: RunRecord, change: Change): Change | undefined {
   const last = (test: (earlier: Change) => boolean) =>
     record.lastChange(change, (earlier) => earlier.seq !== change.seq && test(earlier));
   const isSameTask = (earlier: Change) => earlier.event.kind === 'task' && earlier.event.id === after.id;
-  switch (decided?.job.reactor) {
+  switch (origin?.job.reactor) {
     case 'allocator':
       return last(isSameTask);
     case 'scheduler':
@@ -115,12 +115,12 @@ function isStopRequest({ event }: Change): boolean {
 
 /** The sequence number of the event that triggered a change. */
 function triggerOf(record: RunRecord, change: Change): number {
-  const { event, decided, seq } = change;
-  if (decided === undefined) return record.eventOf(seq).cause || seq;
-  if (decided.job.reactor !== 'dispatcher' || event.action === 'remove') return decided.requested;
-  if (event.kind === 'node' && event.after.status.state === 'unknown') return decided.requested;
+  const { event, origin, seq } = change;
+  if (origin === undefined) return record.eventOf(seq).cause || seq;
+  if (origin.job.reactor !== 'dispatcher' || event.action === 'remove') return origin.requested;
+  if (event.kind === 'node' && event.after.status.state === 'unknown') return origin.requested;
   const { id, after } = event;
-  const trigger = record.lastEvent(decided.begun, ({ body }) => {
+  const trigger = record.lastEvent(origin.begun, ({ body }) => {
     if (event.kind === 'node' && event.after.status.state === 'down') {
       return body.kind === 'manager.reactor' && body.timer.kind === 'expire' && body.timer.nodeId === id;
     }
@@ -133,7 +133,7 @@ function triggerOf(record: RunRecord, change: Change): number {
       call.updates.some(({ taskId, status }) => taskId === id && status.state === after.status.state)
     );
   });
-  return trigger?.seq ?? decided.requested;
+  return trigger?.seq ?? origin.requested;
 }
 
 /** Of the changes committed in one event, the one most closely related to `change`. */
@@ -143,7 +143,7 @@ function mostRelevant(change: Change, committed: readonly Change[]): Change | un
     const task = taskOf(change);
     const otherTask = taskOf(other);
     if (task !== undefined) {
-      if (otherTask !== undefined && isSameSeat(task, otherTask)) return 4;
+      if (otherTask !== undefined && isSameSlot(task, otherTask)) return 4;
       if (other.event.kind === 'node') return 3;
       if (other.event.kind === 'service' && other.event.id === task.serviceId) return 2;
       if (otherTask?.serviceId === task.serviceId) return 1;

@@ -7,10 +7,10 @@ import type { NodeVerdict } from '../../manager/scheduler/verdict.ts';
 import { afterPrefix, engineLabelPrefix, nodeLabelPrefix } from '../../model/constraint.ts';
 import { lookupLabel } from '../../model/labels.ts';
 import type { Node, Task } from '../../model/objects.ts';
-import { byText, count, type Decider, type Facts, listOf } from './explanation.ts';
+import { compareStrings, count, type Decider, type Facts, listOf } from './explanation.ts';
+import { compareVerdicts } from './node-rows.ts';
 import type { RunRecord } from './record.ts';
-import { compareVerdicts } from './rows.ts';
-import type { Sight } from './sight.ts';
+import type { SchedulerView } from './scheduler-view.ts';
 
 export interface Decision {
   readonly by: Decider;
@@ -23,7 +23,7 @@ export interface Decision {
 /** @param task the task before it was scheduled; a preassigned task already has its node */
 export function decisionOf(
   record: RunRecord,
-  view: Sight,
+  view: SchedulerView,
   task: Task,
   verdicts: readonly NodeVerdict[],
   chosenId: string,
@@ -181,7 +181,7 @@ function levelsOf(scheduler: SchedulerState, task: Task, chosenId: string): read
     levels.push({
       descriptor,
       value,
-      counts: [...counts].sort(([a], [b]) => byText(a, b)),
+      counts: [...counts].sort(([a], [b]) => compareStrings(a, b)),
       nodes: new Set(nodes.map(({ node }) => node.id)),
     });
   }

@@ -3,25 +3,25 @@
 
 import type { ManagerState } from '../../manager/state.ts';
 import { SWARM_CONFIG } from '../../raft/index.ts';
+import { areLinked, currentOutage } from './availability.ts';
+import { lastDisruption, lastRecovery } from './disruptions.ts';
 import { chainOf, type Explanation, type ExplanationLink, listOf, seconds, times } from './explanation.ts';
-import { areLinked, awayNow } from './presence.ts';
+import { rootLink } from './links.ts';
 import { explainNoLeader } from './quorum.ts';
 import {
   campaignsOf,
   drawBefore,
+  electionTimeoutsOfOthers,
   firstOfTerm,
   lastHeard,
   type RaftNote,
   raftNotes,
-  rivalDraws,
   rootBefore,
-  ticks,
+  timeoutTicks,
   votersFor,
 } from './raft-facts.ts';
 import { type Event, managerOn, type RunRecord } from './record.ts';
 import { rootOf } from './root.ts';
-import { lastReturn, lastSilence } from './silence.ts';
-import { rootLink } from './words.ts';
 
 /** How many elections have been won. */
 export function electionCount(record: RunRecord): number {
@@ -41,9 +41,9 @@ export function explainLeader(record: RunRecord): Explanation {
   const [elected, because] = described;
   const members = manager.members.size;
   const followers = followersOf(record, host, manager);
-  const outage = awayNow(record, host);
+  const outage = currentOutage(record, host);
   if (outage !== undefined || 2 * followers <= members) {
-    const disruption = outage?.blow ?? lastSilence(record, host, record.last.seq);
+    const disruption = outage?.cause ?? lastDisruption(record, host, record.last.seq);
     const short = `hears ${followers} of ${members} managers`;
     return {
       subject: 'leader',
@@ -72,9 +72,9 @@ function rootsOf({ chain }: Explanation): readonly ExplanationLink[] {
 }
 
 /** Whether there is a leader that a majority follows. Nothing is written otherwise. */
-export function isLed(record: RunRecord): boolean {
+export function hasQuorumLeader(record: RunRecord): boolean {
   const [host, manager] = record.leader() ?? [];
-  if (host === undefined || manager === undefined || awayNow(record, host) !== undefined) return false;
+  if (host === undefined || manager === undefined || currentOutage(record, host) !== undefined) return false;
   return 2 * followersOf(record, host, manager) > manager.members.size;
 }
 
@@ -150,7 +150,7 @@ function victoryLink({ won: { at, seq, host, term }, voters, members }: Election
 function drawLinks(record: RunRecord, { won: { host }, start }: Election): ExplanationLink[] {
   const draw = drawBefore(record, host, start.seq);
   if (draw === undefined) return [];
-  const others = rivalDraws(record, host, start.seq);
+  const others = electionTimeoutsOfOthers(record, host, start.seq);
   const { electionTimeout } = SWARM_CONFIG;
   const range = `${electionTimeout}–${2 * electionTimeout - 1} s`;
   const otherTimeouts = listOf(others.map(([name, timeout]) => `${name} ${timeout}`));
@@ -158,8 +158,8 @@ function drawLinks(record: RunRecord, { won: { host }, start }: Election): Expla
     {
       at: draw.at,
       actor: host,
-      sentence: `${host}'s election timer draws ${ticks(draw)} of ${range}${others.length === 0 ? '' : `; ${otherTimeouts}`}.`,
-      facts: { drawn: ticks(draw), ...Object.fromEntries(others) },
+      sentence: `${host}'s election timer draws ${timeoutTicks(draw)} of ${range}${others.length === 0 ? '' : `; ${otherTimeouts}`}.`,
+      facts: { drawn: timeoutTicks(draw), ...Object.fromEntries(others) },
       event: draw.seq,
       root: 'draw',
     },
@@ -224,11 +224,11 @@ function explainHigherTerm(
   const { by } = deposed;
   // The manager that raised the term need not be the one whose message carried it.
   const disruptor = firstOfTerm(record, deposed.term);
-  const healed = disruptor === undefined ? undefined : lastReturn(record, disruptor, deposed.seq);
+  const healed = disruptor === undefined ? undefined : lastRecovery(record, disruptor, deposed.seq);
   const cut =
     disruptor === undefined || healed === undefined
       ? undefined
-      : lastSilence(record, disruptor, record.previous(healed.event.seq));
+      : lastDisruption(record, disruptor, record.previous(healed.event.seq));
   const from = cut?.event.seq ?? previous.seq;
   const failedCampaigns =
     disruptor === undefined ? [] : campaignsOf(record, disruptor, from, healed?.event.seq ?? deposed.seq);
@@ -279,7 +279,7 @@ function explainHigherTerm(
  * first.
  */
 function silenceReason(record: RunRecord, { previous, start }: Election): string {
-  const disruption = previous && lastSilence(record, previous.host, start.seq);
+  const disruption = previous && lastDisruption(record, previous.host, start.seq);
   return `${disruption ? `after ${disruption.what} of ${previous.host} ` : ''}its timer ended first`;
 }
 
@@ -287,7 +287,7 @@ function silenceReason(record: RunRecord, { previous, start }: Election): string
 function explainSilence(record: RunRecord, election: Election): Explanation {
   const { subject, won, previous, voters, members, start } = election;
   const { host, term } = won;
-  const disruption = previous && lastSilence(record, previous.host, start.seq);
+  const disruption = previous && lastDisruption(record, previous.host, start.seq);
   const heard = lastHeard(record, host, start);
   const lastContactLinks: ExplanationLink[] =
     heard === undefined

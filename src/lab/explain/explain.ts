@@ -5,18 +5,18 @@ import { ScenarioFailure } from '../failure.ts';
 import { formatTime } from '../time.ts';
 import { causesOf } from './causes.ts';
 import { electionCount, explainElection, explainLeader } from './election.ts';
-import { byText, chainOf, type Explanation, listOf } from './explanation.ts';
-import { explainJourney } from './journey.ts';
+import { chainOf, compareStrings, type Explanation, listOf } from './explanation.ts';
+import { changeLink, rootLink } from './links.ts';
 import { explainMessage, isMessageKind } from './message.ts';
 import { explainNode } from './node.ts';
+import { explainWhere, explainWhyNot } from './placement-queries.ts';
 import { RunRecord } from './record.ts';
+import type { ReplayableRun } from './replay.ts';
 import { explainRequest } from './request.ts';
-import type { PlayedRun } from './rerun.ts';
+import { explainRequestRoute } from './request-route.ts';
 import { pageOf } from './rule-page.ts';
 import { explainRemoved, explainService } from './service.ts';
 import { explainTask, findTask } from './task.ts';
-import { explainWhere, explainWhyNot } from './where.ts';
-import { changeLink, rootLink } from './words.ts';
 
 /**
  * Explains a subject of a run. The subjects are:
@@ -29,7 +29,7 @@ import { changeLink, rootLink } from './words.ts';
  * `request client/12` (the route of a request).
  * @throws ScenarioFailure if the run has no such subject
  */
-export function explain(run: PlayedRun, subject: string): Explanation {
+export function explain(run: ReplayableRun, subject: string): Explanation {
   return explainIn(RunRecord.of(run), subject);
 }
 
@@ -86,7 +86,7 @@ export function subjects(record: RunRecord): readonly string[] {
     ...requests,
     ...nodes,
     ...services,
-    ...[...tasks].sort(byText),
+    ...[...tasks].sort(compareStrings),
   ];
 }
 
@@ -95,7 +95,7 @@ function find(record: RunRecord, subject: string): Explanation | undefined {
   if (subject === 'last') return explainLast(record);
   if (subject === 'request') return explainRequest(record);
   const [, requestKey] = /^request (\S+\/\d+)$/.exec(subject) ?? [];
-  if (requestKey !== undefined) return explainJourney(record, requestKey);
+  if (requestKey !== undefined) return explainRequestRoute(record, requestKey);
   const [, kind = '', sent, to = ''] = /^message (\S+) (\d+) (\S+)$/.exec(subject) ?? [];
   if (isMessageKind(kind)) return explainMessage(record, { kind, sent: Number(sent), to });
   const [, placementSubject] = /^placement (.+)$/.exec(subject) ?? [];

@@ -137,7 +137,7 @@ export function count(n: number, noun: string): string {
 }
 
 /** Picks a summary line: `long` if it has at most 18 words, otherwise `short`. */
-export function inShort(long: string, short: string): string {
+export function fitLine(long: string, short: string): string {
   return long.split(' ').length <= 18 ? long : short;
 }
 
@@ -146,6 +146,6 @@ export function times(n: number): string {
   return n === 1 ? 'once' : `${n} times`;
 }
 
-export function byText(a: string, b: string): number {
+export function compareStrings(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

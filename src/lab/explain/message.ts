@@ -1,13 +1,13 @@
 // Explains a message between two machines: what it means and what caused it.
 
 import type { FlightKind } from '../picture.ts';
+import { lastDisruption } from './disruptions.ts';
 import { chainOf, type Explanation, type ExplanationLink, type Rule, seconds } from './explanation.ts';
+import { rootLink } from './links.ts';
 import { messageKind } from './message-kind.ts';
 import { lastHeard, raftNotes } from './raft-facts.ts';
 import type { Event, RunRecord } from './record.ts';
 import { rootOf } from './root.ts';
-import { lastSilence } from './silence.ts';
-import { rootLink } from './words.ts';
 
 /** Identifies a message. `sent` is the sequence number of the event that sent it. */
 export interface Message {
@@ -21,7 +21,7 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: Message): 
   if (event === undefined) return undefined;
   const from = event.to;
   const { line, next, rule } = meanings[kind](from, to);
-  const silence = lastSilence(record, to, event.seq);
+  const silence = lastDisruption(record, to, event.seq);
   return {
     subject: `message from ${from} to ${to}`,
     line: silence === undefined ? line : `${line.slice(0, -1)}, and is not heard.`,
@@ -58,7 +58,7 @@ function rootLinks(record: RunRecord, event: Event): readonly ExplanationLink[] 
     record.draws.some(({ seq, stream }) => seq === event.seq && stream === `election/${event.to}`);
   const heard = isCampaign ? lastHeard(record, event.to, event) : undefined;
   if (heard === undefined) return [rootLink(record, event)];
-  const silence = lastSilence(record, heard.from, event.seq);
+  const silence = lastDisruption(record, heard.from, event.seq);
   const silent = event.at - heard.at;
   return [
     ...(silence === undefined ? [] : [silence.link]),

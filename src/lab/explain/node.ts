@@ -6,9 +6,11 @@ import { defaultClusterSpec } from '../../model/defaults.ts';
 import type { Node, Service, Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import { formatTime } from '../time.ts';
-import { backAdvice, bringBack, forceUpdate, isReady, isUsable, tried } from './advice.ts';
+import { forceUpdate, isReady, isUsable, restoreAdvice, restoreHosts, verifiedAdvice } from './advice.ts';
+import { currentOutage, type Outage } from './availability.ts';
 import { causesOf } from './causes.ts';
-import { explainLeader, isLed } from './election.ts';
+import { lastDisruption, lastRecovery } from './disruptions.ts';
+import { explainLeader, hasQuorumLeader } from './election.ts';
 import {
   chainOf,
   count,
@@ -18,11 +20,9 @@ import {
   type Rule,
   seconds,
 } from './explanation.ts';
-import { type Away, awayNow } from './presence.ts';
 import { type Change, type Event, type RunRecord, stateOf } from './record.ts';
 import { activate } from './remedies.ts';
-import { sightOf } from './sight.ts';
-import { lastReturn, lastSilence } from './silence.ts';
+import { schedulerViewOf } from './scheduler-view.ts';
 
 /** Returns undefined if the machine was never part of the swarm. */
 export function explainNode(record: RunRecord, host: string): Explanation | undefined {
@@ -46,7 +46,7 @@ export function explainNode(record: RunRecord, host: string): Explanation | unde
       (event.action === 'update' && event.before.status.state !== event.after.status.state),
   );
   if (stateChange === undefined) return undefined;
-  const outage = awayNow(record, host);
+  const outage = currentOutage(record, host);
   if (outage !== undefined && node.status.state !== 'down')
     return explainUnnoticed(record, host, node, outage, stateChange);
   if (record.leader() === undefined) {
@@ -68,21 +68,21 @@ function explainUnnoticed(
   record: RunRecord,
   host: string,
   node: Node,
-  { told, blow }: Away,
+  { textWithDuration, cause }: Outage,
   stateChange: Change<'node'>,
 ): Explanation {
   const grace = currentGrace(record, node);
   const left = grace && grace.begun.at + grace.periods * grace.period - record.world.now;
   const hasLeader = record.leader() !== undefined;
-  const advice = backAdvice(record, [host]);
+  const advice = restoreAdvice(record, [host]);
   return {
     subject: host,
-    line: `${host} ${told}; ${hasLeader ? 'the swarm still calls it' : 'by the last record it is'} ${node.status.state}.`,
-    chain: chainOf([...(grace?.links ?? causesOf(record, stateChange)), ...(blow ? [blow.link] : [])]),
-    ...(blow && { since: { at: blow.event.at, what: blow.what } }),
+    line: `${host} ${textWithDuration}; ${hasLeader ? 'the swarm still calls it' : 'by the last record it is'} ${node.status.state}.`,
+    chain: chainOf([...(grace?.links ?? causesOf(record, stateChange)), ...(cause ? [cause.link] : [])]),
+    ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: ruleOf(grace?.periods ?? graceNormal),
     next:
-      isLed(record) && left !== undefined && left > 0
+      hasQuorumLeader(record) && left !== undefined && left > 0
         ? `The dispatcher marks it down in ${seconds(left)}, when its grace ends. Then its tasks are replaced.`
         : 'The dispatcher marks it down once a manager leads and its grace has ended.',
     ...(advice !== undefined && { youCan: advice }),
@@ -168,9 +168,9 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
       chain: chainOf(causesOf(record, stateChange)),
     };
   }
-  const blow = lastSilence(record, host, expired.seq);
-  const recovery = bringBack(record, [host]);
-  const advice = recovery && tried(record, [recovery], (world) => isReady(world, node.id));
+  const blow = lastDisruption(record, host, expired.seq);
+  const recovery = restoreHosts(record, [host]);
+  const advice = recovery && verifiedAdvice(record, [recovery], (world) => isReady(world, node.id));
   const limit = periods * grace.period;
   const silent = expired.at - grace.begun.at;
   const replaced = record
@@ -233,7 +233,7 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
   const tasks = (state?.tasksOfNode(node.id) ?? []).filter(isMeantToRun);
   if (node.spec.availability !== 'active')
     return explainInactive(record, host, node, stateChange, tasks.length);
-  const recovery = lastReturn(record, host, stateChange.seq);
+  const recovery = lastRecovery(record, host, stateChange.seq);
   const services = (state?.list('service') ?? []).filter((service) => couldRun(record, service, node));
   // The node may have become usable again by reconnecting, or by no longer being drained.
   const activated = record
@@ -277,7 +277,7 @@ function isMeantToRun({ status, desiredState }: Task): boolean {
 /** Whether the scheduler's filters would accept one more task of the service on this node. */
 function couldRun(record: RunRecord, service: Service, node: Node): boolean {
   const leader = record.leader();
-  const view = leader && sightOf(record.world, leader[0]);
+  const view = leader && schedulerViewOf(record.world, leader[0]);
   const info = view?.scheduler.nodes.get(node.id);
   const [task] = view?.store.tasksOfService(service.id) ?? [];
   if (view === undefined || info === undefined || task === undefined) return false;
@@ -304,7 +304,7 @@ function explainInactive(
           event.before.spec.availability !== event.after.spec.availability,
       ) ?? stateChange;
   const active = activate(record, node);
-  const advice = active && tried(record, [active], (world) => isUsable(world, node.id));
+  const advice = active && verifiedAdvice(record, [active], (world) => isUsable(world, node.id));
   return {
     subject: host,
     line: `${host} is ${drained ? 'drained' : 'paused'} since ${formatTime(change.at)}: it gets no new tasks, and has ${tasks}.`,
@@ -325,7 +325,7 @@ function explainEmpty(
   record: RunRecord,
   host: string,
   change: Change<'node'>,
-  recovery: ReturnType<typeof lastReturn>,
+  recovery: ReturnType<typeof lastRecovery>,
   services: readonly Service[],
 ): Explanation {
   const state = record.state();
@@ -356,7 +356,8 @@ function explainEmpty(
       service,
     );
   const advice =
-    force && tried(record, [force], (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun));
+    force &&
+    verifiedAdvice(record, [force], (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun));
   const { at, seq } = change;
   const linkOf = (actor: string, sentence: string, facts: ExplanationLink['facts']): ExplanationLink => ({
     at,

@@ -3,31 +3,31 @@
 
 import { untrackTask } from '../../manager/scheduler/nodes.ts';
 import type { SchedulerState } from '../../manager/scheduler/state.ts';
-import { judgeNodes } from '../../manager/scheduler/verdict.ts';
+import { evaluateNodes } from '../../manager/scheduler/verdict.ts';
 import { causesOf } from './causes.ts';
 import { decisionOf } from './decision.ts';
 import {
-  byText,
   chainOf,
+  compareStrings,
   type Decider,
   type Explanation,
   type ExplanationLink,
   listOf,
   type NodeRow,
 } from './explanation.ts';
+import { remedyText, rowsOf } from './node-rows.ts';
 import type { Change, RunRecord } from './record.ts';
-import { remedyText, rowsOf } from './rows.ts';
-import { sightOf } from './sight.ts';
+import { schedulerViewOf } from './scheduler-view.ts';
 
 /** Explains a task's assignment. Returns undefined if the scheduler's decision was not recorded. */
 export function explainPlaced(record: RunRecord, change: Change<'task'>): Explanation | undefined {
-  const { event, decided } = change;
-  if (event.action !== 'update' || decided === undefined) return undefined;
+  const { event, origin } = change;
+  if (event.action !== 'update' || origin === undefined) return undefined;
   const task = event.after;
-  const view = sightOf(record.worldAfter(decided.begun), decided.host);
+  const view = schedulerViewOf(record.worldAfter(origin.begun), origin.host);
   if (view === undefined) return undefined;
   undoDecisionsFrom(view.scheduler, task.id);
-  const all = judgeNodes(view.scheduler, event.before, view.store, view.now);
+  const all = evaluateNodes(view.scheduler, event.before, view.store, view.now);
   // A preassigned task is checked only against its own node.
   const verdicts =
     event.before.nodeId === '' ? all : all.filter(({ nodeId }) => nodeId === event.before.nodeId);
@@ -35,13 +35,13 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Explan
   const service = task.serviceAnnotations.name;
   const fit = verdicts.filter(({ failing }) => failing.length === 0);
   const decision = decisionOf(record, view, event.before, verdicts, task.nodeId);
-  const begun = record.eventOf(decided.begun);
+  const begun = record.eventOf(origin.begun);
   const link = (sentence: string, facts: ExplanationLink['facts']): ExplanationLink => ({
     at: begun.at,
     actor: 'scheduler',
     sentence,
     facts,
-    event: decided.begun,
+    event: origin.begun,
   });
   const rejected = rows.filter((row) => row.rejected.length > 0);
   const rivals = fit.map(
@@ -113,7 +113,7 @@ function rejectedText(rows: readonly NodeRow[]): string {
     groups.set(why, [...(groups.get(why) ?? []), node]);
   }
   const shown = [...groups].sort(([, a], [, b]) => b.length - a.length).slice(0, 2);
-  const parts = shown.map(([why, nodes]) => `${listOf(nodes.sort(byText), 3)} (${why})`);
+  const parts = shown.map(([why, nodes]) => `${listOf(nodes.sort(compareStrings), 3)} (${why})`);
   const others = rows.length - shown.reduce((sum, [, nodes]) => sum + nodes.length, 0);
   return [...parts, ...(others > 0 ? [`${others} more`] : [])].join('; ');
 }

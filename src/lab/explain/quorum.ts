@@ -2,13 +2,13 @@
 // the meantime.
 
 import { managersPort } from '../../cluster/ports.ts';
-import { bringBack, forceNewCluster, tried } from './advice.ts';
+import { forceNewCluster, restoreHosts, verifiedAdvice } from './advice.ts';
+import { currentOutage } from './availability.ts';
+import { type Disruption, lastDisruption } from './disruptions.ts';
 import { chainOf, count, type Explanation, type ExplanationLink, listOf, times } from './explanation.ts';
-import { awayNow } from './presence.ts';
+import { quoted, rootLink } from './links.ts';
 import { campaignsOf, type RaftNote, raftNotes, rootBefore } from './raft-facts.ts';
 import { leaderOf, managerOn, type RunRecord } from './record.ts';
-import { type Blow, lastSilence } from './silence.ts';
-import { quoted, rootLink } from './words.ts';
 
 export function explainNoLeader(record: RunRecord): Explanation {
   const { world } = record;
@@ -45,7 +45,7 @@ export function explainNoLeader(record: RunRecord): Explanation {
   const silent = hosts
     .filter((host) => !group.includes(host))
     .flatMap((host) => {
-      const disruption = lastSilence(record, host, end);
+      const disruption = lastDisruption(record, host, end);
       return disruption === undefined ? [] : [{ host, disruption }];
     })
     .sort((a, b) => a.disruption.event.at - b.disruption.event.at);
@@ -70,15 +70,15 @@ export function explainNoLeader(record: RunRecord): Explanation {
   const available = group.length === 1 ? `${group[0]} alone is 1` : `${group.length}`;
   const together = group.length === 0 ? ' run' : group.length === 1 ? '' : ' reach each other';
   const hasQuorum = group.length >= needed;
-  const outage = last && awayNow(record, last.host);
+  const outage = last && currentOutage(record, last.host);
   const lost = last && outage && { host: last.host, text: outage.text };
   const [survivor] = group;
   const advice = hasQuorum
     ? undefined
-    : tried(
+    : verifiedAdvice(
         record,
         [
-          bringBack(
+          restoreHosts(
             record,
             silent.map(({ host }) => host),
           ),
@@ -144,7 +144,7 @@ export function explainNoLeader(record: RunRecord): Explanation {
 }
 
 function silenceLinks(
-  silent: readonly { readonly host: string; readonly disruption: Blow }[],
+  silent: readonly { readonly host: string; readonly disruption: Disruption }[],
 ): ExplanationLink[] {
   const last = silent.at(-1);
   if (last === undefined) return [];
@@ -168,7 +168,7 @@ function silenceLinks(
 /** A list request that the old leader still answered from its local store. */
 function staleAnswer(
   record: RunRecord,
-  disruption: Blow | undefined,
+  disruption: Disruption | undefined,
   stepDown: RaftNote | undefined,
 ): ExplanationLink[] {
   if (disruption === undefined || stepDown === undefined) return [];
@@ -195,7 +195,7 @@ function staleAnswer(
 }
 
 /** The last two distinct errors that operators received since the disruption. */
-function commandErrors(record: RunRecord, disruption: Blow | undefined): ExplanationLink[] {
+function commandErrors(record: RunRecord, disruption: Disruption | undefined): ExplanationLink[] {
   const links = new Map<string, ExplanationLink>();
   for (const { note, host, at, seq } of record.notes) {
     if (note.kind !== 'answer' || (disruption !== undefined && !record.isBefore(disruption.event.seq, seq)))

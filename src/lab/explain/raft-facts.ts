@@ -3,9 +3,9 @@
 import type { ManagerNote } from '../../manager/context.ts';
 import { second } from '../../model/duration.ts';
 import { SWARM_CONFIG } from '../../raft/index.ts';
+import { lastDisruption } from './disruptions.ts';
 import type { Draw, Event, RunRecord } from './record.ts';
 import { rootOf } from './root.ts';
-import { lastSilence } from './silence.ts';
 
 type RaftNoteKind = Extract<ManagerNote, { readonly term: number }>['kind'];
 
@@ -69,7 +69,7 @@ export function campaignsOf(
       record.eventOf(seq).body.kind === 'manager.tick' &&
       record.isBefore(after, seq) &&
       record.isBefore(seq, before);
-    return ended !== undefined && isCampaign ? [{ seq, at, timeout: ticks(ended) }] : [];
+    return ended !== undefined && isCampaign ? [{ seq, at, timeout: timeoutTicks(ended) }] : [];
   });
 }
 
@@ -81,7 +81,7 @@ export function drawBefore(record: RunRecord, host: string, seq: number): Draw |
 }
 
 /** The election timeouts of the other running managers. */
-export function rivalDraws(
+export function electionTimeoutsOfOthers(
   record: RunRecord,
   host: string,
   seq: number,
@@ -94,13 +94,13 @@ export function rivalDraws(
   hosts.delete(host);
   return [...hosts].flatMap((other) => {
     const draw = drawBefore(record, other, seq);
-    const silent = lastSilence(record, other, seq);
-    return draw === undefined || silent !== undefined ? [] : [[other, ticks(draw)] as const];
+    const silent = lastDisruption(record, other, seq);
+    return draw === undefined || silent !== undefined ? [] : [[other, timeoutTicks(draw)] as const];
   });
 }
 
 /** The length of an election timeout, in ticks of 1 s. */
-export function ticks({ drawn }: Draw): number {
+export function timeoutTicks({ drawn }: Draw): number {
   return SWARM_CONFIG.electionTimeout + drawn;
 }
 

@@ -15,12 +15,12 @@ import type { Watcher } from '../../sim/world.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
 import { reader } from '../../store/store.ts';
-import { type PlayedRun, runAgain, runOtherwise } from './rerun.ts';
+import { type ReplayableRun, replay, replayModified } from './replay.ts';
 
 export type Event = SimEvent<SwarmTypes>;
 
 /** The origin of a transaction: the leader and job, and the events in which it was queued and proposed. */
-export interface Decided {
+export interface ChangeOrigin {
   readonly host: string;
   readonly job: ReactorJob;
   readonly requested: number;
@@ -36,7 +36,7 @@ export interface Change<K extends Kind = Kind> {
   readonly host: string;
   readonly event: StoreEvent<K>;
   /** Undefined if the transaction's origin was not recorded. */
-  readonly decided: Decided | undefined;
+  readonly origin: ChangeOrigin | undefined;
 }
 
 export interface Draw {
@@ -56,12 +56,12 @@ export interface Note {
 }
 
 /** An updater, and when it was first seen. It keeps its final state after it has finished. */
-export interface SeenUpdate {
+export interface RecordedUpdate {
   readonly update: Update;
   readonly seq: number;
   readonly at: number;
   /** By task ID, the event in which the updater counted the task as failed. */
-  readonly counted: Map<string, number>;
+  readonly countedFailures: Map<string, number>;
 }
 
 export class RunRecord implements Watcher<SwarmTypes> {
@@ -73,11 +73,11 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly notes: Note[] = [];
   readonly draws: Draw[] = [];
   readonly changes: Change[] = [];
-  readonly updates: SeenUpdate[] = [];
+  readonly updates: RecordedUpdate[] = [];
   readonly #positions = new Map<number, number>();
   readonly #noOpFaults = new Set<number>();
   readonly #changesBySeq = new Map<number, Change[]>();
-  readonly #run: PlayedRun;
+  readonly #run: ReplayableRun;
   /** Caches the last past state requested, because the next question is often about the same moment. */
   #past: { readonly seq: number; readonly world: SwarmWorld } | undefined;
   /** How many events were handled before the record begins. */
@@ -85,11 +85,11 @@ export class RunRecord implements Watcher<SwarmTypes> {
   /** When each waiting job was first seen in the writer's queue. */
   readonly #requested = new Map<ReactorJob, number>();
   /** The transaction in flight, by manager. */
-  readonly #inFlight = new Map<string, Decided & { readonly request: number }>();
-  readonly #updates = new Map<Update, SeenUpdate>();
+  readonly #inFlight = new Map<string, ChangeOrigin & { readonly request: number }>();
+  readonly #updates = new Map<Update, RecordedUpdate>();
   readonly #nodeNames = new Map<string, string>();
 
-  private constructor(run: PlayedRun, world: SwarmWorld) {
+  private constructor(run: ReplayableRun, world: SwarmWorld) {
     this.#run = run;
     this.world = world;
     this.#skippedEvents = world.handled;
@@ -100,9 +100,9 @@ export class RunRecord implements Watcher<SwarmTypes> {
   }
 
   /** Replays `run` up to its current time and records it. */
-  static of(run: PlayedRun): RunRecord {
+  static of(run: ReplayableRun): RunRecord {
     let record: RunRecord | undefined;
-    runAgain(run, {
+    replay(run, {
       watcher: (world) => {
         record = new RunRecord(run, world);
         return record;
@@ -128,10 +128,10 @@ export class RunRecord implements Watcher<SwarmTypes> {
     const at = this.world.now;
     this.notes.push({ at, host, note, seq });
     if (note.kind !== 'store.changed') return;
-    const decided = this.#inFlight.get(host);
+    const origin = this.#inFlight.get(host);
     const first = this.changes.length;
     const changes = note.events.map(
-      (event, i): Change => ({ at, seq, index: first + i, host, event, decided }),
+      (event, i): Change => ({ at, seq, index: first + i, host, event, origin }),
     );
     this.changes.push(...changes);
     this.#changesBySeq.set(seq, [...this.changesIn(seq), ...changes]);
@@ -161,12 +161,13 @@ export class RunRecord implements Watcher<SwarmTypes> {
       for (const update of updates.active.values()) {
         let seen = this.#updates.get(update);
         if (seen === undefined) {
-          seen = { update, seq, at, counted: new Map() };
+          seen = { update, seq, at, countedFailures: new Map() };
           this.#updates.set(update, seen);
           this.updates.push(seen);
         }
-        if (seen.counted.size === update.failed.size) continue;
-        for (const taskId of update.failed) if (!seen.counted.has(taskId)) seen.counted.set(taskId, seq);
+        if (seen.countedFailures.size === update.failed.size) continue;
+        for (const taskId of update.failed)
+          if (!seen.countedFailures.has(taskId)) seen.countedFailures.set(taskId, seq);
       }
     }
   }
@@ -181,7 +182,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
   }
 
   /** Whether an event is a fault that changed nothing, such as crashing a machine that was already off. */
-  isVain({ seq }: Event): boolean {
+  isNoOpFault({ seq }: Event): boolean {
     return this.#noOpFaults.has(seq);
   }
 
@@ -233,7 +234,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     const position = this.#positions.get(seq);
     assert(position !== undefined, `event ${seq} was handled in the run`);
     if (this.#past?.seq !== seq) {
-      this.#past = { seq, world: runAgain(this.#run, { events: this.#skippedEvents + position + 1 }) };
+      this.#past = { seq, world: replay(this.#run, { events: this.#skippedEvents + position + 1 }) };
     }
     return this.#past.world.fork();
   }
@@ -243,7 +244,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     change: (input: Input<SwarmTypes>) => Input<SwarmTypes>,
     test: (world: SwarmWorld) => boolean,
   ): SwarmWorld {
-    return runOtherwise(this.#run, change, test);
+    return replayModified(this.#run, change, test);
   }
 
   /** The last event of the run. */

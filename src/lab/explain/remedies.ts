@@ -7,15 +7,15 @@ import { type Constraint, ConstraintError, parseConstraints } from '../../model/
 import { removeLabel, setLabel } from '../../model/labels.ts';
 import type { Node, Service, Task } from '../../model/objects.ts';
 import type { Resources, TaskSpec } from '../../model/spec.ts';
-import { type Advice, bringBack, changeNode, changeService } from './advice.ts';
-import { decimal } from './findings.ts';
+import { type Advice, changeNode, changeService, restoreHosts } from './advice.ts';
+import { decimal } from './filter-findings.ts';
 import type { RunRecord } from './record.ts';
-import type { Sight } from './sight.ts';
+import type { SchedulerView } from './scheduler-view.ts';
 
 /** @param rejecting the nodes that only this filter rejects */
 export function remediesFor(
   record: RunRecord,
-  view: Sight,
+  view: SchedulerView,
   task: Task,
   filter: FilterName,
   rejecting: readonly NodeVerdict[],
@@ -27,7 +27,7 @@ export function remediesFor(
     switch (filter) {
       case 'ready':
         return [
-          bringBack(record, nodes.map(({ id }) => record.nodeName(id)).slice(0, 1)),
+          restoreHosts(record, nodes.map(({ id }) => record.nodeName(id)).slice(0, 1)),
           ...nodes.slice(0, 1).map((node) => activate(record, node)),
         ];
       case 'constraints':
@@ -119,7 +119,7 @@ const mebibyte = 2 ** 20;
 /** Lowers the reservations to what is free on the node with the most capacity. */
 function lowerReservation(
   record: RunRecord,
-  { scheduler }: Sight,
+  { scheduler }: SchedulerView,
   service: Service,
   nodes: readonly Node[],
 ): Advice | undefined {
@@ -159,7 +159,11 @@ function lowerReservation(
 }
 
 /** Publishes the next host port that is free on every node. */
-function publishFreePort(record: RunRecord, { scheduler }: Sight, service: Service): Advice | undefined {
+function publishFreePort(
+  record: RunRecord,
+  { scheduler }: SchedulerView,
+  service: Service,
+): Advice | undefined {
   const { endpoint, name } = service.spec;
   const port = endpoint?.ports.find(
     ({ publishMode, publishedPort }) => publishMode === 'host' && publishedPort > 0,

@@ -1,25 +1,25 @@
 // Explains the last request that failed, or the last request if none did. The cause is the network, the
 // service, or an expired idle connection.
 
-import type { Ending, RequestsCommand, Target } from '../../cluster/requests.ts';
+import type { RequestOutcome, RequestsCommand, Target } from '../../cluster/requests.ts';
 import { minute, second } from '../../model/duration.ts';
 import type { Service } from '../../model/objects.ts';
 import { causesOf } from './causes.ts';
-import { chainOf, type Explanation, type ExplanationLink, inShort, seconds } from './explanation.ts';
-import { type Asking, ask, hindranceOf } from './hindrance.ts';
+import { addressOf } from './command-text.ts';
+import { chainOf, type Explanation, type ExplanationLink, fitLine, seconds } from './explanation.ts';
+import { rootLink } from './links.ts';
+import { diagnoseNetworkFault, type RequestSource, sendTestRequests } from './network-faults.ts';
 import type { Event, Note, RunRecord } from './record.ts';
 import { explainService } from './service.ts';
-import { addressOf } from './typed.ts';
-import { rootLink } from './words.ts';
 
 /** A connection to a virtual IP expires after this long without a packet (R-N7). */
 const idleLimit = 900 * second;
 /** How many test requests are sent for a diagnosis. */
 const trials = 8;
 
-interface Request extends Asking {
+interface Request extends RequestSource {
   readonly ended: Note;
-  readonly ending: Ending;
+  readonly ending: RequestOutcome;
   readonly time: number;
   /** The command that sent the request. */
   readonly start: Event;
@@ -51,7 +51,7 @@ function requestsOf(record: RunRecord): readonly Request[] {
   });
 }
 
-function isSuccess(ending: Ending): boolean {
+function isSuccess(ending: RequestOutcome): boolean {
   return ending.kind === 'response' && ending.status < 500;
 }
 
@@ -82,7 +82,8 @@ function explainIdle(record: RunRecord, request: Request): Explanation | undefin
   if (before === undefined || sent - before.at < idleLimit) return undefined;
   const idle = Math.floor((sent - before.at) / minute);
   const every = idleLimit - minute;
-  const keepaliveHelps = ask(record, [{ host, target }], 2, { every, keepAlive: true }).failed === 0;
+  const keepaliveHelps =
+    sendTestRequests(record, [{ host, target }], 2, { every, keepAlive: true }).failed === 0;
   return {
     subject: 'request',
     line: `The request to ${addressOf(target)} timed out: its connection had been idle for ${idle} minutes.`,
@@ -111,12 +112,12 @@ function explainByRetrying(record: RunRecord, request: Request): Explanation {
   const outcome = `The request to ${addressOf(target)} ${outcomeText(request)}`;
   const base = { subject: 'request', chain: chainOf([rootLink(record, start), endLink(request)]) };
   if (isSuccess(ending)) return { ...base, line: `${outcome}.` };
-  const fault = hindranceOf(record, [request], trials);
+  const fault = diagnoseNetworkFault(record, [request], trials);
   if (fault !== undefined) {
     const { cause, text, rule, youCan } = fault;
     return {
       ...base,
-      line: inShort(`${outcome}: ${text}.`, `${outcome}.`),
+      line: fitLine(`${outcome}: ${text}.`, `${outcome}.`),
       chain: chainOf([rootLink(record, cause), ...base.chain]),
       rule,
       next: 'Nothing: the managers see no fault, for they use other ports.',
@@ -124,7 +125,7 @@ function explainByRetrying(record: RunRecord, request: Request): Explanation {
     };
   }
   const service = serviceOf(record, target);
-  const isAnswered = ask(record, [request], trials).failed === 0;
+  const isAnswered = sendTestRequests(record, [request], trials).failed === 0;
   if (service === undefined || isAnswered) {
     return {
       ...base,
@@ -136,7 +137,7 @@ function explainByRetrying(record: RunRecord, request: Request): Explanation {
     };
   }
   const why = explainService(record, service);
-  return { ...why, subject: 'request', line: inShort(`${outcome}: ${why.line}`, `${outcome}.`) };
+  return { ...why, subject: 'request', line: fitLine(`${outcome}: ${why.line}`, `${outcome}.`) };
 }
 
 /** The causes of the last change to the service's tasks before the request ended. */

@@ -7,21 +7,21 @@ import { isTerminal, TaskState, taskStateName } from '../../model/state.ts';
 import { assert } from '../../sim/assert.ts';
 import { seatsOf, wantedCount } from '../converged.ts';
 import { formatTime } from '../time.ts';
-import { explainEveryNode } from './absence.ts';
-import { changeService, runsMore, tried } from './advice.ts';
+import { changeService, runsMoreSlots, verifiedAdvice } from './advice.ts';
+import { currentOutage, isContainerRunning } from './availability.ts';
 import { causesOf } from './causes.ts';
 import { explainLeader } from './election.ts';
-import { explainDefect } from './engine-defects.ts';
-import { byText, chainOf, count, type Explanation, inShort, listOf, times } from './explanation.ts';
-import { explainHindered } from './hindrance.ts';
+import { explainEngineBug } from './engine-bugs.ts';
+import { chainOf, compareStrings, count, type Explanation, fitLine, listOf, times } from './explanation.ts';
+import { explainGlobalService } from './global-service.ts';
 import { explainJob } from './job.ts';
-import { endsBefore, endsText, explainLoop } from './lives.ts';
-import { awayNow, isAlive } from './presence.ts';
+import { explainUnreachable } from './network-faults.ts';
 import { type Change, type RunRecord, stateOf } from './record.ts';
-import { isSameSeat } from './seat.ts';
-import { explainTask, findTask, isWanted } from './task.ts';
+import { isSameSlot } from './slot.ts';
+import { exitsText, explainCrashLoop, previousExits } from './slot-history.ts';
+import { explainTask, findTask, isWantedTask } from './task.ts';
 import { awaitedNetwork } from './unattached.ts';
-import { explainUpdate, isFaultOfUpdate } from './update.ts';
+import { explainUpdate, isCausedByUpdate } from './update.ts';
 
 export function explainService(record: RunRecord, service: Service): Explanation {
   const { name, mode } = service.spec;
@@ -39,15 +39,15 @@ export function explainService(record: RunRecord, service: Service): Explanation
     };
   }
   if (isJob(mode)) return explainJob(record, service);
-  const running = reported.filter((task) => isAlive(record, task));
+  const running = reported.filter((task) => isContainerRunning(record, task));
   const summary = `${name} runs ${running.length} of ${wanted} tasks`;
-  const missing = tasks.filter((task) => !running.some((other) => isSameSeat(task, other)));
+  const missing = tasks.filter((task) => !running.some((other) => isSameSlot(task, other)));
   const lost = missing.filter((task) => reported.includes(task));
   if (lost.length > 0) return explainMissing(record, name, summary, lost);
-  const engineBug = explainDefect(record, service);
+  const engineBug = explainEngineBug(record, service);
   if (engineBug !== undefined) return engineBug;
   const update = () => explainUpdate(record, service, summary);
-  if (isUpdating(record, service) || isFaultOfUpdate(record, service, missing)) {
+  if (isUpdating(record, service) || isCausedByUpdate(record, service, missing)) {
     const why = update();
     if (why !== undefined) return why;
   }
@@ -58,7 +58,7 @@ export function explainService(record: RunRecord, service: Service): Explanation
     return { ...ended, subject: name, line: `${summary}: ${record.taskName(unreplaced)} is not replaced.` };
   }
   const duplicate = running.find((task) =>
-    running.some((other) => other.id < task.id && isSameSeat(other, task)),
+    running.some((other) => other.id < task.id && isSameSlot(other, task)),
   );
   if (duplicate !== undefined && !isUpdating(record, service))
     return explainDuplicateSlot(record, service, duplicate, running.length);
@@ -66,7 +66,7 @@ export function explainService(record: RunRecord, service: Service): Explanation
   if (tasks.length < wanted) return explainNotCreatedYet(record, service, summary, wanted - tasks.length);
   return (
     explainCrashLoops(record, name, summary, running) ??
-    explainHindered(record, service, summary) ??
+    explainUnreachable(record, service, summary) ??
     update() ??
     explainConverged(record, service, summary)
   );
@@ -95,18 +95,18 @@ function explainMissing(
   const why = explainTask(record, findTask(record, first.id));
   const [one, several] = largest.cause;
   const what = largest.tasks.length === 1 ? one : several;
-  const names = listOf(largest.tasks.map((task) => record.taskName(task)).sort(byText), 3);
+  const names = listOf(largest.tasks.map((task) => record.taskName(task)).sort(compareStrings), 3);
   return {
     chain: [],
     ...why,
     subject: name,
-    line: inShort(`${summary}: ${names} ${what}.`, `${summary}: ${largest.tasks.length} ${what}.`),
+    line: fitLine(`${summary}: ${names} ${what}.`, `${summary}: ${largest.tasks.length} ${what}.`),
   };
 }
 
 function causeOf(record: RunRecord, task: Task): Cause {
   const host = record.nodeName(task.nodeId);
-  const outage = task.nodeId === '' ? undefined : awayNow(record, host);
+  const outage = task.nodeId === '' ? undefined : currentOutage(record, host);
   if (outage !== undefined) {
     const where = `on ${host}, which ${outage.text}`;
     return [`is ${where}`, `are ${where}`];
@@ -133,7 +133,7 @@ function causeOf(record: RunRecord, task: Task): Cause {
 function explainNoTasks(record: RunRecord, service: Service, summary: string): Explanation {
   const { name, mode } = service.spec;
   if (mode.kind === 'global') {
-    const { line: _, ...everywhere } = explainEveryNode(record, service);
+    const { line: _, ...everywhere } = explainGlobalService(record, service);
     const { constraints } = service.spec.task.placement;
     return {
       ...everywhere,
@@ -147,7 +147,7 @@ function explainNoTasks(record: RunRecord, service: Service, summary: string): E
     ...spec,
     mode: { kind: 'replicated', replicas: 1 },
   }));
-  const advice = up && tried(record, [up], runsMore(record, service.id));
+  const advice = up && verifiedAdvice(record, [up], runsMoreSlots(record, service.id));
   return {
     subject: name,
     line: `${summary}: it is scaled to 0.`,
@@ -160,11 +160,11 @@ function explainNoTasks(record: RunRecord, service: Service, summary: string): E
 /** All tasks are running, but one of them is in a crash loop. */
 function explainCrashLoops(record: RunRecord, name: string, summary: string, running: readonly Task[]) {
   for (const task of running) {
-    const loop = explainLoop(record, task);
+    const loop = explainCrashLoop(record, task);
     if (loop === undefined) continue;
-    const ends = endsBefore(record, task);
+    const ends = previousExits(record, task);
     const prefix = `${summary}, but ${record.taskName(task)}`;
-    const line = inShort(`${prefix} ${endsText(ends)}.`, `${prefix} has ended ${times(ends.length)}.`);
+    const line = fitLine(`${prefix} ${exitsText(ends)}.`, `${prefix} has ended ${times(ends.length)}.`);
     return { ...loop, subject: name, line };
   }
   return undefined;
@@ -240,7 +240,7 @@ function explainDuplicateSlot(
   );
   const advice =
     label &&
-    tried(record, [label], (world) => {
+    verifiedAdvice(record, [label], (world) => {
       const tasks = stateOf(world)?.tasksOfService(service.id) ?? [];
       return tasks.filter(({ desiredState }) => desiredState <= TaskState.Running).length < running;
     });
@@ -273,7 +273,7 @@ function unreplacedTask(record: RunRecord, service: Service): Task | undefined {
   const isGlobal = service.spec.mode.kind === 'global';
   const eligibleNodes = new Set(isGlobal ? seatsOf(state, service).map(({ id }) => id) : []);
   const slotOf = ({ slot, nodeId }: Task) => (isGlobal ? nodeId : slot);
-  const filled = new Set(stored.filter(isWanted).map(slotOf));
+  const filled = new Set(stored.filter(isWantedTask).map(slotOf));
   return stored
     .filter((task) => isTerminal(task.status.state) && !filled.has(slotOf(task)))
     .filter(({ nodeId }) => !isGlobal || eligibleNodes.has(nodeId))

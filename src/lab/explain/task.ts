@@ -5,33 +5,33 @@ import { defaultRestartDelay } from '../../model/defaults.ts';
 import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../model/state.ts';
 import { runsOn } from '../running.ts';
-import { backAdvice, makeFolder, runsInSeat, tried } from './advice.ts';
+import { createDirectory, restoreAdvice, runsInSlot, verifiedAdvice } from './advice.ts';
+import { currentOutage } from './availability.ts';
 import { causesOf } from './causes.ts';
+import { lastDisruption } from './disruptions.ts';
 import {
   chainOf,
   count,
   type Explanation,
   type ExplanationLink,
-  inShort,
+  fitLine,
   seconds,
   times,
 } from './explanation.ts';
-import {
-  endsBefore,
-  endsText,
-  explainLoop,
-  explainLost,
-  explainUnreported,
-  explainUnwanted,
-} from './lives.ts';
+import { quoted } from './links.ts';
+import { explainPendingTask } from './pending.ts';
 import { explainPlaced } from './placement.ts';
-import { awayNow } from './presence.ts';
 import type { Change, RunRecord } from './record.ts';
-import { lastSilence } from './silence.ts';
+import {
+  exitsText,
+  explainCrashLoop,
+  explainOnUnavailableNode,
+  explainRemovedSlot,
+  explainUnreported,
+  previousExits,
+} from './slot-history.ts';
 import { explainNew } from './unallocated.ts';
 import { explainUnattached } from './unattached.ts';
-import { explainWaiting } from './waiting.ts';
-import { quoted } from './words.ts';
 
 /** The task as of this change. */
 function taskOf({ event }: Change<'task'>): Task {
@@ -50,12 +50,12 @@ export function findTask(record: RunRecord, subject: string): readonly Change<'t
   );
   const found =
     changes.findLast(({ event }) => event.id === subject) ??
-    named.findLast(({ event }) => isWanted(state?.get('task', event.id))) ??
+    named.findLast(({ event }) => isWantedTask(state?.get('task', event.id))) ??
     named.at(-1);
   return found === undefined ? [] : changes.filter(({ event }) => event.id === found.event.id);
 }
 
-export function isWanted(task: Task | undefined): boolean {
+export function isWantedTask(task: Task | undefined): boolean {
   return task !== undefined && task.desiredState <= TaskState.Complete;
 }
 
@@ -66,7 +66,7 @@ export function explainTask(record: RunRecord, changes: readonly Change<'task'>[
   const task = record.state()?.get('task', last.event.id) ?? taskOf(last);
   return (
     explainDuplicateContainers(record, task) ??
-    explainUnwanted(record, task) ??
+    explainRemovedSlot(record, task) ??
     explainByState(record, task, changes, last)
   );
 }
@@ -82,7 +82,7 @@ export function explainPlacement(
   const placed = placementOf(changes);
   if (placed !== undefined) return explainPlaced(record, placed) ?? explainTask(record, changes);
   return task.status.state === TaskState.Pending && last.event.action !== 'remove'
-    ? explainWaiting(record, task)
+    ? explainPendingTask(record, task)
     : explainTask(record, changes);
 }
 
@@ -115,14 +115,17 @@ function explainByState(
   }
   if (task.desiredState === TaskState.Ready) return explainDelayedStart(record, task, last);
   if (state === TaskState.New) return explainNew(record, task, last);
-  if (state === TaskState.Pending) return explainWaiting(record, task);
+  if (state === TaskState.Pending) return explainPendingTask(record, task);
   const unattached = explainUnattached(record, task, last);
   if (unattached !== undefined) return unattached;
   const placed = placementOf(changes);
   const placement = placed && explainPlaced(record, placed);
   if (state === TaskState.Running) {
     const explanation =
-      explainLost(record, task) ?? explainUnreported(record, task) ?? explainLoop(record, task) ?? placement;
+      explainOnUnavailableNode(record, task) ??
+      explainUnreported(record, task) ??
+      explainCrashLoop(record, task) ??
+      placement;
     if (explanation !== undefined) return explanation;
   }
   const node = record.nodeName(task.nodeId);
@@ -162,8 +165,8 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Expl
   const how = `${name} is ${taskStateName(state)} on ${record.nodeName(task.nodeId) || 'no node'}`;
   const why = err === '' ? `${how}.` : `${how}: ${quoted(err)}.`;
   const [, path] = /bind source path does not exist: (.*)$/.exec(err) ?? [];
-  const mkdir = path === undefined ? undefined : makeFolder(record.nodeName(task.nodeId), path);
-  const advice = mkdir && tried(record, [mkdir], runsInSeat(record, task));
+  const mkdir = path === undefined ? undefined : createDirectory(record.nodeName(task.nodeId), path);
+  const advice = mkdir && verifiedAdvice(record, [mkdir], runsInSlot(record, task));
   return {
     subject: name,
     line: isExhausted
@@ -222,14 +225,17 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
   const waited = record.world.now - (created?.at ?? last.at);
   const text = seconds(delay);
   const left = delay - waited;
-  const ends = endsBefore(record, task);
+  const ends = previousExits(record, task);
   const again = `it starts again ${left > 0 ? `in ${seconds(left)}` : 'when the old one has stopped'}.`;
   return {
     subject: name,
     line:
       ends.length === 0
         ? `${name} waits for its restart delay of ${text}, or for its predecessor to stop.`
-        : inShort(`${name} ${endsText(ends)}; ${again}`, `${name} has ended ${times(ends.length)}; ${again}`),
+        : fitLine(
+            `${name} ${exitsText(ends)}; ${again}`,
+            `${name} has ended ${times(ends.length)}; ${again}`,
+          ),
     chain: chainOf([
       ...causesOf(record, created ?? last),
       {
@@ -280,7 +286,7 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Explanation 
   const replacement = running.find(({ task: each }) => isMeantToRun(each.id));
   if (old === undefined || replacement === undefined) return undefined;
   const { host } = old;
-  const disruption = lastSilence(record, host, record.last.seq);
+  const disruption = lastDisruption(record, host, record.last.seq);
   const runs = record
     .changesOf('task')
     .findLast(
@@ -298,13 +304,13 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Explanation 
       ({ event }) =>
         event.id === old.task.nodeId && event.action === 'update' && event.after.status.state === 'down',
     );
-  const advice = backAdvice(record, [host]);
+  const advice = restoreAdvice(record, [host]);
   const lastLinkOf = (change: Change | undefined) =>
     change === undefined ? [] : causesOf(record, change).slice(-1);
   return {
     subject: name,
     // The machine may already be reachable again.
-    line: `${name} runs twice: ${host} ${awayNow(record, host) ? 'cannot hear the managers' : 'has not heard the managers yet'} and keeps its copy.`,
+    line: `${name} runs twice: ${host} ${currentOutage(record, host) ? 'cannot hear the managers' : 'has not heard the managers yet'} and keeps its copy.`,
     chain: chainOf([
       ...(disruption ? [disruption.link] : down ? causesOf(record, down) : []),
       ...lastLinkOf(down),

@@ -2,7 +2,7 @@
 
 import { formatTime } from '../time.ts';
 import { type Explanation, type ExplanationLink, listOf, type NodeRow, seconds } from './explanation.ts';
-import { remedyText } from './rows.ts';
+import { remedyText } from './node-rows.ts';
 
 /** Renders the summary line, the chain, the node table if there is one, and the closing notes. */
 export function explanationText(explanation: Explanation): string {

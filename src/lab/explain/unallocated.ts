@@ -7,7 +7,7 @@ import { firstDynamicPort, isIngress, lastDynamicPort } from '../../manager/allo
 import { needsIngress } from '../../manager/allocator/services.ts';
 import { parseSubnet } from '../../model/ip.ts';
 import type { Service, Task } from '../../model/objects.ts';
-import { type Advice, changeService, runsInSeat, tried } from './advice.ts';
+import { type Advice, changeService, runsInSlot, verifiedAdvice } from './advice.ts';
 import { causesOf } from './causes.ts';
 import { chainOf, count, type Explanation, type ExplanationLink, listOf } from './explanation.ts';
 import { type Change, managerOn, type RunRecord } from './record.ts';
@@ -31,7 +31,7 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
       next: allocator === undefined ? 'Nothing, until a manager leads.' : 'The allocator looks at it.',
     };
   }
-  const advice = shortage.remedy && tried(record, [shortage.remedy], runsInSeat(record, task));
+  const advice = shortage.remedy && verifiedAdvice(record, [shortage.remedy], runsInSlot(record, task));
   const missing: ExplanationLink = {
     at: record.world.now,
     actor: 'allocator',

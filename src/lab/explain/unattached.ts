@@ -1,12 +1,12 @@
 // Explains why a task is still preparing: its node is waiting for its own address on one of the task's
 // networks, which no docker command shows.
 
-import { attachmentLimit, unattached } from '../../agent/task.ts';
+import { attachmentTimeout, missingAttachments } from '../../agent/task.ts';
 import { isFull } from '../../manager/allocator/addresses.ts';
 import type { AllocatorState } from '../../manager/allocator/state.ts';
 import type { Network, Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
-import { changeService, runsMore, tried } from './advice.ts';
+import { changeService, runsMoreSlots, verifiedAdvice } from './advice.ts';
 import { causesOf } from './causes.ts';
 import { chainOf, count, type Explanation, type ExplanationLink, listOf, seconds } from './explanation.ts';
 import type { Change, RunRecord } from './record.ts';
@@ -18,7 +18,7 @@ export function awaitedNetwork(record: RunRecord, task: Task): Network | undefin
   const local = agent?.tasks.get(task.id);
   if (agent === undefined || local?.unattachedSince === undefined) return undefined;
   if (local.task.status.state !== TaskState.Preparing) return undefined;
-  const [first] = unattached(agent, local.task);
+  const [first] = missingAttachments(agent, local.task);
   return first && record.state()?.get('network', first.networkId);
 }
 
@@ -60,7 +60,7 @@ export function explainUnattached(
       tag: 'src',
       reference: 'R-A53',
     },
-    next: `The agent of ${node} rejects ${name} when it has waited for ${seconds(attachmentLimit, 0)}.`,
+    next: `The agent of ${node} rejects ${name} when it has waited for ${seconds(attachmentTimeout, 0)}.`,
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -102,5 +102,5 @@ function scaleDown(
       mode: { kind: 'replicated', replicas },
     }),
   );
-  return down && tried(record, [down], runsMore(record, service.id));
+  return down && verifiedAdvice(record, [down], runsMoreSlots(record, service.id));
 }

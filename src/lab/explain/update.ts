@@ -6,16 +6,16 @@ import { second } from '../../model/duration.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
 import { formatTime } from '../time.ts';
-import { changeService, runsAnew, tried } from './advice.ts';
+import { changeService, runsNewTask, verifiedAdvice } from './advice.ts';
 import { causesOf } from './causes.ts';
 import { chainOf, count, type Explanation, type ExplanationLink, seconds } from './explanation.ts';
-import { type Change, type RunRecord, type SeenUpdate, stateOf } from './record.ts';
-import { isSameSeat } from './seat.ts';
-import { explainStuck } from './stuck.ts';
+import { type Change, type RecordedUpdate, type RunRecord, stateOf } from './record.ts';
+import { isSameSlot } from './slot.ts';
+import { explainStuck } from './stuck-update.ts';
 
 /** An updater's progress and the outcome of its tasks. */
 interface UpdateProgress {
-  readonly seen: SeenUpdate;
+  readonly seen: RecordedUpdate;
   readonly slots: number;
   /** How many tasks it has created so far. */
   readonly updated: number;
@@ -27,22 +27,22 @@ interface UpdateProgress {
 }
 
 /** The updater that the service's update status refers to; undefined if none was recorded. */
-function updaterOf(record: RunRecord, service: Service): SeenUpdate | undefined {
+function updaterOf(record: RunRecord, service: Service): RecordedUpdate | undefined {
   const state = service.updateStatus?.state;
   const all = record.updates.filter(({ update }) => update.service.id === service.id);
   // A rollback is explained by the update that failed.
   const isRollback = state === 'rollback_started' || state === 'rollback_completed';
-  const failed = ({ update }: SeenUpdate) => !update.rollingBack && update.failed.size > 0;
+  const failed = ({ update }: RecordedUpdate) => !update.rollingBack && update.failed.size > 0;
   return (isRollback ? all.findLast(failed) : undefined) ?? all.at(-1);
 }
 
 /** Whether any missing task is missing because the last update's task in its slot crashed. */
-export function isFaultOfUpdate(record: RunRecord, service: Service, missing: readonly Task[]): boolean {
+export function isCausedByUpdate(record: RunRecord, service: Service, missing: readonly Task[]): boolean {
   const seen = updaterOf(record, service);
   if (seen === undefined || service.updateStatus === undefined) return false;
   const crashed = progressOf(record, seen).crashes.map(({ event }) => taskOf(event));
   return missing.some((task) =>
-    crashed.some((old) => isSameSeat(task, old) && old.specVersion === task.specVersion),
+    crashed.some((old) => isSameSlot(task, old) && old.specVersion === task.specVersion),
   );
 }
 
@@ -82,7 +82,7 @@ export function explainUpdate(record: RunRecord, service: Service, summary: stri
   }
 }
 
-function progressOf(record: RunRecord, seen: SeenUpdate): UpdateProgress {
+function progressOf(record: RunRecord, seen: RecordedUpdate): UpdateProgress {
   const { update } = seen;
   const crashes = record
     .changesOf('task')
@@ -121,9 +121,9 @@ function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly Expla
   const began = record
     .changesOf('service')
     .findLast(
-      ({ event, seq, decided }) =>
+      ({ event, seq, origin }) =>
         event.id === seen.update.service.id &&
-        decided?.job.reactor === 'control' &&
+        origin?.job.reactor === 'control' &&
         !record.isBefore(seen.seq, seq),
     );
   return began === undefined ? [] : causesOf(record, began);
@@ -152,7 +152,7 @@ function lastCountedFailure(
   record: RunRecord,
   { seen }: UpdateProgress,
 ): { readonly at: number; readonly event: number } {
-  const event = [...seen.counted.values()].at(-1) ?? seen.seq;
+  const event = [...seen.countedFailures.values()].at(-1) ?? seen.seq;
   return { at: record.eventOf(event).at, event };
 }
 
@@ -361,7 +361,7 @@ function rollbackAdvice(record: RunRecord, service: Service): string | undefined
   const { name } = service.spec;
   const text = `Go back with docker service rollback ${name}, or update it to a version that works.`;
   const rollback = changeService(record, text, service, (spec) => spec, true);
-  return rollback && tried(record, [rollback], runsAnew(record, service.id));
+  return rollback && verifiedAdvice(record, [rollback], runsNewTask(record, service.id));
 }
 
 function nextOf({ updateStatus }: Service, paused: boolean): string {

@@ -39,7 +39,7 @@ export class Quiescence {
 
 /** Changes that may take longer than the quiet period: boots, elections, update and restart delays, pulls, exits. */
 function hasPendingChange(swarm: Swarm): boolean {
-  if (swarm.isExpecting) return true;
+  if (swarm.hasScheduledInputs) return true;
   for (const { name } of swarm.machines)
     for (const container of swarm.memoryOf(name)?.agent?.containers.values() ?? [])
       if (willChange(container)) return true;

@@ -1,6 +1,6 @@
 // The cluster of a real swarm, from what docker prints of it: the same machines, with the services and what they need.
 
-import { describe, engineVersion } from '../../cluster/shape.ts';
+import { describeMachine, engineVersion } from '../../cluster/shape.ts';
 import type * as api from '../../engine/api.ts';
 import { isRecord } from '../check.ts';
 import { type ClusterRequest, clusterShape, type MachineRequest, takenNames } from '../cluster.ts';
@@ -109,7 +109,7 @@ function machinesOf(nodes: readonly api.Node[], names: ReadonlyMap<string, strin
 
 const giga = 1_000_000_000;
 const builtIn = new Set(
-  describe({ name: '', role: 'worker' }).plugins.map(({ type, name }) => `${type}/${name}`),
+  describeMachine({ name: '', role: 'worker' }).plugins.map(({ type, name }) => `${type}/${name}`),
 );
 
 function machineOf(node: api.Node): MachineRequest {

@@ -5,7 +5,7 @@ import { node } from '../../engine/api/node.ts';
 import { decode, type Schema } from '../../engine/api/schema.ts';
 import { service } from '../../engine/api/service.ts';
 import type * as api from '../../engine/api.ts';
-import { BrokenJson, type Parsed, parseJsonStream } from '../../engine/parse.ts';
+import { JsonSyntaxError, type Parsed, parseJsonStream } from '../../engine/parse.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { ScenarioFailure } from '../failure.ts';
 
@@ -61,7 +61,7 @@ function valuesOf(text: string): readonly Parsed[] {
   try {
     return parseJsonStream(text);
   } catch (error) {
-    if (!(error instanceof BrokenJson)) throw error;
+    if (!(error instanceof JsonSyntaxError)) throw error;
     const line = text.slice(0, error.at).split('\n').length;
     const rest = text.slice(error.at).trimStart();
     if (rest === '')

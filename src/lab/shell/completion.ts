@@ -102,7 +102,7 @@ function flagAwaiting(command: Command, word: string): Flag | undefined {
   const flag = flagsOf(command).find(
     ({ name, shorthand }) => word === `--${name}` || word === `-${shorthand ?? ''}`,
   );
-  return flag?.kind.bare === undefined ? flag : undefined;
+  return flag?.kind.noOptDefault === undefined ? flag : undefined;
 }
 
 const flagValues: ReadonlyMap<string, string> = new Map([

@@ -80,7 +80,7 @@ export class MachineFiles {
     const { swarm } = this.#session;
     if (path.startsWith(`${place}/`) || !swarm.world.isUp(host)) return;
     if (swarm.memoryOf(host)?.volumes.has(path) === true) return;
-    swarm.order(host, { kind: 'node.make-volume', name: path, options: [], labels: [] });
+    swarm.postCommand(host, { kind: 'node.make-volume', name: path, options: [], labels: [] });
   }
 
   /** Makes the folders of a script known to the machines that are to mount them. */
@@ -89,7 +89,7 @@ export class MachineFiles {
     for (const { name } of swarm.machines) {
       if (!swarm.world.isUp(name) || swarm.memoryOf(name)?.volumes.has(path) === true) continue;
       if (this.of(name).find(path) === undefined) continue;
-      swarm.order(name, { kind: 'node.make-volume', name: path, options: [], labels: [] });
+      swarm.postCommand(name, { kind: 'node.make-volume', name: path, options: [], labels: [] });
     }
   }
 }

@@ -6,12 +6,12 @@ import type { Kind, Records } from '../../model/objects.ts';
 import type { Reader } from '../../store/reader.ts';
 import { reader } from '../../store/store.ts';
 import type { ManagerContext } from '../context.ts';
-import { reaches } from '../peers.ts';
+import { isMemberReachable } from '../peers.ts';
 import { sendReply } from '../reply.ts';
 import type { ManagerState } from '../state.ts';
 
 /** Responds to a request for one record, for whole tables, or for the root certificate. */
-export function answerQuery(
+export function handleQuery(
   context: ManagerContext,
   manager: ManagerState,
   call: ControlQuery,
@@ -36,7 +36,7 @@ export function answerQuery(
 }
 
 /** Reads whole tables from this manager's store. */
-export function lookAtTables(manager: ManagerState, kinds: readonly Kind[]): ControlResult {
+export function readTables(manager: ManagerState, kinds: readonly Kind[]): ControlResult {
   return records(manager, tablesOf(reader(manager.store), kinds));
 }
 
@@ -53,7 +53,7 @@ export function managerViews(manager: ManagerState): (readonly [nodeId: string, 
       member.nodeId,
       {
         leader: member.raftId === raft.leader,
-        reachable: reaches(manager, member.raftId),
+        reachable: isMemberReachable(manager, member.raftId),
         addr: member.addr,
       },
     ]);

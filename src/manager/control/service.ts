@@ -9,7 +9,11 @@ import type { FileReference, PortConfig, ServiceSpec } from '../../model/spec.ts
 import { validateServiceSpec } from '../../model/validate.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { applyJobIteration, applyManualRollback, applyServiceUpdate } from '../orchestrator/evolution.ts';
+import {
+  applyJobIteration,
+  applyManualRollback,
+  applyServiceUpdate,
+} from '../orchestrator/spec-transitions.ts';
 import type { ControlContext } from './control.ts';
 import { expectVersion } from './version.ts';
 

@@ -46,7 +46,7 @@ export function createAssignmentSet(store: Reader, nodeId: string): AssignmentSe
     volumes: new Map(),
     changedVolumes: new Map(),
   };
-  for (const { id, publish } of store.list('volume')) followPlace(set, id, publish, nodeId);
+  for (const { id, publish } of store.list('volume')) applyPublishStatus(set, id, publish, nodeId);
   for (const task of store.tasksOfNode(nodeId)) addTask(set, task);
   return set;
 }
@@ -55,7 +55,7 @@ export function createAssignmentSet(store: Reader, nodeId: string): AssignmentSe
  * Applies one change of a task of this node. Returns true when the node must be notified, which counts as one
  * modification (R-R176).
  */
-export function followTask(set: AssignmentSet, event: StoreEvent & { readonly kind: 'task' }): boolean {
+export function applyTaskEvent(set: AssignmentSet, event: StoreEvent & { readonly kind: 'task' }): boolean {
   if (event.action === 'remove') return removeTask(set, event.before);
   if (!set.known.has(event.id) || event.action === 'create') return addTask(set, event.after);
   const { before, after } = event;
@@ -72,7 +72,7 @@ export function followTask(set: AssignmentSet, event: StoreEvent & { readonly ki
  * Applies a change of a volume's publish status: a node gets the volume once it is published there, and
  * releases it when a manager unpublishes or removes it. Returns true when the node must be notified.
  */
-export function followPlace(
+export function applyPublishStatus(
   set: AssignmentSet,
   volumeId: string,
   publish: Volume['publish'] | undefined,

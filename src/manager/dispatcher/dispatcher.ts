@@ -8,26 +8,32 @@ import { equalData } from '../../model/equal.ts';
 import type { CallError, DispatcherCall } from '../../model/messages.ts';
 import { assert, unreachable } from '../../sim/assert.ts';
 import type { StoreEvent } from '../../store/event.ts';
+import { proposalDropped } from '../error-messages.ts';
 import type { JobOutcome, Reactor } from '../reactor.ts';
-import { proposalDropped } from '../texts.ts';
 import { armBatch, countUpdates, createBatch, flush, type Registration, writeBatch } from './batch.ts';
 import type { DispatcherContext, DispatcherJob, DispatcherTimer } from './context.ts';
-import { cancelSubscriptions, dropStrangers, followLogs, forgetSubscription, publish } from './logs.ts';
-import { findSession, refuse } from './nodes.ts';
+import {
+  cancelSubscriptions,
+  dropUnroutableSubscriptions,
+  extendSubscriptions,
+  publish,
+  removeSubscription,
+} from './logs.ts';
+import { findSession, rejectCall } from './nodes.ts';
 import {
   awaitNode,
   expire,
-  followNode,
-  followPeriod,
+  handleNodeEvent,
   heartbeat,
   markUnknown,
   openSession,
   orphanTasks,
   pushSession,
   register,
+  setHeartbeatPeriod,
 } from './sessions.ts';
 import type { DispatcherCallOf, DispatcherState } from './state.ts';
-import { endQuiet, followAssignment, followVolume, openAssignments } from './streams.ts';
+import { flushAssignments, handleTaskEvent, handleVolumeEvent, openAssignments } from './streams.ts';
 
 export type { DispatcherContext, DispatcherJob, DispatcherTimer } from './context.ts';
 export type { DispatcherState } from './state.ts';
@@ -52,7 +58,7 @@ export function call(
   message: DispatcherCall,
 ): void {
   const rejection = state.running ? handleCall(context, state, route, message) : dispatcherStopped;
-  if (rejection !== undefined) refuse(context, route, message.id, rejection);
+  if (rejection !== undefined) rejectCall(context, route, message.id, rejection);
 }
 
 /** Handles a call. Returns the error if it is rejected. */
@@ -88,16 +94,16 @@ export function stopDispatcher(context: DispatcherContext, state: DispatcherStat
   cancelSubscriptions(context, state);
   for (const { session } of state.nodes.values()) {
     if (session === undefined) continue;
-    refuse(context, session.route, session.call, { code: 'Aborted', message: 'node must disconnect' });
+    rejectCall(context, session.route, session.call, { code: 'Aborted', message: 'node must disconnect' });
   }
 }
 
 /** Sends every agent the new list of managers when the Raft membership has changed (R-R163). */
-export function followMembers(context: DispatcherContext, state: DispatcherState): void {
+export function handleMembersChanged(context: DispatcherContext, state: DispatcherState): void {
   const managers = context.managers();
   if (equalData(managers, state.managers)) return;
   state.managers = managers;
-  dropStrangers(context, state);
+  dropUnroutableSubscriptions(context, state);
   for (const [nodeId, { session }] of state.nodes) {
     const node = context.store.get('node', nodeId);
     if (session !== undefined && node !== undefined) pushSession(context, state, session, node);
@@ -119,7 +125,7 @@ export const dispatcherReactor: Reactor<DispatcherState, DispatcherTimer, Dispat
       lastSubscription: 0,
     };
     for (const cluster of context.store.list('cluster'))
-      followPeriod(state, cluster.spec.dispatcherHeartbeat);
+      setHeartbeatPeriod(state, cluster.spec.dispatcherHeartbeat);
     for (const node of context.store.list('node')) awaitNode(context, state, node);
     state.running = state.unmarked.size === 0;
     if (!state.running) context.request({ kind: 'mark-unknown' });
@@ -128,13 +134,13 @@ export const dispatcherReactor: Reactor<DispatcherState, DispatcherTimer, Dispat
 
   change(context: DispatcherContext, state, event: StoreEvent) {
     if (event.kind === 'task') {
-      followAssignment(context, state, event);
-      followLogs(context, state, event);
+      handleTaskEvent(context, state, event);
+      extendSubscriptions(context, state, event);
     }
-    if (event.kind === 'volume') followVolume(context, state, event);
-    if (event.kind === 'node') followNode(context, state, event);
+    if (event.kind === 'volume') handleVolumeEvent(context, state, event);
+    if (event.kind === 'node') handleNodeEvent(context, state, event);
     if (event.kind === 'cluster' && event.action !== 'remove') {
-      followPeriod(state, event.after.spec.dispatcherHeartbeat);
+      setHeartbeatPeriod(state, event.after.spec.dispatcherHeartbeat);
     }
   },
 
@@ -154,10 +160,10 @@ export const dispatcherReactor: Reactor<DispatcherState, DispatcherTimer, Dispat
         flush(context, state.batch);
         break;
       case 'logs':
-        forgetSubscription(context, state, timer.subscription);
+        removeSubscription(context, state, timer.subscription);
         break;
       case 'assign':
-        endQuiet(context, state, timer.nodeId);
+        flushAssignments(context, state, timer.nodeId);
         break;
       default:
         unreachable(timer);
@@ -194,7 +200,7 @@ export const dispatcherReactor: Reactor<DispatcherState, DispatcherTimer, Dispat
     if (!dropped && countUpdates(batch.writing) > 0) return;
     batch.writing = undefined;
     batch.wroteAt = context.now();
-    if (dropped) for (const { route, call: id } of registrations) refuse(context, route, id, notWritten);
+    if (dropped) for (const { route, call: id } of registrations) rejectCall(context, route, id, notWritten);
     else completeRegistrations(context, state, registrations);
     armBatch(context, batch);
   },
@@ -207,7 +213,7 @@ function completeRegistrations(
 ): void {
   for (const registration of registrations) {
     const rejection = register(context, state, registration);
-    if (rejection !== undefined) refuse(context, registration.route, registration.call, rejection);
+    if (rejection !== undefined) rejectCall(context, registration.route, registration.call, rejection);
   }
 }
 

@@ -140,7 +140,7 @@ export function publish(
 /**
  * Extends the `--follow` subscriptions to a task or its service to the task's node, unless they include it.
  */
-export function followLogs(
+export function extendSubscriptions(
   context: DispatcherContext,
   state: DispatcherState,
   event: StoreEvent & { readonly kind: 'task' },
@@ -193,22 +193,22 @@ export function unsubscribe(
 ): void {
   for (const [number, subscription] of state.subscriptions) {
     if (subscription.call !== call || subscription.route[0] !== route[0]) continue;
-    forgetSubscription(context, state, number);
+    removeSubscription(context, state, number);
   }
 }
 
 /**
  * Only managers relay streams: drops the subscriptions that came through a node that is no longer a manager.
  */
-export function dropStrangers(context: DispatcherContext, state: DispatcherState): void {
+export function dropUnroutableSubscriptions(context: DispatcherContext, state: DispatcherState): void {
   const hosts = new Set(state.managers.map(({ host }) => host));
   for (const [number, { route }] of state.subscriptions) {
-    if (!hosts.has(route[0] ?? '')) forgetSubscription(context, state, number);
+    if (!hosts.has(route[0] ?? '')) removeSubscription(context, state, number);
   }
 }
 
 /** Removes a subscription and notifies the agents that still publish for it. */
-export function forgetSubscription(context: DispatcherContext, state: DispatcherState, number: number): void {
+export function removeSubscription(context: DispatcherContext, state: DispatcherState, number: number): void {
   const subscription = state.subscriptions.get(number);
   if (subscription === undefined) return;
   state.subscriptions.delete(number);
@@ -237,7 +237,7 @@ function endIfComplete(context: DispatcherContext, state: DispatcherState, numbe
   if (subscription === undefined || subscription.request.follow) return;
   const { route, call: id, messages, nodes, reasons } = subscription;
   for (const parts of nodes.values()) if (parts !== undefined) return;
-  forgetSubscription(context, state, number);
+  removeSubscription(context, state, number);
   const warning =
     reasons.length === 0
       ? ''

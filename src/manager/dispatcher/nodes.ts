@@ -87,7 +87,7 @@ export function findSession(
  * A new heartbeat period for a node, with jitter, in microseconds. When the configured period is smaller than
  * the jitter, the result can be 0 but not negative.
  */
-export function drawPeriod(context: DispatcherContext, period: number, nodeId: string): number {
+export function randomHeartbeatPeriod(context: DispatcherContext, period: number, nodeId: string): number {
   return Math.max(0, period - periodJitter + context.random(`heartbeat/${nodeId}`, 2 * periodJitter));
 }
 
@@ -103,7 +103,7 @@ export function restartGrace(
   grace: number,
 ): number {
   stopGrace(context, known);
-  const jittered = drawPeriod(context, period, nodeId);
+  const jittered = randomHeartbeatPeriod(context, period, nodeId);
   known.timer = context.later(grace * jittered, { kind: 'expire', nodeId });
   return jittered;
 }
@@ -132,7 +132,7 @@ export function nextSequence(session: NodeSession): number {
 }
 
 /** Responds to a call with an error. */
-export function refuse(
+export function rejectCall(
   context: DispatcherContext,
   route: readonly string[],
   id: number,

@@ -153,7 +153,7 @@ export function pushSession(
   });
 }
 
-export function followNode(
+export function handleNodeEvent(
   context: DispatcherContext,
   state: DispatcherState,
   event: StoreEvent & { readonly kind: 'node' },
@@ -193,7 +193,7 @@ export function heartbeat(
  * Applies a changed heartbeat period. A running grace period keeps its length; a period of 0 is ignored
  * (R-R159).
  */
-export function followPeriod(state: DispatcherState, period: number): void {
+export function setHeartbeatPeriod(state: DispatcherState, period: number): void {
   if (period > 0) state.period = period;
 }
 

@@ -5,7 +5,7 @@ import { millisecond } from '../../model/duration.ts';
 import type { CallError } from '../../model/messages.ts';
 import { assert } from '../../sim/assert.ts';
 import type { StoreEvent } from '../../store/event.ts';
-import { createAssignmentSet, followPlace, followTask, nextAssignments } from './assignments.ts';
+import { applyPublishStatus, applyTaskEvent, createAssignmentSet, nextAssignments } from './assignments.ts';
 import type { DispatcherContext } from './context.ts';
 import { type AssignmentStream, closeStream, findSession, type NodeSession, nextSequence } from './nodes.ts';
 import type { DispatcherCallOf, DispatcherState } from './state.ts';
@@ -46,7 +46,7 @@ function pushAssignments(context: DispatcherContext, session: NodeSession): void
 }
 
 /** Counts a change of a task as a modification for its node, if the node must be notified. */
-export function followAssignment(
+export function handleTaskEvent(
   context: DispatcherContext,
   state: DispatcherState,
   event: StoreEvent & { readonly kind: 'task' },
@@ -54,12 +54,12 @@ export function followAssignment(
   const { nodeId } = event.action === 'remove' ? event.before : event.after;
   const session = state.nodes.get(nodeId)?.session;
   const stream = session?.stream;
-  if (session === undefined || stream === undefined || !followTask(stream.set, event)) return;
+  if (session === undefined || stream === undefined || !applyTaskEvent(stream.set, event)) return;
   countModification(context, session, stream, nodeId);
 }
 
 /** Counts a change of a volume as a modification for the nodes where it is or was published. */
-export function followVolume(
+export function handleVolumeEvent(
   context: DispatcherContext,
   state: DispatcherState,
   event: StoreEvent & { readonly kind: 'volume' },
@@ -73,7 +73,7 @@ export function followVolume(
     const stream = session?.stream;
     if (session === undefined || stream === undefined) continue;
     const now = event.action === 'remove' ? undefined : event.after;
-    if (followPlace(stream.set, event.id, now?.publish, nodeId))
+    if (applyPublishStatus(stream.set, event.id, now?.publish, nodeId))
       countModification(context, session, stream, nodeId);
   }
 }
@@ -92,7 +92,7 @@ function countModification(
 }
 
 /** Sends the modifications after 100 ms without another one. */
-export function endQuiet(context: DispatcherContext, state: DispatcherState, nodeId: string): void {
+export function flushAssignments(context: DispatcherContext, state: DispatcherState, nodeId: string): void {
   const session = state.nodes.get(nodeId)?.session;
   assert(session?.stream !== undefined, 'the timer of an assignment stream ends with it');
   session.stream.timer = undefined;

@@ -9,11 +9,11 @@ import type { CallError } from '../../model/messages.ts';
 import { type ConfigurationChange, proposeConfigurationChange } from '../../raft/index.ts';
 import { reader } from '../../store/store.ts';
 import type { ManagerContext } from '../context.ts';
+import { lostLeadership, proposalDropped } from '../error-messages.ts';
 import type { EntryData } from '../peer.ts';
 import { raftEnvironment } from '../raft-environment.ts';
 import { sendReply } from '../reply.ts';
 import type { Join, ManagerState } from '../state.ts';
-import { lostLeadership, proposalDropped } from '../texts.ts';
 
 /** How long a new manager may take to respond to the health check. */
 const healthCheckTimeout = 5 * second;
@@ -23,7 +23,7 @@ const joinTimeout = 25 * second;
 const raftIdBound = 2 ** 52;
 
 /** Generates a random Raft ID that no member has or had. */
-export function drawRaftId(context: ManagerContext, taken: (raftId: number) => boolean): number {
+export function generateRaftId(context: ManagerContext, taken: (raftId: number) => boolean): number {
   for (;;) {
     const raftId = 1 + context.random('raft-ids', raftIdBound);
     if (!taken(raftId)) return raftId;
@@ -124,7 +124,7 @@ function beginCheck(context: ManagerContext, manager: ManagerState, join: Join):
 }
 
 /** Proposes the configuration change once the new manager has responded to the health check. */
-export function joinerHealthy(context: ManagerContext, manager: ManagerState, check: number): void {
+export function handleJoinerHealthy(context: ManagerContext, manager: ManagerState, check: number): void {
   const joins = manager.leadership?.joins;
   const join = joins?.[0];
   if (joins === undefined || join === undefined || join.check !== check || join.phase !== 'checking') return;
@@ -138,7 +138,7 @@ export function joinerHealthy(context: ManagerContext, manager: ManagerState, ch
   }
   const known = memberOf(manager, join);
   const raftId =
-    known?.raftId ?? drawRaftId(context, (id) => manager.members.has(id) || manager.removed.has(id));
+    known?.raftId ?? generateRaftId(context, (id) => manager.members.has(id) || manager.removed.has(id));
   const type = known === undefined ? 'add-voter' : 'update';
   const change = memberChange(type, { raftId, nodeId, host, addr }, manager.self.raftId);
   if (proposeConfigurationChange(manager.raft, raftEnvironment(context), change) === 'ok') {
@@ -166,7 +166,7 @@ export function memberChanged(context: ManagerContext, manager: ManagerState, ra
  * Fails a join whose current phase has timed out. That includes a change that Raft replaced by an empty entry
  * (R-R124).
  */
-export function joinLimitReached(
+export function handleJoinTimeout(
   context: ManagerContext,
   manager: ManagerState,
   check: number,

@@ -14,7 +14,7 @@ import type { Reactor } from '../reactor.ts';
 /** How often unfinished changes are tried again (R-R132). */
 const retryInterval = 5 * second;
 /** How long a demoted leader tries to transfer leadership before it removes itself (R-R133). */
-const transferLimit = 25 * second;
+const transferTimeout = 25 * second;
 
 export type RolesTimer = { readonly kind: 'retry' };
 export type RolesJob = { readonly kind: 'set-role'; readonly nodeId: string; readonly role: NodeRole };
@@ -41,7 +41,7 @@ export const rolesReactor: Reactor<RolesState, RolesTimer, RolesJob> = {
       retrying: false,
       transferSince: undefined,
     };
-    for (const node of context.store.list('node')) if (isOff(node)) state.pending.add(node.id);
+    for (const node of context.store.list('node')) if (hasPendingRoleChange(node)) state.pending.add(node.id);
     for (const { nodeId } of context.members()) {
       if (context.store.get('node', nodeId) === undefined && nodeId !== context.nodeId)
         state.pending.add(nodeId);
@@ -55,7 +55,7 @@ export const rolesReactor: Reactor<RolesState, RolesTimer, RolesJob> = {
     const isPending =
       event.action === 'remove'
         ? context.members().some(({ nodeId }) => nodeId === event.id)
-        : isOff(event.after);
+        : hasPendingRoleChange(event.after);
     if (isPending) {
       state.pending.add(event.id);
       state.changed.add(event.id);
@@ -98,7 +98,7 @@ function memberOf(context: RolesContext, nodeId: string): Member | undefined {
   return context.members().find((member) => member.nodeId === nodeId);
 }
 
-function isOff(node: Node): boolean {
+function hasPendingRoleChange(node: Node): boolean {
   return node.role !== node.spec.role;
 }
 
@@ -121,7 +121,7 @@ function reconcileNode(context: RolesContext, state: RolesState, nodeId: string)
     if (context.canRemove(member.raftId)) context.removeMember(member.raftId);
     return false;
   }
-  if (!isOff(node)) return true;
+  if (!hasPendingRoleChange(node)) return true;
   if (node.spec.role === 'manager' || member === undefined) {
     context.request({ kind: 'set-role', nodeId, role: node.spec.role });
   } else if (member.raftId === context.self.raftId) stepDown(context, state);
@@ -135,6 +135,6 @@ function reconcileNode(context: RolesContext, state: RolesState, nodeId: string)
  */
 function stepDown(context: RolesContext, state: RolesState): void {
   state.transferSince ??= context.now();
-  if (context.now() - state.transferSince < transferLimit && context.handOver()) return;
+  if (context.now() - state.transferSince < transferTimeout && context.handOver()) return;
   if (context.canRemove(context.self.raftId)) context.removeMember(context.self.raftId);
 }

@@ -8,7 +8,7 @@ import { isTerminal } from '../../model/state.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { ReactorContext } from '../reactor.ts';
-import { goalOf, raiseDesired } from './task.ts';
+import { raiseDesired, startedDesiredState } from './task.ts';
 
 /** How long a parked task waits for the old one to stop (R-O82). */
 export const oldTaskTimeout = 60 * second;
@@ -96,12 +96,12 @@ export function cancelStart(context: StartContext, starts: DelayedStarts, taskId
 export function watchStarts(context: StartContext, starts: DelayedStarts, event: StoreEvent): void {
   if (event.kind === 'task' && event.action === 'update' && isTerminal(event.after.status.state)) {
     const taskId = starts.behind.get(event.id);
-    if (taskId !== undefined) oldHasGone(context, starts, taskId);
+    if (taskId !== undefined) handleOldTaskGone(context, starts, taskId);
   }
   if (event.kind !== 'node' || event.action === 'create') return;
   if (event.action === 'update' && event.after.status.state !== 'down') return;
   for (const [taskId, start] of [...starts.parked]) {
-    if (start.old?.nodeId === event.id) oldHasGone(context, starts, taskId);
+    if (start.old?.nodeId === event.id) handleOldTaskGone(context, starts, taskId);
   }
 }
 
@@ -109,7 +109,7 @@ export function fireStartTimer(context: StartContext, starts: DelayedStarts, tim
   const start = starts.parked.get(timer.taskId);
   if (start?.id !== timer.start) return;
   if (timer.kind === 'old task timeout') {
-    oldHasGone(context, starts, timer.taskId);
+    handleOldTaskGone(context, starts, timer.taskId);
   } else {
     delete start.delayTimer;
     startIfDue(context, starts, timer.taskId);
@@ -123,10 +123,10 @@ export function writeStart(starts: DelayedStarts, job: StartJob, tx: Transaction
   if (starts.parked.get(job.taskId)?.id !== job.start) return;
   starts.parked.delete(job.taskId);
   const task = tx.get('task', job.taskId);
-  if (task !== undefined) raiseDesired(tx, task.id, goalOf(task));
+  if (task !== undefined) raiseDesired(tx, task.id, startedDesiredState(task));
 }
 
-function oldHasGone(context: StartContext, starts: DelayedStarts, taskId: string): void {
+function handleOldTaskGone(context: StartContext, starts: DelayedStarts, taskId: string): void {
   const start = starts.parked.get(taskId);
   if (start?.old === undefined) return;
   stopWaitingForOld(context, starts, start);

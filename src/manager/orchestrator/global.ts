@@ -10,14 +10,14 @@ import { isDirty } from './dirty.ts';
 import { forgetService } from './history.ts';
 import {
   createOrchestrator,
+  initFromStore,
   type Orchestrator,
   type OrchestratorContext,
   type OrchestratorJob,
   type OrchestratorTimer,
-  orchestrating,
+  orchestratorHandlers,
   removeTasksOf,
   requestTick,
-  takeOver,
   watch,
 } from './orchestrator.ts';
 import { isUnusable, meetsConstraints } from './placement.ts';
@@ -39,7 +39,7 @@ export interface GlobalState extends Orchestrator {
 export const globalReactor: Reactor<GlobalState, OrchestratorTimer, OrchestratorJob> = {
   start(context) {
     const state: GlobalState = { ...createOrchestrator('nodes'), work: [] };
-    takeOver(context, state, isGlobal, (task) => {
+    initFromStore(context, state, isGlobal, (task) => {
       if (task.desiredState > TaskState.Running) return;
       if (isUnusable(context.store.get('node', task.nodeId))) shutDown(state, [task]);
       else if (isTerminal(task.status.state)) state.work.push({ kind: 'restart', taskId: task.id });
@@ -72,7 +72,7 @@ export const globalReactor: Reactor<GlobalState, OrchestratorTimer, Orchestrator
     }
   },
 
-  ...orchestrating<GlobalState>({ hasWork: ({ work }) => work.length > 0, next, queueRestart }),
+  ...orchestratorHandlers<GlobalState>({ hasWork: ({ work }) => work.length > 0, next, queueRestart }),
 };
 
 function isGlobal(service: Service): boolean {

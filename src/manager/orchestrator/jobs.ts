@@ -18,7 +18,14 @@ import {
   writeStart,
 } from './delay.ts';
 import type { Operation } from './operation.ts';
-import { createPlanner, type Planner, requestTick, type TickJob, takeOver, tick } from './orchestrator.ts';
+import {
+  createPlanner,
+  initFromStore,
+  type Planner,
+  requestTick,
+  type TickJob,
+  tick,
+} from './orchestrator.ts';
 import { isUnusable, meetsConstraints } from './placement.ts';
 import { createQueues, handleNext, type Queues, queueService } from './queues.ts';
 import { restart } from './restart.ts';
@@ -30,7 +37,7 @@ export const jobsReactor: Reactor<JobsState, StartTimer, TickJob | StartJob> = {
   start(context) {
     const { store } = context;
     const state = { ...createPlanner('slots'), ...createQueues() };
-    takeOver(context, state, isJobService, (task) => {
+    initFromStore(context, state, isJobService, (task) => {
       const mode = store.get('service', task.serviceId)?.spec.mode;
       if (mode?.kind !== 'global-job' || task.desiredState > TaskState.Complete) return;
       if (isUnusable(store.get('node', task.nodeId))) state.operations.push(desire(task, TaskState.Shutdown));

@@ -4,7 +4,7 @@
 
 import type { TaskState } from '../../model/state.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { createTask, goalOf, type Place, raiseDesired } from './task.ts';
+import { createTask, type Place, raiseDesired, startedDesiredState } from './task.ts';
 
 export type Operation =
   | {
@@ -26,7 +26,7 @@ export function perform(tx: Transaction, operation: Operation, newId: () => stri
     case 'create': {
       const service = tx.get('service', operation.serviceId);
       if (service === undefined || service.jobStatus?.iteration !== operation.jobIteration) return;
-      createTask(tx, newId(), service, operation.place, goalOf(operation));
+      createTask(tx, newId(), service, operation.place, startedDesiredState(operation));
       return;
     }
     case 'desire':

@@ -20,23 +20,23 @@ import {
   writeStart,
 } from './delay.ts';
 import { countsRestarts, instanceOf, type RestartHistory, rebuildInstance } from './history.ts';
-import { laneJobWritten, writeLaneJob } from './lane.ts';
 import { type Operation, perform } from './operation.ts';
 import { createRestartSupervisor, type RestartSupervisor } from './restart.ts';
 import { groupTasks, statusTime } from './slot.ts';
-import { goalOf } from './task.ts';
+import { startedDesiredState } from './task.ts';
 import {
+  advanceUpdates,
   createUpdates,
   fireUpdateTimer,
   type LaneJob,
-  openGate,
+  resumeLane,
   type StatusJob,
-  settleUpdates,
   type Updates,
   type UpdateTimer,
   watchUpdates,
   writeStatusJob,
 } from './update.ts';
+import { laneJobWritten, writeLaneJob } from './update-worker.ts';
 
 /** Plain data, lost with the leadership. */
 export interface Planner {
@@ -72,7 +72,7 @@ export function createOrchestrator(instances: RestartHistory['instances']): Orch
  * @param owns whether a service belongs to this orchestrator
  * @param onTask called for each of its tasks in ascending ID order
  */
-export function takeOver(
+export function initFromStore(
   context: StartContext,
   { supervisor, operations }: Planner,
   owns: (service: Service) => boolean,
@@ -90,7 +90,7 @@ export function takeOver(
     const delay = task.spec.restart?.delay ?? defaultRestartDelay;
     const remaining = Math.min(delay, statusTime(task) + delay - context.now());
     if (remaining > 0) delayStart(context, supervisor.starts, task, remaining, undefined);
-    else operations.push({ kind: 'desire', taskId: task.id, desiredState: goalOf(task) });
+    else operations.push({ kind: 'desire', taskId: task.id, desiredState: startedDesiredState(task) });
   }
   for (const tasks of groupTasks(own, (task) => task.serviceId).values()) {
     for (const instance of groupTasks(tasks, (task) => instanceOf(supervisor.history, task)).values()) {
@@ -109,7 +109,7 @@ export function watch(
   watchUpdates(context, updates, event);
   if (event.kind === 'task' && event.action === 'remove') {
     cancelStart(context, supervisor.starts, event.id);
-    openGate(context, updates, event.before.serviceId, event.id);
+    resumeLane(context, updates, event.before.serviceId, event.id);
   }
 }
 
@@ -121,7 +121,7 @@ export function requestTick(context: ReactorContext<never, TickJob>, planner: Pl
 }
 
 /** Builds the reactor handlers that the replicated and global orchestrators share. */
-export function orchestrating<S extends Orchestrator>({
+export function orchestratorHandlers<S extends Orchestrator>({
   hasWork,
   next,
   queueRestart,
@@ -136,13 +136,13 @@ export function orchestrating<S extends Orchestrator>({
     commit(context, state) {
       // Restarts are queued before the updaters evaluate the same failures (R-O129).
       if (hasWork(state)) requestTick(context, state);
-      settleUpdates(context, state.updates);
+      advanceUpdates(context, state.updates);
     },
 
     timer(context, { supervisor, updates }, timer) {
       if (timer.kind === 'rest' || timer.kind === 'watch') fireUpdateTimer(context, updates, timer);
       else fireStartTimer(context, supervisor.starts, timer);
-      settleUpdates(context, updates);
+      advanceUpdates(context, updates);
     },
 
     write(context, state, job, tx) {
@@ -164,11 +164,11 @@ export function orchestrating<S extends Orchestrator>({
         if (hasWork(state)) requestTick(context, state);
         // A task that was parked again in the meantime has not started.
         const started = !supervisor.starts.parked.has(job.taskId);
-        if (started) openGate(context, updates, job.serviceId, job.taskId);
+        if (started) resumeLane(context, updates, job.serviceId, job.taskId);
       } else if (isLaneJob(job)) {
         laneJobWritten(context, updates, job);
       }
-      settleUpdates(context, updates);
+      advanceUpdates(context, updates);
     },
   };
 }

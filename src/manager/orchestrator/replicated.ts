@@ -10,13 +10,13 @@ import type { Reactor } from '../reactor.ts';
 import type { Operation } from './operation.ts';
 import {
   createOrchestrator,
+  initFromStore,
   type Orchestrator,
   type OrchestratorContext,
   type OrchestratorJob,
   type OrchestratorTimer,
-  orchestrating,
+  orchestratorHandlers,
   requestTick,
-  takeOver,
   watch,
 } from './orchestrator.ts';
 import { isUnusable } from './placement.ts';
@@ -30,7 +30,7 @@ export type ReplicatedState = Orchestrator & Queues;
 export const replicatedReactor: Reactor<ReplicatedState, OrchestratorTimer, OrchestratorJob> = {
   start(context) {
     const state = { ...createOrchestrator('slots'), ...createQueues() };
-    takeOver(context, state, isReplicated, (task) => queueRestart(context.store, state, task));
+    initFromStore(context, state, isReplicated, (task) => queueRestart(context.store, state, task));
     for (const service of context.store.list('service')) {
       if (isReplicated(service)) state.reconciles.add(service.id);
     }
@@ -58,7 +58,7 @@ export const replicatedReactor: Reactor<ReplicatedState, OrchestratorTimer, Orch
     }
   },
 
-  ...orchestrating<ReplicatedState>({
+  ...orchestratorHandlers<ReplicatedState>({
     hasWork: ({ deleted, restarts, reconciles }) => deleted.size + restarts.size + reconciles.size > 0,
     next,
     queueRestart,

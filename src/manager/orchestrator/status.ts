@@ -4,7 +4,7 @@
 
 import type { Service } from '../../model/objects.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { applyAutomaticRollback } from './evolution.ts';
+import { applyAutomaticRollback } from './spec-transitions.ts';
 
 export function writeUpdating(tx: Transaction, serviceId: string): void {
   const service = tx.get('service', serviceId);

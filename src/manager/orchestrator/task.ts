@@ -26,7 +26,7 @@ export function taskName(serviceName: string, place: Place, taskId: string): str
 }
 
 /** The desired state of a started task: complete for a job's task, running for all others (R-O59). */
-export function goalOf({ jobIteration }: Pick<Task, 'jobIteration'>): TaskState {
+export function startedDesiredState({ jobIteration }: Pick<Task, 'jobIteration'>): TaskState {
   return jobIteration === undefined ? TaskState.Running : TaskState.Complete;
 }
 

@@ -187,7 +187,12 @@ export function watchUpdates(context: UpdateContext, updates: Updates, event: St
 }
 
 /** Continues the lane that waited for a delayed start, which has happened or whose task is gone. */
-export function openGate(context: UpdateContext, updates: Updates, serviceId: string, taskId: string): void {
+export function resumeLane(
+  context: UpdateContext,
+  updates: Updates,
+  serviceId: string,
+  taskId: string,
+): void {
   const update = updates.active.get(serviceId);
   const index = update?.gates.get(taskId);
   if (update === undefined || index === undefined) return;
@@ -207,7 +212,7 @@ export function openGate(context: UpdateContext, updates: Updates, serviceId: st
 /**
  * Runs the next steps of every updater with pending work. Call it after all events have been recorded.
  */
-export function settleUpdates(context: UpdateContext, updates: Updates): void {
+export function advanceUpdates(context: UpdateContext, updates: Updates): void {
   for (const serviceId of updates.stirred) {
     const update = updates.active.get(serviceId);
     if (update !== undefined) advanceUpdate(context, updates, update);

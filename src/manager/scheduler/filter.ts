@@ -5,7 +5,7 @@ import { type Constraint, matches, usableConstraints } from '../../model/constra
 import type { NodeDescription, Task } from '../../model/objects.ts';
 import type { Platform, Resources } from '../../model/spec.ts';
 import type { Reader } from '../../store/reader.ts';
-import { enough } from './generic.ts';
+import { hasEnough } from './generic.ts';
 import { activeOf, hostPortsOf, type NodeInfo } from './nodes.ts';
 import { hasVolume, type VolumeDemand, type Volumes, volumeDemandOf } from './volumes.ts';
 
@@ -111,7 +111,7 @@ export function laterRejection(demand: Demand, info: NodeInfo): number {
  * Whether the node passes the static filters, which do not depend on the tasks on the node. Two demands with
  * the same `staticFilterKey` get the same results.
  */
-export function mayFit(demand: Demand, info: NodeInfo): boolean {
+export function passesStaticFilters(demand: Demand, info: NodeInfo): boolean {
   for (const filter of staticFilters) if (!accepts(filter, demand, info)) return false;
   return true;
 }
@@ -119,7 +119,7 @@ export function mayFit(demand: Demand, info: NodeInfo): boolean {
 /** The filters that look only at the node: ready, plugins, constraints, platform. */
 const staticFilters: readonly number[] = [0, 2, 3, 4];
 
-export function standingKey({ plugins, constraints, platforms }: Demand): string {
+export function staticFilterKey({ plugins, constraints, platforms }: Demand): string {
   // No key or value of a constraint contains a `=`, and no key contains a space, so the parts cannot be
   // confused.
   let key = plugins === undefined && platforms.length === 0 ? '' : JSON.stringify([plugins, platforms]);
@@ -197,7 +197,7 @@ function hasRoom(wanted: Resources, info: NodeInfo): boolean {
   return (
     wanted.nanoCpus <= info.nanoCpus &&
     wanted.memoryBytes <= info.memoryBytes &&
-    (wanted.generic.length === 0 || enough(info.generic, wanted.generic))
+    (wanted.generic.length === 0 || hasEnough(info.generic, wanted.generic))
   );
 }
 

@@ -5,7 +5,7 @@ import type { GenericResource } from '../../model/spec.ts';
 type ResourceList = readonly GenericResource[];
 
 /** True when each entry of `request`, taken alone, could be claimed from `available` (R-G5). */
-export function enough(available: ResourceList, request: ResourceList): boolean {
+export function hasEnough(available: ResourceList, request: ResourceList): boolean {
   return request.every((wanted) => 'value' in wanted && enoughOf(available, wanted.kind, wanted.value));
 }
 
@@ -50,7 +50,7 @@ export function deduct(available: ResourceList, held: ResourceList): ResourceLis
 }
 
 /** `available` with `held` returned, corrected by what the node reports (R-G7). */
-export function giveBack(available: ResourceList, held: ResourceList, reported: ResourceList): ResourceList {
+export function reclaim(available: ResourceList, held: ResourceList, reported: ResourceList): ResourceList {
   let more = available;
   for (const resource of held) more = add(more, resource);
   return sanitize(more, reported);

@@ -5,7 +5,7 @@ import { minute } from '../../model/duration.ts';
 import type { Node, Task } from '../../model/objects.ts';
 import type { GenericResource, Resources } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
-import { claim, deduct, giveBack } from './generic.ts';
+import { claim, deduct, reclaim } from './generic.ts';
 
 /** Failures older than this do not count; microseconds. */
 export const failureWindow = 5 * minute;
@@ -149,7 +149,7 @@ export function untrackTask(info: NodeInfo, taskId: string): boolean {
   info.nanoCpus += known.reservations.nanoCpus;
   info.memoryBytes += known.reservations.memoryBytes;
   if (known.held.length > 0) {
-    info.generic = giveBack(info.generic, known.held, info.node.description?.resources.generic ?? []);
+    info.generic = reclaim(info.generic, known.held, info.node.description?.resources.generic ?? []);
   }
   return true;
 }

@@ -8,11 +8,11 @@ import type { Transaction } from '../../store/transaction.ts';
 import type { Decision } from './decision.ts';
 import { demandOf, explain, firstRejection, newTally } from './filter.ts';
 import { failureKey, inOrder, trackTask, untrackTask } from './nodes.ts';
-import type { Contest } from './rank.ts';
+import type { Ranking } from './rank.ts';
 import { placeGroup, tallyOf } from './spread.ts';
-import { forget, remember, type SchedulerState } from './state.ts';
-import { enterTree, type Field, settleGroup, surveyNodes } from './tree.ts';
-import { chooseVolumes, releaseVolumes, wantVolumes } from './volumes.ts';
+import { forgetTask, rememberTask, type SchedulerState } from './state.ts';
+import { finishGroup, type NodeSurvey, prepareTree, surveyNodes } from './tree.ts';
+import { chooseVolumes, releaseVolumes, requestPublish } from './volumes.ts';
 
 /** Preassigned tasks are handled first, in a batch of their own (R-S6, R-S7). */
 export type SchedulerJob = { readonly kind: 'preassigned' } | { readonly kind: 'tick' };
@@ -39,7 +39,7 @@ export function commitDecision(state: SchedulerState, decision: Decision, tx: Tr
   const { task, nodeId, status, held, volumes } = decision;
   const stored = tx.get('task', task.id);
   if (stored === undefined) {
-    forget(state, task.id, nodeId);
+    forgetTask(state, task.id, nodeId);
     return;
   }
   const previous = stored.status;
@@ -49,7 +49,7 @@ export function commitDecision(state: SchedulerState, decision: Decision, tx: Tr
   // matter.
   const nodeIsFresh = previous.state < TaskState.Assigned || isFresh(state, nodeId, tx);
   const unchanged = nodeIsFresh && stored.meta.version === task.meta.version;
-  if (!unchanged || (volumes.length > 0 && !wantVolumes(tx, volumes, nodeId))) {
+  if (!unchanged || (volumes.length > 0 && !requestPublish(tx, volumes, nodeId))) {
     undoDecision(state, decision);
     return;
   }
@@ -82,7 +82,7 @@ function decidePreassigned(state: SchedulerState, store: Reader, now: number): D
       decisions.push(keepWaiting(task, err, now));
     } else if (rejection < 0 && 'attachments' in chosen) {
       const status = assigned('scheduler confirmed task can run on preassigned node', now);
-      remember(state, task.id, task.nodeId, TaskState.Assigned);
+      rememberTask(state, task.id, task.nodeId, TaskState.Assigned);
       // As in SwarmKit, the task does not count as a user of its volumes (R-S44).
       const { attachments: volumes } = chosen;
       decisions.push({ task, nodeId: task.nodeId, status, held: trackTask(info, task), volumes });
@@ -158,19 +158,19 @@ function tasksAt(
 
 function decideGroup(
   state: SchedulerState,
-  survey: Field,
+  survey: NodeSurvey,
   { first, tasks }: Group,
   store: Reader,
   status: TaskStatus,
   decisions: Decision[],
 ): void {
   const now = status.timestamp;
-  const ranking: Contest = { serviceId: first.serviceId, failureKey: failureKey(first), now };
+  const ranking: Ranking = { serviceId: first.serviceId, failureKey: failureKey(first), now };
   const demand = demandOf(first, store, state.volumes);
-  const tree = enterTree(survey, first.spec.placement.spread, demand, ranking);
+  const tree = prepareTree(survey, first.spec.placement.spread, demand, ranking);
   const placement = placeGroup(tree, demand, tasks, status);
   for (const decision of placement.placed) {
-    remember(state, decision.task.id, decision.nodeId, TaskState.Assigned);
+    rememberTask(state, decision.task.id, decision.nodeId, TaskState.Assigned);
     decisions.push(decision);
   }
   if (placement.placed.length < tasks.length) {
@@ -179,7 +179,7 @@ function decideGroup(
     for (const task of tasks.slice(placement.placed.length))
       decideLeftOver(state, task, err, store, now, decisions);
   }
-  settleGroup(survey, tree, ranking);
+  finishGroup(survey, tree, ranking);
 }
 
 /** Decides about a queued task for which no node was found (R-S23). */
@@ -217,7 +217,7 @@ function keepWaiting(task: Task, err: string, timestamp: number): Decision {
  * Undoes all decisions of a job. Those that were written before it failed are corrected by their events
  * (R-S29).
  */
-export function takeBackAll(state: SchedulerState, decisions: readonly Decision[]): void {
+export function undoDecisions(state: SchedulerState, decisions: readonly Decision[]): void {
   for (const decision of decisions) undoDecision(state, decision);
 }
 
@@ -225,7 +225,7 @@ function undoDecision(state: SchedulerState, { task, nodeId }: Decision): void {
   const info = state.nodes.get(nodeId);
   if (info !== undefined) untrackTask(info, task.id);
   releaseVolumes(state.volumes, task.id);
-  remember(state, task.id, task.nodeId, task.status.state);
+  rememberTask(state, task.id, task.nodeId, task.status.state);
   if (task.nodeId === '') state.queue.set(task.id, task);
   else state.preassigned.set(task.id, task);
 }

@@ -3,7 +3,7 @@
 import { activeOf, failuresThatDownRank, type NodeInfo, recentFailures } from './nodes.ts';
 
 /** What nodes are ranked for: one version of one service, at one time. */
-export interface Contest {
+export interface Ranking {
   readonly serviceId: string;
   readonly failureKey: string;
   readonly now: number;
@@ -13,7 +13,7 @@ export interface Contest {
  * A node with its sort keys for one ranking. The keys are copied, most significant first, because they are
  * compared far more often than they change, and because a heap needs keys that do not change.
  */
-export interface Contender {
+export interface RankedNode {
   readonly info: NodeInfo;
   /** Failures, with fewer than five counted as none. */
   failures: number;
@@ -35,12 +35,12 @@ export interface Contender {
 }
 
 /** All nodes with their ranks. `nodes` are in ascending order of ID. */
-export function rankNodes(nodes: Iterable<NodeInfo>, ranking: Contest): Contender[] {
+export function rankNodes(nodes: Iterable<NodeInfo>, ranking: Ranking): RankedNode[] {
   return Array.from(nodes, (info, order) => rankNode(info, order, ranking));
 }
 
 /** One node with its rank. */
-export function rankNode(info: NodeInfo, order: number, { serviceId, failureKey, now }: Contest): Contender {
+export function rankNode(info: NodeInfo, order: number, { serviceId, failureKey, now }: Ranking): RankedNode {
   return {
     info,
     failures: effectiveFailures(info, failureKey, now),
@@ -59,14 +59,14 @@ function effectiveFailures(info: NodeInfo, failureKey: string, now: number): num
 }
 
 /** True when `a` is strictly better than `b` (R-S14). Free resources do not matter. */
-export function isBetter(a: Contender, b: Contender): boolean {
+export function isBetter(a: RankedNode, b: RankedNode): boolean {
   if (a.failures !== b.failures) return a.failures < b.failures;
   if (a.serviceTasks !== b.serviceTasks) return a.serviceTasks < b.serviceTasks;
   return a.totalTasks < b.totalTasks;
 }
 
 /** Sorts the best first. No two nodes are equal. */
-export function compareNodes(a: Contender, b: Contender): number {
+export function compareNodes(a: RankedNode, b: RankedNode): number {
   return (
     a.failures - b.failures ||
     a.serviceTasks - b.serviceTasks ||
@@ -76,17 +76,17 @@ export function compareNodes(a: Contender, b: Contender): number {
 }
 
 /** A binary heap: no node is better than its parent. */
-export type Heap = Contender[];
+export type Heap = RankedNode[];
 
 /** Reorders an array into a heap, in place. */
 export function heapify(heap: Heap): void {
   for (let at = (heap.length >>> 1) - 1; at >= 0; at--) {
     const ranked = heap[at];
-    if (ranked !== undefined) sink(heap, at, ranked);
+    if (ranked !== undefined) siftDown(heap, at, ranked);
   }
 }
 
-export function push(heap: Heap, ranked: Contender): void {
+export function push(heap: Heap, ranked: RankedNode): void {
   let at = heap.length;
   heap.push(ranked);
   while (at > 0) {
@@ -100,15 +100,15 @@ export function push(heap: Heap, ranked: Contender): void {
 }
 
 /** Removes the best and returns it. */
-export function pop(heap: Heap): Contender | undefined {
+export function pop(heap: Heap): RankedNode | undefined {
   const best = heap[0];
   const last = heap.pop();
-  if (last !== undefined && heap.length > 0) sink(heap, 0, last);
+  if (last !== undefined && heap.length > 0) siftDown(heap, 0, last);
   return best;
 }
 
 /** Moves `contender` down from position `from` to its place. */
-export function sink(heap: Heap, from: number, ranked: Contender): void {
+export function siftDown(heap: Heap, from: number, ranked: RankedNode): void {
   let at = from;
   for (;;) {
     let below = 2 * at + 1;

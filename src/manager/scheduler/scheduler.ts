@@ -4,8 +4,8 @@
 import { millisecond, second } from '../../model/duration.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Reactor, ReactorContext } from '../reactor.ts';
-import { commitDecision, decide, type SchedulerJob, takeBackAll } from './pass.ts';
-import { loadState, type SchedulerState, takeEvent } from './state.ts';
+import { commitDecision, decide, type SchedulerJob, undoDecisions } from './pass.ts';
+import { handleEvent, loadState, type SchedulerState } from './state.ts';
 import { freeVolumes } from './volumes.ts';
 
 export type { SchedulerJob } from './pass.ts';
@@ -31,7 +31,7 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
   },
 
   change(context, state, event) {
-    if (state.pass === undefined) takeEvent(state, event, context.now());
+    if (state.pass === undefined) handleEvent(state, event, context.now());
     else state.inbox.push({ kind: 'event', event });
   },
 
@@ -65,7 +65,7 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
     if (outcome === 'lost') return;
     const { pass } = state;
     assert(pass?.decisions !== undefined, 'a written job has decisions');
-    if (outcome === 'dropped') takeBackAll(state, pass.decisions);
+    if (outcome === 'dropped') undoDecisions(state, pass.decisions);
     else if (pass.done < pass.decisions.length) return;
     startJobs(context, state, pass.jobs.slice(1));
     drainInbox(context, state);
@@ -95,7 +95,7 @@ function drainInbox(context: SchedulerContext, state: SchedulerState): void {
   let taken = 0;
   for (const item of waiting) {
     if (state.pass !== undefined) break;
-    if (item.kind === 'event') takeEvent(state, item.event, context.now());
+    if (item.kind === 'event') handleEvent(state, item.event, context.now());
     else handleCommit(context, state);
     taken++;
   }

@@ -6,12 +6,12 @@ import type { Task, TaskStatus } from '../../model/objects.ts';
 import type { Decision } from './decision.ts';
 import { type Demand, firstRejection, laterRejection, newTally, type Tally } from './filter.ts';
 import { activeOf, type NodeInfo, trackTask } from './nodes.ts';
-import { type Contender, type Contest, compareNodes, isBetter, rankNode } from './rank.ts';
-import { type Branch, type Field, leafOf, type Tree, takeNext } from './tree.ts';
+import { compareNodes, isBetter, type RankedNode, type Ranking, rankNode } from './rank.ts';
+import { type Branch, leafOf, type NodeSurvey, type Tree, takeNext } from './tree.ts';
 import { attachVolumes } from './volumes.ts';
 
 /** The placement of one group. */
-export interface Deal {
+export interface GroupPlacement {
   readonly tree: Tree;
   readonly demand: Demand;
   readonly tasks: readonly Task[];
@@ -28,8 +28,13 @@ export interface Deal {
 }
 
 /** Places as many tasks of a group as possible. */
-export function placeGroup(tree: Tree, demand: Demand, tasks: readonly Task[], status: TaskStatus): Deal {
-  const placement: Deal = {
+export function placeGroup(
+  tree: Tree,
+  demand: Demand,
+  tasks: readonly Task[],
+  status: TaskStatus,
+): GroupPlacement {
+  const placement: GroupPlacement = {
     tree,
     demand,
     tasks,
@@ -49,13 +54,13 @@ export function placeGroup(tree: Tree, demand: Demand, tasks: readonly Task[], s
  * there are tasks. Here these tests run only when the message is needed.
  */
 export function tallyOf(
-  { tree, demand, tasks, tally, passed }: Deal,
-  { nodes }: Field,
-  ranking: Contest,
+  { tree, demand, tasks, tally, passed }: GroupPlacement,
+  { nodes }: NodeSurvey,
+  ranking: Ranking,
 ): Tally {
   if (passed) return tally;
   const taken = new Map(tree.taken.map((ranked) => [ranked.order, ranked]));
-  const best = new Map<Branch, Contender[]>();
+  const best = new Map<Branch, RankedNode[]>();
   const before = newTally();
   for (const [order, info] of nodes.entries()) {
     const known = taken.get(order);
@@ -78,7 +83,7 @@ export function tallyOf(
   return before.map((nodesBefore, filter) => nodesBefore + (tally[filter] ?? 0));
 }
 
-function rankBeforePlacement(ranked: Contender): Contender {
+function rankBeforePlacement(ranked: RankedNode): RankedNode {
   const { serviceTasks, totalTasks, gained } = ranked;
   return { ...ranked, serviceTasks: serviceTasks - gained, totalTasks: totalTasks - gained };
 }
@@ -87,7 +92,7 @@ function rankBeforePlacement(ranked: Contender): Contender {
  * Places up to `want` tasks in a part of the tree.
  * @returns how many were placed; on inner levels that can be more than `want`
  */
-function spread(placement: Deal, branch: Branch, want: number): number {
+function spread(placement: GroupPlacement, branch: Branch, want: number): number {
   const { children } = branch;
   if (children.length === 0) return fill(placement, branch, want);
   const exhausted = new Set<Branch>();
@@ -119,11 +124,11 @@ function spread(placement: Deal, branch: Branch, want: number): number {
 }
 
 /** Places up to `want` tasks on the candidates of a leaf. */
-function fill(placement: Deal, leaf: Branch, want: number): number {
+function fill(placement: GroupPlacement, leaf: Branch, want: number): number {
   const { demand } = placement;
   if (leaf.used) reorder(placement, leaf);
   leaf.used = true;
-  const full = new Set<Contender>();
+  const full = new Set<RankedNode>();
   let placed = 0;
   let at = 0;
   for (;;) {
@@ -163,14 +168,14 @@ function fill(placement: Deal, leaf: Branch, want: number): number {
 }
 
 /** Sorts the nodes of a leaf that gets tasks again, best first, without those that no longer fit. */
-function reorder(placement: Deal, leaf: Branch): void {
+function reorder(placement: GroupPlacement, leaf: Branch): void {
   while (hasCandidate(placement, leaf, leaf.candidates.length));
   leaf.candidates = leaf.candidates.filter(({ info }) => passes(placement, info));
   leaf.candidates.sort(compareNodes);
 }
 
 /** Candidate `at`, wrapping around; undefined when there are none. */
-function candidate(placement: Deal, leaf: Branch, at: number): Contender | undefined {
+function candidate(placement: GroupPlacement, leaf: Branch, at: number): RankedNode | undefined {
   return leaf.candidates[hasCandidate(placement, leaf, at) ? at : at % leaf.candidates.length];
 }
 
@@ -178,11 +183,11 @@ function candidate(placement: Deal, leaf: Branch, at: number): Contender | undef
  * Whether the leaf has more than `at` candidates; fetches missing ones. At most as many count as the group
  * has tasks.
  */
-function hasCandidate({ tree, demand, tasks }: Deal, leaf: Branch, at: number): boolean {
+function hasCandidate({ tree, demand, tasks }: GroupPlacement, leaf: Branch, at: number): boolean {
   const { candidates } = leaf;
   if (at < candidates.length) return true;
   if (leaf.complete) return false;
-  if (candidates.length === 0) tree.asked.push(leaf);
+  if (candidates.length === 0) tree.usedLeaves.push(leaf);
   while (candidates.length <= at && candidates.length < tasks.length) {
     const ranked = takeNext(tree, leaf);
     if (ranked === undefined) break;
@@ -193,7 +198,7 @@ function hasCandidate({ tree, demand, tasks }: Deal, leaf: Branch, at: number): 
   return !leaf.complete;
 }
 
-function isFull(deal: Deal, contender: Contender | undefined, full: Set<Contender>): boolean {
+function isFull(deal: GroupPlacement, contender: RankedNode | undefined, full: Set<RankedNode>): boolean {
   if (contender === undefined || (full.size > 0 && full.has(contender))) return true;
   if (passes(deal, contender.info)) return false;
   full.add(contender);
@@ -201,7 +206,7 @@ function isFull(deal: Deal, contender: Contender | undefined, full: Set<Contende
 }
 
 /** Tests a candidate again, for the explanation too: a node that passes resets all counters (R-S24). */
-function passes(placement: Deal, info: NodeInfo): boolean {
+function passes(placement: GroupPlacement, info: NodeInfo): boolean {
   const rejection = laterRejection(placement.demand, info);
   if (rejection < 0) {
     if (placement.tallied) placement.tally.fill(0);

@@ -7,7 +7,7 @@ import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
 import { type Nodes, newInfo, putNode, recordFailure, trackTask, untrackTask } from './nodes.ts';
 import type { Pass } from './pass.ts';
-import { loadVolumes, releaseVolumes, takeVolume, type Volumes } from './volumes.ts';
+import { handleVolumeEvent, loadVolumes, releaseVolumes, type Volumes } from './volumes.ts';
 
 /**
  * What the scheduler last knew of a tracked task: the node where it counts the task, and the state it last
@@ -40,7 +40,7 @@ export interface SchedulerState {
    * SwarmKit's event loop.
    */
   pass: Pass | undefined;
-  inbox: Intake[];
+  inbox: InboxItem[];
 }
 
 export interface Debounce {
@@ -49,7 +49,7 @@ export interface Debounce {
 }
 
 /** An event or a commit that waits for the end of a pass. */
-export type Intake = { readonly kind: 'event'; readonly event: StoreEvent } | { readonly kind: 'commit' };
+export type InboxItem = { readonly kind: 'event'; readonly event: StoreEvent } | { readonly kind: 'commit' };
 
 /** Loads one consistent state of the store (R-S3). */
 export function loadState(store: Reader): SchedulerState {
@@ -84,7 +84,7 @@ export function loadRecords(
 }
 
 /** Applies one committed change. */
-export function takeEvent(state: SchedulerState, event: StoreEvent, now: number): void {
+export function handleEvent(state: SchedulerState, event: StoreEvent, now: number): void {
   switch (event.kind) {
     case 'task':
       if (event.action === 'create') handleTaskCreated(state, event.after);
@@ -96,7 +96,7 @@ export function takeEvent(state: SchedulerState, event: StoreEvent, now: number)
       else handleNodeChanged(state, event.after);
       return;
     case 'volume':
-      if (takeVolume(state.volumes, event)) state.tickWanted = true;
+      if (handleVolumeEvent(state.volumes, event)) state.tickWanted = true;
       return;
     default:
       return;
@@ -107,7 +107,7 @@ export function takeEvent(state: SchedulerState, event: StoreEvent, now: number)
  * Stops counting a task on its node. If it is in the queue, it stays there (R-S33).
  * @returns true when it was counted on a known node
  */
-export function forget(state: SchedulerState, taskId: string, nodeId: string): boolean {
+export function forgetTask(state: SchedulerState, taskId: string, nodeId: string): boolean {
   state.known.delete(taskId);
   state.preassigned.delete(taskId);
   releaseVolumes(state.volumes, taskId);
@@ -116,7 +116,12 @@ export function forget(state: SchedulerState, taskId: string, nodeId: string): b
 }
 
 /** Records the node on which a task is counted, and its state. */
-export function remember(state: SchedulerState, taskId: string, nodeId: string, taskState: TaskState): void {
+export function rememberTask(
+  state: SchedulerState,
+  taskId: string,
+  nodeId: string,
+  taskState: TaskState,
+): void {
   const known = state.known.get(taskId);
   if (known === undefined) {
     state.known.set(taskId, { nodeId, state: taskState });
@@ -141,7 +146,7 @@ function handleTaskUpdated(state: SchedulerState, task: Task, now: number): void
     if (failed && observed !== known.state && info !== undefined && !state.preassignedMarks.has(task.id)) {
       recordFailure(info, task, now);
     }
-    forget(state, task.id, known.nodeId);
+    forgetTask(state, task.id, known.nodeId);
     state.queue.delete(task.id);
     state.tickWanted = true;
     return;
@@ -149,12 +154,12 @@ function handleTaskUpdated(state: SchedulerState, task: Task, now: number): void
   // A task that is pending, with or without a node, replaces its old copy. One in a later state has only
   // advanced.
   const fresh = task.nodeId === '' || observed === TaskState.Pending;
-  if (fresh && known !== undefined) forget(state, task.id, known.nodeId);
+  if (fresh && known !== undefined) forgetTask(state, task.id, known.nodeId);
   addTask(state, task);
 }
 
 function handleTaskRemoved(state: SchedulerState, task: Task): void {
-  const counted = forget(state, task.id, task.nodeId);
+  const counted = forgetTask(state, task.id, task.nodeId);
   state.preassignedMarks.delete(task.id);
   if (counted) state.tickWanted = true;
 }
@@ -166,7 +171,7 @@ function handleNodeChanged(state: SchedulerState, node: Node): void {
 
 /** Adds a pending or later, non-terminal task to the queue, to the preassigned tasks or to its node. */
 function addTask(state: SchedulerState, task: Task): void {
-  remember(state, task.id, task.nodeId, task.status.state);
+  rememberTask(state, task.id, task.nodeId, task.status.state);
   if (task.nodeId === '') {
     state.queue.set(task.id, task);
     state.tickWanted = true;

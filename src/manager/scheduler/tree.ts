@@ -7,9 +7,9 @@ import { afterPrefix, engineLabelPrefix, nodeLabelPrefix } from '../../model/con
 import { lookupLabel, noLabels } from '../../model/labels.ts';
 import type { Node } from '../../model/objects.ts';
 import { assert } from '../../sim/assert.ts';
-import { type Demand, mayFit, standingKey } from './filter.ts';
+import { type Demand, passesStaticFilters, staticFilterKey } from './filter.ts';
 import type { NodeInfo } from './nodes.ts';
-import { type Contender, type Contest, type Heap, heapify, pop, push, rankNode, sink } from './rank.ts';
+import { type Heap, heapify, pop, push, type RankedNode, type Ranking, rankNode, siftDown } from './rank.ts';
 
 export interface Branch {
   readonly parent: Branch | undefined;
@@ -33,7 +33,7 @@ export interface Branch {
    * At a leaf: the nodes that fit, best first, as far as the group has needed them; at most as many as it has
    * tasks.
    */
-  candidates: Contender[];
+  candidates: RankedNode[];
   /** Whether no more candidates will come. */
   complete: boolean;
   /** Whether tasks of the group have been given to this leaf before. */
@@ -48,24 +48,24 @@ export interface Tree {
   readonly isBusy: boolean[];
   readonly busy: number[];
   /** Nodes that are withheld from the idle heaps during the current ranking. */
-  readonly away: Contender[];
+  readonly withheld: RankedNode[];
   /** The nodes that the group has taken out of the heaps, and the leaves it has used. */
-  readonly taken: Contender[];
-  readonly asked: Branch[];
+  readonly taken: RankedNode[];
+  readonly usedLeaves: Branch[];
 }
 
 /** A pass's indexes over all nodes. */
-export interface Field {
+export interface NodeSurvey {
   /** In ascending order of ID. */
   readonly nodes: readonly NodeInfo[];
   /** By service, the positions of the nodes with active tasks of it. */
-  readonly homes: ReadonlyMap<string, Set<number>>;
+  readonly nodesByService: ReadonlyMap<string, Set<number>>;
   /** By `failureKey`, the positions of the nodes where that service version has failed lately. */
   readonly failures: ReadonlyMap<string, readonly number[]>;
   /** By placement preferences and `staticFilterKey`. */
   readonly trees: Map<string, Tree>;
   /** The tree whose heaps and counts are currently set up for a ranking. */
-  entered: { readonly tree: Tree; readonly ranking: Contest } | undefined;
+  current: { readonly tree: Tree; readonly ranking: Ranking } | undefined;
 }
 
 interface Preference {
@@ -76,7 +76,7 @@ interface Preference {
 /**
  * Collects what a pass over tasks of `services` must know of the nodes, which are in ascending order of ID.
  */
-export function surveyNodes(nodes: readonly NodeInfo[], services: Iterable<string>): Field {
+export function surveyNodes(nodes: readonly NodeInfo[], services: Iterable<string>): NodeSurvey {
   const homes = new Map<string, Set<number>>();
   for (const serviceId of services) homes.set(serviceId, new Set());
   const failures = new Map<string, number[]>();
@@ -92,7 +92,7 @@ export function surveyNodes(nodes: readonly NodeInfo[], services: Iterable<strin
       else orders.push(order);
     }
   }
-  return { nodes, homes, failures, trees: new Map(), entered: undefined };
+  return { nodes, nodesByService: homes, failures, trees: new Map(), current: undefined };
 }
 
 /**
@@ -104,36 +104,41 @@ const maxCachedTrees = 16;
 /**
  * Returns the tree for placement preferences and a demand, with its heaps and counts set up for a ranking.
  */
-export function enterTree(field: Field, spread: readonly string[], demand: Demand, ranking: Contest): Tree {
-  const { entered } = field;
+export function prepareTree(
+  field: NodeSurvey,
+  spread: readonly string[],
+  demand: Demand,
+  ranking: Ranking,
+): Tree {
+  const { current } = field;
   // A descriptor can be any string, so its length comes first.
-  let key = standingKey(demand);
+  let key = staticFilterKey(demand);
   for (const descriptor of spread) key += `${descriptor.length}:${descriptor}`;
   let tree = field.trees.get(key);
   if (tree === undefined) {
     if (field.trees.size >= maxCachedTrees) field.trees.clear();
-    tree = growTree(field.nodes, spread.flatMap(parsePreference), demand);
+    tree = buildTree(field.nodes, spread.flatMap(parsePreference), demand);
     field.trees.set(key, tree);
   }
   // Heaps and counts are reused across groups of the same ranking, so single tasks need no preparation.
-  if (entered?.tree !== tree || entered.ranking.failureKey !== ranking.failureKey) {
-    if (entered !== undefined) endRanking(entered.tree);
+  if (current?.tree !== tree || current.ranking.failureKey !== ranking.failureKey) {
+    if (current !== undefined) endRanking(current.tree);
     beginRanking(field, tree, ranking);
-    field.entered = { tree, ranking };
+    field.current = { tree, ranking };
   }
   return tree;
 }
 
 /** The next best node of a leaf, whether it fits or not; undefined when the group has had all of them. */
-export function takeNext(tree: Tree, leaf: Branch): Contender | undefined {
+export function takeNext(tree: Tree, leaf: Branch): RankedNode | undefined {
   const ranked = takeIdle(tree, leaf) ?? pop(leaf.busy);
   if (ranked !== undefined) tree.taken.push(ranked);
   return ranked;
 }
 
 /** Ends the placement of a group: its changes go into counts and heaps. */
-export function settleGroup({ homes }: Field, tree: Tree, { serviceId }: Contest): void {
-  const serviceNodes = homes.get(serviceId);
+export function finishGroup({ nodesByService }: NodeSurvey, tree: Tree, { serviceId }: Ranking): void {
+  const serviceNodes = nodesByService.get(serviceId);
   assert(serviceNodes !== undefined, 'the services of a pass are known from its start');
   for (const ranked of tree.taken) {
     const { order } = ranked;
@@ -150,15 +155,15 @@ export function settleGroup({ homes }: Field, tree: Tree, { serviceId }: Contest
     if (tree.isBusy[order] === true) continue;
     tree.isBusy[order] = true;
     tree.busy.push(order);
-    tree.away.push(ranked);
+    tree.withheld.push(ranked);
   }
   tree.taken.length = 0;
-  for (const leaf of tree.asked) {
+  for (const leaf of tree.usedLeaves) {
     leaf.candidates = [];
     leaf.complete = false;
     leaf.used = false;
   }
-  tree.asked.length = 0;
+  tree.usedLeaves.length = 0;
 }
 
 export function leafOf(tree: Tree, order: number): Branch {
@@ -170,30 +175,30 @@ export function leafOf(tree: Tree, order: number): Branch {
 /**
  * The node at the top of an idle heap may be outdated. Its task count only grows, so it can only move down.
  */
-function takeIdle(tree: Tree, { idle }: Branch): Contender | undefined {
+function takeIdle(tree: Tree, { idle }: Branch): RankedNode | undefined {
   for (;;) {
     const best = idle[0];
     if (best === undefined) return undefined;
     const { active } = best.info;
     if (best.totalTasks !== active) {
       best.totalTasks = active;
-      sink(idle, 0, best);
+      siftDown(idle, 0, best);
       continue;
     }
     pop(idle);
     if (tree.isBusy[best.order] !== true) return best;
-    tree.away.push(best);
+    tree.withheld.push(best);
   }
 }
 
-function beginRanking({ nodes, homes, failures }: Field, tree: Tree, ranking: Contest): void {
-  for (const order of homes.get(ranking.serviceId) ?? []) addBusy(nodes, tree, order, ranking);
+function beginRanking({ nodes, nodesByService, failures }: NodeSurvey, tree: Tree, ranking: Ranking): void {
+  for (const order of nodesByService.get(ranking.serviceId) ?? []) addBusy(nodes, tree, order, ranking);
   for (const order of failures.get(ranking.failureKey) ?? []) {
     if (tree.isBusy[order] !== true) addBusy(nodes, tree, order, ranking);
   }
 }
 
-function addBusy(nodes: readonly NodeInfo[], tree: Tree, order: number, ranking: Contest): void {
+function addBusy(nodes: readonly NodeInfo[], tree: Tree, order: number, ranking: Ranking): void {
   const info = nodes[order];
   assert(info !== undefined, 'every position belongs to a node');
   const ranked = rankNode(info, order, ranking);
@@ -213,13 +218,13 @@ function endRanking(tree: Tree): void {
     for (let at: Branch | undefined = leaf; at !== undefined; at = at.parent) at.count = 0;
   }
   tree.busy.length = 0;
-  for (const ranked of tree.away) {
+  for (const ranked of tree.withheld) {
     ranked.failures = 0;
     ranked.serviceTasks = 0;
     ranked.totalTasks = ranked.info.active;
     push(leafOf(tree, ranked.order).idle, ranked);
   }
-  tree.away.length = 0;
+  tree.withheld.length = 0;
 }
 
 function count(leaf: Branch, delta: number): void {
@@ -227,7 +232,7 @@ function count(leaf: Branch, delta: number): void {
   for (let at: Branch | undefined = leaf; at !== undefined; at = at.parent) at.count += delta;
 }
 
-function growTree(nodes: readonly NodeInfo[], preferences: readonly Preference[], demand: Demand): Tree {
+function buildTree(nodes: readonly NodeInfo[], preferences: readonly Preference[], demand: Demand): Tree {
   const root = newBranch(undefined);
   const leaves: Branch[] = [];
   for (const [order, info] of nodes.entries()) {
@@ -235,7 +240,7 @@ function growTree(nodes: readonly NodeInfo[], preferences: readonly Preference[]
     for (const preference of preferences) at = childOf(at, labelValue(info.node, preference));
     leaves.push(at);
     // Nodes that can never fit would stay without tasks and so come first each time.
-    if (!mayFit(demand, info)) continue;
+    if (!passesStaticFilters(demand, info)) continue;
     at.idle.push({
       info,
       failures: 0,
@@ -252,9 +257,9 @@ function growTree(nodes: readonly NodeInfo[], preferences: readonly Preference[]
     leaves,
     isBusy: leaves.map(() => false),
     busy: [],
-    away: [],
+    withheld: [],
     taken: [],
-    asked: [],
+    usedLeaves: [],
   };
 }
 

@@ -23,7 +23,7 @@ export interface NodeVerdict {
  * Evaluates each node for `task`, best rank first, including the nodes that reject it. A task that is already
  * counted on a node counts against itself there.
  */
-export function judgeNodes(
+export function evaluateNodes(
   state: SchedulerState,
   task: Task,
   store: Reader,

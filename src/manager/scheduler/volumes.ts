@@ -46,7 +46,10 @@ export function loadVolumes(store: Reader): Volumes {
  * Applies an update of a volume; other events are ignored.
  * @returns whether a task may fit now that did not fit before
  */
-export function takeVolume(volumes: Volumes, event: StoreEvent & { readonly kind: 'volume' }): boolean {
+export function handleVolumeEvent(
+  volumes: Volumes,
+  event: StoreEvent & { readonly kind: 'volume' },
+): boolean {
   return event.action === 'update' && putVolume(volumes, event.after);
 }
 
@@ -149,7 +152,7 @@ export function releaseVolumes(volumes: Volumes, taskId: string): void {
  * Writes that volumes must be published to a node (R-S27). False, with nothing written, when one is gone or
  * not active.
  */
-export function wantVolumes(
+export function requestPublish(
   tx: Transaction,
   attachments: readonly VolumeAttachment[],
   nodeId: string,

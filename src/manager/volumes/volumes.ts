@@ -3,7 +3,7 @@
 // are no longer needed, and deletes those marked for removal. A failed operation is retried with backoff. Its
 // state is lost with the leadership; the next leader repeats operations, which is harmless.
 
-import { csiFails, csiPause, csiTime } from '../../model/csi.ts';
+import { csiBackoff, csiFails, csiTime } from '../../model/csi.ts';
 import type { Volume } from '../../model/objects.ts';
 import { unreachable } from '../../sim/assert.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -60,7 +60,7 @@ export const volumesReactor: Reactor<VolumesState, VolumesTimer, VolumesJob> = {
       proceed(context, state, timer.volumeId);
     } else if (csiFails(volume.spec, timer.step.operation)) {
       work.failures += 1;
-      context.later(csiPause(work.failures), { kind: 'retry', volumeId: timer.volumeId });
+      context.later(csiBackoff(work.failures), { kind: 'retry', volumeId: timer.volumeId });
     } else {
       work.failures = 0;
       context.request({ kind: 'finish', volumeId: timer.volumeId, step: timer.step });

@@ -122,7 +122,7 @@ export class Run {
     const { swarm } = this.session;
     const { world } = swarm;
     this.#told ??= base.kind === 'cluster' ? 0 : world.journal.length;
-    swarm.meet(machines);
+    swarm.registerMachines(machines);
     while (mayGoOn()) {
       const entry = entries[world.journal.length - this.#told];
       if (entry !== undefined) world.repeat(entry);

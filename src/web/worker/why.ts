@@ -3,19 +3,19 @@
 import { explainIn } from '../../lab/explain/explain.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
 import { RunRecord } from '../../lab/explain/record.ts';
-import type { PlayedRun } from '../../lab/explain/rerun.ts';
+import type { ReplayableRun } from '../../lab/explain/replay.ts';
 import { ScenarioFailure } from '../../lab/failure.ts';
 import { defectText } from './defect.ts';
 
 /** Explains something in a run as it is now. It fails with a `ScenarioFailure` when the run knows no such thing. */
-export type Why = (run: PlayedRun, subject: string) => Promise<Explanation>;
+export type Why = (run: ReplayableRun, subject: string) => Promise<Explanation>;
 
 /** A question for the other thread. */
 export interface Inquiry {
   readonly id: number;
   readonly subject: string;
   /** Its origin is sent once. */
-  readonly run: Omit<PlayedRun, 'origin'> & { readonly origin: PlayedRun['origin'] | 'as before' };
+  readonly run: Omit<ReplayableRun, 'origin'> & { readonly origin: ReplayableRun['origin'] | 'as before' };
 }
 
 export type Finding = { readonly id: number } & (
@@ -25,7 +25,7 @@ export type Finding = { readonly id: number } & (
 );
 
 /** In this thread. */
-export async function whyHere(run: PlayedRun, subject: string): Promise<Explanation> {
+export async function whyHere(run: ReplayableRun, subject: string): Promise<Explanation> {
   return explainIn(RunRecord.of(run), subject);
 }
 
@@ -38,7 +38,7 @@ export interface Thread {
 export function whyThere(start: (hear: (finding: Finding) => void) => Thread): Why {
   const waiting = new Map<number, (finding: Finding) => void>();
   let asked = 0;
-  let told: PlayedRun['origin'];
+  let told: ReplayableRun['origin'];
   let thread: Thread | undefined;
   const hear = (finding: Finding): void => {
     waiting.get(finding.id)?.(finding);
@@ -70,7 +70,7 @@ export function whyThere(start: (hear: (finding: Finding) => void) => Thread): W
 
 /** What the other thread does. */
 export class Explainer {
-  #origin: PlayedRun['origin'];
+  #origin: ReplayableRun['origin'];
   /** The run that was asked about last: the next question is mostly about the same moment. */
   #last: { readonly key: string; readonly record: RunRecord } | undefined;
 
@@ -84,7 +84,7 @@ export class Explainer {
     }
   }
 
-  #recordOf(run: PlayedRun): RunRecord {
+  #recordOf(run: ReplayableRun): RunRecord {
     const key = [run.seed, run.digest, run.handled, run.now].join();
     if (this.#last?.key !== key) {
       this.#last = undefined;

@@ -10,8 +10,8 @@ import { TaskState } from '../../../src/model/state.ts';
 import { assert } from '../../../src/sim/assert.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client, leaveSwarm } from '../client.ts';
-import { assembled, awaitLeader, createRunning, leaders, record, runningTasks } from '../scene.ts';
-import { crash, isolate, managerAt, nodeOf, restart, until } from './scene.ts';
+import { assembledSwarm, awaitLeader, createRunning, leaders, record, runningTasks } from '../helpers.ts';
+import { crash, isolate, managerAt, nodeOf, restart, until } from './helpers.ts';
 
 function tasks(swarm: Swarm): readonly Task[] {
   return swarm.state()?.list('task') ?? [];
@@ -37,7 +37,7 @@ function setAvailability(swarm: Swarm, hostname: string, availability: Availabil
 
 /** Managers run no tasks: all of them are on the workers. */
 function onWorkers(managers: number, workers: number): Swarm {
-  const swarm = assembled(managers, workers);
+  const swarm = assembledSwarm(managers, workers);
   for (let i = 1; i <= managers; i++) setAvailability(swarm, `manager${i}`, 'drain');
   return swarm;
 }
@@ -203,7 +203,7 @@ describe('an engine label', () => {
 
 describe('sessions', () => {
   it('E-89: of all live nodes are reopened with a new leader within a second', () => {
-    const swarm = assembled(3, 2);
+    const swarm = assembledSwarm(3, 2);
     isolate(swarm, 'worker2');
     crash(swarm, 'manager1');
     awaitLeader(swarm);

@@ -6,8 +6,8 @@ import { minute, second } from '../../../src/model/duration.ts';
 import type { Node } from '../../../src/model/objects.ts';
 import type { NodeRole } from '../../../src/model/state.ts';
 import { Client } from '../client.ts';
-import { assembled, leaders, refusal, timed } from '../scene.ts';
-import { crash, managerAt, members, nodeOf, restart, setRole, until } from './scene.ts';
+import { assembledSwarm, leaders, refusal, timed } from '../helpers.ts';
+import { crash, managerAt, members, nodeOf, restart, setRole, until } from './helpers.ts';
 
 const unsafe = "FailedPrecondition: can't remove member from the raft: this would result in a loss of quorum";
 const lost = 'Unknown: raft: failed to process the request: node lost leader status';
@@ -19,7 +19,7 @@ const demote = (swarm: Swarm, hostname: string) =>
 
 /** Sends a role change with an explicit version. */
 function setRoleAt(swarm: Swarm, { id, spec }: Node, version: number, role: NodeRole): void {
-  swarm.ask('manager1', { method: 'node.update', nodeId: id, version, spec: { ...spec, role } });
+  swarm.call('manager1', { method: 'node.update', nodeId: id, version, spec: { ...spec, role } });
 }
 
 const done = { reply: { method: 'control.done' } };
@@ -30,7 +30,10 @@ function demoteTogether(swarm: Swarm, ...hostnames: readonly string[]): number[]
   const nodes = hostnames.map((hostname) => client.node(hostname));
   const commands = nodes.map(({ id: nodeId, meta, spec }) => {
     const change = { version: meta.version, spec: { ...spec, role: 'worker' } } as const;
-    return swarm.type('manager1', { kind: 'node.call', call: { method: 'node.update', nodeId, ...change } });
+    return swarm.sendCommand('manager1', {
+      kind: 'node.call',
+      call: { method: 'node.update', nodeId, ...change },
+    });
   });
   swarm.advance(second);
   return commands;
@@ -38,14 +41,14 @@ function demoteTogether(swarm: Swarm, ...hostnames: readonly string[]): number[]
 
 describe('demoting a manager', () => {
   it('E-63: one of 3 is allowed when all are reachable', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     expect(demote(swarm, 'manager3')).toBeUndefined();
     until(swarm, 'manager3 is a worker', () => nodeOf(swarm, 'manager3')?.role === 'worker', 11 * second);
     expect(members(swarm, 'manager1')).toEqual(['manager1', 'manager2']);
   });
 
   it('E-63: of 3 with one dead only the dead one is allowed', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     crash(swarm, 'manager3');
     swarm.advance(notice);
     expect(demote(swarm, 'manager2')).toBe(unsafe);
@@ -55,7 +58,7 @@ describe('demoting a manager', () => {
   });
 
   it('E-64: one of 2 is allowed, and leaves one', () => {
-    const swarm = assembled(2, 0);
+    const swarm = assembledSwarm(2, 0);
     expect(demote(swarm, 'manager2')).toBeUndefined();
     until(swarm, 'manager2 is a worker', () => nodeOf(swarm, 'manager2')?.role === 'worker', 11 * second);
     expect(members(swarm, 'manager1')).toEqual(['manager1']);
@@ -63,7 +66,7 @@ describe('demoting a manager', () => {
   });
 
   it('R-R153: with autolock removes the lock, and promoting restores it', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     new Client(swarm, 'manager1').updateCluster((spec) => ({ ...spec, autoLock: true }));
     expect(demote(swarm, 'manager3')).toBeUndefined();
     until(swarm, 'manager3 stops', () => swarm.managerOf('manager3') === undefined, 60 * second);
@@ -88,7 +91,7 @@ describe('demoting a manager', () => {
   });
 
   it('E-65: with 2 of 4 dead, the check allows demoting a dead one, but nothing can be written', () => {
-    const swarm = assembled(4, 0);
+    const swarm = assembledSwarm(4, 0);
     crash(swarm, 'manager3', 'manager4');
     swarm.advance(notice);
     const taken = timed(swarm, () => expect(demote(swarm, 'manager4')).toBe(lost));
@@ -105,14 +108,14 @@ describe('demoting a manager', () => {
   });
 
   it('E-66: the only manager is rejected', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     expect(demote(swarm, 'manager1')).toBe(
       'FailedPrecondition: attempting to demote the last manager of the swarm',
     );
   });
 
   it('E-67: the quorum is checked before the version', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const node = new Client(swarm, 'manager1').node('manager2');
     const stale = node.meta.version - 1;
     expect(refusal(() => setRoleAt(swarm, node, stale, 'worker'))).toBe('Unknown: update out of sequence');
@@ -123,7 +126,7 @@ describe('demoting a manager', () => {
   });
 
   it('E-69: the leader transfers leadership and is then removed', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     expect(demote(swarm, 'manager1')).toBeUndefined();
     until(swarm, 'manager1 is no member', () => members(swarm, 'manager2').length === 2, 25 * second);
     expect(leaders(swarm)).toEqual([expect.stringMatching(/manager[23]/)]);
@@ -146,7 +149,7 @@ describe('demoting a manager', () => {
   });
 
   it('E-70: two of 3 in one burst are both allowed, and leave one', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const commands = demoteTogether(swarm, 'manager2', 'manager3');
     for (const command of commands) expect(swarm.answerTo(command)).toMatchObject(done);
     until(
@@ -160,7 +163,7 @@ describe('demoting a manager', () => {
   });
 
   it('R-R131, R-R132: a demotion that has become unsafe waits', () => {
-    const swarm = assembled(4, 0);
+    const swarm = assembledSwarm(4, 0);
     crash(swarm, 'manager4');
     swarm.advance(notice);
     // Both are allowed while n = 4 and R = 2; once the first is gone, n = 3 and R = 1.
@@ -175,7 +178,7 @@ describe('demoting a manager', () => {
 
 describe('promoting a node', () => {
   it('E-68: that is a manager already changes nothing', () => {
-    const swarm = assembled(2, 0);
+    const swarm = assembledSwarm(2, 0);
     const before = new Client(swarm, 'manager1').node('manager2');
     setRole(swarm, 'manager1', 'manager2', 'manager');
     swarm.advance(20 * second);
@@ -187,7 +190,7 @@ describe('promoting a node', () => {
   });
 
   it('R-R128, R-R129: two in a row get their role immediately, and become members soon', () => {
-    const swarm = assembled(1, 2);
+    const swarm = assembledSwarm(1, 2);
     setRole(swarm, 'manager1', 'worker1', 'manager');
     setRole(swarm, 'manager1', 'worker2', 'manager');
     const roles = () => ['worker1', 'worker2'].map((hostname) => nodeOf(swarm, hostname)?.role);
@@ -197,7 +200,7 @@ describe('promoting a node', () => {
   });
 
   it('R-R130: and demoting it before it is a member is rejected', () => {
-    const swarm = assembled(3, 1);
+    const swarm = assembledSwarm(3, 1);
     setRole(swarm, 'manager1', 'worker1', 'manager');
     swarm.advance(second / 5);
     expect(demote(swarm, 'worker1')).toBe("NotFound: can't find manager in raft memberlist");
@@ -206,7 +209,7 @@ describe('promoting a node', () => {
   });
 
   it('R-R128: a node that goes down while joining the Raft group continues afterwards', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     setRole(swarm, 'manager1', 'worker1', 'manager');
     until(
       swarm,

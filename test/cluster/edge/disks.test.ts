@@ -8,7 +8,7 @@ import { readStorage } from '../../../src/manager/storage.ts';
 import { millisecond, second } from '../../../src/model/duration.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client } from '../client.ts';
-import { assembled, awaitLeader, states } from '../scene.ts';
+import { assembledSwarm, awaitLeader, states } from '../helpers.ts';
 
 function managerOf(swarm: Swarm, host: string): ManagerState {
   const manager = swarm.managerOf(host);
@@ -27,7 +27,7 @@ function crash(swarm: Swarm, host: string, torn = false): void {
 
 describe('after a crash', () => {
   it('E-41: a commit index that was not synced is recovered, with the same entries', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     write(swarm, 'web');
     const { committed } = managerOf(swarm, 'manager1').raft.log;
     const follower = managerOf(swarm, 'manager3').raft.log;
@@ -46,7 +46,7 @@ describe('after a crash', () => {
   it.each(['one', 'two', 'three', 'four'])(
     'E-42: a received snapshot and its state are both on disk, or neither is (%s)',
     (seed) => {
-      const swarm = assembled(3, 0, seed);
+      const swarm = assembledSwarm(3, 0, seed);
       new Client(swarm, 'manager1').updateCluster((spec) => ({
         ...spec,
         snapshotInterval: 10,
@@ -73,9 +73,9 @@ describe('after a crash', () => {
   );
 
   it.each(['one', 'two', 'three', 'four'])('E-43: a torn last record is truncated (%s)', (seed) => {
-    const swarm = assembled(1, 0, seed);
+    const swarm = assembledSwarm(1, 0, seed);
     const spec = serviceSpec({ name: 'web', image: 'nginx', replicas: 0 });
-    swarm.type('manager1', { kind: 'node.call', call: { method: 'service.create', spec } });
+    swarm.sendCommand('manager1', { kind: 'node.call', call: { method: 'service.create', spec } });
     const manager = managerOf(swarm, 'manager1');
     expect(swarm.runUntil(() => (manager.round?.entries.length ?? 0) > 0, second)).toBe(true);
     const index = manager.round?.entries[0]?.index ?? 0;
@@ -95,6 +95,6 @@ describe('after a crash', () => {
     const start = (...log: ManagerRecord[]) =>
       readStorage((file) => (file === 'raft/log' ? log : [{ kind: 'raft.identity', member }]));
     expect(start(entry(1), entry(2))?.entries).toHaveLength(2);
-    expect(() => start(entry(1), entry(3))).toThrow('the log does not go on at index 3');
+    expect(() => start(entry(1), entry(3))).toThrow('the stored log is not contiguous at index 3');
   });
 });

@@ -3,14 +3,14 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
+import { lostLeadership } from '../../../src/manager/error-messages.ts';
 import { canRemove } from '../../../src/manager/membership/quorum.ts';
 import type { RaftMessage } from '../../../src/manager/peer.ts';
 import type { ManagerState } from '../../../src/manager/state.ts';
-import { lostLeadership } from '../../../src/manager/texts.ts';
 import { second } from '../../../src/model/duration.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client } from '../client.ts';
-import { assembled, awaitLeader, leaders, machines, record, refusal } from '../scene.ts';
+import { assembledSwarm, awaitLeader, leaders, machines, record, refusal } from '../helpers.ts';
 
 function managerOf(swarm: Swarm, host: string): ManagerState {
   const manager = swarm.managerOf(host);
@@ -31,7 +31,7 @@ function campaigns(swarm: Swarm): { readonly host: string; readonly at: number }
 
 describe('a vote request', () => {
   it('E-17: from an unreachable member is ignored, whatever its term', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     swarm.fault({ kind: 'cut', from: ['manager1', 'manager2'], to: ['manager3'] });
     swarm.fault({ kind: 'stop', host: 'manager1' });
     const { raft } = managerOf(swarm, 'manager2');
@@ -59,7 +59,7 @@ describe('a vote request', () => {
   });
 
   it('E-17: from a non-member is ignored, whatever its term', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     swarm.fault({ kind: 'stop', host: 'manager1' });
     const { raft } = managerOf(swarm, 'manager2');
     // Past the lease, before the first timeout.
@@ -87,7 +87,7 @@ describe('a vote request', () => {
 
 describe('a Raft message', () => {
   it('R-R41, R-R42: that proposes, or is for another Raft ID, is dropped', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const [leader, follower] = ['manager1', 'manager2'].map((host) => managerOf(swarm, host).raft);
     if (leader === undefined || follower === undefined) throw new Error('two managers run');
     const last = leader.log.entries.at(-1);
@@ -107,7 +107,7 @@ describe('a Raft message', () => {
 
 describe('restarted managers', () => {
   it('E-19: the only one leads without waiting for a timeout', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     swarm.fault({ kind: 'crash', host: 'manager1' });
     swarm.advance(second);
     swarm.fault({ kind: 'restart', host: 'manager1' });
@@ -117,7 +117,7 @@ describe('restarted managers', () => {
   it.each(['one', 'two', 'three', 'four', 'five'])(
     'E-20: three together wait for their timeouts (%s)',
     (seed) => {
-      const swarm = assembled(3, 0, seed);
+      const swarm = assembledSwarm(3, 0, seed);
       const hosts = swarm.machines.map(({ name }) => name);
       for (const host of hosts) swarm.fault({ kind: 'crash', host });
       swarm.advance(second);
@@ -154,7 +154,7 @@ describe('member changes', () => {
     for (const host of ['manager2', 'manager3']) swarm.join(host, 'manager1', token);
     swarm.advance(10 * second);
     swarm.fault({ kind: 'cut', from: ['manager4'], to: ['manager2'] });
-    swarm.type('manager4', { kind: 'node.join', manager: 'manager2', token, availability: 'active' });
+    swarm.sendCommand('manager4', { kind: 'node.join', manager: 'manager2', token, availability: 'active' });
     return swarm;
   }
 
@@ -164,7 +164,7 @@ describe('member changes', () => {
     const { id: nodeId, meta, spec } = new Client(swarm, 'manager1').node('manager3');
     const demoted = { ...spec, role: 'worker' } as const;
     const call = { method: 'node.update', nodeId, version: meta.version, spec: demoted } as const;
-    swarm.type('manager1', { kind: 'node.call', call });
+    swarm.sendCommand('manager1', { kind: 'node.call', call });
     const { raft } = leader;
     expect(swarm.runUntil(() => raft.pendingChangeIndex > raft.log.committed, second)).toBe(true);
     return leader;
@@ -239,7 +239,7 @@ describe('member changes', () => {
   }
 
   it('E-56: the last manager is never removed', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const client = new Client(swarm, 'manager1');
     expect(refusal(() => client.updateNode('manager1', (spec) => ({ ...spec, role: 'worker' })))).toBe(
       'FailedPrecondition: attempting to demote the last manager of the swarm',

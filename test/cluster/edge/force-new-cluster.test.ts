@@ -8,15 +8,24 @@ import { second } from '../../../src/model/duration.ts';
 import { lastIndex } from '../../../src/raft/index.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client, forceNewCluster } from '../client.ts';
-import { leaders, record, refusal } from '../scene.ts';
-import { crash, isolate, managerAt, members, nodeOf, restart, until, unwatched } from './scene.ts';
+import { leaders, record, refusal } from '../helpers.ts';
+import {
+  crash,
+  isolate,
+  managerAt,
+  members,
+  nodeOf,
+  restart,
+  swarmWithoutInvariants,
+  until,
+} from './helpers.ts';
 
 const createNetwork = (swarm: Swarm, at: string, name: string) =>
-  swarm.ask(at, { method: 'network.create', spec: networkSpec({ name }) });
+  swarm.call(at, { method: 'network.create', spec: networkSpec({ name }) });
 
 describe('force-new-cluster', () => {
   it('E-84: drops what is not committed, removes the others at the old term, and leads at once', () => {
-    const swarm = unwatched(3, 0);
+    const swarm = swarmWithoutInvariants(3, 0);
     const others = ['manager2', 'manager3'].map((host) => managerAt(swarm, host).self.raftId);
     crash(swarm, 'manager2', 'manager3');
     expect(refusal(() => createNetwork(swarm, 'manager1', 'lost'))).toBeDefined();
@@ -39,7 +48,7 @@ describe('force-new-cluster', () => {
   });
 
   it('R-R150: keeps services, nodes and tokens, and survives a restart', () => {
-    const swarm = unwatched(3, 2);
+    const swarm = swarmWithoutInvariants(3, 2);
     const client = new Client(swarm, 'manager1');
     client.createService(serviceSpec({ name: 'web', image: 'nginx', replicas: 4 }));
     swarm.advance(10 * second);
@@ -61,7 +70,7 @@ describe('force-new-cluster', () => {
   });
 
   it('R-R150: on a manager that has just joined and has an empty log, adds itself', () => {
-    const swarm = unwatched(1, 0);
+    const swarm = swarmWithoutInvariants(1, 0);
     const { joinTokens } = new Client(swarm, 'manager1').cluster();
     swarm.addMachine({ name: 'manager2', role: 'manager' });
     swarm.join('manager2', 'manager1', joinTokens.manager);
@@ -74,9 +83,9 @@ describe('force-new-cluster', () => {
   });
 
   it('R-R17: the old manager leaves no timer or disk write behind', () => {
-    const swarm = unwatched(1, 0);
+    const swarm = swarmWithoutInvariants(1, 0);
     swarm.advance(second / 2);
-    swarm.type('manager1', {
+    swarm.sendCommand('manager1', {
       kind: 'node.call',
       call: { method: 'network.create', spec: networkSpec({ name: 'lost' }) },
     });
@@ -91,7 +100,7 @@ describe('force-new-cluster', () => {
   });
 
   it('R-R113: requires a manager', () => {
-    const swarm = unwatched(1, 1);
+    const swarm = swarmWithoutInvariants(1, 1);
     swarm.addMachine({ name: 'other', role: 'worker' });
     expect(refusal(() => forceNewCluster(swarm, 'worker1'))).toMatch(
       /^Unavailable: This node is not a swarm manager\. Worker nodes/,
@@ -102,7 +111,7 @@ describe('force-new-cluster', () => {
   });
 
   it('R-R151, R-R134: surviving former managers stop as soon as they reach it, and join it 32 s later', () => {
-    const swarm = unwatched(3, 0);
+    const swarm = swarmWithoutInvariants(3, 0);
     const former = ['manager2', 'manager3'].map((host) => managerAt(swarm, host).self.raftId);
     isolate(swarm, 'manager1');
     until(

@@ -8,8 +8,8 @@ import type { Task } from '../../../src/model/objects.ts';
 import { taskStateName } from '../../../src/model/state.ts';
 import { type ServiceRequest, serviceSpec } from '../../model/specs.ts';
 import { Client, leaveSwarm } from '../client.ts';
-import { assembled } from '../scene.ts';
-import { crash, nodeOf, until } from './scene.ts';
+import { assembledSwarm } from '../helpers.ts';
+import { crash, nodeOf, until } from './helpers.ts';
 
 /** A job whose program ends with `code` after 10 s. */
 function start(swarm: Swarm, request: Partial<ServiceRequest>, code = 0): Client {
@@ -36,11 +36,11 @@ function touch(client: Client): void {
 
 describe('a replicated job', () => {
   it('O-E69: recreates a failed task that was not restarted when another one completes', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const client = start(swarm, { ...replicated(2, 2), restart: { condition: 'none' } });
     until(swarm, 'both tasks run', () => shown(client).join() === '0 running,0 running', minute);
     const victim = tasksOf(client).find(({ slot }) => slot === 0);
-    swarm.order('manager1', { kind: 'node.kill', taskId: victim?.id ?? '' });
+    swarm.postCommand('manager1', { kind: 'node.kill', taskId: victim?.id ?? '' });
     swarm.advance(2 * second);
     expect(shown(client)).toEqual(['0 failed', '0 running']);
     swarm.advance(10 * second);
@@ -51,7 +51,7 @@ describe('a replicated job', () => {
   });
 
   it('O-E70: is stuck when the attempts of its last task are used up', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const restart = { condition: 'on-failure', maxAttempts: 3 } as const;
     const client = start(swarm, { ...replicated(1, 1), restart }, 1);
     swarm.advance(10 * minute);
@@ -59,7 +59,7 @@ describe('a replicated job', () => {
   });
 
   it('O-E71: starts over after a label update, and keeps its finished tasks', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const client = start(swarm, replicated(3, 1));
     until(swarm, 'the second task runs', () => shown(client).join() === '0 complete,0 running', minute);
     touch(client);
@@ -68,7 +68,7 @@ describe('a replicated job', () => {
   });
 
   it('O-E74: leaves its task on a drained node and on one that is down, until that is removed', () => {
-    const swarm = assembled(1, 2);
+    const swarm = assembledSwarm(1, 2);
     const client = start(swarm, {
       ...replicated(1, 1),
       image: 'nginx',
@@ -92,7 +92,7 @@ describe('a global job', () => {
   const global: Partial<ServiceRequest> = { mode: { kind: 'global-job' } };
 
   it('O-E71: starts over after a label update, and drops its finished tasks', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     const client = start(swarm, global);
     swarm.advance(minute);
     expect(shown(client)).toEqual(['0 complete', '0 complete']);
@@ -102,7 +102,7 @@ describe('a global job', () => {
   });
 
   it('O-E72: that always fails is restarted forever, whatever its max attempts', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const client = start(swarm, { ...global, restart: { maxAttempts: 1 } }, 1);
     swarm.advance(10 * minute);
     // One every 15 s: 10 s of running, 5 s of delay, plus the start time.
@@ -110,7 +110,7 @@ describe('a global job', () => {
   });
 
   it('O-E73: that has finished runs on a new node only with its next update', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     const { worker } = new Client(swarm, 'manager1').cluster().joinTokens;
     leaveSwarm(swarm, 'worker1', false);
     swarm.advance(minute);

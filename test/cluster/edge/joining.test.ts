@@ -5,12 +5,12 @@ import type { Swarm } from '../../../src/cluster/swarm.ts';
 import { second } from '../../../src/model/duration.ts';
 import { lastIndex } from '../../../src/raft/index.ts';
 import { Client } from '../client.ts';
-import { assembled, leaders, machines, record, refusal, timed } from '../scene.ts';
-import { crash, cut, managerAt, members, nodeOf, restart, setRole, until } from './scene.ts';
+import { assembledSwarm, leaders, machines, record, refusal, timed } from '../helpers.ts';
+import { crash, cut, managerAt, members, nodeOf, restart, setRole, until } from './helpers.ts';
 
 /** A swarm with the given number of managers, plus a machine named `joiner`. */
 function withJoiner(managers: number): { readonly swarm: Swarm; readonly client: Client } {
-  const swarm = assembled(managers, 0);
+  const swarm = assembledSwarm(managers, 0);
   swarm.addMachine({ name: 'joiner', role: 'worker' });
   return { swarm, client: new Client(swarm, 'manager1') };
 }
@@ -63,20 +63,20 @@ describe('a token', () => {
 
 describe('a request to join the Raft group', () => {
   it('E-80: repeated with the same address gives the same Raft ID and writes nothing', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const { nodeId, host, addr, raftId } = managerAt(swarm, 'manager2').self;
     const before = endOfLog(swarm);
     const call = { method: 'raft.join', nodeId, host, addr } as const;
-    expect(swarm.ask('manager2', call)).toMatchObject({ kind: 'member', raftId });
+    expect(swarm.call('manager2', call)).toMatchObject({ kind: 'member', raftId });
     expect(endOfLog(swarm)).toBe(before);
   });
 
   it('E-80: with a new address gives the same Raft ID and writes one change', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const { nodeId, host, raftId } = managerAt(swarm, 'manager2').self;
     const before = endOfLog(swarm);
     const addr = '192.168.99.200:2377';
-    expect(swarm.ask('manager2', { method: 'raft.join', nodeId, host, addr })).toMatchObject({ raftId });
+    expect(swarm.call('manager2', { method: 'raft.join', nodeId, host, addr })).toMatchObject({ raftId });
     const { entries } = managerAt(swarm, 'manager1').raft.log;
     expect(entries.filter(({ index }) => index > before)).toMatchObject([
       { kind: 'configuration', change: { operations: [{ type: 'update', id: raftId }] } },
@@ -86,7 +86,7 @@ describe('a request to join the Raft group', () => {
   });
 
   it('E-80: of a manager that restarts with another address updates it on all members', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const { nodeId, raftId } = managerAt(swarm, 'manager2').self;
     crash(swarm, 'manager2');
     swarm.setAddress('manager2', '192.168.99.200');
@@ -107,7 +107,7 @@ describe('a request to join the Raft group', () => {
   });
 
   it('R-R121: of the only manager with another address goes to itself', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     crash(swarm, 'manager1');
     swarm.setAddress('manager1', '192.168.99.200');
     restart(swarm, 'manager1');
@@ -118,10 +118,10 @@ describe('a request to join the Raft group', () => {
   });
 
   it('R-R121: with an invalid address is rejected', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const { nodeId, host } = managerAt(swarm, 'manager1').self;
     for (const addr of ['nowhere', '192.168.99.300:2377', '192.168.99.1:70000']) {
-      expect(refusal(() => swarm.ask('manager1', { method: 'raft.join', nodeId, host, addr }))).toBe(
+      expect(refusal(() => swarm.call('manager1', { method: 'raft.join', nodeId, host, addr }))).toBe(
         `InvalidArgument: invalid address ${addr} in raft join request`,
       );
     }
@@ -150,7 +150,7 @@ describe('a request to join the Raft group', () => {
     const { swarm, client } = withJoiner(3);
     const token = client.cluster().joinTokens.manager;
     until(swarm, 'a quiet moment', () => managerAt(swarm, 'manager1').round === undefined, second);
-    const command = swarm.type('joiner', {
+    const command = swarm.sendCommand('joiner', {
       kind: 'node.join',
       manager: 'manager1',
       token,
@@ -183,7 +183,7 @@ describe('a request to join the Raft group', () => {
     swarm.init('manager1');
     const client = new Client(swarm, 'manager1');
     const token = client.cluster().joinTokens.manager;
-    swarm.type('manager2', { kind: 'node.join', manager: 'manager1', token, availability: 'active' });
+    swarm.sendCommand('manager2', { kind: 'node.join', manager: 'manager1', token, availability: 'active' });
     until(swarm, 'it is a member', () => members(swarm, 'manager1').length === 2, 5 * second);
     crash(swarm, 'manager2');
     expect(refusal(() => client.updateCluster((spec) => spec))).toBe(
@@ -206,7 +206,7 @@ describe('a request to join the Raft group', () => {
 
 describe('a manager that was removed', () => {
   it('E-83: learns of its removal from the replies when it returns with its old disk', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     crash(swarm, 'manager3');
     swarm.advance(4 * second);
     setRole(swarm, 'manager1', 'manager3', 'worker');

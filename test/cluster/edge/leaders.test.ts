@@ -6,8 +6,8 @@ import { networkSpec } from '../../../src/model/defaults.ts';
 import { second } from '../../../src/model/duration.ts';
 import { lastIndex } from '../../../src/raft/index.ts';
 import { Client } from '../client.ts';
-import { assembled, awaitLeader, refusal, timed } from '../scene.ts';
-import { crash, cut, isolate, managerAt, restart, until } from './scene.ts';
+import { assembledSwarm, awaitLeader, refusal, timed } from '../helpers.ts';
+import { crash, cut, isolate, managerAt, restart, until } from './helpers.ts';
 
 const lost = 'Unknown: raft: failed to process the request: node lost leader status';
 const deadline = 'DeadlineExceeded: context deadline exceeded';
@@ -16,7 +16,7 @@ const noLeader =
 
 /** A small write, with a name to find it by. */
 function write(swarm: Swarm, at: string, name: string): void {
-  swarm.ask(at, { method: 'network.create', spec: networkSpec({ name }) });
+  swarm.call(at, { method: 'network.create', spec: networkSpec({ name }) });
 }
 
 function isWritten(swarm: Swarm, name: string): boolean {
@@ -33,11 +33,11 @@ function isLeaderWithoutBarrier(swarm: Swarm, host: string): boolean {
  * elected.
  */
 function leaveEntryBehind(): Swarm {
-  const swarm = assembled(3, 0);
+  const swarm = assembledSwarm(3, 0);
   crash(swarm, 'manager3');
   cut(swarm, 'manager2', 'manager1');
   const before = lastIndex(managerAt(swarm, 'manager2').raft.log);
-  swarm.type('manager1', {
+  swarm.sendCommand('manager1', {
     kind: 'node.call',
     call: { method: 'network.create', spec: networkSpec({ name: 'late' }) },
   });
@@ -70,7 +70,7 @@ describe('a leader that has not applied its inherited entries', () => {
     const swarm = leaveEntryBehind();
     until(swarm, 'manager2 is elected', () => isLeaderWithoutBarrier(swarm, 'manager2'), 60 * second);
     const nodeId = managerAt(swarm, 'manager2').self.nodeId;
-    expect(refusal(() => swarm.ask('manager2', { method: 'swarm.renew', nodeId }))).toBe(
+    expect(refusal(() => swarm.call('manager2', { method: 'swarm.renew', nodeId }))).toBe(
       'Aborted: CA signer is stopped',
     );
   });
@@ -78,7 +78,7 @@ describe('a leader that has not applied its inherited entries', () => {
 
 describe('a leader that is cut off', () => {
   it('E-58: blocks a write until it steps down, and the others discard the write', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     isolate(swarm, 'manager1');
     const taken = timed(swarm, () => expect(refusal(() => write(swarm, 'manager1', 'lost'))).toBe(lost));
     expect(taken).toBeGreaterThanOrEqual(9 * second);
@@ -93,14 +93,14 @@ describe('a leader that is cut off', () => {
   });
 
   it('E-58: a write that waits longer than 20 s ends in the deadline error', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     isolate(swarm, 'manager1');
     const taken = timed(swarm, () => expect(refusal(() => write(swarm, 'manager2', 'lost'))).toBe(deadline));
     expect(taken).toBe(20 * second);
   });
 
   it('E-58: a failed write takes effect when no other leader was elected', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     crash(swarm, 'manager2', 'manager3');
     expect(refusal(() => write(swarm, 'manager1', 'late'))).toBe(lost);
     restart(swarm, 'manager2');
@@ -117,7 +117,7 @@ describe('a leader that is cut off', () => {
   });
 
   it('E-60: answers with stale data and no error', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     isolate(swarm, 'manager1');
     swarm.advance(8 * second);
     const taken = timed(swarm, () => expect(new Client(swarm, 'manager1').list('node')).toHaveLength(3));
@@ -135,7 +135,7 @@ describe('a manager without a leader', () => {
   const list = (swarm: Swarm) => refusal(() => new Client(swarm, 'manager2').list('node'));
 
   it('E-61: the survivor of two waits 20 s at first, and fails immediately from the 11th leaderless tick', () => {
-    const swarm = assembled(2, 0);
+    const swarm = assembledSwarm(2, 0);
     crash(swarm, 'manager1');
     expect(managerAt(swarm, 'manager2').leaderless).toBe(0);
     // First the dead leader is still considered the leader, then there is none: 20 s both times.
@@ -145,13 +145,13 @@ describe('a manager without a leader', () => {
   });
 
   it('E-62: exactly 10 ticks without a leader still wait, 11 fail', () => {
-    const swarm = assembled(2, 0);
+    const swarm = assembledSwarm(2, 0);
     crash(swarm, 'manager1');
     until(swarm, 'the 10th tick', () => managerAt(swarm, 'manager2').leaderless === 10, 40 * second);
     // Calls that are already waiting are not checked again.
     expect(timed(swarm, () => expect(list(swarm)).toBe(deadline))).toBe(20 * second);
 
-    const other = assembled(2, 0, 'other');
+    const other = assembledSwarm(2, 0, 'other');
     crash(other, 'manager1');
     until(other, 'the 11th tick', () => managerAt(other, 'manager2').leaderless === 11, 40 * second);
     expect(timed(other, () => expect(list(other)).toBe(noLeader))).toBe(0);

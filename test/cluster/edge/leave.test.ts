@@ -5,8 +5,8 @@ import type { Swarm } from '../../../src/cluster/swarm.ts';
 import { second } from '../../../src/model/duration.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client, leaveSwarm } from '../client.ts';
-import { assembled, awaitLeader, createRunning, leaders, machines, refusal, timed } from '../scene.ts';
-import { crash, members, nodeOf, restart, setRole, until, unwatched } from './scene.ts';
+import { assembledSwarm, awaitLeader, createRunning, leaders, machines, refusal, timed } from '../helpers.ts';
+import { crash, members, nodeOf, restart, setRole, swarmWithoutInvariants, until } from './helpers.ts';
 
 const opening =
   'Unavailable: You are attempting to leave the swarm on a node that is participating as a manager. ';
@@ -17,20 +17,20 @@ const leave = (swarm: Swarm, host: string) => refusal(() => leaveSwarm(swarm, ho
 
 describe('a manager that leaves without force', () => {
   it('E-71: of 3, all reachable, is refused without a reason', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     expect(leave(swarm, 'manager1')).toBe(opening + closing);
     expect(leave(swarm, 'manager3')).toBe(opening + closing);
   });
 
   it('E-71: of 2, both reachable, is warned about the remaining quorum', () => {
-    const swarm = assembled(2, 0);
+    const swarm = assembledSwarm(2, 0);
     expect(leave(swarm, 'manager2')).toBe(
       `${opening}Removing this node leaves 1 managers out of 2. Without a Raft quorum your swarm will be inaccessible. ${closing}`,
     );
   });
 
   it('E-71: of 4, one of them unreachable, is warned about the remaining quorum', () => {
-    const swarm = assembled(4, 0);
+    const swarm = assembledSwarm(4, 0);
     crash(swarm, 'manager4');
     swarm.advance(5 * second);
     expect(leave(swarm, 'manager2')).toBe(
@@ -39,21 +39,21 @@ describe('a manager that leaves without force', () => {
   });
 
   it('E-71: of 1 is warned that all state is erased', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     expect(leave(swarm, 'manager1')).toBe(
       `${opening}Removing the last manager erases all current state of the swarm. Use \`--force\` to ignore this message. `,
     );
   });
 
   it('R-R210: is rejected without counts when the managers cannot be listed in 5 s', () => {
-    const swarm = assembled(2, 0);
+    const swarm = assembledSwarm(2, 0);
     crash(swarm, 'manager1');
     const taken = timed(swarm, () => expect(leave(swarm, 'manager2')).toBe(opening + closing));
     expect(taken).toBe(5 * second);
   });
 
   it('R-R208, R-R210: is warned about consensus while its manager is not usable', () => {
-    const swarm = assembled(3, 1);
+    const swarm = assembledSwarm(3, 1);
     setRole(swarm, 'manager1', 'worker1', 'manager');
     until(swarm, 'it has the role', () => nodeOf(swarm, 'worker1')?.role === 'manager', second);
     until(swarm, 'it asks to join', () => swarm.memoryOf('worker1')?.joining !== undefined, second);
@@ -66,7 +66,7 @@ describe('a manager that leaves without force', () => {
   });
 
   it('R-R139: is refused while it is locked', () => {
-    const swarm = unwatched(1, 0);
+    const swarm = swarmWithoutInvariants(1, 0);
     createRunning(swarm, 'manager1', 'web', 2);
     new Client(swarm, 'manager1').updateCluster((spec) => ({ ...spec, autoLock: true }));
     swarm.advance(second);
@@ -87,13 +87,13 @@ describe('a manager that leaves without force', () => {
 
 describe('a node that has left', () => {
   it('R-R209: cannot leave again', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     leaveSwarm(swarm, 'worker1', false);
     expect(leave(swarm, 'worker1')).toBe('Unavailable: This node is not part of a swarm');
   });
 
   it('E-72: by force as manager still counts, so that no further failure is tolerated', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     leaveSwarm(swarm, 'manager3', true);
     swarm.advance(30 * second);
     expect(members(swarm, 'manager1')).toHaveLength(3);
@@ -121,7 +121,7 @@ describe('a node that has left', () => {
   });
 
   it('E-73: as worker is shown ready for up to 16.5 s, then down, and can be removed', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     leaveSwarm(swarm, 'worker1', false);
     const left = swarm.world.now;
     const client = new Client(swarm, 'manager1');
@@ -137,7 +137,7 @@ describe('a node that has left', () => {
   });
 
   it('R-R136: has no task left, and can rejoin immediately', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     createRunning(swarm, 'manager1', 'web', 4);
     const { worker } = new Client(swarm, 'manager1').cluster().joinTokens;
     expect(timed(swarm, () => leaveSwarm(swarm, 'worker1', false))).toBeLessThan(15 * second);
@@ -172,7 +172,7 @@ describe('a node that has left', () => {
   });
 
   it('R-R112: and creates its own swarm has normal timing', () => {
-    const swarm = unwatched(1, 0);
+    const swarm = swarmWithoutInvariants(1, 0);
     leaveSwarm(swarm, 'manager1', true);
     swarm.init('manager1');
     const ticks = () => swarm.managerOf('manager1')?.raft.electionElapsed;

@@ -9,8 +9,8 @@ import type { ServiceSpec } from '../../../src/model/spec.ts';
 import { type Availability, TaskState } from '../../../src/model/state.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client } from '../client.ts';
-import { assembled, runningTasks } from '../scene.ts';
-import { isolate, nodeOf } from './scene.ts';
+import { assembledSwarm, runningTasks } from '../helpers.ts';
+import { isolate, nodeOf } from './helpers.ts';
 
 function stateOf(swarm: Swarm, host: string): string | undefined {
   return nodeOf(swarm, host)?.status.state;
@@ -42,7 +42,7 @@ function onWorkers(swarm: Swarm, spec: Parameters<typeof serviceSpec>[0], count:
 
 describe('a node that is cut off', () => {
   it('R-R165: for a moment stays ready: only missed heartbeats count', () => {
-    const swarm = assembled(3, 1);
+    const swarm = assembledSwarm(3, 1);
     isolate(swarm, 'worker1');
     swarm.advance(8 * second);
     swarm.fault({ kind: 'heal' });
@@ -56,7 +56,7 @@ describe('a node that is cut off', () => {
   });
 
   it('R-R171: as a manager is unreachable immediately, and stays ready as long as any other node', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     isolate(swarm, 'manager3');
     swarm.advance(5 * second);
     const { nodes, managers } = new Client(swarm, 'manager1').nodes();
@@ -68,7 +68,7 @@ describe('a node that is cut off', () => {
   });
 
   it('R-R173: has its replicated tasks replaced after the restart delay, its global ones shut down', () => {
-    const swarm = assembled(1, 2);
+    const swarm = assembledSwarm(1, 2);
     onWorkers(swarm, { name: 'web', image: 'nginx', replicas: 2 }, 2);
     onWorkers(swarm, { name: 'agent', image: 'nginx', mode: { kind: 'global' } }, 4);
     const before = runningOn(swarm, 'worker1').map(({ id }) => id);
@@ -85,7 +85,7 @@ describe('a node that is cut off', () => {
   });
 
   it('R-R174: stops its replaced tasks when it returns; replicas stay where they are, global tasks return', () => {
-    const swarm = assembled(1, 2);
+    const swarm = assembledSwarm(1, 2);
     onWorkers(swarm, { name: 'web', image: 'nginx', replicas: 2 }, 2);
     onWorkers(swarm, { name: 'agent', image: 'nginx', mode: { kind: 'global' } }, 4);
     const before = runningOn(swarm, 'worker1');
@@ -106,7 +106,7 @@ describe('a node that is cut off', () => {
 
 describe('a node', () => {
   it('R-R191: paused keeps its tasks and gets none; drained loses them without delay', () => {
-    const swarm = assembled(1, 2);
+    const swarm = assembledSwarm(1, 2);
     onWorkers(swarm, { name: 'web', image: 'nginx', replicas: 2 }, 2);
     setAvailability(swarm, 'worker1', 'pause');
     new Client(swarm, 'manager1').updateService('web', (spec) => ({
@@ -124,7 +124,7 @@ describe('a node', () => {
   });
 
   it('R-R192: that is a manager runs tasks too; drained it still leads', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     new Client(swarm, 'manager1').createService(serviceSpec({ name: 'web', image: 'nginx', replicas: 1 }));
     swarm.advance(10 * second);
     expect(runningOn(swarm, 'manager1')).toHaveLength(1);
@@ -135,7 +135,7 @@ describe('a node', () => {
   });
 
   it('R-R194: whose labels change loses the tasks whose constraints no longer match', () => {
-    const swarm = assembled(1, 2);
+    const swarm = assembledSwarm(1, 2);
     const client = new Client(swarm, 'manager1');
     const label = (host: string, disk: string): void =>
       client.updateNode(host, (spec) => ({ ...spec, labels: makeLabels([['disk', disk]]) }));

@@ -3,11 +3,11 @@
 import { expect, it } from 'vitest';
 import { assembleSwarm } from '../../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../../src/cluster/swarm.ts';
-import { watchInvariants } from '../../../src/invariants/watch.ts';
+import { watchInvariants } from '../../../src/invariants/harness/watch.ts';
 import { second } from '../../../src/model/duration.ts';
 import { Client } from '../client.ts';
 import { ordinaryCluster } from '../shape.ts';
-import { isolate, managerAt } from './scene.ts';
+import { isolate, managerAt } from './helpers.ts';
 
 /** Cuts a manager off for a minute, reconnects it, and returns how much the term has risen. */
 function disturbance(preVote: boolean | undefined): number {

@@ -6,8 +6,8 @@ import { hour, minute, second } from '../../../src/model/duration.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client, forceNewCluster } from '../client.ts';
-import { assembled, awaitLeader, createRunning, leaders, refusal, runningTasks } from '../scene.ts';
-import { crash, managerAt, members, nodeOf, restart, setRole, unwatched } from './scene.ts';
+import { assembledSwarm, awaitLeader, createRunning, leaders, refusal, runningTasks } from '../helpers.ts';
+import { crash, managerAt, members, nodeOf, restart, setRole, swarmWithoutInvariants } from './helpers.ts';
 
 function containers(swarm: Swarm, host: string): string[] {
   return [...(swarm.memoryOf(host)?.agent?.containers.values() ?? [])].map(({ taskId }) => taskId);
@@ -22,7 +22,7 @@ function drain(swarm: Swarm, ...hosts: readonly string[]): void {
 
 describe('without a quorum', () => {
   it('R-R145: workers keep their tasks, and look for a manager forever', () => {
-    const swarm = assembled(3, 1);
+    const swarm = assembledSwarm(3, 1);
     drain(swarm, 'manager1', 'manager2', 'manager3');
     createRunning(swarm, 'manager1', 'web', 3);
     const before = containers(swarm, 'worker1');
@@ -37,13 +37,13 @@ describe('without a quorum', () => {
   });
 
   it('R-R146: the first election follows ordinary timeouts, and missed statuses are reported again', () => {
-    const swarm = assembled(3, 1);
+    const swarm = assembledSwarm(3, 1);
     drain(swarm, 'manager1', 'manager2', 'manager3');
     createRunning(swarm, 'manager1', 'web', 1);
     const [taskId = ''] = containers(swarm, 'worker1');
     crash(swarm, 'manager1', 'manager2');
     swarm.advance(minute);
-    swarm.order('worker1', { kind: 'node.kill', taskId });
+    swarm.postCommand('worker1', { kind: 'node.kill', taskId });
     swarm.advance(minute);
     expect(containers(swarm, 'worker1')).toEqual([taskId]);
     restart(swarm, 'manager1', 'manager2');
@@ -58,7 +58,7 @@ describe('without a quorum', () => {
   });
 
   it('R-R149: a manager whose disk was wiped loses its identity, and joins as a new node', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const old = nodeOf(swarm, 'manager3')?.id ?? '';
     crash(swarm, 'manager3');
     swarm.fault({ kind: 'wipe', host: 'manager3' });
@@ -79,7 +79,7 @@ describe('without a quorum', () => {
 
 describe('force-new-cluster', () => {
   it('R-R151: former managers stay in the list without a manager status, go down, and need no demotion', () => {
-    const swarm = unwatched(3, 0);
+    const swarm = swarmWithoutInvariants(3, 0);
     crash(swarm, 'manager2', 'manager3');
     swarm.advance(40 * second);
     forceNewCluster(swarm, 'manager1');
@@ -97,7 +97,7 @@ describe('force-new-cluster', () => {
   });
 
   it('R-R151: surviving former managers continue as a second swarm, until one contacts the new cluster', () => {
-    const swarm = unwatched(3, 0);
+    const swarm = swarmWithoutInvariants(3, 0);
     swarm.fault({ kind: 'partition', groups: [['manager1'], ['manager2', 'manager3']] });
     swarm.advance(40 * second);
     const formerIds = ['manager2', 'manager3'].map((host) => managerAt(swarm, host).self.raftId);

@@ -6,18 +6,18 @@ import { second } from '../../../src/model/duration.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client, forceNewCluster, leaveSwarm } from '../client.ts';
-import { assembled, awaitLeader, createRunning, record, refusal } from '../scene.ts';
-import { crash, isolate, members, nodeOf, restart, until, unwatched } from './scene.ts';
+import { assembledSwarm, awaitLeader, createRunning, record, refusal } from '../helpers.ts';
+import { crash, isolate, members, nodeOf, restart, swarmWithoutInvariants, until } from './helpers.ts';
 
 describe('removing a node', () => {
   it('R-R140: that is unknown is not found', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const call = { method: 'node.remove', nodeId: 'nobody', force: true } as const;
-    expect(refusal(() => swarm.ask('manager1', call))).toBe('NotFound: node nobody not found');
+    expect(refusal(() => swarm.call('manager1', call))).toBe('NotFound: node nobody not found');
   });
 
   it('E-74: that is alive, but has not registered with a new leader yet, needs no force', () => {
-    const swarm = assembled(3, 1);
+    const swarm = assembledSwarm(3, 1);
     isolate(swarm, 'worker1');
     crash(swarm, 'manager1');
     awaitLeader(swarm);
@@ -28,7 +28,7 @@ describe('removing a node', () => {
   });
 
   it('E-75: that is a member of the Raft group is refused, even by force', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const client = new Client(swarm, 'manager1');
     const { id } = client.node('manager2');
     for (const force of [false, true]) {
@@ -39,7 +39,7 @@ describe('removing a node', () => {
   });
 
   it('E-76: that was a manager before force-new-cluster needs no demotion', () => {
-    const swarm = unwatched(3, 0);
+    const swarm = swarmWithoutInvariants(3, 0);
     crash(swarm, 'manager2', 'manager3');
     swarm.advance(30 * second);
     forceNewCluster(swarm, 'manager1');
@@ -50,7 +50,7 @@ describe('removing a node', () => {
   });
 
   it('E-77: orphans its running tasks, and leaves completed ones', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     swarm.scriptImage('once', { run: { kind: 'exit', after: second, code: 0 } });
     const client = new Client(swarm, 'manager1');
     const placement = { constraints: ['node.hostname==worker1'] };
@@ -74,7 +74,7 @@ describe('removing a node', () => {
   });
 
   it('R-R141: by force while it is alive locks it out forever, and leaves its containers running', () => {
-    const swarm = assembled(3, 1);
+    const swarm = assembledSwarm(3, 1);
     createRunning(swarm, 'manager1', 'web', 4);
     const { id } = new Client(swarm, 'manager1').node('worker1');
     const running = swarm.memoryOf('worker1')?.agent?.containers.size ?? 0;
@@ -104,13 +104,16 @@ describe('removing a node', () => {
    * manager3 is a member without a node, and manager4 is dead: n = 3 and R = 1, so no member can be removed.
    */
   function memberWithoutNode(): Swarm {
-    const swarm = assembled(4, 0);
+    const swarm = assembledSwarm(4, 0);
     crash(swarm, 'manager4');
     swarm.advance(4 * second);
     const client = new Client(swarm, 'manager1');
     for (const { id: nodeId, meta, spec } of ['manager2', 'manager3'].map((name) => client.node(name))) {
       const change = { version: meta.version, spec: { ...spec, role: 'worker' } } as const;
-      swarm.type('manager1', { kind: 'node.call', call: { method: 'node.update', nodeId, ...change } });
+      swarm.sendCommand('manager1', {
+        kind: 'node.call',
+        call: { method: 'node.update', nodeId, ...change },
+      });
     }
     swarm.advance(second);
     client.removeNode('manager3', true);

@@ -10,7 +10,7 @@ import type { FileReference, PortConfig, ServiceSpec } from '../../../src/model/
 import { TaskState } from '../../../src/model/state.ts';
 import { portConfig, type ServiceRequest, serviceSpec } from '../../model/specs.ts';
 import { Client } from '../client.ts';
-import { assembled, refusal, runningTasks } from '../scene.ts';
+import { assembledSwarm, refusal, runningTasks } from '../helpers.ts';
 
 function request(name: string, rest: Partial<ServiceRequest> = {}): ServiceSpec {
   return serviceSpec({ name, image: 'nginx', replicas: 1, ...rest });
@@ -40,7 +40,7 @@ describe('a published port (R-A33, S-E79)', () => {
     client: Client;
     id: string;
   } {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const client = new Client(swarm, 'manager1');
     const id = client.createService(request('first', publish(...ports)));
     swarm.advance(second);
@@ -92,7 +92,7 @@ describe('a published port (R-A33, S-E79)', () => {
       { method: 'service.update', serviceId: id, version: meta.version, spec: changed },
       { method: 'service.create', spec: wanted },
     ] as const;
-    const [, creation = 0] = asked.map((call) => swarm.type('manager1', { kind: 'node.call', call }));
+    const [, creation = 0] = asked.map((call) => swarm.sendCommand('manager1', { kind: 'node.call', call }));
     swarm.advance(second);
     expect(swarm.answerTo(creation)).toMatchObject({
       reply: {
@@ -120,7 +120,7 @@ describe('a published port that is no longer fixed (R-A34, S-E84)', () => {
    * A service whose only fixed port has been made dynamic, after the resulting update has replaced its tasks.
    */
   function withFreedPort(publishMode: PortConfig['publishMode']): { swarm: Swarm; client: Client } {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const client = new Client(swarm, 'manager1');
     const endpoint = (publishedPort: number) => ({
       mode: 'vip' as const,
@@ -157,7 +157,7 @@ describe('a published port that is no longer fixed (R-A34, S-E84)', () => {
 
 describe('a rollback is refused', () => {
   it('after an automatic rollback, and for a service that was never updated (O-E105, R-O100)', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const client = new Client(swarm, 'manager1');
     swarm.scriptImage('bad', { run: { kind: 'exit', after: second, code: 1 } });
     const id = client.createService(request('web', { update: { failureAction: 'rollback' } }));
@@ -173,7 +173,7 @@ describe('a rollback is refused', () => {
 
 describe('an update is refused', () => {
   function withService(): { swarm: Swarm; client: Client } {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const client = new Client(swarm, 'manager1');
     client.createService(request('web'));
     swarm.advance(5 * second);
@@ -201,7 +201,7 @@ describe('an update is refused', () => {
     expect(written.updateStatus?.state).toBe('completed');
     const update = (name: string) =>
       refusal(() =>
-        swarm.ask('manager1', {
+        swarm.call('manager1', {
           method: 'service.update',
           serviceId: id,
           version: meta.version,
@@ -256,7 +256,7 @@ describe('an update is refused', () => {
     swarm.advance(20 * second);
     setSecrets([]);
     swarm.advance(20 * second);
-    swarm.ask('manager1', { method: 'secret.remove', secretId: recordId });
+    swarm.call('manager1', { method: 'secret.remove', secretId: recordId });
     expect(refusal(() => setSecrets([reference]))).toBe('InvalidArgument: secret not found: password');
     client.rollbackService('web');
     expect(updateState(client, 'web')).toBe('rollback_started');
@@ -268,7 +268,7 @@ describe('an update is refused', () => {
   });
 
   function created(swarm: Swarm, name: string): { readonly recordId: string } {
-    const result = swarm.ask('manager1', {
+    const result = swarm.call('manager1', {
       method: 'secret.create',
       spec: fileSpec({ name, data: 'dGV4dA==' }),
     });
@@ -279,7 +279,7 @@ describe('an update is refused', () => {
 
 describe('an update of a service that fills its node', () => {
   it('waits with stop-first until the old task has released its reservation (R-O81)', () => {
-    const swarm = assembled(1, 0);
+    const swarm = assembledSwarm(1, 0);
     const client = new Client(swarm, 'manager1');
     swarm.scriptImage('slow', { stop: { kind: 'exit', after: 8 * second, code: 0 } });
     client.createService(request('web', { image: 'slow', reservations: { nanoCpus: 3e9 } }));
@@ -295,7 +295,7 @@ describe('an update of a service that fills its node', () => {
   });
 
   it('waits forever with start-first for a host port that its old task holds (O-E67)', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     const client = new Client(swarm, 'manager1');
     const port = portConfig({ targetPort: 80, publishedPort: 80, publishMode: 'host' });
     client.createService(

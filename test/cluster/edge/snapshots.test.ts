@@ -3,10 +3,10 @@
 import { expect, it } from 'vitest';
 import { makeLabels } from '../../../src/model/labels.ts';
 import { Client } from '../client.ts';
-import { managerAt, unwatched } from './scene.ts';
+import { managerAt, swarmWithoutInvariants } from './helpers.ts';
 
 it('E-85: exactly the 10 000th entry triggers a snapshot, and 500 entries are retained', () => {
-  const swarm = unwatched(1, 0);
+  const swarm = swarmWithoutInvariants(1, 0);
   const client = new Client(swarm, 'manager1');
   const { log } = managerAt(swarm, 'manager1').raft;
   const write = () => {

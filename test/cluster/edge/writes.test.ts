@@ -7,14 +7,14 @@ import { second } from '../../../src/model/duration.ts';
 import { makeLabels } from '../../../src/model/labels.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client, leaveSwarm } from '../client.ts';
-import { assembled, createRunning, record, refusal } from '../scene.ts';
-import { crash, managerAt, nodeOf, restart, until, unwatched } from './scene.ts';
+import { assembledSwarm, createRunning, record, refusal } from '../helpers.ts';
+import { crash, managerAt, nodeOf, restart, swarmWithoutInvariants, until } from './helpers.ts';
 
 const outOfSequence = 'Unknown: update out of sequence';
 
 describe('versions', () => {
   it("E-106: a record's version is the commit index before its entry, and an update must carry it", () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const { log } = managerAt(swarm, 'manager1').raft;
     const committed = log.committed;
     const client = new Client(swarm, 'manager1');
@@ -26,7 +26,7 @@ describe('versions', () => {
     swarm.advance(5 * second);
     const { meta, spec } = client.service(id);
     const update = (labels: string) =>
-      swarm.ask('manager1', {
+      swarm.call('manager1', {
         method: 'service.update',
         serviceId: id,
         version: meta.version,
@@ -39,22 +39,22 @@ describe('versions', () => {
   });
 
   it('E-112: an update is unaffected by a change of another record that overtakes it', () => {
-    const swarm = assembled(3, 0);
+    const swarm = assembledSwarm(3, 0);
     const client = new Client(swarm, 'manager1');
     const id = client.createService(serviceSpec({ name: 'web', image: 'nginx', replicas: 0 }));
     swarm.advance(5 * second);
     const { meta, spec } = client.service(id);
-    const overtaking = swarm.type('manager1', {
+    const overtaking = swarm.sendCommand('manager1', {
       kind: 'node.call',
       call: { method: 'network.create', spec: networkSpec({ name: 'other' }) },
     });
     const update = { method: 'service.update', serviceId: id, version: meta.version } as const;
     const labels = (value: string) => makeLabels([['round', value]]);
-    const first = swarm.type('manager1', {
+    const first = swarm.sendCommand('manager1', {
       kind: 'node.call',
       call: { ...update, spec: { ...spec, labels: labels('first') } },
     });
-    const loser = swarm.type('manager1', {
+    const loser = swarm.sendCommand('manager1', {
       kind: 'node.call',
       call: { ...update, spec: { ...spec, labels: labels('second') } },
     });
@@ -70,7 +70,7 @@ describe('versions', () => {
 
 describe('names', () => {
   it('E-111: of services are case-insensitive', () => {
-    const client = new Client(assembled(1, 0), 'manager1');
+    const client = new Client(assembledSwarm(1, 0), 'manager1');
     client.createService(serviceSpec({ name: 'web', image: 'nginx' }));
     expect(refusal(() => client.createService(serviceSpec({ name: 'Web', image: 'nginx' })))).toBe(
       'AlreadyExists: name conflicts with an existing object: service Web already exists',
@@ -78,7 +78,7 @@ describe('names', () => {
   });
 
   it('E-111: of nodes need not differ; such a name is ambiguous', () => {
-    const swarm = assembled(1, 1);
+    const swarm = assembledSwarm(1, 1);
     const client = new Client(swarm, 'manager1');
     const { worker } = client.cluster().joinTokens;
     leaveSwarm(swarm, 'worker1', false);
@@ -94,9 +94,9 @@ describe('names', () => {
 describe('sizes', () => {
   it('E-110: 1 572 864 bytes are accepted, and one more is rejected without effect', () => {
     const limit = 1_572_864;
-    const swarm = unwatched(1, 0);
+    const swarm = swarmWithoutInvariants(1, 0);
     const create = (name: string, length: number) =>
-      swarm.ask('manager1', {
+      swarm.call('manager1', {
         method: 'config.create',
         spec: fileSpec({ name, data: 'dGV4dA==', labels: makeLabels([['story', 'x'.repeat(length)]]) }),
       });
@@ -124,7 +124,7 @@ describe('sizes', () => {
 });
 
 it('E-109: a write is one entry, however many records it changes', () => {
-  const swarm = unwatched(1, 1);
+  const swarm = swarmWithoutInvariants(1, 1);
   const client = new Client(swarm, 'manager1');
   client.updateNode('manager1', (spec) => ({ ...spec, availability: 'drain' }));
   createRunning(swarm, 'manager1', 'web', 250);
@@ -139,7 +139,7 @@ it('E-109: a write is one entry, however many records it changes', () => {
 
 describe('a leader component', () => {
   it('R-R8: whose write is too large writes nothing, and the leader continues', () => {
-    const swarm = unwatched(1, 0);
+    const swarm = swarmWithoutInvariants(1, 0);
     const client = new Client(swarm, 'manager1');
     // It fits as a service, but not as a task of it, which carries the labels as well.
     const labels = makeLabels([['story', 'x'.repeat(1_572_864 - 150)]]);
@@ -147,7 +147,7 @@ describe('a leader component', () => {
     swarm.advance(30 * second);
     expect(swarm.leader()).toBe('manager1');
     expect(client.list('task')).toEqual([]);
-    swarm.ask('manager1', { method: 'network.create', spec: networkSpec({ name: 'other' }) });
+    swarm.call('manager1', { method: 'network.create', spec: networkSpec({ name: 'other' }) });
     expect(swarm.state()?.findByName('network', 'other')).toBeDefined();
   });
 });
@@ -155,11 +155,11 @@ describe('a leader component', () => {
 describe('during a leadership transfer', () => {
   /** manager1 is demoted and its transfer target dies, so for 10 ticks no proposal is accepted (R-R34). */
   function handingOver(): Swarm {
-    const swarm = assembled(5, 1);
+    const swarm = assembledSwarm(5, 1);
     swarm.advance(second);
     const { id: nodeId, meta, spec } = new Client(swarm, 'manager1').node('manager1');
     const change = { version: meta.version, spec: { ...spec, role: 'worker' } } as const;
-    swarm.type('manager1', { kind: 'node.call', call: { method: 'node.update', nodeId, ...change } });
+    swarm.sendCommand('manager1', { kind: 'node.call', call: { method: 'node.update', nodeId, ...change } });
     const { raft, members } = managerAt(swarm, 'manager1');
     until(swarm, 'it hands over', () => raft.transferTarget !== 0, second);
     crash(swarm, members.get(raft.transferTarget)?.host ?? '');
@@ -169,7 +169,7 @@ describe('during a leadership transfer', () => {
   it('R-R34: writes are dropped, and accepted again afterwards', () => {
     const swarm = handingOver();
     const create = (name: string) =>
-      swarm.ask('manager1', { method: 'network.create', spec: networkSpec({ name }) });
+      swarm.call('manager1', { method: 'network.create', spec: networkSpec({ name }) });
     expect(refusal(() => create('dropped'))).toBe('Unknown: raft proposal dropped');
     swarm.advance(60 * second);
     expect(swarm.state()?.findByName('network', 'dropped')).toBeUndefined();

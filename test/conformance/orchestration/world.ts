@@ -15,9 +15,9 @@ import { makeLabels } from '../../../src/model/labels.ts';
 import type { Node, Service, Task } from '../../../src/model/objects.ts';
 import { assert } from '../../../src/sim/assert.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
-import { type Fresh, makeCluster, makeNode } from '../../manager/fixtures.ts';
-import { createSwarm, type Fate, type Swarm } from '../../manager/orchestrator/swarm.ts';
-import { createStage, type Stage } from '../../manager/stage.ts';
+import { makeCluster, makeNode, type NewRecord } from '../../manager/fixtures.ts';
+import { createReactorHarness, type ReactorHarness } from '../../manager/harness.ts';
+import { type ContainerOutcome, createSwarm, type Swarm } from '../../manager/orchestrator/swarm.ts';
 import type { Action, Input, RecordedNode, RecordedSpec, Rule } from './schema.ts';
 import { mergeSpec, specOf } from './spec.ts';
 
@@ -25,7 +25,7 @@ const gibibyte = 1024 ** 3;
 
 /** What the script has done to a store, for facts to be drawn from. */
 export interface World {
-  readonly stage: Stage;
+  readonly stage: ReactorHarness;
   readonly swarm: Swarm;
   /** The services by the name the script has for them: it may create one of that name again. */
   readonly services: Map<string, string>;
@@ -43,7 +43,7 @@ export function createWorld(input: Input): World {
       input.place.get(name === 's' ? `${slot}` : `${name}/${slot}`),
     fate: fateBy(input.rules),
   });
-  const stage = createStage(
+  const stage = createReactorHarness(
     {
       enforcer: enforcerReactor,
       reaper: reaperReactor,
@@ -60,12 +60,14 @@ export function createWorld(input: Input): World {
   return { stage, swarm, services: new Map(), versions: new Map(), apiErrors: [] };
 }
 
-function nodeRecord({ id, labels, mem = 8 * gibibyte }: RecordedNode): Fresh<'node'> {
+function nodeRecord({ id, labels, mem = 8 * gibibyte }: RecordedNode): NewRecord<'node'> {
   return makeNode({ id, labels: makeLabels([...labels]), resources: { memoryBytes: mem } });
 }
 
 /** What becomes of a container: the first rule that fits decides. */
-function fateBy(rules: readonly Rule[]): (task: Task, at: Fate['at']) => Fate | undefined {
+function fateBy(
+  rules: readonly Rule[],
+): (task: Task, at: ContainerOutcome['at']) => ContainerOutcome | undefined {
   const arrived = new Map<string, number>();
   const used = new Map<Rule, number>();
   return ({ spec, nodeId, slot }, at) => {

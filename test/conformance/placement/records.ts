@@ -3,14 +3,14 @@
 import { makeLabels } from '../../../src/model/labels.ts';
 import type { Meta, Service } from '../../../src/model/objects.ts';
 import type { GenericResource } from '../../../src/model/spec.ts';
-import { type Fresh, makeService } from '../../manager/fixtures.ts';
+import { makeService, type NewRecord } from '../../manager/fixtures.ts';
 import { portConfig, serviceSpec } from '../../model/specs.ts';
 import type { RecordedNode, RecordedService } from './schema.ts';
 
 /** The store's part of a record that never was in a store. */
 export const unstored: Meta = { version: 0, createdAt: 0, updatedAt: 0 };
 
-export function nodeRecord(node: RecordedNode): Fresh<'node'> {
+export function nodeRecord(node: RecordedNode): NewRecord<'node'> {
   const { id, role, addr, avail, state } = node;
   return {
     id,
@@ -41,7 +41,7 @@ function offered({ generic, named }: RecordedNode): GenericResource[] {
   ];
 }
 
-export function serviceRecord(service: RecordedService): Fresh<'service'> {
+export function serviceRecord(service: RecordedService): NewRecord<'service'> {
   const { id, volumeDriver, logDriver } = service;
   const ports = service.hostPorts.map((text) => {
     const [protocol, port] = halves(text);
@@ -83,7 +83,7 @@ export function serviceRecord(service: RecordedService): Fresh<'service'> {
 }
 
 /** What the allocator makes of the ports of a task. */
-export function endpointOf({ spec }: Pick<Service, 'spec'>): Pick<Fresh<'task'>, 'endpoint'> {
+export function endpointOf({ spec }: Pick<Service, 'spec'>): Pick<NewRecord<'task'>, 'endpoint'> {
   if (spec.endpoint === undefined) return {};
   return { endpoint: { spec: spec.endpoint, ports: spec.endpoint.ports, virtualIps: [] } };
 }

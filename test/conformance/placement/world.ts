@@ -9,14 +9,14 @@ import {
   schedulerReactor,
 } from '../../../src/manager/scheduler/scheduler.ts';
 import type { SchedulerState } from '../../../src/manager/scheduler/state.ts';
-import { judgeNodes, type NodeVerdict } from '../../../src/manager/scheduler/verdict.ts';
+import { evaluateNodes, type NodeVerdict } from '../../../src/manager/scheduler/verdict.ts';
 import { second } from '../../../src/model/duration.ts';
 import type { Task } from '../../../src/model/objects.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { assert } from '../../../src/sim/assert.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
-import { type Fresh, makeTask } from '../../manager/fixtures.ts';
-import { createStage, type Stage } from '../../manager/stage.ts';
+import { makeTask, type NewRecord } from '../../manager/fixtures.ts';
+import { createReactorHarness, type ReactorHarness } from '../../manager/harness.ts';
 import { endpointOf, nodeRecord, serviceRecord, unstored } from './records.ts';
 import type { PlacementCase, Step } from './schema.ts';
 
@@ -24,7 +24,7 @@ import type { PlacementCase, Step } from './schema.ts';
 const rest = 5 * second;
 
 export interface World {
-  readonly stage: Stage;
+  readonly stage: ReactorHarness;
   /** What the scheduler says of each node for a task of this service. Before anything is placed. */
   judge(serviceId: string): readonly NodeVerdict[];
   /** The pending tasks appear, and the scheduler runs until nothing changes. */
@@ -42,9 +42,14 @@ export function createWorld({ input }: PlacementCase): World {
   const services = new Map(input.services.map((service) => [service.id, serviceRecord(service)]));
   const beforehand = new Set<string>();
   const scheduler = observed();
-  const stage = createStage({ scheduler: scheduler.reactor });
+  const stage = createReactorHarness({ scheduler: scheduler.reactor });
 
-  function task(serviceId: string, nodeId: string, state: TaskState, desiredState: TaskState): Fresh<'task'> {
+  function task(
+    serviceId: string,
+    nodeId: string,
+    state: TaskState,
+    desiredState: TaskState,
+  ): NewRecord<'task'> {
     const service = services.get(serviceId);
     assert(service !== undefined, `there is a service ${serviceId}`);
     const slot = service.spec.mode.kind === 'global' ? 0 : 1;
@@ -59,7 +64,7 @@ export function createWorld({ input }: PlacementCase): World {
     });
   }
 
-  function existing(tx: Transaction, record: Fresh<'task'>): void {
+  function existing(tx: Transaction, record: NewRecord<'task'>): void {
     beforehand.add(record.id);
     tx.create('task', record);
   }
@@ -164,7 +169,7 @@ export function createWorld({ input }: PlacementCase): World {
         ...task(serviceId, '', TaskState.Pending, TaskState.Running),
         meta: unstored,
       };
-      return judgeNodes(scheduler.state(), probe, stage.store, stage.now());
+      return evaluateNodes(scheduler.state(), probe, stage.store, stage.now());
     },
     place() {
       stage.write((tx) => {

@@ -3,7 +3,7 @@
 import { ConnectionLost, type Endpoint } from '../../../src/engine/http.ts';
 import { runProcess } from '../run-process.ts';
 
-export interface Surroundings {
+export interface RunOptions {
   /** File contents by name, relative to the working directory; `-` is stdin. */
   readonly files: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>> | undefined;
@@ -13,7 +13,7 @@ export interface Surroundings {
   readonly interruptedAt?: number;
 }
 
-export interface Printed {
+export interface RunResult {
   readonly out: string;
   readonly err: string;
   readonly code: number;
@@ -27,8 +27,8 @@ const unreachableEngine: Endpoint = {
 
 export function runDocker(
   args: readonly string[],
-  { files, env, endpoint = unreachableEngine, interruptedAt = Number.POSITIVE_INFINITY }: Surroundings,
-): Printed {
+  { files, env, endpoint = unreachableEngine, interruptedAt = Number.POSITIVE_INFINITY }: RunOptions,
+): RunResult {
   const { stdout, stderr, exitCode } = runProcess(args, {
     endpoint,
     env: { HOME: '/root', ...env },

@@ -2,8 +2,15 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Service, Task } from '../../../src/engine/api.ts';
-import { type Answer, type Contents, FakeEngine, idOf, refusal, type Setting } from '../fake-engine.ts';
-import { type Printed, runProcess } from '../run-process.ts';
+import {
+  type CannedResponse,
+  type Contents,
+  errorResponse,
+  FakeEngine,
+  type FakeEngineOptions,
+  idOf,
+} from '../fake-engine.ts';
+import { type ProcessOutput, runProcess } from '../run-process.ts';
 import { node, service, task } from './objects.ts';
 
 /** 2026-01-01T00:00:00Z, in microseconds since 1970. */
@@ -14,10 +21,10 @@ const createdId = idOf('');
 
 interface Setup extends Omit<Contents, 'tasks'> {
   readonly tasks?: readonly Task[];
-  readonly answers?: Setting['answers'];
+  readonly answers?: FakeEngineOptions['answers'];
 }
 
-interface RunResult extends Printed, Pick<FakeEngine, 'requests' | 'closed'> {}
+interface RunResult extends ProcessOutput, Pick<FakeEngine, 'requests' | 'closed'> {}
 
 /** @param interruptedAfter seconds until Ctrl-C */
 function run(
@@ -57,7 +64,7 @@ function converge(
   } = {},
 ): RunResult {
   let round = 0;
-  const answers: Setting['answers'] = (call) => {
+  const answers: FakeEngineOptions['answers'] = (call) => {
     if (call === `GET /services/${createdId}`) return { body: created };
     return call === 'GET /tasks' ? { body: rounds[Math.min(round++, rounds.length - 1)] } : undefined;
   };
@@ -139,7 +146,7 @@ describe('docker service edge cases', () => {
   test('O-E116, D-E16: a paused update fails at the next poll', () => {
     const paused = service('web', { UpdateStatus: { State: 'paused', Message: 'because' } });
     let looks = 0;
-    const answers: Setting['answers'] = (call) =>
+    const answers: FakeEngineOptions['answers'] = (call) =>
       call === 'GET /services/web' ? { body: ++looks > 2 ? paused : web } : undefined;
     const { stderr, exitCode } = run(['update', 'web'], { services: [web], answers });
     expect({ stderr, exitCode, looks }).toEqual({
@@ -155,7 +162,7 @@ describe('docker service edge cases', () => {
       UpdateStatus: { State: 'rollback_completed', Message: 'rollback completed' },
     });
     let looks = 0;
-    const answers: Setting['answers'] = (call) => {
+    const answers: FakeEngineOptions['answers'] = (call) => {
       if (call === 'GET /services/web') return { body: ++looks < 3 ? started : ended };
       return call === 'GET /tasks' ? { body: looks < 3 ? [] : [task('t1', web)] } : undefined;
     };
@@ -228,13 +235,13 @@ describe('docker service edge cases', () => {
   });
 
   const digest = `sha256:${'0123456789abcdef'.repeat(4)}`;
-  const registry = (answer: Answer): Setup => ({
+  const registry = (answer: CannedResponse): Setup => ({
     answers: (call) => (call.startsWith('GET /distribution/') ? answer : undefined),
   });
 
   test('D-E31: an unreachable registry is a warning; an image with a digest keeps it and gets platforms', () => {
     for (const status of [401, 403, 404, 500]) {
-      const ran = run(['create', '-d', 'private/img:1'], registry(refusal(status, 'no')));
+      const ran = run(['create', '-d', 'private/img:1'], registry(errorResponse(status, 'no')));
       expect(ran).toMatchObject({ stdout: `${createdId}\n`, exitCode: 0 });
       expect(ran.stderr).toMatch(
         /^image private\/img:1 could not be accessed on a registry to record\n.*\n\n$/s,
@@ -328,7 +335,7 @@ describe('docker service edge cases', () => {
   };
   const logs = (...frames: readonly Buffer[]): RunResult => {
     const bytes = Buffer.concat(frames).toString('base64');
-    const answers: Setting['answers'] = (call) =>
+    const answers: FakeEngineOptions['answers'] = (call) =>
       call.endsWith('/logs') ? { status: 200, headers: {}, bytes } : undefined;
     return run(['logs', 'web'], { services: [web], tasks: [task('t1', web)], nodes: [node('n1')], answers });
   };
@@ -349,7 +356,7 @@ describe('docker service edge cases', () => {
 
   test('Ctrl-C ends logs --follow and closes the stream', () => {
     const bytes = frame(1, `${origin} a\n`).toString('base64');
-    const answers: Setting['answers'] = (call) =>
+    const answers: FakeEngineOptions['answers'] = (call) =>
       call.endsWith('/logs') ? { status: 200, headers: {}, bytes, isOpen: true } : undefined;
     const contents = { services: [web], tasks: [task('t1', web)], nodes: [node('n1')], answers };
     expect(run(['logs', '-f', 'web'], contents, { interruptedAfter: 5 })).toMatchObject({

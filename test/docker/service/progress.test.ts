@@ -2,8 +2,12 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { newWatch, seeService, seeTasks } from '../../../src/docker/service/convergence.ts';
-import { lookAt, noProgress, type Sight } from '../../../src/docker/service/task-progress.ts';
+import {
+  checkService,
+  checkTasks,
+  initialConvergenceState,
+} from '../../../src/docker/service/convergence.ts';
+import { computeProgress, noProgress, type TaskSnapshot } from '../../../src/docker/service/task-progress.ts';
 import type { Task } from '../../../src/engine/api.ts';
 import { node, service, task } from './objects.ts';
 
@@ -31,7 +35,7 @@ const anyTask = fc
   })
   .map((change) => task('t', two, change));
 
-function snapshotOf(tasks: readonly Task[]): Sight {
+function snapshotOf(tasks: readonly Task[]): TaskSnapshot {
   return { tasks, activeNodes: active, rollingBack: false };
 }
 
@@ -39,8 +43,8 @@ describe('one poll', () => {
   test('converges when the desired number of slots is running, and reports the count', () => {
     fc.assert(
       fc.property(fc.array(anyTask, { maxLength: 8 }), (tasks) => {
-        const { converged, told } = lookAt(noProgress, two, two, snapshotOf(tasks));
-        const [, count = ''] = /^([0-9]+) out of 2 tasks$/.exec(told.at(-1)?.text ?? '') ?? [];
+        const { converged, messages } = computeProgress(noProgress, two, two, snapshotOf(tasks));
+        const [, count = ''] = /^([0-9]+) out of 2 tasks$/.exec(messages.at(-1)?.text ?? '') ?? [];
         expect(converged).toBe(count === '2');
         const eligible = tasks.filter(
           ({ Status, DesiredState, NodeID }) =>
@@ -55,15 +59,20 @@ describe('one poll', () => {
 
   test('prints nothing the second time that all tasks are running', () => {
     const running = snapshotOf([1, 2].map((Slot) => task(`t${Slot}`, two, { Slot })));
-    const { progress } = lookAt(noProgress, two, two, running);
-    expect(lookAt(progress, two, two, running)).toEqual({ progress, told: [], converged: true });
+    const { progress } = computeProgress(noProgress, two, two, running);
+    expect(computeProgress(progress, two, two, running)).toEqual({ progress, told: [], converged: true });
   });
 
   test('uses the first of two equal tasks in a slot', () => {
     const [first, second] = ['first', 'second'].map((error) => task(error, two, { state: 'pending', error }));
-    const { told } = lookAt(noProgress, two, two, snapshotOf(first && second ? [first, second] : []));
-    expect(told).toContainEqual({ id: '1/2', text: 'first' });
-    expect(told).not.toContainEqual({ id: '1/2', text: 'second' });
+    const { messages } = computeProgress(
+      noProgress,
+      two,
+      two,
+      snapshotOf(first && second ? [first, second] : []),
+    );
+    expect(messages).toContainEqual({ id: '1/2', text: 'first' });
+    expect(messages).not.toContainEqual({ id: '1/2', text: 'second' });
   });
 });
 
@@ -78,13 +87,13 @@ describe('waiting', () => {
           const web = service('web', {
             spec: { UpdateConfig: { Parallelism: 1, Monitor, MaxFailureRatio: 0, Order: 'stop-first' } },
           });
-          let watch = newWatch;
+          let watch = initialConvergenceState;
           let ended: number | undefined;
           for (let round = 0; ended === undefined && round < rounds.length; round++) {
-            const seen = seeService(watch, web, 'web', round * pollInterval);
+            const seen = checkService(watch, web, 'web', round * pollInterval);
             if (seen.end === 'done') ended = round;
             const tasks = rounds[round] ? [task('t', web)] : [];
-            watch = seeTasks(seen.watch, web, { tasks, activeNodes: active }, round * pollInterval).watch;
+            watch = checkTasks(seen.state, web, { tasks, activeNodes: active }, round * pollInterval).state;
           }
           const content = (round: number): boolean =>
             round >= watched && rounds.slice(round - watched, round).every((isRunning) => isRunning);

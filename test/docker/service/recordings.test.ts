@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Credential, type DockerConfig, emptyConfig } from '../../../src/docker/process.ts';
-import { type Answer, FakeEngine } from '../fake-engine.ts';
+import { type CannedResponse, FakeEngine } from '../fake-engine.ts';
 import { runProcess } from '../run-process.ts';
 
 interface Recording {
@@ -26,7 +26,7 @@ interface Recording {
 /** One recording file: the responses by name, the recorded commands and the time of recording. */
 interface RecordingFile {
   readonly now: number;
-  readonly answers: ReadonlyMap<string, Answer>;
+  readonly answers: ReadonlyMap<string, CannedResponse>;
   readonly recordings: readonly Recording[];
 }
 
@@ -121,10 +121,10 @@ function readRecordingFile(name: string): RecordingFile {
   const text = readFileSync(new URL(`recordings/${name}.jsonl`, import.meta.url), 'utf8');
   const [head = '', ...lines] = text.split('\n').filter((line) => line !== '');
   const { now }: { now: number } = JSON.parse(head);
-  const answers = new Map<string, Answer>();
+  const answers = new Map<string, CannedResponse>();
   const recordings: Recording[] = [];
   for (const line of lines) {
-    const entry: Recording | (Answer & { readonly answer: string }) = JSON.parse(line);
+    const entry: Recording | (CannedResponse & { readonly answer: string }) = JSON.parse(line);
     if ('answer' in entry) answers.set(entry.answer, entry);
     else recordings.push(entry);
   }

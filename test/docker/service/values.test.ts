@@ -2,15 +2,15 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { readCsvRecord } from '../../../src/docker/csv.ts';
 import { absolutePath } from '../../../src/docker/path.ts';
-import { readRecord } from '../../../src/docker/record.ts';
 import { newCapabilities, updatedCapabilities } from '../../../src/docker/service/capabilities.ts';
 import { updateHosts } from '../../../src/docker/service/hosts.ts';
 import { parseCpus, parseRatio } from '../../../src/docker/service/numbers.ts';
 import { portsColumn } from '../../../src/docker/service/ports.ts';
 import { parsePublish } from '../../../src/docker/service/publish.ts';
+import { splitWords } from '../../../src/docker/service/shell-words.ts';
 import { updatePorts } from '../../../src/docker/service/update-ports.ts';
-import { splitWords } from '../../../src/docker/service/words.ts';
 import type { PortConfig } from '../../../src/engine/api.ts';
 import { ParseFailure } from '../../../src/model/failure.ts';
 import { integerOf } from '../../../src/model/integer.ts';
@@ -31,7 +31,7 @@ describe('flag values', () => {
     fc.assert(
       fc.property(fc.array(field, { minLength: 1 }), (fields) => {
         const line = fields.map((text) => `"${text.replaceAll('"', '""')}"`).join(',');
-        expect(readRecord(line)).toEqual(fields);
+        expect(readCsvRecord(line)).toEqual(fields);
       }),
     );
   });

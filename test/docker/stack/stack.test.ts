@@ -1,8 +1,8 @@
 // docker stack against a fake engine: requests, output and exit codes. Expected output is from docker 28.2.2.
 
 import { describe, expect, test } from 'vitest';
-import { type Printed, runDocker } from '../compose/process.ts';
-import { type Contents, FakeEngine, idOf, refusal, type Setting } from '../fake-engine.ts';
+import { type RunResult, runDocker } from '../compose/process.ts';
+import { type Contents, errorResponse, FakeEngine, type FakeEngineOptions, idOf } from '../fake-engine.ts';
 
 const plain = 'services: {web: {image: "nginx:1.25"}}\n';
 const background =
@@ -35,8 +35,8 @@ function service(
 
 /** The engine's stored objects, canned responses and ping headers. */
 interface Setup extends Contents {
-  readonly answers?: NonNullable<Setting['answers']>;
-  readonly headers?: NonNullable<Setting['headers']>;
+  readonly answers?: NonNullable<FakeEngineOptions['answers']>;
+  readonly headers?: NonNullable<FakeEngineOptions['headers']>;
 }
 
 function engineWith({ answers = {}, headers = {}, ...contents }: Setup): FakeEngine {
@@ -44,7 +44,7 @@ function engineWith({ answers = {}, headers = {}, ...contents }: Setup): FakeEng
   return new FakeEngine({ answers, headers, contents: { nodes, ...contents } });
 }
 
-interface Outcome extends Printed {
+interface Outcome extends RunResult {
   readonly requests: readonly string[];
 }
 
@@ -126,7 +126,7 @@ describe('docker stack deploy', () => {
       {
         secrets: [{ Spec: { Name: 'st_s', Labels: label } }],
         answers: {
-          [`POST /secrets/${idOf('st_s')}/update`]: refusal(
+          [`POST /secrets/${idOf('st_s')}/update`]: errorResponse(
             400,
             'rpc error: code = InvalidArgument desc = only updates to Labels are allowed',
           ),
@@ -173,7 +173,7 @@ describe('docker stack deploy', () => {
     const { out, err, code } = run('deploy --prune -d -c a.yml st', {
       services: [service('st_gone')],
       networks: [{ Name: 'st_default', Labels: label }],
-      answers: { [`DELETE /services/${idOf('st_gone')}`]: refusal(500, 'no') },
+      answers: { [`DELETE /services/${idOf('st_gone')}`]: errorResponse(500, 'no') },
     });
     expect({ out, err, code }).toEqual({
       out: 'Removing service st_gone\nCreating service st_web\n',
@@ -195,7 +195,7 @@ describe('docker stack deploy', () => {
   test('D-E70: a stack name with a dot fails when the service is created, after its network was', () => {
     const { out, err, code } = run('deploy -d -c a.yml a.b', {
       answers: {
-        'POST /services/create': refusal(
+        'POST /services/create': errorResponse(
           400,
           'rpc error: code = InvalidArgument desc = name must be valid as a DNS name component',
         ),
@@ -236,7 +236,7 @@ describe('docker stack deploy', () => {
   });
 
   test('an unresolved digest is a warning on update, but not on create', () => {
-    const answers = { 'GET /distribution/nginx:1.25/json': refusal(404, 'manifest unknown') };
+    const answers = { 'GET /distribution/nginx:1.25/json': errorResponse(404, 'manifest unknown') };
     const first = run('deploy -d -c a.yml st', { answers });
     expect(first.err).toBe('');
     const again = run('deploy -d -c a.yml st', { answers, services: [service('st_web')] });
@@ -363,7 +363,9 @@ describe('docker stack rm', () => {
   test('continues after a failure, and fails at the end', () => {
     const { out, err, code } = run('rm st other', {
       ...everything,
-      answers: { [`DELETE /networks/${idOf('st_default')}`]: refusal(400, 'network st_default is in use') },
+      answers: {
+        [`DELETE /networks/${idOf('st_default')}`]: errorResponse(400, 'network st_default is in use'),
+      },
     });
     expect(out).toContain('Removing service other_c\n');
     expect({ err, code }).toEqual({
@@ -431,7 +433,7 @@ describe('Ctrl-C', () => {
     DesiredState: 'running',
     Spec: {},
   };
-  const interrupt = (line: string, given: Setup): Printed =>
+  const interrupt = (line: string, given: Setup): RunResult =>
     runDocker(['stack', ...line.split(' ')], {
       files: { 'a.yml': 'services: {a: {image: x, deploy: {replicas: 1}}, b: {image: x}}\n' },
       endpoint: engineWith({ ...given, tasks: [[running]] }),

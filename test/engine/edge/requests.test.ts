@@ -2,9 +2,9 @@
 // not working managers.
 
 import { expect, test } from 'vitest';
-import { callRefused } from '../../../src/engine/failure.ts';
+import { managerFailure } from '../../../src/engine/failure.ts';
 import { ConnectionLost } from '../../../src/engine/http.ts';
-import { Bench, drive } from '../drive.ts';
+import { drive, EngineHarness } from '../drive.ts';
 
 const listen = { ListenAddr: '0.0.0.0:2377' };
 
@@ -14,7 +14,7 @@ function message(answer: { readonly text: string }): string {
 }
 
 test('D-E1, D-E2 errors are JSON with a message and exactly that type', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const answer = bench.send('manager1', 'GET', '/v1.50/bogus');
   expect(answer.status).toBe(404);
   expect(answer.headers.get('content-type')).toBe('application/json');
@@ -22,7 +22,7 @@ test('D-E1, D-E2 errors are JSON with a message and exactly that type', () => {
 });
 
 test('D-E3, D-E5 every node answers a ping with its headers, and HEAD without a body', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const { status, headers, text } = bench.send('manager1', 'HEAD', '/_ping');
   expect([status, text]).toEqual([200, '']);
   expect(Object.fromEntries(headers)).toMatchObject({
@@ -36,7 +36,7 @@ test('D-E3, D-E5 every node answers a ping with its headers, and HEAD without a 
 });
 
 test('D-E4 paths route with any supported version, and without one', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   for (const prefix of ['', '/v1.24', '/v1.41', '/v1.50']) {
     expect(bench.send('manager1', 'GET', `${prefix}/version`).status).toBe(200);
   }
@@ -53,13 +53,13 @@ test('D-E4 paths route with any supported version, and without one', () => {
 });
 
 test('an unsupported method on a known path is not found', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   expect(bench.send('manager1', 'PATCH', '/services').status).toBe(404);
   expect(bench.send('manager1', 'POST', '/version').status).toBe(404);
 });
 
 test('bodies with a wrong content type, syntax or field are rejected', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const send = (body: string, type = 'application/json') =>
     drive(
       bench.swarm,
@@ -89,7 +89,7 @@ test('bodies with a wrong content type, syntax or field are rejected', () => {
 });
 
 test('invalid URL escapes are rejected and valid ones decoded', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const bad = bench.send('manager1', 'GET', '/services?filters=%zz');
   expect([bad.status, message(bad)]).toEqual([400, 'invalid URL escape "%zz"']);
   expect(message(bench.send('manager1', 'GET', '/configs/a%20b%C3%A9'))).toBe('config a bé not found');
@@ -109,22 +109,22 @@ test.each([
   ['DeadlineExceeded', 500],
   ['Aborted', 500],
 ] as const)('a call refused with %s is answered with %i', (code, status) => {
-  const refused = callRefused({ code, message: 'why' });
+  const refused = managerFailure({ code, message: 'why' });
   expect([refused.status, refused.message]).toEqual([status, `rpc error: code = ${code} desc = why`]);
 });
 
 test('non-manager nodes explain why they cannot serve a request', () => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   const worker = bench.send('worker1', 'GET', '/services');
   expect(worker.status).toBe(503);
   expect(message(worker)).toMatch(/^This node is not a swarm manager\. Worker nodes can't be used/);
-  const stranger = Bench.bare(1, 0).send('manager1', 'GET', '/tasks');
+  const stranger = EngineHarness.bare(1, 0).send('manager1', 'GET', '/tasks');
   expect(stranger.status).toBe(503);
   expect(message(stranger)).toMatch(/^This node is not a swarm manager\. Use "docker swarm init"/);
 });
 
 test('without a quorum a manager fails after the timeout, and later immediately', () => {
-  const bench = Bench.assembled(3, 0);
+  const bench = EngineHarness.assembled(3, 0);
   bench.swarm.fault({ kind: 'crash', host: 'manager2' });
   bench.swarm.fault({ kind: 'crash', host: 'manager3' });
   const from = bench.swarm.world.now;
@@ -141,7 +141,7 @@ test('without a quorum a manager fails after the timeout, and later immediately'
 });
 
 test('a machine that is down, or goes down, does not respond', () => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   bench.swarm.fault({ kind: 'crash', host: 'worker1' });
   expect(() => bench.send('worker1', 'GET', '/_ping')).toThrow(ConnectionLost);
   const fiber = bench.start('manager1', 'GET', '/services');
@@ -151,7 +151,7 @@ test('a machine that is down, or goes down, does not respond', () => {
 });
 
 test('a paused machine responds when it resumes', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   bench.swarm.fault({ kind: 'pause', host: 'manager1' });
   const waiting = bench.start('manager1', 'GET', '/_ping').next();
   if (waiting.done) throw new Error('a frozen machine answers nothing');
@@ -163,7 +163,7 @@ test('a paused machine responds when it resumes', () => {
 });
 
 test('a client that disconnects leaves no state behind', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const command = bench.swarm.save().lastCommand + 1;
   const fiber = bench.start('manager1', 'GET', '/nodes');
   fiber.next();
@@ -173,7 +173,7 @@ test('a client that disconnects leaves no state behind', () => {
 });
 
 test('a stream ends when the machine goes down, even if it restarts', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const { body } = drive(bench.swarm, bench.start('manager1', 'GET', '/events'));
   if (typeof body === 'string') throw new Error('events are a stream');
   bench.swarm.fault({ kind: 'crash', host: 'manager1' });
@@ -182,13 +182,13 @@ test('a stream ends when the machine goes down, even if it restarts', () => {
 });
 
 test('D-E53 requests are answered while others are in flight', () => {
-  const bench = Bench.assembled(3, 0);
+  const bench = EngineHarness.assembled(3, 0);
   const answers = bench.sendAll('manager2', ['/nodes', '/services', '/info', '/nodes']);
   expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
 });
 
 test('D-E54, D-E55 timestamps are the epoch plus virtual time, in both directions', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   bench.send('manager1', 'POST', '/swarm/init', listen);
   const [node] = bench.get<readonly { CreatedAt: string }[]>('manager1', '/nodes');
   expect(node?.CreatedAt).toMatch(/^2026-01-05T10:00:00\./);
@@ -207,7 +207,7 @@ test('D-E54, D-E55 timestamps are the epoch plus virtual time, in both direction
 });
 
 test('D-E67 unknown filters and invalid filter values', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const list = (path: string, filters: unknown) =>
     bench.send('manager1', 'GET', `${path}?filters=${encodeURIComponent(JSON.stringify(filters))}`);
   for (const path of ['/services', '/nodes', '/tasks', '/configs', '/secrets', '/networks']) {

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type * as api from '../../../src/engine/api.ts';
-import { Bench, refusal } from '../drive.ts';
+import { EngineHarness, statusAndMessage } from '../drive.ts';
 
 /** What docker sends for `service create --name web nginx:1.25`. */
 function request(changes: Partial<api.ServiceSpec> = {}, task: Partial<api.TaskSpec> = {}): api.ServiceSpec {
@@ -22,9 +22,9 @@ function request(changes: Partial<api.ServiceSpec> = {}, task: Partial<api.TaskS
   };
 }
 
-class Services extends Bench {
+class Services extends EngineHarness {
   static ready(): Services {
-    return new Services(Bench.assembled(1, 2).swarm);
+    return new Services(EngineHarness.assembled(1, 2).swarm);
   }
 
   create(spec: api.ServiceSpec): string {
@@ -233,7 +233,7 @@ test('D-E24 the second of two updates from the same version is rejected', () => 
   const { Spec, Version } = bench.service();
   const target = `/services/web/update?version=${Version.Index}`;
   expect(bench.send('manager1', 'POST', target, Spec).status).toBe(200);
-  expect(refusal(bench.send('manager1', 'POST', target, Spec))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'POST', target, Spec))).toEqual([
     500,
     'rpc error: code = Unknown desc = update out of sequence',
   ]);
@@ -244,7 +244,7 @@ test('D-E25, D-E26 a rollback swaps the specs and ignores the valid spec sent wi
   const id = bench.create(request());
   bench.settle();
   const rollback = '&rollback=previous';
-  expect(refusal(bench.update('web', (spec) => spec, rollback))).toEqual([
+  expect(statusAndMessage(bench.update('web', (spec) => spec, rollback))).toEqual([
     400,
     `rpc error: code = FailedPrecondition desc = service ${id} does not have a previous spec`,
   ]);
@@ -257,11 +257,11 @@ test('D-E25, D-E26 a rollback swaps the specs and ignores the valid spec sent wi
   expect(bench.update('web', (spec) => spec, rollback).status).toBe(200);
   bench.settle();
   expect(labels()).toEqual([{ new: '1' }, {}]);
-  expect(refusal(bench.update('web', (spec) => ({ ...spec, Name: 'other' }), rollback))).toEqual([
+  expect(statusAndMessage(bench.update('web', (spec) => ({ ...spec, Name: 'other' }), rollback))).toEqual([
     501,
     'rpc error: code = Unimplemented desc = renaming services is not supported',
   ]);
-  expect(refusal(bench.update('web', (spec) => spec, '&rollback=x'))).toEqual([
+  expect(statusAndMessage(bench.update('web', (spec) => spec, '&rollback=x'))).toEqual([
     500,
     'unrecognized rollback option x',
   ]);
@@ -305,7 +305,7 @@ test('D-E27, D-E28, D-E29 placement and container are always present, defaults o
   });
   expect(bench.service().Spec).toEqual(plain);
   const strict = bench.send('manager1', 'GET', '/services/web?insertDefaults=x');
-  expect(refusal(strict)[1]).toBe(
+  expect(statusAndMessage(strict)[1]).toBe(
     'invalid value for insertDefaults: x: strconv.ParseBool: parsing "x": invalid syntax',
   );
 });
@@ -323,14 +323,14 @@ test('D-E31 an image digest is looked up over the network, which can fail', () =
   const [image] = bench.get<readonly api.ImageSummary[]>(Hostname ?? '', '/images/json');
   expect(image).toMatchObject({ RepoTags: [], RepoDigests: [`nginx@${Descriptor.digest}`] });
   bench.swarm.setRegistryDown(true);
-  expect(refusal(look())).toEqual([
+  expect(statusAndMessage(look())).toEqual([
     500,
     'Get "https://registry-1.docker.io/v2/": dial tcp: connect: connection refused',
   ]);
   bench.swarm.setRegistryDown(false);
   bench.swarm.scriptImage('private/img:1', { pull: { kind: 'denied' } });
   expect(bench.send('manager1', 'GET', '/distribution/private/img:1/json').status).toBe(403);
-  expect(refusal(bench.send('manager1', 'GET', '/distribution/Bad:Img/json'))[0]).toBe(400);
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/distribution/Bad:Img/json'))[0]).toBe(400);
 });
 
 test('D-E33, D-E35 ports are assigned once and reported in the right fields', () => {
@@ -390,7 +390,7 @@ test('D-E43 networks are requested by name and stored by ID; local networks are 
     { Target: Id, Aliases: ['w'], DriverOpts: { x: 'y' } },
   ]);
   const on = (Target: string) =>
-    refusal(
+    statusAndMessage(
       bench.send('manager1', 'POST', '/services/create', request({ Name: 'x' }, { Networks: [{ Target }] })),
     );
   expect(on('nope')).toEqual([500, 'network nope not found']);
@@ -414,10 +414,9 @@ test('D-E48 tasks are found by the labels of their service', () => {
   bench.settle();
   expect(bench.tasks({ label: { 'com.docker.stack.namespace=st': true } }).length).toBe(1);
   expect(bench.tasks({ label: { 'com.docker.stack.namespace=other': true } }).length).toBe(0);
-  expect(refusal(bench.send('manager1', 'GET', '/tasks?filters={"service":{"nope":true}}'))).toEqual([
-    404,
-    'service nope not found',
-  ]);
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/tasks?filters={"service":{"nope":true}}'))).toEqual(
+    [404, 'service nope not found'],
+  );
 });
 
 test('task counts in a service list follow R-O72', () => {
@@ -443,7 +442,7 @@ test('task counts in a service list follow R-O72', () => {
 
 // swarmkit/manager/controlapi/service.go, `ListServiceStatuses`.
 test('tasks of an earlier iteration of a job do not count, though they still run', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const spec = {
     Name: 'job',
     TaskTemplate: { ContainerSpec: { Image: 'alpine', Args: ['sleep', '100'] } },
@@ -546,8 +545,11 @@ describe('invalid specs, rejected by the engine or by the manager', () => {
       `${managers}EndpointSpec: port published with ingress mode can't be used with dnsrr mode`,
     ],
   ])('D-E70 and others: %j', (spec, status, message) => {
-    const bench = new Bench(Bench.assembled(1, 0).swarm);
-    expect(refusal(bench.send('manager1', 'POST', '/services/create', spec))).toEqual([status, message]);
+    const bench = new EngineHarness(EngineHarness.assembled(1, 0).swarm);
+    expect(statusAndMessage(bench.send('manager1', 'POST', '/services/create', spec))).toEqual([
+      status,
+      message,
+    ]);
   });
 });
 
@@ -555,7 +557,7 @@ test("update checks run in the daemon's order", () => {
   const bench = Services.ready();
   bench.create(request());
   const update = (key: string, query: string, spec: unknown) =>
-    refusal(bench.send('manager1', 'POST', `/services/${key}/update?${query}`, spec));
+    statusAndMessage(bench.send('manager1', 'POST', `/services/${key}/update?${query}`, spec));
   const bad = request({ EndpointSpec: { Mode: 'foo' } }, { Networks: [{ Target: 'nope' }] });
   expect(update('nope', '', bad)).toEqual([
     400,
@@ -607,11 +609,12 @@ test('D-E52 each frame is one line with its origin, on the stream it was written
   expect(frames[0]?.slice(31)).toBe(`${context} hello\n`);
   expect(frames[1]?.slice(31)).toBe(`${context} oops\n`);
   expect(bench.send('manager1', 'GET', `/tasks/${task?.ID}/logs?stderr=1`).text.slice(8)).toBe('oops\n');
-  const logs = (query: string) => refusal(bench.send('manager1', 'GET', `/services/web/logs?${query}`));
+  const logs = (query: string) =>
+    statusAndMessage(bench.send('manager1', 'GET', `/services/web/logs?${query}`));
   expect(logs('')).toEqual([500, 'Bad parameters: you must choose at least one stream']);
   expect(logs('stdout=1&tail=x')).toEqual([500, 'tail value must be a positive integer or "all"']);
   expect(logs('stdout=1&tail=-1')).toEqual([500, 'negative tail values not supported']);
-  expect(refusal(bench.send('manager1', 'GET', '/services/nope/logs?stdout=1'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/services/nope/logs?stdout=1'))).toEqual([
     404,
     'service nope not found',
   ]);
@@ -648,7 +651,7 @@ test('D-E39 to D-E42 configs and secrets: data shown and hidden, changed and rem
       },
     ),
   );
-  expect(refusal(bench.send('manager1', 'DELETE', '/secrets/s1'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'DELETE', '/secrets/s1'))).toEqual([
     400,
     "rpc error: code = InvalidArgument desc = secret 's1' is in use by the following service: web",
   ]);
@@ -659,14 +662,17 @@ test('D-E39 to D-E42 configs and secrets: data shown and hidden, changed and rem
       Labels: { n: '1' },
       Data,
     });
-  expect(refusal(update('eW8='))).toEqual([
+  expect(statusAndMessage(update('eW8='))).toEqual([
     400,
     'rpc error: code = InvalidArgument desc = only updates to Labels are allowed',
   ]);
   expect(update('aGk=').status).toBe(200);
   expect(bench.get<api.Config>('manager1', '/configs/c1').Spec.Labels).toEqual({ n: '1' });
   const again = bench.send('manager1', 'POST', '/configs/create', { Name: 'c1', Data: 'aGk=' });
-  expect(refusal(again)).toEqual([409, 'rpc error: code = AlreadyExists desc = config c1 already exists']);
+  expect(statusAndMessage(again)).toEqual([
+    409,
+    'rpc error: code = AlreadyExists desc = config c1 already exists',
+  ]);
   bench.send('manager1', 'DELETE', '/services/web');
   expect(bench.send('manager1', 'DELETE', '/secrets/s1')).toMatchObject({ status: 204, text: '' });
 });
@@ -680,8 +686,8 @@ test('a driver-backed secret has no data, and a runtime config has no file', () 
     Labels: {},
     Driver: { Name: 'vault', Options: { a: 'b' } },
   });
-  expect(refusal(secret({ Name: 's2', Driver: {} }))[1]).toMatch(/secret driver must have a name$/);
-  expect(refusal(secret({ Name: 's2' }))[1]).toMatch(
+  expect(statusAndMessage(secret({ Name: 's2', Driver: {} }))[1]).toMatch(/secret driver must have a name$/);
+  expect(statusAndMessage(secret({ Name: 's2' }))[1]).toMatch(
     /secret data must be larger than 0 and less than 512000 bytes$/,
   );
   const { text } = bench.send('manager1', 'POST', '/configs/create', {
@@ -703,11 +709,14 @@ test('D-E41 a network in use cannot be removed', () => {
   const { text } = bench.send('manager1', 'POST', '/networks/create', { Name: 'net1', Driver: 'overlay' });
   const { Id }: api.NetworkCreateResponse = JSON.parse(text);
   const service = bench.create(request({}, { Networks: [{ Target: Id }] }));
-  expect(refusal(bench.send('manager1', 'DELETE', '/networks/net1'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'DELETE', '/networks/net1'))).toEqual([
     400,
     `rpc error: code = FailedPrecondition desc = network ${Id} is in use by service ${service}`,
   ]);
   const again = bench.send('manager1', 'POST', '/networks/create', { Name: 'net1', Driver: 'overlay' });
-  expect(refusal(again)).toEqual([409, 'network with name net1 already exists']);
-  expect(refusal(bench.send('manager1', 'GET', '/networks/nope'))).toEqual([404, 'network nope not found']);
+  expect(statusAndMessage(again)).toEqual([409, 'network with name net1 already exists']);
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/networks/nope'))).toEqual([
+    404,
+    'network nope not found',
+  ]);
 });

@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest';
 import type * as api from '../../../src/engine/api.ts';
-import { Bench, refusal } from '../drive.ts';
+import { EngineHarness, statusAndMessage } from '../drive.ts';
 
 const listen = { ListenAddr: '0.0.0.0:2377' };
 const autolock = { AutoLockManagers: true, Spec: { EncryptionConfig: { AutoLockManagers: true } } };
 
 test('D-E56, D-E57 init returns a JSON string, and the node is immediately a manager with an address', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const { status, text } = bench.send('manager1', 'POST', '/swarm/init', listen);
   expect([status, /^"[0-9a-z]{25}"\n$/.test(text)]).toEqual([200, true]);
   const id: string = JSON.parse(text);
@@ -22,7 +22,7 @@ test('D-E56, D-E57 init returns a JSON string, and the node is immediately a man
 });
 
 test('init applies the given settings, with zero meaning the default', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   bench.send('manager1', 'POST', '/swarm/init', {
     ...listen,
     AdvertiseAddr: 'eth0',
@@ -80,7 +80,7 @@ test.each([
   ['docker0', '172.17.0.1:2377'],
   ['eth0:2377', '192.168.99.100:2377'],
 ])('a manager advertises %s', (AdvertiseAddr, shown) => {
-  const bench = Bench.bare(1, 1);
+  const bench = EngineHarness.bare(1, 1);
   expect(bench.send('manager1', 'POST', '/swarm/init', { ...listen, AdvertiseAddr }).status).toBe(200);
   const [node] = bench.get<readonly api.Node[]>('manager1', '/nodes');
   expect([node?.ManagerStatus?.Addr, node?.Status.Addr]).toEqual([shown, shown.replace(/:.*/, '')]);
@@ -95,7 +95,7 @@ test.each([
 });
 
 test("nodes join at a manager's external address, and lose a manager that advertises loopback", () => {
-  const bench = Bench.bare(1, 1);
+  const bench = EngineHarness.bare(1, 1);
   const join = (address: string) =>
     bench.send('worker1', 'POST', '/swarm/join', {
       ...listen,
@@ -150,8 +150,8 @@ test.each([
   [{ ...listen, Spec: { Name: 'mine' } }, 400, 'swarm spec must be named "default"'],
   [{ ListenAddr: '' }, 400, 'invalid ListenAddr "": invalid empty address'],
 ])('init rejects %j', (body, status, message) => {
-  const bench = Bench.bare(1, 0);
-  expect(refusal(bench.send('manager1', 'POST', '/swarm/init', body))).toEqual([status, message]);
+  const bench = EngineHarness.bare(1, 0);
+  expect(statusAndMessage(bench.send('manager1', 'POST', '/swarm/init', body))).toEqual([status, message]);
   expect(bench.send('manager1', 'HEAD', '/_ping').headers.get('swarm')).toBe('inactive');
 });
 
@@ -162,7 +162,7 @@ test.each([
   ['/v1.38/swarm/init', { DefaultAddrPool: ['nonsense'], SubnetSize: 99, DataPathPort: 80 }],
   ['/v1.39/swarm/init', { DataPathPort: 80 }],
 ])('POST %s ignores fields that do not apply: %j', (path, body) => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   expect(bench.send('manager1', 'POST', path, { ...listen, ...body }).status).toBe(200);
   expect(bench.get<api.Swarm>('manager1', '/swarm')).toMatchObject({
     DefaultAddrPool: ['10.0.0.0/8'],
@@ -172,16 +172,18 @@ test.each([
 });
 
 test('join is rejected for a wrong token, address or node state', () => {
-  const bench = Bench.assembled(1, 2);
+  const bench = EngineHarness.assembled(1, 2);
   const again = bench.send('worker1', 'POST', '/swarm/join', {
     ...listen,
     RemoteAddrs: ['manager1'],
     JoinToken: 'x',
   });
-  expect(refusal(again)[0]).toBe(503);
+  expect(statusAndMessage(again)[0]).toBe(503);
   bench.send('worker2', 'POST', '/swarm/leave');
   const join = (remote: readonly string[], JoinToken: string) =>
-    refusal(bench.send('worker2', 'POST', '/swarm/join', { ...listen, RemoteAddrs: remote, JoinToken }));
+    statusAndMessage(
+      bench.send('worker2', 'POST', '/swarm/join', { ...listen, RemoteAddrs: remote, JoinToken }),
+    );
   expect(join(['192.168.99.100:2377'], 'SWMTKN-1-a-b')).toEqual([500, 'invalid join token']);
   expect(join([], 'x')).toEqual([400, 'at least 1 RemoteAddr is required to join']);
   const { Worker } = bench.get<api.Swarm>('manager1', '/swarm').JoinTokens;
@@ -201,12 +203,12 @@ test.each([
   ['192.168.99.102:2377', '192.168.99.102:2377'],
   ['manager1:2378', '192.168.99.100:2378'],
 ])('a join to %s, where no manager listens, fails after 10 s', (remote, dialled) => {
-  const bench = Bench.assembled(1, 2);
+  const bench = EngineHarness.assembled(1, 2);
   const JoinToken = bench.get<api.Swarm>('manager1', '/swarm').JoinTokens.Worker;
   bench.send('worker2', 'POST', '/swarm/leave');
   const from = bench.swarm.world.now;
   const join = { ...listen, RemoteAddrs: [remote], JoinToken };
-  expect(refusal(bench.send('worker2', 'POST', '/swarm/join', join))).toEqual([
+  expect(statusAndMessage(bench.send('worker2', 'POST', '/swarm/join', join))).toEqual([
     503,
     `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp ${dialled}: connect: connection refused"`,
   ]);
@@ -215,7 +217,7 @@ test.each([
 });
 
 test('D-E58 all nodes converge after a root CA rotation', () => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   const before = bench.get<api.Swarm>('manager1', '/swarm');
   const spec = { ...before.Spec, CAConfig: { ...before.Spec.CAConfig, ForceRotate: 1 } };
   expect(bench.send('manager1', 'POST', `/swarm/update?version=${before.Version.Index}`, spec).status).toBe(
@@ -232,17 +234,17 @@ test('D-E58 all nodes converge after a root CA rotation', () => {
 });
 
 test('tokens and keys rotate independently, and the version is checked', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const before = bench.get<api.Swarm>('manager1', '/swarm');
   const update = (query: string) => bench.send('manager1', 'POST', `/swarm/update?${query}`, before.Spec);
-  expect(refusal(update('version=x'))[1]).toBe(
+  expect(statusAndMessage(update('version=x'))[1]).toBe(
     `invalid swarm version 'x': strconv.ParseUint: parsing "x": invalid syntax`,
   );
-  expect(refusal(update('version=1&rotateWorkerToken=x'))).toEqual([
+  expect(statusAndMessage(update('version=1&rotateWorkerToken=x'))).toEqual([
     400,
     'invalid value for rotateWorkerToken: x',
   ]);
-  expect(refusal(update('version=1'))).toEqual([
+  expect(statusAndMessage(update('version=1'))).toEqual([
     500,
     'rpc error: code = Unknown desc = update out of sequence',
   ]);
@@ -252,18 +254,17 @@ test('tokens and keys rotate independently, and the version is checked', () => {
   expect(JoinTokens.Manager).toBe(before.JoinTokens.Manager);
   const short = { ...before.Spec, CAConfig: { NodeCertExpiry: 60_000_000_000 } };
   const { Version } = bench.get<api.Swarm>('manager1', '/swarm');
-  expect(refusal(bench.send('manager1', 'POST', `/swarm/update?version=${Version.Index}`, short))).toEqual([
-    400,
-    'rpc error: code = InvalidArgument desc = minimum certificate expiry time is: 1h0m0s',
-  ]);
+  expect(
+    statusAndMessage(bench.send('manager1', 'POST', `/swarm/update?version=${Version.Index}`, short)),
+  ).toEqual([400, 'rpc error: code = InvalidArgument desc = minimum certificate expiry time is: 1h0m0s']);
 });
 
 test('D-E59 a locked manager reports it, and resumes only with the right key', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   bench.send('manager1', 'POST', '/swarm/init', { ...listen, ...autolock });
   bench.swarm.advance(2_000_000);
   const { UnlockKey } = bench.get<api.UnlockKey>('manager1', '/swarm/unlockkey');
-  expect(refusal(bench.send('manager1', 'POST', '/swarm/unlock', { UnlockKey }))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'POST', '/swarm/unlock', { UnlockKey }))).toEqual([
     409,
     'swarm is not locked',
   ]);
@@ -271,13 +272,13 @@ test('D-E59 a locked manager reports it, and resumes only with the right key', (
   bench.swarm.fault({ kind: 'restart', host: 'manager1' });
   expect(bench.get<api.Info>('manager1', '/info').Swarm.LocalNodeState).toBe('locked');
   expect(bench.send('manager1', 'HEAD', '/_ping').headers.get('swarm')).toBe('locked');
-  expect(refusal(bench.send('manager1', 'GET', '/nodes'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'GET', '/nodes'))).toEqual([
     503,
     'Swarm is encrypted and needs to be unlocked before it can be used. Please use "docker swarm unlock" to unlock it.',
   ]);
   const unlock = (key: string) => bench.send('manager1', 'POST', '/swarm/unlock', { UnlockKey: key });
-  expect(refusal(unlock('x'))).toEqual([400, 'invalid key string']);
-  expect(refusal(unlock(`SWMKEY-1-${'A'.repeat(43)}`))).toEqual([
+  expect(statusAndMessage(unlock('x'))).toEqual([400, 'invalid key string']);
+  expect(statusAndMessage(unlock(`SWMKEY-1-${'A'.repeat(43)}`))).toEqual([
     401,
     'swarm could not be unlocked: invalid key provided',
   ]);
@@ -294,7 +295,7 @@ const notManager =
 
 // moby/daemon/cluster/convert/swarm.go, `MergeSwarmSpecToGRPC`.
 test('R-R152 autolock is on only if the spec also enables it', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   bench.send('manager1', 'POST', '/swarm/init', { ...listen, AutoLockManagers: true });
   expect(bench.get<api.Swarm>('manager1', '/swarm').Spec.EncryptionConfig).toEqual({
     AutoLockManagers: false,
@@ -304,7 +305,7 @@ test('R-R152 autolock is on only if the spec also enables it', () => {
 // moby/daemon/cluster/swarm.go, `Init`: the node restarts without its key. If that fails there is no node,
 // and without `ForceNewCluster` its data is deleted.
 test('force-new-cluster does not recover an autolocked swarm', () => {
-  const bench = Bench.bare(1, 0);
+  const bench = EngineHarness.bare(1, 0);
   const init = (ForceNewCluster: boolean) =>
     bench.send('manager1', 'POST', '/swarm/init', { ...listen, ForceNewCluster });
   const restart = () => {
@@ -317,21 +318,21 @@ test('force-new-cluster does not recover an autolocked swarm', () => {
   const { UnlockKey } = bench.get<api.UnlockKey>('manager1', '/swarm/unlockkey');
   const unlock = () => bench.send('manager1', 'POST', '/swarm/unlock', { UnlockKey });
 
-  expect(refusal(init(true))).toEqual([503, encrypted]);
+  expect(statusAndMessage(init(true))).toEqual([503, encrypted]);
   expect(state()).toBe('inactive');
-  expect(refusal(unlock())[1]).toMatch(/Use "docker swarm init" or "docker swarm join" to connect/);
-  expect(refusal(init(true))).toEqual([503, encrypted]);
+  expect(statusAndMessage(unlock())[1]).toMatch(/Use "docker swarm init" or "docker swarm join" to connect/);
+  expect(statusAndMessage(init(true))).toEqual([503, encrypted]);
 
   restart();
   expect(state()).toBe('locked');
-  expect(refusal(init(true))).toEqual([503, notManager]);
-  expect(refusal(init(false))[1]).toMatch(/^This node is already part of a swarm/);
+  expect(statusAndMessage(init(true))).toEqual([503, notManager]);
+  expect(statusAndMessage(init(false))[1]).toMatch(/^This node is already part of a swarm/);
   expect(unlock().status).toBe(200);
   bench.swarm.advance(15_000_000);
   expect(state()).toBe('active');
 
-  expect(refusal(init(true))).toEqual([503, encrypted]);
-  expect(refusal(init(false))).toEqual([503, encrypted]);
+  expect(statusAndMessage(init(true))).toEqual([503, encrypted]);
+  expect(statusAndMessage(init(false))).toEqual([503, encrypted]);
   bench.swarm.advance(1_000_000);
   restart();
   expect(state()).toBe('inactive');
@@ -341,38 +342,38 @@ test('force-new-cluster does not recover an autolocked swarm', () => {
 // moby/daemon/cluster/cluster.go, `errNoManager`; swarmkit/node/node.go, `runManager`: the manager is gone
 // before its certificate is.
 test('a manager that has just been demoted answers as a worker', () => {
-  const bench = Bench.assembled(3, 0);
+  const bench = EngineHarness.assembled(3, 0);
   const { ID, Version, Spec } = bench.get<api.Node>('manager1', '/nodes/manager2');
   const demoted = { ...Spec, Role: 'worker' };
   bench.send('manager1', 'POST', `/nodes/${ID}/update?version=${Version.Index}`, demoted);
   const answers = new Set<string>();
   for (let tries = 0; tries < 100; tries++) {
     const answer = bench.send('manager2', 'GET', '/nodes');
-    if (answer.status !== 200) answers.add(refusal(answer)[1]);
+    if (answer.status !== 200) answers.add(statusAndMessage(answer)[1]);
     bench.swarm.advance(50_000);
   }
   expect([...answers]).toEqual([notManager]);
 });
 
 test('unlocking a worker fails like any other manager request', () => {
-  const bench = Bench.assembled(1, 1);
-  expect(refusal(bench.send('worker1', 'POST', '/swarm/unlock', { UnlockKey: 'x' }))[0]).toBe(503);
+  const bench = EngineHarness.assembled(1, 1);
+  expect(statusAndMessage(bench.send('worker1', 'POST', '/swarm/unlock', { UnlockKey: 'x' }))[0]).toBe(503);
 });
 
 test('D-E60 the last manager can leave only with force', () => {
-  const bench = Bench.assembled(1, 0);
-  const [status, message] = refusal(bench.send('manager1', 'POST', '/swarm/leave'));
+  const bench = EngineHarness.assembled(1, 0);
+  const [status, message] = statusAndMessage(bench.send('manager1', 'POST', '/swarm/leave'));
   expect(status).toBe(503);
   expect(message).toMatch(/Use `--force` to ignore this message\. $/);
   expect(bench.send('manager1', 'POST', '/swarm/leave?force=1')).toMatchObject({ status: 200, text: '' });
-  expect(refusal(bench.send('manager1', 'POST', '/swarm/leave'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'POST', '/swarm/leave'))).toEqual([
     503,
     'This node is not part of a swarm',
   ]);
 });
 
 test('force-new-cluster recovers a manager that has lost the others', () => {
-  const bench = Bench.assembled(3, 1);
+  const bench = EngineHarness.assembled(3, 1);
   bench.send('manager1', 'POST', '/configs/create', { Name: 'c', Data: 'aGk=' });
   bench.swarm.advance(2_000_000);
   bench.swarm.fault({ kind: 'crash', host: 'manager2' });
@@ -381,7 +382,7 @@ test('force-new-cluster recovers a manager that has lost the others', () => {
   expect(bench.send('manager1', 'GET', '/configs').status).toBe(500);
   const init = (host: string) =>
     bench.send(host, 'POST', '/swarm/init', { ...listen, ForceNewCluster: true });
-  expect(refusal(init('worker1'))[0]).toBe(503);
+  expect(statusAndMessage(init('worker1'))[0]).toBe(503);
   expect(init('manager1').status).toBe(200);
   expect(bench.get<readonly api.Config[]>('manager1', '/configs').map(({ Spec }) => Spec.Name)).toEqual([
     'c',
@@ -390,14 +391,14 @@ test('force-new-cluster recovers a manager that has lost the others', () => {
 });
 
 test('D-E61 nodes that are in use are not removed', () => {
-  const bench = Bench.assembled(3, 1);
+  const bench = EngineHarness.assembled(3, 1);
   const nodes = bench.get<readonly api.Node[]>('manager1', '/nodes');
   const id = (name: string) => nodes.find(({ Description }) => Description.Hostname === name)?.ID;
-  expect(refusal(bench.send('manager1', 'DELETE', '/nodes/worker1'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'DELETE', '/nodes/worker1'))).toEqual([
     400,
     `rpc error: code = FailedPrecondition desc = node ${id('worker1')} is not down and can't be removed`,
   ]);
-  expect(refusal(bench.send('manager1', 'DELETE', '/nodes/manager2?force=1'))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'DELETE', '/nodes/manager2?force=1'))).toEqual([
     400,
     `rpc error: code = FailedPrecondition desc = node ${id('manager2')} is a cluster manager and is a member of the raft cluster. It must be demoted to worker before removal`,
   ]);
@@ -405,7 +406,7 @@ test('D-E61 nodes that are in use are not removed', () => {
 });
 
 test('D-E62, D-E63 a node update replaces the whole spec', () => {
-  const bench = Bench.assembled(1, 1);
+  const bench = EngineHarness.assembled(1, 1);
   const node = () => bench.get<api.Node>('manager1', '/nodes/worker1');
   const update = (spec: Partial<api.NodeSpec>) =>
     bench.send('manager1', 'POST', `/nodes/${node().ID}/update?version=${node().Version.Index}`, spec);
@@ -413,21 +414,21 @@ test('D-E62, D-E63 a node update replaces the whole spec', () => {
   expect(node().Spec).toEqual({ Labels: { a: 'b' }, Role: 'worker', Availability: 'pause' });
   expect(update({ Role: 'worker', Availability: 'active' }).status).toBe(200);
   expect(node().Spec).toEqual({ Labels: {}, Role: 'worker', Availability: 'active' });
-  expect(refusal(update({ Role: 'boss' }))).toEqual([400, 'invalid Role: "boss"']);
-  expect(refusal(update({ Availability: 'bogus' }))).toEqual([400, 'invalid Availability: "bogus"']);
+  expect(statusAndMessage(update({ Role: 'boss' }))).toEqual([400, 'invalid Role: "boss"']);
+  expect(statusAndMessage(update({ Availability: 'bogus' }))).toEqual([400, 'invalid Availability: "bogus"']);
   const manager = bench.get<api.Node>('manager1', '/nodes/manager1');
   const demotion = bench.send('manager1', 'POST', `/nodes/manager1/update?version=${manager.Version.Index}`, {
     Role: 'worker',
     Availability: 'active',
   });
-  expect(refusal(demotion)).toEqual([
+  expect(statusAndMessage(demotion)).toEqual([
     400,
     'rpc error: code = FailedPrecondition desc = attempting to demote the last manager of the swarm',
   ]);
 });
 
 test('D-E64 a name takes precedence over an ID prefix, which must be unique', () => {
-  const bench = Bench.assembled(1, 0);
+  const bench = EngineHarness.assembled(1, 0);
   const ids = Array.from({ length: 40 }, (_, i) => {
     const { text } = bench.send('manager1', 'POST', '/configs/create', { Name: `c${i}`, Data: 'aGk=' });
     const { ID }: { ID: string } = JSON.parse(text);
@@ -435,7 +436,7 @@ test('D-E64 a name takes precedence over an ID prefix, which must be unique', ()
   });
   const first = ids.map((id) => id.slice(0, 1)).find((start, at, all) => all.indexOf(start) !== at) ?? '';
   const matching = ids.filter((id) => id.startsWith(first)).length;
-  expect(refusal(bench.send('manager1', 'GET', `/configs/${first}`))).toEqual([
+  expect(statusAndMessage(bench.send('manager1', 'GET', `/configs/${first}`))).toEqual([
     400,
     `config ${first} is ambiguous (${matching} matches found)`,
   ]);
@@ -446,7 +447,7 @@ test('D-E64 a name takes precedence over an ID prefix, which must be unique', ()
 });
 
 test('D-E65 info has no cluster data on a worker, and warns about two managers', () => {
-  const bench = Bench.assembled(2, 1);
+  const bench = EngineHarness.assembled(2, 1);
   const worker = bench.get<api.Info>('worker1', '/info').Swarm;
   expect(worker).toMatchObject({ LocalNodeState: 'active', ControlAvailable: false, Error: '' });
   expect([worker.Cluster, worker.Nodes]).toEqual([undefined, undefined]);

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterRequest } from '../../../src/lab/cluster.ts';
 import type { Lab } from '../../../src/lab/lab.ts';
-import { explained } from './stage.ts';
+import { explained } from './harness.ts';
 
 const small: ClusterRequest = { managers: 1, workers: 1 };
 

@@ -13,7 +13,7 @@ const ordinary = new Set(['job', 'other', 'old']);
 /** Text that is not translated: quotations and command lines. */
 const kept = [/“[^”]*”|"[^"]*"/g, /\b(docker|lab) [^。，]*/g];
 
-export function faultsInChinese(record: RunRecord, explanation: Explanation): readonly string[] {
+export function translationErrors(record: RunRecord, explanation: Explanation): readonly string[] {
   const { line, chain, rule, next, ifOnly, youCan, nodes = [] } = explanation;
   const texts = [line, ...chain.map(({ sentence }) => sentence), rule?.text, next, ifOnly, youCan];
   const reasons = nodes.map(({ rejected }) => rejected.join('; ')).filter((each) => each !== '');

@@ -98,7 +98,7 @@ function isSince(record: RunRecord, host: string, time: string, read: (node: Nod
 function wasAgo(record: RunRecord, host: string, ago: string): boolean {
   return record.events.some(
     (event) =>
-      !record.isVain(event) &&
+      !record.isNoOpFault(event) &&
       Math.abs(record.world.now - event.at - Number(ago) * second) <= 0.06 * second &&
       ((event.kind === 'fault' && JSON.stringify(event.body).includes(`"${host}"`)) ||
         (event.kind === 'command' && event.to === host)),

@@ -6,7 +6,7 @@ import { explanationText } from '../../../src/lab/explain/text.ts';
 import type { Lab } from '../../../src/lab/lab.ts';
 import { second } from '../../../src/model/duration.ts';
 import { play as playScenario } from '../play.ts';
-import { explain, explained, explainIn, linkOf, onWorkers, play, sentences } from './stage.ts';
+import { explain, explained, explainIn, linkOf, onWorkers, play, sentences } from './harness.ts';
 
 function webOnWorkers(lab: Lab): void {
   lab.service.create('web', { image: 'nginx:1.27', replicas: 6, ...onWorkers });

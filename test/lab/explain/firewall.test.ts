@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/lab/lab.ts';
-import { explained, linkOf } from './stage.ts';
+import { explained, linkOf } from './harness.ts';
 
 const closing = /^The firewall of manager1 closes 2377\/tcp: an injected fault\.$/;
 

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { messageKind } from '../../../src/lab/explain/message-kind.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
-import { explainIn, play } from './stage.ts';
+import { explainIn, play } from './harness.ts';
 
 const { world } = play({ managers: 3, workers: 2 }, (lab) => {
   lab.docker('service create --name web --publish 80:80 nginx');

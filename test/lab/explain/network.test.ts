@@ -5,13 +5,13 @@ import { expect, test } from 'vitest';
 import type { SwarmWorld } from '../../../src/cluster/types.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import type { Lab } from '../../../src/lab/lab.ts';
-import { faultsOf } from './rules.ts';
-import { explainIn, onWorkers, play } from './stage.ts';
+import { explainIn, onWorkers, play } from './harness.ts';
+import { styleViolations } from './style-rules.ts';
 
 function explain({ world }: { readonly world: SwarmWorld }, subject: string) {
   const record = RunRecord.of(world);
   const explanation = explainIn(record, subject);
-  expect(faultsOf(record, explanation)).toEqual([]);
+  expect(styleViolations(record, explanation)).toEqual([]);
   return explanation;
 }
 

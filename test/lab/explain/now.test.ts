@@ -6,7 +6,7 @@ import { stateOf } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
 import type { Lab } from '../../../src/lab/lab.ts';
 import { second } from '../../../src/model/duration.ts';
-import { explain, explained, onWorkers, play, sentences } from './stage.ts';
+import { explain, explained, onWorkers, play, sentences } from './harness.ts';
 
 const web = (replicas: number) => (lab: Lab) => {
   lab.service.create('web', { image: 'nginx:1.27', replicas, ...onWorkers });

@@ -9,7 +9,7 @@ import { explanationText } from '../../../src/lab/explain/text.ts';
 import type { Lab } from '../../../src/lab/lab.ts';
 import type { ServiceOptions } from '../../../src/lab/options.ts';
 import { filterNames } from '../../../src/manager/scheduler/filter.ts';
-import { explain, explained, explainIn, linkOf, play, sentences } from './stage.ts';
+import { explain, explained, explainIn, linkOf, play, sentences } from './harness.ts';
 
 function rowOf(explanation: Explanation | undefined, node: string): NodeRow {
   const row = explanation?.nodes?.find((each) => each.node === node);

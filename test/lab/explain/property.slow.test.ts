@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { minute, second } from '../../../src/model/duration.ts';
-import { faultsOf } from './rules.ts';
-import { explainIn, playUntil, shippedScenarios } from './stage.ts';
+import { explainIn, playUntil, shippedScenarios } from './harness.ts';
+import { styleViolations } from './style-rules.ts';
 
 const scenarios = shippedScenarios();
 
@@ -63,7 +63,7 @@ test('every explanation at any time follows the style rules and has a root', () 
       const all = questions(record);
       for (const choice of [...choices.take(6)]) {
         const subject = all[choice % all.length] ?? 'last';
-        expect(faultsOf(record, explainIn(record, subject)), subject).toEqual([]);
+        expect(styleViolations(record, explainIn(record, subject)), subject).toEqual([]);
       }
     }),
     { numRuns: 40 },
@@ -78,7 +78,7 @@ test.each(scenarios.map((scenario) => [scenario.title, scenario] as const))(
     // For a run with many tasks, a sample is enough.
     const stride = Math.ceil(all.length / maxSubjects);
     for (const subject of all.filter((_, i) => i % stride === 0)) {
-      expect(faultsOf(record, explainIn(record, subject)), subject).toEqual([]);
+      expect(styleViolations(record, explainIn(record, subject)), subject).toEqual([]);
     }
   },
 );

@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/lab/lab.ts';
 import { isTerminal, TaskState } from '../../../src/model/state.ts';
-import { explain, linkOf, onWorkers, play, reader, sentences } from './stage.ts';
+import { explain, linkOf, onWorkers, play, reader, sentences } from './harness.ts';
 
 test('a service with no restart attempts left stays down, and the attempts are counted', () => {
   const swarm = play({ managers: 1, workers: 2 }, (lab) => {

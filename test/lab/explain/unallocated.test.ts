@@ -7,8 +7,8 @@ import { Session } from '../../../src/lab/session.ts';
 import { dockerHost } from '../../../src/lab/terminal.ts';
 import { minute } from '../../../src/model/duration.ts';
 import { quietTerminal } from '../terminal.ts';
-import { faultsOf } from './rules.ts';
-import { explainIn, linkOf } from './stage.ts';
+import { explainIn, linkOf } from './harness.ts';
+import { styleViolations } from './style-rules.ts';
 
 const terminal = quietTerminal({ stdin: () => 'y\n' });
 
@@ -30,7 +30,7 @@ function explainAfterIn(session: Session, subject: string, ...commands: readonly
   }
   const record = RunRecord.of(session.swarm.world);
   const explanation = explainIn(record, subject);
-  expect(faultsOf(record, explanation)).toEqual([]);
+  expect(styleViolations(record, explanation)).toEqual([]);
   return explanation;
 }
 

@@ -6,11 +6,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
-import { perform, stage } from '../../cluster/play.ts';
+import { perform, setUpTrial } from '../../cluster/run-trial.ts';
 import { trials } from '../../cluster/trial.ts';
 import { falseClaims } from './claims.ts';
-import { faultsOf } from './rules.ts';
-import { explainIn, play } from './stage.ts';
+import { explainIn, play } from './harness.ts';
+import { styleViolations } from './style-rules.ts';
 
 /** Limited because each subject may try advice in its own copy of the world. */
 const maxSubjects = 12;
@@ -18,7 +18,7 @@ const maxSubjects = 12;
 test('no explanation contradicts the world after random faults and commands', () => {
   fc.assert(
     fc.property(trials, (trial) => {
-      const swarm = stage(trial);
+      const swarm = setUpTrial(trial);
       perform(swarm, trial);
       const record = RunRecord.of(swarm.world);
       // Tasks are the most numerous subjects and come last, so sample some of each kind.
@@ -28,7 +28,10 @@ test('no explanation contradicts the world after random faults and commands', ()
       const stride = Math.ceil(all.length / maxSubjects);
       for (const subject of all.filter((name, i) => i % stride === 0 || name === 'leader')) {
         const explanation = explainIn(record, subject);
-        expect([...falseClaims(record, explanation), ...faultsOf(record, explanation)], subject).toEqual([]);
+        expect(
+          [...falseClaims(record, explanation), ...styleViolations(record, explanation)],
+          subject,
+        ).toEqual([]);
       }
     }),
     { numRuns: Number(process.env.WALKS ?? 10) },

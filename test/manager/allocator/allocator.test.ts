@@ -8,17 +8,17 @@ import { TaskState } from '../../../src/model/state.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
 import { portConfig } from '../../model/specs.ts';
 import {
-  type Fresh,
   makeCluster,
   makeFile,
   makeNetwork,
   makeNode,
   makeService,
   makeTask,
+  type NewRecord,
   type ServiceFields,
   type TaskFields,
 } from '../fixtures.ts';
-import { createStage, type Stage } from '../stage.ts';
+import { createReactorHarness, type ReactorHarness } from '../harness.ts';
 
 const subnets = (subnet: string): Partial<NetworkSpec> => ({ subnets: [{ subnet, gateway: '' }] });
 const on = (...targets: readonly string[]) => ({
@@ -32,20 +32,25 @@ function addNetwork(tx: Transaction, id: string, spec: Partial<NetworkSpec> = {}
   tx.create('network', makeNetwork({ id, ...spec }));
 }
 
-function addService(tx: Transaction, fields: ServiceFields): Fresh<'service'> {
+function addService(tx: Transaction, fields: ServiceFields): NewRecord<'service'> {
   const service = makeService(fields);
   tx.create('service', service);
   return service;
 }
 
-function addTask(tx: Transaction, id: string, service: Fresh<'service'>, fields: Partial<TaskFields> = {}) {
+function addTask(
+  tx: Transaction,
+  id: string,
+  service: NewRecord<'service'>,
+  fields: Partial<TaskFields> = {},
+) {
   const status = { message: 'created' };
   tx.create('task', makeTask({ id, service, state: TaskState.New, status, ...fields }));
 }
 
 /** A swarm with a cluster object, an ingress network and whatever `more` adds. */
-function start(more: (tx: Transaction) => void = () => {}): Stage {
-  return createStage({ allocator: allocatorReactor }, (tx) => {
+function start(more: (tx: Transaction) => void = () => {}): ReactorHarness {
+  return createReactorHarness({ allocator: allocatorReactor }, (tx) => {
     tx.create('cluster', makeCluster());
     addNetwork(tx, 'ingress', { ingress: true });
     more(tx);
@@ -58,15 +63,15 @@ function end(tx: Transaction, id: string): void {
   });
 }
 
-const subnetOf = (stage: Stage, id: string) => stage.store.get('network', id)?.ipam?.subnet;
-const addressesOf = (stage: Stage, id: string) =>
+const subnetOf = (stage: ReactorHarness, id: string) => stage.store.get('network', id)?.ipam?.subnet;
+const addressesOf = (stage: ReactorHarness, id: string) =>
   stage.store.get('task', id)?.networks.flatMap(({ addresses }) => addresses);
-const stateOf = (stage: Stage, id: string) => stage.store.get('task', id)?.status.state;
-const portsOf = (stage: Stage, id: string) =>
+const stateOf = (stage: ReactorHarness, id: string) => stage.store.get('task', id)?.status.state;
+const portsOf = (stage: ReactorHarness, id: string) =>
   stage.store.get('service', id)?.endpoint?.ports.map(({ publishedPort }) => publishedPort);
-const virtualIpsOf = (stage: Stage, id: string) =>
+const virtualIpsOf = (stage: ReactorHarness, id: string) =>
   stage.store.get('service', id)?.endpoint?.virtualIps.map(({ addr }) => addr);
-const attachmentsOf = (stage: Stage, id: string) =>
+const attachmentsOf = (stage: ReactorHarness, id: string) =>
   stage.store.get('node', id)?.attachments.flatMap(({ addresses }) => addresses);
 
 describe('tasks (R-A1 to R-A3, R-A5, R-A6)', () => {
@@ -218,7 +223,7 @@ describe('networks (R-A10 to R-A14)', () => {
   });
 
   test('use the address pool of the cluster, also for ingress (S-E74)', () => {
-    const stage = createStage({ allocator: allocatorReactor }, (tx) => {
+    const stage = createReactorHarness({ allocator: allocatorReactor }, (tx) => {
       tx.create('cluster', { ...makeCluster(), defaultAddressPool: ['10.20.0.0/16'], subnetSize: 26 });
       addNetwork(tx, 'a');
       addNetwork(tx, 'z-ingress', { ingress: true });
@@ -299,7 +304,7 @@ describe('endpoints (R-A20 to R-A25)', () => {
   });
 
   test('a missing ingress network parks nothing (R-A24)', () => {
-    const stage = createStage({ allocator: allocatorReactor });
+    const stage = createReactorHarness({ allocator: allocatorReactor });
     stage.write((tx) =>
       addTask(tx, 't', addService(tx, { id: 'web', endpoint: publish({ targetPort: 80 }) })),
     );

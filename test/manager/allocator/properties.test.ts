@@ -3,15 +3,15 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { defects, start, steps, take } from './steps.ts';
+import { applyStep, start, steps, violations } from './steps.ts';
 
 test('no address or port is allocated twice', () => {
   fc.assert(
     fc.property(steps, (drawn) => {
       const stage = start();
       for (const step of drawn) {
-        take(stage, step);
-        expect(defects(stage)).toEqual([]);
+        applyStep(stage, step);
+        expect(violations(stage)).toEqual([]);
       }
     }),
   );

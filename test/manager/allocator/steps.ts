@@ -6,7 +6,7 @@ import { allocatorReactor } from '../../../src/manager/allocator/allocator.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { portConfig } from '../../model/specs.ts';
 import { makeNetwork, makeNode, makeService, makeTask } from '../fixtures.ts';
-import { createStage, type Stage } from '../stage.ts';
+import { createReactorHarness, type ReactorHarness } from '../harness.ts';
 
 export type Step =
   | {
@@ -49,7 +49,7 @@ function pick<Item>(items: readonly Item[], index: number): Item | undefined {
 }
 
 /** Applies one step. Does nothing if its target does not exist. */
-export function take(stage: Stage, generated: Step): void {
+export function applyStep(stage: ReactorHarness, generated: Step): void {
   if (generated.kind === 'restart') {
     stage.restart();
     return;
@@ -93,8 +93,8 @@ export function take(stage: Stage, generated: Step): void {
 }
 
 /** Starts an allocator with networks and one node. */
-export function start(): Stage {
-  return createStage({ allocator: allocatorReactor }, (tx) => {
+export function start(): ReactorHarness {
+  return createReactorHarness({ allocator: allocatorReactor }, (tx) => {
     tx.create('network', makeNetwork({ id: 'ingress', ingress: true }));
     tx.create('network', makeNetwork({ id: 'big' }));
     tx.create('network', makeNetwork({ id: 'small', subnets: [{ subnet: '10.5.0.0/29', gateway: '' }] }));
@@ -103,7 +103,7 @@ export function start(): Stage {
 }
 
 /** The violations, one line each: duplicate allocations, and allocations missing from pending tasks. */
-export function defects({ store }: Stage): string[] {
+export function violations({ store }: ReactorHarness): string[] {
   const living = store.list('task').filter(({ status }) => status.state <= TaskState.Running);
   const attachments = [
     ...living.map(({ networks }) => networks),

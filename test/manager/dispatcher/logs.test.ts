@@ -3,7 +3,7 @@ import { second } from '../../../src/model/duration.ts';
 import type { LogRequest, TaskLog } from '../../../src/model/messages.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { makeCluster, makeNode, makeTask } from '../fixtures.ts';
-import { createDesk, type Desk } from './desk.ts';
+import { createDispatcherHarness, type DispatcherHarness } from './harness.ts';
 
 const ofService: LogRequest = {
   of: { kind: 'service', id: 's1' },
@@ -17,8 +17,8 @@ const followed: LogRequest = { ...ofService, follow: true };
 const state = TaskState.Running;
 
 /** Two nodes with a task of `s1` each, and sessions for those named. */
-function createScene(...withSession: string[]): { desk: Desk; sessions: Map<string, string> } {
-  const desk = createDesk((tx) => {
+function createScene(...withSession: string[]): { desk: DispatcherHarness; sessions: Map<string, string> } {
+  const desk = createDispatcherHarness((tx) => {
     tx.create('cluster', makeCluster());
     for (const id of ['n1', 'n2']) tx.create('node', makeNode({ id }));
     tx.create('task', makeTask({ id: 't1', serviceId: 's1', nodeId: 'n1', state }));
@@ -29,7 +29,7 @@ function createScene(...withSession: string[]): { desk: Desk; sessions: Map<stri
 }
 
 /** The subscription messages sent to a node: `+1` to publish for the first subscription, `-1` to stop. */
-function sentToNode({ sent }: Desk, nodeId: string): string[] {
+function sentToNode({ sent }: DispatcherHarness, nodeId: string): string[] {
   return sent
     .filter(({ route }) => route[0] === nodeId)
     .flatMap(({ reply }) => {
@@ -50,7 +50,7 @@ interface Publication {
 
 /** A line of a task reaches the broker, for the first subscription. */
 function publish(
-  desk: Desk,
+  desk: DispatcherHarness,
   nodeId: string,
   sessionId: string | undefined,
   taskId: string,
@@ -68,8 +68,8 @@ function publish(
 }
 
 /** What the caller has received: the tasks whose lines arrived, then the end of the stream. */
-function receivedByCaller(desk: Desk, id: number): string[] {
-  return desk.answers(id).flatMap((reply, at) => {
+function receivedByCaller(desk: DispatcherHarness, id: number): string[] {
+  return desk.replies(id).flatMap((reply, at) => {
     if (reply.method === 'control.lines') {
       expect(reply.sequence).toBe(at + 1);
       return reply.logs.map(({ taskId }) => taskId);
@@ -89,7 +89,7 @@ describe('the log broker', () => {
     const { desk, sessions } = createScene('n1', 'n2');
     const id = desk.logs(ofService);
     // The caller learns at once that the stream is open.
-    expect(desk.answers(id)).toHaveLength(1);
+    expect(desk.replies(id)).toHaveLength(1);
     publish(desk, 'n1', sessions.get('n1'), 't1');
     // A duplicated message does not count twice.
     publish(desk, 'n1', sessions.get('n1'), 't1');
@@ -160,10 +160,10 @@ describe('the log broker', () => {
   it('rejects lines from a node without a session, and drops abandoned subscriptions', () => {
     const { desk, sessions } = createScene('n1', 'n2');
     const id = desk.logs(ofService);
-    expect(desk.refusal(publish(desk, 'n1', 'wrong', 't1'))).toBe('InvalidArgument: session invalid');
+    expect(desk.errorOf(publish(desk, 'n1', 'wrong', 't1'))).toBe('InvalidArgument: session invalid');
     for (let passed = 0; passed < 21; passed += 1) {
       desk.stage.advance(second);
-      for (const [nodeId, sessionId] of sessions) desk.beat(nodeId, sessionId);
+      for (const [nodeId, sessionId] of sessions) desk.heartbeat(nodeId, sessionId);
     }
     publish(desk, 'n1', sessions.get('n1'), 't1');
     expect(receivedByCaller(desk, id)).toEqual([]);

@@ -3,36 +3,36 @@ import { describe, expect, it } from 'vitest';
 import { hour, millisecond, minute, second } from '../../../src/model/duration.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { makeCluster, makeNode, makeTask } from '../fixtures.ts';
-import { createDesk, type Desk, description, status } from './desk.ts';
+import { createDispatcherHarness, type DispatcherHarness, description, status } from './harness.ts';
 
 const gone = 'NotFound: node not registered';
 const invalid = 'InvalidArgument: session invalid';
 
 /** One node, `n1`, in the given state when the dispatcher starts. */
-function oneNode(state: 'ready' | 'down' = 'ready'): Desk {
-  return createDesk((tx) => {
+function oneNode(state: 'ready' | 'down' = 'ready'): DispatcherHarness {
+  return createDispatcherHarness((tx) => {
     tx.create('cluster', makeCluster());
     tx.create('node', makeNode({ id: 'n1', state }));
   });
 }
 
 /** A node that joins under this dispatcher. */
-function join(desk: Desk, id: string): void {
+function join(desk: DispatcherHarness, id: string): void {
   desk.stage.write((tx) => tx.create('node', makeNode({ id, state: 'unknown' })));
 }
 
 /** A node asks for its first session. */
-function openSession(desk: Desk, nodeId: string): number {
+function openSession(desk: DispatcherHarness, nodeId: string): number {
   return desk.call({ method: 'dispatcher.session', nodeId, sessionId: '', description, addr: '' });
 }
 
-function nodeStatus(desk: Desk, id = 'n1'): string {
+function nodeStatus(desk: DispatcherHarness, id = 'n1'): string {
   const node = desk.stage.store.get('node', id);
   return node === undefined ? 'none' : `${node.status.state}: ${node.status.message}`;
 }
 
 /** Microseconds until the node is down, from now. */
-function untilDown(desk: Desk): number {
+function untilDown(desk: DispatcherHarness): number {
   const from = desk.stage.now();
   while (desk.stage.store.get('node', 'n1')?.status.state !== 'down') desk.stage.advance(millisecond);
   return desk.stage.now() - from;
@@ -40,7 +40,7 @@ function untilDown(desk: Desk): number {
 
 describe('leader start', () => {
   it('marks every node that is not down as unknown, in one batch (R-R156, E-89)', () => {
-    const desk = createDesk((tx) => {
+    const desk = createDispatcherHarness((tx) => {
       tx.create('cluster', makeCluster());
       tx.create('node', makeNode({ id: 'n1' }));
       tx.create('node', makeNode({ id: 'n2', state: 'disconnected' }));
@@ -57,20 +57,20 @@ describe('leader start', () => {
   // (`isRunning`).
   it('serves no agent before the nodes are written as unknown (R-R156)', () => {
     let early = 0;
-    const desk = createDesk(
+    const desk = createDispatcherHarness(
       (tx) => tx.create('node', makeNode({ id: 'n1' })),
       (starting) => {
         early = openSession(starting, 'n1');
       },
     );
-    expect(desk.refusal(early)).toBe('Aborted: dispatcher is stopped');
+    expect(desk.errorOf(early)).toBe('Aborted: dispatcher is stopped');
     expect(nodeStatus(desk)).toMatch(/^unknown/);
     desk.register('n1');
     expect(nodeStatus(desk)).toBe('ready: ');
   });
 
   it('marks more nodes than a transaction holds', () => {
-    const desk = createDesk((tx) => {
+    const desk = createDispatcherHarness((tx) => {
       for (let i = 0; i < 450; i++) tx.create('node', makeNode({ id: `n${i}` }));
     });
     expect(desk.stage.store.list('node').every(({ status }) => status.state === 'unknown')).toBe(true);
@@ -114,9 +114,9 @@ describe('registration', () => {
       addr: '10.0.0.7',
     });
     desk.stage.advance(70 * millisecond - 1);
-    expect(desk.answers(id)).toEqual([]);
+    expect(desk.replies(id)).toEqual([]);
     desk.stage.advance(1);
-    expect(desk.answer(id)).toMatchObject({
+    expect(desk.onlyReply(id)).toMatchObject({
       method: 'dispatcher.session',
       sequence: 1,
       managers: desk.managers,
@@ -138,7 +138,7 @@ describe('registration', () => {
   it('rejects a node that does not exist (R-R161)', () => {
     const desk = oneNode();
     const id = openSession(desk, 'n9');
-    expect(desk.refusal(id)).toBe('Unknown: node not found');
+    expect(desk.errorOf(id)).toBe('Unknown: node not found');
   });
 
   it('accepts three in a row from a known node, four from a new one (E-93)', () => {
@@ -149,7 +149,7 @@ describe('registration', () => {
       ['n2', 4],
     ] as const) {
       for (let i = 0; i < taken; i++) desk.register(nodeId);
-      const refused = () => desk.refusal(openSession(desk, nodeId));
+      const refused = () => desk.errorOf(openSession(desk, nodeId));
       expect(refused()).toBe(`Unavailable: node ${nodeId} exceeded rate limit count of registrations`);
       // The count restarts when more than 8 s have passed since the last that was accepted.
       desk.stage.advance(8 * second - second / 10);
@@ -170,25 +170,25 @@ describe('registration', () => {
     const first = desk.register('n1');
     const second = desk.register('n1');
     expect(second).not.toBe(first);
-    expect(desk.refusal(desk.call({ method: 'dispatcher.heartbeat', nodeId: 'n1', sessionId: first }))).toBe(
+    expect(desk.errorOf(desk.call({ method: 'dispatcher.heartbeat', nodeId: 'n1', sessionId: first }))).toBe(
       invalid,
     );
-    expect(desk.beat('n1', second)).toBeGreaterThan(0);
+    expect(desk.heartbeat('n1', second)).toBeGreaterThan(0);
   });
 
   it('rejects calls without a session (R-R164, E-88)', () => {
     const desk = oneNode();
     join(desk, 'n2');
     const beat = (nodeId: string, sessionId: string) =>
-      desk.refusal(desk.call({ method: 'dispatcher.heartbeat', nodeId, sessionId }));
+      desk.errorOf(desk.call({ method: 'dispatcher.heartbeat', nodeId, sessionId }));
     expect(beat('n1', 'of-the-previous-leader')).toBe(invalid);
     expect(beat('n1', '')).toBe(invalid);
     expect(beat('n2', 'any')).toBe(gone);
     expect(
-      desk.refusal(desk.call({ method: 'dispatcher.assignments', nodeId: 'n2', sessionId: 'any' })),
+      desk.errorOf(desk.call({ method: 'dispatcher.assignments', nodeId: 'n2', sessionId: 'any' })),
     ).toBe(gone);
     expect(
-      desk.refusal(desk.call({ method: 'dispatcher.report', nodeId: 'n1', sessionId: 'wrong', updates: [] })),
+      desk.errorOf(desk.call({ method: 'dispatcher.report', nodeId: 'n1', sessionId: 'wrong', updates: [] })),
     ).toBe(invalid);
   });
 
@@ -197,7 +197,7 @@ describe('registration', () => {
     const session = desk.register('n1');
     desk.stage.restart();
     expect(
-      desk.refusal(desk.call({ method: 'dispatcher.heartbeat', nodeId: 'n1', sessionId: session })),
+      desk.errorOf(desk.call({ method: 'dispatcher.heartbeat', nodeId: 'n1', sessionId: session })),
     ).toBe(invalid);
     expect(nodeStatus(desk)).toMatch(/^unknown/);
   });
@@ -212,7 +212,7 @@ describe('registration', () => {
       }),
     );
     desk.changeManagers([...desk.managers, { host: 'n1', nodeId: 'n1', weight: 10 }]);
-    expect(desk.answers(id)).toMatchObject([
+    expect(desk.replies(id)).toMatchObject([
       { sequence: 1, node: { spec: { role: 'worker' } }, managers: [{ host: 'm1' }] },
       { sequence: 2, node: { spec: { role: 'manager' } }, managers: [{ host: 'm1' }] },
       { sequence: 3, managers: [{ host: 'm1' }, { host: 'n1' }] },
@@ -228,9 +228,9 @@ describe('registration', () => {
     const waiting = openSession(desk, 'n2');
     desk.stop();
     const error = { code: 'Aborted', message: 'node must disconnect' };
-    expect(desk.answers(id)).toMatchObject([{ sequence: 1 }, { error }]);
+    expect(desk.replies(id)).toMatchObject([{ sequence: 1 }, { error }]);
     // `Stop` wakes the registrations that wait for the batch: they get their session, which ends at once.
-    expect(desk.answers(waiting)).toMatchObject([{ sequence: 1 }, { error }]);
+    expect(desk.replies(waiting)).toMatchObject([{ sequence: 1 }, { error }]);
   });
 
   it('forgets a node that is removed', () => {
@@ -238,7 +238,7 @@ describe('registration', () => {
     const session = desk.register('n1');
     desk.stage.write((tx) => tx.remove('node', 'n1'));
     expect(
-      desk.refusal(desk.call({ method: 'dispatcher.heartbeat', nodeId: 'n1', sessionId: session })),
+      desk.errorOf(desk.call({ method: 'dispatcher.heartbeat', nodeId: 'n1', sessionId: session })),
     ).toBe(gone);
     desk.stage.advance(25 * hour);
     expect(nodeStatus(desk)).toBe('none');
@@ -249,7 +249,7 @@ describe('heartbeats', () => {
   it('picks a random period of 4.5 to 5.5 s for each (R-R158, R-R168)', () => {
     const desk = oneNode();
     const session = desk.register('n1');
-    const periods = Array.from({ length: 200 }, () => desk.beat('n1', session));
+    const periods = Array.from({ length: 200 }, () => desk.heartbeat('n1', session));
     expect(Math.min(...periods)).toBeGreaterThanOrEqual(4.5 * second);
     expect(Math.max(...periods)).toBeLessThan(5.5 * second);
     expect(new Set(periods).size).toBeGreaterThan(100);
@@ -258,7 +258,7 @@ describe('heartbeats', () => {
   it('writes a node as down at the tick after three jittered periods (E-86, R-O48)', () => {
     const desk = oneNode();
     const session = desk.register('n1');
-    const grace = 3 * desk.beat('n1', session);
+    const grace = 3 * desk.heartbeat('n1', session);
     // Ticks are 100 ms apart, counted from the last write, which registered the node just now.
     const tick = Math.floor(grace / (100 * millisecond)) * 100 * millisecond + 100 * millisecond;
     desk.stage.advance(tick - 1);
@@ -266,17 +266,17 @@ describe('heartbeats', () => {
     desk.stage.advance(1);
     expect(nodeStatus(desk)).toBe('down: heartbeat failure');
     expect(
-      desk.refusal(desk.call({ method: 'dispatcher.heartbeat', nodeId: 'n1', sessionId: session })),
+      desk.errorOf(desk.call({ method: 'dispatcher.heartbeat', nodeId: 'n1', sessionId: session })),
     ).toBe(gone);
   });
 
   it('restarts the grace period with a new jitter, even 1 ms before its end (E-87)', () => {
     const desk = oneNode();
     const session = desk.register('n1');
-    desk.stage.advance(3 * desk.beat('n1', session) - millisecond);
-    const period = desk.beat('n1', session);
+    desk.stage.advance(3 * desk.heartbeat('n1', session) - millisecond);
+    const period = desk.heartbeat('n1', session);
     desk.stage.advance(3 * period - 1);
-    expect(desk.beat('n1', session)).toBeGreaterThan(0);
+    expect(desk.heartbeat('n1', session)).toBeGreaterThan(0);
   });
 
   it('shows a silent node as ready for 13.5 to 16.6 s and no longer (I-40, I-41)', () => {
@@ -286,7 +286,7 @@ describe('heartbeats', () => {
         const session = desk.register('n1');
         for (const pause of pauses) {
           desk.stage.advance(pause * millisecond);
-          desk.beat('n1', session);
+          desk.heartbeat('n1', session);
         }
         const silent = untilDown(desk);
         expect(silent).toBeGreaterThanOrEqual(13.5 * second);
@@ -306,17 +306,17 @@ describe('heartbeats', () => {
         }),
       );
     set(20 * second);
-    expect(Math.abs(desk.beat('n1', session) - 20 * second)).toBeLessThanOrEqual(second / 2);
+    expect(Math.abs(desk.heartbeat('n1', session) - 20 * second)).toBeLessThanOrEqual(second / 2);
     set(0);
-    expect(Math.abs(desk.beat('n1', session) - 20 * second)).toBeLessThanOrEqual(second / 2);
+    expect(Math.abs(desk.heartbeat('n1', session) - 20 * second)).toBeLessThanOrEqual(second / 2);
   });
 
   it('starts with the period of the cluster object (R-R155)', () => {
-    const desk = createDesk((tx) => {
+    const desk = createDispatcherHarness((tx) => {
       tx.create('cluster', makeCluster({ dispatcherHeartbeat: minute }));
       tx.create('node', makeNode({ id: 'n1' }));
     });
-    expect(desk.beat('n1', desk.register('n1'))).toBeGreaterThan(59 * second);
+    expect(desk.heartbeat('n1', desk.register('n1'))).toBeGreaterThan(59 * second);
   });
 });
 
@@ -330,8 +330,8 @@ describe('the orphan timer', () => {
     TaskState.Shutdown,
   ];
 
-  function downWithTasks(): Desk {
-    return createDesk((tx) => {
+  function downWithTasks(): DispatcherHarness {
+    return createDispatcherHarness((tx) => {
       tx.create('cluster', makeCluster());
       tx.create('node', makeNode({ id: 'n1', state: 'down' }));
       for (const state of states) {
@@ -340,7 +340,7 @@ describe('the orphan timer', () => {
       }
     });
   }
-  const shown = (desk: Desk) =>
+  const shown = (desk: DispatcherHarness) =>
     states.map((state) => desk.stage.store.get('task', `t${state}`)?.status.state);
 
   it('orphans the tasks in assigned to running after 24 h under one leader (E-91)', () => {
@@ -388,7 +388,7 @@ describe('the orphan timer', () => {
     desk.stage.advance(24 * hour - minute);
     const session = desk.register('n1');
     for (let passed = 0; passed < hour; passed += 10 * second) {
-      desk.beat('n1', session);
+      desk.heartbeat('n1', session);
       desk.stage.advance(10 * second);
     }
     expect(shown(desk)).toEqual(states);
@@ -396,7 +396,7 @@ describe('the orphan timer', () => {
   });
 
   it('starts when a node is marked down for missed heartbeats', () => {
-    const desk = createDesk((tx) => {
+    const desk = createDispatcherHarness((tx) => {
       tx.create('node', makeNode({ id: 'n1' }));
       tx.create('task', makeTask({ id: 't', nodeId: 'n1' }));
     });

@@ -5,7 +5,7 @@ import { millisecond, second } from '../../../src/model/duration.ts';
 import type { Assignments } from '../../../src/model/messages.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { makeFile, makeNode, makeTask } from '../fixtures.ts';
-import { createDesk, type Desk, status } from './desk.ts';
+import { createDispatcherHarness, type DispatcherHarness, status } from './harness.ts';
 
 const reference = (id: string) => ({ id, name: id, target: id, uid: '0', gid: '0', mode: 0o444 });
 
@@ -15,8 +15,8 @@ function withFiles(id: string, state: TaskState = TaskState.Assigned) {
   return makeTask({ id, nodeId: 'n1', state, spec: taskSpec({ container }) });
 }
 
-function createTwoNodes(): Desk {
-  return createDesk((tx) => {
+function createTwoNodes(): DispatcherHarness {
+  return createDispatcherHarness((tx) => {
     tx.create('node', makeNode({ id: 'n1' }));
     tx.create('node', makeNode({ id: 'n2' }));
     tx.create('secret', makeFile('s1'));
@@ -25,7 +25,7 @@ function createTwoNodes(): Desk {
 }
 
 /** Opens the stream of n1; what has been sent on it so far, with the time of each. */
-function openStream(desk: Desk): () => { at: number; message: Assignments }[] {
+function openStream(desk: DispatcherHarness): () => { at: number; message: Assignments }[] {
   const id = desk.call({ method: 'dispatcher.assignments', nodeId: 'n1', sessionId: desk.register('n1') });
   return () =>
     desk.sent.flatMap(({ at, reply }) =>
@@ -35,7 +35,7 @@ function openStream(desk: Desk): () => { at: number; message: Assignments }[] {
     );
 }
 
-function setState(desk: Desk, id: string, state: TaskState): void {
+function setState(desk: DispatcherHarness, id: string, state: TaskState): void {
   desk.stage.write((tx) =>
     tx.update('task', id, (draft) => {
       draft.status.state = state;
@@ -43,7 +43,7 @@ function setState(desk: Desk, id: string, state: TaskState): void {
   );
 }
 
-function setDesired(desk: Desk, id: string, desired: TaskState): void {
+function setDesired(desk: DispatcherHarness, id: string, desired: TaskState): void {
   desk.stage.write((tx) =>
     tx.update('task', id, (draft) => {
       draft.desiredState = desired;
@@ -133,8 +133,8 @@ describe('assignments', () => {
     desk.stage.advance(49 * millisecond);
     expect(desk.register('n1', session)).toBe(session);
     desk.stage.advance(second);
-    expect(desk.answers(old)).toHaveLength(1);
-    expect(desk.answer(open())).toMatchObject({
+    expect(desk.replies(old)).toHaveLength(1);
+    expect(desk.onlyReply(open())).toMatchObject({
       sequence: 2,
       assignments: { type: 'complete', tasks: [{ id: 't1' }] },
     });
@@ -254,7 +254,7 @@ describe('assignments', () => {
 });
 
 describe('status reports', () => {
-  function withTasks(state: TaskState = TaskState.Running): { desk: Desk; report: Report } {
+  function withTasks(state: TaskState = TaskState.Running): { desk: DispatcherHarness; report: Report } {
     const desk = createTwoNodes();
     desk.stage.write((tx) => {
       tx.create('task', makeTask({ id: 't1', nodeId: 'n1', state, status: { message: 'started' } }));
@@ -276,7 +276,7 @@ describe('status reports', () => {
     const { desk, report } = withTasks(TaskState.Starting);
     const from = desk.stage.now();
     const id = report([['t1', status(TaskState.Running, 'started')]]);
-    expect(desk.answer(id)).toEqual({ method: 'dispatcher.report', id });
+    expect(desk.onlyReply(id)).toEqual({ method: 'dispatcher.report', id });
     desk.stage.advance(100 * millisecond - 1);
     expect(desk.stage.store.get('task', 't1')?.status.state).toBe(TaskState.Starting);
     desk.stage.advance(1);
@@ -294,7 +294,7 @@ describe('status reports', () => {
       ['t1', status(TaskState.Failed)],
       ['t2', status(TaskState.Failed)],
     ]);
-    expect(desk.refusal(id)).toBe('PermissionDenied: cannot update a task not assigned this node');
+    expect(desk.errorOf(id)).toBe('PermissionDenied: cannot update a task not assigned this node');
     desk.stage.advance(second);
     expect(desk.stage.store.get('task', 't1')?.status.state).toBe(TaskState.Running);
   });
@@ -305,7 +305,7 @@ describe('status reports', () => {
       ['deleted', status(TaskState.Running)],
       ['t1', status(TaskState.Failed)],
     ]);
-    expect(desk.answer(id).method).toBe('dispatcher.report');
+    expect(desk.onlyReply(id).method).toBe('dispatcher.report');
     desk.stage.advance(second);
     expect(desk.stage.store.get('task', 't1')?.status.state).toBe(TaskState.Failed);
   });
@@ -346,8 +346,11 @@ describe('status reports', () => {
   });
 
   /** 10 000 tasks, and a way to report on some of them, all complete. */
-  function withManyTasks(): { desk: Desk; complete: (from: number, to: number, message?: string) => void } {
-    const desk = createDesk((tx) => {
+  function withManyTasks(): {
+    desk: DispatcherHarness;
+    complete: (from: number, to: number, message?: string) => void;
+  } {
+    const desk = createDispatcherHarness((tx) => {
       tx.create('node', makeNode({ id: 'n1' }));
       for (let i = 0; i < 10_000; i++) tx.create('task', makeTask({ id: `t${i}`, nodeId: 'n1' }));
     });

@@ -6,10 +6,10 @@ import { second } from '../../../src/model/duration.ts';
 import type { Assignments } from '../../../src/model/messages.ts';
 import type { PublishState } from '../../../src/model/objects.ts';
 import { makeCluster, makeNode } from '../fixtures.ts';
-import { createDesk, type Desk } from './desk.ts';
+import { createDispatcherHarness, type DispatcherHarness } from './harness.ts';
 
 interface Scene {
-  readonly desk: Desk;
+  readonly desk: DispatcherHarness;
   readonly sessionId: string;
   /** What node `n1` has been sent since the last call, as `type +added -removed`. */
   readonly told: () => string[];
@@ -17,7 +17,7 @@ interface Scene {
 
 /** Node `n1` with an assignment stream; volume `v` is in this state there, or not at all. */
 function createScene(state?: PublishState): Scene {
-  const desk = createDesk((tx) => {
+  const desk = createDispatcherHarness((tx) => {
     tx.create('cluster', makeCluster());
     tx.create('node', makeNode({ id: 'n1' }));
     tx.create('volume', {
@@ -96,7 +96,7 @@ it("a node's report of an unpublished volume is written only if that was request
     const { desk, sessionId } = scene;
     const unpublished = ['v', 'unknown'];
     const id = desk.call({ method: 'dispatcher.report', nodeId: 'n1', sessionId, updates: [], unpublished });
-    expect(desk.answer(id).method).toBe('dispatcher.report');
+    expect(desk.onlyReply(id).method).toBe('dispatcher.report');
     desk.stage.advance(second / 5);
     expect(publishStateOf(scene)).toBe(after);
   }

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Reactor } from '../../../src/manager/reactor.ts';
 import { makeNode } from '../fixtures.ts';
-import { createStage } from '../stage.ts';
+import { createReactorHarness } from '../harness.ts';
 
 /**
  * The number of changes in each entry of a job that drains `nodes` nodes; with `batched` it stops when its
@@ -31,7 +31,7 @@ function entries(nodes: number, batched: boolean): number[] {
     },
     written() {},
   };
-  const stage = createStage({ reactor }, (tx) => {
+  const stage = createReactorHarness({ reactor }, (tx) => {
     for (let i = 0; i < nodes; i++) tx.create('node', makeNode({ id: `n${i}` }));
   });
   return stage.commits.slice(1).map(({ actions }) => actions.length);

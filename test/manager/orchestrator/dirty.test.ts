@@ -4,7 +4,7 @@ import type { Service, Task } from '../../../src/model/objects.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { type ServiceRequest, serviceSpec } from '../../model/specs.ts';
 import { makeNode, makeService, makeTask, type TaskFields } from '../fixtures.ts';
-import { createStage, type Stage } from '../stage.ts';
+import { createReactorHarness, type ReactorHarness } from '../harness.ts';
 
 const port = {
   name: '',
@@ -19,8 +19,8 @@ function setUp(
   before: Partial<ServiceRequest>,
   after: Partial<ServiceRequest>,
   task: Partial<TaskFields> = {},
-): { stage: Stage; service: Service; task: Task } {
-  const stage = createStage({}, (tx) => {
+): { stage: ReactorHarness; service: Service; task: Task } {
+  const stage = createReactorHarness({}, (tx) => {
     tx.create('node', makeNode({ id: 'n1', labels: [['tier', 'web']] }));
     tx.create('node', makeNode({ id: 'n2' }));
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { enforcerReactor } from '../../../src/manager/orchestrator/enforcer.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { makeNode, makeService, makeTask } from '../fixtures.ts';
-import { createStage } from '../stage.ts';
+import { createReactorHarness } from '../harness.ts';
 import { createScene, show } from './scene.ts';
 
 const gibibyte = 1024 ** 3;
@@ -70,7 +70,7 @@ describe('a node whose resources shrink', () => {
   it('does not count tasks that have finished or are to stop (O-E59)', () => {
     const service = makeService({ id: 'web', reservations: { nanoCpus: 3e9 } });
     const { Complete, Shutdown } = TaskState;
-    const stage = createStage({ enforcer: enforcerReactor }, (tx) => {
+    const stage = createReactorHarness({ enforcer: enforcerReactor }, (tx) => {
       tx.create('service', service);
       tx.create('node', makeNode({ id: 'n1' }));
       const nodeId = 'n1';
@@ -86,7 +86,7 @@ describe('a node whose resources shrink', () => {
   it('evicts the holders of a removed generic resource one at a time', () => {
     const service = makeService({ id: 'web' });
     const gpu = (value: number) => [{ kind: 'gpu', value }];
-    const stage = createStage({ enforcer: enforcerReactor }, (tx) => {
+    const stage = createReactorHarness({ enforcer: enforcerReactor }, (tx) => {
       tx.create('service', service);
       tx.create('node', makeNode({ id: 'n1', resources: { generic: gpu(4) } }));
       for (const id of ['1', '2', '3', '4']) {
@@ -110,7 +110,7 @@ describe('a node whose resources shrink', () => {
   it('without a description has no resources', () => {
     const service = makeService({ id: 'web', reservations: { memoryBytes: 1 } });
     const { description: _, ...bare } = makeNode({ id: 'n1' });
-    const stage = createStage({ enforcer: enforcerReactor }, (tx) => {
+    const stage = createReactorHarness({ enforcer: enforcerReactor }, (tx) => {
       tx.create('service', service);
       tx.create('node', bare);
       tx.create('task', makeTask({ id: '1', service, nodeId: 'n1' }));

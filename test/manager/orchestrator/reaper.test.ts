@@ -4,7 +4,7 @@ import type { Reactor } from '../../../src/manager/reactor.ts';
 import { second } from '../../../src/model/duration.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { makeCluster, makeService, makeTask } from '../fixtures.ts';
-import { createStage } from '../stage.ts';
+import { createReactorHarness } from '../harness.ts';
 import { createScene, type Scene, show } from './scene.ts';
 
 function crash(scene: Scene, times: number): void {
@@ -32,7 +32,7 @@ it('handles events from between the transactions of a pass 250 ms later', () => 
     },
     written: () => {},
   };
-  const stage = createStage({ reaper: reaperReactor, late }, (tx) => {
+  const stage = createReactorHarness({ reaper: reaperReactor, late }, (tx) => {
     tx.create('task', makeTask({ id: 'late', state: TaskState.New }));
     for (let i = 0; i < 450; i++) {
       tx.create('task', makeTask({ id: `t${i}`, state: TaskState.Failed, desiredState: TaskState.Remove }));
@@ -122,7 +122,7 @@ describe('the history of a slot', () => {
   });
 
   it('of a job is never reaped (O-E37)', () => {
-    const stage = createStage({ reaper: reaperReactor }, (tx) => {
+    const stage = createReactorHarness({ reaper: reaperReactor }, (tx) => {
       tx.create('cluster', makeCluster({ taskHistoryLimit: 1 }));
     });
     const mode = { kind: 'replicated-job', maxConcurrent: 1, totalCompletions: 50 } as const;
@@ -140,7 +140,7 @@ describe('the history of a slot', () => {
 
 describe('a batch', () => {
   it('of more than a thousand starts immediately (R-O23)', () => {
-    const stage = createStage({ reaper: reaperReactor });
+    const stage = createReactorHarness({ reaper: reaperReactor });
     const make = (count: number) =>
       stage.write((tx) => {
         for (let n = 0; n < count; n++) tx.create('task', makeTask({ id: stage.newId(), slot: n }));
@@ -170,7 +170,7 @@ describe('a batch', () => {
 describe('a new leader', () => {
   it('deletes tasks marked for removal and orphans without a service, but no history (R-O30)', () => {
     const service = makeService({ id: 'web' });
-    const stage = createStage({ reaper: reaperReactor }, (tx) => {
+    const stage = createReactorHarness({ reaper: reaperReactor }, (tx) => {
       tx.create('cluster', makeCluster({ taskHistoryLimit: 1 }));
       tx.create('service', service);
       const { Remove, Shutdown, Orphaned, Pending, Running, Failed } = TaskState;

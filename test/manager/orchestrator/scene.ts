@@ -3,15 +3,15 @@
 
 import { castDraft } from 'immer';
 import { enforcerReactor } from '../../../src/manager/orchestrator/enforcer.ts';
-import {
-  applyJobIteration,
-  applyManualRollback,
-  applyServiceUpdate,
-} from '../../../src/manager/orchestrator/evolution.ts';
 import { globalReactor } from '../../../src/manager/orchestrator/global.ts';
 import { jobsReactor } from '../../../src/manager/orchestrator/jobs.ts';
 import { reaperReactor } from '../../../src/manager/orchestrator/reaper.ts';
 import { replicatedReactor } from '../../../src/manager/orchestrator/replicated.ts';
+import {
+  applyJobIteration,
+  applyManualRollback,
+  applyServiceUpdate,
+} from '../../../src/manager/orchestrator/spec-transitions.ts';
 import type { Reactor } from '../../../src/manager/reactor.ts';
 import { second } from '../../../src/model/duration.ts';
 import { isJob } from '../../../src/model/job.ts';
@@ -22,7 +22,7 @@ import { type NodeState, TaskState, taskStateName } from '../../../src/model/sta
 import { assert } from '../../../src/sim/assert.ts';
 import { type ServiceRequest, serviceSpec } from '../../model/specs.ts';
 import { makeCluster, makeNode, type NodeFields } from '../fixtures.ts';
-import { createStage, type Stage } from '../stage.ts';
+import { createReactorHarness, type ReactorHarness } from '../harness.ts';
 import { createSwarm, type SwarmOptions } from './swarm.ts';
 
 export interface SceneOptions extends SwarmOptions {
@@ -34,7 +34,7 @@ export interface SceneOptions extends SwarmOptions {
 }
 
 export interface Scene {
-  readonly stage: Stage;
+  readonly stage: ReactorHarness;
   /** Creates a service, by default `web` with the image `v1`. */
   create(request?: Partial<ServiceRequest>): void;
   /** Sends a new spec derived from the current one. */
@@ -79,7 +79,7 @@ export function createScene({
     reload ? reloading(reactor) : reactor;
   // The enforcer, reaper and orchestrators start before the fake swarm, in the order in which the
   // dispatcher's writes would reach them.
-  const stage = createStage(
+  const stage = createReactorHarness(
     {
       enforcer: wrap(enforcerReactor),
       reaper: wrap(reaperReactor),

@@ -10,7 +10,7 @@ import type { Reader } from '../../../src/store/reader.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
 
 /** The step at which a container fails or exits. */
-export type Fate =
+export type ContainerOutcome =
   | { readonly at: 'prepare' | 'start' }
   | { readonly at: 'run'; readonly after: number; readonly code: number };
 
@@ -26,7 +26,7 @@ export interface SwarmOptions {
    * Decides at each step whether the container fails there. Containers run for ever when this is absent or
    * gives undefined.
    */
-  readonly fate?: (task: Task, at: Fate['at']) => Fate | undefined;
+  readonly fate?: (task: Task, at: ContainerOutcome['at']) => ContainerOutcome | undefined;
   /** Overrides the first placement of a slot. */
   readonly place?: (task: Task) => string | undefined;
 }
@@ -73,7 +73,7 @@ export function createSwarm(options: SwarmOptions = {}): Swarm {
     return typeof time === 'number' ? time : time(task);
   };
   const placedOnce = new Set<string>();
-  const failing = new Map<string, Fate>();
+  const failing = new Map<string, ContainerOutcome>();
   // Containers outlive a change of leadership.
   const state: SwarmState = { containers: new Map(), waiting: new Set() };
   let leader: SwarmLeader | undefined;

@@ -4,7 +4,7 @@ import { replicatedReactor } from '../../../src/manager/orchestrator/replicated.
 import { second } from '../../../src/model/duration.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { makeNode, makeService, makeTask } from '../fixtures.ts';
-import { createStage } from '../stage.ts';
+import { createReactorHarness } from '../harness.ts';
 import { createScene, type Scene, show } from './scene.ts';
 
 const seconds = (count: number) => count * second;
@@ -90,7 +90,7 @@ describe('a new leader', () => {
   it('restarts tasks that ended without a leader, and moves tasks off unusable nodes', () => {
     const web = makeService({ id: 'web' });
     const agent = makeService({ id: 'agent', mode: { kind: 'global' } });
-    const stage = createStage({ replicated: replicatedReactor, global: globalReactor }, (tx) => {
+    const stage = createReactorHarness({ replicated: replicatedReactor, global: globalReactor }, (tx) => {
       tx.create('node', makeNode({ id: 'n1' }));
       tx.create('node', makeNode({ id: 'n2', state: 'down' }));
       tx.create('service', { ...web, spec: { ...web.spec, mode: { kind: 'replicated', replicas: 3 } } });

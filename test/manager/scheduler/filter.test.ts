@@ -1,7 +1,7 @@
 // The scheduler's filters and their error messages (R-S24, R-S25, R-S31).
 
 import { describe, expect, test } from 'vitest';
-import { judgeNodes } from '../../../src/manager/scheduler/verdict.ts';
+import { evaluateNodes } from '../../../src/manager/scheduler/verdict.ts';
 import { millisecond } from '../../../src/model/duration.ts';
 import type { Mount, PortConfig } from '../../../src/model/spec.ts';
 import { TaskState } from '../../../src/model/state.ts';
@@ -339,7 +339,7 @@ describe('verdicts', () => {
     });
     const task = swarm.store.get('task', 'web.0.0001');
     if (task === undefined) throw new Error('no task');
-    expect(judgeNodes(swarm.state(), task, swarm.store, swarm.now())).toEqual([
+    expect(evaluateNodes(swarm.state(), task, swarm.store, swarm.now())).toEqual([
       {
         nodeId: 'c',
         failing: ['ready', 'resources', 'constraints'],

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { claim, deduct, enough, giveBack } from '../../../src/manager/scheduler/generic.ts';
+import { claim, deduct, hasEnough, reclaim } from '../../../src/manager/scheduler/generic.ts';
 import type { GenericResource } from '../../../src/model/spec.ts';
 
 const gpu = (value: number): GenericResource => ({ kind: 'gpu', value });
@@ -11,20 +11,20 @@ const fpga = (...names: readonly string[]): GenericResource[] =>
 
 describe('enough', () => {
   test('a kind that is missing is never enough, not even for 0 (S-E54)', () => {
-    expect(enough([], [gpu(0)])).toBe(false);
-    expect(enough([gpu(4)], [gpu(0)])).toBe(true);
-    expect(enough([gpu(4)], [{ kind: 'GPU', value: 1 }])).toBe(false);
+    expect(hasEnough([], [gpu(0)])).toBe(false);
+    expect(hasEnough([gpu(4)], [gpu(0)])).toBe(true);
+    expect(hasEnough([gpu(4)], [{ kind: 'GPU', value: 1 }])).toBe(false);
   });
 
   test('each entry is checked by itself (S-E54)', () => {
-    expect(enough([gpu(4)], [gpu(3), gpu(3)])).toBe(true);
-    expect(enough([gpu(4)], [gpu(5)])).toBe(false);
+    expect(hasEnough([gpu(4)], [gpu(3), gpu(3)])).toBe(true);
+    expect(hasEnough([gpu(4)], [gpu(5)])).toBe(false);
   });
 
   test('names are counted; a named request is never met (S-E55)', () => {
-    expect(enough(fpga('x', 'y', 'z'), [{ kind: 'fpga', value: 3 }])).toBe(true);
-    expect(enough(fpga('x', 'y', 'z'), [{ kind: 'fpga', value: 4 }])).toBe(false);
-    expect(enough(fpga('x'), fpga('x'))).toBe(false);
+    expect(hasEnough(fpga('x', 'y', 'z'), [{ kind: 'fpga', value: 3 }])).toBe(true);
+    expect(hasEnough(fpga('x', 'y', 'z'), [{ kind: 'fpga', value: 4 }])).toBe(false);
+    expect(hasEnough(fpga('x'), fpga('x'))).toBe(false);
   });
 });
 
@@ -49,19 +49,19 @@ describe('claim', () => {
 
 describe('reclaim', () => {
   test('an amount is added up, but not above what the node reports (S-E56)', () => {
-    expect(giveBack([gpu(1)], [gpu(3)], [gpu(4)])).toEqual([gpu(4)]);
-    expect(giveBack([], [gpu(3)], [gpu(4)])).toEqual([gpu(3)]);
-    expect(giveBack([], [gpu(3)], [gpu(2)])).toEqual([gpu(2)]);
+    expect(reclaim([gpu(1)], [gpu(3)], [gpu(4)])).toEqual([gpu(4)]);
+    expect(reclaim([], [gpu(3)], [gpu(4)])).toEqual([gpu(3)]);
+    expect(reclaim([], [gpu(3)], [gpu(2)])).toEqual([gpu(2)]);
   });
 
   test('names come last; one that is no longer reported is dropped', () => {
-    expect(giveBack(fpga('z'), fpga('x'), fpga('x', 'y', 'z'))).toEqual(fpga('z', 'x'));
-    expect(giveBack(fpga('z'), fpga('x'), fpga('y', 'z'))).toEqual(fpga('z'));
+    expect(reclaim(fpga('z'), fpga('x'), fpga('x', 'y', 'z'))).toEqual(fpga('z', 'x'));
+    expect(reclaim(fpga('z'), fpga('x'), fpga('y', 'z'))).toEqual(fpga('z'));
   });
 
   test('a kind whose type has changed is replaced by what the node reports', () => {
-    expect(giveBack([], fpga('x', 'y'), [{ kind: 'fpga', value: 7 }])).toEqual([{ kind: 'fpga', value: 7 }]);
-    expect(giveBack([], [gpu(2)], [])).toEqual([]);
+    expect(reclaim([], fpga('x', 'y'), [{ kind: 'fpga', value: 7 }])).toEqual([{ kind: 'fpga', value: 7 }]);
+    expect(reclaim([], [gpu(2)], [])).toEqual([]);
   });
 
   test('undoes a claim, whatever was claimed', () => {
@@ -74,10 +74,10 @@ describe('reclaim', () => {
     fc.assert(
       fc.property(offer, request, (offered, [amount, names]) => {
         const wanted = [gpu(amount), { kind: 'fpga', value: names }];
-        fc.pre(enough(offered, wanted));
+        fc.pre(hasEnough(offered, wanted));
         const { left, taken } = claim(offered, wanted);
         expect(text(deduct(offered, taken))).toEqual(text(left));
-        expect(text(giveBack(left, taken, offered))).toEqual(text(offered));
+        expect(text(reclaim(left, taken, offered))).toEqual(text(offered));
       }),
     );
   });

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import type { Node, Task } from '../../../src/model/objects.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { portConfig } from '../../model/specs.ts';
-import { type Fresh, makeService, makeTask, type NodeFields } from '../fixtures.ts';
+import { makeService, makeTask, type NewRecord, type NodeFields } from '../fixtures.ts';
 import { addNodes, createSwarm, isWaiting, type Swarm, settle } from './swarm.ts';
 
 export interface ServicePlan {
@@ -54,7 +54,7 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
 function serviceOf(
   index: number,
   { memory, cpus, maxReplicas, spread, zone }: ServicePlan,
-): Fresh<'service'> {
+): NewRecord<'service'> {
   return makeService({
     id: `s${index}`,
     reservations: { memoryBytes: memory, nanoCpus: cpus },
@@ -70,7 +70,7 @@ function serviceOf(
 export function tasksOf(
   index: number,
   { tasks, hostPort, version, ...rest }: ServicePlan,
-): readonly Fresh<'task'>[] {
+): readonly NewRecord<'task'>[] {
   const owner = serviceOf(index, { tasks, hostPort, version, ...rest });
   const ports =
     hostPort === 0 ? [] : [portConfig({ targetPort: 80, publishedPort: hostPort, publishMode: 'host' })];
@@ -91,7 +91,7 @@ export function tasksOf(
 /** Runs a plan; the tasks are written in the order of `order`. */
 export function run(
   { nodes, services }: Plan,
-  order: (tasks: readonly Fresh<'task'>[]) => readonly Fresh<'task'>[] = (tasks) => tasks,
+  order: (tasks: readonly NewRecord<'task'>[]) => readonly NewRecord<'task'>[] = (tasks) => tasks,
 ): Swarm {
   const swarm = createSwarm((tx) => addNodes(tx, ...nodes));
   swarm.write((tx) => {
@@ -104,7 +104,7 @@ export function run(
 }
 
 /** The violations after a plan has run, one line each: overcommitted nodes and wrong explanations. */
-export function defects(swarm: Swarm): string[] {
+export function violations(swarm: Swarm): string[] {
   const nodes = swarm.store.list('node');
   const waiting = swarm.store.list('task').filter(isWaiting);
   return [

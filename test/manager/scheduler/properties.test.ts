@@ -3,13 +3,13 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { defects, plans, run, tasksOf } from './plan.ts';
+import { plans, run, tasksOf, violations } from './plan.ts';
 import type { Swarm } from './swarm.ts';
 
 test('nothing is over-committed, and an explanation counts every node once', () => {
   fc.assert(
     fc.property(plans, (drawn) => {
-      expect(defects(run(drawn))).toEqual([]);
+      expect(violations(run(drawn))).toEqual([]);
     }),
   );
 });

@@ -6,19 +6,19 @@ import type { Task } from '../../../src/model/objects.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
 import {
-  type Fresh,
   makeNode,
   makeService,
   makeTask,
+  type NewRecord,
   type NodeFields,
   type ServiceFields,
   type TaskFields,
 } from '../fixtures.ts';
-import { createStage, type Stage } from '../stage.ts';
+import { createReactorHarness, type ReactorHarness } from '../harness.ts';
 
 export const gibibyte = 1024 ** 3;
 
-export interface Swarm extends Stage {
+export interface Swarm extends ReactorHarness {
   /** The scheduler's own state. */
   readonly state: () => SchedulerState;
 }
@@ -28,7 +28,7 @@ export interface Swarm extends Stage {
  */
 export function createSwarm(
   before: (tx: Transaction) => void = () => {},
-  others: Parameters<typeof createStage>[0] = {},
+  others: Parameters<typeof createReactorHarness>[0] = {},
 ): Swarm {
   let state: SchedulerState | undefined;
   const reactor: typeof schedulerReactor = {
@@ -38,7 +38,7 @@ export function createSwarm(
       return state;
     },
   };
-  const stage = createStage({ scheduler: reactor, ...others }, before);
+  const stage = createReactorHarness({ scheduler: reactor, ...others }, before);
   return {
     ...stage,
     state() {
@@ -53,7 +53,7 @@ export function addNodes(tx: Transaction, ...nodes: readonly (string | NodeField
   for (const node of nodes) tx.create('node', makeNode(typeof node === 'string' ? { id: node } : node));
 }
 
-export function addService(tx: Transaction, fields: ServiceFields): Fresh<'service'> {
+export function addService(tx: Transaction, fields: ServiceFields): NewRecord<'service'> {
   const service = makeService(fields);
   tx.create('service', service);
   return service;
@@ -62,7 +62,7 @@ export function addService(tx: Transaction, fields: ServiceFields): Fresh<'servi
 /** Adds allocated (pending) tasks of `service`, from slot `first` on; IDs are service, version and slot. */
 export function addPending(
   tx: Transaction,
-  service: Fresh<'service'>,
+  service: NewRecord<'service'>,
   count: number,
   { first = 1, ...fields }: Partial<TaskFields> & { readonly first?: number } = {},
 ): readonly string[] {
@@ -78,7 +78,7 @@ export function addPending(
 /** Running tasks of `service` on `nodeId`. */
 export function addRunning(
   tx: Transaction,
-  service: Fresh<'service'>,
+  service: NewRecord<'service'>,
   nodeId: string,
   count: number,
   fields: Partial<TaskFields> = {},
@@ -101,12 +101,12 @@ export function fail(tx: Transaction, ids: readonly string[]): void {
 }
 
 /** Advances the clock far enough for one pass after the last commit. */
-export function settle(stage: Stage): void {
+export function settle(stage: ReactorHarness): void {
   stage.advance(200 * millisecond);
 }
 
 /** Placed tasks of a service per node, on those nodes that have any. */
-export function placed(stage: Stage, serviceId: string): Record<string, number> {
+export function placed(stage: ReactorHarness, serviceId: string): Record<string, number> {
   const counts = new Map<string, number>();
   for (const task of stage.store.tasksOfService(serviceId)) {
     if (task.status.state !== TaskState.Assigned) continue;
@@ -116,7 +116,7 @@ export function placed(stage: Stage, serviceId: string): Record<string, number> 
 }
 
 /** The distinct errors of a service's pending tasks. */
-export function errors(stage: Stage, serviceId: string): readonly string[] {
+export function errors(stage: ReactorHarness, serviceId: string): readonly string[] {
   const waiting = stage.store.tasksOfService(serviceId).filter(isWaiting);
   return [...new Set(waiting.map(({ status }) => status.err))];
 }

@@ -13,7 +13,7 @@ import type { Labels, VolumeSpec } from '../../../src/model/spec.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
 import { makeFile, makeTask } from '../fixtures.ts';
-import { createStage, type Stage } from '../stage.ts';
+import { createReactorHarness, type ReactorHarness } from '../harness.ts';
 
 /** Every operation takes a second, unless `own` overrides it. */
 function options(...own: Labels): Labels {
@@ -28,22 +28,22 @@ function spec(fields: Partial<VolumeSpec> = {}): VolumeSpec {
   return volumeSpec({ name: 'v', driver: 'csi', driverOptions: options(), ...fields });
 }
 
-function createScene(fields: Partial<VolumeSpec> = {}): { stage: Stage; id: string } {
-  const stage = createStage({ volumes: volumesReactor });
+function createScene(fields: Partial<VolumeSpec> = {}): { stage: ReactorHarness; id: string } {
+  const stage = createReactorHarness({ volumes: volumesReactor });
   return { stage, id: stage.write((tx) => createVolume({ newId: stage.newId }, tx, spec(fields))) };
 }
 
-function volume(stage: Stage, id: string): Volume {
+function volume(stage: ReactorHarness, id: string): Volume {
   const found = stage.store.get('volume', id);
   if (found === undefined) throw new Error(`no volume ${id}`);
   return found;
 }
 
-function publishStates(stage: Stage, id: string): string[] {
+function publishStates(stage: ReactorHarness, id: string): string[] {
   return volume(stage, id).publish.map(({ nodeId, state }) => `${nodeId} ${state}`);
 }
 
-function publish(stage: Stage, id: string, nodeId: string, state: PublishState): void {
+function publish(stage: ReactorHarness, id: string, nodeId: string, state: PublishState): void {
   stage.write((tx) =>
     tx.update('volume', id, (draft) => {
       draft.publish = draft.publish.filter((place) => place.nodeId !== nodeId);
@@ -150,7 +150,7 @@ describe('the volume manager', () => {
 });
 
 describe('the control API', () => {
-  const write = (stage: Stage, act: (tx: Transaction) => unknown) => errorOf(() => stage.write(act));
+  const write = (stage: ReactorHarness, act: (tx: Transaction) => unknown) => errorOf(() => stage.write(act));
 
   it('rejects invalid volumes', () => {
     const { stage } = createScene();
@@ -205,8 +205,8 @@ describe('the volume enforcer (R-O120, O-E60)', () => {
       draft.spec.availability = 'drain';
     });
 
-  function createDrainScene(before: (tx: Transaction) => void = () => {}): Stage {
-    return createStage({ enforcer: volumeEnforcerReactor }, (tx) => {
+  function createDrainScene(before: (tx: Transaction) => void = () => {}): ReactorHarness {
+    return createReactorHarness({ enforcer: volumeEnforcerReactor }, (tx) => {
       for (const id of ['v', 'w'])
         tx.create('volume', { id, spec: spec({ name: id }), pluginVolumeId: id, publish: [] });
       for (const [id, volumeId, state, desiredState] of [
@@ -224,7 +224,7 @@ describe('the volume enforcer (R-O120, O-E60)', () => {
     });
   }
 
-  function rejected(stage: Stage): string[] {
+  function rejected(stage: ReactorHarness): string[] {
     return stage.store
       .list('task')
       .filter(({ status }) => status.state === TaskState.Rejected)

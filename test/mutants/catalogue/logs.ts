@@ -14,8 +14,8 @@ export const logs: readonly Mutant[] = [
     id: 'S-106',
     title: 'an agent tells lines again that it has told',
     file: 'src/agent/logs.ts',
-    anchor: 'told.set(task.id, container.written);\n    const lines = wantedOf(',
-    replacement: 'const lines = wantedOf(',
+    anchor: 'told.set(task.id, container.written);\n    const lines = filterLines(',
+    replacement: 'const lines = filterLines(',
   },
   {
     id: 'S-107',

@@ -16,9 +16,9 @@ export const nodes: readonly Mutant[] = [
     title: 'the clock gives a record its version',
     file: 'src/store/running.ts',
     anchor: `freeze({ version, createdAt: before.meta.createdAt, updatedAt: now });
-      const record = complete[kind](edited, meta);`,
+      const record = completeRecord[kind](edited, meta);`,
     replacement: `freeze({ version: now, createdAt: before.meta.createdAt, updatedAt: now });
-      const record = complete[kind](edited, meta);`,
+      const record = completeRecord[kind](edited, meta);`,
   },
   {
     id: 'M-63',

@@ -41,7 +41,7 @@ export const traffic: readonly Mutant[] = [
     id: 'S-145',
     title: 'a node that does not answer is never given up',
     file: `${network}/members.ts`,
-    anchor: "  put(context, state, { ...known, state: 'failed' });\n",
+    anchor: "  storeRecord(context, state, { ...known, state: 'failed' });\n",
     replacement: '',
     caughtIn: 'test/cluster/gossip.test.ts',
   },

@@ -68,7 +68,7 @@ export const updates: readonly Mutant[] = [
   {
     id: 'S-54',
     title: 'a service that was rolled back can be rolled back again',
-    file: 'src/manager/orchestrator/evolution.ts',
+    file: 'src/manager/orchestrator/spec-transitions.ts',
     anchor: 'delete draft.previousSpec;',
     replacement: '',
   },
@@ -82,21 +82,21 @@ export const updates: readonly Mutant[] = [
   {
     id: 'S-56',
     title: 'start-first stops the old task before the new one runs',
-    file: 'src/manager/orchestrator/lane.ts',
+    file: 'src/manager/orchestrator/update-worker.ts',
     anchor: 'const old = stopFirst ? stoppable(tx, slot) : [];',
     replacement: 'const old = stoppable(tx, slot);',
   },
   {
     id: 'S-57',
     title: 'start-first never stops the old task',
-    file: 'src/manager/orchestrator/lane.ts',
+    file: 'src/manager/orchestrator/update-worker.ts',
     anchor: 'for (const task of stoppable(tx, slot)) raiseDesired(tx, task.id, TaskState.Shutdown);',
     replacement: '',
   },
   {
     id: 'S-58',
     title: 'stop-first starts the new task while the old one still runs',
-    file: 'src/manager/orchestrator/lane.ts',
+    file: 'src/manager/orchestrator/update-worker.ts',
     anchor: 'delayStart(context, starts, task, 0, old.at(-1));',
     replacement: 'delayStart(context, starts, task, 0, undefined);',
   },
@@ -104,7 +104,7 @@ export const updates: readonly Mutant[] = [
     id: 'S-59',
     title: 'a new task waits without end for an old one that does not stop',
     file: 'src/manager/orchestrator/delay.ts',
-    anchor: "if (timer.kind === 'old task timeout') {\n    oldHasGone(context, starts, timer.taskId);",
+    anchor: "if (timer.kind === 'old task timeout') {\n    handleOldTaskGone(context, starts, timer.taskId);",
     replacement: "if (timer.kind === 'old task timeout') {",
   },
   {

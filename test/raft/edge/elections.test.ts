@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { campaign, step, tick } from '../../../src/raft/index.ts';
 import { LONGEST, type Packet, termsOf } from '../cluster.ts';
 import { append, ask, drain, entriesOf, heartbeat, vote, voteRequest } from '../single.ts';
-import { exchanges, manager, managers, ticks, winner } from './bench.ts';
+import { exchanges, manager, managers, ticks, winner } from './helpers.ts';
 
 describe('timeouts', () => {
   it('E-1: a follower campaigns at the tick that reaches its timeout, not before', () => {

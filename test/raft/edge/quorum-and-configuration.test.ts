@@ -16,7 +16,7 @@ import {
 } from '../../../src/raft/index.ts';
 import { type Cluster, LONGEST, type Packet, type Raft } from '../cluster.ts';
 import { accepted, append, ask, drain, heartbeatResponse, round, vote } from '../single.ts';
-import { exchanges, manager, managers, ticks, times, winner } from './bench.ts';
+import { exchanges, manager, managers, ticks, times, winner } from './helpers.ts';
 
 function single(type: OperationType, id: number): ConfigurationChange<string> {
   return { form: 'single', transition: 'auto', operations: [{ type, id }], context: null };

@@ -15,7 +15,7 @@ import {
 } from '../../../src/raft/index.ts';
 import { LONGEST, type Packet, type Raft, termsOf } from '../cluster.ts';
 import { accepted, append, ask, drain, entriesOf, heartbeatResponse, rejected, round } from '../single.ts';
-import { manager, managers, memberOf, ticks, times, winner } from './bench.ts';
+import { manager, managers, memberOf, ticks, times, winner } from './helpers.ts';
 
 function appendsTo(id: number, messages: readonly Packet[]): Extract<Packet, { kind: 'append' }>[] {
   return messages.filter((message) => message.kind === 'append').filter(({ to }) => to === id);

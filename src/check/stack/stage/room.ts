@@ -1,6 +1,6 @@
 // Machines that are large enough for what services reserve.
 
-import { numberAt, partAt, partsAt, textAt } from '../../../docker/compose/read.ts';
+import { mappingAt, mappingsAt, numberAt, stringAt } from '../../../docker/compose/read.ts';
 import type { Mapping } from '../../../docker/compose/value.ts';
 import type { MachineRequest } from '../../../lab/cluster.ts';
 
@@ -14,14 +14,14 @@ export function roomFor(
   machines: number,
 ): { readonly machine: MachineRequest; readonly made: readonly string[] } {
   const asked = services.map((service) => {
-    const deploy = partAt(service, 'deploy') ?? new Map();
-    const reservations = partAt(partAt(deploy, 'resources') ?? new Map(), 'reservations') ?? new Map();
-    const copies = textAt(deploy, 'mode') === 'global' ? machines : (numberAt(deploy, 'replicas') ?? 1);
-    const generic = partsAt(reservations, 'generic_resources').flatMap((resource) => {
-      const discrete = partAt(resource, 'discrete_resource_spec') ?? new Map();
-      return [{ kind: textAt(discrete, 'kind'), amount: (numberAt(discrete, 'value') ?? 0) * copies }];
+    const deploy = mappingAt(service, 'deploy') ?? new Map();
+    const reservations = mappingAt(mappingAt(deploy, 'resources') ?? new Map(), 'reservations') ?? new Map();
+    const copies = stringAt(deploy, 'mode') === 'global' ? machines : (numberAt(deploy, 'replicas') ?? 1);
+    const generic = mappingsAt(reservations, 'generic_resources').flatMap((resource) => {
+      const discrete = mappingAt(resource, 'discrete_resource_spec') ?? new Map();
+      return [{ kind: stringAt(discrete, 'kind'), amount: (numberAt(discrete, 'value') ?? 0) * copies }];
     });
-    const cpus = Number(textAt(reservations, 'cpus') || '0');
+    const cpus = Number(stringAt(reservations, 'cpus') || '0');
     return { cpus, memory: (numberAt(reservations, 'memory') ?? 0) / gibibyte, copies, generic };
   });
   const needed = (what: 'cpus' | 'memory'): number => {

@@ -1,7 +1,7 @@
 // The swarm that a stack file asks for: machines with the names, labels and plugins that it knows and room for its reservations, and what it
 // expects to be there. All of it is said, for it was made.
 
-import { numberAt, partAt, partsAt, textAt, textsAt } from '../../../docker/compose/read.ts';
+import { mappingAt, mappingsAt, numberAt, stringAt, stringsAt } from '../../../docker/compose/read.ts';
 import type { Mapping } from '../../../docker/compose/value.ts';
 import type { ClusterRequest, MachineRequest } from '../../../lab/cluster.ts';
 import { listOf } from '../../../lab/explain/explanation.ts';
@@ -73,16 +73,16 @@ function placedOf(
   natureOf: (image: string) => ImageNature,
   { managers, workers }: Size,
 ): Placed {
-  const deploy = partAt(service, 'deploy') ?? new Map();
-  const placement = partAt(deploy, 'placement') ?? new Map();
-  const { data } = natureOf(textAt(service, 'image'));
-  const isBound = partsAt(service, 'volumes').some((mount) => {
-    const source = textAt(mount, 'source');
-    if (textAt(mount, 'type') === 'bind') return isOwnDirectory(source);
-    const driver = textAt(volumes.get(source) ?? new Map(), 'driver');
+  const deploy = mappingAt(service, 'deploy') ?? new Map();
+  const placement = mappingAt(deploy, 'placement') ?? new Map();
+  const { data } = natureOf(stringAt(service, 'image'));
+  const isBound = mappingsAt(service, 'volumes').some((mount) => {
+    const source = stringAt(mount, 'source');
+    if (stringAt(mount, 'type') === 'bind') return isOwnDirectory(source);
+    const driver = stringAt(volumes.get(source) ?? new Map(), 'driver');
     return source !== '' && (driver === '' || driver === 'local') && data?.length !== 0;
   });
   const copies =
-    textAt(deploy, 'mode') === 'global' ? managers + workers : (numberAt(deploy, 'replicas') ?? 1);
-  return { constraints: usableConstraints(textsAt(placement, 'constraints')), isBound, copies };
+    stringAt(deploy, 'mode') === 'global' ? managers + workers : (numberAt(deploy, 'replicas') ?? 1);
+  return { constraints: usableConstraints(stringsAt(placement, 'constraints')), isBound, copies };
 }

@@ -7,7 +7,7 @@ import { sortedMap } from '../../maps.ts';
 import type { DockerHost } from '../../process.ts';
 import type { FileRequest } from '../../service/references.ts';
 import type { Section } from '../config.ts';
-import { numberAt, pairsAt, textAt } from '../read.ts';
+import { numberAt, pairsAt, stringAt } from '../read.ts';
 import { type Mapping, sortedEntries } from '../value.ts';
 import { isExternal, scopedName, stackLabels } from './namespace.ts';
 
@@ -20,7 +20,7 @@ const defaultMode = 0o444;
  */
 export function convertSecrets(stack: string, secrets: Section, host: DockerHost): readonly SecretSpec[] {
   return nonExternal(secrets).map(([key, secret]) => {
-    const driver = textAt(secret, 'driver');
+    const driver = stringAt(secret, 'driver');
     const options = pairsAt(secret, 'driver_opts');
     return {
       Name: scopedName(stack, key, secret),
@@ -49,11 +49,11 @@ function nonExternal(section: Section): readonly (readonly [string, Mapping])[] 
 
 /** The file's content in base64; undefined for an empty file. */
 function contentOf(object: Mapping, host: DockerHost): string | undefined {
-  return encodeBase64(host.readFile(textAt(object, 'file'))) || undefined;
+  return encodeBase64(host.readFile(stringAt(object, 'file'))) || undefined;
 }
 
 function templating(object: Mapping): { readonly Templating?: Driver } {
-  const driver = textAt(object, 'template_driver');
+  const driver = stringAt(object, 'template_driver');
   return driver === '' ? {} : { Templating: { Name: driver } };
 }
 
@@ -68,12 +68,12 @@ export function fileRequests(
   objects: Section,
 ): readonly FileRequest[] {
   return references.map((reference) => {
-    const source = textAt(reference, 'source');
+    const source = stringAt(reference, 'source');
     return {
       name: objectName(kind, stack, source, objects),
-      target: textAt(reference, 'target') || source,
-      uid: textAt(reference, 'uid') || '0',
-      gid: textAt(reference, 'gid') || '0',
+      target: stringAt(reference, 'target') || source,
+      uid: stringAt(reference, 'uid') || '0',
+      gid: stringAt(reference, 'gid') || '0',
       mode: numberAt(reference, 'mode') ?? defaultMode,
     };
   });

@@ -2,14 +2,14 @@
 
 import type { HealthConfig } from '../../../engine/api.ts';
 import { CommandFailure } from '../../failure.ts';
-import { integerAt, isOn, textsAt } from '../read.ts';
+import { booleanAt, integerAt, stringsAt } from '../read.ts';
 import type { Mapping } from '../value.ts';
 
 /** @throws CommandFailure */
 export function convertHealthcheck(check: Mapping | undefined): HealthConfig | undefined {
   if (check === undefined) return undefined;
-  const test = textsAt(check, 'test');
-  if (isOn(check, 'disable')) {
+  const test = stringsAt(check, 'test');
+  if (booleanAt(check, 'disable')) {
     if (test.length > 0) throw new CommandFailure("test and disable can't be set at the same time");
     return { Test: ['NONE'] };
   }

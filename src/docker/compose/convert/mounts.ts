@@ -4,13 +4,13 @@ import type { Mount } from '../../../engine/api.ts';
 import { CommandFailure } from '../../failure.ts';
 import { sortedMap } from '../../maps.ts';
 import type { Section } from '../config.ts';
-import { integerAt, isOn, pairsAt, partAt, textAt } from '../read.ts';
+import { booleanAt, integerAt, mappingAt, pairsAt, stringAt } from '../read.ts';
 import type { Mapping } from '../value.ts';
 import { isExternal, scopedName, stackLabels } from './namespace.ts';
 
 /** @throws CommandFailure for options that do not fit the mount type, and for undefined volumes */
 export function convertMount(stack: string, mount: Mapping, volumes: Section): Mount {
-  switch (textAt(mount, 'type')) {
+  switch (stringAt(mount, 'type')) {
     case '':
     case 'volume':
       return volumeMount(stack, mount, volumes);
@@ -29,11 +29,11 @@ export function convertMount(stack: string, mount: Mapping, volumes: Section): M
 
 function plainMount(mount: Mapping): Mount {
   return {
-    Type: textAt(mount, 'type'),
-    Source: textAt(mount, 'source'),
-    Target: textAt(mount, 'target'),
-    ReadOnly: isOn(mount, 'read_only'),
-    Consistency: textAt(mount, 'consistency'),
+    Type: stringAt(mount, 'type'),
+    Source: stringAt(mount, 'source'),
+    Target: stringAt(mount, 'target'),
+    ReadOnly: booleanAt(mount, 'read_only'),
+    Consistency: stringAt(mount, 'consistency'),
   };
 }
 
@@ -45,12 +45,12 @@ function rejectOptions(mount: Mapping, type: string, options: readonly string[])
 
 function volumeMount(stack: string, mount: Mapping, volumes: Section): Mount {
   rejectOptions(mount, 'volume', ['tmpfs', 'bind']);
-  const key = textAt(mount, 'source');
+  const key = stringAt(mount, 'source');
   // An anonymous volume, created for each container.
   if (key === '') return plainMount(mount);
   const volume = volumeOf(key, volumes);
   const { NoCopy, Subpath } = volumeOptions(mount);
-  const driver = textAt(volume, 'driver');
+  const driver = stringAt(volume, 'driver');
   const options = pairsAt(volume, 'driver_opts');
   const createOptions = {
     Labels: stackLabels(stack, pairsAt(volume, 'labels')),
@@ -66,28 +66,28 @@ function volumeMount(stack: string, mount: Mapping, volumes: Section): Mount {
 }
 
 function volumeOptions(mount: Mapping): { readonly NoCopy: boolean; readonly Subpath: string } {
-  const options = partAt(mount, 'volume') ?? new Map();
-  return { NoCopy: isOn(options, 'nocopy'), Subpath: textAt(options, 'subpath') };
+  const options = mappingAt(mount, 'volume') ?? new Map();
+  return { NoCopy: booleanAt(options, 'nocopy'), Subpath: stringAt(options, 'subpath') };
 }
 
 function bindMount(mount: Mapping, type: 'bind' | 'npipe', incompatible: readonly string[]): Mount {
-  if (textAt(mount, 'source') === '') {
+  if (stringAt(mount, 'source') === '') {
     throw new CommandFailure(`invalid ${type} source, source cannot be empty`);
   }
   rejectOptions(mount, type, incompatible);
-  const bind = partAt(mount, 'bind');
+  const bind = mappingAt(mount, 'bind');
   return {
     ...plainMount(mount),
-    ...(bind !== undefined && { BindOptions: { Propagation: textAt(bind, 'propagation') } }),
+    ...(bind !== undefined && { BindOptions: { Propagation: stringAt(bind, 'propagation') } }),
   };
 }
 
 function tmpfsMount(mount: Mapping): Mount {
-  if (textAt(mount, 'source') !== '') {
+  if (stringAt(mount, 'source') !== '') {
     throw new CommandFailure('invalid tmpfs source, source must be empty');
   }
   rejectOptions(mount, 'tmpfs', ['bind', 'volume']);
-  const tmpfs = partAt(mount, 'tmpfs');
+  const tmpfs = mappingAt(mount, 'tmpfs');
   return {
     ...plainMount(mount),
     ...(tmpfs !== undefined && { TmpfsOptions: { SizeBytes: integerAt(tmpfs, 'size') } }),
@@ -95,7 +95,7 @@ function tmpfsMount(mount: Mapping): Mount {
 }
 
 function clusterMount(stack: string, mount: Mapping, volumes: Section): Mount {
-  const source = textAt(mount, 'source');
+  const source = stringAt(mount, 'source');
   if (source === '') throw new CommandFailure('invalid cluster source, source cannot be empty');
   rejectOptions(mount, 'cluster', ['tmpfs', 'bind', 'volume']);
   const cluster = { ...plainMount(mount), ClusterOptions: {} };

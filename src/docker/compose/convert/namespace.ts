@@ -3,7 +3,7 @@
 import type { StringMap } from '../../../engine/api.ts';
 import type { Filters } from '../../filters.ts';
 import { sortedMap } from '../../maps.ts';
-import { textAt } from '../read.ts';
+import { stringAt } from '../read.ts';
 import type { Mapping } from '../value.ts';
 
 /** Its value is the name of the stack. */
@@ -13,7 +13,7 @@ export const imageLabel = 'com.docker.stack.image';
 
 /** An object's name in the swarm: its explicit `name`, otherwise `<stack>_<key>`. */
 export function scopedName(stack: string, key: string, object?: Mapping): string {
-  return (object && textAt(object, 'name')) || `${stack}_${key}`;
+  return (object && stringAt(object, 'name')) || `${stack}_${key}`;
 }
 
 export function stackLabels(stack: string, labels: readonly (readonly [string, string])[]): StringMap {

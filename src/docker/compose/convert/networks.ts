@@ -1,10 +1,10 @@
 // Converts a stack's networks to create requests.
 
 import type { Ipam, NetworkCreateRequest } from '../../../engine/api.ts';
-import { compareText } from '../../human.ts';
+import { compareText } from '../../format.ts';
 import { sortedMap } from '../../maps.ts';
 import type { Config } from '../config.ts';
-import { isOn, pairsAt, partAt, partsAt, textAt } from '../read.ts';
+import { booleanAt, mappingAt, mappingsAt, pairsAt, stringAt } from '../read.ts';
 import type { Mapping } from '../value.ts';
 import { isExternal, scopedName, stackLabels } from './namespace.ts';
 
@@ -14,7 +14,7 @@ const defaultDriver = 'overlay';
 
 export interface StackNetworks {
   /** The networks to create, sorted by name. */
-  readonly own: readonly NetworkCreateRequest[];
+  readonly toCreate: readonly NetworkCreateRequest[];
   /** The names of the networks that must already exist, sorted. */
   readonly external: readonly string[];
 }
@@ -29,28 +29,28 @@ export function convertNetworks(stack: string, config: Config): StackNetworks {
   const external: string[] = [];
   for (const key of used) {
     const network: Mapping = config.networks.get(key) ?? new Map();
-    if (isExternal(network)) external.push(textAt(network, 'name'));
+    if (isExternal(network)) external.push(stringAt(network, 'name'));
     else own.push(convertNetwork(stack, key, network));
   }
   return {
-    own: own.sort((a, b) => compareText(a.Name, b.Name)),
+    toCreate: own.sort((a, b) => compareText(a.Name, b.Name)),
     external: external.sort(compareText),
   };
 }
 
 function networksOf(service: Mapping): readonly string[] {
-  const networks = partAt(service, 'networks');
+  const networks = mappingAt(service, 'networks');
   return networks === undefined || networks.size === 0 ? [defaultNetwork] : [...networks.keys()];
 }
 
 function convertNetwork(stack: string, key: string, network: Mapping): NetworkCreateRequest {
   const options = pairsAt(network, 'driver_opts');
   return {
-    Driver: textAt(network, 'driver') || defaultDriver,
+    Driver: stringAt(network, 'driver') || defaultDriver,
     Scope: '',
-    IPAM: convertIpam(partAt(network, 'ipam') ?? new Map()),
-    Internal: isOn(network, 'internal'),
-    Attachable: isOn(network, 'attachable'),
+    IPAM: convertIpam(mappingAt(network, 'ipam') ?? new Map()),
+    Internal: booleanAt(network, 'internal'),
+    Attachable: booleanAt(network, 'attachable'),
     Ingress: false,
     ConfigOnly: false,
     ConfigFrom: null,
@@ -61,8 +61,8 @@ function convertNetwork(stack: string, key: string, network: Mapping): NetworkCr
 }
 
 function convertIpam(ipam: Mapping): Ipam | null {
-  const driver = textAt(ipam, 'driver');
-  const pools = partsAt(ipam, 'config').map((pool) => ({ Subnet: textAt(pool, 'subnet') || undefined }));
+  const driver = stringAt(ipam, 'driver');
+  const pools = mappingsAt(ipam, 'config').map((pool) => ({ Subnet: stringAt(pool, 'subnet') || undefined }));
   if (driver === '' && pools.length === 0) return null;
   return { Driver: driver, Options: null, Config: pools.length === 0 ? null : pools };
 }

@@ -3,13 +3,13 @@
 import type { ResourceRequirements } from '../../../engine/api.ts';
 import type { Integer } from '../../../model/integer.ts';
 import { parseCpus } from '../../service/numbers.ts';
-import { integerAt, partAt, partsAt, textAt } from '../read.ts';
+import { integerAt, mappingAt, mappingsAt, stringAt } from '../read.ts';
 import type { Mapping } from '../value.ts';
 
 /** @throws ParseFailure if `cpus` is not a number */
 export function convertResources(resources: Mapping): ResourceRequirements {
-  const limits = partAt(resources, 'limits');
-  const reservations = partAt(resources, 'reservations');
+  const limits = mappingAt(resources, 'limits');
+  const reservations = mappingAt(resources, 'reservations');
   return {
     Limits: limits === undefined ? undefined : { ...convertAmounts(limits), Pids: integerAt(limits, 'pids') },
     Reservations:
@@ -17,12 +17,12 @@ export function convertResources(resources: Mapping): ResourceRequirements {
         ? undefined
         : {
             ...convertAmounts(reservations),
-            GenericResources: partsAt(reservations, 'generic_resources').map((resource) => {
-              const discrete = partAt(resource, 'discrete_resource_spec');
+            GenericResources: mappingsAt(reservations, 'generic_resources').map((resource) => {
+              const discrete = mappingAt(resource, 'discrete_resource_spec');
               if (discrete === undefined) return {};
               return {
                 DiscreteResourceSpec: {
-                  Kind: textAt(discrete, 'kind') || undefined,
+                  Kind: stringAt(discrete, 'kind') || undefined,
                   Value: integerAt(discrete, 'value') || undefined,
                 },
               };
@@ -32,6 +32,6 @@ export function convertResources(resources: Mapping): ResourceRequirements {
 }
 
 function convertAmounts(amounts: Mapping): { readonly NanoCPUs: Integer; readonly MemoryBytes: Integer } {
-  const cpus = textAt(amounts, 'cpus');
+  const cpus = stringAt(amounts, 'cpus');
   return { NanoCPUs: cpus === '' ? 0 : parseCpus(cpus), MemoryBytes: integerAt(amounts, 'memory') ?? 0 };
 }

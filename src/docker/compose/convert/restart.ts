@@ -2,14 +2,14 @@
 
 import type { RestartPolicy } from '../../../engine/api.ts';
 import { CommandFailure } from '../../failure.ts';
-import { integerAt, textAt } from '../read.ts';
+import { integerAt, stringAt } from '../read.ts';
 import type { Mapping } from '../value.ts';
 
 /** @throws CommandFailure */
 export function convertRestart(restart: string, policy: Mapping | undefined): RestartPolicy | undefined {
   if (policy !== undefined) {
     return {
-      Condition: textAt(policy, 'condition'),
+      Condition: stringAt(policy, 'condition'),
       Delay: integerAt(policy, 'delay'),
       MaxAttempts: integerAt(policy, 'max_attempts'),
       Window: integerAt(policy, 'window'),

@@ -12,12 +12,21 @@ import type {
 } from '../../../engine/api.ts';
 import type { Integer } from '../../../model/integer.ts';
 import { CommandFailure } from '../../failure.ts';
-import { compareText } from '../../human.ts';
+import { compareText } from '../../format.ts';
 import { sortedMap } from '../../maps.ts';
 import { newCapabilities } from '../../service/capabilities.ts';
-import { specForm } from '../../service/form.ts';
+import { normalizeSpec } from '../../service/normalize-spec.ts';
 import type { Config } from '../config.ts';
-import { integerAt, isOn, numberAt, pairsAt, partAt, partsAt, textAt, textsAt } from '../read.ts';
+import {
+  booleanAt,
+  integerAt,
+  mappingAt,
+  mappingsAt,
+  numberAt,
+  pairsAt,
+  stringAt,
+  stringsAt,
+} from '../read.ts';
 import { type Mapping, sortedEntries } from '../value.ts';
 import { convertHealthcheck } from './health.ts';
 import { convertMount } from './mounts.ts';
@@ -45,24 +54,24 @@ export function convertService(
   references: FileReferences,
 ): ServiceSpec {
   const service = config.services.get(key) ?? emptyMapping;
-  const deploy = partAt(service, 'deploy') ?? emptyMapping;
-  const placement = partAt(deploy, 'placement') ?? emptyMapping;
+  const deploy = mappingAt(service, 'deploy') ?? emptyMapping;
+  const placement = mappingAt(deploy, 'placement') ?? emptyMapping;
   // This order determines which error is reported first, as in docker.
-  const mode = convertMode(textAt(deploy, 'mode'), integerAt(deploy, 'replicas'));
-  const mounts = partsAt(service, 'volumes').map((mount) => convertMount(stack, mount, config.volumes));
-  const resources = convertResources(partAt(deploy, 'resources') ?? emptyMapping);
-  const restart = convertRestart(textAt(service, 'restart'), partAt(deploy, 'restart_policy'));
-  const health = convertHealthcheck(partAt(service, 'healthcheck'));
+  const mode = convertMode(stringAt(deploy, 'mode'), integerAt(deploy, 'replicas'));
+  const mounts = mappingsAt(service, 'volumes').map((mount) => convertMount(stack, mount, config.volumes));
+  const resources = convertResources(mappingAt(deploy, 'resources') ?? emptyMapping);
+  const restart = convertRestart(stringAt(service, 'restart'), mappingAt(deploy, 'restart_policy'));
+  const health = convertHealthcheck(mappingAt(service, 'healthcheck'));
   const networks = convertAttachments(stack, key, service, config);
   const credentials = convertCredentials(
     stack,
-    partAt(service, 'credential_spec') ?? emptyMapping,
+    mappingAt(service, 'credential_spec') ?? emptyMapping,
     references,
   );
-  const capabilities = newCapabilities(textsAt(service, 'cap_add'), textsAt(service, 'cap_drop'));
-  const logging = partAt(service, 'logging');
-  const image = textAt(service, 'image');
-  return specForm({
+  const capabilities = newCapabilities(stringsAt(service, 'cap_add'), stringsAt(service, 'cap_drop'));
+  const logging = mappingAt(service, 'logging');
+  const image = stringAt(service, 'image');
+  return normalizeSpec({
     Name: scopedName(stack, key),
     Labels: sortedMap([
       ...Object.entries(stackLabels(stack, pairsAt(deploy, 'labels'))),
@@ -72,26 +81,26 @@ export function convertService(
       ContainerSpec: {
         Image: image,
         Labels: stackLabels(stack, pairsAt(service, 'labels')),
-        Command: textsAt(service, 'entrypoint'),
-        Args: textsAt(service, 'command'),
-        Hostname: textAt(service, 'hostname'),
+        Command: stringsAt(service, 'entrypoint'),
+        Args: stringsAt(service, 'command'),
+        Hostname: stringAt(service, 'hostname'),
         Env: environmentOf(service),
-        Dir: textAt(service, 'working_dir'),
-        User: textAt(service, 'user'),
+        Dir: stringAt(service, 'working_dir'),
+        User: stringAt(service, 'user'),
         Privileges: { CredentialSpec: credentials, SELinuxContext: null, NoNewPrivileges: false },
-        Init: service.has('init') ? isOn(service, 'init') : undefined,
-        StopSignal: textAt(service, 'stop_signal'),
-        TTY: isOn(service, 'tty'),
-        OpenStdin: isOn(service, 'stdin_open'),
-        ReadOnly: isOn(service, 'read_only'),
+        Init: service.has('init') ? booleanAt(service, 'init') : undefined,
+        StopSignal: stringAt(service, 'stop_signal'),
+        TTY: booleanAt(service, 'tty'),
+        OpenStdin: booleanAt(service, 'stdin_open'),
+        ReadOnly: booleanAt(service, 'read_only'),
         Mounts: mounts,
         StopGracePeriod: integerAt(service, 'stop_grace_period'),
         Healthcheck: health,
-        Hosts: textsAt(service, 'extra_hosts').map(hostsLine),
+        Hosts: stringsAt(service, 'extra_hosts').map(hostsLine),
         DNSConfig: dnsOf(service),
         Secrets: references.secrets,
         Configs: references.configs,
-        Isolation: textAt(service, 'isolation'),
+        Isolation: stringAt(service, 'isolation'),
         Sysctls: sortedMap(pairsAt(service, 'sysctls')),
         CapabilityAdd: capabilities.add,
         CapabilityDrop: capabilities.drop,
@@ -100,9 +109,9 @@ export function convertService(
       Resources: resources,
       RestartPolicy: restart,
       Placement: {
-        Constraints: textsAt(placement, 'constraints'),
-        Preferences: partsAt(placement, 'preferences').map((preference) => ({
-          Spread: { SpreadDescriptor: textAt(preference, 'spread') },
+        Constraints: stringsAt(placement, 'constraints'),
+        Preferences: mappingsAt(placement, 'preferences').map((preference) => ({
+          Spread: { SpreadDescriptor: stringAt(preference, 'spread') },
         })),
         MaxReplicas: integerAt(placement, 'max_replicas_per_node'),
       },
@@ -110,13 +119,13 @@ export function convertService(
       LogDriver:
         logging === undefined
           ? undefined
-          : { Name: textAt(logging, 'driver'), Options: sortedMap(pairsAt(logging, 'options')) },
+          : { Name: stringAt(logging, 'driver'), Options: sortedMap(pairsAt(logging, 'options')) },
       ForceUpdate: 0,
     },
     Mode: mode,
-    UpdateConfig: convertUpdate(partAt(deploy, 'update_config')),
-    RollbackConfig: convertUpdate(partAt(deploy, 'rollback_config')),
-    EndpointSpec: { Mode: textAt(deploy, 'endpoint_mode'), Ports: portsOf(service) },
+    UpdateConfig: convertUpdate(mappingAt(deploy, 'update_config')),
+    RollbackConfig: convertUpdate(mappingAt(deploy, 'rollback_config')),
+    EndpointSpec: { Mode: stringAt(deploy, 'endpoint_mode'), Ports: portsOf(service) },
   });
 }
 
@@ -147,7 +156,7 @@ function convertAttachments(
   service: Mapping,
   config: Config,
 ): readonly NetworkAttachmentConfig[] {
-  const named = partAt(service, 'networks') ?? emptyMapping;
+  const named = mappingAt(service, 'networks') ?? emptyMapping;
   const attachments = named.size > 0 ? named : new Map([[defaultNetwork, null]]);
   return sortedEntries(attachments)
     .map(([name]): NetworkAttachmentConfig => {
@@ -155,12 +164,12 @@ function convertAttachments(
       if (network === undefined && name !== defaultNetwork) {
         throw new CommandFailure(`undefined network "${name}"`);
       }
-      const options = partAt(attachments, name) ?? emptyMapping;
+      const options = mappingAt(attachments, name) ?? emptyMapping;
       const target = scopedName(stack, name, network);
       const driverOptions = pairsAt(options, 'driver_opts');
       return {
         Target: target,
-        Aliases: [...textsAt(options, 'aliases'), ...(isPredefined(target) ? [] : [key])],
+        Aliases: [...stringsAt(options, 'aliases'), ...(isPredefined(target) ? [] : [key])],
         DriverOpts: driverOptions.length === 0 ? undefined : sortedMap(driverOptions),
       };
     })
@@ -173,7 +182,7 @@ function convertCredentials(
   source: Mapping,
   { configs }: FileReferences,
 ): { readonly Config: string; readonly File: string; readonly Registry: string } | null {
-  const given = ['Config', 'File', 'Registry'].filter((name) => textAt(source, name.toLowerCase()) !== '');
+  const given = ['Config', 'File', 'Registry'].filter((name) => stringAt(source, name.toLowerCase()) !== '');
   if (given.length === 0) return null;
   if (given.length > 1) {
     const names = given.map((name) => `"${name}"`);
@@ -182,7 +191,7 @@ function convertCredentials(
       `invalid credential spec: cannot specify both ${first}${names.length > 2 ? ',' : ''} and ${names.at(-1)}`,
     );
   }
-  const name = textAt(source, 'config');
+  const name = stringAt(source, 'config');
   const found =
     configs.find(({ ConfigName }) => ConfigName === name) ??
     configs.find(({ ConfigName }) => ConfigName === scopedName(stack, name));
@@ -193,8 +202,8 @@ function convertCredentials(
   }
   return {
     Config: name === '' ? '' : (found?.ConfigID ?? ''),
-    File: textAt(source, 'file'),
-    Registry: textAt(source, 'registry'),
+    File: stringAt(source, 'file'),
+    Registry: stringAt(source, 'registry'),
   };
 }
 
@@ -203,16 +212,16 @@ function convertUpdate(update: Mapping | undefined): UpdateConfig | undefined {
   return {
     Parallelism: integerAt(update, 'parallelism') ?? 1,
     Delay: integerAt(update, 'delay'),
-    FailureAction: textAt(update, 'failure_action'),
+    FailureAction: stringAt(update, 'failure_action'),
     Monitor: integerAt(update, 'monitor'),
     MaxFailureRatio: numberAt(update, 'max_failure_ratio') ?? 0,
-    Order: textAt(update, 'order'),
+    Order: stringAt(update, 'order'),
   };
 }
 
 /** `NAME=value`, or `NAME` where there is no value. */
 function environmentOf(service: Mapping): readonly string[] {
-  return [...(partAt(service, 'environment') ?? [])]
+  return [...(mappingAt(service, 'environment') ?? [])]
     .map(([name, value]) => (typeof value === 'string' ? `${name}=${value}` : name))
     .sort(compareText);
 }
@@ -226,14 +235,14 @@ function hostsLine(entry: string): string {
 function dnsOf(
   service: Mapping,
 ): { readonly Nameservers: readonly string[]; readonly Search: readonly string[] } | undefined {
-  const dns = { Nameservers: textsAt(service, 'dns'), Search: textsAt(service, 'dns_search') };
+  const dns = { Nameservers: stringsAt(service, 'dns'), Search: stringsAt(service, 'dns_search') };
   return service.has('dns') || service.has('dns_search') ? dns : undefined;
 }
 
 function ulimitsOf(service: Mapping): readonly Ulimit[] {
-  const ulimits = partAt(service, 'ulimits') ?? emptyMapping;
+  const ulimits = mappingAt(service, 'ulimits') ?? emptyMapping;
   return sortedEntries(ulimits).map(([name]) => {
-    const limit = partAt(ulimits, name) ?? emptyMapping;
+    const limit = mappingAt(ulimits, name) ?? emptyMapping;
     const single = integerAt(limit, 'single');
     return {
       Name: name,
@@ -244,12 +253,12 @@ function ulimitsOf(service: Mapping): readonly Ulimit[] {
 }
 
 function portsOf(service: Mapping): readonly PortConfig[] {
-  return partsAt(service, 'ports')
+  return mappingsAt(service, 'ports')
     .map((port) => ({
-      Protocol: textAt(port, 'protocol'),
+      Protocol: stringAt(port, 'protocol'),
       TargetPort: numberAt(port, 'target'),
       PublishedPort: numberAt(port, 'published'),
-      PublishMode: textAt(port, 'mode'),
+      PublishMode: stringAt(port, 'mode'),
     }))
     .sort((a, b) => (a.PublishedPort ?? 0) - (b.PublishedPort ?? 0));
 }

@@ -15,7 +15,7 @@ import {
 } from '../value.ts';
 import type { Format, Rule, TypeName } from './rule.ts';
 
-export interface Complaint {
+export interface SchemaViolation {
   readonly kind: 'type' | 'one of' | 'other';
   readonly path: readonly string[];
   /** The allowed types. */
@@ -25,12 +25,12 @@ export interface Complaint {
 
 /** The violations, and a score for how closely the value matches. */
 interface CheckResult {
-  readonly violations: Complaint[];
+  readonly violations: SchemaViolation[];
   score: number;
 }
 
 /** @param minor the minor version of the compose format; rules for other versions are ignored */
-export function check(rule: Rule, value: Value, minor: number): readonly Complaint[] {
+export function check(rule: Rule, value: Value, minor: number): readonly SchemaViolation[] {
   return checkSeparately(rule, value, [], minor).violations;
 }
 
@@ -40,7 +40,7 @@ function checkSeparately(rule: Rule, value: Value, path: readonly string[], mino
   return result;
 }
 
-function addViolation(result: CheckResult, violation: Complaint): void {
+function addViolation(result: CheckResult, violation: SchemaViolation): void {
   result.violations.push(violation);
   result.score -= 2;
 }
@@ -167,8 +167,8 @@ function checkScalar(result: CheckResult, rule: Rule, value: Value, path: readon
     addViolation(result, { kind: 'other', path, text: `Must be greater than or equal to ${rule.minimum}` });
   }
   const text = number === undefined ? value : numerator(number);
-  if (rule.words !== undefined && (typeof text !== 'string' || !rule.words.includes(text))) {
-    const words = rule.words.map((word) => `"${word}"`).join(', ');
+  if (rule.allowedValues !== undefined && (typeof text !== 'string' || !rule.allowedValues.includes(text))) {
+    const words = rule.allowedValues.map((word) => `"${word}"`).join(', ');
     addViolation(result, {
       kind: 'other',
       path,

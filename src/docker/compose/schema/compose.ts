@@ -1,6 +1,7 @@
 // The schema of the compose file format, versions 3.0 to 3.13.
 
 import {
+  boolean,
   duration,
   extensions,
   integer,
@@ -13,7 +14,6 @@ import {
   since,
   text,
   texts,
-  truth,
   unique,
   until,
 } from './rule.ts';
@@ -56,7 +56,7 @@ const build = oneOf(text, until(10, mapping(buildKeys)), since(10, loose(buildKe
 const file = oneOf(text, loose({ source: text, target: text, uid: text, gid: text, mode: number }));
 
 const healthcheck = mapping({
-  disable: truth,
+  disable: boolean,
   interval: duration,
   retries: number,
   test: textOrList,
@@ -72,7 +72,7 @@ const updateConfig = {
   monitor: duration,
   max_failure_ratio: number,
 } as const;
-const order: Rule = { types: ['string'], words: ['start-first', 'stop-first'] };
+const order: Rule = { types: ['string'], allowedValues: ['start-first', 'stop-first'] };
 
 const genericResources = list(mapping({ discrete_resource_spec: mapping({ kind: text, value: number }) }));
 
@@ -114,10 +114,10 @@ const volumeMount = oneOf(
         type: text,
         source: text,
         target: text,
-        read_only: truth,
+        read_only: boolean,
         consistency: text,
         bind: loose({ propagation: text }),
-        volume: loose({ nocopy: truth }),
+        volume: loose({ nocopy: boolean }),
         tmpfs: since(6, loose({ size: { types: ['integer'], minimum: 0 } })),
       },
       { required: ['type'] },
@@ -167,7 +167,7 @@ const service = mapping(
     healthcheck,
     hostname: text,
     image: text,
-    init: since(7, truth),
+    init: since(7, boolean),
     ipc: text,
     isolation: since(5, text),
     labels: pairs,
@@ -179,18 +179,18 @@ const service = mapping(
     oom_score_adj: since(13, integer),
     pid: { types: ['string', 'null'] },
     ports: unique(port),
-    privileged: truth,
-    read_only: truth,
+    privileged: boolean,
+    read_only: boolean,
     restart: text,
     secrets: since(1, list(file)),
     security_opt: texts,
     shm_size: { types: ['number', 'string'] },
-    stdin_open: truth,
+    stdin_open: boolean,
     stop_grace_period: duration,
     stop_signal: text,
     sysctls: pairs,
     tmpfs: textOrTexts,
-    tty: truth,
+    tty: boolean,
     ulimits: {
       types: ['object'],
       patterns: [
@@ -220,8 +220,8 @@ const network: Rule = {
       driver_opts: driverOptions,
       ipam: mapping({ driver: text, config: list(mapping({ subnet: text })) }),
       external,
-      internal: truth,
-      attachable: since(2, truth),
+      internal: boolean,
+      attachable: since(2, boolean),
       labels: pairs,
     },
     allowsExtensions,

@@ -10,7 +10,7 @@ export interface Rule {
   readonly format?: Format;
   readonly minimum?: number;
   /** The allowed strings. */
-  readonly words?: readonly string[];
+  readonly allowedValues?: readonly string[];
   /** Exactly one must match. If none does, the closest match supplies the error. */
   readonly oneOf?: readonly Rule[];
   /** The rule for a list's items. */
@@ -37,7 +37,7 @@ export function since(version: number, rule: Rule): Rule {
 }
 
 export const text: Rule = { types: ['string'] };
-export const truth: Rule = { types: ['boolean'] };
+export const boolean: Rule = { types: ['boolean'] };
 export const integer: Rule = { types: ['integer'] };
 export const number: Rule = { types: ['number'] };
 export const duration: Rule = { types: ['string'], format: 'duration' };

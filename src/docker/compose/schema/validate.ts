@@ -3,14 +3,14 @@
 
 import { CommandFailure } from '../../failure.ts';
 import { isMapping, isSequence, type Mapping, printValue, sortedEntries, type Value } from '../value.ts';
-import { type Complaint, check } from './check.ts';
+import { check, type SchemaViolation } from './check.ts';
 import { composeFile } from './compose.ts';
 import type { TypeName } from './rule.ts';
 
 const newestVersion = '3.13';
 
 /** The file's `version`, unvalidated; the newest version if it is absent or `3`. */
-export function statedVersion(file: Mapping): string {
+export function declaredVersion(file: Mapping): string {
   const version = file.get('version');
   return version === undefined ? newestVersion : fullVersion(printValue(version));
 }
@@ -28,7 +28,7 @@ export function validate(file: Mapping, version: string): void {
   if (violations.length > 0) throw new CommandFailure(describe(violations));
 }
 
-function describe(violations: readonly Complaint[]): string {
+function describe(violations: readonly SchemaViolation[]): string {
   let chosen = 0;
   for (const [index, violation] of violations.entries()) {
     const best = violations[chosen];
@@ -45,7 +45,7 @@ function describe(violations: readonly Complaint[]): string {
 }
 
 /** The depth of a violation's path. A key with dots counts as several levels. */
-function depth({ path }: Complaint): number {
+function depth({ path }: SchemaViolation): number {
   return path.length === 0 ? 1 : path.join('.').split('.').length;
 }
 

@@ -1,7 +1,7 @@
 // Checks the grammar of the first YAML document as Go's parser does, with its error messages. The `yaml`
 // package builds the tree, but it accepts a slightly different language and words its errors differently.
 
-import { YamlMistake } from './cursor.ts';
+import { YamlSyntaxError } from './cursor.ts';
 import { Scanner, type Token, type TokenKind } from './tokens.ts';
 
 /**
@@ -22,7 +22,7 @@ export function checkYaml(text: string): readonly number[] {
   } else checkNode(state, true, false);
   // A scanner error directly after the document is reported too.
   scanner.peek();
-  return scanner.loose;
+  return scanner.looseLineStarts;
 }
 
 interface ParserState {
@@ -35,9 +35,9 @@ interface ParserState {
  * Creates a parser error.
  * @param start the node being parsed; its line is reported, unless that is the first line
  */
-function parserError(problem: string, start: Token, found: Token): YamlMistake {
+function parserError(problem: string, start: Token, found: Token): YamlSyntaxError {
   const line = start.line > 0 ? start.line : found.line;
-  return new YamlMistake(line > 0 ? `line ${line}: ${problem}` : problem);
+  return new YamlSyntaxError(line > 0 ? `line ${line}: ${problem}` : problem);
 }
 
 /**
@@ -49,7 +49,7 @@ function checkNode(state: ParserState, inBlock: boolean, indentless: boolean): v
   const start = scanner.peek();
   if (start.kind === 'alias') {
     const { name = '' } = scanner.take();
-    if (!anchors.has(name)) throw new YamlMistake(`unknown anchor '${name}' referenced`);
+    if (!anchors.has(name)) throw new YamlSyntaxError(`unknown anchor '${name}' referenced`);
     return;
   }
   const properties = takeProperties(state);

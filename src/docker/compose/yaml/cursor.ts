@@ -1,8 +1,8 @@
 // A position in YAML text, and the syntax errors reported at it.
 
 /** A syntax error with Go's message, including the line number. */
-export class YamlMistake extends Error {
-  override readonly name = 'YamlMistake';
+export class YamlSyntaxError extends Error {
+  override readonly name = 'YamlSyntaxError';
 }
 
 export class Cursor {
@@ -12,13 +12,13 @@ export class Cursor {
   line = 0;
   column = 0;
   /** The offsets of lines whose indentation is insignificant: those inside quotes or flow collections. */
-  readonly loose: number[] = [];
+  readonly looseLineStarts: number[] = [];
 
   constructor(text: string) {
     this.text = text;
   }
 
-  look(ahead = 0): string {
+  peek(ahead = 0): string {
     return this.text[this.at + ahead] ?? '';
   }
 
@@ -30,28 +30,28 @@ export class Cursor {
   /** @param loose the next line's indentation is insignificant */
   skipBreak(loose = false): void {
     this.at++;
-    if (loose) this.loose.push(this.at);
+    if (loose) this.looseLineStarts.push(this.at);
     this.column = 0;
     this.line++;
   }
 
   skipLine(): void {
-    while (!isBreakOrEnd(this.look())) this.skip();
+    while (!isBreakOrEnd(this.peek())) this.skip();
   }
 
   /** Whether the cursor is at `---` or `...` at the start of a line. */
-  atDocumentMark(): boolean {
+  atDocumentMarker(): boolean {
     const mark = this.text.slice(this.at, this.at + 3);
-    return this.column === 0 && (mark === '---' || mark === '...') && isBlankOrEnd(this.look(3));
+    return this.column === 0 && (mark === '---' || mark === '...') && isBlankOrEnd(this.peek(3));
   }
 
   /**
    * Creates a scanner error.
    * @param start the line on which the current token began; it is reported, unless it is the first line
    */
-  mistake(problem: string, start = this.line): YamlMistake {
+  error(problem: string, start = this.line): YamlSyntaxError {
     const line = start > 0 ? start : this.line;
-    return new YamlMistake(line > 0 ? `line ${line + 1}: ${problem}` : problem);
+    return new YamlSyntaxError(line > 0 ? `line ${line + 1}: ${problem}` : problem);
   }
 }
 

@@ -1,8 +1,8 @@
 // Decodes YAML input: UTF-8 with or without a byte order mark, or UTF-16 with one. Other encodings are
 // rejected, not guessed.
 
-import { bytesOfText, strayByte } from '../../../model/bytes.ts';
-import { YamlMistake } from './cursor.ts';
+import { bytesOfText, escapedByte } from '../../../model/bytes.ts';
+import { YamlSyntaxError } from './cursor.ts';
 
 /**
  * @param file the file's text, with invalid UTF-8 bytes escaped as in model/bytes.ts
@@ -11,16 +11,16 @@ import { YamlMistake } from './cursor.ts';
 export function decodeYaml(file: string): string {
   const [bom] = /^(?:\udcff\udcfe|\udcfe\udcff)/.exec(file) ?? [];
   if (bom !== undefined) return utf16(bytesOfText(file), bom === '\udcff\udcfe');
-  const stray = strayByte.exec(file);
-  if (stray !== null) throw new YamlMistake(utf8ErrorOf(bytesOfText(file.slice(stray.index))));
+  const stray = escapedByte.exec(file);
+  if (stray !== null) throw new YamlSyntaxError(utf8ErrorOf(bytesOfText(file.slice(stray.index))));
   return file.replace(/^\ufeff/, '');
 }
 
 function utf16(bytes: Uint8Array, littleEndian: boolean): string {
-  if (bytes.length % 2 !== 0) throw new YamlMistake('incomplete UTF-16 character');
+  if (bytes.length % 2 !== 0) throw new YamlSyntaxError('incomplete UTF-16 character');
   const text = new TextDecoder(littleEndian ? 'utf-16le' : 'utf-16be').decode(bytes);
   if (/(?<![\ud800-\udbff])[\udc00-\udfff]/.test(text))
-    throw new YamlMistake('unexpected low surrogate area');
+    throw new YamlSyntaxError('unexpected low surrogate area');
   return text;
 }
 

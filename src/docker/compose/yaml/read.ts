@@ -9,7 +9,7 @@ import { quote } from '../../../model/quote.ts';
 import { CommandFailure } from '../../failure.ts';
 import { isMapping, isSequence, type Mapping, type Value } from '../value.ts';
 import { checkYaml } from './check.ts';
-import { YamlMistake } from './cursor.ts';
+import { YamlSyntaxError } from './cursor.ts';
 import { decodeYaml } from './encoding.ts';
 import { resolveScalar } from './scalar.ts';
 
@@ -56,7 +56,7 @@ function withCommandFailure<R>(read: () => R): R {
   try {
     return read();
   } catch (error) {
-    if (error instanceof YamlMistake) throw failure(error.message);
+    if (error instanceof YamlSyntaxError) throw failure(error.message);
     throw error;
   }
 }

@@ -72,8 +72,8 @@ export class Scanner {
   }
 
   /** The offsets of the lines scanned so far whose indentation is insignificant. */
-  get loose(): readonly number[] {
-    return this.#cursor.loose;
+  get looseLineStarts(): readonly number[] {
+    return this.#cursor.looseLineStarts;
   }
 
   /**
@@ -107,7 +107,7 @@ export class Scanner {
 
   #dropKey(level: number): void {
     const key = this.#keys[level];
-    if (key?.required) throw this.#cursor.mistake("could not find expected ':'", key.line);
+    if (key?.required) throw this.#cursor.error("could not find expected ':'", key.line);
     this.#keys[level] = undefined;
   }
 
@@ -122,10 +122,10 @@ export class Scanner {
   #fetch(): void {
     this.#skipToToken();
     this.#unroll(this.#cursor.column);
-    const character = this.#cursor.look();
+    const character = this.#cursor.peek();
     if (character === '') this.#fetchEnd();
     else if (this.#cursor.column === 0 && character === '%') this.#fetchDirective();
-    else if (this.#cursor.atDocumentMark()) this.#fetchDocumentMark();
+    else if (this.#cursor.atDocumentMarker()) this.#fetchDocumentMark();
     else if (character === '[') this.#fetchFlowStart('flow sequence start');
     else if (character === '{') this.#fetchFlowStart('flow mapping start');
     else if (character === ']') this.#fetchFlowEnd('flow sequence end');
@@ -135,7 +135,7 @@ export class Scanner {
     else if (character === '&') this.#fetchAnchor('anchor');
     else if (character === '!') this.#fetchTag();
     else if (character === '"' || character === "'") this.#fetchQuoted(character);
-    else this.#fetchByContext(character, isBlankOrEnd(this.#cursor.look(1)), this.#level > 0);
+    else this.#fetchByContext(character, isBlankOrEnd(this.#cursor.peek(1)), this.#level > 0);
   }
 
   /**
@@ -148,15 +148,15 @@ export class Scanner {
     else if (character === ':' && (inFlow || blankFollows)) this.#fetchValue();
     else if (/[|>]/.test(character) && !inFlow) this.#fetchBlockScalar();
     else if (!/[\s|>%@`#]/.test(character)) this.#fetchPlain();
-    else throw this.#cursor.mistake('found character that cannot start any token');
+    else throw this.#cursor.error('found character that cannot start any token');
   }
 
   #skipToToken(): void {
     for (;;) {
       const tabs = this.#level > 0 || !this.#keyAllowed;
-      while (this.#cursor.look() === ' ' || (tabs && this.#cursor.look() === '\t')) this.#cursor.skip();
-      if (this.#cursor.look() === '#') this.#cursor.skipLine();
-      if (this.#cursor.look() !== '\n') return;
+      while (this.#cursor.peek() === ' ' || (tabs && this.#cursor.peek() === '\t')) this.#cursor.skip();
+      if (this.#cursor.peek() === '#') this.#cursor.skipLine();
+      if (this.#cursor.peek() !== '\n') return;
       this.#cursor.skipBreak(this.#level > 0);
       if (this.#level === 0) this.#keyAllowed = true;
     }
@@ -173,7 +173,7 @@ export class Scanner {
 
   /** Go allows a depth of 10000, far more than any real file has. */
   #checkDepth(depth: number): void {
-    if (depth >= maxDepth) throw this.#cursor.mistake(`exceeded max depth of ${maxDepth}`);
+    if (depth >= maxDepth) throw this.#cursor.error(`exceeded max depth of ${maxDepth}`);
   }
 
   /**
@@ -220,7 +220,7 @@ export class Scanner {
     this.#unroll(-1);
     this.#dropKey(this.#level);
     this.#keyAllowed = false;
-    this.#push(this.#cursor.look() === '-' ? 'document start' : 'document end');
+    this.#push(this.#cursor.peek() === '-' ? 'document start' : 'document end');
     this.#cursor.skip(3);
   }
 
@@ -280,7 +280,7 @@ export class Scanner {
   #fetchBlockEntry(): void {
     if (this.#level === 0) {
       if (!this.#keyAllowed) {
-        throw this.#cursor.mistake('block sequence entries are not allowed in this context');
+        throw this.#cursor.error('block sequence entries are not allowed in this context');
       }
       this.#roll(this.#cursor.column, 'block sequence start', this.#cursor.line);
     }
@@ -292,7 +292,7 @@ export class Scanner {
 
   #fetchKey(): void {
     if (this.#level === 0) {
-      if (!this.#keyAllowed) throw this.#cursor.mistake('mapping keys are not allowed in this context');
+      if (!this.#keyAllowed) throw this.#cursor.error('mapping keys are not allowed in this context');
       this.#roll(this.#cursor.column, 'block mapping start', this.#cursor.line);
     }
     this.#dropKey(this.#level);
@@ -310,7 +310,7 @@ export class Scanner {
       this.#keyAllowed = false;
     } else {
       if (this.#level === 0) {
-        if (!this.#keyAllowed) throw this.#cursor.mistake('mapping values are not allowed in this context');
+        if (!this.#keyAllowed) throw this.#cursor.error('mapping values are not allowed in this context');
         this.#roll(this.#cursor.column, 'block mapping start', this.#cursor.line);
       }
       this.#keyAllowed = this.#level === 0;

@@ -1,6 +1,6 @@
 // `watch COMMAND`, as procps has it: the command again and again, in virtual time, each time at the same place of the screen.
 
-import { buildTime } from '../../../docker/moments.ts';
+import { buildTime } from '../../../docker/time-format.ts';
 import { formatInstant } from '../../../engine/time.ts';
 import { second } from '../../../model/duration.ts';
 import type { Screen } from '../../screen.ts';

@@ -1,6 +1,6 @@
 // Tools that print names and properties of files.
 
-import { strayByte } from '../../../model/bytes.ts';
+import { escapedByte } from '../../../model/bytes.ts';
 import { absolute, FileProblem, type Node } from '../bash/files.ts';
 import { readEscapes } from '../bash/quote.ts';
 import type { Shell } from '../bash/shell.ts';
@@ -188,7 +188,7 @@ function contentType(node: Node): string {
   if (node.kind !== 'file') return node.kind === 'folder' ? 'directory' : `symbolic link to ${node.target}`;
   const { text } = node;
   if (text === '') return 'empty';
-  if (text.includes('\0') || strayByte.test(text)) return 'data';
+  if (text.includes('\0') || escapedByte.test(text)) return 'data';
   const encoding = /[\x80-\uffff]/.test(text) ? 'Unicode text, UTF-8 text' : 'ASCII text';
   return (
     encoding +

@@ -1,0 +1,79 @@
+// The status that an agent reports for a task matches its container (R-O6 to R-O8, R-O124), and the agent
+// does not advance a task past its desired state.
+
+import type { AgentState, LocalTask } from '../../agent/state.ts';
+import type { Task } from '../../model/objects.ts';
+import { isTerminal, TaskState, taskStateName } from '../../model/state.ts';
+import { affectedItems, taskOf } from '../harness/event-scope.ts';
+import type { Invariant } from '../harness/invariant.ts';
+
+export const statusMatchesContainer: Invariant = {
+  name: 'the state that an agent gives a task is that of its container',
+  watch(assert) {
+    /** Each task as it was when last checked. */
+    const checked = new WeakMap<LocalTask, Task>();
+    return {
+      node({ agent }, host, body) {
+        if (agent === undefined || (body.kind === 'reply' && body.reply.method !== 'dispatcher.assignments'))
+          return;
+        const taskId = taskOf(body);
+        for (const local of affectedItems(agent.tasks, taskId)) {
+          const { task } = local;
+          const before = checked.get(local);
+          if (before === task && taskId === undefined) continue;
+          checked.set(local, task);
+          const violation =
+            stateViolation(agent, task) ?? (before && transitionViolation(agent, before, task));
+          assert(
+            violation === undefined,
+            () => `task ${task.id} is ${taskStateName(task.status.state)} on ${host}, but ${violation}`,
+          );
+        }
+      },
+    };
+  },
+};
+
+function stateViolation({ containers }: AgentState, { id, status, desiredState }: Task): string | undefined {
+  const container = containers.get(id);
+  switch (status.state) {
+    case TaskState.Starting:
+      return desiredState < TaskState.Running ? 'its desired state is ready' : undefined;
+    case TaskState.Running:
+      if (container?.phase === 'starting') return 'its container is being started';
+      return container?.phase === 'running' && container.health.status === 'starting'
+        ? 'its health check has not passed yet'
+        : undefined;
+    case TaskState.Shutdown:
+      return container?.phase === 'running' && !container.leaving ? 'its container is running' : undefined;
+    case TaskState.Failed:
+      if (status.message === 'preparing') return 'it was never started';
+      return status.err.includes('exit (0)') ? 'it exited with code 0' : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function transitionViolation(
+  { volumes, tasks }: AgentState,
+  before: Task,
+  { id, status, desiredState, volumes: needed = [] }: Task,
+): string | undefined {
+  if (desiredState < before.desiredState)
+    return `its desired state went back from ${taskStateName(before.desiredState)}`;
+  if (isTerminal(status.state) || status.state === before.status.state) return undefined;
+  if (before.status.state < TaskState.Ready && status.state >= TaskState.Ready) {
+    const missing = needed.find(({ volumeId }) => volumes.get(volumeId)?.phase !== 'ready');
+    if (missing !== undefined) return `volume ${missing.volumeId} is not ready`;
+  }
+  for (const { publishedPort } of status.ports ?? []) {
+    // Ports that the service specifies are the scheduler's responsibility.
+    if (before.endpoint?.ports.some((port) => port.publishedPort === publishedPort)) continue;
+    const other = [...tasks.values()].find(
+      ({ task }) => task.id !== id && task.status.ports?.some((port) => port.publishedPort === publishedPort),
+    );
+    if (other !== undefined && !isTerminal(other.task.status.state))
+      return `task ${other.task.id} already has its port ${publishedPort}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,67 @@
+// Classifies events by the part of a machine that they can change, so that only that part is checked.
+
+import type { SwarmTypes } from '../../cluster/types.ts';
+
+/** `engine` means both the manager and the tasks; `nothing` means nothing that an invariant checks. */
+export type EventScope = 'manager' | 'tasks' | 'network' | 'engine' | 'nothing';
+
+export function scopeOf(body: SwarmTypes['body']): EventScope {
+  switch (body.kind) {
+    case 'raft':
+    case 'call':
+    case 'manager.tick':
+    case 'manager.saved':
+    case 'manager.retry':
+    case 'manager.reactor':
+      return 'manager';
+    case 'reply':
+      // A reply with a route is only forwarded, and the reply to a report only releases the next report.
+      if (body.route.length > 0 || body.reply.method === 'dispatcher.report') return 'nothing';
+      return body.reply.method === 'dispatcher.heartbeat' ? 'tasks' : 'engine';
+    case 'agent.heartbeat':
+    case 'agent.description':
+    case 'node.saved':
+      return 'nothing';
+    case 'agent.connect':
+    case 'agent.limit':
+    case 'agent.container':
+    case 'agent.retry':
+      return 'tasks';
+    case 'agent.network':
+    case 'request':
+    case 'requests.start':
+    case 'requests.next':
+      return 'network';
+    default:
+      return body.kind.startsWith('gossip.') ? 'network' : 'engine';
+  }
+}
+
+/** The task that a timer or a command is for. Such an event changes no other task of its node. */
+export function taskOf(body: SwarmTypes['body']): string | undefined {
+  return 'taskId' in body ? body.taskId : undefined;
+}
+
+/** The item for `taskId`, or all items if `taskId` is undefined. */
+export function affectedItems<Item>(
+  byTask: ReadonlyMap<string, Item>,
+  taskId: string | undefined,
+): Iterable<Item> {
+  if (taskId === undefined) return byTask.values();
+  const item = byTask.get(taskId);
+  return item === undefined ? [] : [item];
+}
+
+/** Most messages in a swarm are Raft or agent heartbeats and their responses. */
+export function isHeartbeat(body: SwarmTypes['body']): boolean {
+  switch (body.kind) {
+    case 'raft':
+      return body.message.kind === 'heartbeat' || body.message.kind === 'heartbeat-response';
+    case 'call':
+      return body.call.method === 'dispatcher.heartbeat';
+    case 'reply':
+      return body.reply.method === 'dispatcher.heartbeat';
+    default:
+      return false;
+  }
+}

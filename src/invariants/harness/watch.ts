@@ -1,0 +1,242 @@
+// Watches a swarm and passes its events to the invariants. Most events change nothing that an invariant
+// checks, so detecting that must be very cheap.
+
+import type { Swarm } from '../../cluster/swarm.ts';
+import type { NodeMemory, SwarmTypes } from '../../cluster/types.ts';
+import type { ManagerState } from '../../manager/state.ts';
+import type { ControlReply } from '../../model/calls.ts';
+import { lastIndex } from '../../raft/index.ts';
+import type { Delivery, Intervention, SimEvent } from '../../sim/event.ts';
+import type { Fault } from '../../sim/fault.ts';
+import type { Watcher } from '../../sim/world.ts';
+import { allInvariants } from '../all.ts';
+import { isHeartbeat, scopeOf } from './event-scope.ts';
+import type { Invariant } from './invariant.ts';
+import { RaftIdMap } from './raft-id-map.ts';
+import { WatchedCluster } from './watched-cluster.ts';
+import { type Output, WatchedManager } from './watched-manager.ts';
+
+/**
+ * One in this many messages goes to `sampledMessage`. A prime, so that samples cover every step of a
+ * repeating exchange.
+ */
+const sampleEvery = 61;
+
+/**
+ * Checks `invariants` after every event of the swarm from now on. The first violation throws a
+ * `BrokenInvariant` from the call that is running the swarm.
+ */
+export function watchInvariants(swarm: Swarm, invariants: readonly Invariant[] = allInvariants): void {
+  const watch = new Watch(swarm, invariants);
+  watch.begin();
+  swarm.watch(watch);
+}
+
+class Watch implements Watcher<SwarmTypes> {
+  readonly #swarm: Swarm;
+  readonly #invariants: readonly Invariant[];
+  readonly #clusters: WatchedCluster[] = [];
+  /** The cluster that a manager belongs to, for all managers that ever ran. */
+  readonly #clusterOf = new RaftIdMap<WatchedCluster>();
+  /** By host. */
+  readonly #managers = new Map<string, WatchedManager>();
+  /** All clock and link faults, including those from before watching began. Durations depend on them. */
+  readonly #settings: Fault[] = [];
+  /** The manager that is handling a Raft message. Half of all events are Raft messages. */
+  #receiving: WatchedManager | undefined;
+  #unsampled = 0;
+  /** The messages and replies sent while the current event was handled. */
+  readonly #output: Output = { messages: [], replies: [] };
+  readonly #samples: SwarmTypes['body'][] = [];
+  readonly #controlReplies: { readonly host: string; readonly reply: ControlReply }[] = [];
+
+  constructor(swarm: Swarm, invariants: readonly Invariant[]) {
+    this.#swarm = swarm;
+    this.#invariants = invariants;
+  }
+
+  /** Records the swarm's current state. Of its past, only the clock and link faults are used. */
+  begin(): void {
+    for (const { input } of this.#swarm.world.journal) {
+      if (input.kind === 'fault') this.#recordSetting(input.fault);
+    }
+    const managers = this.#swarm.managers();
+    if (managers.length === 0) return;
+    const cluster = this.#addCluster(managers.map(([, manager]) => manager));
+    for (const [host, manager] of managers) {
+      this.#clusterOf.set(manager.raft.id, cluster);
+      this.#addManager(host, manager).watchLeadership(false);
+    }
+  }
+
+  #recordSetting(fault: Intervention<SwarmTypes>): void {
+    if (fault.kind === 'clock' || fault.kind === 'link') this.#settings.push(fault);
+  }
+
+  #addCluster(managers: readonly ManagerState[]): WatchedCluster {
+    const { world, machines } = this.#swarm;
+    const old = Math.max(...managers.map(({ raft }) => lastIndex(raft.log)));
+    const cluster = new WatchedCluster(this.#invariants, world, old);
+    this.#clusters.push(cluster);
+    const faults: Fault[] = [...this.#settings];
+    for (const { name: host } of machines) {
+      if (world.isPaused(host)) faults.push({ kind: 'pause', host });
+      const memory = this.#swarm.memoryOf(host);
+      if (memory?.agent !== undefined) for (const check of cluster.machineChecks.existingNode) check(memory);
+    }
+    for (const fault of faults) for (const check of cluster.machineChecks.fault) check(fault);
+    return cluster;
+  }
+
+  note(host: string, note: SwarmTypes['note']): void {
+    if (note.kind === 'answer' && 'reply' in note) this.#controlReplies.push({ host, reply: note.reply });
+  }
+
+  event({ body, to }: SimEvent<SwarmTypes>): void {
+    this.#receiving = undefined;
+    switch (body.kind) {
+      case 'raft':
+        this.#receiving = this.#managers.get(to);
+        this.#receiving?.arriving(body.message);
+        break;
+      case 'raft.healthy':
+        if (body.purpose === 'vote') this.#managers.get(to)?.beforeVote(body.check);
+    }
+  }
+
+  sent(_host: string, _to: string, body: SwarmTypes['body']): void {
+    switch (body.kind) {
+      case 'raft':
+        this.#output.messages.push(body.message);
+        break;
+      case 'reply':
+        this.#output.replies.push(body.reply);
+    }
+    this.#unsampled += 1;
+    if (this.#unsampled < sampleEvery) return;
+    this.#unsampled = 0;
+    if (!isHeartbeat(body)) this.#samples.push(body);
+  }
+
+  handled(event: SimEvent<SwarmTypes>, state: SwarmTypes['state'] | undefined): void {
+    if (event.kind === 'fault') this.#onFault(event.body);
+    else if (state?.role === 'node') this.#onDelivery(event, state);
+    // Popping keeps the arrays' capacity for the next event.
+    const { messages, replies } = this.#output;
+    while (messages.length > 0) messages.pop();
+    while (replies.length > 0) replies.pop();
+    if (this.#samples.length === 0) return;
+    for (const body of this.#samples.splice(0)) {
+      for (const check of this.#clusters[0]?.machineChecks.sampledMessage ?? []) check(body, event.to);
+    }
+  }
+
+  #onFault(fault: Intervention<SwarmTypes>): void {
+    if (fault.kind !== 'add' && fault.kind !== 'configure') {
+      for (const { machineChecks } of this.#clusters) for (const check of machineChecks.fault) check(fault);
+    }
+    this.#recordSetting(fault);
+    if (!('host' in fault)) return;
+    const watched = this.#managers.get(fault.host);
+    if (watched?.watchedLeadership !== undefined && (fault.kind === 'clock' || fault.kind === 'pause'))
+      watched.watchedLeadership.hasSteadyClock = false;
+    const manager = this.#swarm.managerOf(fault.host);
+    if (manager === undefined) this.#removeManager(fault.host);
+    else if (manager === watched?.manager) watched.checkRaftState(undefined);
+    else this.#addManager(fault.host, manager);
+  }
+
+  #onDelivery(event: Delivery<SwarmTypes>, node: NodeMemory): void {
+    const { body, to: host } = event;
+    const watched = this.#receiving;
+    if (
+      watched !== undefined &&
+      watched.manager === node.manager &&
+      !watched.manager.expelled &&
+      body.kind === 'raft'
+    ) {
+      const { message } = body;
+      watched.received(message, this.#clusterOf.get(message.from) === watched.cluster, this.#output);
+      return;
+    }
+    const scope = scopeOf(body);
+    if (scope === 'nothing') return;
+    if (scope === 'manager' || scope === 'engine') {
+      const { manager } = node;
+      if (manager === undefined || manager.expelled) this.#removeManager(host);
+      else this.#watcherFor(body, host, manager).handled(body, this.#output);
+    }
+    // The same rules hold for the agents of all clusters.
+    const checks = this.#clusters[0]?.machineChecks;
+    if (scope !== 'manager' && node.agent !== undefined && checks !== undefined) {
+      for (const check of scope === 'network' ? checks.network : checks.node) check(node, host, body);
+    }
+    if (this.#controlReplies.length === 0) return;
+    // A manager may have received a reply from the leader of a cluster other than its own.
+    const cluster = this.#managers.get(event.from === '' ? host : event.from)?.cluster;
+    for (const { reply, host: at } of this.#controlReplies.splice(0)) {
+      for (const check of cluster?.observers.byHook.controlReply ?? []) check(reply, at);
+    }
+  }
+
+  /** The watcher for the manager on `host`, which this event may have started. */
+  #watcherFor(body: SwarmTypes['body'], host: string, manager: ManagerState): WatchedManager {
+    const old = this.#managers.get(host);
+    if (old?.manager === manager) return old;
+    // An operator has created a new cluster, possibly by force from the remains of another. That
+    // intentionally breaks Raft's guarantees: entries are dropped and replaced (R-R150). From here on, each
+    // of the two clusters is checked separately.
+    if (body.kind === 'node.init') {
+      if (old !== undefined)
+        for (const check of old.cluster.observers.byHook.forcedNewCluster) check(old.raftSummary, manager);
+      this.#clusterOf.set(manager.raft.id, this.#addCluster([manager]));
+    }
+    return this.#addManager(host, manager);
+  }
+
+  #removeManager(host: string): void {
+    const watched = this.#managers.get(host);
+    if (watched === undefined) return;
+    this.#managers.delete(host);
+    watched.cluster.running.delete(watched.manager.raft.id);
+  }
+
+  /** Starts watching a manager that has just started. */
+  #addManager(host: string, manager: ManagerState): WatchedManager {
+    this.#removeManager(host);
+    const { id, log } = manager.raft;
+    const cluster = this.#clusterFor(manager);
+    // A member of the old cluster erases its log when the new cluster says that it was removed. Members of
+    // the old cluster that do not know this give it its old Raft ID back (R-R121, R-R151). It has then lost
+    // its durable state, as it would in a real swarm, so Raft's guarantees no longer hold for its cluster.
+    const lostLog = lastIndex(log) === 0 && cluster.disk(id).saved.lastIndex > 0;
+    if (lostLog && cluster !== this.#clusters.at(-1)) cluster.stopManagerChecks();
+    const watched = new WatchedManager(host, manager, cluster, () => this.#hasSteadyClock(host));
+    this.#managers.set(host, watched);
+    cluster.running.set(id, manager);
+    watched.begin();
+    return watched;
+  }
+
+  #hasSteadyClock(host: string): boolean {
+    const isSet = this.#settings.some((fault) => fault.kind === 'clock' && fault.host === host);
+    return !isSet && !this.#swarm.world.isPaused(host);
+  }
+
+  /**
+   * A new manager belongs to the cluster that made it a member. In a loaded world, the first manager may only
+   * now be starting from its disk.
+   */
+  #clusterFor(manager: ManagerState): WatchedCluster {
+    const { id, log } = manager.raft;
+    const assigned = this.#clusterOf.get(id);
+    if (assigned !== undefined) return assigned;
+    const known =
+      this.#clusters.find(({ history }) => history.members.has(id)) ??
+      this.#clusters[this.#clusters.length - 1] ??
+      this.#addCluster([manager]);
+    this.#clusterOf.set(id, known);
+    known.markUnobserved(lastIndex(log));
+    return known;
+  }
+}

@@ -1,0 +1,36 @@
+// The task part of the state invariant in SwarmKit's TLA+ specification: a task belongs to a service, has a
+// node from its assignment until it ends, and never has the observed state "remove", which is only a desired
+// state. `uniqueNames` checks that no ID is reused.
+
+import { TaskState } from '../../model/state.ts';
+import type { Invariant } from '../harness/invariant.ts';
+
+export const wellFormedTasks: Invariant = {
+  name: 'a task has a service, a node from its assignment on, and is never observed to be removed',
+  watch(assert, { history }) {
+    return {
+      committed({ index, entry, events }) {
+        for (const event of events) {
+          if (event.kind !== 'task' || event.action === 'remove') continue;
+          const { id, serviceId, nodeId, status } = event.after;
+          assert(
+            event.action !== 'create' ||
+              entry === undefined ||
+              history.state.get('service', serviceId) !== undefined,
+            () => `entry ${index} creates task ${id} for service ${serviceId}, which does not exist`,
+          );
+          const { state } = status;
+          const ran = state >= TaskState.Assigned && state <= TaskState.Complete;
+          assert(
+            nodeId !== '' || !(ran || state === TaskState.Failed),
+            () => `entry ${index} gives task ${id} state ${state} without a node`,
+          );
+          assert(
+            state !== TaskState.Remove,
+            () => `entry ${index} gives task ${id} the observed state remove`,
+          );
+        }
+      },
+    };
+  },
+};

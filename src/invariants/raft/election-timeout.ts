@@ -1,0 +1,80 @@
+// Election timeout (paper §5.2; I-24, R-R51): a manager that hears from no leader and grants no vote
+// campaigns after ET to 2 ET - 1 of its own ticks, where ET is the election timeout. Ticks during which it
+// cannot campaign do not count: while it is outside the configuration, has a snapshot to install or has a
+// membership change to apply.
+
+import type { RaftState } from '../../raft/index.ts';
+import { type Invariant, leaderMessageKinds } from '../harness/invariant.ts';
+import { RaftIdMap } from '../harness/raft-id-map.ts';
+
+interface ElectionTimer {
+  /** Ticks since it definitely heard from a leader or changed its role. */
+  sinceReset: number;
+  /** Ticks on which it could campaign since it may last have heard from a leader, changed role or voted. */
+  eligible: number;
+}
+
+export const electionTimeout: Invariant = {
+  name: 'a manager without a leader campaigns after one to two election timeouts',
+  watch(assert) {
+    const timers = new RaftIdMap<ElectionTimer>();
+    return {
+      only: { message: leaderMessageKinds, manager: ['term', 'role', 'vote'] },
+      message(message, manager) {
+        const timer = timers.get(manager.raft.id);
+        if (timer === undefined || message.term !== manager.raft.term) return;
+        timer.eligible = 0;
+        if (manager.removed.size === 0 || !manager.removed.has(message.from)) timer.sinceReset = 0;
+      },
+      voteDecided({ host, request, term, electionElapsed }, { raft }) {
+        assert(
+          raft.term !== term || raft.vote === request.from || raft.electionElapsed === electionElapsed,
+          () => `${host} rejects the vote request of member ${request.from}, but resets its election timer`,
+        );
+        const timer = timers.get(raft.id);
+        if (timer !== undefined && raft.vote === request.from) timer.eligible = 0;
+      },
+      manager({ host, manager, now, before, message }) {
+        const { id, config } = manager.raft;
+        const timer = timers.get(id);
+        if (before === undefined || timer === undefined) {
+          // In a session saved by another release, the election timer may already be running.
+          const left = manager.raft.randomizedElectionTimeout - manager.raft.electionElapsed;
+          timers.set(id, { sinceReset: Math.max(0, config.electionTimeout - left), eligible: 0 });
+          return;
+        }
+        const isCampaigning = now.role === 'candidate' || now.role === 'pre-candidate';
+        // Two kinds of campaign start without a timeout: after a won pre-vote, and on a leadership transfer.
+        const isTimeout = message === undefined && before.role !== 'pre-candidate';
+        if (isCampaigning && isTimeout) {
+          assert(
+            timer.sinceReset + 1 >= config.electionTimeout,
+            () => `${host} campaigns for term ${now.term} after ${timer.sinceReset} ticks of silence`,
+          );
+        }
+        if (now.term !== before.term || now.role !== before.role) timer.sinceReset = 0;
+        timer.eligible = 0;
+      },
+      tick({ raft }, host) {
+        const timer = timers.get(raft.id);
+        if (timer === undefined) return;
+        timer.sinceReset += 1;
+        timer.eligible = canCampaign(raft) ? timer.eligible + 1 : 0;
+        assert(
+          timer.eligible < 2 * raft.config.electionTimeout,
+          () => `${host} has had no leader for ${timer.eligible} ticks, but does not campaign`,
+        );
+      },
+    };
+  },
+};
+
+function canCampaign({ role, id, configuration, log }: RaftState<unknown, unknown>): boolean {
+  // A pre-candidate whose timeout passes asks for pre-votes again and keeps its role.
+  if (role === 'leader' || role === 'pre-candidate') return false;
+  if (!configuration.voters.includes(id) || log.receivedSnapshot !== null) return false;
+  for (let index = log.applied + 1; index <= log.committed; index++) {
+    if (log.entries[index - log.baseIndex - 1]?.kind === 'configuration') return false;
+  }
+  return true;
+}

@@ -1,0 +1,60 @@
+// Nothing is committed without a quorum (I-49; R-R143): while no manager can reach a majority of the members,
+// the history does not grow. Entries that a majority had already acknowledged may still be committed.
+
+import type { ManagerState } from '../../manager/state.ts';
+import { second } from '../../model/duration.ts';
+import type { Invariant, InvariantContext } from '../harness/invariant.ts';
+
+/** Time allowed for entries that were in flight or being saved when the quorum was lost. */
+const gracePeriod = 5 * second;
+
+export const noCommitWithoutQuorum: Invariant = {
+  name: 'nothing is committed while no majority of the managers is connected',
+  watch(assert, { history, running, world }) {
+    /** The longest time that a message may take on any link so far. */
+    let slowest = 0;
+    let lostAt: number | undefined;
+    const updateConnectivity = (): void => {
+      // A removed manager may not know that it was removed, and may still count with the old members.
+      const connected = [...history.members.keys(), ...history.removed].some((raftId) => {
+        const manager = running(raftId);
+        return manager !== undefined && reachesMajority(manager, world);
+      });
+      lostAt = connected ? undefined : (lostAt ?? world.now);
+    };
+    return {
+      fault(fault) {
+        if (fault.kind === 'link') {
+          // A reordered message takes up to four more latencies.
+          const { latency = 0, jitter = 0 } = fault.settings;
+          slowest = Math.max(slowest, 5 * latency + jitter);
+        }
+        updateConnectivity();
+        // A resumed machine handles the messages that arrived while it was paused, even from machines that
+        // have since gone down.
+        if (fault.kind === 'resume' && lostAt !== undefined) lostAt = world.now;
+      },
+      committed({ index, entry, at }) {
+        if (lostAt === undefined || entry === undefined) return;
+        // A membership change may have changed which managers form a majority.
+        const since = lostAt;
+        updateConnectivity();
+        assert(
+          lostAt === undefined || at - since <= gracePeriod + 2 * slowest,
+          () => `entry ${index} is committed, but no majority has been connected since ${since} us`,
+        );
+      },
+    };
+  },
+};
+
+/** Whether the manager can reach a majority of the members that it knows. */
+function reachesMajority({ self, members }: ManagerState, world: InvariantContext['world']): boolean {
+  const isRunning = (host: string): boolean => world.isUp(host) && !world.isPaused(host);
+  const reached = [...members.values()].filter(
+    ({ host }) =>
+      isRunning(host) &&
+      (host === self.host || (!world.isCut(self.host, host) && !world.isCut(host, self.host))),
+  );
+  return isRunning(self.host) && 2 * reached.length > members.size;
+}

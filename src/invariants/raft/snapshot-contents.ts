@@ -1,0 +1,59 @@
+// A snapshot is the state at its index (paper §7; I-22): its term is that of the entry there, and its store
+// matches the history. It is checked when it is sent; `storeEquality` checks that it is installed correctly.
+// The log keeps some entries before the snapshot (R-R20).
+
+import { createStore, hashStore, restore } from '../../store/store.ts';
+import type { Invariant } from '../harness/invariant.ts';
+
+export const snapshotContents: Invariant = {
+  name: 'a snapshot holds the state at its index',
+  watch(assert, { history }) {
+    /** The snapshots already checked, because most are sent to several members. */
+    const seen = new WeakSet<object>();
+    return {
+      only: { message: ['snapshot'], manager: ['applied', 'baseIndex'] },
+      manager({ host, manager: { raft, store }, now, before }) {
+        const { newestSnapshot, receivedSnapshot } = raft.log;
+        if (newestSnapshot === null) return;
+        const { index, data } = newestSnapshot;
+        assert(
+          data.store.version === index,
+          () => `the snapshot of ${host} at index ${index} holds the state at ${data.store.version}`,
+        );
+        if (before === undefined || now.baseIndex === before.baseIndex || receivedSnapshot !== null) return;
+        for (const { spec } of store.tables.cluster.values()) {
+          assert(
+            index - now.baseIndex >= spec.logEntriesForSlowFollowers,
+            () => `${host} keeps only ${index - now.baseIndex} entries for slow followers`,
+          );
+        }
+      },
+      message(message) {
+        if (message.kind !== 'snapshot') return;
+        const { index, term, data } = message.snapshot;
+        if (seen.has(data)) return;
+        seen.add(data);
+        const subject = `a snapshot of member ${message.from} at index ${index}`;
+        const entry = history.entry(index);
+        assert(
+          entry === undefined || entry.term === term,
+          () => `${subject} has term ${term}, not ${entry?.term}`,
+        );
+        assert(data.store.version === index, () => `${subject} holds the state at ${data.store.version}`);
+        const expected = history.stateHash(index);
+        const store = createStore();
+        restore(store, data.store);
+        assert(
+          expected === undefined || expected === hashStore(store),
+          () => `${subject} differs from the committed history`,
+        );
+        const voters = history.votersAt(index);
+        const members = data.members.map(({ raftId }) => raftId).sort((a, b) => a - b);
+        assert(
+          voters === undefined || `${members}` === `${voters}`,
+          () => `${subject} lists the members [${members}] instead of [${voters}]`,
+        );
+      },
+    };
+  },
+};

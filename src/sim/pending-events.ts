@@ -1,0 +1,124 @@
+// The world's pending events: the queues, the events deferred by a pause that has ended, and the cancelled
+// timers. Assigns sequence numbers. The world decides what to do with an event when it is due.
+
+import type { Delivery, DeliveryKind, Intervention, SimEvent, WorldTypes } from './event.ts';
+import { compareEvents, EventQueue } from './queue.ts';
+
+/** The serializable state of `PendingEvents`. */
+export interface PendingEventsState<T extends WorldTypes> {
+  readonly seq: number;
+  readonly queue: readonly SimEvent<T>[];
+  readonly resumed: readonly Delivery<T>[];
+  readonly cancelled: readonly number[];
+}
+
+/** Above this many cancelled timer IDs, the IDs of timers that had already fired are pruned. */
+const pruneThreshold = 1024;
+
+export class PendingEvents<T extends WorldTypes> {
+  /** Timers are numerous and long-lived. They have their own heap, so that the message heap stays small. */
+  readonly #timers = new EventQueue<SimEvent<T>>();
+  readonly #others = new EventQueue<SimEvent<T>>();
+  /** Events deferred by a pause. They are due now, in this order, before everything in the queues. */
+  readonly #resumed: Delivery<T>[] = [];
+  readonly #cancelled = new Set<number>();
+  #seq = 0;
+
+  get size(): number {
+    return this.#timers.size + this.#others.size + this.#resumed.length;
+  }
+
+  peek(): SimEvent<T> | undefined {
+    return this.#resumed.length > 0 ? this.#resumed[0] : this.#nextQueue().peek();
+  }
+
+  #nextQueue(): EventQueue<SimEvent<T>> {
+    const other = this.#others.peek();
+    if (other === undefined) return this.#timers;
+    const timer = this.#timers.peek();
+    return timer !== undefined && compareEvents(timer, other) < 0 ? this.#timers : this.#others;
+  }
+
+  /** Removes the event that `peek` returns. Returns true if it was deferred by a pause. */
+  take(): boolean {
+    if (this.#resumed.length > 0) {
+      this.#resumed.shift();
+      return true;
+    }
+    this.#nextQueue().pop();
+    return false;
+  }
+
+  /** Queues a delivery and returns its sequence number. */
+  add(
+    at: number,
+    cause: number,
+    to: string,
+    from: string,
+    kind: DeliveryKind,
+    epoch: number,
+    body: T['body'],
+  ): number {
+    const seq = ++this.#seq;
+    (kind === 'timer' ? this.#timers : this.#others).push({ at, seq, cause, to, from, kind, epoch, body });
+    return seq;
+  }
+
+  addFault(at: number, body: Intervention<T>): void {
+    this.#others.push({ at, seq: ++this.#seq, cause: 0, to: '', from: '', kind: 'fault', epoch: 0, body });
+  }
+
+  /** Makes the events that a pause deferred due at `now`. */
+  resume(events: readonly Delivery<T>[], now: number): void {
+    for (const event of events) {
+      event.at = now;
+      this.#resumed.push(event);
+    }
+  }
+
+  /** Reschedules the queued timers of a host. */
+  moveTimers(host: string, move: (at: number) => number): void {
+    const events = this.#timers.inOrder();
+    for (const event of events) {
+      if (event.to === host) event.at = move(event.at);
+    }
+    this.#timers.reset(events);
+  }
+
+  cancel(timerId: number): void {
+    this.#cancelled.add(timerId);
+    // A timer that was cancelled after it fired is never dequeued again, so its ID must be pruned here.
+    if (this.#cancelled.size > pruneThreshold && this.#cancelled.size > 2 * this.size) this.#pruneFired();
+  }
+
+  /** Whether this timer was cancelled. Returns true only once. */
+  takeCancelled(timerId: number): boolean {
+    return this.#cancelled.size > 0 && this.#cancelled.delete(timerId);
+  }
+
+  /**
+   * The backlogs of paused hosts need not be searched: only the host itself can cancel its timers, and it is
+   * paused.
+   */
+  #pruneFired(): void {
+    const pending = new Set([...this.#timers.inOrder(), ...this.#resumed].map((event) => event.seq));
+    for (const timerId of this.#cancelled) if (!pending.has(timerId)) this.#cancelled.delete(timerId);
+  }
+
+  save(): PendingEventsState<T> {
+    return {
+      seq: this.#seq,
+      queue: [...this.#timers.inOrder(), ...this.#others.inOrder()].sort(compareEvents),
+      resumed: [...this.#resumed],
+      cancelled: [...this.#cancelled],
+    };
+  }
+
+  load(saved: PendingEventsState<T>): void {
+    this.#seq = saved.seq;
+    this.#timers.reset(saved.queue.filter(({ kind }) => kind === 'timer'));
+    this.#others.reset(saved.queue.filter(({ kind }) => kind !== 'timer'));
+    this.#resumed.push(...saved.resumed);
+    for (const timerId of saved.cancelled) this.#cancelled.add(timerId);
+  }
+}
