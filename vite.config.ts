@@ -15,7 +15,7 @@ export default defineConfig({
         index: 'src/index.ts',
         testing: 'src/testing.ts',
         'raft/index': 'src/raft/index.ts',
-        'check/seed-program': 'src/check/seed-program.ts',
+        'campaign/seed-program': 'src/campaign/seed-program.ts',
         'serve/lab-client': 'src/serve/lab-client.ts',
       },
       output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' },

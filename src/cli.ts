@@ -6,15 +6,15 @@
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
-import type { CheckFlags, Shard } from './check/command.ts';
-import type { WorkerFlags } from './check/queue/worker.ts';
-import type { RunFlags } from './lab/command.ts';
-import { exitCodes } from './lab/exit-codes.ts';
-import { release } from './lab/release.ts';
-import { kindOf } from './lab/script-file.ts';
+import { exitCodes } from './base/exit-codes.ts';
+import { release } from './base/release.ts';
+import type { WorkerFlags } from './campaign/queue/worker.ts';
+import type { CheckFlags, Shard } from './cli/check.ts';
+import type { PlayFlags } from './cli/play.ts';
+import type { RunFlags } from './cli/run-scenario.ts';
+import type { ServeFlags } from './cli/serve.ts';
+import { kindOf } from './io/file-kind.ts';
 import type { Speed } from './serve/pacer.ts';
-import type { PlayFlags } from './serve/play.ts';
-import type { ServeFlags } from './serve/serve.ts';
 
 interface ShellFlags {
   readonly managers: number;
@@ -128,14 +128,14 @@ program
   .action(async (file: string, flags: RunFlags, command: Command) => {
     const kind = kindOf(file);
     if (kind === 'script') {
-      const { scriptCommand } = await withoutHeaders(() => import('./lab/shell/script-command.ts'));
+      const { scriptCommand } = await withoutHeaders(() => import('./cli/run-script.ts'));
       exitCode = await scriptCommand(file, flags);
     } else if (kind === 'plan') {
-      const { planCommand } = await withoutHeaders(() => import('./lab/plan/plan-command.ts'));
+      const { planCommand } = await withoutHeaders(() => import('./cli/run-plan.ts'));
       const isGiven = command.getOptionValueSource('seed') === 'cli';
       exitCode = await planCommand(file, { ...flags, seed: isGiven ? flags.seed : undefined });
     } else {
-      const { runCommand } = await import('./lab/command.ts');
+      const { runCommand } = await import('./cli/run-scenario.ts');
       exitCode = await runCommand(file, flags);
     }
   });
@@ -184,7 +184,7 @@ const check = program
   .option('--mended <file>', 'of a stack file: write it with all mends in it')
   .option('--markdown', 'of a stack file: print the report as Markdown')
   .action(async (file: string | undefined, flags: CheckFlags) => {
-    const { checkCommand } = await withoutHeaders(() => import('./check/command.ts'));
+    const { checkCommand } = await withoutHeaders(() => import('./cli/check.ts'));
     // A check whose output is cut off, as by `| head`, has not passed.
     exitCode = exitCodes.failed;
     exitCode = await checkCommand(file, flags);
@@ -195,7 +195,7 @@ check
   .description('combine the --json output of shards; fail if a shard is missing or unfinished')
   .argument('<places...>', 'files, or folders of them')
   .action(async (places: readonly string[], _: object, merge: Command) => {
-    const { mergeCommand } = await withoutHeaders(() => import('./check/merge.ts'));
+    const { mergeCommand } = await withoutHeaders(() => import('./cli/merge.ts'));
     exitCode = exitCodes.failed;
     exitCode = await mergeCommand(places, merge.optsWithGlobals<CheckFlags>());
   });
@@ -206,7 +206,7 @@ program
   .requiredOption('--queue <address>', 'the address of the Redis, as in redis://localhost:6379')
   .option('--workers <number>', 'how many processes run seeds', wholeNumber(1, 256), 1)
   .action(async (flags: WorkerFlags) => {
-    const { workerCommand } = await import('./check/queue/worker.ts');
+    const { workerCommand } = await import('./campaign/queue/worker.ts');
     exitCode = await workerCommand(flags);
   });
 
@@ -231,7 +231,7 @@ program
     'write at the end what was typed as a plan, or as a script if the name ends in .sh',
   )
   .action(async ({ managers, workers, seed, fresh = false, speed: rate, ...files }: ShellFlags) => {
-    const { runShell } = await withoutHeaders(() => import('./lab/shell/shell.ts'));
+    const { runShell } = await withoutHeaders(() => import('./cli/shell.ts'));
     const beginning = { seed, cluster: { managers, workers }, fresh };
     exitCode = await runShell(beginning, {
       ...files,
@@ -253,7 +253,7 @@ program
   .option('--load <file>', 'go on with a session that was saved')
   .option('--save <file>', 'save the session when it is ended with Ctrl-C')
   .action(async (flags: ServeFlags) => {
-    const { serveCommand } = await import('./serve/serve.ts');
+    const { serveCommand } = await import('./cli/serve.ts');
     exitCode = await serveCommand(flags);
   });
 
@@ -264,7 +264,7 @@ program
   .option('--port <port>', 'the port to listen at; 0 for any that is free', wholeNumber(0, 65_535), 8111)
   .option('--no-open', 'print the address, and open no browser')
   .action(async (file: string | undefined, flags: PlayFlags) => {
-    const { playCommand } = await import('./serve/play.ts');
+    const { playCommand } = await import('./cli/play.ts');
     exitCode = await playCommand(file, flags);
   });
 

@@ -1,7 +1,6 @@
 // swarmlab as a library: scenarios and the lab they run in.
 
-export type { ApiObject, ClusterRequest, MachineRequest, SwarmContent } from './lab/cluster.ts';
-export type { VolumeOptions, VolumeView } from './lab/cluster-volume.ts';
+export { Refusal, ScenarioFailure } from './base/failure.ts';
 export type {
   Decider,
   Explanation,
@@ -12,9 +11,10 @@ export type {
   Remedy,
   Root,
   Rule,
-} from './lab/explain/explanation.ts';
-export { explanationText } from './lab/explain/text.ts';
-export { Refusal, ScenarioFailure } from './lab/failure.ts';
+} from './explain/explanation.ts';
+export { explanationText } from './explain/text.ts';
+export type { ApiObject, ClusterRequest, MachineRequest, SwarmContent } from './lab/cluster.ts';
+export type { VolumeOptions, VolumeView } from './lab/cluster-volume.ts';
 export type { ImageScript, LogScript } from './lab/image.ts';
 export type { Lab } from './lab/lab.ts';
 export type { LinkOptions } from './lab/link.ts';
@@ -23,12 +23,12 @@ export type { LoadBalancer, LoadBalancerOptions } from './lab/load-balancer.ts';
 export type { LogOptions } from './lab/logs.ts';
 export type { NodeOptions, Operator } from './lab/operator.ts';
 export type { HealthOptions, RestartOptions, ServiceOptions, UpdateOptions } from './lab/options.ts';
-export type { LogEntryView } from './lab/raft-log.ts';
-export type { RaftNode, RaftStage, RaftStageOptions } from './lab/raft-stage.ts';
+export type { RaftNode, RaftStage, RaftStageOptions } from './lab/raft-harness.ts';
 export { type RealSwarm, readRealSwarm } from './lab/real-swarm/cluster.ts';
-export { type Outcome, type RunOptions, runScenario } from './lab/run.ts';
-export type { Scenario } from './lab/scenario.ts';
-export type { StoryKind, StoryLine } from './lab/story.ts';
+export type { Outcome, Scenario } from './lab/scenario.ts';
 export type { Reply, RequestOptions, Traffic, TrafficOptions } from './lab/traffic.ts';
-export type { ContainerView, NodeView, TaskView } from './lab/views.ts';
-export type { Volume } from './lab/volume.ts';
+export type { LogEntryView } from './observe/raft-log.ts';
+export type { StoryKind, StoryLine } from './observe/story.ts';
+export type { ContainerView, NodeView, TaskView } from './observe/views.ts';
+export type { Volume } from './observe/volume.ts';
+export { type RunOptions, runScenario } from './run/scenario.ts';

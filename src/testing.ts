@@ -1,23 +1,23 @@
 // `swarmlab/testing`: fast-check generators of swarms and faults, and the predicate that checks properties (docs/testing.md).
 
-import { customProperty, type LabProperty } from './check/custom-property.ts';
-import { type FailedCommand, failedCommandText, firstUnexplained } from './check/failed-commands.ts';
-import { addFaultCounts, type FaultCounts, noFaults } from './check/fault-counts.ts';
-import { reportOf } from './check/report.ts';
-import { tryPlan } from './check/try.ts';
-import { parseProperty } from './lab/conditions/parse.ts';
-import type { Plan } from './lab/plan/plan.ts';
-import { verdictText } from './lab/properties/failure.ts';
-import { withProperties } from './lab/properties/lines.ts';
+import { customProperty, type LabProperty } from './campaign/custom-property.ts';
+import { type FailedCommand, failedCommandText, firstUnexplained } from './campaign/failed-commands.ts';
+import { addFaultCounts, type FaultCounts, noFaults } from './campaign/fault-counts.ts';
+import { reportOf } from './campaign/report.ts';
+import { tryPlan } from './campaign/run-plan.ts';
+import { parseProperty } from './session/conditions/parse.ts';
+import type { Plan } from './session/plan/plan.ts';
+import { verdictText } from './session/properties/failure.ts';
+import { withProperties } from './session/properties/lines.ts';
 
-export type { LabProperty } from './check/custom-property.ts';
-export type { FaultCounts } from './check/fault-counts.ts';
-export type { ClusterOptions, PlanOptions, TroubleOptions } from './check/generators.ts';
-export { clusters, faults, planOf, plans, services } from './check/generators.ts';
-export type { TroubleKind } from './check/trouble.ts';
+export type { LabProperty } from './campaign/custom-property.ts';
+export type { FaultCounts } from './campaign/fault-counts.ts';
+export type { TroubleKind } from './campaign/fault-rounds.ts';
+export type { ClusterOptions, PlanOptions, TroubleOptions } from './campaign/generators.ts';
+export { clusters, faults, planOf, plans, services } from './campaign/generators.ts';
 export type { ClusterRequest } from './lab/cluster.ts';
 export type { Lab } from './lab/lab.ts';
-export type { Plan, PlanLine } from './lab/plan/plan.ts';
+export type { Plan, PlanLine } from './session/plan/plan.ts';
 
 /** The released name of {@link LabProperty}. */
 export type LabPromise = LabProperty;

@@ -3,10 +3,10 @@
 
 import type { Endpoint } from '../engine/http.ts';
 import { quote } from '../model/quote.ts';
+import { sha256 } from '../model/sha256.ts';
 import { CommandFailure } from './failure.ts';
 import type { Flags } from './flags.ts';
 import type { DockerHost } from './process.ts';
-import { sha256 } from './sha256.ts';
 
 /** The address used when no flag, variable or context selects another. */
 export const defaultAddress = 'unix:///var/run/docker.sock';

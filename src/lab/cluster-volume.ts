@@ -1,10 +1,10 @@
 // Cluster volumes as a script makes and sees them, in docker's words.
 
+import { ScenarioFailure } from '../base/failure.ts';
+import { list, mapOf, oneOf, options, text } from '../base/validate.ts';
 import { makeLabels } from '../model/labels.ts';
 import type { Labels, VolumeSpec } from '../model/spec.ts';
 import type { Availability } from '../model/state.ts';
-import { list, mapOf, oneOf, options, text } from './check.ts';
-import { ScenarioFailure } from './failure.ts';
 
 /** The options of `docker volume create` for a cluster volume. */
 export interface VolumeOptions {

@@ -1,13 +1,13 @@
 // The cluster a scenario asks for, checked and turned into machines.
 
+import { ScenarioFailure } from '../base/failure.ts';
+import { isRecord, list, mapOf, number, oneOf, options, parsed, text, truth } from '../base/validate.ts';
 import { type ClusterShape, type MachineShape, registryHost } from '../cluster/shape.ts';
 import { parseGenericResources } from '../model/generic-resources.ts';
 import { makeLabels } from '../model/labels.ts';
 import { parseBytes } from '../model/size.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
-import { isRecord, list, mapOf, number, oneOf, options, parsed, text, truth } from './check.ts';
 import { parsePlace } from './cluster-volume.ts';
-import { ScenarioFailure } from './failure.ts';
 
 /** What one machine is like, where it is not ordinary. */
 export interface MachineRequest {

@@ -1,6 +1,10 @@
 // The docker clients of a scenario: whoever types at a machine runs our docker command against that machine's engine, and the world goes on
 // until it has ended. A condition of `lab.until` only looks: what it asks is answered in the same moment, and told to nobody.
 
+import { Refusal, ScenarioFailure } from '../base/failure.ts';
+import { drive, type Limits } from '../base/fibers.ts';
+import { lineWords, quoted } from '../base/shell-words.ts';
+import { formatTime, standardEpoch } from '../base/time.ts';
 import { noDaemonMessage, type Swarm } from '../cluster/swarm.ts';
 import { defaultAddress } from '../docker/address.ts';
 import { type Client, createClient } from '../docker/client.ts';
@@ -14,12 +18,8 @@ import type { Endpoint } from '../engine/http.ts';
 import { ReadOnlyViolation } from '../engine/node.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { attempt, ParseFailure } from '../model/failure.ts';
-import type { Audience } from './audience.ts';
-import { Refusal, ScenarioFailure } from './failure.ts';
-import { drive, type Limits } from './fibers.ts';
-import { connect } from './terminal.ts';
-import { formatTime, standardEpoch } from './time.ts';
-import { lineWords, quoted } from './words.ts';
+import { connect } from './connect.ts';
+import type { Audience } from './listener.ts';
 
 /** What a docker client takes from Enter to its first request: commands of a script follow each other as those of a shell do. */
 const clientStart = 50 * millisecond;

@@ -1,5 +1,8 @@
 // How the machines of a cluster become its swarm, with all that it is to run from its beginning.
 
+import { ScenarioFailure } from '../base/failure.ts';
+import { drive } from '../base/fibers.ts';
+import { standardEpoch } from '../base/time.ts';
 import { assembleSwarm } from '../cluster/bootstrap.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { defaultAddress } from '../docker/address.ts';
@@ -15,11 +18,8 @@ import { encodeBase64 } from '../model/base64.ts';
 import { minute, second } from '../model/duration.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { tryParseImage } from '../model/image.ts';
+import { areAllConverged, Blocking } from '../observe/converged.ts';
 import type { ApiObject, ClusterRequest, SwarmContent } from './cluster.ts';
-import { areAllConverged, Blocking } from './converged.ts';
-import { ScenarioFailure } from './failure.ts';
-import { drive } from './fibers.ts';
-import { standardEpoch } from './time.ts';
 
 /** What secrets and configs have in them whose content nobody knows. */
 const standIn = 'stand-in';

@@ -1,11 +1,11 @@
 // How a script says what an image does, in few words; unsaid parts simply work.
 
+import { ScenarioFailure } from '../base/failure.ts';
+import { duration, list, number, oneOf, options, text, time, truth } from '../base/validate.ts';
 import { second } from '../model/duration.ts';
 import type { ImageBehaviour, ScriptedLine } from '../model/image-behaviour.ts';
 import { parseBytes } from '../model/size.ts';
 import type { Platform } from '../model/spec.ts';
-import { duration, list, number, oneOf, options, text, time, truth } from './check.ts';
-import { ScenarioFailure } from './failure.ts';
 
 export interface ImageScript {
   /** What is in it: a tag that comes to mean another content has another digest from then on. */

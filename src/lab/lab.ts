@@ -1,19 +1,14 @@
 // The lab object of a scenario script. Everything is synchronous: a call returns when the world has come to where it should, and virtual
 // time passes only inside such calls. Looking is free, and sees what no one inside could: the truth at this moment.
 
+import { Refusal, ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import type { Limits } from '../base/fibers.ts';
+import { duration, list, number, oneOf, options, text, time } from '../base/validate.ts';
 import type { Swarm } from '../cluster/swarm.ts';
+import { explain } from '../explain/explain.ts';
+import type { Explanation } from '../explain/explanation.ts';
+import { explanationText } from '../explain/text.ts';
 import type { NodeState, UpdateState } from '../model/state.ts';
-import type { Fault } from '../sim/fault.ts';
-import { Streams } from '../sim/random.ts';
-import type { Audience } from './audience.ts';
-import { duration, list, number, oneOf, options, text, time } from './check.ts';
-import { DockerClients } from './docker-clients.ts';
-import { explain } from './explain/explain.ts';
-import type { Explanation } from './explain/explanation.ts';
-import { explanationText } from './explain/text.ts';
-import { Refusal, ScenarioFailure, WaitFailure } from './failure.ts';
-import type { Limits } from './fibers.ts';
-import { type ImageScript, imageBehaviour } from './image.ts';
 import {
   atChanges,
   neverAgain,
@@ -22,12 +17,18 @@ import {
   neverLed,
   neverNode,
   whatIsLacking,
-} from './in-vain.ts';
+} from '../observe/blockers.ts';
+import { Sight } from '../observe/inspector.ts';
+import { nodeStates, updateStates } from '../observe/views.ts';
+import type { Fault } from '../sim/fault.ts';
+import { Streams } from '../sim/random.ts';
+import { DockerClients } from './docker-clients.ts';
+import { type ImageScript, imageBehaviour } from './image.ts';
 import { type LinkOptions, linkSettings } from './link.ts';
+import type { Audience } from './listener.ts';
 import { balancerConfig, LoadBalancer, type LoadBalancerOptions } from './load-balancer.ts';
 import { type LineOptions, Operator } from './operator.ts';
-import { type RaftNode, RaftStage, type RaftStageOptions } from './raft-stage.ts';
-import { Sight } from './sight.ts';
+import { type RaftNode, RaftStage, type RaftStageOptions } from './raft-harness.ts';
 import {
   firewallPorts,
   Outside,
@@ -36,7 +37,6 @@ import {
   type Traffic,
   type TrafficOptions,
 } from './traffic.ts';
-import { nodeStates, updateStates } from './views.ts';
 
 const checkOn = options<{ readonly on?: string }>({ on: text });
 const checkClock = options<{ readonly percent?: number; readonly offset?: string }>({

@@ -1,8 +1,8 @@
 // How a script says what a link is like, and the settings that makes.
 
+import { ScenarioFailure } from '../base/failure.ts';
+import { duration, number, options, time } from '../base/validate.ts';
 import type { LinkSettings } from '../sim/fault.ts';
-import { duration, number, options, time } from './check.ts';
-import { ScenarioFailure } from './failure.ts';
 
 /** A link's settings as a script gives them: durations like `50ms`, probabilities in per cent. */
 export interface LinkOptions {

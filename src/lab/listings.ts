@@ -10,8 +10,8 @@ import { listServices, modeText, replicasText } from '../docker/service/list.ts'
 import { createNameResolver, shortImage } from '../docker/tasks.ts';
 import type { Config, Network, Node, Secret, VolumeList } from '../engine/api.ts';
 import type { Fiber } from '../engine/fiber.ts';
+import { availabilities, type NodeView, nodeStates, type TaskView } from '../observe/views.ts';
 import type { VolumeView } from './cluster-volume.ts';
-import { availabilities, type NodeView, nodeStates, type TaskView } from './views.ts';
 
 /** A service as `docker service ls` shows it (R-O72). */
 export interface ServiceView {

@@ -1,10 +1,10 @@
 // A load balancer outside the swarm, as a script asks for it and looks at it.
 
+import { ScenarioFailure } from '../base/failure.ts';
+import { duration, list, number, oneOf, options, text, time } from '../base/validate.ts';
 import type { LoadBalancerConfig } from '../cluster/load-balancer.ts';
 import { maxRetries, type Retries, retryPolicies } from '../cluster/retries.ts';
 import type { Swarm } from '../cluster/swarm.ts';
-import { duration, list, number, oneOf, options, text, time } from './check.ts';
-import { ScenarioFailure } from './failure.ts';
 
 export interface LoadBalancerOptions {
   /** Where it listens; default 80. */

@@ -1,7 +1,7 @@
 // The options of `docker service logs`, and its words.
 
-import { number, options, time, truth } from './check.ts';
-import { ScenarioFailure } from './failure.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { number, options, time, truth } from '../base/validate.ts';
 
 export interface LogOptions {
   /** So many of the last lines of every task; default all. */

@@ -1,17 +1,17 @@
 // An operator at one machine. Everything is a docker line, typed there: `docker(...)` takes any, the others are short ways to write one.
 
+import { Refusal, ScenarioFailure } from '../base/failure.ts';
+import { duration, list, mapOf, number, oneOf, options, text, truth } from '../base/validate.ts';
 import type { Client } from '../docker/client.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
-import { duration, list, mapOf, number, oneOf, options, text, truth } from './check.ts';
+import { availabilities, containersOn, type NodeView, type TaskView } from '../observe/views.ts';
 import { type VolumeOptions, type VolumeView, volumeFlags } from './cluster-volume.ts';
 import type { DockerClients, Input } from './docker-clients.ts';
-import { Refusal, ScenarioFailure } from './failure.ts';
 import * as listings from './listings.ts';
 import { type LogOptions, logFlags } from './logs.ts';
 import type { ServiceOptions } from './options.ts';
 import { nothing, serviceFlags } from './service-flags.ts';
-import { availabilities, containersOn, type NodeView, type TaskView } from './views.ts';
 
 export interface NodeOptions {
   readonly availability?: Availability;

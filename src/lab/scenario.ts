@@ -13,3 +13,18 @@ export interface Scenario {
   /** Where the scenario is stopped if it does not end: virtual time (default 24h) and events (default 20 000 000). */
   readonly limits?: { readonly time?: string; readonly events?: number };
 }
+
+export interface Outcome {
+  readonly passed: boolean;
+  /** Why it did not pass, in one or a few lines. */
+  readonly failure: string | undefined;
+  /** The stack of that failure, to find the place in the script; for failures of the scenario alone. */
+  readonly stack: string | undefined;
+  readonly seed: string;
+  /** Virtual time at the end, microseconds. */
+  readonly time: number;
+  readonly events: number;
+  readonly digest: string;
+  /** Promises that held. */
+  readonly promises: number;
+}

@@ -1,12 +1,6 @@
 // The words of `docker service create` and `docker service update` that say the same as a script's options: `--replicas 4`. Each option is
 // described once: what its value may be, and its flag.
 
-import { parsePublish } from '../docker/service/publish.ts';
-import { parseFileRequest } from '../docker/service/references.ts';
-import { containerSpec, taskSpec } from '../model/defaults.ts';
-import { noLabels } from '../model/labels.ts';
-import { parseBytes } from '../model/size.ts';
-import type { FileReference, GenericResource, PortConfig, ServiceSpec } from '../model/spec.ts';
 import {
   type Check,
   isRecord,
@@ -19,8 +13,14 @@ import {
   text,
   time,
   truth,
-} from './check.ts';
-import { mountFlag, mountText } from './mounts.ts';
+} from '../base/validate.ts';
+import { parsePublish } from '../docker/service/publish.ts';
+import { parseFileRequest } from '../docker/service/references.ts';
+import { containerSpec, taskSpec } from '../model/defaults.ts';
+import { noLabels } from '../model/labels.ts';
+import { parseBytes } from '../model/size.ts';
+import type { FileReference, GenericResource, PortConfig, ServiceSpec } from '../model/spec.ts';
+import { mountFlag, mountText } from '../observe/mounts.ts';
 import type { HealthOptions, RestartOptions, ServiceOptions, UpdateOptions } from './options.ts';
 
 interface Option {

@@ -1,13 +1,13 @@
 // Requests that a script sends to services: where they come from and go to, what became of them, and what curl would print.
 
+import { ScenarioFailure } from '../base/failure.ts';
+import { duration, number, options, type Shape, text, time, truth } from '../base/validate.ts';
 import type { RequestOutcome, RequestsNote, Target } from '../cluster/requests.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { millisecond, second } from '../model/duration.ts';
-import type { Audience } from './audience.ts';
-import { duration, number, options, type Shape, text, time, truth } from './check.ts';
+import { containersOn } from '../observe/views.ts';
 import { clientName } from './cluster.ts';
-import { ScenarioFailure } from './failure.ts';
-import { containersOn } from './views.ts';
+import type { Audience } from './listener.ts';
 
 export interface RequestOptions {
   /** A machine; or a container by its task (`web.1`), or the first of a service (`web`). Default: `client`, a machine outside the swarm. */

@@ -5,7 +5,7 @@
 
 import { request } from 'node:http';
 import process from 'node:process';
-import { quoted } from '../lab/words.ts';
+import { quoted } from '../base/shell-words.ts';
 import { exitCodeHeader } from './lab-routes.ts';
 
 /** The server that docker is told of. */

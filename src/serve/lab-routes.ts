@@ -2,14 +2,15 @@
 // there was of it and then as it goes on. Part of the rim: sockets.
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { ScenarioFailure } from '../base/failure.ts';
+import { unpainted } from '../base/screen.ts';
+import { lineWords, quoted } from '../base/shell-words.ts';
+import { lab } from '../commands/lab.ts';
 import { FileError } from '../docker/process.ts';
-import { lab } from '../lab/commands/lab.ts';
-import { ScenarioFailure } from '../lab/failure.ts';
-import type { Session } from '../lab/session.ts';
-import type { StoryLine } from '../lab/story.ts';
-import { storyText, unpainted } from '../lab/story-text.ts';
-import type { Terminal } from '../lab/terminal.ts';
-import { lineWords, quoted } from '../lab/words.ts';
+import type { StoryLine } from '../observe/story.ts';
+import { storyText } from '../observe/story-text.ts';
+import type { Session } from '../session/session.ts';
+import type { Terminal } from '../session/terminal.ts';
 import type { Clockwork } from './pacer.ts';
 
 /** The exit code of a command, beside its output. */

@@ -1,11 +1,11 @@
 // Lets a session's time follow the wall clock, at a speed, and its fibers go on as it passes. Part of the rim: a real clock, real timers.
 
+import type { End, Task } from '../base/fibers.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { isBroken } from '../lab/broken.ts';
-import type { End, Task } from '../lab/fibers.ts';
-import type { Session } from '../lab/session.ts';
 import { hour, second } from '../model/duration.ts';
+import type { Session } from '../session/session.ts';
+import { isBroken } from '../session/simulator-error.ts';
 
 /** Virtual seconds in a second; `max` is as fast as the machine can, and an hour a second at most. */
 export type Speed = number | 'max';

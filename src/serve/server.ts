@@ -2,15 +2,15 @@
 // Part of the rim: sockets.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { WorldLeft } from '../base/fibers.ts';
 import { ConnectionLost, type Request, type Stream } from '../engine/http.ts';
-import { WorldLeft } from '../lab/fibers.ts';
-import { recordedEngine } from '../lab/plan/request-line.ts';
-import type { Session } from '../lab/session.ts';
+import { recordedEngine } from '../session/plan/request-line.ts';
+import type { Session } from '../session/session.ts';
 import { refusal } from './guard.ts';
 import { LabRoutes } from './lab-routes.ts';
 import type { Clockwork } from './pacer.ts';
 import { servePage } from './page-files.ts';
-import { tellRun } from './told-run.ts';
+import { tellRun } from './run-stream.ts';
 
 /** The largest body: a config of a thousand kilobytes, in base64, and what is around it. */
 const mostBody = 4 * 1024 * 1024;

@@ -1,8 +1,8 @@
 // What the page and its worker say to each other. The worker has the world; the page draws, and asks.
 
-import type { Explanation } from '../lab/explain/explanation.ts';
-import type { Flight, MachinePicture, Picture, RequestLeg } from '../lab/picture.ts';
-import type { Plan } from '../lab/plan/plan.ts';
+import type { Explanation } from '../explain/explanation.ts';
+import type { Flight, MachinePicture, Picture, RequestLeg } from '../observe/view-model.ts';
+import type { Plan } from '../session/plan/plan.ts';
 
 /** From the page. All times are virtual, in microseconds. */
 export type ToWorker =

@@ -9,7 +9,7 @@ test('the forms of what is in saved sessions are written down', () => {
   const current = currentForms();
   expect(
     current.lasting,
-    'What lasts of a saved session has another form. Add a migration to src/lab/migrations.ts, then run `npm run forms`.',
+    'What lasts of a saved session has another form. Add a migration to src/session/migrations.ts, then run `npm run forms`.',
   ).toBe(recorded.lasting);
   expect(
     current.memory,

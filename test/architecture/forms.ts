@@ -4,8 +4,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { API, type Checker, type Type } from 'typescript/unstable/sync';
-import { sha256 } from '../../src/docker/sha256.ts';
-import { formatVersion } from '../../src/lab/saved-session.ts';
+import { sha256 } from '../../src/model/sha256.ts';
+import { formatVersion } from '../../src/session/saved-session.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const lastingFile = new URL('forms/lasting.txt', import.meta.url);
@@ -38,7 +38,7 @@ export function currentForms(): Forms {
     };
     const types = declared('cluster/types.ts', 'SwarmTypes');
     const body = found(checker.getTypeOfSymbol(found(checker.getPropertyOfType(types, 'body'))));
-    const lasting = new Description(checker, declared('lab/saved-session.ts', 'SessionContent'), {
+    const lasting = new Description(checker, declared('session/saved-session.ts', 'SessionContent'), {
       without: 'WorldMemory',
       // Of all that can be handed to a machine, only commands come from outside and are in the journal.
       instead: new Map([[body.id, declared('cluster/types.ts', 'SwarmCommand')]]),
@@ -147,7 +147,7 @@ function write({ lasting, memory }: Forms): void {
   const recorded = existsSync(lastingFile) ? readFileSync(lastingFile, 'utf8') : '';
   if (recorded !== lasting && recorded.startsWith(`${version}\n`)) {
     throw new Error(
-      `what lasts of a saved session has changed, and its ${version} is released: add a migration to src/lab/migrations.ts (docs/determinism.md)`,
+      `what lasts of a saved session has changed, and its ${version} is released: add a migration to src/session/migrations.ts (docs/determinism.md)`,
     );
   }
   writeFileSync(lastingFile, lasting);

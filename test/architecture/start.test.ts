@@ -23,14 +23,14 @@ test('the command line is read without the lab', () => {
     'commander',
     'package.json',
     'src/cli.ts',
-    'src/lab/exit-codes.ts',
-    'src/lab/release.ts',
-    'src/lab/script-file.ts',
+    'src/base/exit-codes.ts',
+    'src/base/release.ts',
+    'src/io/file-kind.ts',
   ]);
 });
 
 test('a scenario runs without bash, the server and the loader of TypeScript', () => {
-  const loaded = [...loadedBy('src/lab/command.ts')];
+  const loaded = [...loadedBy('src/cli/run-scenario.ts')];
   expect(loaded).toContain('src/sim/world.ts');
   expect(loaded.filter((name) => /^(?:just-bash|tsx|src\/serve\/|src\/lab\/shell\/)/.test(name))).toEqual([]);
 });

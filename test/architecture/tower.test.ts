@@ -45,7 +45,7 @@ test.each([
   ['src/index.ts', './check/campaign.ts', undefined],
   ['src/index.ts', './cli.ts', 'index may not import cli, a floor above it'],
   ['src/sim/world.ts', '../../test/sim/toy.ts', 'sim imports test/sim/toy.ts, which is not in src'],
-  ['src/lab/run.ts', '../helpers/a.ts', 'helpers is no floor of the tower'],
+  ['src/run/scenario.ts', '../helpers/a.ts', 'helpers is no floor of the tower'],
   ['src/store/store.ts', 'immer', undefined],
   ['src/store/store.ts', 'yaml', 'store may not import yaml'],
   ['src/docker/compose/a.ts', 'yaml', undefined],

@@ -2,10 +2,10 @@
 // Runs with and without alternate, so that a busy machine slows both.
 
 import randomFaults from '../../sim-scenarios/random-faults.ts';
-import { drawPlan } from '../../src/check/draw.ts';
-import { tryPlan } from '../../src/check/try.ts';
+import { drawPlan } from '../../src/campaign/generate.ts';
+import { tryPlan } from '../../src/campaign/run-plan.ts';
 import { runScenario } from '../../src/index.ts';
-import { withProperties } from '../../src/lab/properties/lines.ts';
+import { withProperties } from '../../src/session/properties/lines.ts';
 import type { BenchRow } from './heap.ts';
 
 /** Times as long as without. */

@@ -1,6 +1,6 @@
 // What a request costs, as heap operations, by the ways that requests take. The budget is what it cost in swarmlab 0.1, and a quarter more.
 
-import { runScenario } from '../../src/lab/run.ts';
+import { runScenario } from '../../src/run/scenario.ts';
 import type { BenchRow } from './heap.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 

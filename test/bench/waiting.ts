@@ -2,7 +2,7 @@
 // which nobody waits.
 
 import type { Lab } from '../../src/lab/lab.ts';
-import { runScenario } from '../../src/lab/run.ts';
+import { runScenario } from '../../src/run/scenario.ts';
 import type { BenchRow } from './heap.ts';
 
 const few = 1_000;

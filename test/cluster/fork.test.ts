@@ -1,8 +1,8 @@
 // A fork shares immutable data with its world. That is correct only if no program changes such data.
 
 import { expect, test } from 'vitest';
-import { Session } from '../../src/lab/session.ts';
 import { second } from '../../src/model/duration.ts';
+import { Session } from '../../src/session/session.ts';
 import { decodeGraph } from '../../src/sim/codec.ts';
 
 test('forks of a busy swarm stay as they were, and given the same inputs they become the same', () => {

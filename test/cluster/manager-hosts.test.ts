@@ -1,7 +1,7 @@
 // The cache of manager hosts must always agree with a scan of all machines.
 
 import { expect, test } from 'vitest';
-import { Stage } from '../lab/commands/stage.ts';
+import { Stage } from '../commands/stage.ts';
 
 test.each([
   ['after each event', 'handled', 1],

@@ -4,11 +4,11 @@
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
 import { watchInvariants } from '../../src/invariants/harness/watch.ts';
-import { whyNotSettled } from '../../src/lab/conditions/settled.ts';
 import { millisecond, minute, second } from '../../src/model/duration.ts';
 import { CallFailure } from '../../src/model/failure.ts';
 import type { ImageBehaviour } from '../../src/model/image-behaviour.ts';
 import type { ServiceSpec } from '../../src/model/spec.ts';
+import { whyNotSettled } from '../../src/session/conditions/settled.ts';
 import type { Fault } from '../../src/sim/fault.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client, forceNewCluster, leaveSwarm } from './client.ts';

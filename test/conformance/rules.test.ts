@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { pageOf } from '../../src/lab/explain/rule-page.ts';
+import { pageOf } from '../../src/explain/rule-page.ts';
 import type { Source } from '../architecture/source.ts';
 import { citationsOf } from './rules/citations.ts';
 import { entriesOf, pageNames, readPage } from './rules/pages.ts';

@@ -5,9 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { runConcurrently } from '../../src/docker/concurrent.ts';
 import { docker } from '../../src/docker/docker.ts';
 import { type Fiber, sleepUntil } from '../../src/engine/fiber.ts';
-import { Session } from '../../src/lab/session.ts';
-import { dockerHost } from '../../src/lab/terminal.ts';
 import type { ImageBehaviour } from '../../src/model/image-behaviour.ts';
+import { Session } from '../../src/session/session.ts';
+import { dockerHost } from '../../src/session/terminal.ts';
 import { drive } from '../engine/drive.ts';
 import { quietTerminal } from '../lab/terminal.ts';
 

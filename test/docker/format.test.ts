@@ -10,9 +10,9 @@ import {
   ellipsis,
   shortId,
 } from '../../src/docker/format.ts';
-import { sha256 } from '../../src/docker/sha256.ts';
 import { readTimestamp } from '../../src/engine/timestamp.ts';
 import { hour, humanDuration, minute, second } from '../../src/model/duration.ts';
+import { sha256 } from '../../src/model/sha256.ts';
 
 describe('durations', () => {
   test.each([

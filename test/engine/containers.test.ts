@@ -1,8 +1,8 @@
 // Requests that act on a container directly. Error messages are those of docker 28.2.2.
 
 import { describe, expect, test } from 'vitest';
+import { Fibers } from '../../src/base/fibers.ts';
 import type * as api from '../../src/engine/api.ts';
-import { Fibers } from '../../src/lab/fibers.ts';
 import type { ImageBehaviour } from '../../src/model/image-behaviour.ts';
 import { EngineHarness, type TestResponse } from './drive.ts';
 

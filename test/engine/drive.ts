@@ -1,11 +1,11 @@
 // Test harness that sends client requests to the engines of a simulated swarm.
 
+import { Fibers } from '../../src/base/fibers.ts';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import type { Fiber } from '../../src/engine/fiber.ts';
 import type { Endpoint, Response, Stream } from '../../src/engine/http.ts';
-import { Fibers } from '../../src/lab/fibers.ts';
 import { ordinaryCluster } from '../cluster/shape.ts';
 
 /** 2026-01-05T10:00:00Z, microseconds. */

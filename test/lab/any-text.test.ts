@@ -2,15 +2,15 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { ScenarioFailure } from '../../src/base/failure.ts';
+import { ArithmeticProblem, evaluate } from '../../src/bash/arithmetic.ts';
+import { read, SyntaxProblem } from '../../src/bash/syntax.ts';
 import { parseTemplate, TemplateError } from '../../src/docker/template/parse.ts';
-import { ScenarioFailure } from '../../src/lab/failure.ts';
-import { openSession } from '../../src/lab/saved-session.ts';
-import { Session } from '../../src/lab/session.ts';
-import { ArithmeticProblem, evaluate } from '../../src/lab/shell/bash/arithmetic.ts';
-import { read, SyntaxProblem } from '../../src/lab/shell/bash/syntax.ts';
 import { ConstraintError, parseConstraints } from '../../src/model/constraint.ts';
 import { parseDuration } from '../../src/model/duration.ts';
 import { ParseFailure } from '../../src/model/failure.ts';
+import { openSession } from '../../src/session/saved-session.ts';
+import { Session } from '../../src/session/session.ts';
 import { runDocker } from '../docker/compose/process.ts';
 
 /** Texts of the pieces that a language is made of, and texts of anything. */

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import type { ClusterRequest } from '../../src/lab/cluster.ts';
-import { runScenario } from '../../src/lab/run.ts';
 import type { Scenario } from '../../src/lab/scenario.ts';
+import { runScenario } from '../../src/run/scenario.ts';
 
 function failure(scenario: Partial<Scenario>): string | undefined {
   const complete = { title: 't', cluster: { managers: 1 }, script() {}, ...scenario };

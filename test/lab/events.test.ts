@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
-import { Session } from '../../src/lab/session.ts';
+import { Session } from '../../src/session/session.ts';
 import { drive } from '../engine/drive.ts';
 
 function events(session: Session, host: string): readonly string[] {

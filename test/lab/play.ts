@@ -2,8 +2,9 @@
 
 import type { ClusterRequest } from '../../src/lab/cluster.ts';
 import type { Lab } from '../../src/lab/lab.ts';
-import { type Outcome, runScenario } from '../../src/lab/run.ts';
-import type { StoryLine } from '../../src/lab/story.ts';
+import type { Outcome } from '../../src/lab/scenario.ts';
+import type { StoryLine } from '../../src/observe/story.ts';
+import { runScenario } from '../../src/run/scenario.ts';
 
 export interface Play {
   readonly outcome: Outcome;

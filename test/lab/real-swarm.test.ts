@@ -1,10 +1,10 @@
 // A swarm is taken from what docker prints of it, in every way that people save that, and is there again.
 
 import { beforeAll, describe, expect, test } from 'vitest';
-import { ScenarioFailure } from '../../src/lab/failure.ts';
-import { scriptText } from '../../src/lab/plan/script-text.ts';
+import { ScenarioFailure } from '../../src/base/failure.ts';
 import { readRealSwarm } from '../../src/lab/real-swarm/cluster.ts';
-import { Session } from '../../src/lab/session.ts';
+import { scriptText } from '../../src/session/export/script-text.ts';
+import { Session } from '../../src/session/session.ts';
 import { type } from '../released/typist.ts';
 
 let nodes = '';

@@ -1,7 +1,7 @@
 // Volumes and mounts, from the command to the disk.
 
 import { expect, test } from 'vitest';
-import { mountFlag } from '../../src/lab/mounts.ts';
+import { mountFlag } from '../../src/observe/mounts.ts';
 import { failureOf, passes } from './play.ts';
 
 const small = { managers: 1, workers: 2 };

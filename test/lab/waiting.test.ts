@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import { docker } from '../../src/docker/docker.ts';
 import type { Lab } from '../../src/lab/lab.ts';
-import { runScenario } from '../../src/lab/run.ts';
-import { dockerHost } from '../../src/lab/terminal.ts';
-import { Stage } from './commands/stage.ts';
+import { runScenario } from '../../src/run/scenario.ts';
+import { dockerHost } from '../../src/session/terminal.ts';
+import { Stage } from '../commands/stage.ts';
 import { quietTerminal } from './terminal.ts';
 
 const onWorkers = { constraints: ['node.role==worker'] };

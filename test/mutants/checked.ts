@@ -6,7 +6,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { build } from 'vite';
-import { readOutcomes } from '../../src/check/outcome.ts';
+import { readOutcomes } from '../../src/campaign/outcome.ts';
 import { type Mutant, plant } from './mutant.ts';
 import { root } from './tests.ts';
 

@@ -4,12 +4,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { loadScenarios } from '../../src/lab/load.ts';
-import { readLink } from '../../src/lab/plan/link.ts';
-import { readPlan } from '../../src/lab/plan/read.ts';
-import { runPlan } from '../../src/lab/plan/run.ts';
-import { runScenario } from '../../src/lab/run.ts';
-import { runScript } from '../../src/lab/shell/script.ts';
+import { loadScenarios } from '../../src/io/load-scenario.ts';
+import { runPlan } from '../../src/run/plan.ts';
+import { runScenario } from '../../src/run/scenario.ts';
+import { runScript } from '../../src/run/script.ts';
+import { readLink } from '../../src/session/plan/link.ts';
+import { readPlan } from '../../src/session/plan/read.ts';
 
 const folder = fileURLToPath(new URL('programs/', import.meta.url));
 const files = readdirSync(folder).sort((a, b) => (a < b ? -1 : 1));

@@ -1,11 +1,11 @@
 // Types lines into a session, as a user of its shell would.
 
+import { lineWords } from '../../src/base/shell-words.ts';
+import { lab } from '../../src/commands/lab.ts';
 import { docker } from '../../src/docker/docker.ts';
-import { lab } from '../../src/lab/commands/lab.ts';
-import type { Session } from '../../src/lab/session.ts';
-import { dockerHost } from '../../src/lab/terminal.ts';
-import { lineWords } from '../../src/lab/words.ts';
 import { minute } from '../../src/model/duration.ts';
+import type { Session } from '../../src/session/session.ts';
+import { dockerHost } from '../../src/session/terminal.ts';
 import { quietTerminal } from '../lab/terminal.ts';
 
 /** Longer than any command here waits. */

@@ -6,12 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import tour from '../../sim-scenarios/tour.ts';
+import { loadScenarios } from '../../src/io/load-scenario.ts';
 import { Lab } from '../../src/lab/lab.ts';
-import { loadScenarios } from '../../src/lab/load.ts';
-import { runScenario } from '../../src/lab/run.ts';
-import { Sight } from '../../src/lab/sight.ts';
-import type { StoryLine } from '../../src/lab/story.ts';
-import { storyText } from '../../src/lab/story-text.ts';
+import { Sight } from '../../src/observe/inspector.ts';
+import type { StoryLine } from '../../src/observe/story.ts';
+import { storyText } from '../../src/observe/story-text.ts';
+import { runScenario } from '../../src/run/scenario.ts';
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 const docs = ['docs/scenarios.md', 'docs/scenario-api.md', 'docs/scenario-workloads.md'].map(read).join('\n');

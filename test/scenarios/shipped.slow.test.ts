@@ -3,8 +3,9 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { loadScenarios } from '../../src/lab/load.ts';
-import { type Outcome, runScenario } from '../../src/lab/run.ts';
+import { loadScenarios } from '../../src/io/load-scenario.ts';
+import type { Outcome } from '../../src/lab/scenario.ts';
+import { runScenario } from '../../src/run/scenario.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios/', import.meta.url));
 const scenarios = readdirSync(folder)

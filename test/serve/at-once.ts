@@ -1,12 +1,12 @@
 // A clockwork for tests: what is asked for is answered at once, as virtual time goes, and otherwise time stands still.
 
 import type { AddressInfo } from 'node:net';
+import type { End, Task } from '../../src/base/fibers.ts';
 import type { Fiber } from '../../src/engine/fiber.ts';
-import type { End, Task } from '../../src/lab/fibers.ts';
-import { type Beginning, Session } from '../../src/lab/session.ts';
 import { minute } from '../../src/model/duration.ts';
 import type { Clockwork } from '../../src/serve/pacer.ts';
 import { createEngineServer } from '../../src/serve/server.ts';
+import { type Beginning, Session } from '../../src/session/session.ts';
 
 /** Nothing that is asked for takes longer, virtual time. */
 const mostTime = 30 * minute;

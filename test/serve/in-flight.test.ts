@@ -2,9 +2,9 @@
 
 import { get, request } from 'node:http';
 import { afterEach, expect, test } from 'vitest';
-import { Session } from '../../src/lab/session.ts';
 import type { Clockwork } from '../../src/serve/pacer.ts';
 import { createEngineServer } from '../../src/serve/server.ts';
+import { Session } from '../../src/session/session.ts';
 
 let close: () => void = () => {};
 afterEach(() => close());

@@ -1,11 +1,11 @@
 // Virtual time by a wall clock that the test moves.
 
 import { expect, test } from 'vitest';
+import type { End } from '../../src/base/fibers.ts';
 import { type Fiber, sleepUntil } from '../../src/engine/fiber.ts';
-import type { End } from '../../src/lab/fibers.ts';
-import { Session } from '../../src/lab/session.ts';
 import { hour, minute, second } from '../../src/model/duration.ts';
 import { Pacer, type Speed, type Wall } from '../../src/serve/pacer.ts';
+import { Session } from '../../src/session/session.ts';
 import { WorldError } from '../../src/sim/world.ts';
 
 /** A wall clock that stands until it is moved, and what it is to do when. */

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { runScript } from '../../src/lab/shell/script.ts';
+import { runScript } from '../../src/run/script.ts';
 import { cli, labClient } from '../built.ts';
 import { isInstalled } from '../installed.ts';
 

@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { afterAll, expect, test } from 'vitest';
-import { readWorld } from '../../src/lab/plan/from-file.ts';
-import { Session } from '../../src/lab/session.ts';
-import { loadSession } from '../../src/lab/session-file.ts';
-import { runScript } from '../../src/lab/shell/script.ts';
+import { loadSession } from '../../src/io/session-file.ts';
+import { readWorld } from '../../src/run/record-file.ts';
+import { runScript } from '../../src/run/script.ts';
+import { Session } from '../../src/session/session.ts';
 import { cli } from '../built.ts';
 import { type } from '../released/typist.ts';
 

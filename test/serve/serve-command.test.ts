@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { readSessionFile, writeSessionFile } from '../../src/lab/session-file.ts';
-import { type ServeFlags, serveCommand } from '../../src/serve/serve.ts';
+import { type ServeFlags, serveCommand } from '../../src/cli/serve.ts';
+import { readSessionFile, writeSessionFile } from '../../src/io/session-file.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 writeFileSync(join(folder, 'notes'), 'hello');

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { clusters, faults, type PlanOptions, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
-import { runBaseline } from '../../src/check/failed-commands.ts';
+import { runBaseline } from '../../src/campaign/failed-commands.ts';
 import { type ClusterRequest, namesOf } from '../../src/lab/cluster.ts';
 
 const sample = <T>(arbitrary: fc.Arbitrary<T>, numRuns = 300) => fc.sample(arbitrary, { numRuns, seed: 1 });

@@ -1,6 +1,7 @@
 // docker context
 
 import { quote } from '../../model/quote.ts';
+import { sha256 } from '../../model/sha256.ts';
 import { configFolder, contextNotFound, currentContext, defaultAddress, defaultContext } from '../address.ts';
 import { type Arity, type Command, exactly, type Invocation } from '../command.ts';
 import { inspectFormatFlag, listFormatFlag } from '../common-flags.ts';
@@ -14,7 +15,6 @@ import { badTemplateExitCode, inspectAll } from '../inspect.ts';
 import { type Listing, listFormat, printRows } from '../listing.ts';
 import { parsePairs } from '../maps.ts';
 import type { ContextRecord, DockerHost } from '../process.ts';
-import { sha256 } from '../sha256.ts';
 import { typed } from '../template/typed.ts';
 import { contextListing } from '../types/context.ts';
 import { unsupportedCommand } from '../unsupported.ts';

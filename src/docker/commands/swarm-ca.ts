@@ -4,6 +4,7 @@ import type { Node, Swarm, SwarmSpec, TlsInfo } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
 import { increment } from '../../model/integer.ts';
+import { sha256 } from '../../model/sha256.ts';
 import { type Client, fetchJson, fetchList } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command.ts';
 import { CommandFailure } from '../failure.ts';
@@ -11,7 +12,6 @@ import { bool, duration } from '../flag.ts';
 import type { Flags } from '../flags.ts';
 import { cachedPoll } from '../polling.ts';
 import type { DockerHost } from '../process.ts';
-import { sha256 } from '../sha256.ts';
 import { externalCa, pemFile } from '../swarm-flags.ts';
 import { externalCas, mergeCaConfig, updateSwarm } from '../swarm-spec.ts';
 

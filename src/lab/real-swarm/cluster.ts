@@ -1,11 +1,11 @@
 // The cluster of a real swarm, from what docker prints of it: the same machines, with the services and what they need.
 
+import { ScenarioFailure } from '../../base/failure.ts';
+import { isRecord } from '../../base/validate.ts';
 import { describeMachine, engineVersion } from '../../cluster/shape.ts';
 import type * as api from '../../engine/api.ts';
-import { isRecord } from '../check.ts';
+import { listOf } from '../../explain/explanation.ts';
 import { type ClusterRequest, clusterShape, type MachineRequest, takenNames } from '../cluster.ts';
-import { listOf } from '../explain/explanation.ts';
-import { ScenarioFailure } from '../failure.ts';
 import { contentOf } from './content.ts';
 import { howToCollect, type Inspected, readInspected } from './read.ts';
 

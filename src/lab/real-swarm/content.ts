@@ -1,11 +1,11 @@
 // What runs in a real swarm, ready to be made again: names in place of the IDs that it had there.
 
+import { isRecord } from '../../base/validate.ts';
 import { serviceSpec } from '../../engine/api/service.ts';
 import type * as api from '../../engine/api.ts';
 import { encodeAs } from '../../engine/json.ts';
-import { isRecord } from '../check.ts';
+import { listOf } from '../../explain/explanation.ts';
 import type { ApiObject, SwarmContent } from '../cluster.ts';
-import { listOf } from '../explain/explanation.ts';
 import { networksOf } from './networks.ts';
 import type { Inspected } from './read.ts';
 

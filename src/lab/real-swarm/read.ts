@@ -1,5 +1,6 @@
 // What docker prints of a real swarm, as people save it: lists one after the other, lists in a list, single objects, nodes alone.
 
+import { ScenarioFailure } from '../../base/failure.ts';
 import { network } from '../../engine/api/network.ts';
 import { node } from '../../engine/api/node.ts';
 import { decode, type Schema } from '../../engine/api/schema.ts';
@@ -7,7 +8,6 @@ import { service } from '../../engine/api/service.ts';
 import type * as api from '../../engine/api.ts';
 import { JsonSyntaxError, type Parsed, parseJsonStream } from '../../engine/parse.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { ScenarioFailure } from '../failure.ts';
 
 export interface Inspected {
   readonly nodes: readonly api.Node[];

@@ -1,14 +1,14 @@
 // The page as visitors get it: the world runs in a worker.
 
 import type { ToPage, WorldSource } from '../protocol.ts';
-import { pace, slowElections } from './choices.ts';
-import { begin } from './files.ts';
-import { firstWorld } from './first-world.ts';
-import { keepWorlds, lastWorld } from './keeping.ts';
-import { notify } from './notices.tsx';
+import { notify } from './panels/notices.tsx';
 import { start, take } from './start.tsx';
-import { tell } from './wire.ts';
-import { speed, swarm } from './world.ts';
+import { begin } from './state/files.ts';
+import { firstWorld } from './state/first-world.ts';
+import { pace, slowElections } from './state/preferences.ts';
+import { keepWorlds, lastWorld } from './state/storage.ts';
+import { tell } from './state/worker-link.ts';
+import { speed, swarm } from './state/world.ts';
 
 /** The world of the address. After that a reload brings back what the visitor made of it, so the address is plain again. */
 function worldOfAddress(): WorldSource | undefined {

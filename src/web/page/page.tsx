@@ -1,21 +1,21 @@
 // The whole page: the picture left, words right, time under the picture, the terminal at the bottom.
 
 import type { JSX } from 'preact';
-import { part, phone } from './choices.ts';
-import { Dialogs } from './dialogs.tsx';
-import { hidden } from './embedding.ts';
-import { MenuLayer } from './menu.tsx';
-import { Notices } from './notices.tsx';
-import { Bar, Glance, Sheet } from './phone.tsx';
-import { Play } from './play.tsx';
-import { Side } from './side.tsx';
-import { Stage } from './stage.tsx';
-import { Terminal } from './terminal.tsx';
+import { Stage } from './diagram/diagram.tsx';
+import { Dialogs } from './panels/dialogs.tsx';
+import { MenuLayer } from './panels/menu.tsx';
+import { Notices } from './panels/notices.tsx';
+import { Bar, Glance, Sheet } from './panels/phone.tsx';
+import { Side } from './panels/side.tsx';
+import { Top } from './panels/top-bar.tsx';
+import { Imagining } from './panels/what-if.tsx';
+import { hidden } from './state/embedding.ts';
+import { part, phone } from './state/preferences.ts';
+import { beside, machines } from './state/world.ts';
+import { Terminal } from './terminal/terminal.tsx';
 import { texts } from './texts/texts.ts';
-import { Top } from './top.tsx';
-import { Track } from './track.tsx';
-import { Imagining } from './what-if.tsx';
-import { beside, machines } from './world.ts';
+import { Play } from './timeline/controls.tsx';
+import { Track } from './timeline/track.tsx';
 
 export function Page(): JSX.Element {
   return phone.value ? <Phone /> : <Wide />;

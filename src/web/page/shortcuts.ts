@@ -1,10 +1,10 @@
 // Keys that work wherever nobody types.
 
-import { tab } from './choices.ts';
-import { showKeys } from './dialogs.tsx';
-import { changePace, playOrPause } from './play.tsx';
-import { focusTerminal } from './terminal.tsx';
-import { tell } from './wire.ts';
+import { showKeys } from './panels/dialogs.tsx';
+import { tab } from './state/preferences.ts';
+import { tell } from './state/worker-link.ts';
+import { focusTerminal } from './terminal/terminal.tsx';
+import { changePace, playOrPause } from './timeline/controls.tsx';
 
 const keys: Readonly<Record<string, () => void>> = {
   ' ': playOrPause,

@@ -1,8 +1,8 @@
 // What differs between two branches at the same moment, and why.
 
 import type { SwarmWorld } from '../../cluster/types.ts';
-import type { Picture } from '../../lab/picture.ts';
-import { Photographer } from '../../lab/take-picture.ts';
+import { Photographer } from '../../observe/build-view-model.ts';
+import type { Picture } from '../../observe/view-model.ts';
 import type { Comparison, ComparisonRow, Happening, Led, Noticed } from '../protocol.ts';
 import type { Run, TypedLine } from './run.ts';
 

@@ -4,8 +4,8 @@
 import { assembleSwarm } from '../../cluster/bootstrap.ts';
 import { Swarm } from '../../cluster/swarm.ts';
 import { clusterShape } from '../../lab/cluster.ts';
-import type { Plan } from '../../lab/plan/plan.ts';
-import { Photographer } from '../../lab/take-picture.ts';
+import { Photographer } from '../../observe/build-view-model.ts';
+import type { Plan } from '../../session/plan/plan.ts';
 import type { Frame } from '../protocol.ts';
 
 export function firstFrame({ seed, cluster, fresh = false }: Plan): Frame {

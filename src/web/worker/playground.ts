@@ -1,25 +1,25 @@
 // The worlds behind a page: its branches, the moment that is shown, how fast time runs, and the frames that the page draws. Whoever has a clock
 // calls `turn` again and again.
 
+import { ScenarioFailure } from '../../base/failure.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
-import { ScenarioFailure } from '../../lab/failure.ts';
-import type { Picture } from '../../lab/picture.ts';
-import { complete } from '../../lab/shell/completion.ts';
-import { Photographer } from '../../lab/take-picture.ts';
 import { hour } from '../../model/duration.ts';
+import { Photographer } from '../../observe/build-view-model.ts';
+import type { Picture } from '../../observe/view-model.ts';
+import { complete } from '../../shell/completion.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Answers, Branch, Frame, Question, ToPage, ToWorker, WorldSource } from '../protocol.ts';
-import { Beside } from './beside.ts';
+import { defectText } from './bug-text.ts';
 import { compare } from './compare.ts';
-import { defectText } from './defect.ts';
-import { follow } from './followed.ts';
+import { Beside } from './comparison-branch.ts';
 import { linksOf } from './links.ts';
-import { type Look, lookAt } from './look.ts';
-import { beginOtherwise, type OtherRun, sameUntil } from './otherwise.ts';
 import { goOn } from './past.ts';
+import { type Look, lookAt } from './past-view.ts';
 import { Run } from './run.ts';
-import { Told } from './told.ts';
+import { Told } from './sent-state.ts';
+import { follow } from './server-run.ts';
+import { beginOtherwise, type OtherRun, sameUntil } from './what-if.ts';
 import { type Why, whyHere } from './why.ts';
 import { openWorld, type PageBranch, saveWorld } from './worlds.ts';
 

@@ -2,8 +2,8 @@
 // answered, for whoever compares two branches.
 
 import type { SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
-import type { RequestLeg, Stop } from '../../lab/picture.ts';
 import type { Answer } from '../../model/traffic.ts';
+import type { RequestLeg, Stop } from '../../observe/view-model.ts';
 import type { SimEvent } from '../../sim/event.ts';
 import type { Watcher } from '../../sim/world.ts';
 

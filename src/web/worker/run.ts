@@ -1,17 +1,17 @@
 // One branch of time: a session, the terminals at its machines, what was typed there, and its past.
 
+import type { Screen } from '../../base/screen.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
-import type { Beginning } from '../../lab/beginning.ts';
-import { Terminals } from '../../lab/plan/terminals.ts';
-import type { Screen } from '../../lab/screen.ts';
-import { Session } from '../../lab/session.ts';
+import type { Beginning } from '../../lab/world-setup.ts';
+import { Session } from '../../session/session.ts';
+import { Terminals } from '../../shell/terminals.ts';
 import { clickMark } from '../protocol.ts';
-import { Chronicle } from './chronicle.ts';
-import { Flights } from './flights.ts';
-import type { Heard } from './followed.ts';
+import { Flights } from './messages.ts';
 import { Past } from './past.ts';
+import { Tally } from './request-counts.ts';
 import { Requests } from './requests.ts';
-import { Tally } from './tally.ts';
+import type { Heard } from './server-run.ts';
+import { Chronicle } from './timeline.ts';
 
 /** What a run begins with. */
 export type Base =

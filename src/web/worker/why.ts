@@ -1,11 +1,11 @@
 // Looks for causes. That makes a whole run again, so a page does it in a thread of its own, while time goes on.
 
-import { explainIn } from '../../lab/explain/explain.ts';
-import type { Explanation } from '../../lab/explain/explanation.ts';
-import { RunRecord } from '../../lab/explain/record.ts';
-import type { ReplayableRun } from '../../lab/explain/replay.ts';
-import { ScenarioFailure } from '../../lab/failure.ts';
-import { defectText } from './defect.ts';
+import { ScenarioFailure } from '../../base/failure.ts';
+import { explainIn } from '../../explain/explain.ts';
+import type { Explanation } from '../../explain/explanation.ts';
+import { RunRecord } from '../../explain/record.ts';
+import type { ReplayableRun } from '../../explain/replay.ts';
+import { defectText } from './bug-text.ts';
 
 /** Explains something in a run as it is now. It fails with a `ScenarioFailure` when the run knows no such thing. */
 export type Why = (run: ReplayableRun, subject: string) => Promise<Explanation>;

@@ -1,7 +1,7 @@
 // The world of a page, in a thread of its own: takes what the page says, and lets time pass by the visitor's clock.
 
 import type { ToPage, ToWorker } from '../protocol.ts';
-import { defectText } from './defect.ts';
+import { defectText } from './bug-text.ts';
 import { firstFrame } from './first-frame.ts';
 import type { Playground } from './playground.ts';
 import type { Finding, Inquiry, Thread } from './why.ts';

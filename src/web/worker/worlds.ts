@@ -1,15 +1,15 @@
 // Where the worlds of a page come from and go to: plans, saved sessions, and all branches of a page together.
 
-import type { Beginning } from '../../lab/beginning.ts';
-import { ScenarioFailure } from '../../lab/failure.ts';
-import { linkText, NewerLink, readLink } from '../../lab/plan/link.ts';
-import type { Plan } from '../../lab/plan/plan.ts';
-import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../lab/plan/read.ts';
-import { scriptText } from '../../lab/plan/script-text.ts';
+import { ScenarioFailure } from '../../base/failure.ts';
+import { release } from '../../base/release.ts';
 import { readRealSwarm } from '../../lab/real-swarm/cluster.ts';
 import { isInspected } from '../../lab/real-swarm/read.ts';
-import { release } from '../../lab/release.ts';
+import type { Beginning } from '../../lab/world-setup.ts';
 import { formatDuration, parseDuration } from '../../model/duration.ts';
+import { scriptText } from '../../session/export/script-text.ts';
+import { linkText, NewerLink, readLink } from '../../session/plan/link.ts';
+import type { Plan } from '../../session/plan/plan.ts';
+import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../session/plan/read.ts';
 import type { Answers, Notice, Question, WorldSource } from '../protocol.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 

@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { lineWords } from '../../../src/lab/words.ts';
+import { lineWords } from '../../../src/base/shell-words.ts';
 
 export interface Line {
   /** `nodes.txt:12`. */

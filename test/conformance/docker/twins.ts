@@ -6,14 +6,14 @@
 
 import { spawn } from 'node:child_process';
 import type { IncomingMessage, Server } from 'node:http';
+import { lab } from '../../../src/commands/lab.ts';
 import { docker } from '../../../src/docker/docker.ts';
 import { type DockerConfig, emptyConfig, FileError } from '../../../src/docker/process.ts';
 import type { Fiber } from '../../../src/engine/fiber.ts';
-import { lab } from '../../../src/lab/commands/lab.ts';
-import { type Beginning, Session } from '../../../src/lab/session.ts';
-import { dockerHost, type Terminal } from '../../../src/lab/terminal.ts';
 import { millisecond, minute, second } from '../../../src/model/duration.ts';
 import { createEngineServer } from '../../../src/serve/server.ts';
+import { type Beginning, Session } from '../../../src/session/session.ts';
+import { dockerHost, type Terminal } from '../../../src/session/terminal.ts';
 import { atOnce } from '../../serve/at-once.ts';
 
 /** What a command printed, and how it ended. */

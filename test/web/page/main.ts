@@ -1,7 +1,7 @@
 // The page with one of the scenes in place of a worker: `?scene=election`. For whoever works on the page, and for tests of how it looks.
 
-import { compareWith } from '../../../src/web/page/comparing.ts';
 import { start, take } from '../../../src/web/page/start.tsx';
+import { compareWith } from '../../../src/web/page/state/comparison.ts';
 import type { ToWorker } from '../../../src/web/protocol.ts';
 import { type Scene, scenes } from './scenes.ts';
 

@@ -1,6 +1,6 @@
 // Moments of swarms as a worker sends them: what the pictures of the design show. The page is developed and looked at with them.
 
-import type { Explanation } from '../../../src/lab/explain/explanation.ts';
+import type { Explanation } from '../../../src/explain/explanation.ts';
 import type {
   Flight,
   LogCopy,
@@ -10,7 +10,7 @@ import type {
   ServicePicture,
   Stop,
   TaskPicture,
-} from '../../../src/lab/picture.ts';
+} from '../../../src/observe/view-model.ts';
 import type { Branch, Comparison, Frame, LinkPicture, Marks } from '../../../src/web/protocol.ts';
 
 const s = 1_000_000;

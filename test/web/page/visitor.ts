@@ -2,11 +2,11 @@
 
 import type { BrowserContextOptions, CDPSession, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import type { Part } from '../../../src/web/page/choices.ts';
+import type { Part } from '../../../src/web/page/state/preferences.ts';
 import { en } from '../../../src/web/page/texts/en.ts';
 import type { Texts } from '../../../src/web/page/texts/texts.ts';
 import { zh } from '../../../src/web/page/texts/zh.ts';
-import { rangeOf } from '../../../src/web/page/track-layout.ts';
+import { rangeOf } from '../../../src/web/page/timeline/track-layout.ts';
 import { phone } from './in-browser.ts';
 
 export interface Visitor {

@@ -1,10 +1,10 @@
 // What the page works out without a browser.
 
 import { expect, test } from 'vitest';
-import { complete, type Draft, empty, keysOf, type } from '../../../src/web/page/line-editor.ts';
-import { moment } from '../../../src/web/page/moment.ts';
-import { marksOf } from '../../../src/web/page/service-marks.ts';
-import { layOut } from '../../../src/web/page/track-layout.ts';
+import { marksOf } from '../../../src/web/page/diagram/service-colours.ts';
+import { complete, type Draft, empty, keysOf, type } from '../../../src/web/page/terminal/line-editor.ts';
+import { moment } from '../../../src/web/page/timeline/format-time.ts';
+import { layOut } from '../../../src/web/page/timeline/track-layout.ts';
 import type { Marks } from '../../../src/web/protocol.ts';
 import { rest } from './scenes.ts';
 

@@ -2,9 +2,9 @@
 
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
-import { Session } from '../../../src/lab/session.ts';
 import { Pacer } from '../../../src/serve/pacer.ts';
 import { createEngineServer } from '../../../src/serve/server.ts';
+import { Session } from '../../../src/session/session.ts';
 import type { Frame, ToPage } from '../../../src/web/protocol.ts';
 import { Playground } from '../../../src/web/worker/playground.ts';
 

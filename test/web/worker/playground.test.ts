@@ -1,10 +1,10 @@
 // The worlds behind a page, driven as a page drives them, by a clock of its own.
 
 import { assert, expect, test } from 'vitest';
-import type { RequestLeg } from '../../../src/lab/picture.ts';
-import { linkText } from '../../../src/lab/plan/link.ts';
-import { release } from '../../../src/lab/release.ts';
+import { release } from '../../../src/base/release.ts';
 import { second } from '../../../src/model/duration.ts';
+import type { RequestLeg } from '../../../src/observe/view-model.ts';
+import { linkText } from '../../../src/session/plan/link.ts';
 import type { Answers, Comparison, Frame, Otherwise, ToPage, ToWorker } from '../../../src/web/protocol.ts';
 import { Playground } from '../../../src/web/worker/playground.ts';
 

@@ -1,10 +1,10 @@
 // The page in English. Values of the language file are sentences, or functions that make one of facts.
 
-import type { MachinePicture, TaskStateWord } from '../../../lab/picture.ts';
+import type { MachinePicture, TaskStateWord } from '../../../observe/view-model.ts';
 import type { ComparisonRow, Happening, Notice } from '../../protocol.ts';
-import type { Headline } from '../headline.ts';
-import { moment } from '../moment.ts';
-import { b, type Sentence, say } from '../sentence.tsx';
+import type { Headline } from '../diagram/headline.ts';
+import { moment } from '../timeline/format-time.ts';
+import { b, type Sentence, say } from './sentence.tsx';
 
 const smallNumbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 

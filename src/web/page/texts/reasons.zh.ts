@@ -1,4 +1,4 @@
-// Why things are as they are, in Chinese: patterns of what the engine tells (`src/lab/explain/`). What docker and users say stays as it is.
+// Why things are as they are, in Chinese: patterns of what the engine tells (`src/explain/`). What docker and users say stays as it is.
 
 import { type Patterns, translator } from './translation.ts';
 

@@ -1,7 +1,7 @@
 // The texts of the page, in the language that was chosen.
 
 import { computed, signal } from '@preact/signals';
-import { language } from '../choices.ts';
+import { language } from '../state/preferences.ts';
 import { en } from './en.ts';
 
 /** What a language has to say. */

@@ -1,9 +1,9 @@
 // The page in Chinese. What docker and the lab print stays English.
 
-import type { Headline } from '../headline.ts';
-import { moment } from '../moment.ts';
-import { b, type Sentence, say } from '../sentence.tsx';
+import type { Headline } from '../diagram/headline.ts';
+import { moment } from '../timeline/format-time.ts';
 import { told } from './reasons.zh.ts';
+import { b, type Sentence, say } from './sentence.tsx';
 import type { Texts } from './texts.ts';
 
 function list(names: readonly string[]): string {

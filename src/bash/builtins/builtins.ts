@@ -1,0 +1,119 @@
+// The commands that a shell does itself, by name.
+
+import type { Fiber } from '../../engine/fiber.ts';
+import { test } from '../conditions.ts';
+import { calculateText } from '../names.ts';
+import type { Shell } from '../shell.ts';
+import { declareTexts, unset } from './declare.ts';
+import { cd, dirs, popd, pushd, pwd } from './directories.ts';
+import {
+  command,
+  evalWords,
+  exec,
+  exit,
+  hash,
+  leaveFunction,
+  leaveLoop,
+  source,
+  trapSignals,
+  type,
+} from './flow.ts';
+import { foreground, jobs, kill, wait } from './jobs.ts';
+import { alias, getopts, set, shift, shopt, unalias } from './options.ts';
+import { echo, printf } from './print.ts';
+import { mapFile, readLine } from './read.ts';
+
+export type Builtin = (shell: Shell, args: readonly string[]) => Fiber<number>;
+
+function gives(status: number): Builtin {
+  return function* () {
+    yield* [];
+    return status;
+  };
+}
+
+function* calculate(shell: Shell, args: readonly string[]): Fiber<number> {
+  let value = 0n;
+  for (const arg of args) value = yield* calculateText(shell, arg);
+  return Number(value === 0n);
+}
+
+/** `history`, or `history 10` for the last of it. What cannot be changed here, as with `-c`, stays. */
+function* history(shell: Shell, [count = '']: readonly string[]): Fiber<number> {
+  if (count.startsWith('-')) return 0;
+  const lines = [...shell.system.history()].reverse();
+  const first = /^\d+$/.test(count) ? Math.max(0, lines.length - Number(count)) : 0;
+  const numbered = lines.map((line, i) => `${String(i + 1).padStart(5)}  ${line}\n`);
+  yield* shell.write(1, numbered.slice(first).join(''));
+  return 0;
+}
+
+function* printUmask(shell: Shell, args: readonly string[]): Fiber<number> {
+  if (args.length === 0) yield* shell.write(1, '0022\n');
+  return 0;
+}
+
+function* printLimit(shell: Shell, args: readonly string[]): Fiber<number> {
+  if (args.every((arg) => arg.startsWith('-')))
+    yield* shell.write(1, args.includes('-n') ? '1048576\n' : 'unlimited\n');
+  return 0;
+}
+
+export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
+  [':', gives(0)],
+  ['true', gives(0)],
+  ['false', gives(1)],
+  ['.', source],
+  ['source', source],
+  ['[', (shell, args) => test(shell, '[', args)],
+  ['test', (shell, args) => test(shell, 'test', args)],
+  ['alias', alias],
+  ['unalias', unalias],
+  ['bg', gives(0)],
+  ['break', leaveLoop('break')],
+  [
+    'builtin',
+    (shell, [name = '', ...args]) => builtins.get(name)?.(shell, args) ?? command(shell, [name, ...args]),
+  ],
+  ['cd', cd],
+  ['command', command],
+  ['continue', leaveLoop('continue')],
+  ['declare', declareTexts('declare')],
+  ['dirs', dirs],
+  ['disown', gives(0)],
+  ['echo', echo],
+  ['enable', gives(0)],
+  ['eval', evalWords],
+  ['exec', exec],
+  ['exit', exit],
+  ['export', declareTexts('export')],
+  ['fg', foreground],
+  ['getopts', getopts],
+  ['hash', hash],
+  ['history', history],
+  ['jobs', jobs],
+  ['kill', kill],
+  ['let', calculate],
+  ['local', declareTexts('local')],
+  ['logout', exit],
+  ['mapfile', mapFile],
+  ['popd', popd],
+  ['printf', printf],
+  ['pushd', pushd],
+  ['pwd', pwd],
+  ['read', readLine],
+  ['readarray', mapFile],
+  ['readonly', declareTexts('readonly')],
+  ['return', leaveFunction],
+  ['set', set],
+  ['shift', shift],
+  ['shopt', shopt],
+  ['times', gives(0)],
+  ['trap', trapSignals],
+  ['type', type],
+  ['typeset', declareTexts('typeset')],
+  ['ulimit', printLimit],
+  ['umask', printUmask],
+  ['unset', unset],
+  ['wait', wait],
+]);

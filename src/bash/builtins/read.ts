@@ -1,0 +1,83 @@
+// `read` and `mapfile`: lines of an input as variables.
+
+import type { Fiber } from '../../engine/fiber.ts';
+import { separators } from '../expand.ts';
+import { setVariable } from '../names.ts';
+import { inputOf } from '../redirect.ts';
+import type { Shell } from '../shell.ts';
+import { readLetters } from '../short-options.ts';
+import { Items } from '../variables.ts';
+
+export function* readLine(shell: Shell, args: readonly string[]): Fiber<number> {
+  const { letters, values, rest: names } = readLetters(args, 'adinNptu', 'ers');
+  const input = inputOf(shell, Number(values.get('u') ?? 0));
+  const delimiter = values.has('d') ? values.get('d') || '\0' : '\n';
+  const most = values.get('N') ?? values.get('n');
+  const isRaw = letters.has('r');
+  let text =
+    most === undefined
+      ? yield* input.line(delimiter)
+      : yield* input.characters(Number(most), values.has('N') ? '' : delimiter);
+  // A backslash joins the next line.
+  while (!isRaw && most === undefined && /(?<!\\)(?:\\\\)*\\\n$/.test(text)) {
+    text = text.slice(0, -2) + (yield* input.line(delimiter));
+  }
+  const isWhole = most === undefined ? text.endsWith(delimiter) : text !== '';
+  const line = text.endsWith(delimiter) && !values.has('N') ? text.slice(0, -1) : text;
+  const list = values.get('a');
+  const ifs = separators(shell);
+  if (list !== undefined) {
+    shell.variables.demand(list).value = Items.list(divided(line, ifs, Number.POSITIVE_INFINITY, isRaw));
+  } else if (names.length === 0) yield* setVariable(shell, 'REPLY', isRaw ? line : plain(line));
+  else {
+    const fields = values.has('N') ? [line] : divided(line, ifs, names.length, isRaw);
+    for (const [i, name] of names.entries()) yield* setVariable(shell, name, fields[i] ?? '');
+  }
+  return isWhole ? 0 : 1;
+}
+
+/** Without the backslashes that made characters plain. */
+function plain(text: string): string {
+  return text.replace(/\\([\s\S])/g, '$1');
+}
+
+/** The fields of a line; the last of so many has all that is left. */
+function divided(line: string, ifs: string, most: number, isRaw: boolean): readonly string[] {
+  const clean = (text: string): string => (isRaw ? text : plain(text));
+  const blanks = [...ifs].filter((letter) => /\s/.test(letter)).join('');
+  const others = [...ifs].filter((letter) => !/\s/.test(letter)).join('');
+  const set = (letters: string): string => letters.replace(/[\]\\^-]/g, '\\$&');
+  const blank = blanks === '' ? '(?!)' : `[${set(blanks)}]`;
+  const other = others === '' ? '(?!)' : `[${set(others)}]`;
+  const separator = new RegExp(`^(?:${blank}*${other}${blank}*|${blank}+)`);
+  const end = new RegExp(`${blank}+$`);
+  let rest = line.replace(new RegExp(`^${blank}+`), '').replace(end, '');
+  const fields: string[] = [];
+  while (rest !== '' && fields.length < most - 1) {
+    let at = 0;
+    while (at < rest.length && !ifs.includes(rest.charAt(at)))
+      at += !isRaw && rest.charAt(at) === '\\' ? 2 : 1;
+    fields.push(clean(rest.slice(0, at)));
+    rest = rest.slice(at).replace(separator, '');
+  }
+  if (rest === '') return fields;
+  // A separator after the last field ends it, unless there are more.
+  const last = new RegExp(`^((?:(?!${other})[^])*)${other}$`).exec(rest)?.[1];
+  return [...fields, clean(last ?? rest)];
+}
+
+export function* mapFile(shell: Shell, args: readonly string[]): Fiber<number> {
+  const { letters, values, rest } = readLetters(args, 'dnOsuCc', 't');
+  const input = inputOf(shell, Number(values.get('u') ?? 0));
+  const delimiter = values.has('d') ? values.get('d') || '\0' : '\n';
+  const skipped = Number(values.get('s') ?? 0);
+  const most = Number(values.get('n') || 0) || Number.POSITIVE_INFINITY;
+  const lines: string[] = [];
+  for (let count = 0; lines.length < most; count++) {
+    const line = yield* input.line(delimiter);
+    if (line === '') break;
+    if (count >= skipped) lines.push(letters.has('t') && line.endsWith(delimiter) ? line.slice(0, -1) : line);
+  }
+  shell.variables.demand(rest[0] ?? 'MAPFILE').value = Items.list(lines);
+  return 0;
+}

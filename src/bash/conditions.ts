@@ -1,0 +1,258 @@
+// Conditions: `[[ $x == a* ]]`, and `test` and `[`, which get theirs as words.
+
+import type { Fiber } from '../engine/fiber.ts';
+import { Mistake } from './errors.ts';
+import { patternOf, piecesOf, textOf } from './expand.ts';
+import { trace } from './interpreter.ts';
+import { calculate } from './names.ts';
+import { fits } from './pattern.ts';
+import { shownWord } from './quote.ts';
+import type { Shell } from './shell.ts';
+import { Input } from './streams.ts';
+import type { Condition, WordNode } from './syntax.ts';
+import { Items } from './variables.ts';
+
+export function* conditionHolds(shell: Shell, condition: Condition): Fiber<boolean> {
+  switch (condition.type) {
+    case 'CondNot':
+      return !(yield* conditionHolds(shell, condition.operand));
+    case 'CondAnd':
+      return (
+        (yield* conditionHolds(shell, condition.left)) && (yield* conditionHolds(shell, condition.right))
+      );
+    case 'CondOr':
+      return (
+        (yield* conditionHolds(shell, condition.left)) || (yield* conditionHolds(shell, condition.right))
+      );
+    case 'CondGroup':
+      return yield* conditionHolds(shell, condition.expression);
+    case 'CondWord':
+      return (yield* textOf(shell, condition.word)) !== '';
+    case 'CondUnary': {
+      const operand = yield* textOf(shell, condition.operand);
+      yield* trace(shell, `[[ ${condition.operator} ${shownWord(operand)} ]]`);
+      return one(shell, condition.operator, operand);
+    }
+    case 'CondBinary': {
+      const left = yield* textOf(shell, condition.left);
+      const { operator } = condition;
+      if (operator === '=~') return yield* matches(shell, left, condition.right);
+      if (operator === '==' || operator === '=' || operator === '!=') {
+        const pattern = yield* patternOf(shell, condition.right);
+        yield* trace(shell, `[[ ${left} ${operator} ${pattern} ]]`);
+        return fits(left, pattern, shell.options.has('nocasematch')) !== (operator === '!=');
+      }
+      return two(shell, left, operator, yield* textOf(shell, condition.right), true);
+    }
+  }
+}
+
+/** `=~`: what the groups fit is in `BASH_REMATCH`. */
+function* matches(shell: Shell, text: string, word: WordNode): Fiber<boolean> {
+  let source = '';
+  for (const piece of yield* piecesOf(shell, word)) {
+    if (piece === 'next') source += ' ';
+    else source += piece.isQuoted ? piece.text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : piece.text;
+  }
+  const regex = source
+    .replace(/\[\[:(\w+):\]\]/g, (all, name) => posix.get(name) ?? all)
+    .replace(/\[:(\w+):\]/g, (all, name) => posix.get(name)?.slice(1, -1) ?? all);
+  let found: RegExpExecArray | null;
+  try {
+    found = new RegExp(regex, shell.options.has('nocasematch') ? 'i' : '').exec(text);
+  } catch {
+    throw new Mistake(`[[: invalid regular expression \`${source}'`);
+  }
+  shell.variables.demand('BASH_REMATCH').value = Items.list([...(found ?? [])].map((each) => each ?? ''));
+  return found !== null;
+}
+
+const posix: ReadonlyMap<string, string> = new Map([
+  ['alpha', '[a-zA-Z]'],
+  ['digit', '[0-9]'],
+  ['alnum', '[a-zA-Z0-9]'],
+  ['upper', '[A-Z]'],
+  ['lower', '[a-z]'],
+  ['space', '[\\s]'],
+  ['blank', '[ \\t]'],
+  ['punct', '[!-\\/:-@\\[-`{-~]'],
+  ['xdigit', '[0-9a-fA-F]'],
+]);
+
+function one(shell: Shell, operator: string, operand: string): boolean {
+  const node = (follow = true) =>
+    operand === '' ? undefined : shell.files.find(shell.path(operand), follow);
+  switch (operator) {
+    case '-z':
+      return operand === '';
+    case '-n':
+      return operand !== '';
+    case '-e':
+    case '-a':
+      return node() !== undefined;
+    case '-f':
+      return node()?.kind === 'file' && !/^\/dev\/(?!lab)/.test(shell.path(operand));
+    case '-d':
+      return node()?.kind === 'folder';
+    case '-L':
+    case '-h':
+      return node(false)?.kind === 'link';
+    case '-s': {
+      const found = node();
+      return found?.kind === 'folder' || (found?.kind === 'file' && found.size > 0);
+    }
+    case '-x':
+      return ((node()?.mode ?? 0) & 0o111) !== 0;
+    case '-r':
+    case '-w':
+    case '-O':
+    case '-G':
+      return node() !== undefined;
+    case '-c':
+      return /^\/dev\/(?:null|zero|urandom|random|tty)$/.test(shell.path(operand));
+    case '-S':
+      return operand === '/var/run/docker.sock' || operand === '/run/docker.sock';
+    case '-t':
+      return isTerminal(shell, Number(operand));
+    case '-v': {
+      const [, name = operand, key] = /^(\w+)\[(.*)\]$/s.exec(operand) ?? [];
+      const value = shell.variables.find(name)?.value;
+      return value instanceof Items ? value.get(key ?? '0') !== undefined : value !== undefined;
+    }
+    case '-o':
+      return shell.options.has(operand);
+    case '-R':
+      return shell.variables.find(operand)?.reference === true;
+    default:
+      return false;
+  }
+}
+
+function isTerminal(shell: Shell, descriptor: number): boolean {
+  const stream = shell.descriptors.get(descriptor);
+  return shell.isInteractive && stream !== undefined && stream instanceof Input === (descriptor === 0);
+}
+
+function two(shell: Shell, left: string, operator: string, right: string, calculates: boolean): boolean {
+  const number = (text: string): bigint => {
+    if (calculates) return calculate(shell, text);
+    if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new Mistake(`${text}: integer expression expected`);
+    return BigInt(text.trim().replace(/^\+/, ''));
+  };
+  const time = (text: string): number => shell.files.find(shell.path(text))?.time ?? Number.NEGATIVE_INFINITY;
+  switch (operator) {
+    case '=':
+    case '==':
+      return left === right;
+    case '!=':
+      return left !== right;
+    case '<':
+      return left < right;
+    case '>':
+      return left > right;
+    case '-eq':
+      return number(left) === number(right);
+    case '-ne':
+      return number(left) !== number(right);
+    case '-lt':
+      return number(left) < number(right);
+    case '-le':
+      return number(left) <= number(right);
+    case '-gt':
+      return number(left) > number(right);
+    case '-ge':
+      return number(left) >= number(right);
+    case '-nt':
+      return time(left) > time(right);
+    case '-ot':
+      return time(left) < time(right);
+    case '-ef':
+      return shell.files.real(shell.path(left)) === shell.files.real(shell.path(right));
+    default:
+      throw new Mistake(`${operator}: binary operator expected`);
+  }
+}
+
+const binary: ReadonlySet<string> = new Set('= == != < > -eq -ne -lt -le -gt -ge -nt -ot -ef'.split(' '));
+
+export function* test(shell: Shell, name: string, args: readonly string[]): Fiber<number> {
+  const words = name === '[' ? args.slice(0, -1) : args;
+  try {
+    if (name === '[' && args.at(-1) !== ']') throw new Mistake("missing `]'");
+    return Number(!new Words(shell, words).whole());
+  } catch (error) {
+    if (!(error instanceof Mistake)) throw error;
+    yield* shell.complain(`${name}: ${error.message}`);
+    return 2;
+  }
+}
+
+/** The expression of `test`: what a word is depends on how many there are. */
+class Words {
+  readonly #shell: Shell;
+  readonly #words: readonly string[];
+  #next = 0;
+
+  constructor(shell: Shell, words: readonly string[]) {
+    this.#shell = shell;
+    this.#words = words;
+  }
+
+  whole(): boolean {
+    const [first = '', second = '', third = ''] = this.#words;
+    switch (this.#words.length) {
+      case 0:
+        return false;
+      case 1:
+        return first !== '';
+      case 2:
+        if (first === '!') return second === '';
+        if (!/^-[a-zA-Z]$/.test(first)) throw new Mistake(`${first}: unary operator expected`);
+        return one(this.#shell, first, second);
+      case 3:
+        if (binary.has(second)) return two(this.#shell, first, second, third, false);
+    }
+    const answer = this.#any();
+    if (this.#next < this.#words.length) throw new Mistake('too many arguments');
+    return answer;
+  }
+
+  #takes(word: string): boolean {
+    if (this.#words[this.#next] !== word) return false;
+    this.#next += 1;
+    return true;
+  }
+
+  #any(): boolean {
+    let answer = this.#every();
+    while (this.#takes('-o')) answer = this.#every() || answer;
+    return answer;
+  }
+
+  #every(): boolean {
+    let answer = this.#single();
+    while (this.#takes('-a')) answer = this.#single() && answer;
+    return answer;
+  }
+
+  #single(): boolean {
+    const [first, second = '', third] = this.#words.slice(this.#next);
+    if (first === undefined) throw new Mistake('argument expected');
+    if (third !== undefined && binary.has(second)) {
+      this.#next += 3;
+      return two(this.#shell, first, second, third, false);
+    }
+    if (this.#takes('!')) return !this.#single();
+    if (this.#takes('(')) {
+      const answer = this.#any();
+      if (!this.#takes(')')) throw new Mistake("`)' expected");
+      return answer;
+    }
+    if (/^-[a-zA-Z]$/.test(first) && this.#next + 1 < this.#words.length) {
+      this.#next += 2;
+      return one(this.#shell, first, second);
+    }
+    this.#next += 1;
+    return first !== '';
+  }
+}

@@ -1,0 +1,243 @@
+// Words as the texts they stand for: braces, tildes, variables, commands, arithmetic; then fields, then the names of files.
+
+import type { Fiber } from '../engine/fiber.ts';
+import { Mistake } from './errors.ts';
+import { calculateText } from './names.ts';
+import { expandParameter } from './parameters.ts';
+import { escaped, isPattern, pathsLike } from './pattern.ts';
+import type { Shell } from './shell.ts';
+import { substituteCommand, substituteProcess } from './substitute.ts';
+import type { Part, PartOf, WordNode } from './syntax.ts';
+
+/** A piece of what a word stands for, or the end of a field. */
+export type Piece =
+  | {
+      readonly text: string;
+      /** Its characters are themselves, and an empty one is a field too. */
+      readonly isQuoted: boolean;
+      /** Blanks in it end fields. */
+      readonly splits: boolean;
+    }
+  | 'next';
+
+export function quoted(text: string): Piece {
+  return { text, isQuoted: true, splits: false };
+}
+
+/** The fields of words, as a command gets them. */
+export function* fieldsOf(shell: Shell, words: readonly WordNode[]): Fiber<string[]> {
+  const fields: string[] = [];
+  for (const word of words) {
+    for (const single of withoutBraces(word)) {
+      for (const { text, pattern } of split(yield* piecesOf(shell, single), separators(shell))) {
+        for (const name of fileNames(shell, text, pattern)) fields.push(name);
+      }
+    }
+  }
+  return fields;
+}
+
+/** The text of a word that is one, whatever blanks are in it. */
+export function* textOf(shell: Shell, word: WordNode): Fiber<string> {
+  let text = '';
+  for (const piece of yield* piecesOf(shell, word)) text += piece === 'next' ? ' ' : piece.text;
+  return text;
+}
+
+/** A word as a pattern: what is quoted in it fits only itself. */
+export function* patternOf(shell: Shell, word: WordNode): Fiber<string> {
+  let pattern = '';
+  for (const piece of yield* piecesOf(shell, word)) {
+    pattern += piece === 'next' ? ' ' : piece.isQuoted ? escaped(piece.text) : piece.text;
+  }
+  return pattern;
+}
+
+export function* piecesOf(shell: Shell, { parts }: WordNode, isQuoted = false): Fiber<Piece[]> {
+  const pieces: Piece[] = [];
+  for (const part of parts) {
+    for (const piece of yield* expandPart(shell, part, isQuoted)) pieces.push(piece);
+  }
+  return pieces;
+}
+
+function* expandPart(shell: Shell, part: Part, isQuoted: boolean): Fiber<readonly Piece[]> {
+  const found = (text: string): readonly Piece[] => [{ text, isQuoted, splits: !isQuoted }];
+  switch (part.type) {
+    case 'Literal':
+      return [{ text: part.value, isQuoted, splits: false }];
+    case 'SingleQuoted':
+    case 'Escaped':
+      return [quoted(part.value)];
+    case 'DoubleQuoted': {
+      const pieces = yield* piecesOf(shell, { type: 'Word', parts: part.parts }, true);
+      // Quotes around nothing are an empty field; around a list without items they are none.
+      return pieces.length === 0 && !part.parts.some(isList) ? [quoted('')] : pieces;
+    }
+    case 'Glob':
+      return [{ text: part.pattern, isQuoted, splits: false }];
+    case 'ParameterExpansion':
+      return yield* expandParameter(shell, part, isQuoted);
+    case 'CommandSubstitution':
+      return found(yield* substituteCommand(shell, part.body));
+    case 'ArithmeticExpansion':
+      return found(String(yield* calculateText(shell, part.expression.originalText ?? '')));
+    case 'ProcessSubstitution':
+      return [quoted(yield* substituteProcess(shell, part))];
+    case 'TildeExpansion':
+      return [quoted(homeOf(shell, part))];
+    case 'BraceExpansion':
+      // Where a word is one text, braces are characters.
+      return [{ text: bracesText(part), isQuoted, splits: false }];
+  }
+}
+
+function isList(part: Part): boolean {
+  return part.type === 'ParameterExpansion' && /^@$|\[@\]$/.test(part.parameter);
+}
+
+function homeOf(shell: Shell, { user }: PartOf<'TildeExpansion'>): string {
+  if (user === null) return shell.variables.text('HOME') ?? '/root';
+  if (user === '+') return shell.cwd;
+  if (user === '-') return shell.variables.text('OLDPWD') ?? '~-';
+  return user === 'root' ? '/root' : `/home/${user}`;
+}
+
+// Braces.
+
+/** The words that a word with braces stands for. */
+function withoutBraces(word: WordNode): readonly WordNode[] {
+  const at = word.parts.findIndex(({ type }) => type === 'BraceExpansion');
+  const part = word.parts[at];
+  if (part?.type !== 'BraceExpansion') return [word];
+  const before = word.parts.slice(0, at);
+  const rest = withoutBraces({ type: 'Word', parts: word.parts.slice(at + 1) });
+  const items = part.items.flatMap((item): readonly (readonly Part[])[] =>
+    item.type === 'Word'
+      ? withoutBraces(item.word).map(({ parts }) => parts)
+      : rangeOf(item).map((value) => [{ type: 'Literal', value }]),
+  );
+  checkCount(items.length * rest.length);
+  return items.flatMap((parts) =>
+    rest.map((end): WordNode => ({ type: 'Word', parts: [...before, ...parts, ...end.parts] })),
+  );
+}
+
+/** Words that braces may stand for. */
+const mostWords = 1_000_000;
+
+/** @throws Mistake in bash's words */
+function checkCount(count: number): void {
+  if (count > mostWords) {
+    throw new Mistake(`brace expansion: failed to allocate memory for ${count} elements`);
+  }
+}
+
+type Range = Extract<PartOf<'BraceExpansion'>['items'][number], { type: 'Range' }>;
+
+/** `{1..3}`, `{01..10..3}`, `{a..e}`. */
+function rangeOf({ start, end, step, startStr = '', endStr = '' }: Range): readonly string[] {
+  const number = (value: string | number): number =>
+    typeof value === 'number' ? value : value.charCodeAt(0);
+  const [from, to] = [number(start), number(end)];
+  const size = Math.abs(step || 1);
+  const count = Math.floor(Math.abs(to - from) / size) + 1;
+  checkCount(count);
+  const isPadded = /^-?0\d/.test(startStr) || /^-?0\d/.test(endStr);
+  const width = isPadded ? Math.max(startStr.length, endStr.length) : 0;
+  return Array.from({ length: count }, (_, i) => {
+    const value = from < to ? from + i * size : from - i * size;
+    if (typeof start === 'string') return String.fromCharCode(value);
+    return value < 0 ? `-${String(-value).padStart(width - 1, '0')}` : String(value).padStart(width, '0');
+  });
+}
+
+function bracesText({ items }: PartOf<'BraceExpansion'>): string {
+  const [first] = items;
+  if (first?.type === 'Range') {
+    const step = first.step === undefined ? '' : `..${first.step}`;
+    return `{${first.startStr ?? first.start}..${first.endStr ?? first.end}${step}}`;
+  }
+  const texts = items.map((item) =>
+    item.type === 'Word' ? item.word.parts.map((part) => ('value' in part ? part.value : '')).join('') : '',
+  );
+  return `{${texts.join(',')}}`;
+}
+
+// Fields.
+
+interface Field {
+  readonly text: string;
+  /** What the names of files are to fit. */
+  readonly pattern: string;
+}
+
+/** What ends fields: `IFS`. */
+export function separators(shell: Shell): string {
+  return shell.variables.text('IFS') ?? ' \t\n';
+}
+
+function split(pieces: readonly Piece[], ifs: string): readonly Field[] {
+  const fields: Field[] = [];
+  let field: { text: string; pattern: string } | undefined;
+  const finish = (): void => {
+    if (field !== undefined) fields.push(field);
+    field = undefined;
+  };
+  const add = (text: string, isQuoted: boolean): void => {
+    field ??= { text: '', pattern: '' };
+    field.text += text;
+    field.pattern += isQuoted ? escaped(text) : text;
+  };
+  const blank = [...ifs].filter((letter) => /[ \t\n]/.test(letter)).join('');
+  for (const piece of pieces) {
+    if (piece === 'next') finish();
+    else if (!piece.splits || ifs === '') {
+      if (piece.isQuoted || piece.text !== '') add(piece.text, piece.isQuoted);
+    } else {
+      for (const part of fieldsIn(piece.text, ifs, blank)) {
+        if (part === 'blank') finish();
+        else if (part === 'separator') {
+          // Two of them have an empty field between them.
+          field ??= { text: '', pattern: '' };
+          finish();
+        } else add(part.text, false);
+      }
+    }
+  }
+  finish();
+  return fields;
+}
+
+/** The texts between separators. Blanks around another separator belong to it. */
+function* fieldsIn(
+  text: string,
+  ifs: string,
+  blank: string,
+): Generator<{ readonly text: string } | 'blank' | 'separator'> {
+  let begin = 0;
+  for (let at = 0; at < text.length; at++) {
+    if (!ifs.includes(text.charAt(at))) continue;
+    if (at > begin) yield { text: text.slice(begin, at) };
+    let isSeparator = false;
+    while (at < text.length && ifs.includes(text.charAt(at))) {
+      if (!blank.includes(text.charAt(at))) {
+        if (isSeparator) break;
+        isSeparator = true;
+      }
+      at += 1;
+    }
+    yield isSeparator ? 'separator' : 'blank';
+    begin = at;
+    at -= 1;
+  }
+  if (begin < text.length) yield { text: text.slice(begin) };
+}
+
+function fileNames(shell: Shell, text: string, pattern: string): readonly string[] {
+  const { options, files, cwd } = shell;
+  if (options.has('noglob') || !isPattern(pattern)) return [text];
+  const found = pathsLike(pattern, cwd, files, options);
+  if (found.length === 0 && options.has('failglob')) throw new Mistake(`no match: ${text}`);
+  return found.length > 0 || options.has('nullglob') ? found : [text];
+}

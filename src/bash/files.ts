@@ -1,0 +1,262 @@
+// The files of the lab's machines, in memory. Contents are text; a byte that is no text is kept as one (model/bytes.ts). Each machine has a
+// tree of its own, in which some folders are shared by all.
+
+import { bytesOfText, textOfBytes } from '../model/bytes.ts';
+
+/** File content that is read on first use. */
+export interface LazyContent {
+  /** Bytes. */
+  readonly size: number;
+  /** @throws FileProblem */
+  readonly read: () => Uint8Array;
+}
+
+export class FileNode {
+  readonly kind = 'file';
+  mode: number;
+  /** Microseconds since 1970. */
+  time: number;
+  #text: string | LazyContent;
+
+  constructor(content: string | LazyContent, mode: number, time: number) {
+    this.#text = content;
+    this.mode = mode;
+    this.time = time;
+  }
+
+  /** Bytes. Does not read lazy content. */
+  get size(): number {
+    return typeof this.#text === 'string' ? bytesOfText(this.#text).length : this.#text.size;
+  }
+
+  /** @throws FileProblem */
+  get text(): string {
+    if (typeof this.#text !== 'string') this.#text = textOfBytes(this.#text.read());
+    return this.#text;
+  }
+
+  /** @throws FileProblem */
+  set text(text: string) {
+    if (text.length > mostCharacters) throw new FileProblem('No space left on device');
+    this.#text = text;
+  }
+}
+
+/** Characters of a file: its script, and whoever reads it, have them in memory. */
+export const mostCharacters = 64 * 1024 * 1024;
+
+/** A directory entry that scripts may not open. Reading it, or any path below it, fails with the reason. */
+export class Inaccessible extends FileNode {
+  readonly reason: string;
+
+  constructor(reason: string, time: number) {
+    const read = (): never => {
+      throw new FileProblem(reason);
+    };
+    super({ size: 0, read }, 0o777, time);
+    this.reason = reason;
+  }
+}
+
+/** What is read from it is made anew each time; what is written to it is gone. */
+export class Device extends FileNode {
+  readonly #read: () => string;
+
+  constructor(read: () => string, time: number) {
+    super('', 0o666, time);
+    this.#read = read;
+  }
+
+  override get text(): string {
+    return this.#read();
+  }
+
+  override set text(_text: string) {}
+}
+
+export class Folder {
+  readonly kind = 'folder';
+  mode = 0o755;
+  time: number;
+  readonly #entries = new Map<string, Node>();
+  #load: (() => void) | undefined;
+
+  /** @param load adds the entries on first use */
+  constructor(time: number, load?: () => void) {
+    this.time = time;
+    this.#load = load;
+  }
+
+  get entries(): Map<string, Node> {
+    const load = this.#load;
+    this.#load = undefined;
+    load?.();
+    return this.#entries;
+  }
+}
+
+export class Link {
+  readonly kind = 'link';
+  readonly target: string;
+  readonly mode = 0o777;
+  time: number;
+
+  constructor(target: string, time: number) {
+    this.target = target;
+    this.time = time;
+  }
+}
+
+export type Node = FileNode | Folder | Link;
+
+/** In the words of libc. */
+export class FileProblem extends Error {
+  override readonly name = 'FileProblem';
+}
+
+const missing = 'No such file or directory';
+const mostLinks = 40;
+
+/** The error message for a path that was expected to be a folder. */
+export function whyNoFolder(node: Node | undefined): string {
+  if (node === undefined) return missing;
+  return node instanceof Inaccessible ? node.reason : 'Not a directory';
+}
+
+/** The absolute path, without `.` and `..`. */
+export function absolute(path: string, cwd: string): string {
+  const parts: string[] = [];
+  for (const part of `${path.startsWith('/') ? '' : cwd}/${path}`.split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return `/${parts.join('/')}`;
+}
+
+export class FileTree {
+  readonly root: Folder;
+  readonly #now: () => number;
+  /** Told of every folder that is made. */
+  onFolder: (path: string) => void = () => {};
+
+  /** @param now microseconds since 1970 */
+  constructor(now: () => number) {
+    this.#now = now;
+    this.root = new Folder(now());
+  }
+
+  /** What is at an absolute path; undefined when nothing is. @param follow go where a link at its end leads */
+  find(path: string, follow = true): Node | undefined {
+    return this.#walk(path, follow, 0)?.node;
+  }
+
+  /** The path without links. */
+  real(path: string): string | undefined {
+    const found = this.#walk(path, true, 0);
+    return found?.node === undefined ? undefined : found.path;
+  }
+
+  #walk(
+    path: string,
+    follow: boolean,
+    links: number,
+  ): { readonly path: string; readonly node: Node | undefined } | undefined {
+    if (links > mostLinks) throw new FileProblem('Too many levels of symbolic links');
+    const parts = path.split('/').filter((part) => part !== '');
+    let node: Node | undefined = this.root;
+    let place = '';
+    for (const [i, part] of parts.entries()) {
+      if (node instanceof Inaccessible) break;
+      if (node?.kind !== 'folder') return undefined;
+      const next: Node | undefined = node.entries.get(part);
+      const isLast = i === parts.length - 1;
+      if (next?.kind === 'link' && (follow || !isLast)) {
+        const rest = parts.slice(i + 1).join('/');
+        return this.#walk(absolute(`${next.target}/${rest}`, place || '/'), follow, links + 1);
+      }
+      place = `${place}/${part}`;
+      node = next;
+    }
+    return { path: place || '/', node };
+  }
+
+  /** @throws FileProblem */
+  read(path: string): string {
+    const node = this.find(path);
+    if (node === undefined) throw new FileProblem(missing);
+    if (node.kind !== 'file') throw new FileProblem('Is a directory');
+    return node.text;
+  }
+
+  /** The file there, made when there is none. @throws FileProblem */
+  demand(path: string): FileNode {
+    const place = this.#walk(path, true, 0);
+    const node = place?.node;
+    if (node instanceof Inaccessible) throw new FileProblem(node.reason);
+    if (node?.kind === 'file') {
+      node.time = this.#now();
+      return node;
+    }
+    if (node !== undefined) throw new FileProblem('Is a directory');
+    const made = new FileNode('', 0o644, this.#now());
+    this.put(place?.path ?? path, made);
+    return made;
+  }
+
+  write(path: string, text: string): void {
+    this.demand(path).text = text;
+  }
+
+  /** Puts something at a path, in place of what is there. @throws FileProblem when its folder is missing */
+  put(path: string, node: Node): void {
+    const [folder, name] = this.#place(path);
+    folder.entries.set(name, node);
+    folder.time = this.#now();
+  }
+
+  #place(path: string): readonly [folder: Folder, name: string] {
+    const at = path.lastIndexOf('/');
+    const folder = this.find(path.slice(0, at) || '/');
+    if (folder?.kind !== 'folder') throw new FileProblem(whyNoFolder(folder));
+    return [folder, path.slice(at + 1)];
+  }
+
+  /** @param parents make those that are missing too, and be content with one that is there @throws FileProblem */
+  makeFolder(path: string, parents = false): void {
+    const node = this.find(path);
+    if (node !== undefined) {
+      if (parents && node.kind === 'folder') return;
+      throw new FileProblem('File exists');
+    }
+    if (parents) this.makeFolder(absolute(`${path}/..`, '/'), true);
+    this.put(path, new Folder(this.#now()));
+    this.onFolder(path);
+  }
+
+  /** Names, sorted. @throws FileProblem */
+  list(path: string): readonly string[] {
+    const node = this.find(path);
+    if (node?.kind !== 'folder') throw new FileProblem(whyNoFolder(node));
+    return [...node.entries.keys()].sort((a, b) => (a < b ? -1 : 1));
+  }
+
+  /** @throws FileProblem */
+  remove(path: string): void {
+    const [folder, name] = this.#place(path);
+    if (!folder.entries.delete(name)) throw new FileProblem(missing);
+  }
+
+  link(target: string, path: string): void {
+    if (this.find(path, false) !== undefined) throw new FileProblem('File exists');
+    this.put(path, new Link(target, this.#now()));
+  }
+
+  /** A copy with all that is in it. */
+  copyOf(node: Node): Node {
+    if (node.kind === 'link') return new Link(node.target, this.#now());
+    if (node.kind === 'file') return new FileNode(node.text, node.mode, this.#now());
+    const copy = new Folder(this.#now());
+    for (const [name, entry] of node.entries) copy.entries.set(name, this.copyOf(entry));
+    return copy;
+  }
+}

@@ -1,0 +1,370 @@
+// Runs scripts: lists, pipelines, loops, functions. A command that waits is a fiber that waits, so that whatever runs beside it goes on.
+
+import type { Fiber } from '../engine/fiber.ts';
+import { conditionHolds } from './conditions.ts';
+import { Exit, Leave, Mistake } from './errors.ts';
+import { fieldsOf, patternOf, textOf } from './expand.ts';
+import { FileProblem } from './files.ts';
+import { live, runTrap, runWaiting, startShell } from './lifecycle.ts';
+import { calculateText, elapsed } from './names.ts';
+import { fits } from './pattern.ts';
+import { Killed, type Process, turn, until } from './processes.ts';
+import { shownWord } from './quote.ts';
+import { inputOf, redirected } from './redirect.ts';
+import type { Shell } from './shell.ts';
+import { runSimple } from './simple.ts';
+import { Pipe, TextInput } from './streams.ts';
+import { closeOpened } from './substitute.ts';
+import {
+  type Command,
+  type CommandNode,
+  misreadArithmetic,
+  type PipelineNode,
+  type ScriptNode,
+  type StatementNode,
+  SyntaxProblem,
+  selectMark,
+  sourceOf,
+} from './syntax.ts';
+
+/** Runs a script in a shell. @returns its status */
+export function* evaluate(shell: Shell, { statements }: ScriptNode): Fiber<number> {
+  let status = 0;
+  /** The line that a mistake has ended. */
+  let over = 0;
+  for (const statement of statements) {
+    if (over > 0 && lineOf(statement) === over) continue;
+    try {
+      status = yield* runStatement(shell, statement);
+    } catch (error) {
+      const isOver = error instanceof Mistake && (error.ends === 'line' || shell.isInteractive);
+      if (!isOver || (shell.options.has('errexit') && !shell.isInteractive)) throw error;
+      yield* shell.complain(error.message);
+      shell.reportFailure({ status: 1, message: error.message });
+      status = 1;
+      shell.status = status;
+      over = lineOf(statement);
+    }
+  }
+  return status;
+}
+
+function lineOf(statement: StatementNode | undefined): number {
+  return statement?.pipelines[0]?.commands[0]?.line ?? 0;
+}
+
+export function* runStatements(shell: Shell, statements: readonly StatementNode[]): Fiber<number> {
+  let status = 0;
+  for (const statement of statements) status = yield* runStatement(shell, statement);
+  return status;
+}
+
+function* runStatement(shell: Shell, statement: StatementNode): Fiber<number> {
+  if (statement.deferredError !== undefined) {
+    throw new SyntaxProblem(statement.deferredError.message, statement.line ?? shell.line, false);
+  }
+  if (shell.options.has('noexec')) return 0;
+  if (statement.background) return yield* startJob(shell, statement);
+  return yield* runList(shell, statement);
+}
+
+/** Pipelines with `&&` and `||` between them. */
+function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<number> {
+  let status = 0;
+  for (const [i, pipeline] of pipelines.entries()) {
+    const operator = operators[i - 1];
+    if ((operator === '&&' && status !== 0) || (operator === '||' && status === 0)) continue;
+    const isLast = i === pipelines.length - 1;
+    status = isLast
+      ? yield* runPipeline(shell, pipeline)
+      : yield* tested(shell, () => runPipeline(shell, pipeline), operators.includes('||', i));
+    shell.status = status;
+    if (status !== 0 && isLast && !pipeline.negated && countsFailures(pipeline)) yield* failed(shell);
+    if (shell.waiting.length > 0) yield* runWaiting(shell);
+  }
+  return status;
+}
+
+/** What fails in it is an answer, not a failure. */
+export function* tested(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
+  shell.tested += 1;
+  if (isHandled) shell.handled += 1;
+  try {
+    return yield* run();
+  } finally {
+    shell.tested -= 1;
+    if (isHandled) shell.handled -= 1;
+  }
+}
+
+/** Of a group, a loop or a condition the command in it that failed was counted. */
+function countsFailures({ commands }: PipelineNode): boolean {
+  const [command, ...others] = commands;
+  return (
+    others.length > 0 ||
+    command?.type === 'SimpleCommand' ||
+    command?.type === 'Subshell' ||
+    command?.type === 'ArithmeticCommand' ||
+    command?.type === 'ConditionalCommand'
+  );
+}
+
+/** A command has failed, and nobody asked whether it would. @throws Exit under `set -e` */
+function* failed(shell: Shell): Fiber<void> {
+  if (shell.tested > 0) return;
+  const { status } = shell;
+  shell.reportFailure({ status });
+  if (!shell.isInFunction || shell.options.has('errtrace')) yield* runTrap(shell, 'ERR');
+  if (shell.options.has('errexit')) throw new Exit(status);
+}
+
+// Pipelines and jobs.
+
+function* runPipeline(shell: Shell, pipeline: PipelineNode): Fiber<number> {
+  const [only, next] = pipeline.commands;
+  if (only !== undefined && next === undefined && !pipeline.negated && pipeline.timed !== true) {
+    return yield* runAlone(shell, only);
+  }
+  const began = shell.system.now();
+  const run = () => (next === undefined && only ? runAlone(shell, only) : runStages(shell, pipeline));
+  const status = yield* pipeline.negated ? tested(shell, run) : run();
+  if (pipeline.timed === true) {
+    const real = elapsed(shell.system.now() - began);
+    yield* shell.write(2, `\nreal\t${real}\nuser\t0m0.000s\nsys\t0m0.000s\n`);
+  }
+  return pipeline.negated ? Number(status === 0) : status;
+}
+
+function* runAlone(shell: Shell, command: CommandNode): Fiber<number> {
+  const status = yield* runCommand(shell, command);
+  if (command.type === 'SimpleCommand') shell.pipeStatus = [status];
+  return status;
+}
+
+/** Each command in a shell of its own, at the same time. */
+function* runStages(shell: Shell, { commands, pipeStderr }: PipelineNode): Fiber<number> {
+  const stages: Process[] = [];
+  let before: Pipe | undefined;
+  // With `lastpipe` the last command runs in this shell, so the variables that it sets stay.
+  const own = shell.options.has('lastpipe') && !shell.isInteractive ? commands.at(-1) : undefined;
+  const statuses: number[] = [];
+  for (const [i, command] of commands.entries()) {
+    if (command === own) break;
+    const descriptors = shell.descriptors.copy();
+    if (before !== undefined) descriptors.set(0, before.input);
+    before = i === commands.length - 1 ? undefined : new Pipe();
+    if (before !== undefined) descriptors.set(1, before.output);
+    if (before !== undefined && pipeStderr?.[i] === true) descriptors.set(2, before.output);
+    stages.push(startShell(shell, (inner) => runCommand(inner, command), descriptors));
+  }
+  try {
+    if (own !== undefined && before !== undefined) statuses.push(yield* runReading(shell, own, before));
+    yield until(() => stages.every(({ status }) => status !== undefined));
+  } finally {
+    for (const stage of stages) stage.kill('TERM');
+  }
+  shell.pipeStatus = [...stages.map(({ status = 0 }) => status), ...statuses];
+  const worst = shell.options.has('pipefail')
+    ? shell.pipeStatus.findLast((status) => status !== 0)
+    : undefined;
+  return worst ?? shell.pipeStatus.at(-1) ?? 0;
+}
+
+function* runReading(shell: Shell, command: CommandNode, pipe: Pipe): Fiber<number> {
+  const outer = shell.descriptors;
+  const inner = outer.copy();
+  inner.set(0, pipe.input);
+  shell.descriptors = inner;
+  try {
+    return yield* runCommand(shell, command);
+  } finally {
+    shell.descriptors = outer;
+    inner.closeAll();
+  }
+}
+
+function* startJob(shell: Shell, statement: StatementNode): Fiber<number> {
+  const proc = startShell(shell, function* (inner) {
+    // A job does not read what the shell reads.
+    if (!shell.isInteractive) inner.descriptors.set(0, new TextInput(''));
+    return yield* runList(inner, statement);
+  });
+  const number = Math.max(0, ...shell.jobs.map((job) => job.number)) + 1;
+  shell.jobs.push({ number, proc, text: sourceOf(statement) });
+  shell.lastJob = proc;
+  if (shell.isInteractive) yield* shell.write(2, `[${number}] ${proc.pid}\n`);
+  return 0;
+}
+
+// Commands.
+
+/** Commands after which others have a turn. */
+const mostAtOnce = 500;
+
+export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
+  const { system } = shell;
+  system.commands += 1;
+  if (system.commands % mostAtOnce === 0) yield turn;
+  if (system.takeInterrupt()) throw new Killed('INT');
+  const line = command.type === 'Subshell' ? lineOf(command.body[0]) : command.line;
+  if (line !== undefined && line > 0) shell.line = line + shell.lineOffset;
+  system.at = shell;
+  const opened = shell.opened.length;
+  try {
+    if (command.type === 'SimpleCommand') return yield* runSimple(shell, command);
+    if (command.type === 'FunctionDef') {
+      shell.functions.set(command.name, { ...command, sourceFile: shell.source });
+      return 0;
+    }
+    if (command.redirections.length === 0) return yield* runCompound(shell, command);
+    return yield* redirected(shell, command.redirections, () => runCompound(shell, command));
+  } catch (error) {
+    // A file error that the command does not report itself fails only that command.
+    if (!(error instanceof FileProblem)) throw error;
+    yield* shell.complain(error.message);
+    return 1;
+  } finally {
+    if (shell.opened.length > opened) closeOpened(shell, opened);
+  }
+}
+
+function* runCompound(
+  shell: Shell,
+  command: Exclude<CommandNode, { type: 'SimpleCommand' | 'FunctionDef' }>,
+): Fiber<number> {
+  switch (command.type) {
+    case 'Group':
+      return yield* runStatements(shell, command.body);
+    case 'Subshell': {
+      const text = misreadArithmetic(command);
+      if (text !== undefined) return Number((yield* calculateText(shell, text)) === 0n);
+      const inner = shell.copy(shell.proc);
+      return yield* live(inner, () => runStatements(inner, command.body));
+    }
+    case 'If':
+      return yield* runIf(shell, command);
+    case 'For':
+      return yield* command.variable.startsWith(selectMark)
+        ? runSelect(shell, command)
+        : runFor(shell, command);
+    case 'CStyleFor':
+      return yield* runCounting(shell, command);
+    case 'While':
+    case 'Until':
+      return yield* runWhile(shell, command);
+    case 'Case':
+      return yield* runCase(shell, command);
+    case 'ArithmeticCommand': {
+      const text = command.expression.originalText ?? '';
+      if (shell.options.has('xtrace')) yield* trace(shell, `(( ${text.trim()} ))`);
+      return Number((yield* calculateText(shell, text)) === 0n);
+    }
+    case 'ConditionalCommand':
+      return Number(!(yield* conditionHolds(shell, command.expression)));
+  }
+}
+
+/** What `set -x` shows. */
+export function* trace(shell: Shell, text: string): Fiber<void> {
+  if (shell.options.has('xtrace')) yield* shell.write(2, `${shell.variables.text('PS4') ?? '+ '}${text}\n`);
+}
+
+function* runIf(shell: Shell, { clauses, elseBody }: Command<'If'>): Fiber<number> {
+  for (const { condition, body } of clauses) {
+    const status = yield* tested(shell, () => runStatements(shell, condition));
+    if (status === 0) return yield* runStatements(shell, body);
+  }
+  return elseBody === null ? 0 : yield* runStatements(shell, elseBody);
+}
+
+/** The body of a loop. @returns whether the loop goes on */
+function* runRound(shell: Shell, body: readonly StatementNode[]): Fiber<boolean> {
+  shell.loops += 1;
+  try {
+    shell.status = yield* runStatements(shell, body);
+    return true;
+  } catch (error) {
+    if (!(error instanceof Leave)) throw error;
+    shell.status = 0;
+    if (error.loops > 1 && shell.loops > 1) throw new Leave(error.how, error.loops - 1);
+    return error.how === 'continue';
+  } finally {
+    shell.loops -= 1;
+  }
+}
+
+function* runFor(shell: Shell, { variable, words, body }: Command<'For'>): Fiber<number> {
+  const values = words === null ? shell.positional : yield* fieldsOf(shell, words);
+  shell.status = 0;
+  for (const value of values) {
+    if (shell.options.has('xtrace')) {
+      yield* trace(shell, `for ${variable} in ${values.map(shownWord).join(' ')}`);
+    }
+    shell.assign(variable, value);
+    if (!(yield* runRound(shell, body))) break;
+  }
+  return shell.status;
+}
+
+function* runSelect(shell: Shell, { variable, words, body }: Command<'For'>): Fiber<number> {
+  const name = variable.slice(selectMark.length);
+  const values = words === null ? shell.positional : yield* fieldsOf(shell, words);
+  const menu = values.map((value, i) => `${i + 1}) ${value}\n`).join('');
+  shell.status = 0;
+  for (let isAsked = false; values.length > 0; isAsked = true) {
+    yield* shell.write(2, `${isAsked ? '' : menu}${shell.variables.text('PS3') ?? '#? '}`);
+    const line = yield* inputOf(shell).line();
+    if (line === '') {
+      yield* shell.write(2, '\n');
+      return 1;
+    }
+    const reply = line.trim();
+    shell.variables.set('REPLY', reply);
+    shell.variables.set(name, /^\d+$/.test(reply) ? (values[Number(reply) - 1] ?? '') : '');
+    if (reply === '') isAsked = false;
+    else if (!(yield* runRound(shell, body))) break;
+  }
+  return shell.status;
+}
+
+function* runCounting(shell: Shell, { init, condition, update, body }: Command<'CStyleFor'>): Fiber<number> {
+  const calculate = (part: typeof init): Fiber<bigint> => calculateText(shell, part?.originalText ?? '1');
+  yield* calculate(init);
+  shell.status = 0;
+  while ((yield* calculate(condition)) !== 0n) {
+    if (!(yield* runRound(shell, body))) break;
+    yield* calculate(update);
+  }
+  return shell.status;
+}
+
+function* runWhile(shell: Shell, { type, condition, body }: Command<'While' | 'Until'>): Fiber<number> {
+  let status = 0;
+  for (;;) {
+    shell.loops += 1;
+    const answer = yield* tested(shell, () => runStatements(shell, condition));
+    shell.loops -= 1;
+    if ((answer === 0) !== (type === 'While')) return status;
+    const goesOn = yield* runRound(shell, body);
+    status = shell.status;
+    if (!goesOn) return status;
+  }
+}
+
+function* runCase(shell: Shell, { word, items }: Command<'Case'>): Fiber<number> {
+  const text = yield* textOf(shell, word);
+  yield* trace(shell, `case ${shownWord(text)} in`);
+  const ignoreCase = shell.options.has('nocasematch');
+  let status = 0;
+  let isTaken = false;
+  for (const { patterns, body, terminator } of items) {
+    for (const pattern of isTaken ? [] : patterns) {
+      isTaken ||= fits(text, yield* patternOf(shell, pattern), ignoreCase);
+    }
+    if (!isTaken) continue;
+    status = yield* runStatements(shell, body);
+    if (terminator === ';;') break;
+    isTaken = terminator === ';&';
+  }
+  return status;
+}

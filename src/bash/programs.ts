@@ -1,0 +1,191 @@
+// Programs and scripts that are files: what a name leads to along `PATH`, and a shell that begins anew for a script.
+
+import { decodeFile } from '../base/file-text.ts';
+import type { Fiber } from '../engine/fiber.ts';
+import { live } from './lifecycle.ts';
+import type { Process } from './processes.ts';
+import type { Call, Program, Shell, System } from './shell.ts';
+import { Shell as NewShell } from './shell.ts';
+import { Input, Output, TextInput } from './streams.ts';
+import { withOpened } from './substitute.ts';
+import { read, SyntaxProblem } from './syntax.ts';
+
+type Found =
+  | { readonly path: string; readonly program: Program | undefined }
+  | { readonly problem: string; readonly status: number };
+
+const usual = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+
+/** Where a name leads to. */
+export function locate(shell: Shell, name: string): Found {
+  const { files, system } = shell;
+  if (name.includes('/')) {
+    const path = shell.path(name);
+    const node = files.find(path);
+    if (node === undefined) return { problem: 'No such file or directory', status: 127 };
+    if (node.kind !== 'file') return { problem: 'Is a directory', status: 126 };
+    if ((node.mode & 0o111) === 0) return { problem: 'Permission denied', status: 126 };
+    return { path, program: programAt(system, files.real(path) ?? path) };
+  }
+  for (const folder of (shell.variables.text('PATH') ?? usual).split(':')) {
+    const path = shell.path(`${folder || '.'}/${name}`);
+    const node = files.find(path);
+    if (node?.kind === 'file' && (node.mode & 0o111) !== 0) {
+      return { path, program: programAt(system, files.real(path) ?? path) };
+    }
+  }
+  return { problem: 'command not found', status: 127 };
+}
+
+/** Programs are where Linux has them; a script elsewhere may have the name of one. */
+function programAt(system: System, path: string): Program | undefined {
+  const [, name] = /^\/(?:usr\/)?bin\/([^/]+)$/.exec(path) ?? [];
+  return name === undefined ? undefined : system.program(name);
+}
+
+/** What a program takes, in simple commands of a shell. */
+const programEffort = 25;
+
+/** Runs what is neither a function nor a builtin. @returns its status */
+export function* runProgram(shell: Shell, name: string, args: readonly string[]): Fiber<number> {
+  const found = locate(shell, name);
+  if ('problem' in found) {
+    const message = `${name}: ${found.problem}`;
+    yield* shell.complain(message);
+    shell.reportFailure({ status: found.status, words: [name, ...args], message });
+    return found.status;
+  }
+  const { path, program } = found;
+  shell.system.commands += programEffort;
+  return yield* withOpened(shell, args, () =>
+    program === undefined ? runFile(shell, name, path, args) : program(callOf(shell, args)),
+  );
+}
+
+export function callOf(shell: Shell, args: readonly string[], env = shell.variables.exported): Call {
+  const input = shell.descriptors.get(0);
+  const output = (descriptor: number): Output => {
+    const stream = shell.descriptors.get(descriptor);
+    return stream instanceof Output ? stream : nowhere;
+  };
+  return {
+    args,
+    env: env.set('HOSTNAME', shell.host),
+    input: input instanceof Input ? input : new TextInput(''),
+    output: output(1),
+    errors: output(2),
+    shell,
+  };
+}
+
+const nowhere = new (class extends Output {
+  print(): void {}
+})();
+
+/** Shells whose scripts are bash, or near enough. */
+const shells = /^(?:ba|da|a|k|z)?sh$/;
+
+function* runFile(shell: Shell, name: string, path: string, args: readonly string[]): Fiber<number> {
+  const text = decodeFile(shell.files.read(path));
+  const interpreter = interpreterOf(text);
+  if (interpreter !== undefined && !shells.test(interpreter)) {
+    yield* shell.complain(`${name}: ${interpreter}: bad interpreter: the lab has no ${interpreter}`);
+    return 126;
+  }
+  return yield* runScript(shell, text, { name, positional: args });
+}
+
+/** What the first line of a script names: `bash` for `#!/usr/bin/env bash`; undefined when it names none. */
+export function interpreterOf(text: string): string | undefined {
+  const [, path = '', words = ''] = /^#! *(\S+)(.*)/.exec(text) ?? [];
+  if (path === '') return undefined;
+  const command = path.endsWith('/env')
+    ? (words
+        .trim()
+        .split(/\s+/)
+        .find((word) => !word.startsWith('-')) ?? '')
+    : path;
+  return command.slice(command.lastIndexOf('/') + 1);
+}
+
+/** Whether a text is a script by what its first line says. */
+export function isShellScript(text: string): boolean {
+  return shells.test(interpreterOf(text) ?? '');
+}
+
+export interface ScriptStart {
+  /** `$0`. */
+  readonly name: string;
+  readonly positional?: readonly string[];
+  /** By their long names. */
+  readonly options?: readonly string[];
+  readonly env?: ReadonlyMap<string, string>;
+  /** The machine; that of the shell, unless it is another. */
+  readonly host?: string;
+  readonly cwd?: string;
+}
+
+/** Runs a text in a shell that knows what programs know of the one that starts it. @returns its status */
+export function* runScript(shell: Shell, text: string, start: ScriptStart): Fiber<number> {
+  const env = start.env ?? shell.variables.exported;
+  const { host = shell.host, cwd = shell.cwd } = start;
+  const inner = createShell(shell.system, shell.proc, { ...start, env, host, cwd });
+  for (const name of shell.exportedFunctions) {
+    const body = shell.functions.get(name);
+    if (body !== undefined) inner.functions.set(name, body);
+    inner.exportedFunctions.add(name);
+  }
+  inner.handled = shell.handled;
+  inner.depth = shell.depth;
+  inner.descriptors = shell.descriptors.copy();
+  return yield* live(inner, () => runText(inner, savedByEditor.test(text) ? decodeFile(text) : text));
+}
+
+/** Tells a script file from a `bash -c` command, whose carriage returns are data: a byte order mark, a leading comment or a final CR. */
+const savedByEditor = /^(?:\ufeff|\udcff\udcfe|\udcfe\udcff|#)|\r$/;
+
+/** A shell as it begins. */
+export function createShell(
+  system: System,
+  proc: Process,
+  start: ScriptStart &
+    Required<Pick<ScriptStart, 'env' | 'host' | 'cwd'>> & { readonly isInteractive?: boolean },
+): Shell {
+  const { name, host, cwd, env, positional = [], options = [], isInteractive = false } = start;
+  const shell = new NewShell(system, proc, { name, host, cwd, isInteractive, ...ids(system, proc) });
+  for (const [variable, value] of env)
+    Object.assign(shell.variables.demand(variable), { value, exported: true });
+  const set = (variable: string, value: string) => shell.variables.set(variable, value);
+  shell.variables.demand('HOSTNAME').value = host;
+  shell.variables.demand('PWD').exported = true;
+  set('PWD', cwd);
+  set('IFS', ' \t\n');
+  set('OPTIND', '1');
+  set('OSTYPE', 'linux-gnu');
+  set('MACHTYPE', 'x86_64-pc-linux-gnu');
+  set('HOSTTYPE', 'x86_64');
+  set('BASH', '/bin/bash');
+  set('BASH_VERSION', '5.2.15(1)-release');
+  set('SHLVL', String(Number(env.get('SHLVL') ?? 0) + 1));
+  shell.positional = positional;
+  for (const option of options) shell.options.add(option);
+  return shell;
+}
+
+/** A second shell in a process has a number of its own. */
+function ids(system: System, proc: Process): { readonly id: number; readonly mainId: number } {
+  const id = proc.hasShell ? system.processes.newId() : proc.pid;
+  proc.hasShell = true;
+  return { id, mainId: id };
+}
+
+/** Runs a whole script. @returns its status; 2 for what is no bash */
+export function* runText(shell: Shell, text: string): Fiber<number> {
+  try {
+    return yield* shell.system.evaluate(shell, read(text));
+  } catch (error) {
+    if (!(error instanceof SyntaxProblem)) throw error;
+    yield* shell.write(2, `${shell.source}: line ${error.line}: ${error.message}\n`);
+    return 2;
+  }
+}

@@ -1,0 +1,225 @@
+// GNU tar and gzip.
+
+import type { Fiber } from '../../engine/fiber.ts';
+import { absolute, FileNode, Folder, Link, type Node } from '../files.ts';
+import { fits } from '../pattern.ts';
+import { openOutput } from '../redirect.ts';
+import { microsecondsPerSecond, strftime } from './calendar.ts';
+import { ToolFailure, unsupported } from './failure.ts';
+import { gunzip, gzip, isGzip } from './gzip-format.ts';
+import { fromBytes, toBytes } from './text.ts';
+import { type Tool, type ToolCall, tool } from './tool.ts';
+import { directoryName, type Entry, joinPath, modeText, nodeAt, walk } from './walk.ts';
+
+const blockSize = 512;
+const recordSize = 20 * blockSize;
+
+function padTo(bytes: string, size: number): string {
+  return bytes.padEnd(Math.ceil(bytes.length / size) * size, '\0');
+}
+
+/** Of a header, whose own checksum field counts as blanks. */
+function checksum(header: string): number {
+  return [...`${header.slice(0, 148)}        ${header.slice(156)}`].reduce(
+    (sum, byte) => sum + byte.charCodeAt(0),
+    0,
+  );
+}
+
+/** A header with its content. All texts are strings of bytes. */
+function packed(name: string, type: string, content: string, { mode, time }: Node, target = ''): string {
+  const octal = (value: number, size: number): string => `${value.toString(8).padStart(size - 1, '0')}\0`;
+  const field = (text: string, size: number): string => text.slice(0, size).padEnd(size, '\0');
+  const numbers = [
+    octal(mode, 8),
+    octal(0, 8),
+    octal(0, 8),
+    octal(content.length, 12),
+    octal(Math.floor(time / microsecondsPerSecond), 12),
+  ];
+  const start = field(name, 100) + numbers.join('');
+  const end = field(`${type}${field(target, 100)}ustar  \0${field('root', 32)}root`, blockSize - 156);
+  return `${start}${octal(checksum(`${start}        ${end}`), 7)} ${end}${padTo(content, blockSize)}`;
+}
+
+function packMember(path: string, node: Node): string {
+  const [name, target] = [toBytes(path), node.kind === 'link' ? toBytes(node.target) : ''];
+  const long = (type: string, text: string): string =>
+    text.length > 100 ? packed('././@LongLink', type, `${text}\0`, node) : '';
+  const type = { file: '0', link: '2', folder: '5' }[node.kind];
+  return (
+    long('K', target) +
+    long('L', name) +
+    packed(name, type, node.kind === 'file' ? toBytes(node.text) : '', node, target)
+  );
+}
+
+function* unpack(archive: string): Generator<readonly [name: string, node: Node]> {
+  /** What the entries before a member say about it: GNU long names, and pax headers. */
+  const extended = new Map<string, string>();
+  for (let at = 0; at < archive.length && archive[at] !== '\0'; ) {
+    const header = archive.slice(at, at + blockSize);
+    const text = (start: number, size: number): string =>
+      header.slice(start, start + size).replace(/\0.*/s, '');
+    const number = (start: number, size: number): number => Number.parseInt(text(start, size), 8);
+    if (number(148, 8) !== checksum(header)) throw new ToolFailure('This does not look like a tar archive');
+    const [type, mode, size, time] = [
+      text(156, 1),
+      number(100, 8) & 0o7777,
+      number(124, 12),
+      number(136, 12) * microsecondsPerSecond,
+    ];
+    const content = archive.slice(at + blockSize, at + blockSize + size);
+    if (content.length !== size) throw new ToolFailure('Unexpected EOF in archive');
+    at += blockSize + Math.ceil(size / blockSize) * blockSize;
+    if (/[LKxg]/.test(type)) {
+      if (type === 'L' || type === 'K')
+        extended.set(type === 'L' ? 'path' : 'linkpath', content.slice(0, -1));
+      else
+        for (const [, key = '', value = ''] of content.matchAll(/^\d+ (\w+)=(.*)$/gm))
+          extended.set(key, value);
+      continue;
+    }
+    const prefix = text(257, 6) === 'ustar' ? text(345, 155) : '';
+    const name = fromBytes(
+      extended.get('path') ?? (prefix === '' ? text(0, 100) : `${prefix}/${text(0, 100)}`),
+    );
+    if (type === '2') yield [name, new Link(fromBytes(extended.get('linkpath') ?? text(157, 100)), time)];
+    else if (type === '5') yield [name, Object.assign(new Folder(time), { mode })];
+    else if (type === '0' || type === '') yield [name, new FileNode(fromBytes(content), mode, time)];
+    else throw unsupported(`${name}: member type '${type}'`);
+    extended.clear();
+  }
+}
+
+/** A pattern may match any run of whole path components. */
+function isExcluded({ options }: ToolCall, name: string): boolean {
+  const path = `/${name.replace(/\/$/, '')}/`;
+  return options.values('exclude').some((pattern) => fits(path, `*/${pattern}/*`));
+}
+
+/** The directory of `-C`. */
+function baseOf({ options, shell }: ToolCall): string {
+  if (options.values('C').length > 1) throw unsupported("more than one option '-C'");
+  const base = shell.path(options.value('C') ?? '.');
+  if (shell.files.find(base)?.kind === 'folder') return base;
+  throw new ToolFailure(`${options.value('C')}: Cannot open: No such file or directory`);
+}
+
+function* create(call: ToolCall, file: string): Fiber<void> {
+  const { options, operands, shell } = call;
+  if (operands.length === 0) throw new ToolFailure('Cowardly refusing to create an empty archive');
+  const base = baseOf(call);
+  let archive = '';
+  for (const operand of operands) {
+    const root = absolute(operand, base);
+    const node = call.attempt(`${operand}: Cannot stat`, () => nodeAt(shell, root, false));
+    if (node === undefined) continue;
+    const [removed = ''] = /^(?:\.\.\/|\/)*/.exec(operand) ?? [];
+    if (removed !== '') call.errors.print(`tar: Removing leading \`${removed}' from member names\n`);
+    const nameOf = ({ path, node: { kind } }: Entry): string => {
+      const name = path === root ? operand : joinPath(operand, path.slice(joinPath(root, '').length));
+      return kind === 'folder' ? joinPath(name, '') : name;
+    };
+    for (const entry of walk(
+      shell,
+      { path: root, node, depth: 0 },
+      (each) => !isExcluded(call, nameOf(each)),
+    )) {
+      if (isExcluded(call, nameOf(entry)) || entry.path === shell.path(file)) continue;
+      archive += packMember(nameOf(entry).slice(removed.length) || './', entry.node);
+      if (options.has('v')) (file === '-' ? call.errors : call.output).print(`${nameOf(entry)}\n`);
+    }
+  }
+  archive = padTo(archive + '\0'.repeat(2 * blockSize), recordSize);
+  yield* (file === '-' ? call.output : openOutput(shell, file, '>')).write(
+    fromBytes(options.has('z') ? gzip(archive) : archive),
+  );
+}
+
+function listing(name: string, node: Node): string {
+  const size = String(node.kind === 'file' ? node.size : 0).padStart(9);
+  return `${modeText(node)} root/root ${size} ${strftime('%F %R', node.time)} ${name}${node.kind === 'link' ? ` -> ${node.target}` : ''}`;
+}
+
+function extract(call: ToolCall, name: string, node: Node): void {
+  const { files } = call.shell;
+  const parts = name
+    .split('/')
+    .filter((part) => part !== '')
+    .slice(call.options.integer('strip-components'));
+  if (parts.includes('..')) throw new ToolFailure(`${name}: Member name contains '..'`);
+  if (parts.length === 0) return;
+  const path = absolute(parts.join('/'), baseOf(call));
+  files.makeFolder(node.kind === 'folder' ? path : directoryName(path), true);
+  if (node.kind !== 'folder') files.put(path, node);
+}
+
+function* listOrExtract(call: ToolCall, file: string): Fiber<void> {
+  const { options, operands, output } = call;
+  const bytes = toBytes(yield* call.read(file));
+  const notFound = new Set(operands);
+  for (const [name, node] of unpack(isGzip(bytes) || options.has('z') ? gunzip(bytes) : bytes)) {
+    const wanted = operands.filter((operand) => joinPath(name, '').startsWith(joinPath(operand, '')));
+    if ((operands.length > 0 && wanted.length === 0) || isExcluded(call, name)) continue;
+    for (const operand of wanted) notFound.delete(operand);
+    if (options.has('t')) yield* output.write(`${options.has('v') ? listing(name, node) : name}\n`);
+    else if (options.has('O')) yield* output.write(node.kind === 'file' ? node.text : '');
+    else {
+      if (options.has('v')) yield* output.write(`${name}\n`);
+      call.attempt(name, () => extract(call, name, node));
+    }
+  }
+  for (const operand of notFound) call.report(`${operand}: Not found in archive`);
+}
+
+/** In the old style, `tar czf FILE`, the values follow the word of letters in the same order. */
+function withDashes([first = '', ...rest]: readonly string[]): readonly string[] {
+  if (first.startsWith('-')) return [first, ...rest];
+  const options = [...first].flatMap((letter) => [
+    `-${letter}`,
+    ...rest.splice(0, 'fC'.includes(letter) ? 1 : 0),
+  ]);
+  return [...options, ...rest];
+}
+
+const tarOptions = `c,create x,extract,get t,list f,file= C,directory= z,gzip,gunzip v,verbose O,to-stdout p,preserve-permissions exclude=
+  strip-components= no-same-owner`;
+
+const tar = tool('tar', { options: tarOptions, rewrite: withDashes, errorStatus: 2 }, (call) => {
+  const { options } = call;
+  if (['c', 'x', 't'].filter((mode) => options.has(mode)).length !== 1) {
+    throw new ToolFailure("You must specify one of the '-c', '-x' and '-t' options");
+  }
+  return (options.has('c') ? create : listOrExtract)(call, options.value('f') ?? '-');
+});
+
+const gzipOptions =
+  'c,stdout,to-stdout d,decompress,uncompress k,keep f,force t,test n,no-name q,quiet 1,2,3,4,5,6,7,8,9,fast,best';
+
+function gzipTool(name: string, defaults: readonly string[]): Tool {
+  return tool(name, { options: gzipOptions, rewrite: (args) => [...defaults, ...args] }, function* (call) {
+    const { options, shell } = call;
+    const expands = options.has('d', 't');
+    for (const [input, file] of call.inputs()) {
+      const result = fromBytes((expands ? gunzip : gzip)(toBytes(yield* input.all())));
+      if (options.has('t')) continue;
+      const target = expands ? file.replace(/\.gz$/, '').replace(/\.tgz$/, '.tar') : `${file}.gz`;
+      if (file === '-' || options.has('c')) yield* call.output.write(result);
+      else if (target === file) call.report(`${file}: unknown suffix -- ignored`, 2);
+      else if (shell.files.find(shell.path(target)) !== undefined && !options.has('f')) {
+        call.report(`${target} already exists; not overwritten`, 2);
+      } else {
+        shell.files.write(shell.path(target), result);
+        if (!options.has('k')) shell.files.remove(shell.path(file));
+      }
+    }
+  });
+}
+
+export const archiveTools: readonly Tool[] = [
+  tar,
+  gzipTool('gzip', []),
+  gzipTool('gunzip', ['-d']),
+  gzipTool('zcat', ['-dc']),
+];

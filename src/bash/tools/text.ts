@@ -1,0 +1,141 @@
+// Lines and bytes of text.
+
+import type { Fiber } from '../../engine/fiber.ts';
+import { bytesOfText, textOfBytes } from '../../model/bytes.ts';
+import type { Input } from '../streams.ts';
+
+/** Reads lines as they arrive. Like a buffered C stream, it takes all that is available from its input. */
+export class LineReader {
+  /** What ended the last line: empty if the input ended without a separator. */
+  terminator = '';
+  readonly #input: Input;
+  #buffer = '';
+  #at = 0;
+  #hasEnded = false;
+
+  constructor(input: Input) {
+    this.#input = input;
+  }
+
+  /** The next line without its separator; undefined at the end. A RegExp must be global and must not match the empty string. */
+  *next(separator: string | RegExp = '\n'): Fiber<string | undefined> {
+    let found = this.#find(separator);
+    while (found === undefined && (yield* this.#fill())) found = this.#find(separator);
+    if (this.#at === this.#buffer.length) return undefined;
+    const [end, terminator] = found ?? [this.#buffer.length, ''];
+    const line = this.#buffer.slice(this.#at, end);
+    this.terminator = terminator;
+    this.#at = end + terminator.length;
+    return line;
+  }
+
+  /** Waits until it is known whether another line follows. */
+  *hasMore(): Fiber<boolean> {
+    return this.#at < this.#buffer.length || (yield* this.#fill());
+  }
+
+  #find(separator: string | RegExp): readonly [index: number, text: string] | undefined {
+    if (typeof separator === 'string') {
+      const index = this.#buffer.indexOf(separator, this.#at);
+      return index < 0 ? undefined : [index, separator];
+    }
+    separator.lastIndex = this.#at;
+    const match = separator.exec(this.#buffer);
+    // A match at the end of the buffer may continue in the next chunk.
+    if (match === null || (separator.lastIndex === this.#buffer.length && !this.#hasEnded)) return undefined;
+    return [match.index, match[0]];
+  }
+
+  /** @returns false if the end was already known */
+  *#fill(): Fiber<boolean> {
+    if (this.#hasEnded) return false;
+    const chunk = yield* this.#input.some();
+    this.#hasEnded = chunk === '';
+    this.#buffer = this.#buffer.slice(this.#at) + chunk;
+    this.#at = 0;
+    return this.#buffer !== '';
+  }
+}
+
+/** Calls `onLine` for each line as it arrives. */
+export function* forEachLine(
+  input: Input,
+  onLine: (line: string, terminator: string) => Fiber<void>,
+  separator = '\n',
+): Fiber<void> {
+  const reader = new LineReader(input);
+  for (let line = yield* reader.next(separator); line !== undefined; line = yield* reader.next(separator)) {
+    yield* onLine(line, reader.terminator);
+  }
+}
+
+/** Lines without their separators. */
+export function splitLines(text: string, separator = '\n'): string[] {
+  const lines = text.split(separator);
+  if (lines.at(-1) === '') lines.pop();
+  return lines;
+}
+
+/** Lines with their newlines. */
+export function wholeLines(text: string): string[] {
+  return text.match(/[^\n]*\n|[^\n]+/g) ?? [];
+}
+
+export function joinLines(lines: readonly string[], separator = '\n'): string {
+  return lines.map((line) => line + separator).join('');
+}
+
+const nonAscii = /[\x80-\uffff]/;
+
+/** A string with one character for each byte of the text. */
+export function toBytes(text: string): string {
+  if (!nonAscii.test(text)) return text;
+  return Array.from(bytesOfText(text), (byte) => String.fromCharCode(byte)).join('');
+}
+
+/** The inverse of `toBytes`. */
+export function fromBytes(bytes: string): string {
+  if (!nonAscii.test(bytes)) return bytes;
+  return textOfBytes(Uint8Array.from(bytes, (character) => character.charCodeAt(0)));
+}
+
+export function compare<T extends string | number | bigint>(a: T, b: T): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}
+
+/** The characters that `\n`, `\t` and their like stand for. */
+export const controlEscapes: ReadonlyMap<string, string> = new Map(
+  Object.entries({ a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' }),
+);
+
+/** A cursor for the parsers of sed, awk and jq. */
+export class Scanner {
+  readonly text: string;
+  at = 0;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+
+  get isAtEnd(): boolean {
+    return this.at >= this.text.length;
+  }
+
+  /** What a sticky pattern matches at the cursor. */
+  peek(pattern: RegExp): string | undefined {
+    pattern.lastIndex = this.at;
+    return pattern.exec(this.text)?.[0];
+  }
+
+  /** Like `peek`, and moves past the match. */
+  take(pattern: RegExp): string | undefined {
+    const found = this.peek(pattern);
+    this.at += found?.length ?? 0;
+    return found;
+  }
+
+  /** Takes one character; empty at the end. */
+  next(): string {
+    return this.take(/./suy) ?? '';
+  }
+}

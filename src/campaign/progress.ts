@@ -1,0 +1,30 @@
+// The progress line of a campaign.
+
+import { formatTime } from '../base/time.ts';
+import { type Mark, marks } from './coverage.ts';
+import type { SeedOutcome } from './outcome.ts';
+
+export class Tally {
+  readonly #reached = new Set<Mark>();
+  #seeds = 0;
+  #failed = 0;
+  #time = 0;
+
+  add(outcome: SeedOutcome): void {
+    this.#seeds += 1;
+    this.#failed += outcome.passed ? 0 : 1;
+    this.#time += outcome.time;
+    for (const mark of outcome.marks) this.#reached.add(mark);
+  }
+
+  /** @param wall wall-clock time so far, milliseconds */
+  text(wall: number): string {
+    return [
+      `${this.#seeds} ${this.#seeds === 1 ? 'seed' : 'seeds'}`,
+      ...(this.#failed > 0 ? [`${this.#failed} failed`] : []),
+      `${((this.#seeds * 1_000) / wall).toFixed(1)} a second`,
+      `${formatTime(this.#time).replace(/\..*/, '')} virtual`,
+      `${this.#reached.size} of ${marks.length} coverage points`,
+    ].join(', ');
+  }
+}

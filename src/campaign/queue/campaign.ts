@@ -1,0 +1,230 @@
+// Runs a campaign through a queue, from which `swarmlab worker` takes its shards. Part of the rim: the network, the wall clock.
+
+import { randomUUID } from 'node:crypto';
+import { EventEmitter, once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
+import type { Queue, QueueEvents } from 'bullmq';
+import { ScenarioFailure } from '../../base/failure.ts';
+import { release } from '../../base/release.ts';
+import type { Plan } from '../../session/plan/plan.ts';
+import { readOutcomes, type SeedOutcome } from '../outcome.ts';
+import { aborted, type Link, type LinkOptions, openLink, queueName, releasesAt } from './link.ts';
+
+/** The most shards on the queue at once: enough for many workers, while other campaigns still get their turn. */
+const mostAhead = 256;
+/** The most characters of all plans on the queue, since a user's script may be long. */
+const mostCharacters = 32 * 1024 * 1024;
+/** This many shards at the start have one seed each, so that a short campaign is spread over many workers. */
+const small = 100;
+const mostSeeds = 10;
+/** A shard that crashes its worker is attempted this many times. */
+const mostTries = 3;
+/** How many events Redis keeps, for all campaigns together. */
+const mostEvents = 1_000;
+/** Events may be trimmed before the campaign has read them, as while its computer sleeps. So shards are added again at this interval, in ms. */
+const doubtEvery = 60_000;
+
+/** A job on the queue: a few seeds, each with its whole plan. */
+export interface Shard {
+  readonly plans: readonly Plan[];
+}
+
+export interface Campaign extends LinkOptions {
+  readonly plans: Iterable<Plan>;
+  readonly hear: (outcome: SeedOutcome) => void;
+  /** Gets messages about the state of the queue. */
+  readonly say: (text: string) => void;
+  /** Stops the campaign, and removes the shards that no worker has started. */
+  readonly stop: AbortSignal;
+  /** How long a stopped campaign waits for the shards in progress, milliseconds. Default: 10 seconds. */
+  readonly grace?: number;
+}
+
+/** Runs plans on the workers of a queue. @throws ScenarioFailure when some of them have no outcome */
+export async function runOnQueue(address: string, campaign: Campaign): Promise<void> {
+  const link = await openLink(address, campaign.say, campaign);
+  try {
+    await new OnQueue(link, campaign).run();
+  } finally {
+    link.close();
+  }
+}
+
+async function checkWorkers(link: Link, say: (text: string) => void): Promise<void> {
+  const releases = await releasesAt(link);
+  if (releases === undefined || releases.has(release)) return;
+  if (releases.size === 0) {
+    say(`no worker waits at ${link.place} yet: start some with \`swarmlab worker --queue ${link.place}\``);
+    return;
+  }
+  throw new ScenarioFailure(
+    `the workers at ${link.place} have swarmlab ${[...releases].join(' and ')}, and this is ${release}: install the same for both`,
+  );
+}
+
+class OnQueue {
+  readonly #link: Link;
+  readonly #campaign: Campaign;
+  readonly #queue: Queue<Shard, string>;
+  readonly #shards: Iterator<readonly Plan[]>;
+  /** The shards that wait or are in progress, by job ID. */
+  readonly #ahead = new Map<string, readonly Plan[]>();
+  /** Characters of the longest shard. */
+  #longest = 0;
+  /** Why some seeds have no outcome. */
+  readonly #mishaps: string[] = [];
+  /** Rings when there may be something to do. */
+  readonly #bell = new EventEmitter();
+  /** Redis may have lost shards, or their events. */
+  #isDoubtful = false;
+  /** Whether the bell has rung since the queue was last updated. */
+  #hasRung = false;
+  #isOver = false;
+  #events: QueueEvents | undefined;
+
+  constructor(link: Link, campaign: Campaign) {
+    this.#link = link;
+    this.#campaign = campaign;
+    this.#shards = shardsOf(campaign.plans);
+    this.#queue = new link.bullmq.Queue<Shard, string>(queueName, {
+      ...link.settings,
+      // The events have the outcomes, and a campaign that was killed leaves nothing.
+      defaultJobOptions: { removeOnComplete: true, removeOnFail: true, attempts: mostTries },
+      streams: { events: { maxLen: mostEvents } },
+    });
+    // The link reports outages.
+    this.#queue.on('error', () => {});
+  }
+
+  /** @throws ScenarioFailure */
+  async run(): Promise<void> {
+    const { redis, gone, outage, place } = this.#link;
+    const { stop, grace = 10_000 } = this.#campaign;
+    const doubt = (): void => {
+      this.#isDoubtful = true;
+      this.#ring();
+    };
+    const reminder = setInterval(doubt, doubtEvery);
+    redis.on('ready', doubt);
+    stop.addEventListener('abort', this.#ring);
+    const graceOver = aborted(stop).then(() => setTimeout(grace, undefined, { ref: false }));
+    try {
+      const message = await Promise.race([this.#start(), graceOver, gone]);
+      if (message !== undefined) this.#mishaps.push(`${message}, and run the seeds that are missing`);
+    } catch (error) {
+      if (error instanceof ScenarioFailure) throw error;
+      // Redis rejects a command, or an event cannot be read.
+      this.#mishaps.push(`${place}: ${error instanceof Error ? error.message : String(error)}`);
+    } finally {
+      this.#isOver = true;
+      clearInterval(reminder);
+      stop.removeEventListener('abort', this.#ring);
+      const cleanUp = Promise.allSettled([this.#takeBack(), this.#events?.close()]);
+      const isClean = await Promise.race([cleanUp.then(() => true), outage().then(() => false)]);
+      if (!isClean && this.#ahead.size > 0 && this.#mishaps.length === 0)
+        this.#mishaps.push(`${place} does not answer: ${this.#ahead.size} shards may still be on the queue`);
+    }
+    const [first, ...others] = this.#mishaps;
+    if (first === undefined) return;
+    throw new ScenarioFailure(others.length === 0 ? first : `${first} (and ${others.length} more)`);
+  }
+
+  /** Resolves when every shard has ended. It may wait forever for a Redis that does not answer. */
+  async #start(): Promise<undefined> {
+    await checkWorkers(this.#link, this.#campaign.say);
+    this.#events = await this.#listen();
+    await Promise.race([this.#work(), this.#events.run()]);
+  }
+
+  readonly #ring = (): void => {
+    this.#hasRung = true;
+    this.#bell.emit('ring');
+  };
+
+  async #listen(): Promise<QueueEvents> {
+    const { bullmq, settings, redis } = this.#link;
+    const [[last = '0'] = []] = await redis.xrevrange(this.#queue.toKey('events'), '+', '-', 'COUNT', 1);
+    const events = new bullmq.QueueEvents(queueName, { ...settings, lastEventId: last, autorun: false });
+    // The link reports outages.
+    events.on('error', () => {});
+    events.on('completed', ({ jobId, returnvalue }) => this.#end(jobId, String(returnvalue)));
+    events.on('failed', ({ jobId, failedReason }) => this.#end(jobId, '', failedReason));
+    events.on('removed', ({ jobId }) => this.#campaign.stop.aborted && this.#ahead.delete(jobId));
+    for (const name of ['completed', 'failed', 'removed', 'stalled'] as const) events.on(name, this.#ring);
+    return events;
+  }
+
+  /** @param text the worker's outcomes, as lines of JSON */
+  #end(id: string, text: string, reason = 'the result is damaged'): void {
+    const plans = this.#ahead.get(id);
+    // It may be another campaign's, or be run twice.
+    if (plans === undefined) return;
+    this.#ahead.delete(id);
+    const outcomes = outcomesIn(text);
+    const lost = plans.filter(({ seed }) => !outcomes.some((outcome) => outcome.seed === seed));
+    outcomes.forEach(this.#campaign.hear);
+    if (lost.length === 0) return;
+    const seeds = lost.map(({ seed }) => seed).join();
+    this.#mishaps.push(`${this.#link.place}: ${reason}: run again with --seeds ${seeds}`);
+  }
+
+  get #hasRoom(): boolean {
+    const { size } = this.#ahead;
+    return size === 0 || (size < mostAhead && size * this.#longest < mostCharacters);
+  }
+
+  /** Ends when no shard is ahead. */
+  async #work(): Promise<undefined> {
+    while (!this.#isOver) {
+      this.#hasRung = false;
+      if (this.#campaign.stop.aborted) await this.#takeBack();
+      else await this.#put();
+      if (this.#ahead.size === 0) return;
+      if (!this.#hasRung) await once(this.#bell, 'ring');
+    }
+  }
+
+  async #put(): Promise<void> {
+    if (this.#isDoubtful) {
+      this.#isDoubtful = false;
+      // BullMQ ignores a job whose ID it already has.
+      for (const [jobId, plans] of this.#ahead) await this.#queue.add('shard', { plans }, { jobId });
+    }
+    while (this.#hasRoom && !this.#isOver && !this.#campaign.stop.aborted) {
+      const { value: plans, done } = this.#shards.next();
+      if (done === true) return;
+      const jobId = randomUUID();
+      this.#ahead.set(jobId, plans);
+      this.#longest = Math.max(this.#longest, JSON.stringify(plans).length);
+      await this.#queue.add('shard', { plans }, { jobId });
+    }
+  }
+
+  /** Shards that a worker has started stay. An event reports each one that is removed. */
+  async #takeBack(): Promise<void> {
+    await Promise.all(Array.from(this.#ahead.keys(), (id) => this.#queue.remove(id)));
+  }
+}
+
+/** None if the text is damaged. */
+function outcomesIn(text: string): readonly SeedOutcome[] {
+  try {
+    return readOutcomes(text, '');
+  } catch {
+    return [];
+  }
+}
+
+/** Several plans at a time. */
+function* shardsOf(plans: Iterable<Plan>): Generator<readonly Plan[]> {
+  let shard: Plan[] = [];
+  let count = 0;
+  for (const plan of plans) {
+    shard.push(plan);
+    if (shard.length < (count < small ? 1 : mostSeeds)) continue;
+    yield shard;
+    shard = [];
+    count++;
+  }
+  if (shard.length > 0) yield shard;
+}

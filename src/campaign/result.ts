@@ -1,0 +1,22 @@
+// How a run of a plan ended, as data.
+
+import type { Plan } from '../session/plan/plan.ts';
+import type { PropertyFailure } from '../session/properties/failure.ts';
+import type { Mark } from './coverage.ts';
+import type { FaultCounts } from './fault-counts.ts';
+
+export interface Result {
+  readonly plan: Plan;
+  /** The first property or invariant that did not hold; undefined if all held. */
+  readonly broken: PropertyFailure | undefined;
+  /** Virtual time at the end, microseconds. */
+  readonly time: number;
+  readonly events: number;
+  readonly digest: string;
+  /** The faults that reached the world. */
+  readonly faults: FaultCounts;
+  /** The rare moments that it came to. */
+  readonly marks: readonly Mark[];
+  /** When it first came to one of the rarest, microseconds. */
+  readonly rarest?: number;
+}

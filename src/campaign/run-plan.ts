@@ -1,0 +1,97 @@
+// Runs a plan with its promises and all invariants watched. Part of the rim: waits for the terminals.
+
+import { ScenarioFailure } from '../base/failure.ts';
+import { BrokenInvariant } from '../invariants/harness/invariant.ts';
+import { play } from '../run/plan.ts';
+import type { Plan } from '../session/plan/plan.ts';
+import type { PropertyFailure } from '../session/properties/failure.ts';
+import type { CustomProperty } from '../session/properties/properties.ts';
+import { Session } from '../session/session.ts';
+import { Terminals } from '../shell/terminals.ts';
+import { Marks } from './coverage.ts';
+import { type FailedCommand, FailedCommands } from './failed-commands.ts';
+import { FaultCounter, noFaults } from './fault-counts.ts';
+import type { Result } from './result.ts';
+
+export interface TryOptions {
+  /** Checks after every event what must always hold; default true. */
+  readonly invariants?: boolean;
+  /** Properties in TypeScript. Those in the condition language are lines of the plan. */
+  readonly properties?: readonly CustomProperty[];
+  /** A run that takes more events is stopped, and breaks a promise of its own. */
+  readonly mostEvents?: number;
+  /** Gets the session once the run is over, and what was broken in it. */
+  readonly over?: (
+    session: Session,
+    broken: PropertyFailure | undefined,
+    failed: readonly FailedCommand[],
+  ) => void;
+}
+
+/** Runs a plan until it ends or something is broken. Whatever goes wrong is in the result. */
+export async function tryPlan(plan: Plan, options: TryOptions = {}): Promise<Result> {
+  const { invariants = true, properties = [], mostEvents, over } = options;
+  const { seed, cluster, fresh = false } = plan;
+  let session: Session;
+  try {
+    session = new Session({ seed, cluster, fresh }, { invariants });
+  } catch (error) {
+    if (error instanceof ScenarioFailure) throw error;
+    // The swarm has not even formed.
+    return { plan, broken: failureOf(error, 0), time: 0, events: 0, digest: '', faults: noFaults, marks: [] };
+  }
+  const marks = new Marks(session.swarm);
+  session.onWorld(() => marks.enter(session.swarm));
+  const faults = new FaultCounter(session.swarm);
+  session.onWorld(() => faults.enter(session.swarm));
+  if (mostEvents !== undefined) stopAfter(session, mostEvents);
+  for (const property of properties) session.properties.add(property, true);
+  const failed = new FailedCommands(session, faults);
+  const terminals = new Terminals({ session, ...failed.hooks });
+  let broken: PropertyFailure | undefined;
+  try {
+    await play(plan, session, terminals);
+  } catch (error) {
+    broken = failureOf(error, session.swarm.world.now);
+  }
+  broken ??= session.properties.failures[0] ?? failedAssertion(session);
+  over?.(session, broken, failed.list);
+  const { time, events, digest } = session.properties.endOfRun;
+  const { rarest } = marks;
+  return {
+    plan,
+    broken,
+    time,
+    events,
+    digest,
+    faults: faults.counts,
+    marks: [...marks.reached],
+    ...(rarest !== undefined && { rarest }),
+  };
+}
+
+function stopAfter(session: Session, events: number): void {
+  const handled = (): void => {
+    if (session.swarm.world.handled > events) throw new TooLong();
+  };
+  session.swarm.watch({ handled });
+  session.onWorld(() => session.swarm.watch({ handled }));
+}
+
+class TooLong extends Error {}
+
+/** The failure of a run that could not continue. */
+function failureOf(error: unknown, at: number): PropertyFailure {
+  const violated = { verdict: 'violated', at, subject: 'last' } as const;
+  if (error instanceof BrokenInvariant)
+    return { promise: error.invariant, ...violated, found: error.details };
+  if (error instanceof TooLong) return { promise: 'the run ends', ...violated, found: 'it was stopped' };
+  const [found = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
+  const promise = error instanceof ScenarioFailure ? 'every line can be typed' : 'the simulation goes on';
+  return { promise, ...violated, found };
+}
+
+function failedAssertion({ failedAssertions: [found], swarm }: Session): PropertyFailure | undefined {
+  if (found === undefined) return undefined;
+  return { promise: 'lab expect', verdict: 'violated', at: swarm.world.now, found, subject: 'last' };
+}

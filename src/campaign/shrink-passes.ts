@@ -1,0 +1,195 @@
+// Shorter plans that may break the same promise: fewer lines and machines, fewer words, plain times. Whoever shrinks runs them.
+
+import { namesOf, resized } from '../lab/cluster.ts';
+import { formatDuration, parseDuration, second } from '../model/duration.ts';
+import type { Plan, PlanLine } from '../session/plan/plan.ts';
+
+/** Plans that are smaller than this one, the boldest first. All keep its promises. */
+export function* smaller(plan: Plan): Generator<Plan, void, void> {
+  for (const pass of passes) yield* pass(plan);
+}
+
+/** Each leaves out one kind of thing. A pass is tried until nothing of its kind can go. */
+export const passes: readonly ((plan: Plan) => Generator<Plan, void, void>)[] = [
+  fewerLines,
+  fewerCommands,
+  atFirstMachine,
+  fewerMachines,
+  plainMachines,
+  fewerWords,
+  smallerNumbers,
+  soonerEnd,
+  earlier,
+  plainTimes,
+];
+
+/** Half of the lines, a quarter, and so on down to each alone; the last first, since a line needs those before it. */
+function* fewerLines(plan: Plan): Generator<Plan, void, void> {
+  const { lines } = plan;
+  for (let size = Math.ceil(lines.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+    for (let end = lines.length; end > 0; end -= size) {
+      const start = Math.max(0, end - size);
+      yield { ...plan, lines: [...lines.slice(0, start), ...lines.slice(end)] };
+    }
+  }
+}
+
+/** Lines of several commands without one of them. */
+function* fewerCommands(plan: Plan): Generator<Plan, void, void> {
+  for (const [i, line] of plan.lines.entries()) {
+    const commands = commandsOf(line.type);
+    for (let left = commands.length - 1; left >= 0 && commands.length > 1; left--)
+      yield withLine(plan, i, { ...line, type: commands.filter((_, j) => j !== left).join('; ') });
+  }
+}
+
+/** Quotes may hold several words or commands together. */
+function commandsOf(line: string): readonly string[] {
+  return /['"`$|&\n]/.test(line) ? [line] : line.split('; ');
+}
+
+/** A script needs a login for each other machine where something is typed. */
+function* atFirstMachine(plan: Plan): Generator<Plan, void, void> {
+  const [first] = namesOf(plan.cluster);
+  for (const [i, { on, ...line }] of plan.lines.entries()) {
+    if (on !== undefined && on !== first?.name) yield withLine(plan, i, line);
+  }
+}
+
+/** One machine without its labels and its own hardware. */
+function* plainMachines(plan: Plan): Generator<Plan, void, void> {
+  const { nodes = {}, ...cluster } = plan.cluster;
+  for (const plain of Object.keys(nodes)) {
+    const others = Object.entries(nodes).filter(([name]) => name !== plain);
+    yield {
+      ...plan,
+      cluster: { ...cluster, ...(others.length > 0 && { nodes: Object.fromEntries(others) }) },
+    };
+  }
+}
+
+function* fewerMachines(plan: Plan): Generator<Plan, void, void> {
+  const { managers, workers = 0 } = plan.cluster;
+  const sizes = [
+    ...[0, Math.floor(workers / 2), workers - 1].map((fewer) => [managers, fewer] as const),
+    ...[1, 3, managers - 1].map((fewer) => [fewer, workers] as const),
+  ];
+  for (const [fewerManagers, fewerWorkers] of sizes) {
+    if (fewerManagers < 1 || fewerWorkers < 0 || fewerManagers + fewerWorkers >= managers + workers) continue;
+    if (fewerManagers > managers || fewerWorkers > workers) continue;
+    yield withCluster(plan, fewerManagers, fewerWorkers);
+  }
+}
+
+function withCluster({ cluster, ...plan }: Plan, managers: number, workers: number): Plan {
+  const own = new Set(namesOf(cluster).map(({ name }) => name));
+  const fewer = resized(cluster, managers, workers);
+  const left = new Set(namesOf(fewer).map(({ name }) => name));
+  const isThere = (name: string): boolean => {
+    if (own.has(name)) return left.has(name);
+    const [, role, number] = /^(manager|worker)(\d+)$/.exec(name) ?? [];
+    return role === undefined || Number(number) <= (role === 'manager' ? managers : workers);
+  };
+  return {
+    ...plan,
+    cluster: fewer,
+    lines: plan.lines.flatMap((line) => {
+      if (line.on !== undefined && !isThere(line.on)) return [];
+      const type = commandsOf(line.type)
+        .flatMap((command) => withoutMissing(command, isThere))
+        .join('; ');
+      return type === '' ? [] : [{ ...line, type }];
+    }),
+  };
+}
+
+/** A command without the machines that are gone; none if it was about them alone. */
+function withoutMissing(command: string, isThere: (name: string) => boolean): readonly string[] {
+  const names = command.match(/\b(?:manager|worker)\d+\b/g) ?? [];
+  if (names.every(isThere)) return [command];
+  if (!names.some(isThere)) return [];
+  const words = command.split(' ').map((word) => word.split(',').filter(isThere).join());
+  return [words.filter((word) => word !== '').join(' ')];
+}
+
+/** Lines without one of their options or arguments. */
+function* fewerWords(plan: Plan): Generator<Plan, void, void> {
+  for (const [i, line] of plan.lines.entries()) {
+    // Quotes may hold several words together; promises are what is to be broken.
+    if (/['"`$|;&\n]/.test(line.type)) continue;
+    const words = line.type.split(' ');
+    for (let word = words.length - 1; word >= 2; word--) {
+      const isOption = words[word]?.startsWith('-') === true && words[word + 1]?.startsWith('-') === false;
+      if (isOption)
+        yield withLine(plan, i, {
+          ...line,
+          type: [...words.slice(0, word), ...words.slice(word + 2)].join(' '),
+        });
+      yield withLine(plan, i, {
+        ...line,
+        type: [...words.slice(0, word), ...words.slice(word + 1)].join(' '),
+      });
+    }
+  }
+}
+
+/** Numbers of options: `--replicas 6` becomes `--replicas 1`, then 3, then 5. */
+function* smallerNumbers(plan: Plan): Generator<Plan, void, void> {
+  for (const [i, line] of plan.lines.entries()) {
+    for (const match of line.type.matchAll(/(?<=[ =])\d+(?= |$)/g)) {
+      const number = Number(match[0]);
+      for (const fewer of new Set([1, Math.floor(number / 2), number - 1])) {
+        if (fewer < 1 || fewer >= number) continue;
+        const type = `${line.type.slice(0, match.index)}${fewer}${line.type.slice(match.index + match[0].length)}`;
+        yield withLine(plan, i, { ...line, type });
+      }
+    }
+  }
+}
+
+/** The run ends with its last line, or in half the time after it. */
+function* soonerEnd(plan: Plan): Generator<Plan, void, void> {
+  const { until, ...open } = plan;
+  if (until === undefined) return;
+  yield open;
+  const last = Math.max(0, ...plan.lines.map(({ at }) => parseDuration(at)));
+  const half = Math.floor((parseDuration(until) - last) / 2 / second) * second;
+  if (half >= second) yield { ...plan, until: formatDuration(last + half) };
+}
+
+/** So long a swarm needs to do what a line asks for. What comes sooner is a race, and harder to understand. */
+const calm = 10 * second;
+
+/** Everything from a line on comes sooner, as soon as it is calm, or in half the time. */
+function* earlier(plan: Plan): Generator<Plan, void, void> {
+  const times = plan.lines.map(({ at }) => parseDuration(at));
+  for (const [i, at] of times.entries()) {
+    const gap = at - (times[i - 1] ?? 0);
+    for (const less of [gap - calm, Math.floor(gap / 2 / second) * second]) {
+      if (less < second || gap - less < calm) continue;
+      const moved = (time: string): string => formatDuration(parseDuration(time) - less);
+      yield {
+        ...plan,
+        lines: plan.lines.map((line, j) => (j < i ? line : { ...line, at: moved(line.at) })),
+        ...(plan.until !== undefined && { until: moved(plan.until) }),
+      };
+    }
+  }
+}
+
+/** Times in whole seconds, better in tens of them. */
+function* plainTimes(plan: Plan): Generator<Plan, void, void> {
+  for (const unit of [10 * second, second]) {
+    const rounded = (time: string): string => formatDuration(Math.ceil(parseDuration(time) / unit) * unit);
+    const { lines, until } = plan;
+    const all = { ...plan, lines: lines.map((line) => ({ ...line, at: rounded(line.at) })) };
+    const ends = until === undefined ? all : { ...all, until: rounded(until) };
+    if (JSON.stringify(ends) !== JSON.stringify(plan)) yield ends;
+    for (const [i, line] of lines.entries())
+      if (rounded(line.at) !== line.at) yield withLine(plan, i, { ...line, at: rounded(line.at) });
+  }
+}
+
+function withLine(plan: Plan, i: number, line: PlanLine): Plan {
+  return { ...plan, lines: plan.lines.map((each, j) => (j === i ? line : each)) };
+}

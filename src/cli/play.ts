@@ -1,0 +1,81 @@
+// `swarmlab play`: the playground on the own machine. Part of the rim: sockets, files, the browser.
+
+import { spawn } from 'node:child_process';
+import { createServer } from 'node:http';
+import { basename } from 'node:path';
+import process from 'node:process';
+import { ScenarioFailure } from '../base/failure.ts';
+import { complain, print } from '../io/output.ts';
+import { readWorld } from '../run/record-file.ts';
+import { refusal } from '../serve/guard.ts';
+import { checkPage, servePage } from '../serve/page-files.ts';
+
+export interface PlayFlags {
+  readonly port: number;
+  /** False: the address is printed, and nothing else happens. */
+  readonly open: boolean;
+}
+
+/** Where the page finds the file that was named. */
+const worldAddress = '/world/';
+
+/** Serves the page until it is interrupted. @returns the exit code */
+export async function playCommand(file: string | undefined, { port, open }: PlayFlags): Promise<number> {
+  let world: string | undefined;
+  try {
+    checkPage();
+    if (file !== undefined) world = (await readWorld(file)).text;
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    complain(error.message);
+    return 1;
+  }
+  const opened = file === undefined ? undefined : `.${worldAddress}${encodeURIComponent(basename(file))}`;
+  const server = createServer((request, response) => {
+    const why = refusal(request.headers.host, request.headers.origin);
+    const path = (request.url ?? '/').replace(/[?#].*/, '');
+    const isRead = request.method === 'GET' || request.method === 'HEAD';
+    if (why !== undefined) response.writeHead(403, { 'content-type': 'text/plain' }).end(`${why}\n`);
+    else if (!isRead) response.writeHead(405, { allow: 'GET' }).end();
+    else if (world !== undefined && path.startsWith(worldAddress)) {
+      response.writeHead(200, { 'content-type': 'text/plain; charset=utf-8' }).end(world);
+    } else if (!servePage(path, opened === undefined ? {} : { open: opened }, response)) {
+      response.writeHead(404, { 'content-type': 'text/plain' }).end('there is no such file\n');
+    }
+  });
+  try {
+    await new Promise<void>((resolve, reject) => {
+      server.once('error', reject);
+      server.listen(port, '127.0.0.1', resolve);
+    });
+  } catch (error) {
+    const reason = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
+    complain(reason ? `port ${port} is taken: choose another with --port` : String(error));
+    return 1;
+  }
+  const bound = server.address();
+  const taken = typeof bound === 'object' && bound !== null ? bound.port : port;
+  const address = `http://127.0.0.1:${taken}/`;
+  print(`The playground is at ${address}\nCtrl-C ends it.`);
+  if (open) showInBrowser(address);
+  await new Promise<void>((resolve) => {
+    process.once('SIGINT', resolve);
+    process.once('SIGTERM', resolve);
+  });
+  server.closeAllConnections();
+  server.close();
+  return 0;
+}
+
+/** Opens the page with the program that the system has for it; without one the address that was printed must do. */
+function showInBrowser(address: string): void {
+  const [program, ...args]: readonly [string, ...string[]] =
+    process.platform === 'darwin'
+      ? ['open', address]
+      : process.platform === 'win32'
+        ? ['cmd', '/c', 'start', '', address]
+        : ['xdg-open', address];
+  const browser = spawn(program, args, { stdio: 'ignore', detached: true });
+  browser.on('error', () => {});
+  browser.unref();
+}

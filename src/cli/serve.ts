@@ -1,0 +1,110 @@
+// `swarmlab serve`: engines for real docker clients. Part of the rim: sockets, files, signals, what is printed.
+
+import type { AddressInfo } from 'node:net';
+import process from 'node:process';
+import { ScenarioFailure } from '../base/failure.ts';
+import { complain, print } from '../io/output.ts';
+import { checkSavePlace, loadSession, messageOf, saveSession } from '../io/session-file.ts';
+import { clusterFromFile } from '../io/swarm-file.ts';
+import { ShownDates } from '../serve/clock.ts';
+import { Pacer, type Speed } from '../serve/pacer.ts';
+import { createEngineServer } from '../serve/server.ts';
+import { engineAddress, Session } from '../session/session.ts';
+import { brokenText } from '../session/simulator-error.ts';
+
+export interface ServeFlags {
+  readonly port: number;
+  /** The address to listen at; loopback unless told otherwise. */
+  readonly host: string;
+  readonly managers: number;
+  readonly workers: number;
+  readonly fresh?: boolean;
+  /** What docker prints of a real swarm, in place of the numbers of machines. */
+  readonly from?: string;
+  readonly seed: string;
+  readonly speed: Speed;
+  readonly load?: string;
+  readonly save?: string;
+}
+
+/** Serves until it is interrupted. @returns the exit code */
+export async function serveCommand(flags: ServeFlags): Promise<number> {
+  const dates = new ShownDates();
+  let session: Session;
+  try {
+    if (flags.save !== undefined) checkSavePlace(flags.save);
+    session = openSession(flags, dates);
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    complain(error.message);
+    return 1;
+  }
+  const pacer = new Pacer(session, flags.speed);
+  const server = createEngineServer(session, pacer);
+  const listening = new Promise<void>((resolve, reject) => {
+    server.once('error', reject);
+    server.listen(flags.port, flags.host, resolve);
+  });
+  try {
+    await listening;
+  } catch (error) {
+    complain(listenFailure(flags, error));
+    return 1;
+  }
+  announce(session, server.address(), flags);
+  const interrupted = new Promise<void>((resolve) => {
+    process.once('SIGINT', resolve);
+    process.once('SIGTERM', resolve);
+  });
+  let exitCode = 0;
+  try {
+    await Promise.race([pacer.run(), interrupted]);
+  } catch (error) {
+    complain(brokenText(error, session) ?? `swarmlab broke, which is a defect: ${messageOf(error)}`);
+    exitCode = 1;
+  }
+  pacer.stop();
+  server.closeAllConnections();
+  server.close();
+  if (flags.save !== undefined) {
+    print('');
+    if (!saveSession(session, flags.save, 'serve')) exitCode = 1;
+  }
+  return exitCode;
+}
+
+function openSession(
+  { seed, managers, workers, from, fresh = false, load }: ServeFlags,
+  dates: ShownDates,
+): Session {
+  const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
+  const session = new Session({ seed, cluster, fresh }, { epoch: (now) => dates.epoch(now) });
+  if (load !== undefined) loadSession(session, load);
+  return session;
+}
+
+function listenFailure({ host, port }: ServeFlags, error: unknown): string {
+  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  if (code === 'EADDRINUSE') return `port ${port} of ${host} is taken: choose another with --port`;
+  if (code === 'EACCES')
+    return `port ${port} of ${host} is not ours to take: choose one from 1024 on with --port`;
+  return `${host}:${port}: ${messageOf(error)}`;
+}
+
+function announce({ swarm }: Session, address: string | AddressInfo | null, flags: ServeFlags): void {
+  const port = typeof address === 'object' && address !== null ? address.port : flags.port;
+  const names = swarm.machines.map(({ name }) => name);
+  const [first = ''] = names;
+  const other = names.includes('worker1') ? 'worker1' : (names.at(-1) ?? first);
+  print(`${names.length} engines, ${flags.fresh ? 'in no swarm yet' : 'one swarm'}: ${names.join(', ')}`);
+  print(`\nTo talk to ${first} with docker:\n`);
+  print(`    export DOCKER_HOST=tcp://127.0.0.1:${port}`);
+  print(`\nTo have every machine as a context, as in \`docker --context ${other} ps\`:\n`);
+  for (const name of names)
+    print(`    docker context create ${name} --docker host=${engineAddress(name, port)}`);
+  print(`\nTo break things: curl -d 'crash ${other}' 127.0.0.1:${port}/lab/command`);
+  print(`To watch:        curl -N 127.0.0.1:${port}/lab/story`);
+  print(
+    `\nTime: ${flags.speed === 'max' ? 'as fast as it goes' : `${flags.speed} x`}. Ctrl-C ends it${flags.save === undefined ? '' : ` and saves to ${flags.save}`}.`,
+  );
+}

@@ -1,0 +1,97 @@
+// `swarmlab shell`: the script language, at a terminal. Part of the rim: the folder it is started in, the files of sessions, signals.
+
+import process from 'node:process';
+import { ScenarioFailure } from '../base/failure.ts';
+import { wrapped } from '../base/wrap.ts';
+import { mirrorFolder } from '../io/folder.ts';
+import { HistoryFile } from '../io/history-file.ts';
+import { complain } from '../io/output.ts';
+import { PipedConsole } from '../io/piped-console.ts';
+import { inOwnFolder } from '../io/save-folder.ts';
+import { checkSavePlace, loadSession, saveSession } from '../io/session-file.ts';
+import { clusterFromFile } from '../io/swarm-file.ts';
+import { TerminalConsole } from '../io/terminal-console.ts';
+import { writePlan } from '../io/write-plan.ts';
+import { propertyFailureText } from '../session/properties/failure.ts';
+import { type Beginning, Session } from '../session/session.ts';
+import { greeting } from '../shell/greeting.ts';
+import { Shell } from '../shell/shell-loop.ts';
+
+export interface ShellFlags {
+  /** Virtual seconds in a second; Infinity for as fast as it goes. */
+  readonly rate: number;
+  /** What docker prints of a real swarm: its machines take the place of those that the shell would begin with. */
+  readonly from?: string;
+  readonly load?: string;
+  readonly save?: string;
+  /** The file to write a plan of what was typed to. */
+  readonly plan?: string;
+}
+
+/** Runs the shell until `exit` or the end of its input. @returns the exit code it ended with */
+export async function runShell(
+  beginning: Beginning,
+  { rate, from, load, save, plan }: ShellFlags,
+): Promise<number> {
+  let session: Session;
+  try {
+    session = new Session(from === undefined ? beginning : { ...beginning, cluster: clusterFromFile(from) });
+    if (save !== undefined) checkSavePlace(save);
+    if (load !== undefined) loadSession(session, load);
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    complain(error.message);
+    return 1;
+  }
+  const console = process.stdin.isTTY
+    ? new TerminalConsole((line) => shell.complete(line), new HistoryFile())
+    : new PipedConsole();
+  const folder = process.cwd();
+  const shell = new Shell({
+    session,
+    console,
+    rate,
+    withRealFiles: (terminal) => inOwnFolder(terminal, folder),
+    fill: mirrorFolder(folder),
+  });
+  if (console.screen !== undefined)
+    console.out(wrapped(greeting(session, rate, load !== undefined), console.screen.columns()));
+  if (save !== undefined) saveWhenKilled(session, save);
+  const exitCode = await shell.run();
+  const isSaved = save === undefined || saveSession(session, save, 'shell');
+  const isWritten = plan === undefined || hasWritten(plan, session);
+  const isPassed = judgeProperties(session, exitCode);
+  return isSaved && isWritten && isPassed ? exitCode : exitCode || 1;
+}
+
+/** Prints the properties that did not hold. @returns whether all held */
+function judgeProperties({ properties }: Session, exitCode: number): boolean {
+  if (exitCode === 0) properties.finish();
+  for (const failure of properties.failures) complain(propertyFailureText(failure));
+  return !properties.hasFailed;
+}
+
+/** Writes what was typed as a plan, or says why it cannot. */
+function hasWritten(file: string, session: Session): boolean {
+  try {
+    writePlan(file, session.plan);
+    return true;
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    complain(error.message);
+    return false;
+  }
+}
+
+/** The window is closed, or the machine shuts down. */
+function saveWhenKilled(session: Session, save: string): void {
+  for (const [signal, number] of [
+    ['SIGHUP', 1],
+    ['SIGTERM', 15],
+  ] as const) {
+    process.once(signal, () => {
+      saveSession(session, save, 'shell');
+      process.exit(128 + number);
+    });
+  }
+}

@@ -1,0 +1,81 @@
+// `lab expect` and `lab property`: the commands that give a run its verdict.
+
+import { ScenarioFailure } from '../base/failure.ts';
+import { formatTime } from '../base/time.ts';
+import { atLeast } from '../docker/command.ts';
+import { bool, string } from '../docker/flag.ts';
+import type { Fiber } from '../engine/fiber.ts';
+import { commandProbe, withSampler } from '../session/conditions/in-command.ts';
+import { conditionHelp, parseProperty } from '../session/conditions/parse.ts';
+import type { LabCall, LabCommand } from './command.ts';
+
+export const expect: LabCommand = {
+  name: 'expect',
+  usage: 'CONDITION',
+  short: 'Fail unless a condition is true now',
+  long: `It takes no virtual time, except that \`responds\` waits for one request.
+For other checks use bash: test "$(docker service ls -q | wc -l)" = 3.
+
+${conditionHelp}`,
+  arity: atLeast(1),
+  flags: [
+    { name: 'not', kind: bool, usage: 'Fail if the condition is true' },
+    { name: 'say', kind: string, usage: 'Describe the assertion in the story with this text' },
+  ],
+  *run(call) {
+    const { session, terminal } = call;
+    // Inside `lab wait until`, a failure is only an answer.
+    const counts = terminal.onlyLooks === undefined;
+    try {
+      const description = yield* assertCondition(call);
+      if (counts) session.tell('kept', '', description);
+    } catch (error) {
+      if (counts && error instanceof ScenarioFailure) session.failedAssertions.push(error.message);
+      throw error;
+    }
+  },
+};
+
+/** @returns the assertion in words */
+function* assertCondition({ args, flags, session }: LabCall): Fiber<string> {
+  const { world } = session.swarm;
+  const probe = commandProbe(args, session);
+  const { sampler } = probe;
+  if (sampler !== undefined) {
+    const until = () => sampler.isCurrent();
+    yield* withSampler(probe, session, { until, deadline: Number.POSITIVE_INFINITY });
+  }
+  const description = flags.text('say') || `${flags.on('not') ? 'not ' : ''}${args.join(' ')}`;
+  const unavailable = probe.unavailable?.();
+  if (unavailable === undefined && probe.holds() !== flags.on('not')) return description;
+  throw new ScenarioFailure(
+    `at ${formatTime(world.now)}: expected ${description}, but ${unavailable ?? probe.found()}`,
+  );
+}
+
+export const property: LabCommand = {
+  name: 'property',
+  aliases: ['promise'],
+  usage: "'[always | eventually] CONDITION [within DURATION]'",
+  short: 'State a property; the run fails unless it holds',
+  long: `An \`always\` property is enforced from the first time it is true. It may then be false for up to DURATION at a time.
+An \`eventually\` property is judged after the last command: all faults are repaired, and it must become true within DURATION and stay true.
+
+${conditionHelp}`,
+  arity: atLeast(1),
+  flags: [
+    {
+      name: 'persistent',
+      kind: bool,
+      usage: 'Keep the property when lab cluster, lab seed or lab load-world replaces the world',
+    },
+  ],
+  run: ({ args, flags, session: { properties } }) => {
+    try {
+      properties.add(parseProperty(...args), flags.on('persistent'));
+    } catch (error) {
+      if (error instanceof ScenarioFailure) properties.reject(args.join(' '), error.message);
+      throw error;
+    }
+  },
+};

@@ -1,0 +1,104 @@
+// `lab wait`: advances virtual time by a duration, to a moment, or until a condition is true.
+
+import { ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import { duration } from '../base/validate.ts';
+import { atLeast } from '../docker/command.ts';
+import type { Fiber } from '../engine/fiber.ts';
+import { second } from '../model/duration.ts';
+import { atChanges } from '../observe/blockers.ts';
+import { commandProbe, withSampler } from '../session/conditions/in-command.ts';
+import { conditionHelp, rejectExtra } from '../session/conditions/parse.ts';
+import { isTrue, whyFalse } from '../session/conditions/probe.ts';
+import type { LabCall, LabCommand } from './command.ts';
+import { time } from './flag-types.ts';
+
+export const wait: LabCommand = {
+  name: 'wait',
+  usage: "DURATION | to TIME | until 'COMMAND' | CONDITION",
+  short: 'Advance virtual time by a duration, or until a condition is true',
+  long: `A duration is like 10s, 1m30s or 500ms. \`to\` waits until virtual time reaches TIME, or returns at once if it has passed.
+\`until\` runs a read-only command line after each change, hides its output, and returns when it succeeds:
+\`lab wait until 'docker service ps web | grep Rejected'\`.
+
+A wait for a condition fails at the timeout, or as soon as the condition can no longer become true.
+
+${conditionHelp}`,
+  arity: atLeast(1),
+  flags: [{ name: 'timeout', kind: time, usage: 'Maximum virtual time to wait', defaultValue: '5m' }],
+  run: (call) => waitFor(call),
+};
+
+function* waitFor(call: LabCall): Fiber<void> {
+  const [what = '', ...rest] = call.args;
+  const { session, terminal } = call;
+  const { world } = session.swarm;
+  // A service's name may start with a digit too.
+  if (/^\d/.test(what) && !/\.running\b| (?:responds|answers|keeps)\b/.test(call.args.join(' '))) {
+    rejectExtra(rest, 'DURATION');
+    const deadline = world.now + duration('a duration is like 10s', what);
+    yield { until: terminal.interrupted, deadline };
+  } else if (what === 'to') yield* waitTo(call, rest);
+  else if (what === 'until') yield* untilCommand(call, rest);
+  else yield* untilCondition(call);
+}
+
+/** Ends when everything of that microsecond has happened, as a line of a plan begins. */
+function* waitTo({ session, terminal }: LabCall, [time = '', ...more]: readonly string[]): Fiber<void> {
+  rejectExtra(more, 'to TIME');
+  const moment = duration('to TIME, such as 1m30s', time);
+  const { world } = session.swarm;
+  if (world.now > moment) return;
+  yield { until: terminal.interrupted, deadline: moment };
+  const isOver = () => (world.nextAt ?? Number.POSITIVE_INFINITY) > moment || terminal.interrupted();
+  yield { until: isOver, deadline: Number.POSITIVE_INFINITY };
+}
+
+function* untilCondition({ args, flags, session, terminal }: LabCall): Fiber<void> {
+  const { swarm, fibers, properties, lab } = session;
+  const probe = commandProbe(args, session);
+  const timeout = flags.text('timeout');
+  const impossible = atChanges(swarm, () => probe.impossible?.());
+  const stuck = atChanges(swarm, () => probe.stuck?.());
+  // Another terminal or a background job may still step in.
+  const isAlone = () => terminal.isShared !== true && fibers.size - properties.fiberCount === 1;
+  const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
+  yield* withSampler(probe, session, {
+    until: () => isTrue(probe) || terminal.interrupted() || isHopeless(),
+    deadline: swarm.world.now + duration('--timeout', timeout),
+  });
+  if (isTrue(probe) || terminal.interrupted()) return;
+  const reason = impossible() ?? stuck() ?? whyFalse(probe);
+  throw new WaitFailure(lab.time, `"${args.join(' ')}"`, isHopeless() ? undefined : timeout, reason);
+}
+
+/** Commands that take time are tried again so long after their end: a program may begin to answer without a word to anybody. */
+const pause = second;
+
+function* untilCommand(
+  { attempt, flags, session, terminal }: LabCall,
+  words: readonly string[],
+): Fiber<void> {
+  const [line = '', ...more] = words;
+  if (line.trim() === '' || more.length > 0) {
+    const example = `until 'COMMAND': a command line in quotes, as in \`lab wait until 'docker service ps web | grep Failed'\``;
+    throw new ScenarioFailure(example);
+  }
+  const { swarm } = session;
+  const timeout = flags.text('timeout');
+  const deadline = swarm.world.now + duration('--timeout', timeout);
+  for (;;) {
+    const { changes } = swarm;
+    const { status, complaint, isHopeless } = yield* attempt(line, deadline);
+    if (status === 0 || terminal.interrupted()) return;
+    if (isHopeless) throw new ScenarioFailure(complaint);
+    const next = Math.min(swarm.world.now + pause, deadline);
+    yield { until: () => swarm.changes !== changes || terminal.interrupted(), deadline: next };
+    if (swarm.world.now >= deadline)
+      throw new WaitFailure(
+        session.lab.time,
+        `\`${line}\` to succeed`,
+        timeout,
+        complaint || `its exit code is ${status}`,
+      );
+  }
+}

@@ -1,0 +1,83 @@
+// Determines whether a machine is actually available to the swarm right now. The managers notice an outage
+// only later.
+
+import { managersPort } from '../cluster/ports.ts';
+import type { Task } from '../model/objects.ts';
+import { runsOn } from '../observe/running.ts';
+import type { Fault } from '../sim/fault.ts';
+import { type Disruption, lastDisruption } from './disruptions.ts';
+import { seconds } from './explanation.ts';
+import { managerOn, type RunRecord } from './record.ts';
+
+/** Why a machine is unavailable. */
+export interface Outage {
+  readonly state: 'off' | 'frozen' | 'cut off';
+  /** A clause to follow the host name, such as `has lost power`. */
+  readonly text: string;
+  /** Like `text`, with the duration: `has been frozen for 2.0 s`. */
+  readonly textWithDuration: string;
+  readonly cause: Disruption | undefined;
+}
+
+const faultKinds: { readonly [State in Outage['state']]: readonly Fault['kind'][] } = {
+  off: ['crash', 'stop'],
+  frozen: ['pause'],
+  'cut off': ['cut', 'partition', 'close'],
+};
+
+/** Returns undefined if the machine is running and can reach the leader. */
+export function currentOutage(record: RunRecord, host: string): Outage | undefined {
+  const { world } = record;
+  const state = !world.isUp(host)
+    ? 'off'
+    : world.isPaused(host)
+      ? 'frozen'
+      : reachesLeader(record, host)
+        ? undefined
+        : 'cut off';
+  if (state === undefined) return undefined;
+  const cause = lastDisruption(record, host, record.last.seq, faultKinds[state]);
+  const time = cause && seconds(world.now - cause.event.at);
+  const [text, withDuration] =
+    state !== 'off'
+      ? [`is ${state}`, `has been ${state} for ${time}`]
+      : cause?.event.body.kind === 'stop'
+        ? ['has no engine running', `has had no engine for ${time}`]
+        : ['has lost power', `has lost power, ${time} ago`];
+  return { state, text, textWithDuration: time === undefined ? text : withDuration, cause };
+}
+
+/** Whether `host` can connect to `manager` on the management port. A machine can always reach itself. */
+export function areLinked(record: RunRecord, host: string, manager: string): boolean {
+  const { world } = record;
+  if (host === manager) return true;
+  return !world.isCut(host, manager) && !world.isCut(manager, host) && !world.isClosed(manager, managersPort);
+}
+
+/**
+ * Whether a machine can reach the leader, directly or through another manager. True if there is no leader.
+ */
+function reachesLeader(record: RunRecord, host: string): boolean {
+  const { world } = record;
+  const leader = record.leader()?.[0];
+  if (leader === undefined || host === leader) return true;
+  // The agent on a manager uses the local manager, which needs a link to the leader in both directions.
+  if (managerOn(world, host) !== undefined) {
+    return areLinked(record, host, leader) && areLinked(record, leader, host);
+  }
+  return world
+    .hostNames()
+    .some(
+      (manager) =>
+        managerOn(world, manager) !== undefined &&
+        !world.isPaused(manager) &&
+        areLinked(record, host, manager) &&
+        areLinked(record, manager, leader),
+    );
+}
+
+/** Whether the task's container is actually running, whatever the managers believe. */
+export function isContainerRunning(record: RunRecord, { id, nodeId }: Task): boolean {
+  const host = record.nodeName(nodeId);
+  return record.world.hostNames().includes(host) && runsOn(record.world, host, id);
+}

@@ -1,0 +1,165 @@
+// Describes external commands: reconstructs the command line that the operator typed, as far as its effect
+// reveals it.
+
+import type { Target } from '../cluster/requests.ts';
+import type { NodeCommand } from '../cluster/types.ts';
+import { shortImage } from '../docker/tasks.ts';
+import type { ControlChange } from '../model/calls.ts';
+import type { Node } from '../model/objects.ts';
+import type { ServiceSpec } from '../model/spec.ts';
+import type { Facts } from './explanation.ts';
+import type { Event, RunRecord } from './record.ts';
+
+/** An actor, a sentence about it, and the raw values behind the sentence. */
+export type Statement = readonly [actor: string, sentence: string, facts?: Facts];
+
+/** Describes an external command. Most are typed by an operator. */
+export function describeCommand(record: RunRecord, { body, to, seq }: Event): Statement {
+  switch (body.kind) {
+    case 'node.write':
+      return ['program', `The program on ${to} writes ${body.key} to ${body.volume}.`];
+    case 'node.hang':
+      return ['program', `The program of ${record.taskNameOf(body.taskId)} hangs.`];
+    case 'node.look-up':
+      return ['client', `The client on ${to} asks the registry for ${body.image}.`];
+    case 'node.close-logs':
+      return ['client', `The client on ${to} ends its stream of logs.`];
+    case 'requests.start': {
+      const { count, target } = body;
+      const what = count === 1 ? 'a request' : 'requests';
+      return ['client', `The client on ${to} sends ${what} to ${addressOf(target)}.`];
+    }
+    default: {
+      const command = commandText(record, body, seq);
+      return ['operator', `The operator types "${command}" on ${to}.`, { command }];
+    }
+  }
+}
+
+/** The command line, as far as the command's effect reveals it. */
+function commandText(record: RunRecord, body: Event['body'], seq: number): string {
+  switch (body.kind) {
+    case 'node.init':
+      return `docker swarm init${body.forceNewCluster ? ' --force-new-cluster' : ''}`;
+    case 'node.join':
+      return `docker swarm join ${body.manager}:2377`;
+    case 'node.leave':
+      return `docker swarm leave${body.force ? ' --force' : ''}`;
+    case 'node.unlock':
+      return 'docker swarm unlock';
+    case 'node.kill':
+      return `docker kill ${record.taskNameOf(body.taskId)}`;
+    case 'node.signal':
+      return `docker kill --signal ${body.signal} ${record.taskNameOf(body.taskId)}`;
+    case 'node.stop':
+      return `docker stop ${record.taskNameOf(body.taskId)}`;
+    case 'node.remove-container':
+      return `docker rm ${record.taskNameOf(body.taskId)}`;
+    case 'node.logs': {
+      const { kind, id } = body.request.of;
+      return `docker service logs ${kind === 'task' ? record.taskNameOf(id) : record.nameOf('service', id)}`;
+    }
+    case 'node.pull':
+      return `docker pull ${body.image}`;
+    case 'node.tag-image':
+      return `docker tag ${body.id.slice(7, 19)} ${body.reference}`;
+    case 'node.untag-image':
+      return `docker rmi ${body.references.join(' ')}`;
+    case 'node.drop-image':
+      return `docker rmi ${body.id.slice(7, 19)}`;
+    case 'node.pruned':
+      return `docker ${body.what} prune`;
+    case 'node.call':
+      return callText(record, body.call, seq);
+    default:
+      return body.kind;
+  }
+}
+
+function callText(
+  record: RunRecord,
+  call: Extract<NodeCommand, { readonly kind: 'node.call' }>['call'],
+  seq: number,
+): string {
+  switch (call.method) {
+    case 'service.create':
+      return `docker service create --name ${call.spec.name}`;
+    case 'service.update':
+      return serviceUpdateText(call, record.serviceBefore(call.serviceId, seq)?.spec);
+    case 'service.remove':
+      return `docker service rm ${record.nameOf('service', call.serviceId)}`;
+    case 'node.update':
+      return nodeUpdateText(call, record.nodeBefore(call.nodeId, seq), record.nodeName(call.nodeId));
+    case 'node.remove':
+      return `docker node rm ${record.nodeName(call.nodeId)}`;
+    case 'cluster.update':
+      return clusterUpdateText(call);
+    case 'config.create':
+    case 'secret.create':
+    case 'network.create':
+    case 'volume.create':
+      return `docker ${call.method.replace('.', ' ')} ${call.spec.name}`;
+    case 'config.remove':
+      return `docker config rm ${record.nameOf('config', call.configId)}`;
+    case 'secret.remove':
+      return `docker secret rm ${record.nameOf('secret', call.secretId)}`;
+    case 'network.remove':
+      return `docker network rm ${record.nameOf('network', call.networkId)}`;
+    case 'volume.update':
+      return `docker volume update ${record.nameOf('volume', call.volumeId)}`;
+    case 'volume.remove':
+      return `docker volume rm ${record.nameOf('volume', call.volumeId)}`;
+    case 'list':
+    case 'get':
+      return `docker ${call.kind === 'cluster' ? 'swarm' : call.kind} ${call.method === 'list' ? 'ls' : 'inspect'}`;
+    default:
+      return `docker ${call.method.replace('.', ' ')}`;
+  }
+}
+
+type ClusterUpdate = Omit<Extract<ControlChange, { readonly method: 'cluster.update' }>, 'id'>;
+
+/** Names the secret that is rotated, if any. Changed settings are not reconstructed. */
+function clusterUpdateText({ rotate }: ClusterUpdate): string {
+  const [secret] = rotate;
+  if (secret === undefined) return 'docker swarm update';
+  return secret === 'unlock-key'
+    ? 'docker swarm unlock-key --rotate'
+    : `docker swarm join-token --rotate ${secret.replace('-token', '')}`;
+}
+
+type ServiceUpdate = Omit<Extract<ControlChange, { readonly method: 'service.update' }>, 'id'>;
+
+function serviceUpdateText({ spec, rollback }: ServiceUpdate, before: ServiceSpec | undefined): string {
+  if (rollback !== undefined) return `docker service rollback ${spec.name}`;
+  const flags: string[] = [];
+  const image = spec.task.container.image;
+  if (before?.task.container.image !== image) flags.push(`--image ${shortImage(image)}`);
+  if (before !== undefined && before.task.forceUpdate !== spec.task.forceUpdate) flags.push('--force');
+  const replicas = spec.mode.kind === 'replicated' ? spec.mode.replicas : undefined;
+  const previous = before?.mode.kind === 'replicated' ? before.mode.replicas : undefined;
+  if (replicas !== previous) {
+    if (flags.length === 0) return `docker service scale ${spec.name}=${replicas}`;
+    flags.push(`--replicas ${replicas}`);
+  }
+  return ['docker service update', ...flags, spec.name].join(' ');
+}
+
+type NodeUpdate = Omit<Extract<ControlChange, { readonly method: 'node.update' }>, 'id'>;
+
+function nodeUpdateText({ spec }: NodeUpdate, before: Node | undefined, name: string): string {
+  const flags: string[] = [];
+  if (before?.spec.availability !== spec.availability) flags.push(`--availability ${spec.availability}`);
+  const previous = new Map(before?.spec.labels);
+  const has = new Map(spec.labels);
+  for (const [key, value] of has) if (previous.get(key) !== value) flags.push(`--label-add ${key}=${value}`);
+  for (const key of previous.keys()) if (!has.has(key)) flags.push(`--label-rm ${key}`);
+  if (before !== undefined && before.spec.role !== spec.role) flags.push(`--role ${spec.role}`);
+  return ['docker node update', ...flags, name].join(' ');
+}
+
+/** Formats a request target like `db` or `worker1:8080`. */
+export function addressOf(target: Target): string {
+  if (target.kind === 'port') return `${target.host}:${target.port}`;
+  return target.port === 80 ? target.to : `${target.to}:${target.port}`;
+}

@@ -1,0 +1,181 @@
+// Finds the last external input that made a machine unreachable or restored it: a fault, or `docker swarm
+// leave`.
+
+import { managersPort } from '../cluster/ports.ts';
+import type { Fault } from '../sim/fault.ts';
+import type { ExplanationLink } from './explanation.ts';
+import { rootLink } from './links.ts';
+import type { Event, RunRecord } from './record.ts';
+
+/** An external input that disconnected or restored a machine. */
+export interface Disruption {
+  readonly event: Event;
+  readonly link: ExplanationLink;
+  /** Its name in a sentence, such as `the crash`. */
+  readonly what: string;
+}
+
+/**
+ * The last input up to event `seq` that made `host` unreachable and has not been undone.
+ * @param kinds the fault kinds to consider; default: all, and `docker swarm leave`
+ */
+export function lastDisruption(
+  record: RunRecord,
+  host: string,
+  seq: number,
+  kinds?: readonly Fault['kind'][],
+): Disruption | undefined {
+  const manager = managerBefore(record, host, seq);
+  const nameOf = (event: Event) =>
+    kinds === undefined || kinds.some((kind) => event.kind === 'fault' && event.body.kind === kind)
+      ? disruptionName(event, host, manager)
+      : undefined;
+  return toDisruption(
+    record,
+    record.lastEvent(
+      seq,
+      (event) =>
+        nameOf(event) !== undefined && !record.isNoOpFault(event) && !isUndone(record, event, host, seq),
+    ),
+    nameOf,
+  );
+}
+
+/** The last fault up to event `seq` that restored `host`. */
+export function lastRecovery(record: RunRecord, host: string, seq: number): Disruption | undefined {
+  const manager = managerBefore(record, host, seq);
+  const nameOf = (event: Event) => recoveryName(event, host, manager);
+  return toDisruption(
+    record,
+    record.lastEvent(seq, (event) => nameOf(event) !== undefined && !record.isNoOpFault(event)),
+    nameOf,
+  );
+}
+
+function toDisruption(
+  record: RunRecord,
+  event: Event | undefined,
+  nameOf: (event: Event) => string | undefined,
+): Disruption | undefined {
+  const what = event && nameOf(event);
+  return event === undefined || what === undefined
+    ? undefined
+    : { event, link: rootLink(record, event), what };
+}
+
+/**
+ * The manager that the agent of `host` last called up to event `seq`. On a manager node, that is the local
+ * manager (R-R187). Closing that manager's port disconnects the agent; on the manager's own machine, it also
+ * cuts the manager off from its peers. A worker's own ports do not matter.
+ */
+function managerBefore(record: RunRecord, host: string, seq: number): string | undefined {
+  return record.lastEvent(
+    seq,
+    ({ kind, body }) =>
+      kind === 'message' &&
+      body.kind === 'call' &&
+      !body.forwarded &&
+      body.call.method.startsWith('dispatcher.') &&
+      body.route[0] === host,
+  )?.to;
+}
+
+function disruptionName(event: Event, host: string, manager: string | undefined): string | undefined {
+  if (event.kind === 'command') {
+    return event.to === host && event.body.kind === 'node.leave' ? 'the leave' : undefined;
+  }
+  if (event.kind !== 'fault') return undefined;
+  const { body: fault } = event;
+  switch (fault.kind) {
+    case 'crash':
+      return fault.host === host ? 'the crash' : undefined;
+    case 'stop':
+      return fault.host === host ? 'the stop' : undefined;
+    case 'pause':
+      return fault.host === host ? 'the pause' : undefined;
+    case 'cut':
+    case 'partition':
+      return linksOf(fault, host).length > 0 ? `the ${fault.kind}` : undefined;
+    case 'close':
+      return fault.host === manager && fault.port === managersPort ? 'the closing' : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function recoveryName(event: Event, host: string, manager: string | undefined): string | undefined {
+  if (event.kind !== 'fault') return undefined;
+  const { body: fault } = event;
+  switch (fault.kind) {
+    case 'restart':
+      return fault.host === host ? 'the restart' : undefined;
+    case 'resume':
+      return fault.host === host ? 'the resume' : undefined;
+    case 'mend':
+      return linksOf(fault, host).length > 0 ? 'the mending' : undefined;
+    case 'heal':
+      return 'the healing';
+    case 'open':
+      return fault.host === manager && fault.port === managersPort ? 'the opening' : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** The directed links of a machine that a fault cuts or restores. */
+function linksOf(fault: Event['body'], host: string): readonly string[] {
+  const sides =
+    fault.kind === 'partition'
+      ? fault.groups.flatMap((from) => fault.groups.flatMap((to) => (to === from ? [] : [{ from, to }])))
+      : fault.kind === 'cut' || fault.kind === 'mend'
+        ? [fault]
+        : [];
+  return sides.flatMap(({ from, to }) =>
+    from.flatMap((one) =>
+      to.flatMap((other) =>
+        one !== other && (one === host || other === host) ? [`${one} to ${other}`] : [],
+      ),
+    ),
+  );
+}
+
+/** Whether the input that disconnected `host` has been undone by event `seq`. */
+function isUndone(record: RunRecord, disruption: Event, host: string, seq: number): boolean {
+  const since = record.events.filter(
+    (event) =>
+      (event.kind === 'fault' || event.kind === 'command') &&
+      record.isBefore(disruption.seq, event.seq) &&
+      !record.isBefore(seq, event.seq),
+  );
+  const cut = linksOf(disruption.body, host);
+  const restored = new Set(since.flatMap(({ body }) => (body.kind === 'mend' ? linksOf(body, host) : [])));
+  return (
+    since.some((event) => undoes(event, disruption, host)) ||
+    (cut.length > 0 && cut.every((link) => restored.has(link)))
+  );
+}
+
+function undoes(event: Event, disruption: Event, host: string): boolean {
+  if (disruption.kind !== 'fault') {
+    return event.kind === 'command' && event.to === host && event.body.kind === 'node.join';
+  }
+  if (event.kind !== 'fault') return false;
+  const { body: fault } = event;
+  switch (disruption.body.kind) {
+    case 'crash':
+    case 'stop':
+      return fault.kind === 'restart' && fault.host === host;
+    case 'pause':
+      // Turning off a paused machine also ends the pause.
+      return (
+        (fault.kind === 'resume' || fault.kind === 'crash' || fault.kind === 'stop') && fault.host === host
+      );
+    case 'cut':
+    case 'partition':
+      return fault.kind === 'heal';
+    case 'close':
+      return fault.kind === 'open' && fault.host === disruption.body.host && fault.port === managersPort;
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,349 @@
+// Explains why a manager is the leader: which manager went silent or returned with a higher term, whose
+// election timer expired first, and who voted.
+
+import type { ManagerState } from '../manager/state.ts';
+import { SWARM_CONFIG } from '../raft/index.ts';
+import { areLinked, currentOutage } from './availability.ts';
+import { lastDisruption, lastRecovery } from './disruptions.ts';
+import { chainOf, type Explanation, type ExplanationLink, listOf, seconds, times } from './explanation.ts';
+import { rootLink } from './links.ts';
+import { explainNoLeader } from './quorum.ts';
+import {
+  campaignsOf,
+  drawBefore,
+  electionTimeoutsOfOthers,
+  firstOfTerm,
+  lastHeard,
+  type RaftNote,
+  raftNotes,
+  rootBefore,
+  timeoutTicks,
+  votersFor,
+} from './raft-facts.ts';
+import { type Event, managerOn, type RunRecord } from './record.ts';
+import { rootOf } from './root.ts';
+
+/** How many elections have been won. */
+export function electionCount(record: RunRecord): number {
+  return raftNotes(record, 'raft.elected').length;
+}
+
+/** Explains why the current leader was elected, or why there is no leader. */
+export function explainLeader(record: RunRecord): Explanation {
+  const leader = record.leader();
+  if (leader === undefined) return explainNoLeader(record);
+  const [host, manager] = leader;
+  const won = raftNotes(record, 'raft.elected').findLastIndex(
+    (note) => note.host === host && note.term === manager.leadership?.term,
+  );
+  const described = describeElection(record, won + 1);
+  if (described === undefined) return explainNoLeader(record);
+  const [elected, because] = described;
+  const members = manager.members.size;
+  const followers = followersOf(record, host, manager);
+  const outage = currentOutage(record, host);
+  if (outage !== undefined || 2 * followers <= members) {
+    const disruption = outage?.cause ?? lastDisruption(record, host, record.last.seq);
+    const short = `hears ${followers} of ${members} managers`;
+    return {
+      subject: 'leader',
+      line: `${host} still takes itself for the leader, but ${outage?.text ?? short}.`,
+      chain: chainOf([...elected.chain.slice(-1), ...(disruption ? [disruption.link] : rootsOf(elected))]),
+      rule: {
+        text: 'A leader that has heard no majority for 10 ticks of 1 s steps down.',
+        tag: 'src',
+        reference: 'R-R4',
+      },
+      next: 'It steps down, or the others elect another when their timers end.',
+    };
+  }
+  return {
+    ...elected,
+    subject: 'leader',
+    line:
+      members === 1
+        ? `${host} leads: it is the only manager.`
+        : `${host} leads with a majority, ${followers} of ${members} managers: ${because}.`,
+  };
+}
+
+function rootsOf({ chain }: Explanation): readonly ExplanationLink[] {
+  return chain.filter(({ root }) => root !== undefined).slice(0, 1);
+}
+
+/** Whether there is a leader that a majority follows. Nothing is written otherwise. */
+export function hasQuorumLeader(record: RunRecord): boolean {
+  const [host, manager] = record.leader() ?? [];
+  if (host === undefined || manager === undefined || currentOutage(record, host) !== undefined) return false;
+  return 2 * followersOf(record, host, manager) > manager.members.size;
+}
+
+/** How many managers follow the leader and have a working link to it in both directions, itself included. */
+function followersOf(record: RunRecord, leader: string, { members, raft }: ManagerState): number {
+  return [...members.values()].filter(
+    ({ host }) =>
+      host === leader ||
+      (managerOn(record.world, host)?.raft.leader === raft.id &&
+        !record.world.isPaused(host) &&
+        areLinked(record, host, leader) &&
+        areLinked(record, leader, host)),
+  ).length;
+}
+
+/** The recorded facts of an election that was won. */
+interface Election {
+  readonly subject: string;
+  readonly won: RaftNote;
+  /** The previous election that was won. */
+  readonly previous: RaftNote | undefined;
+  readonly members: number;
+  readonly voters: readonly string[];
+  /** The root event: the tick on which the winner's timer expired, or what made it campaign immediately. */
+  readonly start: Event;
+}
+
+/** Explains the `number`-th election that was won, counting from 1. Undefined if there were fewer. */
+export function explainElection(record: RunRecord, number: number): Explanation | undefined {
+  return describeElection(record, number)?.[0];
+}
+
+/** Returns the explanation of an election, and the reason for the win as a past-tense clause. */
+function describeElection(
+  record: RunRecord,
+  number: number,
+): readonly [explanation: Explanation, because: string] | undefined {
+  const elections = raftNotes(record, 'raft.elected');
+  const won = elections[number - 1];
+  if (won === undefined) return undefined;
+  const previous = elections[number - 2];
+  const election: Election = {
+    subject: `election ${number}`,
+    won,
+    previous,
+    members: Math.max(1, managerOn(record.worldAfter(won.seq), won.host)?.members.size ?? 1),
+    voters: votersFor(record, won),
+    start: rootBefore(record, won.seq),
+  };
+  if (election.members === 1)
+    return [explainSingleManager(record, election), 'it was alone when it was elected'];
+  const transfer = transferTo(record, election);
+  if (transfer !== undefined) {
+    return [explainTransfer(record, election, transfer), `${transfer.from} handed over to it`];
+  }
+  const deposed = previous && stepDownOf(record, previous, won);
+  return previous !== undefined && deposed !== undefined && deposed.term > previous.term
+    ? [explainHigherTerm(record, election, previous, deposed), `it won the votes of term ${won.term}`]
+    : [explainSilence(record, election), silenceReason(record, election)];
+}
+
+function victoryLink({ won: { at, seq, host, term }, voters, members }: Election): ExplanationLink {
+  return {
+    at,
+    actor: host,
+    sentence: `${host} wins the election of term ${term} with ${voters.length} of ${members} votes: ${listOf(voters)}.`,
+    facts: { term, votes: voters.length, members },
+    event: seq,
+  };
+}
+
+/** The winner's randomized election timeout, compared with those of the other managers. */
+function drawLinks(record: RunRecord, { won: { host }, start }: Election): ExplanationLink[] {
+  const draw = drawBefore(record, host, start.seq);
+  if (draw === undefined) return [];
+  const others = electionTimeoutsOfOthers(record, host, start.seq);
+  const { electionTimeout } = SWARM_CONFIG;
+  const range = `${electionTimeout}–${2 * electionTimeout - 1} s`;
+  const otherTimeouts = listOf(others.map(([name, timeout]) => `${name} ${timeout}`));
+  return [
+    {
+      at: draw.at,
+      actor: host,
+      sentence: `${host}'s election timer draws ${timeoutTicks(draw)} of ${range}${others.length === 0 ? '' : `; ${otherTimeouts}`}.`,
+      facts: { drawn: timeoutTicks(draw), ...Object.fromEntries(others) },
+      event: draw.seq,
+      root: 'draw',
+    },
+  ];
+}
+
+function explainSingleManager(record: RunRecord, election: Election): Explanation {
+  const { subject, won, start } = election;
+  return {
+    subject,
+    line: `${won.host} leads in term ${won.term}: it is alone in its list and asks for votes at once.`,
+    chain: chainOf([rootLink(record, start), victoryLink(election)]),
+    rule: { text: 'A manager that is alone in its list campaigns at once.', tag: 'src', reference: 'R-R108' },
+  };
+}
+
+/** The old leader's `timeout-now` message to the winner, if the election was a leadership transfer. */
+function transferTo(record: RunRecord, { won, start }: Election): Event | undefined {
+  const timeoutNow = record.lastEvent(
+    won.seq,
+    ({ kind, to, body }) =>
+      kind === 'message' && to === won.host && body.kind === 'raft' && body.message.kind === 'timeout-now',
+  );
+  return timeoutNow === undefined || record.isBefore(timeoutNow.seq, start.seq) ? undefined : timeoutNow;
+}
+
+function explainTransfer(record: RunRecord, election: Election, timeoutNow: Event): Explanation {
+  const { subject, won, voters, members, start } = election;
+  const { host, term } = won;
+  return {
+    subject,
+    line: `${host} wins term ${term} with ${voters.length} of ${members} votes: ${timeoutNow.from} hands over to it.`,
+    chain: chainOf([
+      rootLink(record, start),
+      {
+        at: timeoutNow.at,
+        actor: timeoutNow.from,
+        sentence: `${timeoutNow.from} tells ${host} to campaign at once.`,
+        facts: { term },
+        event: timeoutNow.seq,
+      },
+      victoryLink(election),
+    ]),
+    rule: {
+      text: 'A leader that is to stop being a manager hands its leadership over first.',
+      tag: 'src',
+      reference: 'R-R133',
+    },
+  };
+}
+
+/**
+ * The previous leader stepped down on seeing a higher term, which an isolated manager had campaigned up to.
+ */
+function explainHigherTerm(
+  record: RunRecord,
+  election: Election,
+  previous: RaftNote,
+  deposed: StepDown,
+): Explanation {
+  const { subject, won, voters, members } = election;
+  const { by } = deposed;
+  // The manager that raised the term need not be the one whose message carried it.
+  const disruptor = firstOfTerm(record, deposed.term);
+  const healed = disruptor === undefined ? undefined : lastRecovery(record, disruptor, deposed.seq);
+  const cut =
+    disruptor === undefined || healed === undefined
+      ? undefined
+      : lastDisruption(record, disruptor, record.previous(healed.event.seq));
+  const from = cut?.event.seq ?? previous.seq;
+  const failedCampaigns =
+    disruptor === undefined ? [] : campaignsOf(record, disruptor, from, healed?.event.seq ?? deposed.seq);
+  const [first] = failedCampaigns;
+  const timers = failedCampaigns.slice(-5).map(({ timeout }) => timeout);
+  const winner = previous.host === won.host ? 'it' : won.host;
+  const campaignLinks: ExplanationLink[] =
+    disruptor === undefined || first === undefined
+      ? []
+      : [
+          {
+            at: first.at,
+            actor: disruptor,
+            sentence: `${disruptor} campaigns ${times(failedCampaigns.length)} in vain (timers ${timers.join(', ')} s), up to term ${deposed.term}.`,
+            facts: { campaigns: failedCampaigns.length, term: deposed.term },
+            event: first.seq,
+          },
+        ];
+  return {
+    subject,
+    line: `${previous.host} gives up term ${previous.term} for term ${deposed.term}; ${winner} wins term ${won.term}, ${voters.length} of ${members} votes.`,
+    chain: chainOf([
+      ...(cut ? [cut.link] : []),
+      ...campaignLinks,
+      ...(healed ? [healed.link] : []),
+      {
+        at: deposed.at,
+        actor: previous.host,
+        sentence: `${previous.host} gives up leadership of term ${previous.term}: a message${by === undefined ? '' : ` from ${by}`} comes with term ${deposed.term}.`,
+        facts: { had: previous.term, term: deposed.term },
+        event: deposed.seq,
+      },
+      ...drawLinks(record, election),
+      victoryLink(election),
+    ]),
+    ...(healed && { since: { at: healed.event.at, what: healed.what } }),
+    rule: {
+      text: 'A leader that sees a higher term becomes a follower; swarm runs Raft without the pre-vote step.',
+      tag: 'src',
+      reference: 'R-R90',
+    },
+    next: `No commands for ${seconds(won.at - deposed.at)}; no committed data is lost.`,
+  };
+}
+
+/**
+ * The reason clause: the fault that silenced the previous leader, if any, and that the winner timed out
+ * first.
+ */
+function silenceReason(record: RunRecord, { previous, start }: Election): string {
+  const disruption = previous && lastDisruption(record, previous.host, start.seq);
+  return `${disruption ? `after ${disruption.what} of ${previous.host} ` : ''}its timer ended first`;
+}
+
+/** The followers stopped hearing from a leader. */
+function explainSilence(record: RunRecord, election: Election): Explanation {
+  const { subject, won, previous, voters, members, start } = election;
+  const { host, term } = won;
+  const disruption = previous && lastDisruption(record, previous.host, start.seq);
+  const heard = lastHeard(record, host, start);
+  const lastContactLinks: ExplanationLink[] =
+    heard === undefined
+      ? []
+      : [
+          {
+            at: heard.at,
+            actor: host,
+            sentence: `${host} hears its leader ${heard.from} for the last time.`,
+            facts: {},
+            event: heard.seq,
+          },
+        ];
+  const campaignLink: ExplanationLink = {
+    at: start.at,
+    actor: host,
+    sentence: `${host} hears no leader for its whole timer and asks for votes in term ${term}.`,
+    facts: { term },
+    event: start.seq,
+    ...(rootOf(start) === 'timer' && { root: 'timer' as const }),
+  };
+  return {
+    subject,
+    line: `${host} wins term ${term} with ${voters.length} of ${members} votes: its timer ends first.`,
+    chain: chainOf([
+      ...(disruption ? [disruption.link] : []),
+      ...lastContactLinks,
+      ...drawLinks(record, election),
+      campaignLink,
+      victoryLink(election),
+    ]),
+    ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
+    rule: {
+      text: 'A follower that hears no leader for 10 to 19 ticks of 1 s asks for votes; a majority elects.',
+      tag: 'src',
+      reference: 'R-R3',
+    },
+    next: `${host} leads until it loses its majority or sees a higher term.`,
+  };
+}
+
+interface StepDown extends RaftNote {
+  /** The sender of the higher term, if it came in a message. */
+  readonly by: string | undefined;
+}
+
+/** How `previous` lost its leadership before `won`, if it noticed. */
+function stepDownOf(record: RunRecord, previous: RaftNote, won: RaftNote): StepDown | undefined {
+  const note = raftNotes(record, 'raft.deposed').findLast(
+    ({ host, seq }) =>
+      host === previous.host && record.isBefore(previous.seq, seq) && record.isBefore(seq, won.seq),
+  );
+  if (note === undefined) return undefined;
+  let event = record.eventOf(note.seq);
+  while (event.kind !== 'message' && rootOf(event) === undefined && event.cause > 0) {
+    event = record.eventOf(event.cause);
+  }
+  return { ...note, by: event.kind === 'message' && event.from !== note.host ? event.from : undefined };
+}

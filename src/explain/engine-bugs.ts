@@ -1,0 +1,93 @@
+// Explains the Docker Engine 28.x bugs that affect a node: its load balancer does not pick up changes to a
+// service's ports or aliases.
+
+import type { Balancer } from '../agent/network/state.ts';
+import type { SwarmWorld } from '../cluster/types.ts';
+import type { Service, Task } from '../model/objects.ts';
+import { TaskState } from '../model/state.ts';
+import { forceUpdate, verifiedAdvice } from './advice.ts';
+import { causesOf } from './causes.ts';
+import { chainOf, compareStrings, type Explanation, listOf, type Rule } from './explanation.ts';
+import { type RunRecord, stateOf } from './record.ts';
+
+/** What is stale in the load balancers, and on which hosts. */
+interface EngineBug {
+  readonly what: 'ports' | 'aliases';
+  readonly hosts: readonly string[];
+}
+
+/** Returns undefined if every node's load balancer is up to date for the service. */
+export function explainEngineBug(record: RunRecord, service: Service): Explanation | undefined {
+  const bug = findBug(record.world, service);
+  if (bug === undefined) return undefined;
+  const { name } = service.spec;
+  const { what, hosts } = bug;
+  const changed = record
+    .changesOf('service')
+    .findLast(
+      ({ event }) =>
+        event.id === service.id && event.action === 'update' && event.before.spec !== event.after.spec,
+    );
+  const { at, seq } = record.last;
+  const force = forceUpdate(
+    record,
+    `Go around the defect with docker service update --force ${name}.`,
+    service,
+  );
+  const advice = force && verifiedAdvice(record, [force], (world) => findBug(world, service)?.what !== what);
+  return {
+    subject: name,
+    line: `A defect of Docker Engine 28 keeps the old ${what} of ${name} on ${listOf([...hosts].sort(compareStrings), 3)}.`,
+    chain: chainOf([
+      ...(changed === undefined ? [] : causesOf(record, changed)),
+      {
+        at,
+        actor: 'load balancer',
+        sentence: `The load balancer of ${hosts[0]} has not taken the new ${what} of ${name}.`,
+        facts: { nodes: hosts.length },
+        event: seq,
+      },
+    ]),
+    rule: rules[what],
+    next: `Nothing on ${hosts.length === 1 ? 'that node' : 'those nodes'}, until ${what === 'ports' ? 'another task of it starts' : 'no task of it is left'}.`,
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+const rules: { readonly [What in EngineBug['what']]: Rule } = {
+  ports: {
+    text: 'Published ports that change on a running service may stay closed. Docker Engine 29.7.0 mends it.',
+    tag: 'src',
+    reference: 'R-N8',
+  },
+  aliases: {
+    text: 'Aliases are those of the first task that a node heard of. Docker Engine 29.5.0 mends it.',
+    tag: 'src',
+    reference: 'R-N9',
+  },
+};
+
+function findBug(world: SwarmWorld, { id }: Service): EngineBug | undefined {
+  const tasks = (stateOf(world)?.tasksOfService(id) ?? []).filter(
+    ({ desiredState, status }) => desiredState <= TaskState.Running && status.state === TaskState.Running,
+  );
+  const closed: string[] = [];
+  const misnamed: string[] = [];
+  for (const host of world.hostNames()) {
+    const state = world.stateOf(host);
+    if (state?.role !== 'node') continue;
+    for (const balancer of state.agent?.network.balancers.values() ?? []) {
+      if (balancer.serviceId !== id || balancer.virtualIp === '') continue;
+      const current = tasks.filter((task) => balancer.backends.has(task.id));
+      if (current.length > 0 && !balancer.programmed) closed.push(host);
+      else if (current.some((task) => !hasAliases(balancer, task))) misnamed.push(host);
+    }
+  }
+  if (closed.length > 0) return { what: 'ports', hosts: [...new Set(closed)] };
+  return misnamed.length > 0 ? { what: 'aliases', hosts: [...new Set(misnamed)] } : undefined;
+}
+
+function hasAliases({ aliases, networkId }: Balancer, { networks }: Task): boolean {
+  const wanted = networks.find((network) => network.networkId === networkId)?.aliases ?? [];
+  return wanted.length === aliases.length && wanted.every((alias) => aliases.includes(alias));
+}

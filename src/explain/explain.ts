@@ -1,0 +1,128 @@
+// The entry point for explanations: takes a subject as a string and returns an explanation as data. It
+// replays the run to do so, and leaves the original run unchanged.
+
+import { ScenarioFailure } from '../base/failure.ts';
+import { formatTime } from '../base/time.ts';
+import { causesOf } from './causes.ts';
+import { electionCount, explainElection, explainLeader } from './election.ts';
+import { chainOf, compareStrings, type Explanation, listOf } from './explanation.ts';
+import { changeLink, rootLink } from './links.ts';
+import { explainMessage, isMessageKind } from './message.ts';
+import { explainNode } from './node.ts';
+import { explainWhere, explainWhyNot } from './placement-queries.ts';
+import { RunRecord } from './record.ts';
+import type { ReplayableRun } from './replay.ts';
+import { explainRequest } from './request.ts';
+import { explainRequestRoute } from './request-route.ts';
+import { pageOf } from './rule-page.ts';
+import { explainRemoved, explainService } from './service.ts';
+import { explainTask, findTask } from './task.ts';
+
+/**
+ * Explains a subject of a run. The subjects are:
+ * - a task (`web.3`, or its ID), a node (`worker1`) or a service (`web`);
+ * - `election`, `election 2`, `leader`, `last` (the last change), or `request` (the last one that failed);
+ * - `placement web.3`: why a task is on its node, or on none;
+ * - `why-not worker2 for web.3`: why it is not on another node;
+ * - for a global service, `placement agent` (which nodes have tasks) and `why-not worker2 for agent`;
+ * - for the playground, `message vote? 4711 manager2` (a message, identified by the event that sent it) and
+ * `request client/12` (the route of a request).
+ * @throws ScenarioFailure if the run has no such subject
+ */
+export function explain(run: ReplayableRun, subject: string): Explanation {
+  return explainIn(RunRecord.of(run), subject);
+}
+
+/** Like `explain`, for a run that is already recorded, so that several questions cost one replay. */
+export function explainIn(record: RunRecord, subject: string): Explanation {
+  const found =
+    record.since === undefined ? find(record, subject.trim()) : findInPartialRecord(record, subject.trim());
+  if (found !== undefined) return withRulePage(found);
+  throw new ScenarioFailure(
+    `at ${formatTime(record.world.now)}: nothing to explain is called ${JSON.stringify(subject)}; there are ${listOf(subjects(record), 40)}`,
+  );
+}
+
+function withRulePage(explanation: Explanation): Explanation {
+  const { rule } = explanation;
+  return rule === undefined
+    ? explanation
+    : { ...explanation, rule: { ...rule, page: pageOf(rule.reference) } };
+}
+
+/**
+ * Explains a subject in a world whose first part another release ran. The cause may lie in that part, which
+ * cannot be replayed.
+ * @throws ScenarioFailure if it does
+ */
+function findInPartialRecord(record: RunRecord, subject: string): Explanation {
+  let found: Explanation | undefined;
+  try {
+    found = find(record, subject);
+  } catch {
+    // The explainers assume a complete record, and may throw if its beginning is missing.
+  }
+  if (found !== undefined) return found;
+  throw new ScenarioFailure(
+    `this world was saved by another release, whose run cannot be made again: what happened after ${formatTime(record.since ?? 0)} can be explained, and ${JSON.stringify(subject)} goes back further or does not exist`,
+  );
+}
+
+/** All subjects that can be explained by name. */
+export function subjects(record: RunRecord): readonly string[] {
+  const tasks = new Set<string>();
+  for (const { event } of record.changesOf('task')) {
+    if (event.action === 'create') tasks.add(record.taskName(event.after));
+  }
+  const nodes = record.world.hostNames().filter((host) => record.nodeId(host) !== undefined);
+  const services = [...(record.state()?.list('service') ?? [])].map(({ spec }) => spec.name);
+  const elections = Array.from({ length: electionCount(record) }, (_, i) => `election ${i + 1}`);
+  const requests = record.notes.some(({ note }) => note.kind === 'request.ended') ? ['request'] : [];
+  return [
+    'leader',
+    'election',
+    ...elections,
+    'last',
+    ...requests,
+    ...nodes,
+    ...services,
+    ...[...tasks].sort(compareStrings),
+  ];
+}
+
+function find(record: RunRecord, subject: string): Explanation | undefined {
+  if (subject === 'leader') return explainLeader(record);
+  if (subject === 'last') return explainLast(record);
+  if (subject === 'request') return explainRequest(record);
+  const [, requestKey] = /^request (\S+\/\d+)$/.exec(subject) ?? [];
+  if (requestKey !== undefined) return explainRequestRoute(record, requestKey);
+  const [, kind = '', sent, to = ''] = /^message (\S+) (\d+) (\S+)$/.exec(subject) ?? [];
+  if (isMessageKind(kind)) return explainMessage(record, { kind, sent: Number(sent), to });
+  const [, placementSubject] = /^placement (.+)$/.exec(subject) ?? [];
+  if (placementSubject !== undefined) return explainWhere(record, placementSubject);
+  const [, host, target] = /^why-not (\S+) for (.+)$/.exec(subject) ?? [];
+  if (host !== undefined && target !== undefined) return explainWhyNot(record, host, target);
+  const [, number] = /^election(?: (\d{1,9}))?$/.exec(subject) ?? [];
+  if (number !== undefined) return explainElection(record, Number(number));
+  if (subject === 'election') return explainElection(record, electionCount(record));
+  if (record.world.hostNames().includes(subject)) return explainNode(record, subject);
+  const service = record.state()?.findByName('service', subject);
+  if (service !== undefined) return explainService(record, service);
+  return explainTask(record, findTask(record, subject)) ?? explainRemoved(record, subject);
+}
+
+/** Explains the last committed change that has a description. */
+function explainLast(record: RunRecord): Explanation {
+  const last = record.changes.findLast((change) => changeLink(record, change) !== undefined);
+  const link = last && changeLink(record, last);
+  if (last === undefined || link === undefined) {
+    const event = record.events.find(({ cause }) => cause === 0) ?? record.last;
+    return { subject: 'last', line: 'Nothing has been committed yet.', chain: [rootLink(record, event)] };
+  }
+  const words = link.sentence.split(' ').length;
+  return {
+    subject: 'last',
+    line: words <= 18 ? link.sentence : `${link.sentence.slice(0, link.sentence.search(/: ["“]/))}.`,
+    chain: chainOf(causesOf(record, last)),
+  };
+}

@@ -1,0 +1,241 @@
+// Explains network faults that the managers cannot see: a firewall between machines, or links with a small
+// MTU. A fault is diagnosed as an operator would do it: by sending requests in a copy of the world, once with
+// the fault and once without.
+
+import type { Target } from '../cluster/requests.ts';
+import type { SwarmTypes } from '../cluster/types.ts';
+import { isIngress } from '../manager/allocator/ports.ts';
+import { millisecond, minute, second } from '../model/duration.ts';
+import type { Service, Task } from '../model/objects.ts';
+import { TaskState } from '../model/state.ts';
+import { defaultMtu, vxlanOverhead } from '../model/traffic.ts';
+import type { Input } from '../sim/event.ts';
+import { chainOf, compareStrings, type Explanation, listOf, type Rule } from './explanation.ts';
+import { rootLink } from './links.ts';
+import type { Event, RunRecord } from './record.ts';
+
+/** A network fault that is currently in effect. */
+export interface NetworkFault {
+  /** The event that injected the fault. */
+  readonly cause: Event;
+  /** A clause to follow "but", such as `4789/udp is closed on worker1`. */
+  readonly text: string;
+  readonly undo: readonly Input<SwarmTypes>[];
+  /** The description of `undo`. */
+  readonly youCan: string;
+  readonly rule: Rule;
+}
+
+const overlayPort = '4789/udp';
+const gossipPorts = ['7946/udp', '7946/tcp'];
+
+/** All faults that may keep requests from reaching containers, newest first. */
+export function activeNetworkFaults(record: RunRecord): readonly NetworkFault[] {
+  const found = new Map<string, NetworkFault>();
+  for (const event of record.events.toReversed()) {
+    if (event.kind !== 'fault') continue;
+    const { body } = event;
+    if (body.kind === 'close' && record.world.isClosed(body.host, body.port)) {
+      const closed = closedPort(event, body.host, body.port);
+      if (closed !== undefined && !found.has(closed.text)) found.set(closed.text, closed);
+    }
+    if (body.kind === 'link' && body.settings.mtu !== undefined) {
+      const hosts = [...new Set([...body.from, ...body.to])].sort(compareStrings);
+      // The latest setting wins, and applies in both directions.
+      if (!found.has(hosts.join())) found.set(hosts.join(), lowMtu(event, hosts, body.settings.mtu));
+    }
+  }
+  return [...found.values()].filter(({ undo }) => undo.length > 0);
+}
+
+function closedPort(cause: Event, host: string, port: string): NetworkFault | undefined {
+  const isGossip = gossipPorts.includes(port);
+  if (port !== overlayPort && !isGossip) return undefined;
+  const name = isGossip ? '7946' : port;
+  const ports = isGossip ? gossipPorts : [port];
+  return {
+    cause,
+    text: `${name} is closed on ${host}`,
+    undo: ports.map((each) => ({ kind: 'fault', fault: { kind: 'open', host, port: each } })),
+    youCan: `Open ${name} again on ${host}.`,
+    rule: isGossip
+      ? {
+          text: 'Nodes tell each other of containers on port 7946, and give up who does not answer there.',
+          tag: 'src',
+          reference: 'R-N1',
+        }
+      : {
+          text: 'What containers on different machines send each other travels in packets to port 4789/udp.',
+          tag: 'src',
+          reference: 'R-N17',
+        },
+  };
+}
+
+function lowMtu(cause: Event, hosts: readonly string[], mtu: number): NetworkFault {
+  const settings = { mtu: defaultMtu };
+  return {
+    cause,
+    text: `answers over ${mtu - vxlanOverhead} bytes get lost between ${listOf(hosts, 3)}`,
+    undo:
+      mtu < defaultMtu ? [{ kind: 'fault', fault: { kind: 'link', from: hosts, to: hosts, settings } }] : [],
+    youCan: `Let packets of ${defaultMtu} bytes pass between ${listOf(hosts, 3)}.`,
+    rule: {
+      text: 'Packets of overlay networks have up to 1,500 bytes, unless the network has another com.docker.network.driver.mtu.',
+      tag: 'src',
+      reference: 'R-N18',
+    },
+  };
+}
+
+/** A source of test requests: the sending machine and the target. */
+export interface RequestSource {
+  readonly host: string;
+  readonly target: Target;
+}
+
+/** The outcome of the test requests. */
+interface Outcome {
+  readonly failed: number;
+  /**
+   * One key per client, responding task and sample window. Windows are needed because nodes that declare each
+   * other failed may later reconnect.
+   */
+  readonly reached: ReadonlySet<string>;
+}
+
+/** A sample window, long enough for every task to get a request. */
+const sampleWindow = 5 * second;
+const windowCount = 6;
+/** How long nodes may take to rediscover each other. */
+const recoveryTime = minute;
+const requestTimeout = 5 * second;
+/** Test requests are numbered from here, above any real request stream. */
+const firstStream = Number.MAX_SAFE_INTEGER - 1_000;
+
+interface ProbeOptions {
+  /** Inputs to inject one minute before the requests. */
+  readonly undo?: readonly Input<SwarmTypes>[];
+  /** Microseconds from one request to the next. */
+  readonly every?: number;
+  /** Send all requests over one connection. */
+  readonly keepAlive?: boolean;
+}
+
+/** Sends `count` requests from each source in a copy of the world. */
+export function sendTestRequests(
+  { world }: RunRecord,
+  sources: readonly RequestSource[],
+  count: number,
+  { undo = [], every = 100 * millisecond, keepAlive = false }: ProbeOptions = {},
+): Outcome {
+  const copy = world.fork();
+  const reached = new Set<string>();
+  let [failed, ended] = [0, 0];
+  copy.watch({
+    note: (_host, note) => {
+      if (note.kind !== 'request.ended' || note.stream < firstStream) return;
+      ended += 1;
+      if (note.ending.kind === 'response')
+        reached.add(`${note.stream}/${note.ending.by.taskId}/${Math.floor(copy.now / sampleWindow)}`);
+      else failed += 1;
+    },
+  });
+  const send = (first: number, requests: number): void =>
+    sources.forEach(({ host, target }, i) => {
+      const stream = {
+        stream: first + i,
+        target,
+        every,
+        timeout: requestTimeout,
+        keepAlive,
+        count: requests,
+      };
+      if (copy.isUp(host))
+        copy.inject({ kind: 'command', host, body: { kind: 'requests.start', ...stream } });
+    });
+  for (const input of undo) copy.inject(input);
+  // Nodes start monitoring each other only after the first request.
+  send(firstStream - sources.length, 1);
+  copy.runUntil(copy.now + recoveryTime);
+  send(firstStream, count);
+  const end = copy.now + 2 * requestTimeout + count * every;
+  while (ended < sources.length * count && copy.step(end)) {}
+  return { failed, reached };
+}
+
+/**
+ * Finds the fault whose removal lets more requests succeed or reach more tasks.
+ * @param tasks how many tasks share the requests
+ */
+export function diagnoseNetworkFault(
+  record: RunRecord,
+  sources: readonly RequestSource[],
+  tasks: number,
+): NetworkFault | undefined {
+  const all = activeNetworkFaults(record);
+  if (all.length === 0 || sources.length === 0) return undefined;
+  const perWindow = 2 * Math.min(Math.max(1, tasks), maxTasks);
+  const every = Math.floor(sampleWindow / perWindow);
+  const now = sendTestRequests(record, sources, windowCount * perWindow, { every });
+  return all.find(({ undo }) => {
+    const fixed = sendTestRequests(record, sources, windowCount * perWindow, { every, undo });
+    return fixed.failed < now.failed || fixed.reached.size > now.reached.size + sources.length;
+  });
+}
+
+/**
+ * Explains why a service whose tasks are all running is not reachable from everywhere.
+ * @param summary the start of the line, which says how many tasks are running
+ */
+export function explainUnreachable(
+  record: RunRecord,
+  service: Service,
+  summary: string,
+): Explanation | undefined {
+  if (activeNetworkFaults(record).length === 0) return undefined;
+  const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(isRunning);
+  const found = diagnoseNetworkFault(record, clientsOf(record, service), tasks.length);
+  if (found === undefined) return undefined;
+  const { cause, text, rule, youCan } = found;
+  return {
+    subject: service.spec.name,
+    line: `${summary}, but ${text}.`,
+    chain: chainOf([rootLink(record, cause)]),
+    rule,
+    next: 'Nothing: the managers see no fault, for they use other ports.',
+    youCan,
+  };
+}
+
+/** A sample of the tasks and clients is enough. */
+const maxTasks = 10;
+const maxClients = 5;
+
+function isRunning({ desiredState, status }: Task): boolean {
+  return desiredState <= TaskState.Running && status.state === TaskState.Running;
+}
+
+/**
+ * The clients of a service: its published port on each machine, or the containers that share a network with
+ * it.
+ */
+function clientsOf(record: RunRecord, service: Service): readonly RequestSource[] {
+  const state = record.state();
+  const port = service.endpoint?.ports.find(isIngress);
+  if (port !== undefined) {
+    const nodes = (state?.list('node') ?? []).map(({ id }) => record.nodeName(id));
+    return nodes.slice(0, maxClients).map((host) => ({
+      host,
+      target: { kind: 'port', host, port: port.publishedPort, protocol: port.protocol },
+    }));
+  }
+  const networks = new Set(service.spec.task.networks.map(({ target }) => target));
+  return (state?.list('task') ?? [])
+    .filter((task) => isRunning(task) && task.networks.some(({ networkId }) => networks.has(networkId)))
+    .slice(0, maxClients)
+    .map(({ id, nodeId }) => ({
+      host: record.nodeName(nodeId),
+      target: { kind: 'container', taskId: id, to: service.spec.name, port: 80 },
+    }));
+}

@@ -1,0 +1,396 @@
+// Explains a node's status: down (missed heartbeats), ready but empty (tasks are not rebalanced), or ready.
+
+import { formatTime } from '../base/time.ts';
+import { graceNormal, graceUnknown, periodJitter } from '../manager/dispatcher/nodes.ts';
+import { demandOf, rejections } from '../manager/scheduler/filter.ts';
+import { defaultClusterSpec } from '../model/defaults.ts';
+import type { Node, Service, Task } from '../model/objects.ts';
+import { isTerminal, TaskState } from '../model/state.ts';
+import { forceUpdate, isReady, isUsable, restoreAdvice, restoreHosts, verifiedAdvice } from './advice.ts';
+import { currentOutage, type Outage } from './availability.ts';
+import { causesOf } from './causes.ts';
+import { lastDisruption, lastRecovery } from './disruptions.ts';
+import { explainLeader, hasQuorumLeader } from './election.ts';
+import {
+  chainOf,
+  count,
+  type Explanation,
+  type ExplanationLink,
+  listOf,
+  type Rule,
+  seconds,
+} from './explanation.ts';
+import { type Change, type Event, type RunRecord, stateOf } from './record.ts';
+import { activate } from './remedies.ts';
+import { schedulerViewOf } from './scheduler-view.ts';
+
+/** Returns undefined if the machine was never part of the swarm. */
+export function explainNode(record: RunRecord, host: string): Explanation | undefined {
+  const id = record.nodeId(host);
+  if (id === undefined) return undefined;
+  const changes = record.changesOf('node').filter(({ event }) => event.id === id);
+  const last = changes.at(-1);
+  if (last === undefined) return undefined;
+  if (last.event.action === 'remove') {
+    return {
+      subject: host,
+      line: `${host} is no node of the swarm any more: it was removed.`,
+      chain: chainOf(causesOf(record, last)),
+    };
+  }
+  // Prefer the store: a change that a leader proposed but never applied is missing from the record.
+  const node = record.state()?.get('node', id) ?? last.event.after;
+  const stateChange = changes.findLast(
+    ({ event }) =>
+      event.action === 'create' ||
+      (event.action === 'update' && event.before.status.state !== event.after.status.state),
+  );
+  if (stateChange === undefined) return undefined;
+  const outage = currentOutage(record, host);
+  if (outage !== undefined && node.status.state !== 'down')
+    return explainUnnoticed(record, host, node, outage, stateChange);
+  if (record.leader() === undefined) {
+    const line = `The last record says ${host} is ${node.status.state}; no manager leads, so nobody knows.`;
+    return { ...explainLeader(record), subject: host, line };
+  }
+  switch (node.status.state) {
+    case 'down':
+      return explainDown(record, host, node, stateChange);
+    case 'ready':
+      return explainReady(record, host, node, stateChange);
+    default:
+      return explainAwaited(record, host, node, stateChange);
+  }
+}
+
+/** The machine is unavailable, but no manager has noticed yet. */
+function explainUnnoticed(
+  record: RunRecord,
+  host: string,
+  node: Node,
+  { textWithDuration, cause }: Outage,
+  stateChange: Change<'node'>,
+): Explanation {
+  const grace = currentGrace(record, node);
+  const left = grace && grace.begun.at + grace.periods * grace.period - record.world.now;
+  const hasLeader = record.leader() !== undefined;
+  const advice = restoreAdvice(record, [host]);
+  return {
+    subject: host,
+    line: `${host} ${textWithDuration}; ${hasLeader ? 'the swarm still calls it' : 'by the last record it is'} ${node.status.state}.`,
+    chain: chainOf([...(grace?.links ?? causesOf(record, stateChange)), ...(cause ? [cause.link] : [])]),
+    ...(cause && { since: { at: cause.event.at, what: cause.what } }),
+    rule: ruleOf(grace?.periods ?? graceNormal),
+    next:
+      hasQuorumLeader(record) && left !== undefined && left > 0
+        ? `The dispatcher marks it down in ${seconds(left)}, when its grace ends. Then its tasks are replaced.`
+        : 'The dispatcher marks it down once a manager leads and its grace has ended.',
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** A grace period: from the last heartbeat that the dispatcher accepted to the timer's expiry. */
+interface GracePeriod {
+  readonly host: string;
+  readonly begun: Event;
+  readonly period: number;
+  readonly base: number;
+  readonly periods: number;
+  readonly links: readonly ExplanationLink[];
+}
+
+/** The node's current grace period. It is longer while a new leader waits for the node. */
+function currentGrace(record: RunRecord, node: Node): GracePeriod | undefined {
+  const [leader, manager] = record.leader() ?? [];
+  const known = manager?.leadership?.reactors?.dispatcher.nodes.get(node.id);
+  if (known?.timer === undefined) return undefined;
+  const begun = record.draws.findLast(
+    ({ stream, seq }) => stream === `heartbeat/${node.id}` && record.eventOf(seq).to === leader,
+  );
+  return (
+    begun && graceFrom(record, node, begun.seq, known.session === undefined ? graceUnknown : graceNormal)
+  );
+}
+
+function ruleOf(periods: number): Rule {
+  return periods === graceUnknown
+    ? {
+        text: 'A node that a new leader awaits has six heartbeat periods of grace.',
+        tag: 'src',
+        reference: 'R-R156',
+      }
+    : { text: 'A node has three heartbeat periods of grace.', tag: 'src', reference: 'R-R169' };
+}
+
+/** The grace period that began in event `seq`. */
+function graceFrom(record: RunRecord, node: Node, seq: number, periods: number): GracePeriod | undefined {
+  const begun = record.eventOf(seq);
+  const draw = record.lastDraw(`heartbeat/${node.id}`, seq);
+  if (draw === undefined || draw.seq !== seq) return undefined;
+  const host = node.description?.hostname ?? node.id;
+  const base = record.clusterSpec(seq).dispatcherHeartbeat || defaultClusterSpec.dispatcherHeartbeat;
+  const period = Math.max(0, base - periodJitter + draw.drawn);
+  const heartbeat = begun.body.kind === 'call' && begun.body.call.method === 'dispatcher.heartbeat';
+  const action = heartbeat ? `accepts a heartbeat of ${host}` : `starts the grace of ${host}`;
+  const range = { from: base - periodJitter, to: base + periodJitter };
+  return {
+    host,
+    begun,
+    period,
+    base,
+    periods,
+    links: [
+      { at: begun.at, actor: 'dispatcher', sentence: `The dispatcher ${action}.`, facts: {}, event: seq },
+      {
+        at: begun.at,
+        actor: 'dispatcher',
+        sentence: `The dispatcher draws a period of ${seconds(period, 2)}, from ${seconds(range.from)} to ${seconds(range.to)}.`,
+        facts: { period, ...range, drawn: draw.drawn },
+        event: seq,
+        root: 'draw',
+      },
+    ],
+  };
+}
+
+function explainDown(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Explanation {
+  const expired = record.lastEvent(
+    stateChange.seq,
+    ({ body }) =>
+      body.kind === 'manager.reactor' && body.timer.kind === 'expire' && body.timer.nodeId === node.id,
+  );
+  const periods = node.status.message.includes('"unknown"') ? graceUnknown : graceNormal;
+  const grace = expired && graceFrom(record, node, expired.cause, periods);
+  if (expired === undefined || grace === undefined) {
+    return {
+      subject: host,
+      line: `${host} is down since ${formatTime(stateChange.at)}.`,
+      chain: chainOf(causesOf(record, stateChange)),
+    };
+  }
+  const blow = lastDisruption(record, host, expired.seq);
+  const recovery = restoreHosts(record, [host]);
+  const advice = recovery && verifiedAdvice(record, [recovery], (world) => isReady(world, node.id));
+  const limit = periods * grace.period;
+  const silent = expired.at - grace.begun.at;
+  const replaced = record
+    .changesOf('task')
+    .filter(
+      ({ event, seq }) =>
+        event.action === 'create' && seq !== stateChange.seq && !record.isBefore(seq, stateChange.seq),
+    );
+  const chain: ExplanationLink[] = [
+    ...(blow ? [blow.link] : []),
+    ...grace.links,
+    {
+      at: expired.at,
+      actor: 'dispatcher',
+      sentence: `The dispatcher's timer ends: ${periods} × ${seconds(grace.period, 2)} = ${seconds(limit, 2)} without a heartbeat.`,
+      facts: { periods, period: grace.period, limit, silent },
+      event: expired.seq,
+      root: 'timer',
+    },
+    {
+      at: stateChange.at,
+      actor: 'dispatcher',
+      sentence: `The dispatcher marks ${host} down.`,
+      facts: { message: node.status.message },
+      event: stateChange.seq,
+    },
+  ];
+  return {
+    subject: host,
+    line: `${host} is down since ${formatTime(stateChange.at)}: no heartbeat for ${seconds(silent)}, limit ${seconds(limit)}.`,
+    chain: chainOf(chain),
+    ...(blow && { since: { at: blow.event.at, what: blow.what } }),
+    rule: ruleOf(periods),
+    next:
+      replaced.length > 0
+        ? `The orchestrator replaces the tasks of ${host}. Containers that still run there are not stopped.`
+        : `The orchestrator replaces what ${host} ran. Containers that still run there are not stopped.`,
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+function explainAwaited(
+  record: RunRecord,
+  host: string,
+  node: Node,
+  stateChange: Change<'node'>,
+): Explanation {
+  const [leader] = record.leader() ?? [stateChange.host];
+  return {
+    subject: host,
+    line: `${leader} leads anew and awaits ${host}: its state is ${node.status.state}.`,
+    chain: chainOf(causesOf(record, stateChange)),
+    rule: ruleOf(graceUnknown),
+    next: `The dispatcher marks ${host} ready when its agent registers, or down when the grace ends.`,
+  };
+}
+
+function explainReady(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Explanation {
+  const state = record.state();
+  const tasks = (state?.tasksOfNode(node.id) ?? []).filter(isMeantToRun);
+  if (node.spec.availability !== 'active')
+    return explainInactive(record, host, node, stateChange, tasks.length);
+  const recovery = lastRecovery(record, host, stateChange.seq);
+  const services = (state?.list('service') ?? []).filter((service) => couldRun(record, service, node));
+  // The node may have become usable again by reconnecting, or by no longer being drained.
+  const activated = record
+    .changesOf('node')
+    .findLast(
+      ({ event }) =>
+        event.id === node.id &&
+        event.action === 'update' &&
+        event.before.spec.availability === 'drain' &&
+        event.after.spec.availability !== 'drain',
+    );
+  const wasUnavailable = stateChange.event.action === 'update' && recovery !== undefined;
+  if (tasks.length === 0 && services.length > 0 && (wasUnavailable || activated !== undefined)) {
+    return explainEmpty(
+      record,
+      host,
+      activated ?? stateChange,
+      wasUnavailable ? recovery : undefined,
+      services,
+    );
+  }
+  const grace = currentGrace(record, node);
+  if (grace?.periods === graceUnknown) return explainAwaited(record, host, node, stateChange);
+  const silent = record.world.now - (grace?.begun.at ?? 0);
+  const limit = graceNormal * (grace?.period ?? 0);
+  return {
+    subject: host,
+    line: grace
+      ? `${host} is ready: its last heartbeat is ${seconds(silent)} old, limit ${seconds(limit)}.`
+      : `${host} is ready: its agent has registered.`,
+    chain: chainOf([...causesOf(record, stateChange), ...(grace?.links ?? [])]),
+    rule: { text: 'A node has three heartbeat periods of grace.', tag: 'src', reference: 'R-R168' },
+    next: `${host} runs ${count(tasks.length, 'task')}; the dispatcher marks it down when a grace ends.`,
+  };
+}
+
+function isMeantToRun({ status, desiredState }: Task): boolean {
+  return !isTerminal(status.state) && desiredState <= TaskState.Running;
+}
+
+/** Whether the scheduler's filters would accept one more task of the service on this node. */
+function couldRun(record: RunRecord, service: Service, node: Node): boolean {
+  const leader = record.leader();
+  const view = leader && schedulerViewOf(record.world, leader[0]);
+  const info = view?.scheduler.nodes.get(node.id);
+  const [task] = view?.store.tasksOfService(service.id) ?? [];
+  if (view === undefined || info === undefined || task === undefined) return false;
+  return rejections(demandOf(task, view.store), info).length === 0;
+}
+
+/** Explains a node that an operator has drained or paused. */
+function explainInactive(
+  record: RunRecord,
+  host: string,
+  node: Node,
+  stateChange: Change<'node'>,
+  tasks: number,
+): Explanation {
+  const { availability } = node.spec;
+  const drained = availability === 'drain';
+  const change =
+    record
+      .changesOf('node')
+      .findLast(
+        ({ event }) =>
+          event.id === node.id &&
+          event.action === 'update' &&
+          event.before.spec.availability !== event.after.spec.availability,
+      ) ?? stateChange;
+  const active = activate(record, node);
+  const advice = active && verifiedAdvice(record, [active], (world) => isUsable(world, node.id));
+  return {
+    subject: host,
+    line: `${host} is ${drained ? 'drained' : 'paused'} since ${formatTime(change.at)}: it gets no new tasks, and has ${tasks}.`,
+    chain: chainOf(causesOf(record, change)),
+    rule: drained
+      ? {
+          text: 'The orchestrator stops the tasks of a drained node and places their replacements elsewhere.',
+          tag: 'docs',
+          reference: 'R-O45',
+        }
+      : { text: 'A paused node keeps its tasks and gets no new ones.', tag: 'docs', reference: 'R-R191' },
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** Explains why a node got no tasks when it came back. */
+function explainEmpty(
+  record: RunRecord,
+  host: string,
+  change: Change<'node'>,
+  recovery: ReturnType<typeof lastRecovery>,
+  services: readonly Service[],
+): Explanation {
+  const state = record.state();
+  const counts = services.map((service) => {
+    const wanted = (state?.tasksOfService(service.id) ?? []).filter(
+      ({ desiredState }) => desiredState <= TaskState.Running,
+    );
+    const running = wanted.filter(({ status }) => status.state === TaskState.Running).length;
+    return {
+      name: service.spec.name,
+      wanted: service.spec.mode.kind === 'replicated' ? service.spec.mode.replicas : wanted.length,
+      running,
+      waiting: wanted.length - running,
+    };
+  });
+  const running = counts.reduce((sum, each) => sum + each.running, 0);
+  const wanted = counts.reduce((sum, each) => sum + each.wanted, 0);
+  const waiting = counts.reduce((sum, each) => sum + each.waiting, 0);
+  const names = counts.map(({ name }) => name);
+  const [name = ''] = names;
+  const [service] = services;
+  const id = change.event.id;
+  const force =
+    service &&
+    forceUpdate(
+      record,
+      `Restart all tasks, a few at a time, with docker service update --force ${name}.`,
+      service,
+    );
+  const advice =
+    force &&
+    verifiedAdvice(record, [force], (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun));
+  const { at, seq } = change;
+  const linkOf = (actor: string, sentence: string, facts: ExplanationLink['facts']): ExplanationLink => ({
+    at,
+    actor,
+    sentence,
+    facts,
+    event: seq,
+  });
+  return {
+    subject: host,
+    line:
+      running >= wanted
+        ? `${host} is ready and stays empty: all ${running} ${counts.length === 1 ? `${name} tasks` : 'tasks'} run elsewhere.`
+        : `${host} is ready and empty: ${running} of ${wanted} tasks run elsewhere.`,
+    chain: chainOf([
+      ...(recovery ? [recovery.link] : []),
+      ...causesOf(record, change),
+      linkOf(
+        'orchestrator',
+        `The orchestrator compares wanted ${wanted} with running ${running} for ${listOf(names)}.`,
+        { wanted, running },
+      ),
+      linkOf(
+        'scheduler',
+        waiting === 0
+          ? `The scheduler has nothing to place: ${waiting} tasks wait.`
+          : `The scheduler has ${count(waiting, 'task')} that ${waiting === 1 ? 'does' : 'do'} not run yet.`,
+        { waiting },
+      ),
+    ]),
+    ...(recovery && { since: { at: recovery.event.at, what: recovery.what } }),
+    rule: { text: 'Running tasks are not moved for balance.', tag: 'docs', reference: 'R-O47' },
+    next: `The next new task of ${name} prefers ${host}, which runs 0 of them.`,
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}

@@ -1,0 +1,219 @@
+// Explains why there is no leader: how many managers can reach each other, and how commands were answered in
+// the meantime.
+
+import { managersPort } from '../cluster/ports.ts';
+import { forceNewCluster, restoreHosts, verifiedAdvice } from './advice.ts';
+import { currentOutage } from './availability.ts';
+import { type Disruption, lastDisruption } from './disruptions.ts';
+import { chainOf, count, type Explanation, type ExplanationLink, listOf, times } from './explanation.ts';
+import { quoted, rootLink } from './links.ts';
+import { campaignsOf, type RaftNote, raftNotes, rootBefore } from './raft-facts.ts';
+import { leaderOf, managerOn, type RunRecord } from './record.ts';
+
+export function explainNoLeader(record: RunRecord): Explanation {
+  const { world } = record;
+  const running = world.hostNames().filter((host) => managerOn(world, host) !== undefined);
+  const [any] = running;
+  const known = any === undefined ? undefined : managerOn(world, any)?.members;
+  const elections = raftNotes(record, 'raft.elected');
+  const last = elections.at(-1);
+  const hosts = known
+    ? [...known.values()].map(({ host }) => host)
+    : last
+      ? [...(managerOn(record.worldAfter(last.seq), last.host)?.members.values() ?? [])].map(
+          ({ host }) => host,
+        )
+      : [];
+  const members = hosts.length;
+  const needed = Math.floor(members / 2) + 1;
+  const hears = (host: string, other: string) =>
+    !world.isCut(other, host) && !world.isClosed(host, managersPort);
+  const reachableFrom = (host: string) =>
+    running.filter(
+      (other) => other === host || (hears(host, other) && hears(other, host) && !world.isPaused(other)),
+    );
+  // Among groups of equal size, prefer one that could elect a leader: a manager whose port is closed counts
+  // as silent.
+  const isFirewalled = (host: string) => Number(world.isClosed(host, managersPort));
+  const group =
+    [...running]
+      .sort((a, b) => isFirewalled(a) - isFirewalled(b))
+      .map(reachableFrom)
+      .sort((a, b) => b.length - a.length)[0] ?? [];
+  const subject = 'leader';
+  const end = record.last.seq;
+  const silent = hosts
+    .filter((host) => !group.includes(host))
+    .flatMap((host) => {
+      const disruption = lastDisruption(record, host, end);
+      return disruption === undefined ? [] : [{ host, disruption }];
+    })
+    .sort((a, b) => a.disruption.event.at - b.disruption.event.at);
+  const newest = silent.at(-1)?.disruption;
+  // A step-down within the leader's own term, so caused by check-quorum and not by a higher term.
+  const stepDown = raftNotes(record, 'raft.deposed').findLast(
+    ({ host, term: left, seq }) =>
+      (newest === undefined || !record.isBefore(seq, newest.event.seq)) &&
+      elections.some((won) => won.host === host && won.term === left),
+  );
+  const from = stepDown?.seq ?? newest?.event.seq;
+  const campaigns =
+    from === undefined
+      ? []
+      : group
+          .flatMap((host) => campaignsOf(record, host, from, end).map((each) => ({ ...each, host })))
+          .sort((a, b) => a.at - b.at);
+  const [firstCampaign] = campaigns;
+  const term = Math.max(0, ...group.map((host) => managerOn(world, host)?.raft.term ?? 0));
+  const candidates = [...new Set(campaigns.map(({ host }) => host))];
+  const candidatesText = `${listOf(candidates)} ${candidates.length === 1 ? 'asks' : 'ask'}`;
+  const available = group.length === 1 ? `${group[0]} alone is 1` : `${group.length}`;
+  const together = group.length === 0 ? ' run' : group.length === 1 ? '' : ' reach each other';
+  const hasQuorum = group.length >= needed;
+  const outage = last && currentOutage(record, last.host);
+  const lost = last && outage && { host: last.host, text: outage.text };
+  const [survivor] = group;
+  const advice = hasQuorum
+    ? undefined
+    : verifiedAdvice(
+        record,
+        [
+          restoreHosts(
+            record,
+            silent.map(({ host }) => host),
+          ),
+          survivor === undefined ? undefined : forceNewCluster(survivor),
+        ].filter((each) => each !== undefined),
+        (after) => leaderOf(after) !== undefined,
+      );
+  return {
+    subject,
+    line: hasQuorum
+      ? lost === undefined
+        ? `No manager leads yet: ${group.length} of ${members} are there, and an election is due.`
+        : `${lost.host}, which led, ${lost.text}; ${group.length} of ${members} managers are left and elect another.`
+      : `No manager leads: ${available} of ${members} managers${together}; ${needed} are needed.`,
+    chain: chainOf([
+      ...silenceLinks(silent),
+      ...staleAnswer(record, newest, stepDown),
+      ...(stepDown === undefined
+        ? []
+        : [
+            {
+              at: stepDown.at,
+              actor: stepDown.host,
+              sentence: `${stepDown.host} finds too few of ${members} managers at its quorum check and steps down; ${needed} are needed.`,
+              facts: { members, needed, term: stepDown.term },
+              event: stepDown.seq,
+            } satisfies ExplanationLink,
+          ]),
+      ...(firstCampaign === undefined
+        ? []
+        : [
+            {
+              at: firstCampaign.at,
+              actor: firstCampaign.host,
+              sentence: `${candidatesText} for votes ${times(campaigns.length)} in vain, up to term ${term}.`,
+              facts: { campaigns: campaigns.length, term },
+              event: firstCampaign.seq,
+            } satisfies ExplanationLink,
+          ]),
+      ...commandErrors(record, newest),
+      ...(newest === undefined ? [rootLink(record, rootBefore(record, (stepDown ?? last)?.seq ?? end))] : []),
+    ]),
+    ...(newest && { since: { at: newest.event.at, what: newest.what } }),
+    ...(hasQuorum
+      ? {
+          rule: {
+            text: 'A follower that hears no leader for 10 to 19 ticks of 1 s asks for votes; a majority elects.',
+            tag: 'src',
+            reference: 'R-R3',
+          },
+          next: 'The manager whose timer ends first asks the others for their votes. Containers go on.',
+        }
+      : {
+          rule: {
+            text: 'Changes, and even lists, go through a leader, which needs a majority of the managers.',
+            tag: 'docs',
+            reference: 'R-R29',
+          },
+          next: 'Containers and published ports go on. Healing, scaling and joining do not.',
+        }),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+function silenceLinks(
+  silent: readonly { readonly host: string; readonly disruption: Disruption }[],
+): ExplanationLink[] {
+  const last = silent.at(-1);
+  if (last === undefined) return [];
+  const roots = new Map(silent.map(({ disruption }) => [disruption.event.seq, disruption.event.kind]));
+  const faults = [...roots.values()].filter((kind) => kind === 'fault').length;
+  const commands = roots.size - faults;
+  const isAtOnce = silent.every(({ disruption }) => disruption.event.at === last.disruption.event.at);
+  if (silent.length === 1 || (silent.length === 2 && !isAtOnce))
+    return silent.map(({ disruption }) => disruption.link);
+  const names = listOf(silent.map(({ host }) => host));
+  return [
+    {
+      ...last.disruption.link,
+      actor: silent[0]?.host ?? last.host,
+      sentence: `${names} fall silent: ${listOf([...(faults > 0 ? [count(faults, 'injected fault')] : []), ...(commands > 0 ? [count(commands, 'command')] : [])])}.`,
+      facts: { managers: silent.length, faults, commands },
+    },
+  ];
+}
+
+/** A list request that the old leader still answered from its local store. */
+function staleAnswer(
+  record: RunRecord,
+  disruption: Disruption | undefined,
+  stepDown: RaftNote | undefined,
+): ExplanationLink[] {
+  if (disruption === undefined || stepDown === undefined) return [];
+  const answer = record.notes.findLast(
+    ({ note, host, seq }) =>
+      note.kind === 'answer' &&
+      'reply' in note &&
+      note.reply.method === 'control.done' &&
+      note.reply.result.kind === 'records' &&
+      host === stepDown.host &&
+      record.isBefore(disruption.event.seq, seq) &&
+      record.isBefore(seq, stepDown.seq),
+  );
+  if (answer === undefined) return [];
+  return [
+    {
+      at: answer.at,
+      actor: answer.host,
+      sentence: `${answer.host} answers a list from its own copy: it still takes itself for the leader.`,
+      facts: {},
+      event: answer.seq,
+    },
+  ];
+}
+
+/** The last two distinct errors that operators received since the disruption. */
+function commandErrors(record: RunRecord, disruption: Disruption | undefined): ExplanationLink[] {
+  const links = new Map<string, ExplanationLink>();
+  for (const { note, host, at, seq } of record.notes) {
+    if (note.kind !== 'answer' || (disruption !== undefined && !record.isBefore(disruption.event.seq, seq)))
+      continue;
+    const error =
+      'error' in note
+        ? note.error
+        : 'reply' in note && note.reply.method === 'control.failed'
+          ? note.reply.error
+          : undefined;
+    if (error === undefined || links.has(error.message)) continue;
+    links.set(error.message, {
+      at,
+      actor: host,
+      sentence: `${host} refuses a command: ${quoted(error.message)}.`,
+      facts: { code: error.code, message: error.message },
+      event: seq,
+    });
+  }
+  return [...links.values()].slice(-2);
+}

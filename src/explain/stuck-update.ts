@@ -1,0 +1,130 @@
+// Explains a stuck update: the updater waits for a pending task, which does not count as a failure.
+
+import type { Service, Task } from '../model/objects.ts';
+import { TaskState } from '../model/state.ts';
+import { changeService, runsNewTask, verifiedAdvice } from './advice.ts';
+import { causesOf } from './causes.ts';
+import { chainOf, type Explanation, type ExplanationLink, listOf } from './explanation.ts';
+import { explainPendingTask } from './pending.ts';
+import type { RecordedUpdate, RunRecord } from './record.ts';
+import { portHolders, schedulerViewOf } from './scheduler-view.ts';
+
+/**
+ * Explains why a running updater makes no progress; undefined if it is not stuck.
+ * @param startLinks the command that started the update
+ */
+export function explainStuck(
+  record: RunRecord,
+  service: Service,
+  recorded: RecordedUpdate,
+  startLinks: readonly ExplanationLink[],
+): Explanation | undefined {
+  return (
+    explainDeadlock(record, service, recorded, startLinks) ??
+    explainPending(record, service, recorded, startLinks)
+  );
+}
+
+/** A new task has no node, and the updater waits for it indefinitely. */
+function explainPending(
+  record: RunRecord,
+  service: Service,
+  { update }: RecordedUpdate,
+  startLinks: readonly ExplanationLink[],
+): Explanation | undefined {
+  const state = record.state();
+  const waiting = [...update.lanes.values()]
+    .map(({ taskId }) => state?.get('task', taskId))
+    .find((task): task is Task => task?.status.state === TaskState.Pending && task.status.err !== '');
+  if (waiting === undefined) return undefined;
+  const why = explainPendingTask(record, waiting);
+  const task = record.taskName(waiting);
+  const { name } = service.spec;
+  const long = `The update of ${name} waits for ${task}: ${waiting.status.err}.`;
+  const unwanted = waiting.desiredState > TaskState.Running;
+  const { at, seq } = record.last;
+  return {
+    ...why,
+    subject: name,
+    line: unwanted
+      ? `The update of ${name} waits for ${task}, which nobody wants and no node takes.`
+      : long.split(' ').length <= 18
+        ? long
+        : `The update of ${name} waits for ${task}, which waits for a node.`,
+    chain: chainOf([
+      ...startLinks,
+      ...why.chain.filter(({ root }) => root === undefined).slice(-3),
+      link(at, seq, `The updater waits until ${task} runs or has ended, with no time limit.`),
+    ]),
+    rule: {
+      text: 'Pending is not a failure, and the updater has no time limit: no failure action fires.',
+      tag: 'src',
+      reference: 'R-O80',
+    },
+    next: `Nothing, for ever, unless ${task} gets a node or the service is updated again.`,
+  };
+}
+
+function link(at: number, event: number, sentence: string): ExplanationLink {
+  return { at, actor: 'updater', sentence, facts: {}, event };
+}
+
+/** Start-first with a host port: the new task waits for the old one, which waits for the new one. */
+function explainDeadlock(
+  record: RunRecord,
+  service: Service,
+  { update, at: seenAt, seq }: RecordedUpdate,
+  startLinks: readonly ExplanationLink[],
+): Explanation | undefined {
+  const state = record.state();
+  const leader = record.leader();
+  const view = leader && schedulerViewOf(record.world, leader[0]);
+  if (update.config.order !== 'start-first' || state === undefined || view === undefined) return undefined;
+  const waiting = [...update.made.keys()]
+    .map((id) => state.get('task', id))
+    .find(
+      (task): task is Task =>
+        task?.status.state === TaskState.Pending && task.status.err.includes('host-mode port'),
+    );
+  if (waiting === undefined) return undefined;
+  const name = record.taskName(waiting);
+  const port = waiting.endpoint?.ports.find(({ publishMode }) => publishMode === 'host');
+  const text = port === undefined ? '' : `${port.protocol}/${port.publishedPort}`;
+  const holders = [...view.scheduler.nodes.keys()].flatMap((nodeId) =>
+    portHolders(record, view, nodeId, text),
+  );
+  const pending = record.changesOf('task').findLast(({ event }) => event.id === waiting.id);
+  const at = pending?.at ?? record.last.at;
+  const event = pending?.seq ?? record.last.seq;
+  const order = changeService(
+    record,
+    `Set the order: docker service update --update-order stop-first ${service.spec.name}.`,
+    service,
+    (spec) => ({ ...spec, update: { ...update.config, order: 'stop-first' } }),
+  );
+  const advice = order && verifiedAdvice(record, [order], runsNewTask(record, service.id));
+  return {
+    subject: service.spec.name,
+    line: `The update of ${service.spec.name} waits for ${name} (new), which waits for a port held by ${name} (old).`,
+    chain: chainOf([
+      ...startLinks,
+      link(seenAt, seq, `The updater goes start-first: it stops ${name} (old) only when ${name} (new) runs.`),
+      {
+        at,
+        actor: 'scheduler',
+        sentence: `The scheduler finds host port ${text} busy: ${listOf(holders)}.`,
+        facts: { port: text, holders: holders.length },
+        event,
+      },
+      ...(pending === undefined ? [] : causesOf(record, pending).slice(-1)),
+      link(at, event, `The updater never stops ${name} (old), for ${name} (new) never runs.`),
+    ]),
+    rule: {
+      text: 'Pending is not a failure, and the updater has no time limit: no failure action fires.',
+      tag: 'src',
+      reference: 'R-O80',
+    },
+    next: 'Nothing, for ever, unless a port becomes free.',
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}

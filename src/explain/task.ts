@@ -1,0 +1,336 @@
+// Explains a task: what it is doing, what it is waiting for, or how it ended.
+
+import type { SwarmWorld } from '../cluster/types.ts';
+import { defaultRestartDelay } from '../model/defaults.ts';
+import type { Task } from '../model/objects.ts';
+import { isTerminal, TaskState, taskStateName } from '../model/state.ts';
+import { runsOn } from '../observe/running.ts';
+import { createDirectory, restoreAdvice, runsInSlot, verifiedAdvice } from './advice.ts';
+import { currentOutage } from './availability.ts';
+import { causesOf } from './causes.ts';
+import { lastDisruption } from './disruptions.ts';
+import {
+  chainOf,
+  count,
+  type Explanation,
+  type ExplanationLink,
+  fitLine,
+  seconds,
+  times,
+} from './explanation.ts';
+import { quoted } from './links.ts';
+import { explainPendingTask } from './pending.ts';
+import { explainPlaced } from './placement.ts';
+import type { Change, RunRecord } from './record.ts';
+import {
+  exitsText,
+  explainCrashLoop,
+  explainOnUnavailableNode,
+  explainRemovedSlot,
+  explainUnreported,
+  previousExits,
+} from './slot-history.ts';
+import { explainNew } from './unallocated.ts';
+import { explainUnattached } from './unattached.ts';
+
+/** The task as of this change. */
+function taskOf({ event }: Change<'task'>): Task {
+  return event.action === 'remove' ? event.before : event.after;
+}
+
+/**
+ * The changes of a task, in order. `subject` is an ID or a name such as `web.3`. A name selects the newest
+ * task that is meant to run, or else the newest task.
+ */
+export function findTask(record: RunRecord, subject: string): readonly Change<'task'>[] {
+  const changes = record.changesOf('task');
+  const state = record.state();
+  const named = changes.filter(
+    ({ event }) => event.action === 'create' && record.taskName(event.after) === subject,
+  );
+  const found =
+    changes.findLast(({ event }) => event.id === subject) ??
+    named.findLast(({ event }) => isWantedTask(state?.get('task', event.id))) ??
+    named.at(-1);
+  return found === undefined ? [] : changes.filter(({ event }) => event.id === found.event.id);
+}
+
+export function isWantedTask(task: Task | undefined): boolean {
+  return task !== undefined && task.desiredState <= TaskState.Complete;
+}
+
+export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Explanation | undefined {
+  const last = changes.at(-1);
+  if (last === undefined) return undefined;
+  // Prefer the store: a change that a leader proposed but never applied is missing from the record.
+  const task = record.state()?.get('task', last.event.id) ?? taskOf(last);
+  return (
+    explainDuplicateContainers(record, task) ??
+    explainRemovedSlot(record, task) ??
+    explainByState(record, task, changes, last)
+  );
+}
+
+/** Explains why a task was assigned to its node, whatever happened to it since, or why it is pending. */
+export function explainPlacement(
+  record: RunRecord,
+  changes: readonly Change<'task'>[],
+): Explanation | undefined {
+  const last = changes.at(-1);
+  if (last === undefined) return undefined;
+  const task = taskOf(last);
+  const placed = placementOf(changes);
+  if (placed !== undefined) return explainPlaced(record, placed) ?? explainTask(record, changes);
+  return task.status.state === TaskState.Pending && last.event.action !== 'remove'
+    ? explainPendingTask(record, task)
+    : explainTask(record, changes);
+}
+
+/** The change that assigned a task or confirmed its node. A task may end without ever being assigned. */
+function placementOf(changes: readonly Change<'task'>[]): Change<'task'> | undefined {
+  return changes.findLast(
+    ({ event }) =>
+      event.action === 'update' &&
+      event.before.status.state < TaskState.Assigned &&
+      event.after.status.state === TaskState.Assigned,
+  );
+}
+
+function explainByState(
+  record: RunRecord,
+  task: Task,
+  changes: readonly Change<'task'>[],
+  last: Change<'task'>,
+): Explanation {
+  const name = record.taskName(task);
+  const { state } = task.status;
+  if (isTerminal(state)) return explainEnded(record, task, last);
+  if (last.event.action === 'remove') {
+    return {
+      subject: name,
+      line: `${name} is gone: it was deleted before it had ended.`,
+      chain: chainOf(causesOf(record, last)),
+      next: 'Nothing.',
+    };
+  }
+  if (task.desiredState === TaskState.Ready) return explainDelayedStart(record, task, last);
+  if (state === TaskState.New) return explainNew(record, task, last);
+  if (state === TaskState.Pending) return explainPendingTask(record, task);
+  const unattached = explainUnattached(record, task, last);
+  if (unattached !== undefined) return unattached;
+  const placed = placementOf(changes);
+  const placement = placed && explainPlaced(record, placed);
+  if (state === TaskState.Running) {
+    const explanation =
+      explainOnUnavailableNode(record, task) ??
+      explainUnreported(record, task) ??
+      explainCrashLoop(record, task) ??
+      placement;
+    if (explanation !== undefined) return explanation;
+  }
+  const node = record.nodeName(task.nodeId);
+  return {
+    subject: name,
+    line: `${name} is ${taskStateName(state)}${node === '' ? '' : ` on ${node}`}, and is to be ${taskStateName(task.desiredState)}.`,
+    chain: chainOf(causesOf(record, last)),
+    ...(placement?.nodes && { nodes: placement.nodes }),
+  };
+}
+
+/** Explains how a task ended and whether it is replaced. */
+function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Explanation {
+  const name = record.taskName(task);
+  const { err, state } = task.status;
+  const policy = task.spec.restart;
+  const ended =
+    record
+      .changesOf('task')
+      .findLast(
+        ({ event }) =>
+          event.id === task.id &&
+          event.action === 'update' &&
+          !isTerminal(event.before.status.state) &&
+          isTerminal(event.after.status.state),
+      ) ?? last;
+  const slotTasks = record
+    .changesOf('task')
+    .flatMap(({ event }) =>
+      event.action === 'create' && record.taskName(event.after) === name ? [event.after] : [],
+    );
+  const createdCount = slotTasks.filter(({ specVersion }) => specVersion === task.specVersion).length;
+  const maxAttempts = policy?.maxAttempts ?? 0;
+  const isLatest = slotTasks.at(-1)?.id === task.id;
+  const isExhausted =
+    isLatest && maxAttempts > 0 && createdCount - 1 >= maxAttempts && task.desiredState > TaskState.Running;
+  const how = `${name} is ${taskStateName(state)} on ${record.nodeName(task.nodeId) || 'no node'}`;
+  const why = err === '' ? `${how}.` : `${how}: ${quoted(err)}.`;
+  const [, path] = /bind source path does not exist: (.*)$/.exec(err) ?? [];
+  const mkdir = path === undefined ? undefined : createDirectory(record.nodeName(task.nodeId), path);
+  const advice = mkdir && verifiedAdvice(record, [mkdir], runsInSlot(record, task));
+  return {
+    subject: name,
+    line: isExhausted
+      ? `${name} stays down: its ${count(maxAttempts, 'restart attempt')} of ${maxAttempts} are used up.`
+      : // A long error appears only in the chain.
+        why.split(' ').length <= 18
+        ? why
+        : `${how}.`,
+    chain: chainOf([
+      ...causesOf(record, ended),
+      ...(isExhausted
+        ? [
+            {
+              at: last.at,
+              actor: 'restart supervisor',
+              sentence: `The restart supervisor counts ${maxAttempts} of ${maxAttempts} attempts, and makes no more.`,
+              facts: { attempts: createdCount - 1, most: maxAttempts },
+              event: last.seq,
+            } satisfies ExplanationLink,
+          ]
+        : []),
+    ]),
+    rule: {
+      text: 'The restart policy of the ended task decides whether another takes its place.',
+      tag: 'src',
+      reference: isExhausted ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
+    },
+    next: isExhausted ? 'Nothing, until the service is updated.' : nextAfterEnd(task),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+function nextAfterEnd({ spec: { restart }, status, desiredState, jobIteration }: Task): string {
+  if (jobIteration !== undefined && status.state === TaskState.Complete) {
+    return 'Nothing: it has done its part of the job.';
+  }
+  const condition = restart?.condition ?? 'any';
+  if (condition === 'none' || (condition === 'on-failure' && status.state === TaskState.Complete)) {
+    return `Nothing: the restart condition is ${condition}.`;
+  }
+  if (desiredState === TaskState.Ready) {
+    return 'The restart supervisor replaces it when its own restart delay is over.';
+  }
+  return desiredState <= (jobIteration === undefined ? TaskState.Running : TaskState.Complete)
+    ? 'The orchestrator replaces it, if the service still wants it.'
+    : 'Nothing: the task is history.';
+}
+
+/** Explains a task that is waiting for its delayed start. */
+function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>): Explanation {
+  const name = record.taskName(task);
+  const created = record
+    .changesOf('task')
+    .find(({ event }) => event.id === task.id && event.action === 'create');
+  const delay = task.spec.restart?.delay ?? defaultRestartDelay;
+  const waited = record.world.now - (created?.at ?? last.at);
+  const text = seconds(delay);
+  const left = delay - waited;
+  const ends = previousExits(record, task);
+  const again = `it starts again ${left > 0 ? `in ${seconds(left)}` : 'when the old one has stopped'}.`;
+  return {
+    subject: name,
+    line:
+      ends.length === 0
+        ? `${name} waits for its restart delay of ${text}, or for its predecessor to stop.`
+        : fitLine(
+            `${name} ${exitsText(ends)}; ${again}`,
+            `${name} has ended ${times(ends.length)}; ${again}`,
+          ),
+    chain: chainOf([
+      ...causesOf(record, created ?? last),
+      {
+        at: created?.at ?? last.at,
+        actor: 'restart supervisor',
+        sentence: `The restart supervisor waits ${text} from the end of the old task to the start of the new.`,
+        facts: { delay, waited },
+        event: (created ?? last).seq,
+      },
+    ]),
+    rule: {
+      text: 'A replacement starts when its delay is over and the old task has stopped.',
+      tag: 'src',
+      reference: 'R-O112',
+    },
+    next: `The restart supervisor lets ${name} start.`,
+  };
+}
+
+/** The containers that are actually running for a slot, whatever the managers believe. */
+function containersOf(
+  record: RunRecord,
+  world: SwarmWorld,
+  name: string,
+): readonly { readonly host: string; readonly task: Task }[] {
+  return world.hostNames().flatMap((host) => {
+    const state = world.stateOf(host);
+    if (state?.role !== 'node') return [];
+    return [...(state.agent?.tasks.values() ?? [])].flatMap(({ task }) =>
+      runsOn(world, host, task.id) && record.taskName(task) === name ? [{ host, task }] : [],
+    );
+  });
+}
+
+/**
+ * Explains a slot with two containers: an unreachable machine keeps the old one while the replacement runs.
+ */
+function explainDuplicateContainers(record: RunRecord, task: Task): Explanation | undefined {
+  const name = record.taskName(task);
+  const running = task.slot === 0 ? [] : containersOf(record, record.world, name);
+  const state = record.state();
+  const isMeantToRun = (id: string) =>
+    (state?.get('task', id)?.desiredState ?? TaskState.Remove) <= TaskState.Running;
+  const old = running.find(({ task: each, host }) => {
+    const node = state?.get('node', each.nodeId);
+    return !isMeantToRun(each.id) && node?.status.state === 'down' && record.world.isUp(host);
+  });
+  const replacement = running.find(({ task: each }) => isMeantToRun(each.id));
+  if (old === undefined || replacement === undefined) return undefined;
+  const { host } = old;
+  const disruption = lastDisruption(record, host, record.last.seq);
+  const runs = record
+    .changesOf('task')
+    .findLast(
+      ({ event }) =>
+        event.id === replacement.task.id &&
+        event.action === 'update' &&
+        event.after.status.state === TaskState.Running,
+    );
+  const created = record
+    .changesOf('task')
+    .find(({ event }) => event.id === replacement.task.id && event.action === 'create');
+  const down = record
+    .changesOf('node')
+    .findLast(
+      ({ event }) =>
+        event.id === old.task.nodeId && event.action === 'update' && event.after.status.state === 'down',
+    );
+  const advice = restoreAdvice(record, [host]);
+  const lastLinkOf = (change: Change | undefined) =>
+    change === undefined ? [] : causesOf(record, change).slice(-1);
+  return {
+    subject: name,
+    // The machine may already be reachable again.
+    line: `${name} runs twice: ${host} ${currentOutage(record, host) ? 'cannot hear the managers' : 'has not heard the managers yet'} and keeps its copy.`,
+    chain: chainOf([
+      ...(disruption ? [disruption.link] : down ? causesOf(record, down) : []),
+      ...lastLinkOf(down),
+      ...lastLinkOf(created),
+      ...lastLinkOf(runs),
+      {
+        at: record.world.now,
+        actor: 'agent',
+        sentence: `The agent of ${host} still runs ${name}: its last orders say so.`,
+        facts: { containers: running.length },
+        event: record.last.seq,
+      },
+    ]),
+    ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
+    rule: {
+      text: 'A slot may have two containers during a partition: guard unique work in the data store.',
+      tag: 'docs',
+      reference: 'R-O20',
+    },
+    next: `When it hears them, the agent of ${host} gets its list without ${name} and stops it.`,
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}

@@ -1,0 +1,231 @@
+// Explains why a task is still new: the allocator has not allocated it, and reports that only in its log.
+// What is missing may be the task's own address, or something that its service needs.
+
+import { isFull, overlap } from '../manager/allocator/addresses.ts';
+import type { AllocatorState } from '../manager/allocator/allocator.ts';
+import { firstDynamicPort, isIngress, lastDynamicPort } from '../manager/allocator/ports.ts';
+import { needsIngress } from '../manager/allocator/services.ts';
+import { parseSubnet } from '../model/ip.ts';
+import type { Service, Task } from '../model/objects.ts';
+import { type Advice, changeService, runsInSlot, verifiedAdvice } from './advice.ts';
+import { causesOf } from './causes.ts';
+import { chainOf, count, type Explanation, type ExplanationLink, listOf } from './explanation.ts';
+import { type Change, managerOn, type RunRecord } from './record.ts';
+
+export function explainNew(record: RunRecord, task: Task, last: Change<'task'>): Explanation {
+  const name = record.taskName(task);
+  const links = causesOf(record, last);
+  const leader = record.leader();
+  const allocator = leader && managerOn(record.world, leader[0])?.leadership?.reactors?.allocator;
+  const shortage = allocator && findShortage(record, allocator, task);
+  if (shortage === undefined) {
+    return {
+      subject: name,
+      line: `${name} is new: the allocator has not looked at it yet.`,
+      chain: chainOf(links),
+      rule: {
+        text: 'Every task passes through the allocator, with networks or without.',
+        tag: 'src',
+        reference: 'R-A1',
+      },
+      next: allocator === undefined ? 'Nothing, until a manager leads.' : 'The allocator looks at it.',
+    };
+  }
+  const advice = shortage.remedy && verifiedAdvice(record, [shortage.remedy], runsInSlot(record, task));
+  const missing: ExplanationLink = {
+    at: record.world.now,
+    actor: 'allocator',
+    sentence: shortage.sentence,
+    facts: {},
+    event: record.last.seq,
+  };
+  return {
+    subject: name,
+    line: `${name} is new: the allocator has ${shortage.what}.`,
+    chain: chainOf([...links, missing]),
+    rule: {
+      text: 'The allocator tries again when something is given back, or after five minutes.',
+      tag: 'src',
+      reference: 'R-A3',
+    },
+    next: shortage.next,
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** What the allocator is missing. */
+interface Shortage {
+  /** A phrase to follow "the allocator has". */
+  readonly what: string;
+  readonly sentence: string;
+  readonly next: string;
+  readonly remedy?: Advice | undefined;
+}
+
+const untilAddress =
+  'Nothing, until an address is freed there, or the service uses a network with more of them.';
+const untilSubnet = 'Nothing, until the service uses a network with a subnet of its own.';
+
+/** A network that has no address to allocate. */
+interface ExhaustedNetwork {
+  /** Its name and its problem. */
+  readonly text: string;
+  /** It has no subnet at all. */
+  readonly hasNoSubnet: boolean;
+}
+
+function nextStepFor(networks: readonly ExhaustedNetwork[]): string {
+  return networks.some(({ hasNoSubnet }) => hasNoSubnet) ? untilSubnet : untilAddress;
+}
+
+/**
+ * What blocks the allocation of a task; undefined if the allocator has not tried yet or nothing is missing.
+ */
+function findShortage(record: RunRecord, allocator: AllocatorState, task: Task): Shortage | undefined {
+  if (!allocator.parkedTasks.has(task.id)) return undefined;
+  const service = record.state()?.get('service', task.serviceId);
+  const problem = allocator.parkedServices.get(task.serviceId);
+  if (service !== undefined && problem !== undefined)
+    return serviceShortage(record, allocator, service, problem);
+  const name = record.taskName(task);
+  // The only shortage for which a service is not parked (R-A24).
+  if (service !== undefined && needsIngress(service) && allocator.ingressId === '') {
+    return {
+      what: `no ingress network for ${service.spec.name}`,
+      sentence: `The allocator needs an ingress network for the ports of ${service.spec.name}, and has allocated none.`,
+      next: 'Nothing, until there is one whose subnet is free, and the service is updated.',
+    };
+  }
+  const full = exhaustedNetworks(record, allocator, networksOf(allocator, task, service));
+  if (full.length === 0) return undefined;
+  return {
+    what: `no address for it on ${count(full.length, 'network')}`,
+    sentence: `The allocator needs an address for ${name} on ${listOf(full.map(({ text }) => text))}, and has none.`,
+    next: nextStepFor(full),
+  };
+}
+
+/** A service without its ports or virtual IPs blocks all its new tasks (R-A1, R-A31). */
+function serviceShortage(
+  record: RunRecord,
+  allocator: AllocatorState,
+  service: Service,
+  problem: string,
+): Shortage {
+  const { name } = service.spec;
+  const taken = takenPorts(record, allocator, service);
+  const [first] = taken;
+  if (first !== undefined) {
+    return {
+      what: `no port ${first.port} for ${name}, since ${first.holder} has it`,
+      sentence: `The allocator needs ${listOf(taken.map(({ port }) => port))} for ${name}, and ${first.holder} has ${first.port}.`,
+      next: `Nothing, until ${first.holder} gives the port back.`,
+      remedy: publishFreePorts(record, allocator, service, taken),
+    };
+  }
+  if (problem === 'no bit available') {
+    return {
+      what: `no automatic port left for ${name}`,
+      sentence: `The allocator needs a port of ${firstDynamicPort} to ${lastDynamicPort} for ${name}, and all are taken.`,
+      next: 'Nothing, until a service gives one back, or this one names ports outside of that range.',
+    };
+  }
+  const wanted = service.spec.task.networks.map(({ target }) => target);
+  const networks = needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
+  const exhausted = exhaustedNetworks(record, allocator, networks);
+  return {
+    what: `no virtual IP for ${name}`,
+    sentence: `The allocator needs a virtual IP for ${name} on ${listOf(exhausted.map(({ text }) => text))}, and has none.`,
+    next: nextStepFor(exhausted),
+  };
+}
+
+/** Replaces each port that another service holds with the next free one. */
+function publishFreePorts(
+  record: RunRecord,
+  { services }: AllocatorState,
+  service: Service,
+  taken: readonly { readonly port: string }[],
+): Advice | undefined {
+  const { endpoint, name } = service.spec;
+  if (endpoint === undefined) return undefined;
+  const held = new Set(
+    [...services.values()].flatMap(({ ports }) => ports.map((each) => `${each.protocol}/${each.port}`)),
+  );
+  const flags: string[] = [];
+  const ports = endpoint.ports.map((port) => {
+    const { protocol, publishedPort, targetPort } = port;
+    if (!taken.some((each) => each.port === `${protocol}/${publishedPort}`)) return port;
+    let free = publishedPort + 1;
+    while (held.has(`${protocol}/${free}`)) free += 1;
+    held.add(`${protocol}/${free}`);
+    flags.push(`--publish-rm ${publishedPort}:${targetPort} --publish-add ${free}:${targetPort}`);
+    return { ...port, publishedPort: free };
+  });
+  const text = `Publish another port with docker service update ${flags.join(' ')} ${name}.`;
+  return changeService(record, text, service, (spec) => ({ ...spec, endpoint: { ...endpoint, ports } }));
+}
+
+/** The fixed ports of a service that other services hold. */
+function takenPorts(
+  record: RunRecord,
+  allocator: AllocatorState,
+  service: Service,
+): readonly { readonly port: string; readonly holder: string }[] {
+  const fixed = (service.spec.endpoint?.ports ?? []).filter(
+    (port) => isIngress(port) && port.publishedPort !== 0,
+  );
+  return fixed.flatMap(({ protocol, publishedPort }) => {
+    for (const [id, { ports }] of allocator.services) {
+      const holds = ports.some((held) => held.protocol === protocol && held.port === publishedPort);
+      const holder = record.state()?.get('service', id)?.spec.name;
+      if (id !== service.id && holds && holder !== undefined) {
+        return [{ port: `${protocol}/${publishedPort}`, holder }];
+      }
+    }
+    return [];
+  });
+}
+
+/** The networks on which a task needs an address (R-A8). */
+function networksOf(allocator: AllocatorState, task: Task, service: Service | undefined): readonly string[] {
+  const wanted = task.spec.networks.map(({ target }) => target);
+  return service !== undefined && needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
+}
+
+/** The networks among `networks` that have no free address or no subnet. */
+function exhaustedNetworks(
+  record: RunRecord,
+  allocator: AllocatorState,
+  networks: readonly string[],
+): readonly ExhaustedNetwork[] {
+  return networks.flatMap((id): readonly ExhaustedNetwork[] => {
+    const network = record.state()?.get('network', id);
+    if (network === undefined) return [];
+    const known = allocator.networks.get(id);
+    const { name } = network.spec;
+    if (known === undefined) {
+      const holder = overlappingNetwork(record, allocator, network.spec.subnets[0]?.subnet ?? '');
+      const why = holder === undefined ? 'without a subnet' : `its subnet overlaps that of ${holder}`;
+      return [{ text: `${name} (${why})`, hasNoSubnet: true }];
+    }
+    return known.space !== undefined && isFull(known.space)
+      ? [{ text: `${name} (${network.ipam?.subnet})`, hasNoSubnet: false }]
+      : [];
+  });
+}
+
+/** The name of the network whose subnet overlaps `wanted`. */
+function overlappingNetwork(
+  record: RunRecord,
+  { networks }: AllocatorState,
+  wanted: string,
+): string | undefined {
+  const subnet = parseSubnet(wanted);
+  if (subnet === undefined) return undefined;
+  for (const [id, { space }] of networks) {
+    if (space !== undefined && overlap(subnet, space.subnet))
+      return record.state()?.get('network', id)?.spec.name;
+  }
+  return undefined;
+}

@@ -1,0 +1,372 @@
+// Explains a rolling update: which failures the updater counts, what it compares them with, and what it is
+// waiting for.
+
+import { formatTime } from '../base/time.ts';
+import type { SwarmWorld } from '../cluster/types.ts';
+import { second } from '../model/duration.ts';
+import type { Service, Task } from '../model/objects.ts';
+import { TaskState } from '../model/state.ts';
+import { changeService, runsNewTask, verifiedAdvice } from './advice.ts';
+import { causesOf } from './causes.ts';
+import { chainOf, count, type Explanation, type ExplanationLink, seconds } from './explanation.ts';
+import { type Change, type RecordedUpdate, type RunRecord, stateOf } from './record.ts';
+import { isSameSlot } from './slot.ts';
+import { explainStuck } from './stuck-update.ts';
+
+/** An updater's progress and the outcome of its tasks. */
+interface UpdateProgress {
+  readonly seen: RecordedUpdate;
+  readonly slots: number;
+  /** How many tasks it has created so far. */
+  readonly updated: number;
+  readonly counted: number;
+  /** The changes in which its tasks failed or were rejected, oldest first. */
+  readonly crashes: readonly Change<'task'>[];
+  readonly ratio: number;
+  readonly limit: number;
+}
+
+/** The updater that the service's update status refers to; undefined if none was recorded. */
+function updaterOf(record: RunRecord, service: Service): RecordedUpdate | undefined {
+  const state = service.updateStatus?.state;
+  const all = record.updates.filter(({ update }) => update.service.id === service.id);
+  // A rollback is explained by the update that failed.
+  const isRollback = state === 'rollback_started' || state === 'rollback_completed';
+  const failed = ({ update }: RecordedUpdate) => !update.rollingBack && update.failed.size > 0;
+  return (isRollback ? all.findLast(failed) : undefined) ?? all.at(-1);
+}
+
+/** Whether any missing task is missing because the last update's task in its slot crashed. */
+export function isCausedByUpdate(record: RunRecord, service: Service, missing: readonly Task[]): boolean {
+  const seen = updaterOf(record, service);
+  if (seen === undefined || service.updateStatus === undefined) return false;
+  const crashed = progressOf(record, seen).crashes.map(({ event }) => taskOf(event));
+  return missing.some((task) =>
+    crashed.some((old) => isSameSlot(task, old) && old.specVersion === task.specVersion),
+  );
+}
+
+function taskOf(event: Change<'task'>['event']): Task {
+  return event.action === 'remove' ? event.before : event.after;
+}
+
+/**
+ * Returns undefined if no updater was recorded for the service, or if it has no update status.
+ * @param summary the start of the line, which says how many tasks are running
+ */
+export function explainUpdate(record: RunRecord, service: Service, summary: string): Explanation | undefined {
+  const state = service.updateStatus?.state;
+  const seen = updaterOf(record, service);
+  if (seen === undefined || state === undefined) return undefined;
+  const progress = progressOf(record, seen);
+  switch (state) {
+    case 'completed':
+      return explainCompleted(record, service, progress, summary);
+    case 'updating':
+      return explainUpdating(record, service, progress);
+    case 'rollback_completed':
+    case 'rollback_started': {
+      // The rollback was requested by a command, not caused by failures.
+      if (progress.counted === 0) return undefined;
+      const why = explainStopped(record, service, progress, `rolls ${service.spec.name} back`);
+      const past = `its last update failed (${progress.counted} of ${progress.updated} tasks) and was rolled back`;
+      return state === 'rollback_started' ? why : { ...why, line: `${summary}: ${past}.` };
+    }
+    default:
+      return explainStopped(
+        record,
+        service,
+        progress,
+        `pauses ${state === 'rollback_paused' ? 'the rollback of ' : ''}${service.spec.name}`,
+      );
+  }
+}
+
+function progressOf(record: RunRecord, seen: RecordedUpdate): UpdateProgress {
+  const { update } = seen;
+  const crashes = record
+    .changesOf('task')
+    .filter(
+      ({ event }) =>
+        update.made.has(event.id) &&
+        event.action === 'update' &&
+        (event.after.status.state === TaskState.Failed || event.after.status.state === TaskState.Rejected) &&
+        event.before.status.state !== event.after.status.state,
+    );
+  const counted = update.failed.size;
+  const slots = update.slots.length;
+  const ratio = slots === 0 ? 0 : counted / slots;
+  return {
+    seen,
+    slots,
+    updated: update.made.size,
+    counted,
+    crashes,
+    ratio,
+    limit: update.config.maxFailureRatio,
+  };
+}
+
+function comparison({ counted, slots, ratio, limit }: UpdateProgress): string {
+  const greater = Math.fround(ratio) > Math.fround(limit);
+  return `${counted} failed of ${count(slots, 'slot')} = ${ratio.toFixed(2)}, ${greater ? 'greater' : 'not greater'} than ${limit.toFixed(2)}`;
+}
+
+function factsOf({ counted, slots, ratio, limit, crashes, seen }: UpdateProgress): ExplanationLink['facts'] {
+  return { counted, slots, ratio, limit, crashes: crashes.length, monitor: seen.update.window };
+}
+
+/** The causes of the spec change that started the update. */
+function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly ExplanationLink[] {
+  const began = record
+    .changesOf('service')
+    .findLast(
+      ({ event, seq, origin }) =>
+        event.id === seen.update.service.id &&
+        origin?.job.reactor === 'control' &&
+        !record.isBefore(seen.seq, seq),
+    );
+  return began === undefined ? [] : causesOf(record, began);
+}
+
+/** The causes of the first task failure. */
+function crashLinks(record: RunRecord, crashes: readonly Change<'task'>[]): readonly ExplanationLink[] {
+  const [first] = crashes;
+  return first === undefined ? [] : causesOf(record, first);
+}
+
+/** The last change of the service's update status. */
+function statusChange(record: RunRecord, service: Service): Change<'service'> | undefined {
+  return record
+    .changesOf('service')
+    .findLast(
+      ({ event }) =>
+        event.id === service.id &&
+        event.action === 'update' &&
+        event.before.updateStatus?.state !== event.after.updateStatus?.state,
+    );
+}
+
+/** The event in which the updater last counted a failure. */
+function lastCountedFailure(
+  record: RunRecord,
+  { seen }: UpdateProgress,
+): { readonly at: number; readonly event: number } {
+  const event = [...seen.countedFailures.values()].at(-1) ?? seen.seq;
+  return { at: record.eventOf(event).at, event };
+}
+
+function updaterLink(
+  at: number,
+  event: number,
+  sentence: string,
+  facts: ExplanationLink['facts'],
+): ExplanationLink {
+  return { at, actor: 'updater', sentence, facts, event };
+}
+
+function explainCompleted(
+  record: RunRecord,
+  service: Service,
+  progress: UpdateProgress,
+  summary: string,
+): Explanation {
+  const { name } = service.spec;
+  const { crashes, counted, slots, seen } = progress;
+  const { window, config } = seen.update;
+  const written = statusChange(record, service);
+  const at = written?.at ?? seen.at;
+  const event = written?.seq ?? seen.seq;
+  const monitor = seconds(window);
+  const facts = factsOf(progress);
+  const late = crashes.length - counted;
+  const counterfactual = late > 0 ? withLongerMonitor(record, service, progress) : undefined;
+  const outcome =
+    config.failureAction === 'continue' && crashes.length > 0
+      ? `its update counts no crashes, by failure action continue (${crashes.length} so far)`
+      : counted > 0
+        ? `its update completed, for ${progress.ratio.toFixed(2)} is not greater than ${progress.limit.toFixed(2)}`
+        : late > 0
+          ? `the ${late === 1 ? 'crash' : `${late} crashes`} came after the monitor period of its update`
+          : `its last update completed, ${count(slots, 'slot')} in all`;
+  return {
+    subject: name,
+    line: `${summary}: ${outcome}.`,
+    chain: chainOf([
+      ...startLinks(record, progress).slice(0, 1),
+      ...crashLinks(record, crashes),
+      updaterLink(
+        at,
+        event,
+        `The updater counts failures within its monitor period of ${monitor}: ${counted} of ${slots}.`,
+        facts,
+      ),
+      updaterLink(at, event, `The updater compares ${comparison(progress)}, and completes.`, facts),
+    ]),
+    rule: {
+      text: 'Only failures before a task runs, or within the monitor period after, count.',
+      tag: 'src',
+      reference: 'R-O85',
+    },
+    next:
+      late > 0
+        ? 'The restart supervisor restarts what ends. The update is over and does not pause or roll back.'
+        : 'Nothing: the update is over.',
+    ...(counterfactual !== undefined && { ifOnly: counterfactual }),
+    ...(counterfactual !== undefined && {
+      youCan: 'Watch longer than the tasks take to end, with docker service update --update-monitor.',
+    }),
+  };
+}
+
+/**
+ * The counterfactual for a monitor period long enough to cover the first crash. It is tried in a replay, and
+ * reported only if the update then stops.
+ */
+function withLongerMonitor(
+  record: RunRecord,
+  service: Service,
+  { seen, crashes }: UpdateProgress,
+): string | undefined {
+  const { update } = seen;
+  const [first] = crashes;
+  const upAt = first && update.made.get(first.event.id)?.upAt;
+  if (first === undefined || upAt === undefined || update.config.failureAction === 'continue')
+    return undefined;
+  const monitor = Math.ceil((2 * (first.at - upAt)) / (5 * second)) * 5 * second;
+  let changed = false;
+  const other = record.worldIf(
+    (input) => {
+      if (input.kind !== 'command' || input.body.kind !== 'node.call') return input;
+      const { call } = input.body;
+      if (call.method !== 'service.update' || call.serviceId !== service.id) return input;
+      const { spec } = call;
+      if (spec.task.container.image !== update.service.spec.task.container.image) return input;
+      changed = true;
+      const watched = { ...call, spec: { ...spec, update: { ...update.config, monitor } } };
+      return { ...input, body: { ...input.body, call: watched } };
+    },
+    (world) => isStopped(world, service.id),
+  );
+  if (!changed || !isStopped(other, service.id)) return undefined;
+  const verb = update.config.failureAction === 'pause' ? 'pauses' : 'rolls back';
+  return `With --update-monitor ${monitor / second}s the updater ${verb} at ${formatTime(other.now)}.`;
+}
+
+/** Whether the failure action of an update has fired. */
+function isStopped(world: SwarmWorld, serviceId: string): boolean {
+  const state = stateOf(world)?.get('service', serviceId)?.updateStatus?.state;
+  return state === 'paused' || state === 'rollback_started' || state === 'rollback_paused';
+}
+
+function explainUpdating(record: RunRecord, service: Service, progress: UpdateProgress): Explanation {
+  const stuck = explainStuck(record, service, progress.seen, startLinks(record, progress).slice(0, 1));
+  if (stuck !== undefined) return stuck;
+  const { name } = service.spec;
+  const { counted, slots, updated, seen, ratio, limit, crashes } = progress;
+  const { update } = seen;
+  const dealt = update.next - update.lanes.size;
+  const facts = { ...factsOf(progress), dealt };
+  if (counted > 0) {
+    const { at, event } = lastCountedFailure(record, progress);
+    const action = update.config.failureAction;
+    return {
+      subject: name,
+      line: `${counted} of ${updated} updated tasks failed; the updater goes on: ${ratio.toFixed(2)} is not greater than ${limit.toFixed(2)}.`,
+      chain: chainOf([
+        ...startLinks(record, progress).slice(0, 1),
+        ...crashLinks(
+          record,
+          crashes.filter(({ event: { id } }) => update.failed.has(id)),
+        ),
+        updaterLink(
+          at,
+          event,
+          `The updater counts it: within the monitor period of ${seconds(update.window)}.`,
+          facts,
+        ),
+        updaterLink(at, event, `The updater compares ${comparison(progress)}, and goes on.`, facts),
+      ]),
+      rule: {
+        text: 'The failure action needs a ratio greater than the limit.',
+        tag: 'src',
+        reference: 'R-O88',
+      },
+      next: `One more counted failure makes ${((counted + 1) / slots).toFixed(2)}${(counted + 1) / slots > limit ? ` and triggers ${action}` : ''}.`,
+    };
+  }
+  return {
+    subject: name,
+    line: `The updater of ${name} has dealt with ${dealt} of ${slots} slots, ${update.lanes.size} at work.`,
+    chain: chainOf([
+      ...startLinks(record, progress),
+      updaterLink(
+        record.last.at,
+        record.last.seq,
+        `The updater is ${update.phase}: ${update.lanes.size} at work, ${slots - update.next} to come.`,
+        facts,
+      ),
+    ]),
+    rule: {
+      text: 'The updater replaces so many slots at a time, and watches them for the monitor period.',
+      tag: 'docs',
+      reference: 'R-O78',
+    },
+    next: `The updater completes ${seconds(update.window)} after the last slot, if no more fail.`,
+  };
+}
+
+function explainStopped(
+  record: RunRecord,
+  service: Service,
+  progress: UpdateProgress,
+  verb: string,
+): Explanation {
+  const { seen, crashes, ratio, limit, counted, updated } = progress;
+  const { update } = seen;
+  const written = statusChange(record, service);
+  const facts = factsOf(progress);
+  const deciding = crashes.filter(({ event }) => update.failed.has(event.id)).at(-1);
+  const { at, event } = lastCountedFailure(record, progress);
+  const { name } = service.spec;
+  const paused = verb.startsWith('pauses');
+  const advice = paused ? rollbackAdvice(record, service) : undefined;
+  return {
+    subject: name,
+    line: `The updater ${verb}: ${counted} of ${updated} updated tasks failed, ${ratio.toFixed(2)} > ${limit.toFixed(2)}.`,
+    chain: chainOf([
+      ...startLinks(record, progress).slice(0, 1),
+      ...(deciding === undefined ? [] : causesOf(record, deciding)),
+      updaterLink(
+        at,
+        event,
+        `The updater compares ${comparison(progress)}: failure action ${update.config.failureAction}.`,
+        facts,
+      ),
+      ...(written === undefined ? [] : causesOf(record, written).slice(-1)),
+    ]),
+    rule: {
+      text: 'The failure action fires when failures in the slots of this update exceed the ratio.',
+      tag: 'src',
+      reference: 'R-O88',
+    },
+    next: nextOf(service, paused),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** Suggests a rollback, if the previous spec's tasks would run. */
+function rollbackAdvice(record: RunRecord, service: Service): string | undefined {
+  if (service.previousSpec === undefined) return undefined;
+  const { name } = service.spec;
+  const text = `Go back with docker service rollback ${name}, or update it to a version that works.`;
+  const rollback = changeService(record, text, service, (spec) => spec, true);
+  return rollback && verifiedAdvice(record, [rollback], runsNewTask(record, service.id));
+}
+
+function nextOf({ updateStatus }: Service, paused: boolean): string {
+  if (paused) return 'Nothing, until you change the service: tasks that were updated stay as they are.';
+  return updateStatus?.state === 'rollback_completed'
+    ? 'Nothing: the rollback is over.'
+    : 'The updater brings every slot back to the previous spec.';
+}

@@ -1,0 +1,25 @@
+// The cluster of a real swarm, from a file that the command line names.
+
+import { ScenarioFailure } from '../base/failure.ts';
+import type { ClusterRequest } from '../lab/cluster.ts';
+import { readRealSwarm } from '../lab/real-swarm/cluster.ts';
+import { complain } from './output.ts';
+import { messageOf, readSessionFile } from './session-file.ts';
+
+/** Says what had to be guessed. @throws ScenarioFailure that names the file */
+export function clusterFromFile(path: string, flag = '--from'): ClusterRequest {
+  let text: string;
+  try {
+    text = readSessionFile(path);
+  } catch (error) {
+    throw new ScenarioFailure(`${flag} ${path}: ${messageOf(error)}`);
+  }
+  try {
+    const { cluster, notes } = readRealSwarm(text);
+    for (const note of notes) complain(`note: ${note}`);
+    return cluster;
+  } catch (error) {
+    if (error instanceof ScenarioFailure) throw new ScenarioFailure(`${flag} ${path}: ${error.message}`);
+    throw error;
+  }
+}

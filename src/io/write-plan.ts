@@ -1,0 +1,15 @@
+// Writes plans for the command line. Part of the rim: files.
+
+import { writeFileSync } from 'node:fs';
+import { ScenarioFailure } from '../base/failure.ts';
+import { textFor } from '../session/export/plan-file.ts';
+import type { Plan } from '../session/plan/plan.ts';
+
+/** @throws ScenarioFailure when it cannot be written */
+export function writePlan(file: string, plan: Plan): void {
+  try {
+    writeFileSync(file, textFor(file, plan));
+  } catch (error) {
+    throw new ScenarioFailure(`--plan ${file}: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}

@@ -1,0 +1,131 @@
+// Creates the probe of each kind of condition.
+
+import type { Swarm } from '../../cluster/swarm.ts';
+import { second } from '../../model/duration.ts';
+import { areRolesChanging, neverConverges, neverLed, whatIsLacking } from '../../observe/blockers.ts';
+import type { Session } from '../session.ts';
+import type { Comparison, Condition, ConditionOf } from './condition.ts';
+import { dataHistoryProbe, dataMarkerProbe } from './keeps-data.ts';
+import type { Probe } from './probe.ts';
+import { quorumProbe } from './quorum.ts';
+import { failedProbe, imageProbe, nodeProbe, serviceProbe, tasksProbe, updateProbe } from './recorded.ts';
+import { respondsProbe } from './responds.ts';
+import { RunningContainers } from './running-containers.ts';
+import { whyNotSettled } from './settled.ts';
+
+/** @param use `monitor` for a property, which watches the whole run; `command` for `lab wait` and `lab expect` */
+export function createProbe(condition: Condition, session: Session, use: 'monitor' | 'command'): Probe {
+  const { swarm } = session;
+  switch (condition.kind) {
+    case 'running':
+      return runningProbe(condition, swarm);
+    case 'responds':
+      return respondsProbe(condition.service, session);
+    case 'keeps its data':
+      return (use === 'monitor' ? dataMarkerProbe : dataHistoryProbe)(condition.service, swarm);
+    case 'has quorum':
+      return quorumProbe(swarm);
+    case 'converged':
+      return convergedProbe(condition.service, session);
+    case 'all converged':
+      return allConvergedProbe(session);
+    case 'all settled':
+      return settledProbe(swarm);
+    case 'leader':
+      return leaderProbe(condition.node, swarm);
+    case 'managers':
+      return managersProbe(condition.count, swarm);
+    case 'node':
+      return nodeProbe(condition, session);
+    case 'tasks':
+      return tasksProbe(condition, session);
+    case 'update':
+      return updateProbe(condition, session);
+    case 'failed':
+      return failedProbe(condition, session);
+    case 'image':
+      return imageProbe(condition, session);
+  }
+}
+
+const compare: Readonly<Record<Comparison, (found: number, wanted: number) => boolean>> = {
+  '>=': (found, wanted) => found >= wanted,
+  '<=': (found, wanted) => found <= wanted,
+  '>': (found, wanted) => found > wanted,
+  '<': (found, wanted) => found < wanted,
+  '=': (found, wanted) => found === wanted,
+};
+
+function runningProbe({ service, comparison, count }: ConditionOf<'running'>, swarm: Swarm): Probe {
+  const containers = RunningContainers.of(swarm, service);
+  return {
+    holds: () => compare[comparison](containers.count, count),
+    found: () => `${containers.count} of ${service} ${containers.count === 1 ? 'runs' : 'run'}`,
+  };
+}
+
+function convergedProbe(service: string | undefined, session: Session): Probe {
+  const { lab, swarm } = session;
+  const holds = () => lab.converged(service);
+  const probe: Probe = {
+    holds,
+    found: () => {
+      if (service !== undefined) return `${service} has ${holds() ? '' : 'not '}converged`;
+      return `${holds() ? 'every' : 'not every'} service has converged`;
+    },
+    stuck: () => neverConverges(swarm, service),
+    blocker: () => whatIsLacking(swarm, service, (name) => lab.converged(name)),
+  };
+  return service === undefined ? probe : serviceProbe(service, swarm, probe);
+}
+
+function allConvergedProbe(session: Session): Probe {
+  const converged = convergedProbe(undefined, session);
+  const { swarm } = session;
+  const hasLeader = () => swarm.leader() !== undefined;
+  return {
+    ...converged,
+    holds: () => hasLeader() && converged.holds(),
+    found: () => (hasLeader() ? converged.found() : 'there is no leader'),
+  };
+}
+
+function settledProbe(swarm: Swarm): Probe {
+  // The check reads the whole swarm, so it runs at most once per virtual second.
+  let checkedAt = Number.NEGATIVE_INFINITY;
+  let reason: string | undefined;
+  const check = (): string | undefined => {
+    if (swarm.world.now >= checkedAt + second) {
+      checkedAt = swarm.world.now;
+      reason = whyNotSettled(swarm) ?? whyLeaderIsBusy(swarm);
+    }
+    return reason;
+  };
+  return { holds: () => check() === undefined, found: () => check() ?? 'the swarm has settled' };
+}
+
+/** Right after a command the store has the new spec, and the work that follows from it is only queued. */
+function whyLeaderIsBusy(swarm: Swarm): string | undefined {
+  const leadership = swarm.leadership();
+  const isBusy =
+    leadership !== undefined && (leadership.inFlight !== undefined || leadership.queue.length > 0);
+  return isBusy && neverLed(swarm) === undefined ? 'the leader has changes to write' : undefined;
+}
+
+function leaderProbe(node: string | undefined, swarm: Swarm): Probe {
+  return {
+    holds: () => swarm.leader() !== undefined && (node === undefined || swarm.leader() === node),
+    found: () => (swarm.leader() === undefined ? 'there is no leader' : `the leader is ${swarm.leader()}`),
+    stuck: () => neverLed(swarm),
+  };
+}
+
+function managersProbe(count: number, swarm: Swarm): Probe {
+  const running = () => swarm.managers().length;
+  const found = () => `${running()} ${running() === 1 ? 'manager runs' : 'managers run'}`;
+  return {
+    holds: () => running() === count,
+    found,
+    stuck: () => (areRolesChanging(swarm) ? undefined : found()),
+  };
+}

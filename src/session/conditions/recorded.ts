@@ -1,0 +1,94 @@
+// Probes of what the managers have recorded in their store. That can lag behind what really runs.
+
+import type { Swarm } from '../../cluster/swarm.ts';
+import { atChanges, neverAgain, neverBecomes, neverLed, neverNode } from '../../observe/blockers.ts';
+import type { Session } from '../session.ts';
+import type { ConditionOf } from './condition.ts';
+import type { Probe } from './probe.ts';
+
+const noManager = 'no manager runs';
+
+export function nodeProbe({ node, state }: ConditionOf<'node'>, { lab, swarm }: Session): Probe {
+  const status = atChanges(swarm, () => lab.nodes().find(({ name }) => name === node)?.status);
+  return {
+    unavailable: () => (swarm.state() === undefined ? noManager : undefined),
+    holds: () => status() === state,
+    found: () => `${node} is ${status() ?? 'not in the swarm'}`,
+    stuck: () => neverNode(swarm, node, state),
+  };
+}
+
+export function tasksProbe({ service, count, node }: ConditionOf<'tasks'>, { lab, swarm }: Session): Probe {
+  const running = atChanges(
+    swarm,
+    () => lab.running(service).filter((task) => node === undefined || task.node === node).length,
+  );
+  return serviceProbe(service, swarm, {
+    holds: () => running() === count,
+    found: () =>
+      `the managers count ${running()} running ${running() === 1 ? 'task' : 'tasks'}${node === undefined ? '' : ` on ${node}`}`,
+  });
+}
+
+export function updateProbe({ service, state }: ConditionOf<'update'>, { lab, swarm }: Session): Probe {
+  const current = () => lab.updateStatus(service)?.state;
+  const hasEnded = () => ![undefined, 'updating', 'rollback_started'].includes(current());
+  return serviceProbe(service, swarm, {
+    holds: state === 'ended' ? hasEnded : () => current() === state,
+    found: () => (current() === undefined ? `${service} has no update` : `the update is ${current()}`),
+    impossible: () => neverBecomes(lab.inspect(service), state),
+    stuck: () => neverAgain(current(), state),
+  });
+}
+
+export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: Session): Probe {
+  const failed = atChanges(swarm, () =>
+    lab.tasks(service).find(({ state }) => state === 'failed' || state === 'rejected'),
+  );
+  return serviceProbe(service, swarm, {
+    holds: () => failed() !== undefined,
+    found: () => {
+      const task = failed();
+      return task === undefined ? 'no task has failed' : `${task.name}: ${task.error}`;
+    },
+  });
+}
+
+export function imageProbe({ service, image }: ConditionOf<'image'>, { lab, swarm }: Session): Probe {
+  const images = atChanges(swarm, () => [...new Set(lab.running(service).map((task) => task.image))]);
+  return serviceProbe(service, swarm, {
+    holds: () => images().join() === image,
+    found: () => (images().length === 0 ? 'no task runs' : `the tasks run ${images().join(' and ')}`),
+    stuck: () => {
+      const { spec, updateStatus } = lab.inspect(service);
+      const update = updateStatus?.state;
+      const desired = lab
+        .tasks(service)
+        .filter((task) => task.desired === 'ready' || task.desired === 'running');
+      // The tasks that an update created before it paused still start.
+      if (desired.length > 0 && desired.every((task) => task.image === image)) return undefined;
+      const isInProgress = update === 'updating' || update === 'rollback_started';
+      const specified = spec.task.container.image;
+      if (specified !== image && !isInProgress) return `its spec has the image ${specified}`;
+      return update === 'paused' || update === 'rollback_paused' ? `its update is ${update}` : undefined;
+    },
+  });
+}
+
+/** Guards a probe that reads the record of a service: it needs a manager and the service, and is stuck without a leader. */
+export function serviceProbe(service: string, swarm: Swarm, probe: Probe): Probe {
+  const unavailable = (): string | undefined => {
+    const state = swarm.state();
+    if (state === undefined) return noManager;
+    return state.findByName('service', service) === undefined ? `there is no service ${service}` : undefined;
+  };
+  return {
+    ...probe,
+    unavailable,
+    impossible: () => {
+      if (swarm.state() === undefined) return undefined;
+      return unavailable() === undefined ? probe.impossible?.() : `${service} was removed`;
+    },
+    stuck: () => neverLed(swarm) ?? (unavailable() === undefined ? probe.stuck?.() : undefined),
+  };
+}

@@ -1,0 +1,209 @@
+// Whether a swarm has come to rest: once everything is mended, it becomes what its operators asked for, as far as that is possible. It judges
+// by the rules of docs/rules, from outside, in everything that runs.
+
+import type { Swarm } from '../../cluster/swarm.ts';
+import { findUnconverged, isNodeGone, isQuorumLostForever } from '../../invariants/harness/convergence.ts';
+import {
+  isRunnable,
+  lacksAddress,
+  lacksVolume,
+  mayLoseVolume,
+} from '../../invariants/harness/runnable-tasks.ts';
+import { loadState } from '../../manager/scheduler/state.ts';
+import { evaluateNodes } from '../../manager/scheduler/verdict.ts';
+import { csiFails } from '../../model/csi.ts';
+import { equalData } from '../../model/equal.ts';
+import type { Node, Service, Task } from '../../model/objects.ts';
+import { TaskState, taskStateName } from '../../model/state.ts';
+import { isWanted, seatsOf } from '../../observe/converged.ts';
+import type { Reader } from '../../store/reader.ts';
+
+/** The first thing that is not as it should be in a swarm without faults; undefined when it is at rest. */
+export function whyNotSettled(swarm: Swarm): string | undefined {
+  if (isQuorumLostForever(swarm) || areSeveral(swarm)) return undefined;
+  return (
+    findUnconverged(swarm) ??
+    nodesWrong(swarm) ??
+    servicesWrong(swarm) ??
+    volumesWrong(swarm) ??
+    containersWrong(swarm)
+  );
+}
+
+/** Somebody has begun a second swarm on these machines, and the promise does not say which one it is about. */
+function areSeveral(swarm: Swarm): boolean {
+  const managers = swarm.managers().map(([, manager]) => manager);
+  if (new Set(managers.flatMap(({ store }) => [...store.tables.cluster.keys()])).size > 1) return true;
+  // A cluster that is begun by force removes only the members that it knows. One that had just joined stays in the old cluster (R-R150).
+  const leader = managers.find(({ leadership }) => leadership !== undefined);
+  return (
+    leader !== undefined &&
+    managers.some(({ raft }) => !leader.members.has(raft.id) && !leader.removed.has(raft.id)) &&
+    swarm.world.journal.some(
+      ({ input }) =>
+        input.kind === 'command' && input.body.kind === 'node.init' && input.body.forceNewCluster,
+    )
+  );
+}
+
+/** What the leader knows: `convergence` has found one. */
+function stateOf(swarm: Swarm): Reader {
+  const state = swarm.state();
+  if (state === undefined) throw new Error('no manager runs');
+  return state;
+}
+
+function nodesWrong(swarm: Swarm): string | undefined {
+  const bad = stateOf(swarm)
+    .list('node')
+    .find((node) => node.status.state !== 'ready' && !isNodeGone(swarm, node) && !isStranded(swarm, node));
+  return bad && `node ${bad.description?.hostname} is ${bad.status.state}`;
+}
+
+/** A worker knows only the managers of its last session. If all were demoted while it was away, it never finds the swarm again (R-R187). */
+function isStranded(swarm: Swarm, { description }: Node): boolean {
+  const memory = description && swarm.memoryOf(description.hostname);
+  if (memory?.agent === undefined || memory.manager !== undefined) return false;
+  return [...memory.agent.remotes.keys()].every((host) => swarm.managerOf(host) === undefined);
+}
+
+function servicesWrong(swarm: Swarm): string | undefined {
+  const state = stateOf(swarm);
+  for (const service of state.list('service')) {
+    const { mode, task } = service.spec;
+    if (!isRunnable(swarm, state, task) || (mode.kind !== 'replicated' && mayLoseVolume(task))) continue;
+    const wrong = serviceWrong(swarm, state, service);
+    if (wrong !== undefined) return `service ${service.spec.name}: ${wrong}`;
+  }
+  return undefined;
+}
+
+function serviceWrong(swarm: Swarm, state: Reader, service: Service): string | undefined {
+  const tasks = state.tasksOfService(service.id).filter(isWanted);
+  if (tasks.some((task) => lacksVolume(state, task))) return undefined;
+  const waiting = tasks.filter(({ status }) => status.state <= TaskState.Pending);
+  for (const task of waiting) {
+    const why = waitsInVain(swarm, state, service, task);
+    if (why !== undefined) return why;
+  }
+  const idle = tasks.find(
+    (task) =>
+      task.status.state > TaskState.Pending &&
+      task.status.state < TaskState.Running &&
+      !lacksAddress(state, task),
+  );
+  if (idle !== undefined) return `task ${idle.id} is ${taskStateName(idle.status.state)}`;
+  // Jobs end, and start nothing anew by themselves.
+  if (service.jobStatus !== undefined) return undefined;
+  return placesWrong(state, service, tasks) ?? updateWrong(swarm, state, service);
+}
+
+/** A task that no node can take waits without end. The allocator says what it cannot give. */
+function waitsInVain(swarm: Swarm, state: Reader, service: Service, task: Task): string | undefined {
+  if (task.status.state < TaskState.Pending) {
+    const allocator = swarm.leadership()?.reactors?.allocator;
+    return allocator?.parkedTasks.has(task.id) ? undefined : `task ${task.id} is new`;
+  }
+  // The scheduler gives up tasks that wait and are older than the spec of their service, until the next leader (R-S38): also when a rollback
+  // then makes their spec the service's again.
+  const isRolledBack = service.updateStatus?.state.startsWith('rollback') === true;
+  if (task.nodeId === '' && (isRolledBack || task.specVersion !== service.specVersion)) return undefined;
+  // It goes by the availability that a volume had when it first saw it (R-S41).
+  const known = swarm.leadership()?.reactors?.scheduler.volumes.values() ?? [];
+  if (mayLoseVolume(task.spec) && [...known].some(({ volume }) => volume.spec.availability !== 'active'))
+    return undefined;
+  const free = evaluateNodes(loadState(state), task, state, swarm.world.now).find(
+    ({ nodeId, failing }) => failing.length === 0 && (task.nodeId === '' || task.nodeId === nodeId),
+  );
+  return free && `task ${task.id} waits, and node ${free.nodeId} could take it`;
+}
+
+/** A service has as many places as it asks for, each with one task, unless its restart policy has given one up (R-O111). */
+function placesWrong(state: Reader, service: Service, tasks: readonly Task[]): string | undefined {
+  const { mode } = service.spec;
+  const isReplicated = mode.kind === 'replicated';
+  const places = new Set(tasks.map(({ slot, nodeId }) => (isReplicated ? slot : nodeId)));
+  const wanted = isReplicated ? mode.replicas : seatsOf(state, service).length;
+  const isGivenUp = state
+    .tasksOfService(service.id)
+    .some(
+      ({ spec: { restart } }) =>
+        restart !== undefined && (restart.condition !== 'any' || restart.maxAttempts > 0),
+    );
+  // The reaper may delete a task that has failed before its restart, and the global orchestrator does not look when tasks are deleted.
+  const isForgotten = !isReplicated && state.list('cluster').some(({ spec }) => spec.taskHistoryLimit === 0);
+  const mayLack = isGivenUp || isForgotten;
+  // A paused node gets no task of a global service, and keeps those it has (R-O49).
+  const paused = isReplicated
+    ? 0
+    : seatsOf(state, service).filter(({ spec }) => spec.availability === 'pause').length;
+  // It keeps them also when it no longer meets their constraints (R-O117).
+  const isPaused = ({ nodeId }: Task): boolean =>
+    !isReplicated && state.get('node', nodeId)?.spec.availability === 'pause';
+  const kept = new Set(tasks.filter(isPaused).map(({ nodeId }) => nodeId)).size;
+  if (places.size - kept > wanted - paused || (places.size < wanted - paused && !mayLack))
+    return `it has tasks in ${places.size} of ${wanted} places`;
+  // Where a start-first update has stopped half-way the old task stays beside the new one, until somebody updates again (O-E67, O-E97).
+  // So it does where the same update was sent twice: the second resets the status, and the end of the first is never written (R-O93, R-O105).
+  const { updateStatus, spec, previousSpec } = service;
+  const isHalfway =
+    updateStatus === undefined ? equalData(spec, previousSpec) : !updateStatus.state.endsWith('completed');
+  return tasks.length > places.size && !isHalfway
+    ? `it has ${tasks.length} tasks in ${places.size} places`
+    : undefined;
+}
+
+/** An update waits without end for a task that finds no node (R-O80), and never begins where there is nothing to update (R-O56). */
+function updateWrong(swarm: Swarm, state: Reader, service: Service): string | undefined {
+  const update = service.updateStatus?.state;
+  if (update !== 'updating' && update !== 'rollback_started') return undefined;
+  // Nodes that come later get the tasks of a global service without the updater, and its rollback stays as it is (O-E66).
+  const { active } = swarm.leadership()?.reactors?.global.updates ?? {};
+  const neverBegan =
+    update === 'rollback_started' && service.spec.mode.kind === 'global' && active?.has(service.id) === false;
+  const tasks = state.tasksOfService(service.id);
+  const isWaiting = ({ status, nodeId }: Task): boolean =>
+    status.state <= TaskState.Pending ||
+    (status.state < TaskState.Running && state.get('node', nodeId)?.status.state !== 'ready');
+  if (neverBegan || tasks.some(isWaiting) || !tasks.some(isWanted)) return undefined;
+  return `its update is ${update}`;
+}
+
+/** A node lets go of the cluster volumes that it no longer needs, unless their plugin fails at that (R-S30). */
+function volumesWrong(swarm: Swarm): string | undefined {
+  const state = stateOf(swarm);
+  for (const { spec, publish } of state.list('volume')) {
+    const kept = publish.find(
+      (on) => on.state === 'pending-node-unpublish' && state.get('node', on.nodeId)?.status.state === 'ready',
+    );
+    if (kept !== undefined && !csiFails(spec, 'unstage'))
+      return `node ${kept.nodeId} keeps volume ${spec.name}`;
+  }
+  return undefined;
+}
+
+/** On every node exactly the containers run whose tasks run there. */
+function containersWrong(swarm: Swarm): string | undefined {
+  const state = stateOf(swarm);
+  for (const { name } of swarm.machines) {
+    const memory = swarm.memoryOf(name);
+    const node = state.get('node', memory?.identity?.nodeId ?? '');
+    if (node?.status.state !== 'ready') continue;
+    const tasks = state.tasksOfNode(node.id);
+    const containers = [...(memory?.agent?.containers.values() ?? [])].filter(
+      ({ phase }) => phase === 'running',
+    );
+    const running = new Set(containers.map(({ taskId }) => taskId));
+    const lost = tasks.find(({ id, status }) => status.state === TaskState.Running && !running.has(id));
+    if (lost !== undefined) return `task ${lost.id} runs on ${name}, and its container does not`;
+    // With a health check the program runs before its task does (R-O8).
+    const known = new Set(
+      tasks
+        .filter(({ status }) => status.state === TaskState.Running || status.state === TaskState.Starting)
+        .map(({ id }) => id),
+    );
+    const stray = containers.find(({ taskId }) => !known.has(taskId));
+    if (stray !== undefined) return `the container of ${stray.taskId} runs on ${name}, and its task does not`;
+  }
+  return undefined;
+}

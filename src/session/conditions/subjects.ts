@@ -1,0 +1,49 @@
+// Whether the service or node that a condition names exists, so that a misspelled name cannot pass.
+
+import { nearestWord } from '../../base/validate.ts';
+import type { Swarm } from '../../cluster/swarm.ts';
+import type { SwarmTypes } from '../../cluster/types.ts';
+import { listOf } from '../../explain/explanation.ts';
+import type { Watcher } from '../../sim/world.ts';
+import { type Condition, nodeOf, serviceOf } from './condition.ts';
+
+/** The most names that a message lists. */
+const maxListed = 10;
+
+/** Remembers the names of all services of a world, including removed ones. */
+export class Subjects implements Watcher<SwarmTypes> {
+  readonly #swarm: Swarm;
+  readonly #services = new Set<string>();
+
+  constructor(swarm: Swarm) {
+    this.#swarm = swarm;
+    for (const { spec } of swarm.state()?.list('service') ?? []) this.#services.add(spec.name);
+    swarm.watch(this);
+  }
+
+  note(_host: string, note: SwarmTypes['note']): void {
+    if (note.kind !== 'store.changed') return;
+    for (const event of note.events)
+      if (event.kind === 'service' && event.action === 'create') this.#services.add(event.after.spec.name);
+  }
+
+  /** Says which name of a condition has never existed, and suggests the nearest one. */
+  unknownIn(condition: Condition): string | undefined {
+    const service = serviceOf(condition);
+    // A world that was loaded while its managers were off reveals its services later.
+    for (const { spec } of this.#swarm.state()?.list('service') ?? []) this.#services.add(spec.name);
+    if (service !== undefined && !this.#services.has(service))
+      return unknownText('service', service, [...this.#services]);
+    const node = nodeOf(condition);
+    const machines = this.#swarm.machines.map(({ name }) => name);
+    return node === undefined || machines.includes(node) ? undefined : unknownText('machine', node, machines);
+  }
+}
+
+function unknownText(kind: 'service' | 'machine', name: string, known: readonly string[]): string {
+  // The services of a stack are named STACK_SERVICE.
+  const meant = known.find((each) => each.endsWith(`_${name}`)) ?? nearestWord(name, known);
+  if (meant !== undefined) return `there is no ${kind} ${name}; did you mean ${meant}?`;
+  if (known.length === 0) return `there is no ${kind} ${name}; no ${kind} was created`;
+  return `there is no ${kind} ${name}; there ${known.length === 1 ? 'is' : 'are'} ${listOf(known, maxListed)}`;
+}

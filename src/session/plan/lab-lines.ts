@@ -1,0 +1,118 @@
+// What a scenario does to machines and images, as the lines of the lab command that do the same.
+
+import type { SwarmTypes } from '../../cluster/types.ts';
+import type { ImageScript } from '../../lab/image.ts';
+import { formatDuration } from '../../model/duration.ts';
+import type { Intervention } from '../../sim/event.ts';
+import type { LinkSettings, Ratio } from '../../sim/fault.ts';
+import { quotedForTerminal } from './input.ts';
+
+/** @param isKnown whether a machine is there in a plan @returns undefined for what no line of the lab does by itself */
+export function lineOfFault(
+  fault: Intervention<SwarmTypes>,
+  isKnown: (host: string) => boolean,
+): string | undefined {
+  const list = (hosts: readonly string[]): string => hosts.filter(isKnown).join(',');
+  switch (fault.kind) {
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'wipe':
+      return `lab ${fault.kind} ${fault.host}`;
+    case 'heal':
+      return 'lab heal';
+    case 'partition':
+      return `lab partition ${fault.groups.map(list).join(' ')}`;
+    case 'cut':
+      return `lab cut ${list(fault.from)} ${list(fault.to)}`;
+    case 'close':
+    case 'open':
+      return `lab ${fault.kind}-port ${fault.host} ${fault.port}`;
+    case 'clock':
+      return `lab clock ${fault.host} --percent ${fault.ratePpm / 10_000} --offset ${formatDuration(fault.offset)}`;
+    case 'link':
+      return `lab link ${list(fault.from)} ${list(fault.to)}${linkFlags(fault.settings)}`;
+    case 'add':
+      return lineOfMachine(fault.host, fault.config);
+    default:
+      return undefined;
+  }
+}
+
+function linkFlags({ latency, jitter, loss, duplicate, reorder, mtu }: Partial<LinkSettings>): string {
+  const percent = (ratio: Ratio | undefined) => ratio && String((100 * ratio.num) / ratio.den);
+  return flags({
+    latency: latency === undefined ? undefined : formatDuration(latency),
+    jitter: jitter === undefined ? undefined : formatDuration(jitter),
+    loss: percent(loss),
+    duplicate: percent(duplicate),
+    reorder: percent(reorder),
+    mtu: mtu?.toString(),
+  });
+}
+
+function lineOfMachine(name: string, config: SwarmTypes['config']): string | undefined {
+  if (config.role === 'node') return `lab node add --role none ${name}`;
+  if (config.role !== 'load-balancer') return undefined;
+  const {
+    backends,
+    port,
+    checkEvery,
+    timeout,
+    connectTimeout = timeout,
+    rise,
+    fall,
+    retries = 'none',
+  } = config;
+  const given = flags({
+    port: String(port),
+    'health-every': formatDuration(checkEvery),
+    timeout: formatDuration(timeout),
+    'connect-timeout': formatDuration(connectTimeout),
+    rise: String(rise),
+    fall: String(fall),
+    retries,
+  });
+  return `lab balancer ${name} ${backends.map((backend) => `${backend.host}:${backend.port}`).join(' ')}${given}`;
+}
+
+/** The platforms of an image are left out, and so is what it writes later than at its start. */
+export function lineOfImage(name: string, script: ImageScript, on: string | undefined): string {
+  const { content, pull, start, startError, exits, health, stop, serves = {}, logs = [] } = script;
+  const { needs = [], without } = script;
+  const refusals = ['missing', 'denied', 'private'];
+  const isRefused = pull !== undefined && refusals.includes(pull);
+  const healthy = health === 'never' ? undefined : health;
+  return `lab image ${quotedForTerminal(name)}${flags({
+    on,
+    content,
+    ...(isRefused ? { [pull]: true } : { pull }),
+    start,
+    'start-error': startError,
+    ...(exits && 'code' in exits ? { exit: String(exits.code) } : { 'out-of-memory': exits !== undefined }),
+    after: exits?.after,
+    unhealthy: health === 'never',
+    'healthy-after': healthy?.after,
+    'unhealthy-after': healthy?.until,
+    stop,
+    'listens-after': serves.after,
+    'serves-in': serves.in,
+    'answer-size': serves.bytes,
+    'error-percent': serves.errorPercent?.toString(),
+    without,
+  })}${needs.map((service) => ` --needs ${quotedForTerminal(service)}`).join('')}${logs
+    .filter((each) => 'after' in each && each.after === '0s')
+    .map(({ line }) => ` --log ${quotedForTerminal(line)}`)
+    .join('')}`;
+}
+
+/** Those that are given, each with a space before it. */
+function flags(values: Readonly<Record<string, string | boolean | undefined>>): string {
+  return Object.entries(values)
+    .map(([name, value]) => {
+      if (value === undefined || value === false) return '';
+      return value === true ? ` --${name}` : ` --${name} ${quotedForTerminal(value)}`;
+    })
+    .join('');
+}

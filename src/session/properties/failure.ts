@@ -1,0 +1,39 @@
+// The verdict of a property that did not hold.
+
+import { formatTime } from '../../base/time.ts';
+
+/** The third verdict, "held", is the only one that passes. */
+export type FailedVerdict = 'violated' | 'not tested';
+
+/** Part of the JSON of `swarmlab check`, so the keys are fixed. */
+export interface PropertyFailure {
+  /** The property as the user wrote it, or the name of an invariant. */
+  readonly promise: string;
+  /** Absent in the JSON of older releases, where it means `violated`. */
+  readonly verdict?: FailedVerdict;
+  /** Virtual time, microseconds. */
+  readonly at: number;
+  /** What was observed, or why the property was not tested. */
+  readonly found: string;
+  /** Set if the condition of an `always` property was never true. */
+  readonly never?: true;
+  /** The subject to pass to `lab explain`. */
+  readonly subject: string;
+}
+
+export function verdictText({ promise, verdict = 'violated', found }: PropertyFailure): string {
+  return `the property ${JSON.stringify(promise)} ${verdict === 'violated' ? 'is' : 'was'} ${verdict}: ${found}`;
+}
+
+export function propertyFailureText(failure: PropertyFailure): string {
+  return `at ${formatTime(failure.at)}: ${verdictText(failure)}`;
+}
+
+/** A service that never came up is another failure than one that went down. */
+export function isSameFailure(one: PropertyFailure | undefined, other: PropertyFailure): boolean {
+  return (
+    one?.promise === other.promise &&
+    one.never === other.never &&
+    (one.verdict ?? 'violated') === (other.verdict ?? 'violated')
+  );
+}

@@ -1,0 +1,124 @@
+// A session as the text of a file: what it says of itself, how it is checked, and how one of an earlier form is read (docs/determinism.md).
+
+import { ScenarioFailure } from '../base/failure.ts';
+import { release } from '../base/release.ts';
+import { type SavedSwarm, Swarm } from '../cluster/swarm.ts';
+import type { Beginning } from '../lab/world-setup.ts';
+import { second } from '../model/duration.ts';
+import { sha256 } from '../model/sha256.ts';
+import type { StoryLine } from '../observe/story.ts';
+import { decodeGraph, type EncodedGraph, encodeGraph, isCompleteGraph } from '../sim/codec.ts';
+import { type Fields, fieldsOf, isFields, MissingPart } from './fields.ts';
+import { migrations } from './migrations.ts';
+import type { PlanLine } from './plan/plan.ts';
+
+export interface SessionContent {
+  readonly beginning: Beginning;
+  readonly story: readonly StoryLine[];
+  readonly swarm: SavedSwarm;
+  /** What was typed in this world; absent in sessions of format 1. */
+  readonly lines?: readonly PlanLine[];
+}
+
+/** The version of the format. Each migration leads from one to the next. */
+export const formatVersion = migrations.length + 1;
+
+/** The checksum comes last: a file without it is cut short. */
+export function sessionText(content: SessionContent): string {
+  const text = JSON.stringify(content);
+  const head = JSON.stringify({ swarmlab: 'session', version: formatVersion, release });
+  return `${head.slice(0, -1)},"content":${text},"checksum":"${sha256(text)}"}\n`;
+}
+
+/** A session as it goes on. */
+export interface OpenSession extends Omit<SessionContent, 'swarm'> {
+  readonly swarm: Swarm;
+}
+
+/** @throws ScenarioFailure saying what does not fit */
+export function openSession(text: string): OpenSession {
+  const file = parse(text);
+  if (!isFields(file) || file.swarmlab !== 'session' || typeof file.version !== 'number') throw notSession();
+  const { version } = file;
+  if (version > formatVersion) {
+    throw new ScenarioFailure(
+      `this session was saved by swarmlab ${String(file.release)} in format ${version}; this is swarmlab ${release}, which reads formats up to ${formatVersion}: open it with a newer one`,
+    );
+  }
+  // The first format had neither content nor checksum.
+  const content = version === 1 ? file : file.content;
+  if (version > 1 && sha256(JSON.stringify(content) ?? '') !== file.checksum) {
+    throw new ScenarioFailure('this saved session is damaged: its content does not fit its checksum');
+  }
+  try {
+    const session = migrated(content, version);
+    if (!isContent(session)) throw new MissingPart('its beginning, its story or its swarm is missing');
+    // Whether everything is there that its programs need shows when they run.
+    if (version === 1) Swarm.load(session.swarm).advance(30 * second);
+    return { ...session, swarm: Swarm.load(session.swarm) };
+  } catch (error) {
+    if (error instanceof MissingPart) {
+      throw new ScenarioFailure(`this saved session is damaged: ${error.message}`);
+    }
+    if (version === 1) {
+      throw new ScenarioFailure('this saved session is damaged: parts of its world are missing');
+    }
+    const why = error instanceof Error ? error.message : String(error);
+    throw new ScenarioFailure(`this session cannot be opened, which is a defect of swarmlab: ${why}`);
+  }
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    if (!/^\s*\{\s*"swarmlab":\s*"session"/.test(text)) throw notSession();
+    const hasEnd = /"(?:checksum":\s*"\w+"|lastCommand":\s*\d+\s*\})\s*\}\s*$/.test(text);
+    throw new ScenarioFailure(
+      hasEnd
+        ? 'this saved session is damaged: it is not JSON'
+        : 'this saved session is cut short: its end is missing',
+    );
+  }
+}
+
+function notSession(): ScenarioFailure {
+  return new ScenarioFailure('this is no saved session: `lab save` and `swarmlab serve --save` write them');
+}
+
+/** The content as this version writes it. */
+function migrated(content: unknown, version: number): unknown {
+  if (version === formatVersion) return content;
+  const session = { ...fieldsOf({ content }, 'content') };
+  const { world } = fieldsOf(session, 'swarm');
+  if (!isGraph(world) || !isCompleteGraph(world)) throw new MissingPart('parts of its world are missing');
+  const data = decodeGraph(world, (decoded) => {
+    session.swarm = { ...fieldsOf(session, 'swarm'), world: decoded };
+    for (const migrate of migrations.slice(version - 1)) migrate(session);
+    return fieldsOf(fieldsOf(session, 'swarm'), 'world');
+  });
+  session.swarm = { ...fieldsOf(session, 'swarm'), world: encodeGraph(data) };
+  return session;
+}
+
+function isGraph(value: unknown): value is EncodedGraph<Fields> {
+  return isFields(value) && Array.isArray(value.root) && Array.isArray(value.containers);
+}
+
+/** What a checksum or a migration has vouched for. */
+function isContent(value: unknown): value is SessionContent {
+  return (
+    isFields(value) && isBeginning(value.beginning) && Array.isArray(value.story) && isFields(value.swarm)
+  );
+}
+
+/** A world can be begun again as it says: `lab seed` does that. */
+function isBeginning(value: unknown): value is Beginning {
+  return (
+    isFields(value) &&
+    typeof value.seed === 'string' &&
+    typeof value.fresh === 'boolean' &&
+    isFields(value.cluster) &&
+    typeof value.cluster.managers === 'number'
+  );
+}

@@ -1,0 +1,42 @@
+// Runs an exported script with the timing of a terminal: each command line starts after all events of the current microsecond.
+
+import { LineBuffer } from '../bash/interact.ts';
+import { turn, until } from '../bash/processes.ts';
+import { runText } from '../bash/programs.ts';
+import type { Shell } from '../bash/shell.ts';
+import { read, SyntaxProblem } from '../bash/syntax.ts';
+import type { Fiber } from '../engine/fiber.ts';
+import { lineByLine } from '../session/export/script-text.ts';
+import type { Session } from '../session/session.ts';
+
+/** @returns the status of the last command. In this mode, as in a plan, an earlier failed `lab expect` makes it 1. */
+export function* runMainScript(shell: Shell, text: string, session: Session): Fiber<number> {
+  const lines = text.split(/\r?\n/);
+  if (!lines.some((line) => line.trim() === lineByLine) || !isValid(text)) return yield* runText(shell, text);
+  const isMomentOver = (): boolean => {
+    const { now, nextAt = Number.POSITIVE_INFINITY } = session.swarm.world;
+    return nextAt > now;
+  };
+  const buffer = new LineBuffer();
+  for (const [i, line] of lines.entries()) {
+    const command = buffer.add(line) ?? (i === lines.length - 1 ? buffer.text : '');
+    if (/^\s*(?:#.*)?$/.test(command)) continue;
+    // A job that the previous line started goes first.
+    yield turn;
+    yield until(isMomentOver);
+    shell.lineOffset = i + 1 - command.split('\n').length;
+    shell.status = yield* runText(shell, command);
+  }
+  return shell.status || Number(session.failedAssertions.length > 0);
+}
+
+/** A script with a syntax error is rejected as a whole, before any line runs. */
+function isValid(text: string): boolean {
+  try {
+    read(text);
+    return true;
+  } catch (error) {
+    if (error instanceof SyntaxProblem) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,95 @@
+// The files of the machines of a session: each world's machines have their own, and the folder of the script is on all of them.
+
+import { Device, FileNode, FileTree, Folder } from '../bash/files.ts';
+import type { Session } from '../session/session.ts';
+
+/** Where a script finds the files of its own folder, at every machine alike. */
+export const place = '/lab';
+
+/** What Linux machines have, whatever is put on them. */
+const usualFolders =
+  '/dev/fd /etc /home /mnt /opt /proc /root /run /srv /sys /tmp /usr/bin /usr/local/bin /var/lib/docker /var/log /var/run';
+/** Characters that a device without an end gives at once: tools read to the end. */
+const deviceLength = 65_536;
+
+export class MachineFiles {
+  readonly #session: Session;
+  /** The folder of the script, on all machines. */
+  readonly #shared: Folder;
+  readonly #binaries: Folder;
+  /** The files of each world's machines. */
+  readonly #trees = new WeakMap<Session['swarm'], Map<string, FileTree>>();
+
+  constructor(session: Session) {
+    this.#session = session;
+    this.#shared = new Folder(session.date);
+    this.#binaries = new Folder(session.date);
+  }
+
+  /** Puts programs into `/usr/bin` of all machines, unless they are there. */
+  install(programs: Iterable<string>): void {
+    const { entries, time } = this.#binaries;
+    for (const name of programs) if (!entries.has(name)) entries.set(name, new FileNode('', 0o755, time));
+  }
+
+  of(host: string): FileTree {
+    const { swarm } = this.#session;
+    const trees = this.#trees.get(swarm) ?? new Map<string, FileTree>();
+    this.#trees.set(swarm, trees);
+    const known = trees.get(host);
+    if (known !== undefined) return known;
+    const tree = this.#createTree(host);
+    trees.set(host, tree);
+    return tree;
+  }
+
+  #createTree(host: string): FileTree {
+    const tree = new FileTree(() => this.#session.date);
+    for (const path of usualFolders.split(' ')) tree.makeFolder(path, true);
+    tree.put(place, this.#shared);
+    tree.put('/usr/bin', this.#binaries);
+    tree.link('/usr/bin', '/bin');
+    tree.write('/etc/hostname', `${host}\n`);
+    tree.write(
+      '/etc/os-release',
+      'NAME="Debian GNU/Linux"\nID=debian\nVERSION_ID="12"\nVERSION_CODENAME=bookworm\n',
+    );
+    tree.write('/var/run/docker.sock', '');
+    const device = (name: string, read: () => string): void =>
+      tree.put(`/dev/${name}`, new Device(read, this.#session.date));
+    device('null', () => '');
+    device('tty', () => '');
+    device('zero', () => '\0'.repeat(deviceLength));
+    for (const name of ['random', 'urandom']) device(name, () => this.#noise());
+    tree.onFolder = (path) => this.#tellWorld(host, path);
+    return tree;
+  }
+
+  /** Bytes by the seed. */
+  #noise(): string {
+    let text = '';
+    for (let i = 0; i < deviceLength; i++) {
+      const byte = this.#session.lab.draw('script', 256);
+      text += String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte);
+    }
+    return text;
+  }
+
+  /** A folder that is made on a machine can be mounted by its tasks. */
+  #tellWorld(host: string, path: string): void {
+    const { swarm } = this.#session;
+    if (path.startsWith(`${place}/`) || !swarm.world.isUp(host)) return;
+    if (swarm.memoryOf(host)?.volumes.has(path) === true) return;
+    swarm.postCommand(host, { kind: 'node.make-volume', name: path, options: [], labels: [] });
+  }
+
+  /** Makes the folders of a script known to the machines that are to mount them. */
+  showFolder(path: string): void {
+    const { swarm } = this.#session;
+    for (const { name } of swarm.machines) {
+      if (!swarm.world.isUp(name) || swarm.memoryOf(name)?.volumes.has(path) === true) continue;
+      if (this.of(name).find(path) === undefined) continue;
+      swarm.postCommand(name, { kind: 'node.make-volume', name: path, options: [], labels: [] });
+    }
+  }
+}

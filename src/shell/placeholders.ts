@@ -1,0 +1,77 @@
+// What the placeholders of usages stand for: `SERVICE` for the services that there are.
+
+import { nodeStates, updateStates } from '../observe/views.ts';
+import type { Session } from '../session/session.ts';
+
+/** The files that a path may lead to, folders with a slash at their end. */
+export type Files = (path: string) => readonly string[];
+
+/** @param place a word of a usage, such as `NODE`, `[SERVICE...]`, `SERVICE|TASK`, `(worker|manager)` @param word what is typed of it */
+export function namesFor(place: string, session: Session, files: Files, word: string): readonly string[] {
+  if (place === 'node STATE') return nodeStates;
+  if (place === 'update STATE') return [...updateStates, 'ended'];
+  // `worker1,worker2`: each comes after the last comma.
+  if (place.includes('[,')) {
+    const others = word.slice(0, word.lastIndexOf(',') + 1);
+    return namesFor('NODE', session, files, '').map((name) => `${others}${name}`);
+  }
+  const bare = place.replace(/[[\]()]|\.\.\./g, '');
+  const [, name = '', separator] = /^([A-Z]+)([=:])/.exec(bare) ?? [];
+  if (separator !== undefined) return namesFor(name, session, files, word).map((each) => each + separator);
+  return bare.split('|').flatMap((each) => {
+    if (each === 'file' || each === 'FILE') return files(word);
+    return /^[a-z]/.test(each) ? [each] : named(each, session);
+  });
+}
+
+function named(placeholder: string, { swarm, lab, docker, forks }: Session): readonly string[] {
+  const state = swarm.state();
+  const machines = swarm.machines.map(({ name }) => name);
+  const specs = (kind: 'service' | 'network' | 'config' | 'secret' | 'volume'): readonly string[] =>
+    (state?.list(kind) ?? []).map(({ spec }) => spec.name);
+  const tasks = () => specs('service').flatMap((service) => lab.tasks(service));
+  const taskNames = (): readonly string[] => tasks().map(({ name }) => name);
+  switch (placeholder) {
+    case 'NODE':
+    case 'SERVER':
+      return machines;
+    case 'MANAGER':
+      return machines.filter((name) => swarm.managerOf(name) !== undefined);
+    case 'SERVICE':
+      return specs('service');
+    case 'NETWORK':
+      return specs('network');
+    case 'CONFIG':
+      return specs('config');
+    case 'SECRET':
+      return specs('secret');
+    case 'VOLUME':
+      return specs('volume');
+    case 'STACK':
+      return stacksOf(state?.list('service') ?? []);
+    case 'TASK':
+      return taskNames();
+    case 'CONTAINER':
+      return tasks().map(({ name, id }) => `${name}.${id}`);
+    case 'CONTEXT':
+      return ['default', ...docker.contexts.keys()];
+    case 'SUBJECT':
+      return [...taskNames(), ...specs('service'), ...machines, 'leader', 'election', 'last'];
+    case 'IMAGE':
+      return tasks().map(({ image }) => image);
+    case 'NAME':
+      return [...forks.keys()];
+    default:
+      return [];
+  }
+}
+
+interface Labelled {
+  readonly spec: { readonly labels: readonly (readonly [string, string])[] };
+}
+
+function stacksOf(services: readonly Labelled[]): readonly string[] {
+  const stack = ({ spec }: Labelled) =>
+    spec.labels.filter(([key]) => key === 'com.docker.stack.namespace').map(([, name]) => name);
+  return [...new Set(services.flatMap(stack))];
+}

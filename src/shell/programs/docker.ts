@@ -1,0 +1,181 @@
+// `docker`, `lab` and `curl` as programs of a shell.
+
+import { ScenarioFailure } from '../../base/failure.ts';
+import { wrapped } from '../../base/wrap.ts';
+import { FileProblem } from '../../bash/files.ts';
+import type { Call, Program } from '../../bash/shell.ts';
+import { lab } from '../../commands/lab.ts';
+import { dockerLook } from '../../commands/read-only-docker.ts';
+import { docker } from '../../docker/docker.ts';
+import { FileError } from '../../docker/process.ts';
+import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
+import type { Endpoint } from '../../engine/http.ts';
+import { millisecond } from '../../model/duration.ts';
+import { dockerHost, type Terminal } from '../../session/terminal.ts';
+import { attempt } from '../condition.ts';
+import { curl, curlArguments } from '../curl.ts';
+import { inWorld, type LabSystem, type Surroundings } from '../system.ts';
+
+/** What a docker client takes from Enter to its first request: commands of a script follow each other as those of a shell do. */
+const clientStart = 50 * millisecond;
+
+export function dockerProgram(surroundings: Surroundings, system: LabSystem): Program {
+  const { session } = surroundings;
+  return reporting('docker', surroundings, function* (args, terminal) {
+    if (terminal.onlyLooks) return yield* dockerLook(args, dockerHost(session, terminal), terminal);
+    yield* sleepUntil(session.swarm.world.now + clientStart);
+    session.tell('command', 'operator', `on ${terminal.env.get('HOSTNAME')}: docker ${args.join(' ')}`);
+    const host = dockerHost(session, terminal);
+    return yield* docker(args, {
+      ...host,
+      endpoint: withFolders(host.endpoint, system),
+      connect: (address) => {
+        const endpoint = host.connect(address);
+        return endpoint && withFolders(endpoint, system);
+      },
+    });
+  });
+}
+
+export function labProgram(surroundings: Surroundings): Program {
+  const { session, skipsLab, withRealFiles = (terminal) => terminal } = surroundings;
+  return reporting('lab', surroundings, function* (args, terminal) {
+    if (skipsLab?.(args)) return 0;
+    return yield* lab(args, session, withRealFiles(withWholeWords(terminal)));
+  });
+}
+
+/** Reports a failure with its message, also where the shell would drop the status: in a pipeline, or before `&&`. */
+function reporting(
+  name: string,
+  surroundings: Surroundings,
+  command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
+): Program {
+  if (surroundings.onFailure === undefined) return atTerminal(surroundings, command);
+  return function* (call) {
+    let message = '';
+    const status = yield* atTerminal(surroundings, (args, terminal) => {
+      const err = (text: string): void => {
+        message += text;
+        terminal.err(text);
+      };
+      return command(args, { ...terminal, err });
+    })(call);
+    if (status !== 0) call.shell.reportFailure({ status, words: [name, ...call.args], message });
+    return status;
+  };
+}
+
+export function requestProgram(surroundings: Surroundings): Program {
+  return atTerminal(surroundings, (args, terminal) => curl(args, surroundings.session, terminal));
+}
+
+/** `wget -qO- URL`: 8 for an error of the server, 4 for one of the network. */
+export function downloadProgram(surroundings: Surroundings): Program {
+  return atTerminal(surroundings, function* (args, terminal) {
+    const code = yield* curl(curlArguments(args), surroundings.session, terminal);
+    return code === 0 ? 0 : code === 22 ? 8 : 4;
+  });
+}
+
+/** A service may mount folders of the script, which its machines have to have. */
+function withFolders(endpoint: Endpoint, system: LabSystem): Endpoint {
+  return {
+    request: (request) => {
+      if (request.method === 'POST' && /\/services\//.test(request.target)) {
+        for (const [, text = ''] of request.body.matchAll(/"Source":("\/(?:[^"\\]|\\.)*")/g)) {
+          const path: unknown = JSON.parse(text);
+          if (typeof path === 'string') system.files.showFolder(path);
+        }
+      }
+      return endpoint.request(request);
+    },
+  };
+}
+
+/** What the lab says are sentences: on a screen they break between words. */
+function withWholeWords(terminal: Terminal): Terminal {
+  const { screen, out, err } = terminal;
+  if (screen === undefined) return terminal;
+  const shown = (text: string): string => wrapped(text, screen.columns());
+  return { ...terminal, out: (text) => out(shown(text)), err: (text) => err(shown(text)) };
+}
+
+/** Runs a command that acts on the world, with the streams and files of the shell that started it. */
+function atTerminal(
+  { session, interrupt, isShared }: Surroundings,
+  command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
+): Program {
+  return function* (call) {
+    const input = readsInput(call.args) && !call.input.isTerminal ? yield* call.input.all() : '';
+    const { proc } = call.shell;
+    const heard = proc.onSignal;
+    let isSignalled = false;
+    const interrupted = () => isSignalled || interrupt.isPressed;
+    proc.onSignal = (signal) => {
+      if (signal !== 'INT' || interrupted()) return heard?.(signal) ?? false;
+      isSignalled = true;
+      session.fibers.poll();
+      return true;
+    };
+    const terminal: Terminal = {
+      ...terminalOf(call, input, interrupted),
+      ...(isShared && { isShared }),
+      attempt: (line, deadline) => attempt(line, deadline, call.shell, session),
+    };
+    interrupt.watchers += 1;
+    try {
+      return yield* inWorld(session, command(call.args, terminal));
+    } catch (error) {
+      if (!(error instanceof ScenarioFailure)) throw error;
+      call.errors.print(`${error.message}\n`);
+      return 1;
+    } finally {
+      interrupt.watchers -= 1;
+      proc.onSignal = heard;
+    }
+  };
+}
+
+/** A loop may go on reading what a command has left, so it takes only what it is told to, or asks for. */
+function readsInput(args: readonly string[]): boolean {
+  return (
+    args.some((arg) => /(?:^|[=@]|^-c)-$|^\/dev\/stdin$|^--password-stdin$|^@\/dev\/stdin$/.test(arg)) ||
+    /\b(?:unlock|login)\b/.test(args.slice(0, 4).join(' '))
+  );
+}
+
+function terminalOf(
+  { args, input: typed, output, errors, env, shell }: Call,
+  input: string,
+  interrupted: () => boolean,
+): Terminal {
+  return {
+    out: (text) => output.print(text),
+    err: (text) => errors.print(text),
+    ...(output.screen && { screen: output.screen }),
+    stdin: () => input,
+    // A question reads one line, so that `yes | docker ...` ends.
+    ...((typed.isTerminal || !readsInput(args)) && { ask: () => typed.line() }),
+    readFile: (path) => {
+      if (path === '/dev/stdin') return input;
+      return inGo(path, (place) => shell.files.read(place), shell);
+    },
+    writeFile: (path, text) => inGo(path, (place) => shell.files.write(place, text), shell),
+    env,
+    cwd: shell.cwd,
+    interrupted,
+    ...(shell.system.onlyLooks && { onlyLooks: shell.system.onlyLooks }),
+  };
+}
+
+/** @throws FileError in Go's words */
+function inGo<R>(path: string, act: (place: string) => R, shell: Call['shell']): R {
+  try {
+    return act(shell.path(path));
+  } catch (error) {
+    if (!(error instanceof FileProblem)) throw error;
+    const isFolder = error.message === 'Is a directory';
+    throw new FileError(`${isFolder ? 'read' : 'open'} ${path}: ${error.message.toLowerCase()}`);
+  }
+}

@@ -1,0 +1,193 @@
+// What machines say of themselves, and what is done to them: `hostname -I`, `uname`, `nproc`, `systemctl restart docker`, `reboot`.
+
+import type { Call, Program } from '../../bash/shell.ts';
+import { readLetters } from '../../bash/short-options.ts';
+import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
+import { second } from '../../model/duration.ts';
+import { addressOf, machineNamed } from '../machine.ts';
+import { inWorld, type Surroundings } from '../system.ts';
+
+/** From the end of a machine to its engine's start: a small server that boots. */
+const bootTime = 30 * second;
+/** The same when only the engine is started anew. */
+const engineTime = second;
+
+const kernel = '6.1.0-28-amd64';
+
+export function machinePrograms({
+  session,
+  withoutEngine,
+}: Surroundings): readonly (readonly [string, Program])[] {
+  const address = (host: string): string => addressOf(session.swarm, host);
+  const says = (text: (call: Call) => string): Program =>
+    function* (call) {
+      yield* call.output.write(`${text(call)}\n`);
+      return 0;
+    };
+
+  /** Turns a machine off, and on again after a while. */
+  const turn = (host: string, time: number | undefined): void => {
+    const { swarm } = session;
+    if (swarm.world.isUp(host)) session.lab.crash(host);
+    if (time === undefined) return;
+    session.fibers.start(
+      (function* (): Fiber<void> {
+        yield* sleepUntil(swarm.world.now + time);
+        if (!swarm.world.isUp(host)) session.lab.restart(host);
+      })(),
+    );
+  };
+
+  const hostname: Program = says(({ args, shell: { host } }) => {
+    if (args.some((arg) => /^-[iI]$|^--(?:all-)?ip-address(?:es)?$/.test(arg))) return address(host);
+    return host;
+  });
+
+  const uname: Program = says(({ args, shell: { host } }) => {
+    const { letters } = readLetters(
+      args.map((arg) => (arg === '--all' ? '-a' : arg)),
+      '',
+      'asnrvmpio',
+    );
+    const parts: readonly (readonly [string, string])[] = [
+      ['s', 'Linux'],
+      ['n', host],
+      ['r', kernel],
+      ['v', '#1 SMP PREEMPT_DYNAMIC Debian 6.1.119-1'],
+      ['m', 'x86_64'],
+      ['o', 'GNU/Linux'],
+    ];
+    const shown = parts.filter(
+      ([letter]) => letters.has('a') || letters.has(letter) || (letters.size === 0 && letter === 's'),
+    );
+    return shown.map(([, text]) => text).join(' ');
+  });
+
+  const id: Program = says(({ args }) => {
+    const letters = args.filter((arg) => arg.startsWith('-')).join('');
+    if (!/[ugG]/.test(letters)) return 'uid=0(root) gid=0(root) groups=0(root)';
+    return letters.includes('n') ? 'root' : '0';
+  });
+
+  const nproc: Program = says(({ shell: { host } }) => {
+    const config = session.swarm.world.configOf(host);
+    return String(config.role === 'node' ? Math.floor(config.description.resources.nanoCpus / 1e9) : 1);
+  });
+
+  const getent: Program = function* ({ args, output }) {
+    const [database, ...names] = args;
+    const found = names.map((name) => machineNamed(session, name));
+    if (database === undefined || !/^(?:ahosts(?:v4)?|hosts)$/.test(database))
+      return database === undefined ? 1 : 2;
+    for (const machine of found) {
+      if (machine === undefined) return 2;
+      const plain = `${address(machine).padEnd(15)} ${machine}\n`;
+      const types = ['STREAM', 'DGRAM', 'RAW'];
+      const detailed = types.map(
+        (type, i) => `${address(machine).padEnd(15)} ${type}${i === 0 ? ` ${machine}` : ''}\n`,
+      );
+      yield* output.write(database === 'hosts' ? plain : detailed.join(''));
+    }
+    return 0;
+  };
+
+  /** `ip -4 addr show eth0`, `ip route get 1`: scripts look for the address in it. */
+  const ip: Program = function* ({ args, output, errors, shell: { host } }) {
+    const own = address(host);
+    const words = args.filter((arg) => !arg.startsWith('-'));
+    const what = words[0] ?? '';
+    const short = args.some((arg) => /^-(?:br|brief)$/.test(arg));
+    if (/^a(?:ddr(?:ess)?)?$/.test(what)) {
+      const lines = short
+        ? `lo               UNKNOWN        127.0.0.1/8\neth0             UP             ${own}/24\n`
+        : `2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP group default qlen 1000\n    inet ${own}/24 brd ${own.replace(/\d+$/, '255')} scope global eth0\n       valid_lft forever preferred_lft forever\n`;
+      yield* output.write(lines);
+      return 0;
+    }
+    if (/^r(?:oute)?$/.test(what)) {
+      const gateway = own.replace(/\d+$/, '1');
+      yield* output.write(
+        words[1] === 'get'
+          ? `${words[2] ?? '1.0.0.0'} via ${gateway} dev eth0 src ${own} uid 0\n    cache\n`
+          : `default via ${gateway} dev eth0\n`,
+      );
+      return 0;
+    }
+    errors.print('ip: the lab has `ip addr` and `ip route` alone\n');
+    return 1;
+  };
+
+  const ends = (startsAgain: (args: readonly string[]) => boolean): Program =>
+    function* ({ args, shell: { host } }) {
+      yield* [];
+      turn(host, startsAgain(args) ? bootTime : undefined);
+      return 0;
+    };
+  const shutdown = ends((args) => args.some((arg) => /^-r$|^--reboot$/.test(arg)));
+
+  /** `systemctl restart docker`, `service docker restart`. */
+  const service = function* (action: string, unit: string, call: Call): Fiber<number> {
+    const { output, errors, shell } = call;
+    const { host } = shell;
+    const isUp = session.swarm.world.isUp(host);
+    if (!/^(?:docker(?:\.service|\.socket)?)?$/.test(unit)) {
+      errors.print(`Failed to ${action} ${unit}: Unit ${unit} not found: the lab has docker alone.\n`);
+      return 5;
+    }
+    switch (action) {
+      case 'restart':
+        turn(host, engineTime);
+        withoutEngine.add(host);
+        try {
+          yield* inWorld(session, sleepUntil(session.swarm.world.now + 2 * engineTime));
+        } finally {
+          withoutEngine.delete(host);
+        }
+        return 0;
+      case 'start':
+        if (!isUp) session.lab.restart(host);
+        withoutEngine.delete(host);
+        return 0;
+      case 'stop':
+        turn(host, undefined);
+        withoutEngine.add(host);
+        return 0;
+      case 'is-active':
+      case 'status': {
+        const state = isUp ? 'active' : 'inactive';
+        const title = 'docker.service - Docker Application Container Engine\n     Active: ';
+        yield* output.write(`${action === 'status' ? title : ''}${state}\n`);
+        return isUp ? 0 : 3;
+      }
+      default:
+        // What units are told that concerns no swarm: enable, daemon-reload.
+        return 0;
+    }
+  };
+
+  return [
+    ['hostname', hostname],
+    ['uname', uname],
+    ['id', id],
+    ['whoami', says(() => 'root')],
+    ['nproc', nproc],
+    ['getent', getent],
+    ['ip', ip],
+    ['reboot', ends(() => true)],
+    ['shutdown', shutdown],
+    ['poweroff', shutdown],
+    ['systemctl', (call) => service(...actionOf(call.args), call)],
+    [
+      'service',
+      (call) => {
+        const [unit = '', action = 'status'] = call.args;
+        return service(action, unit, call);
+      },
+    ],
+  ];
+}
+
+function actionOf(args: readonly string[]): readonly [action: string, unit: string] {
+  const [action = 'status', unit = ''] = args.filter((arg) => !arg.startsWith('-'));
+  return [action, unit];
+}

@@ -1,0 +1,275 @@
+// Other machines: `ssh`, `scp`, `docker-machine`. Everybody is let in, whatever the user and the key.
+
+import { absolute, FileProblem } from '../../bash/files.ts';
+import { interact } from '../../bash/interact.ts';
+import { live, startShell } from '../../bash/lifecycle.ts';
+import { until } from '../../bash/processes.ts';
+import { createShell, runScript } from '../../bash/programs.ts';
+import type { Call, Program, Shell } from '../../bash/shell.ts';
+import { readLetters } from '../../bash/short-options.ts';
+import { TextInput } from '../../bash/streams.ts';
+import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
+import { second } from '../../model/duration.ts';
+import { addressOf, machineNamed } from '../machine.ts';
+import { inWorld, type Surroundings } from '../system.ts';
+
+/** As ssh says that it is about the connection. */
+const noConnection = 255;
+const valued = 'bcDeFIiJLlmOopQRSWw';
+const plain = 'AaCfGgKkMNnqsTtVvXxYy46';
+
+export function remotePrograms({
+  session,
+  withoutEngine,
+  typing,
+}: Surroundings): readonly (readonly [string, Program])[] {
+  const isOn = (host: string): boolean => session.swarm.world.isUp(host) || withoutEngine.has(host);
+
+  /** The machine that `root@worker1` names; otherwise why nobody gets there. */
+  const reach = (target: string): { readonly host: string } | { readonly problem: string } => {
+    const name = target.replace(/^(?:ssh:\/\/)?(?:[^@]*@)?/, '').replace(/:\d+$/, '');
+    const host = machineNamed(session, name);
+    if (host === undefined && /^\d+(?:\.\d+){3}$/.test(name)) {
+      return { problem: `ssh: connect to host ${name} port 22: No route to host` };
+    }
+    if (host === undefined) {
+      return { problem: `ssh: Could not resolve hostname ${name}: Name or service not known` };
+    }
+    return isOn(host) ? { host } : { problem: `ssh: connect to host ${name} port 22: No route to host` };
+  };
+
+  /** A shell at another machine, until `exit`. */
+  const logIn = function* (host: string, env: Call['env'], shell: Shell): Fiber<number> {
+    if (typing === undefined) return noConnection;
+    const { keyboard, promptOf } = typing;
+    const { system, proc, cwd } = shell;
+    const login = createShell(system, proc, {
+      name: 'bash',
+      host,
+      cwd,
+      env: loginOf(env),
+      isInteractive: true,
+    });
+    login.descriptors = shell.descriptors.copy();
+    const status = yield* live(login, () => interact(login, keyboard, promptOf));
+    yield* shell.write(1, `Connection to ${host} closed.\n`);
+    return status;
+  };
+
+  const ssh: Program = function* ({ args, env, input, errors, shell }) {
+    // Options may stand on both sides of the machine.
+    const before = readLetters(args, valued, plain);
+    const [target = '', ...more] = before.rest;
+    const after = readLetters(more, valued, plain);
+    const words = after.rest;
+    const reached = reach(target);
+    if ('problem' in reached) {
+      errors.print(`${reached.problem}\n`);
+      return noConnection;
+    }
+    const { host } = reached;
+    const isSilent = before.letters.has('n') || after.letters.has('n');
+    if (words.length === 0 && typing !== undefined && input.isTerminal) return yield* logIn(host, env, shell);
+    const text = words.length > 0 ? words.join(' ') : isSilent ? '' : yield* input.all();
+    if (text === '') {
+      errors.print(`ssh: say what to do at ${target}: ssh ${target} COMMAND\n`);
+      return noConnection;
+    }
+    const start = { name: 'bash', host, env: loginOf(env) };
+    const run = function* (inner: Shell): Fiber<number> {
+      if (words.length === 0 || isSilent) inner.descriptors.set(0, new TextInput(''));
+      return yield* runScript(inner, text, start);
+    };
+    const child = startShell(shell, run);
+    if (before.letters.has('f') || after.letters.has('f')) return 0;
+    try {
+      yield until(() => child.status !== undefined || !isOn(host));
+      if (child.status !== undefined && isOn(host)) return child.status;
+      errors.print(`Connection to ${target.replace(/^.*@/, '')} closed by remote host.\n`);
+      return noConnection;
+    } finally {
+      child.kill('KILL');
+    }
+  };
+
+  /** A file's machine, and its path there. */
+  const placeOf = (word: string, shell: Shell): { readonly host: string; readonly path: string } => {
+    const [, target, path = ''] = /^([^/:]+):(.*)$/s.exec(word.replace(/^scp:\/\//, '')) ?? [];
+    if (target === undefined) return { host: shell.host, path: shell.path(word) };
+    const reached = reach(target);
+    if ('problem' in reached) throw new FileProblem(reached.problem);
+    return { host: reached.host, path: absolute(path || '.', '/root') };
+  };
+
+  const scp: Program = function* ({ args, errors, shell }) {
+    yield* [];
+    const { letters, rest } = readLetters(args, 'cFiJloPSX', '346ABCOpqRrsTv');
+    const sources = rest.slice(0, -1);
+    const last = rest.at(-1);
+    if (last === undefined || sources.length === 0) {
+      errors.print('usage: scp [-r] source ... target\n');
+      return 1;
+    }
+    let status = 0;
+    try {
+      const to = placeOf(last, shell);
+      for (const source of sources) {
+        const from = placeOf(source, shell);
+        const node = shell.system.filesOf(from.host).find(from.path);
+        const problem =
+          node === undefined
+            ? `${from.path}: No such file or directory`
+            : node.kind === 'folder' && !letters.has('r')
+              ? `${from.path}: not a regular file`
+              : undefined;
+        if (node === undefined || problem !== undefined) {
+          errors.print(`scp: ${problem}\n`);
+          status = 1;
+          continue;
+        }
+        const files = shell.system.filesOf(to.host);
+        const isInFolder = files.find(to.path)?.kind === 'folder';
+        const name = from.path.slice(from.path.lastIndexOf('/') + 1);
+        files.put(isInFolder ? `${to.path}/${name}` : to.path, files.copyOf(node));
+      }
+    } catch (error) {
+      if (!(error instanceof FileProblem)) throw error;
+      errors.print(`${error.message}\n`);
+      return 1;
+    }
+    return status;
+  };
+
+  const machine: Program = function* (call) {
+    const { args, env, output, errors } = call;
+    const [command = '', ...rest] = args;
+    const names = rest.filter((arg) => !arg.startsWith('-'));
+    const { swarm } = session;
+    if (command === 'ls') {
+      const rows = swarm.machines.map(({ name: each }) => {
+        const state = isOn(each) ? 'Running' : 'Stopped';
+        const url = isOn(each) ? `tcp://${addressOf(swarm, each)}:2376` : '';
+        return [each, '-', 'lab', state, url, '', 'v28.2.2', ''];
+      });
+      const isQuiet = rest.includes('-q');
+      const table = [['NAME', 'ACTIVE', 'DRIVER', 'STATE', 'URL', 'SWARM', 'DOCKER', 'ERRORS'], ...rows];
+      yield* output.write(isQuiet ? rows.map(([each]) => `${each}\n`).join('') : aligned(table));
+      return 0;
+    }
+    if (!['ip', 'ssh', 'env', 'scp', 'status', 'active'].includes(command)) {
+      errors.print(
+        `docker-machine: the lab has ls, ip, ssh, scp, env and status; machines are made by \`lab cluster\`\n`,
+      );
+      return 1;
+    }
+    if (command === 'scp') return yield* scp({ ...call, args: rest });
+    if (command === 'env' && rest.some((arg) => /^-u$|^--unset$/.test(arg))) {
+      yield* output.write('unset DOCKER_HOST\nunset DOCKER_MACHINE_NAME\n');
+      return 0;
+    }
+    if (command === 'active') {
+      const [, address = ''] = /^tcp:\/\/([^:]+)/.exec(env.get('DOCKER_HOST') ?? '') ?? [];
+      const active = machineNamed(session, address);
+      if (active === undefined) errors.print('No active host found\n');
+      else yield* output.write(`${active}\n`);
+      return Number(active === undefined);
+    }
+    if (names.length === 0) {
+      errors.print('Error: No machine name(s) specified and no "default" machine exists\n');
+      return 1;
+    }
+    // Only these are about several machines.
+    const asked = command === 'ip' || command === 'status' ? names : names.slice(0, 1);
+    if (command === 'ssh' && machineNamed(session, names[0] ?? '') !== undefined) {
+      return yield* ssh({ ...call, args: rest });
+    }
+    for (const name of asked) {
+      const host = machineNamed(session, name);
+      if (host === undefined) {
+        errors.print(`Docker machine "${name}" does not exist. Use "docker-machine ls" to list machines.\n`);
+        return 1;
+      }
+      yield* output.write(`${aboutMachine(command, host)}\n`);
+    }
+    return 0;
+  };
+
+  /** `docker-machine ip|status|env`. */
+  const aboutMachine = (command: string, host: string): string => {
+    const { swarm } = session;
+    const address = addressOf(swarm, host);
+    if (command === 'ip') return address;
+    if (command === 'status') return isOn(host) ? 'Running' : 'Stopped';
+    return `export DOCKER_HOST="tcp://${address}:2376"\nexport DOCKER_MACHINE_NAME="${host}"\n# Run this command to configure your shell: \n# eval $(docker-machine env ${host})`;
+  };
+
+  /** `ping -c 1 worker1`: whether a machine is there. */
+  const ping: Program = function* ({ args, output, errors }) {
+    const { values, rest } = readLetters(args, 'cWiwIst', 'q46n');
+    const [name = ''] = rest;
+    const host = machineNamed(session, name);
+    if (host === undefined) {
+      errors.print(`ping: ${name}: Name or service not known\n`);
+      return 2;
+    }
+    const count = Number(values.get('c') ?? 1);
+    yield* inWorld(session, sleepUntil(session.swarm.world.now + count * second));
+    const received = isOn(host) ? count : 0;
+    const lost = isOn(host) ? 0 : 100;
+    yield* output.write(
+      `${count} packets transmitted, ${received} received, ${lost}% packet loss, time ${count * 1_000}ms\n`,
+    );
+    return received > 0 ? 0 : 1;
+  };
+
+  /** `nc -z worker1 80`: whether somebody listens at a port. */
+  const listens: Program = function* (call) {
+    const { values, rest } = readLetters(call.args, 'wpsi', 'zvnutlk46');
+    const [name = '', port = ''] = rest;
+    const host = /^(?:localhost|127\.0\.0\.1)$/.test(name) ? call.shell.host : machineNamed(session, name);
+    if (host === undefined || !/^\d+$/.test(port)) {
+      call.errors.print(`nc: getaddrinfo for host "${name}" port ${port}: Name or service not known\n`);
+      return 1;
+    }
+    if (port === '22') return Number(!isOn(host));
+    if (port === '7946') return Number(!session.swarm.world.isUp(host));
+    if (port === '2377') return Number(session.swarm.managerOf(host) === undefined);
+    const request = call.shell.system.program('curl');
+    const args = ['-s', '-o', '/dev/null', '-m', values.get('w') ?? '10', `http://${host}:${port}`];
+    return request === undefined ? 1 : Number((yield* request({ ...call, args })) !== 0);
+  };
+
+  return [
+    ['nc', listens],
+    ['ssh', ssh],
+    ['scp', scp],
+    ['docker-machine', machine],
+    ['ping', ping],
+  ];
+}
+
+/** What a login sets; nothing of the shell it comes from but the language. */
+function loginOf(env: Call['env']): ReadonlyMap<string, string> {
+  const login = new Map([
+    ['HOME', '/root'],
+    ['USER', 'root'],
+    ['LOGNAME', 'root'],
+    ['SHELL', '/bin/bash'],
+    ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
+  ]);
+  const language = env.get('LANG');
+  return language === undefined ? login : login.set('LANG', language);
+}
+
+function aligned(table: readonly (readonly string[])[]): string {
+  const widths = (table[0] ?? []).map((_, i) => Math.max(...table.map((row) => (row[i] ?? '').length)));
+  return table
+    .map(
+      (row) =>
+        `${row
+          .map((cell, i) => cell.padEnd(widths[i] ?? 0))
+          .join('   ')
+          .trimEnd()}\n`,
+    )
+    .join('');
+}

@@ -1,0 +1,162 @@
+// What the commands of a script do, as the lines of a plan. A script decides as it runs; a plan has what came of it: the commands that
+// changed something, stated a property or failed, with the files, the input and the variables that they read.
+
+import { absolute, Device, type FileTree, Inaccessible } from '../bash/files.ts';
+import type { Call, CommandFailure, Program } from '../bash/shell.ts';
+import { Input } from '../bash/streams.ts';
+import type { SwarmTypes } from '../cluster/types.ts';
+import type { Fiber } from '../engine/fiber.ts';
+import { isDeed } from '../session/plan/changes.ts';
+import { quotedForTerminal, withInput } from '../session/plan/input.ts';
+import { statesProperty } from '../session/properties/lines.ts';
+import type { Session } from '../session/session.ts';
+import type { JournalEntry } from '../sim/event.ts';
+
+/** Programs that act on the swarm or its machines themselves. */
+const acting: ReadonlySet<string> = new Set(
+  'docker lab curl systemctl service reboot shutdown poweroff mkdir'.split(' '),
+);
+/** What only waits or looks, whatever others change meanwhile. */
+const looks = /^lab (?:wait|expect)\b/;
+/** Characters of a file that a line of a plan may carry. */
+const mostInFile = 100_000;
+
+/** The exit status of `command not found`. */
+const notFound = 127;
+
+export class Recorder {
+  readonly #session: Session;
+  /** Files that the plan has written already, by machine and path. */
+  readonly #written = new Map<string, string>();
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  /** The program, which notes what it does. */
+  program(name: string, program: Program): Program {
+    if (!acting.has(name)) return program;
+    const [session, noteLine] = [this.#session, this.#note.bind(this)];
+    return function* (call) {
+      const { typed, swarm } = session;
+      const { journal, now } = swarm.world;
+      const before = journal.length;
+      const input = new HeardInput(call.input);
+      const files = filesOf(call);
+      let status = 0;
+      try {
+        status = yield* program({ ...call, input });
+        return status;
+      } finally {
+        const hasActed =
+          session.swarm === swarm && journal.slice(before).some((entry) => isChange(entry, name));
+        const isHandled = call.shell.handled > 0 || call.shell.system.onlyLooks !== undefined;
+        // A campaign has to know of the script's properties, and of a setup command that failed.
+        const matters =
+          status === 0
+            ? statesProperty(`${name} ${call.args[0]}`)
+            : !isHandled && (name === 'docker' || name === 'lab');
+        if ((hasActed || matters) && typed !== undefined) {
+          const line = lineOf(name, call, files, input.heard);
+          noteLine(
+            now,
+            call,
+            files,
+            status !== 0 && isHandled && input.heard === '' ? `${line} || true` : line,
+          );
+        }
+      }
+    };
+  }
+
+  /** Records a misspelled command, which starts no program. */
+  readonly onFailure = ({ status, words }: CommandFailure): void => {
+    if (status !== notFound || words === undefined) return;
+    const { typed, swarm } = this.#session;
+    typed?.add(swarm.world.now, swarm.machines[0]?.name ?? '', words.map(quotedForTerminal).join(' '));
+  };
+
+  #note(at: number, { shell: { host, cwd } }: Call, files: ReadonlyMap<string, string>, line: string): void {
+    if (looks.test(line)) return;
+    const { typed } = this.#session;
+    for (const [path, text] of files) {
+      const key = `${host}:${path}`;
+      if (this.#written.get(key) === text) continue;
+      this.#written.set(key, text);
+      const folder = path.slice(0, path.lastIndexOf('/'));
+      typed?.add(
+        at,
+        host,
+        `mkdir -p ${quotedForTerminal(folder)}; ${withInput(`cat > ${quotedForTerminal(path)}`, text)}`,
+      );
+    }
+    typed?.add(at, host, files.size === 0 ? line : `cd ${quotedForTerminal(cwd)}; ${line}`);
+  }
+}
+
+/** An input that remembers what was read from it. */
+class HeardInput extends Input {
+  heard = '';
+  override readonly isTerminal: boolean;
+  readonly #input: Input;
+
+  constructor(input: Input) {
+    super();
+    this.#input = input;
+    this.isTerminal = input.isTerminal;
+  }
+
+  protected *more(): Fiber<string> {
+    const text = yield* this.#input.line();
+    this.heard += text;
+    return text;
+  }
+}
+
+function isChange({ input }: JournalEntry<SwarmTypes>, name: string): boolean {
+  if (input.kind === 'fault') return true;
+  return isDeed(input.body) || (name === 'lab' && input.body.kind === 'requests.start');
+}
+
+/** The files that the words of a command name, and those that are named in them, by their paths. */
+function filesOf({ args, shell }: Call): ReadonlyMap<string, string> {
+  const found = new Map<string, string>();
+  const look = (words: readonly string[], files: FileTree, from: (word: string) => string): void => {
+    for (const word of words) {
+      const path = word === '' ? '' : from(word);
+      const node =
+        /^\/(?:usr|etc|proc|sys|dev|var\/run)\//.test(path) || path === '' ? undefined : files.find(path);
+      if (node?.kind !== 'file' || node instanceof Device || found.has(path)) continue;
+      if (node instanceof Inaccessible || node.size > mostInFile) continue;
+      const { text } = node;
+
+      found.set(path, text);
+      const folder = path.slice(0, path.lastIndexOf('/'));
+      look(text.match(/[\w./-]+\.\w+/g) ?? [], files, (name) => absolute(name, folder));
+    }
+  };
+  look(
+    args.flatMap((arg) => [arg, ...arg.split(/[=,:@]/)]),
+    shell.files,
+    (word) => shell.path(word),
+  );
+  return found;
+}
+
+function lineOf(
+  name: string,
+  { args, env }: Call,
+  files: ReadonlyMap<string, string>,
+  input: string,
+): string {
+  const texts = [...files.values()];
+  const isRead = (variable: string): boolean =>
+    variable.startsWith('DOCKER_') || texts.some((text) => new RegExp(`\\$\\{?${variable}\\b`).test(text));
+  const variables = [...env].filter(([variable]) => isRead(variable));
+  const words = [
+    ...variables.map(([variable, value]) => `${variable}=${quotedForTerminal(value)}`),
+    name,
+    ...args.map(quotedForTerminal),
+  ];
+  return input === '' ? words.join(' ') : withInput(words.join(' '), input);
+}

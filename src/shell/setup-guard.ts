@@ -1,0 +1,30 @@
+// Stops a script when a command that selects its world fails. Otherwise it would continue in the default swarm, and could pass there.
+
+import { Endless, Exit } from '../bash/errors.ts';
+import type { Program, Shell } from '../bash/shell.ts';
+import type { LabSystem } from './system.ts';
+
+const setupCommands: ReadonlySet<string> = new Set(['cluster', 'seed', 'load-world']);
+
+/**
+ * As with `set -e`, a failure that the script tests (`if`, `||`, `!`) is left to the script.
+ * @param main the script's top-level shell, which exits with the command's status; a failure in any other shell ends the run with 1
+ */
+export function stopOnFailedSetup(system: LabSystem, main: Shell): void {
+  const guarded = (lab: Program): Program =>
+    function* (call) {
+      const status = yield* lab(call);
+      const [command = ''] = call.args;
+      const { shell } = call;
+      if (status === 0 || shell.tested > 0 || !setupCommands.has(command)) return status;
+      const message = `stopped, because \`lab ${command}\` failed and the script would continue in the wrong swarm`;
+      if (shell !== main) throw new Endless(message);
+      yield* shell.complain(message);
+      throw new Exit(status);
+    };
+  const { program } = system;
+  system.program = (name) => {
+    const found = program(name);
+    return name === 'lab' && found !== undefined ? guarded(found) : found;
+  };
+}

@@ -1,0 +1,185 @@
+// What the shells of a session share: its world, the files of its machines, and the programs that act on them.
+
+import { WorldLeft } from '../base/fibers.ts';
+import type { FileTree } from '../bash/files.ts';
+import type { Keyboard } from '../bash/interact.ts';
+import { evaluate } from '../bash/interpreter.ts';
+import { Processes, until } from '../bash/processes.ts';
+import type { Program, Shell, System } from '../bash/shell.ts';
+import { starters } from '../bash/tools/launchers.ts';
+import { filePrograms } from '../bash/tools/small-tools.ts';
+import type { Tools } from '../bash/tools/tools.ts';
+import type { Fiber } from '../engine/fiber.ts';
+import type { Session } from '../session/session.ts';
+import type { Terminal } from '../session/terminal.ts';
+import { MachineFiles, place } from './machine-files.ts';
+import { dockerProgram, downloadProgram, labProgram, requestProgram } from './programs/docker.ts';
+import { typistPrograms } from './programs/interactive.ts';
+import { machinePrograms } from './programs/machines.ts';
+import { remotePrograms } from './programs/remote.ts';
+import { timePrograms } from './programs/time.ts';
+import { watchProgram } from './programs/watch.ts';
+import type { Recorder } from './recorder.ts';
+
+/** Ctrl-C: a program that sees it ends in its own way; then the line it is in ends. */
+export class Interrupt {
+  isPressed = false;
+  /** Programs under way that see to it themselves. */
+  watchers = 0;
+
+  /** Whether it was pressed, which is dealt with now. */
+  take(): boolean {
+    const { isPressed } = this;
+    this.isPressed = false;
+    return isPressed;
+  }
+}
+
+/** What programs of the lab need. */
+export interface Surroundings {
+  readonly session: Session;
+  readonly tools: Tools;
+  readonly interrupt: Interrupt;
+  /** Machines that are on, though their engines were stopped. */
+  readonly withoutEngine: Set<string>;
+  /** Somebody may type at other terminals meanwhile. */
+  readonly isShared?: true;
+  readonly onFailure?: System['onFailure'];
+  /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
+  readonly skipsLab?: ((args: readonly string[]) => boolean) | undefined;
+  /** Notes what programs do, where nobody types. */
+  readonly recorder?: Recorder;
+  /** Where somebody types, and what is shown before a line. */
+  readonly typing?: { readonly keyboard: Keyboard; readonly promptOf: (shell: Shell) => string };
+  /** What was typed before, the newest first. */
+  readonly history?: () => readonly string[];
+  /** Lets `lab` save and load worlds in real files; without it they are in files of the machines. */
+  readonly withRealFiles?: (terminal: Terminal) => Terminal;
+}
+
+/** What a login at a machine of the lab has. */
+export const loginEnvironment: ReadonlyMap<string, string> = new Map([
+  ['HOME', '/root'],
+  ['USER', 'root'],
+  ['LOGNAME', 'root'],
+  ['SHELL', '/bin/bash'],
+  ['TERM', 'dumb'],
+  ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
+]);
+
+/** What is shown before a line: `manager1:~$ `. */
+export function promptAt({ host, cwd }: Pick<Shell, 'host' | 'cwd'>): string {
+  const shown = cwd === place ? '~' : cwd.startsWith(`${place}/`) ? `~${cwd.slice(place.length)}` : cwd;
+  return `${host}:${shown}$ `;
+}
+
+export class LabSystem implements System {
+  readonly processes: Processes;
+  readonly session: Session;
+  readonly files: MachineFiles;
+  commands = 0;
+  at?: Shell;
+  readonly evaluate = evaluate;
+  readonly onFailure: System['onFailure'];
+  readonly #interrupt: Interrupt;
+  readonly #history: () => readonly string[];
+  readonly #programs: ReadonlyMap<string, Program>;
+  readonly #recorder: Recorder | undefined;
+
+  /** @param beside the system of another terminal at the same machines: both have the same processes and files */
+  constructor(surroundings: Surroundings, beside?: LabSystem) {
+    const { session, tools, interrupt, history = () => [] } = surroundings;
+    this.#history = history;
+    this.session = session;
+    this.onFailure = surroundings.onFailure;
+    this.processes = beside?.processes ?? new Processes();
+    this.#interrupt = interrupt;
+    this.#recorder = surroundings.recorder;
+    const programs: readonly (readonly [string, Program])[] = [
+      ['docker', dockerProgram(surroundings, this)],
+      ['lab', labProgram(surroundings)],
+      ['curl', requestProgram(surroundings)],
+      ['wget', downloadProgram(surroundings)],
+      ...tools.programs,
+      ...filePrograms,
+      ...machinePrograms(surroundings),
+      ...remotePrograms(surroundings),
+      ...starters,
+      ...timePrograms(surroundings),
+      ['watch', watchProgram(surroundings)],
+      ...(surroundings.typing ? typistPrograms : []),
+    ];
+    this.#programs = new Map(programs.map(([name, program]) => [name, endingWithWorld(program)]));
+    this.files = beside?.files ?? new MachineFiles(session);
+    this.files.install(this.#programs.keys());
+  }
+
+  history = (): readonly string[] => this.#history();
+
+  takeInterrupt = (): boolean => this.#interrupt.take();
+
+  now = (): number => this.session.date;
+
+  draw = (bound: number): number => this.session.lab.draw('script', bound);
+
+  program = (name: string): Program | undefined => {
+    const program = this.#programs.get(name);
+    return program && containingBugs(name, this.#recorder?.program(name, program) ?? program);
+  };
+
+  /** In a world with other machines, whoever was at one that is gone is at the first. */
+  machineNow = (host: string): string => {
+    const { machines } = this.session.swarm;
+    return machines.some(({ name }) => name === host) ? host : (machines[0]?.name ?? host);
+  };
+
+  filesOf = (host: string): FileTree => this.files.of(host);
+}
+
+/** Exit code of a program that hit a bug: `EX_SOFTWARE` of sysexits.h. */
+const internalError = 70;
+
+/** Errors that JavaScript and `assert` throw. Those of our own classes are control flow, or end the whole run. */
+const bugs: ReadonlySet<unknown> = new Set([Error, TypeError, ReferenceError, SyntaxError, URIError]);
+
+/** A bug in a program fails that command only. So does running out of memory at a terminal; a script is stopped for that. */
+function containingBugs(name: string, program: Program): Program {
+  return function* (call) {
+    try {
+      return yield* program(call);
+    } catch (error) {
+      if (error instanceof RangeError && call.shell.isInteractive) {
+        call.errors.print(`${name}: out of memory: ${error.message}\n`);
+        return 1;
+      }
+      if (!(error instanceof Error && bugs.has(error.constructor))) throw error;
+      call.errors.print(`${name}: internal error, which is a bug in swarmlab: ${error.message}\n`);
+      return internalError;
+    }
+  };
+}
+
+/** When its world is exchanged for another, a program ends as if the line had gone dead. */
+function endingWithWorld(program: Program): Program {
+  return function* (call) {
+    try {
+      return yield* program(call);
+    } catch (error) {
+      if (error instanceof WorldLeft) return 1;
+      throw error;
+    }
+  };
+}
+
+/** Lets a fiber run in the world of the session until it ends; it ends too when this one is ended. */
+export function* inWorld<R>(session: Session, fiber: Fiber<R>): Fiber<R> {
+  const task = session.fibers.start(fiber);
+  try {
+    if (task.end === undefined) yield until(() => task.end !== undefined);
+  } finally {
+    task.cancel();
+  }
+  if (task.end === undefined) throw new WorldLeft();
+  if ('error' in task.end) throw task.end.error;
+  return task.end.result;
+}

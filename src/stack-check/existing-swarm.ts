@@ -1,0 +1,28 @@
+// A stack file on the machines of a swarm that is there: what runs of it already gives way to what the file says.
+
+import { isRecord } from '../base/validate.ts';
+import type { ApiObject, ClusterRequest } from '../lab/cluster.ts';
+import { openStack, type StackFile } from './stack-file.ts';
+
+const stackLabel = 'com.docker.stack.namespace';
+
+export function inSwarm(
+  file: StackFile,
+  cluster: ClusterRequest,
+): { readonly file: StackFile; readonly cluster: ClusterRequest } {
+  const { content } = cluster;
+  const services = content?.services ?? [];
+  const keys = [...openStack(file).config.services.keys()];
+  const stacks = [...new Set(services.map(stackOf))].filter((stack) => stack !== undefined);
+  const isIts = (stack: string): boolean =>
+    keys.some((key) => services.some(({ Name }) => Name === `${stack}_${key}`));
+  // It may have been deployed under another name than that of its file.
+  const stack = stacks.includes(file.stack) ? file.stack : (stacks.find(isIts) ?? file.stack);
+  const others = services.filter((service) => stackOf(service) !== stack);
+  return { file: { ...file, stack }, cluster: { ...cluster, content: { ...content, services: others } } };
+}
+
+function stackOf({ Labels }: ApiObject): string | undefined {
+  const stack = isRecord(Labels) ? Labels[stackLabel] : undefined;
+  return typeof stack === 'string' ? stack : undefined;
+}

@@ -1,0 +1,262 @@
+// Messages on their way between managers. Slower than life a message is where the swarm has it. At 1x it would be gone before anybody saw
+// it, so it takes its time; above 10x a wire has a count.
+
+import { effect, signal } from '@preact/signals';
+import type { JSX } from 'preact';
+import type { Flight, FlightKind } from '../../../observe/view-model.ts';
+import type { Frame } from '../../protocol.ts';
+import { explainFlight } from '../state/explanation.ts';
+import { calm } from '../state/preferences.ts';
+import { swarm } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { drawn, type Instant, useMotion } from './motion.ts';
+import { between, type Place, type RingShape } from './ring-layout.ts';
+
+/** How long a message is seen at 1x, milliseconds of the page. */
+const stretched = 450;
+/** A message that would have to wait longer for the one that it answers is not drawn. */
+const longestWait = 1_500;
+/** Above this speed messages are counted. */
+const counted = 10;
+
+interface Seen {
+  readonly flight: Flight;
+  /** From when it is drawn, milliseconds of the page; undefined: where the swarm has it. */
+  readonly begins: number | undefined;
+}
+
+/** Messages on a way, by its two ends. */
+type Counts = ReadonlyMap<string, number>;
+
+const noCounts: Counts = new Map();
+
+const seen = signal<readonly Seen[]>([]);
+/** Of the last second of the page. */
+const counts = signal(noCounts);
+let counting = { since: 0, messages: noCounts };
+
+/** Takes the messages of a frame. @param at the page's time @param isBack time has gone back */
+export function takeFlights({ now, speed, flights }: Frame, at: number, isBack: boolean): void {
+  if (speed > counted) {
+    if (at - counting.since > 1_000) {
+      counts.value = counting.messages;
+      counting = { since: at, messages: noCounts };
+    }
+    counting = { ...counting, messages: countAll(flights, counting.messages) };
+    seen.value = [];
+  } else {
+    counts.value = noCounts;
+    const before = isBack ? [] : seen.value.filter((each) => isUnderWay(each, { now, at }));
+    seen.value = flights.reduce<readonly Seen[]>((all, flight) => admit(all, flight, { speed, at }), before);
+  }
+}
+
+/** What has arrived is no longer drawn. */
+effect(() => {
+  const instant = drawn.value;
+  const all = seen.peek();
+  if (all.some((each) => !isUnderWay(each, instant))) {
+    seen.value = all.filter((each) => isUnderWay(each, instant));
+  }
+});
+
+function countAll(flights: readonly Flight[], before: Counts): Counts {
+  const counts = new Map(before);
+  for (const { from, to } of flights) {
+    const way = from < to ? `${from}/${to}` : `${to}/${from}`;
+    counts.set(way, (counts.get(way) ?? 0) + 1);
+  }
+  return counts;
+}
+
+function admit(
+  all: readonly Seen[],
+  flight: Flight,
+  { speed, at }: { readonly speed: number; readonly at: number },
+): readonly Seen[] {
+  if (all.some((each) => each.flight.id === flight.id)) return all;
+  // Slow enough to be seen as it is, or time stands still.
+  if (speed < 0.1) return [...all, { flight, begins: undefined }];
+  const asked = all.findLast((each) => each.flight.from === flight.to && each.flight.to === flight.from);
+  const begins = Math.max(at, asked?.begins === undefined ? 0 : asked.begins + stretched);
+  return begins - at > longestWait ? all : [...all, { flight, begins }];
+}
+
+function isUnderWay({ flight, begins }: Seen, { now, at }: Instant): boolean {
+  return begins === undefined ? now <= (flight.due ?? flight.sent + lostAfter) : at < begins + stretched;
+}
+
+/** A message that will not arrive is drawn as long as one that took so long, microseconds. */
+const lostAfter = 500;
+
+/** How far a message has come, from 0 to 1; less while it waits to be drawn. */
+function wayOf({ flight, begins }: Seen, { now, at }: Instant): number {
+  if (begins !== undefined) return (at - begins) / stretched;
+  return (now - flight.sent) / Math.max(1, (flight.due ?? flight.sent + lostAfter) - flight.sent);
+}
+
+const answers: ReadonlySet<FlightKind> = new Set([
+  'heartbeat-answer',
+  'entries-taken',
+  'entries-refused',
+  'yes',
+  'no',
+  'report',
+]);
+
+export function Messages({
+  shape,
+  names,
+}: {
+  readonly shape: RingShape;
+  readonly names: readonly string[];
+}): JSX.Element {
+  const flights = seen.value;
+  useMotion(flights.length > 0 && !calm.value);
+  // What a machine without power is sent nobody takes.
+  const dead = new Set(swarm.value?.managers.filter(({ state }) => state === 'off').map(({ name }) => name));
+  const placeOf = (name: string) => shape.places[names.indexOf(name)];
+  const middle = shape.places.reduce((sum, { x }) => sum + x, 0) / shape.places.length;
+  if (calm.value || flights.length === 0)
+    return <Counted placeOf={placeOf} flights={flights} radius={shape.radius} />;
+  return (
+    <>
+      {flights.map((each) => {
+        const { flight, begins } = each;
+        const [from, to] = [placeOf(flight.from), placeOf(flight.to)];
+        const way = wayOf(each, drawn.value);
+        if (from === undefined || to === undefined || way < 0 || way > 1) return null;
+        const lost = flight.due === undefined || dead.has(flight.to);
+        const start = between(from, to, shape.radius, 0);
+        const { x, y } = between(from, to, shape.radius, lost ? way * 0.75 : way);
+        const finish = between(from, to, shape.radius, 1);
+        const slow = begins === undefined;
+        const size = shape.small ? 2.75 : slow ? 6 : 3.5;
+        // Words stand outside of the ring, where they cover no manager.
+        const isLevel = Math.abs(to.y - from.y) < shape.radius;
+        const side = isLevel ? 0 : from.x + to.x < 2 * middle ? -1 : 1;
+        const words = slow && !shape.small ? texts.value.messages[flight.kind] : undefined;
+        return (
+          <g key={flight.id}>
+            {slow && <path class={`trail ${lost ? 'lost' : ''}`} d={`M${start.x} ${start.y}L${x} ${y}`} />}
+            {lost && <path class="end" d={`M${finish.x - 4} ${finish.y - 4}l8 8m0-8l-8 8`} />}
+            <circle
+              class={lost ? 'doomed' : answers.has(flight.kind) ? 'reply' : 'ask'}
+              cx={x}
+              cy={y}
+              r={size}
+            />
+            {words !== undefined && (
+              <Pill x={x} y={isLevel ? y - 24 : y + 4} side={side} words={words} lost={lost} />
+            )}
+            <Hit x={x} y={y} act={() => explainFlight(flight)} />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+interface HitProps {
+  readonly x: number;
+  readonly y: number;
+  readonly act: () => void;
+}
+
+/** Where a click hits a message, which is small and moves. For the keyboard there is a list of them. */
+export function Hit({ x, y, act }: HitProps): JSX.Element {
+  return (
+    <foreignObject x={x - 14} y={y - 14} width={28} height={28}>
+      <button type="button" class="hit" tabIndex={-1} onClick={act} />
+    </foreignObject>
+  );
+}
+
+interface PillProps {
+  readonly x: number;
+  readonly y: number;
+  /** Beside that point, to the left or right; 0: its middle is there. */
+  readonly side?: -1 | 0 | 1;
+  readonly words: string;
+  readonly lost: boolean;
+}
+
+export function Pill({ x, y, side = 0, words, lost }: PillProps): JSX.Element {
+  // Chinese letters are as wide as they are high.
+  const width = [...words].reduce((sum, char) => sum + (char > '\u2e80' ? 12.5 : 6.7), 18);
+  const middle = x + side * (width / 2 + 10);
+  return (
+    <>
+      <rect
+        class={`pill ${lost ? 'lost' : ''}`}
+        x={middle - width / 2}
+        y={y - 11}
+        width={width}
+        height={22}
+        rx={11}
+      />
+      <text x={middle} y={y + 4}>
+        {words}
+      </text>
+    </>
+  );
+}
+
+/** The messages that are under way, as a list: whoever has no pointer asks about them here. */
+export function UnderWay(): JSX.Element | null {
+  const t = texts.value;
+  const flights = seen.value.filter(({ begins }) => begins === undefined);
+  if (flights.length === 0) return null;
+  return (
+    <div class="stack tight">
+      <h3 class="label">{t.underWay}</h3>
+      <ul class="stack tight">
+        {flights.slice(0, mostListed).map(({ flight }) => (
+          <li key={flight.id}>
+            <button type="button" class="go" onClick={() => explainFlight(flight)}>
+              {flight.from} → {flight.to}: {t.messages[flight.kind]}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+const mostListed = 12;
+
+interface CountedProps {
+  readonly placeOf: (name: string) => Place | undefined;
+  readonly flights: readonly Seen[];
+  readonly radius: number;
+}
+
+/** Wires with counts: when time runs fast, or nothing may move. */
+function Counted({ placeOf, flights, radius }: CountedProps): JSX.Element {
+  const messages = countAll(
+    flights.map(({ flight }) => flight),
+    counts.value,
+  );
+  return (
+    <>
+      {[...messages].map(([way, count]) => {
+        const [a, b] = way.split('/').map(placeOf);
+        if (a === undefined || b === undefined) return null;
+        const [start, finish] = [between(a, b, radius, 0), between(a, b, radius, 1)];
+        const [x, y] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
+        return (
+          <g key={way}>
+            <path
+              class="busy-wire"
+              d={`M${start.x} ${start.y}L${finish.x} ${finish.y}`}
+              stroke-width={Math.min(6, 1.5 + count / 8)}
+            />
+            <text class="count" x={x} y={y + 4}>
+              {count}
+            </text>
+          </g>
+        );
+      })}
+    </>
+  );
+}

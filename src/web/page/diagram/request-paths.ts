@@ -1,0 +1,83 @@
+// Where requests go in the picture: from the port that is published to a machine, and from there to a task.
+
+import type { RequestLeg, Stop } from '../../../observe/view-model.ts';
+import type { Place } from './ring-layout.ts';
+
+/** The place of a stop, in the picture. */
+export type StopPlaces = (stop: Stop) => Place | undefined;
+
+/** The parts of the picture seldom move, and asking where they stand makes the browser lay the page out: milliseconds. */
+const lasting = 300;
+const last = new Map<string, { readonly at: number; readonly places: StopPlaces }>();
+
+/** Where the parts of a picture stand. @param at the page's time @param picture finds it in the stage */
+export function stopsAt(at: number, picture: string): StopPlaces {
+  const known = last.get(picture);
+  if (known !== undefined && at >= known.at && at - known.at <= lasting) return known.places;
+  const places = findStops(picture);
+  last.set(picture, { at, places });
+  return places;
+}
+
+function findStops(picture: string): StopPlaces {
+  const stage = document.getElementById('stage');
+  const corner = stage?.getBoundingClientRect();
+  const known = new Map<string, Place | undefined>();
+  const find = (selector: string, across: number, down: number): Place | undefined => {
+    const box = stage?.querySelector(`${picture} ${selector}`)?.getBoundingClientRect();
+    if (stage === null || corner === undefined || box === undefined) return undefined;
+    return {
+      x: box.left - corner.left + stage.scrollLeft + box.width * across,
+      y: box.top - corner.top + stage.scrollTop + box.height * down,
+    };
+  };
+  return ({ machine, task, port }) => {
+    const key = JSON.stringify([machine, task, port]);
+    if (known.has(key)) return known.get(key);
+    const card = `[data-machine="${CSS.escape(machine)}"]`;
+    const place =
+      machine === ''
+        ? find(`[data-port="${port}"]`, 0.5, 1)
+        : ((task === undefined
+            ? undefined
+            : find(`${card} [data-task="${CSS.escape(task)}"] .tile`, 0.5, 0.5)) ?? find(card, 0.5, 0));
+    known.set(key, place);
+    return place;
+  };
+}
+
+/** A way as a curve that leaves what stands between its ends free. */
+export interface Way {
+  readonly path: string;
+  readonly points: readonly [from: Place, over: Place, to: Place];
+}
+
+/** How far a way rises above its ends: more if they are far from each other. */
+function riseOf(from: Place, to: Place): number {
+  return 14 + Math.abs(to.x - from.x) / 16;
+}
+
+/** Undefined if an end of it is not in the picture. */
+export function wayBetween(places: StopPlaces, { from, to, kind, due }: RequestLeg): Way | undefined {
+  // What is lost does not come to a task.
+  const [start, end] = [places(from), places(due === undefined ? { machine: to.machine } : to)];
+  const known = start ?? end;
+  if (known === undefined) return undefined;
+  // Who is outside and asks no port that a service shows stands above the machine.
+  const above = { x: known.x, y: known.y - 34 };
+  const [a, b] = [start ?? above, end ?? above];
+  const isInside = from.machine === to.machine || from.machine === '' || to.machine === '';
+  const over = {
+    x: (a.x + b.x) / 2,
+    y: isInside ? (a.y + b.y) / 2 : Math.min(a.y, b.y) - riseOf(a, b),
+  };
+  const path = `M${a.x} ${a.y}Q${over.x} ${over.y} ${b.x} ${b.y}`;
+  return { path, points: kind === 'silence' ? [b, b, b] : [a, over, b] };
+}
+
+/** The point at `part` of a way, from 0 to 1. */
+export function alongWay({ points: [from, over, to] }: Way, part: number): Place {
+  const at = (a: number, b: number, c: number) =>
+    (1 - part) ** 2 * a + 2 * (1 - part) * part * b + part ** 2 * c;
+  return { x: at(from.x, over.x, to.x), y: at(from.y, over.y, to.y) };
+}

@@ -1,0 +1,271 @@
+// Requests on their way: from the published port to the machine that is asked, on to the task that it has chosen, and back. They are drawn over
+// the picture, so their ways lead from part to part of it, wherever those stand.
+
+import { effect, type Signal, signal } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { RequestLeg } from '../../../observe/view-model.ts';
+import type { Frame } from '../../protocol.ts';
+import { BranchBeside, explainLeg } from '../state/explanation.ts';
+import { calm } from '../state/preferences.ts';
+import { texts } from '../texts/texts.ts';
+import { Hit, Pill } from './messages.tsx';
+import { drawn, type Instant, useMotion } from './motion.ts';
+import { alongWay, type StopPlaces, stopsAt, wayBetween } from './request-paths.ts';
+
+/** How long a part of the way is seen at 1x, milliseconds of the page. */
+const stretched = 320;
+/** How long the end of a lost request is seen: milliseconds of the page, and in slow motion microseconds of the swarm. */
+const lasting = 1_400;
+/** More at once are not drawn, but for those that are lost. */
+const mostDrawn = 30;
+const mostLost = 60;
+/** Above this speed requests are counted. */
+const counted = 10;
+/** Below this speed a request is where the swarm has it. */
+const slow = 0.1;
+/** A message that is lost is drawn as long as one that took so long, microseconds. */
+const lostAfter = 500;
+/** A request of which nothing has been heard for so long is forgotten, microseconds. */
+const longestRest = 30_000_000;
+
+interface Part {
+  readonly leg: RequestLeg;
+  /** From when it is drawn, milliseconds of the page; undefined: where the swarm has it. */
+  readonly begins: number | undefined;
+}
+
+/** A request: the parts of its way so far. */
+type Trip = readonly Part[];
+
+const noTrips: ReadonlyMap<string, Trip> = new Map();
+
+/** Requests on a way, and those that failed on it. */
+interface Count {
+  readonly leg: RequestLeg;
+  readonly all: number;
+  readonly lost: number;
+}
+
+const noCounts: ReadonlyMap<string, Count> = new Map();
+
+/** The requests of a branch. */
+interface Traffic {
+  readonly trips: Signal<ReadonlyMap<string, Trip>>;
+  /** Of the last second of the page. */
+  readonly counts: Signal<ReadonlyMap<string, Count>>;
+  counting: { readonly since: number; readonly ways: ReadonlyMap<string, Count> };
+}
+
+function noTraffic(): Traffic {
+  return { trips: signal(noTrips), counts: signal(noCounts), counting: { since: 0, ways: noCounts } };
+}
+
+const traffic = { shown: noTraffic(), beside: noTraffic() };
+
+/** Takes the requests of a frame. @param at the page's time @param isBack time has gone back */
+export function takeRequests({ speed, requests, beside }: Frame, at: number, isBack: boolean): void {
+  takeLegs(traffic.shown, requests, speed, at, isBack);
+  takeLegs(traffic.beside, beside?.requests, speed, at, isBack || beside === undefined);
+}
+
+function takeLegs(
+  to: Traffic,
+  legs: readonly RequestLeg[] = [],
+  speed: number,
+  at: number,
+  isAnew: boolean,
+): void {
+  const { trips, counts, counting } = to;
+  if (speed > counted || calm.peek()) {
+    trips.value = noTrips;
+    if (at - counting.since > 1_000) {
+      counts.value = counting.ways;
+      to.counting = { since: at, ways: noCounts };
+    }
+    if (legs.length > 0) to.counting = { ...to.counting, ways: countAll(legs, to.counting.ways) };
+    return;
+  }
+  if (counts.peek().size > 0) counts.value = noCounts;
+  if (isAnew) trips.value = noTrips;
+  if (legs.length > 0) trips.value = legs.reduce((all, leg) => admit(all, leg, speed, at), trips.peek());
+}
+
+function isLost({ due, kind }: RequestLeg): boolean {
+  return due === undefined || kind === 'failure' || kind === 'silence';
+}
+
+function countAll(
+  legs: readonly RequestLeg[],
+  before: ReadonlyMap<string, Count>,
+): ReadonlyMap<string, Count> {
+  const next = new Map(before);
+  for (const leg of legs) {
+    // What comes back is a request that was counted on its way there.
+    if (leg.kind !== 'request' && !isLost(leg)) continue;
+    const way = JSON.stringify(leg.kind === 'request' ? [leg.from, leg.to] : [leg.to, leg.from]);
+    const { all, lost } = next.get(way) ?? { all: 0, lost: 0 };
+    next.set(way, { leg, all: all + (leg.kind === 'request' ? 1 : 0), lost: lost + (isLost(leg) ? 1 : 0) });
+  }
+  return next;
+}
+
+function admit(
+  all: ReadonlyMap<string, Trip>,
+  leg: RequestLeg,
+  speed: number,
+  at: number,
+): ReadonlyMap<string, Trip> {
+  const trip = all.get(leg.request) ?? [];
+  if (trip.length === 0 && (leg.kind === 'silence' || all.size >= (isLost(leg) ? mostLost : mostDrawn))) {
+    return all;
+  }
+  const start = trip[0]?.leg.from;
+  // Outside the swarm it goes back to where it came from.
+  const to = leg.to.machine === '' && start !== undefined ? start : leg.to;
+  const last = trip.at(-1);
+  // It has been seen getting lost.
+  if (leg.kind === 'silence' && last !== undefined && isLost(last.leg)) return all;
+  const after = last?.begins === undefined ? at : Math.max(at, last.begins + timeOf(last.leg));
+  return new Map(all).set(leg.request, [
+    ...trip,
+    { leg: { ...leg, to }, begins: speed < slow ? undefined : after },
+  ]);
+}
+
+/** Milliseconds of the page. The way into a task of the same machine is short. */
+function timeOf({ from, to }: RequestLeg): number {
+  return from.machine === to.machine ? stretched / 2 : stretched;
+}
+
+/** How far a part of the way is done: less than 0 before it begins, more than 1 after its end. */
+function doneOf({ leg, begins }: Part, { now, at }: Instant): number {
+  if (begins !== undefined) return (at - begins) / timeOf(leg);
+  const { sent, due = sent + lostAfter } = leg;
+  return due === sent ? (now < sent ? -1 : 1) : (now - sent) / (due - sent);
+}
+
+/** How long ago a part ended, in parts of what is seen of an end. */
+function endedFor(part: Part, { now, at }: Instant): number {
+  const { leg, begins } = part;
+  if (begins !== undefined) return (at - begins - timeOf(leg)) / lasting;
+  return (now - (leg.due ?? leg.sent + lostAfter)) / lasting;
+}
+
+/** It has come back to whoever sent it. */
+function isHome(trip: Trip, { kind, to }: RequestLeg): boolean {
+  return kind !== 'request' && to.task === undefined && to.machine === (trip[0]?.leg.from.machine ?? '');
+}
+
+function isOver(trip: Trip, instant: Instant): boolean {
+  const last = trip.at(-1);
+  if (last === undefined) return true;
+  const ended = endedFor(last, instant);
+  if (ended < 0) return false;
+  if (isLost(last.leg) && (isHome(trip, last.leg) || last.leg.kind !== 'failure')) return ended > 1;
+  return isHome(trip, last.leg) || instant.now - last.leg.sent > longestRest;
+}
+
+/** What is over is no longer drawn. */
+effect(() => {
+  const instant = drawn.value;
+  for (const { trips } of Object.values(traffic)) {
+    const all = trips.peek();
+    if ([...all.values()].some((trip) => isOver(trip, instant))) {
+      trips.value = new Map([...all].filter(([, trip]) => !isOver(trip, instant)));
+    }
+  }
+});
+
+/** @param picture finds the picture that they go through in the stage, if that has more than one */
+export function Requests({
+  of = 'shown',
+  picture = '',
+}: {
+  readonly of?: keyof typeof traffic;
+  readonly picture?: string;
+}): JSX.Element | null {
+  const { trips, counts } = traffic[of];
+  const all = trips.value;
+  useMotion(all.size > 0);
+  if (all.size === 0 && counts.value.size === 0) return null;
+  const places = stopsAt(drawn.value.at, picture);
+  return (
+    <svg class="ring requests" aria-hidden="true">
+      {[...counts.value].map(([way, count]) => (
+        <CountedWay key={way} count={count} places={places} />
+      ))}
+      {[...all].map(([request, trip]) => (
+        <OnItsWay key={request} trip={trip} places={places} alone={all.size < 3} />
+      ))}
+    </svg>
+  );
+}
+
+interface OnItsWayProps {
+  readonly trip: Trip;
+  readonly places: StopPlaces;
+  /** There is room for words. */
+  readonly alone: boolean;
+}
+
+function OnItsWay({ trip, places, alone }: OnItsWayProps): JSX.Element | null {
+  const instant = drawn.value;
+  const branch = useContext(BranchBeside);
+  const part = trip.findLast((each) => doneOf(each, instant) >= 0);
+  if (part === undefined) return null;
+  const { leg, begins } = part;
+  const lost = isLost(leg);
+  const done = Math.min(1, doneOf(part, instant));
+  // Whoever gives a request up does not know where it is.
+  const at = leg.kind === 'silence' ? trip.at(-2)?.leg : leg;
+  const way = at && wayBetween(places, at);
+  if (way === undefined) return null;
+  const inSlowMotion = begins === undefined;
+  const { x, y } = alongWay(way, leg.kind === 'silence' ? 1 : done);
+  const words = texts.value.requests[leg.due === undefined ? 'lost' : leg.kind];
+  return (
+    <g>
+      <path class={`trail ${lost ? 'lost' : ''}`} d={way.path} />
+      {lost && (done === 1 || leg.kind === 'silence') ? (
+        <path class="end" d={`M${x - 4} ${y - 4}l8 8m0-8l-8 8`} />
+      ) : (
+        <circle
+          class={lost ? 'doomed' : leg.kind === 'answer' ? 'reply' : 'ask'}
+          cx={x}
+          cy={y}
+          r={inSlowMotion ? 5 : 3.5}
+        />
+      )}
+      {(inSlowMotion || lost) && <Hit x={x} y={y} act={() => explainLeg(leg, branch)} />}
+      {((inSlowMotion && alone) || lost) && <Pill x={x} y={y - 20} words={words} lost={lost} />}
+    </g>
+  );
+}
+
+/** A way with so many requests that nobody could see one. */
+function CountedWay({
+  count: { leg, all, lost },
+  places,
+}: {
+  readonly count: Count;
+  readonly places: StopPlaces;
+}): JSX.Element | null {
+  const way = wayBetween(places, leg);
+  if (way === undefined) return null;
+  const { x, y } = alongWay(way, 0.5);
+  return (
+    <g>
+      <path
+        class={`busy-wire ${lost > 0 ? 'lost' : ''}`}
+        d={way.path}
+        stroke-width={Math.min(6, 1.5 + all / 8)}
+      />
+      {(leg.from.machine === '' || lost > 0) && (
+        <text class={`count ${lost > 0 ? 'lost' : ''}`} x={x} y={y + 4}>
+          {lost > 0 ? texts.value.lostOf(lost, all) : all}
+        </text>
+      )}
+    </g>
+  );
+}

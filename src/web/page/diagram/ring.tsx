@@ -1,0 +1,236 @@
+// The managers: who leads, whose clock runs out when, who votes for whom, and what they send each other.
+
+import type { JSX } from 'preact';
+import type { ManagerPicture } from '../../../observe/view-model.ts';
+import type { LinkPicture } from '../../protocol.ts';
+import { openMachine } from '../panels/machine-menu.ts';
+import { phone } from '../state/preferences.ts';
+import { links, machines, swarm } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { second } from '../timeline/format-time.ts';
+import { Messages } from './messages.tsx';
+import { type Place, type RingShape, ringOf } from './ring-layout.ts';
+
+export function Ring(): JSX.Element | null {
+  const picture = swarm.value;
+  if (picture === undefined || picture.managers.length === 0) return null;
+  const { managers, leader } = picture;
+  const large =
+    managers.length <= 5 && managers.some(({ state }) => state === 'asks') && leader === undefined;
+  const shape = ringOf(managers.length, phone.value ? 'phone' : large ? 'large' : 'normal');
+  const situation: Situation = {
+    now: picture.now,
+    led: leader !== undefined,
+    cut: new Set(machines.value.filter(({ truth }) => truth === 'cut').map(({ name }) => name)),
+    asked: managers.find(({ state }) => state === 'asks')?.term,
+    all: managers.length,
+    off: managers.filter(({ state }) => state === 'off').length,
+  };
+  const placed = managers.flatMap((manager, i) => {
+    const place = shape.places[i];
+    return place === undefined ? [] : [{ manager, place, number: i + 1 }];
+  });
+  const { width, height, radius } = shape;
+  return (
+    <div class="ring-box" style={{ width, height }}>
+      <svg class="ring" width={width} height={height} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+        <Wires places={shape.places} managers={managers} leader={leader} links={links.value} />
+        {placed.map(({ manager, place, number }) => (
+          <Manager
+            key={manager.name}
+            manager={manager}
+            place={place}
+            shape={shape}
+            number={number}
+            situation={situation}
+          />
+        ))}
+        <Messages shape={shape} names={managers.map(({ name }) => name)} />
+      </svg>
+      {placed.map(({ manager, place }) => (
+        <button
+          key={manager.name}
+          type="button"
+          class="spot"
+          style={{ left: place.x - radius, top: place.y - radius, width: radius * 2, height: radius * 2 }}
+          aria-haspopup="menu"
+          aria-label={`${manager.name}: ${roleOf(manager, situation)}`}
+          onClick={(event) => openMachine(event.currentTarget, manager.name)}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** What matters to the words beside each manager. */
+interface Situation {
+  readonly now: number;
+  /** Somebody leads. */
+  readonly led: boolean;
+  readonly cut: ReadonlySet<string>;
+  /** The term in which somebody asks for votes. */
+  readonly asked: number | undefined;
+  readonly all: number;
+  /** How many have no power: their votes never come. */
+  readonly off: number;
+}
+
+/** What a manager does now, in a few words. */
+function roleOf(manager: ManagerPicture, { now, led, cut, asked }: Situation): string {
+  const t = texts.value;
+  switch (manager.state) {
+    case 'leads':
+      return `${t.leads}, ${t.term(manager.term)}`;
+    case 'follows':
+      return led
+        ? t.follows(manager.term)
+        : manager.term === asked
+          ? t.hasVoted(manager.term)
+          : t.hearsNobody;
+    case 'asks':
+      return cut.has(manager.name) ? t.alone : t.asksForVotes(manager.term);
+    case 'off':
+      return manager.since === undefined ? t.noPower : t.noPowerFor(now - manager.since);
+    case 'locked':
+      return t.diskLocked;
+  }
+}
+
+interface WiresProps {
+  readonly places: readonly Place[];
+  readonly managers: readonly ManagerPicture[];
+  readonly leader: string | undefined;
+  readonly links: readonly LinkPicture[];
+}
+
+function Wires({ places, managers, leader, links: states }: WiresProps): JSX.Element {
+  const wires = managers.flatMap((from, i) =>
+    managers.slice(i + 1).flatMap((to, j) => {
+      const [a, b] = [places[i], places[i + 1 + j]];
+      // Of more than five managers only the ways that are in use are drawn: those of the leader.
+      const used =
+        managers.length <= 5 || [from, to].some(({ name, state }) => name === leader || state === 'asks');
+      if (a === undefined || b === undefined || !used) return [];
+      const state = states.find(
+        (link) =>
+          (link.from === from.name && link.to === to.name) ||
+          (link.from === to.name && link.to === from.name),
+      )?.state;
+      return [{ key: `${from.name}/${to.name}`, d: `M${a.x} ${a.y}L${b.x} ${b.y}`, state }];
+    }),
+  );
+  return (
+    <>
+      {wires.map(({ key, d, state }) => (
+        <path key={key} class={`wire ${state ?? ''}`} d={d} />
+      ))}
+    </>
+  );
+}
+
+interface ManagerProps {
+  readonly manager: ManagerPicture;
+  readonly place: Place;
+  readonly shape: RingShape;
+  readonly number: number;
+  readonly situation: Situation;
+}
+
+const classes = { leads: 'leader', follows: 'follower', asks: 'candidate', off: 'off', locked: 'off' };
+
+function Manager(props: ManagerProps): JSX.Element {
+  const { manager, place, shape, situation } = props;
+  const { all, cut } = situation;
+  const alone = cut.has(manager.name);
+  const { x, y } = place;
+  const r = shape.radius;
+  const t = texts.value;
+  const top = y < shape.height / 3 && all % 2 === 1 && all > 1;
+  const [whoX, whoY, anchor] = top
+    ? [x + r + 12, y - 3, 'start' as const]
+    : [x, y + r + 17, 'middle' as const];
+  const phoned = phone.value && !top;
+  return (
+    <g class={classes[manager.state]}>
+      {manager.state === 'asks' && !alone && <circle class="glow" cx={x} cy={y} r={r + 5} />}
+      {manager.state === 'off' && <circle cx={x} cy={y} r={r} class="ground" />}
+      <circle class="face" cx={x} cy={y} r={r} />
+      {manager.clock !== undefined && (
+        <circle
+          class="clock"
+          cx={x}
+          cy={y}
+          r={r}
+          transform={`rotate(-90 ${x} ${y})`}
+          stroke-dasharray={`${(2 * Math.PI * r * Math.max(0, manager.clock.left)) / manager.clock.of} ${2 * Math.PI * r}`}
+        />
+      )}
+      <Inside {...props} />
+      {!shape.small && (
+        <>
+          <text class="who" x={whoX} y={whoY} text-anchor={anchor}>
+            {manager.name}
+          </text>
+          {!phoned && (
+            <text
+              class={`what ${manager.state === 'off' ? 'bad' : ''}`}
+              x={whoX}
+              y={whoY + 16}
+              text-anchor={anchor}
+            >
+              {manager.state === 'leads' ? t.term(manager.term) : roleOf(manager, situation)}
+            </text>
+          )}
+          {manager.votes !== undefined && !alone && !phone.value && (
+            <text class="what" x={whoX} y={whoY + 32} text-anchor={anchor}>
+              {t.hasVotes(manager.votes.got, manager.votes.needed)}
+            </text>
+          )}
+        </>
+      )}
+    </g>
+  );
+}
+
+/** What stands in a manager's circle. */
+function Inside({ manager, place: { x, y }, shape, number, situation }: ManagerProps): JSX.Element {
+  const { all, off, cut } = situation;
+  const t = texts.value;
+  const r = shape.radius;
+  const word = (text: string) => (
+    <text class="in" x={x} y={y + 4}>
+      {text}
+    </text>
+  );
+  if (manager.state === 'off') {
+    const c = r * 0.34;
+    return <path class="cross" d={`M${x - c} ${y - c}l${2 * c} ${2 * c}m0 ${-2 * c}l${-2 * c} ${2 * c}`} />;
+  }
+  if (shape.small) return word(String(number));
+  if (manager.state === 'leads') return word(t.leads);
+  if (manager.state === 'locked') return word(t.locked);
+  const { votes, clock } = manager;
+  if (manager.state === 'asks' && votes !== undefined) {
+    if (cut.has(manager.name) || all > 5) return word(t.votesOf(votes.got, all));
+    const step = Math.min(16, (r * 1.5) / all);
+    return (
+      <>
+        {Array.from({ length: all }, (_, i) => {
+          const state = i < votes.got ? 'got' : i >= all - votes.refused - off ? 'never' : '';
+          return (
+            <rect
+              key={`${i}`}
+              class={`vote ${state}`}
+              x={x - (step * all) / 2 + step * i + 2}
+              y={y - 7}
+              width={step - 4}
+              height={14}
+              rx={2.5}
+            />
+          );
+        })}
+      </>
+    );
+  }
+  return word(clock === undefined ? '' : t.shortSeconds(Math.ceil(Math.max(0, clock.left) / second)));
+}

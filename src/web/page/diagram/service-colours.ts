@@ -1,0 +1,79 @@
+// Which colour and letter a service has. They hold as long as the service is there, whoever looks at it and whenever: the story decides.
+
+import { computed } from '@preact/signals';
+import type { ServicePicture } from '../../../observe/view-model.ts';
+import type { Happening } from '../../protocol.ts';
+import { beside, marks, swarm } from '../state/world.ts';
+
+export interface ServiceMark {
+  /** From 1 to 8. */
+  readonly colour: number;
+  /** From the ninth service on. */
+  readonly hatched: boolean;
+  readonly letter: string;
+}
+
+/** By the ID of the service. */
+export function marksOf(
+  services: readonly ServicePicture[],
+  happenings: readonly Happening[],
+): ReadonlyMap<string, ServiceMark> {
+  const places = new Map<string, number>();
+  const take = (name: string) => {
+    const taken = new Set(places.values());
+    let place = 0;
+    while (taken.has(place)) place += 1;
+    places.set(name, place);
+  };
+  for (const happening of happenings) {
+    if (happening.what === 'removed') places.delete(happening.service);
+    else if (happening.what === 'created' && !places.has(happening.service)) take(happening.service);
+  }
+  const ordered = [...services].sort((a, b) => (places.get(a.name) ?? 1e9) - (places.get(b.name) ?? 1e9));
+  const result = new Map<string, ServiceMark>();
+  const letters = new Set<string>();
+  for (const { id, name } of ordered) {
+    if (!places.has(name)) take(name);
+    const place = places.get(name) ?? 0;
+    const letter = letterOf(name, letters, place >= 8);
+    letters.add(letter);
+    result.set(id, { colour: (place % 8) + 1, hatched: place >= 8, letter });
+  }
+  return result;
+}
+
+/** The first letter of a name that no other service has, or two. A stack's name, which all its services share, does not count. */
+function letterOf(name: string, taken: ReadonlySet<string>, two: boolean): string {
+  const own = [...name.slice(name.indexOf('_') + 1)].filter((char) => /[\p{L}\p{N}]/u.test(char));
+  const upper = own.map((char) => char.toUpperCase());
+  const first = upper[0] ?? '?';
+  const pairs = own.slice(1).map((char) => first + char);
+  const wishes = two ? pairs : [...upper, ...pairs];
+  return wishes.find((wish) => !taken.has(wish)) ?? first;
+}
+
+/** The services by name alone: what else changes of them changes no mark. */
+const named = computed(() =>
+  JSON.stringify(
+    [swarm.value, beside.value?.picture].map((each) => each?.services.map(({ id, name }) => [id, name])),
+  ),
+);
+
+/** Of the services that are shown. One of the same name in the branch beside has the same mark, whatever its ID. */
+export const serviceMarks = computed((): ReadonlyMap<string, ServiceMark> => {
+  named.value;
+  const here = swarm.peek()?.services ?? [];
+  const there = beside.peek()?.picture.services ?? [];
+  const others = there.filter(({ name }) => !here.some((service) => service.name === name));
+  const result = new Map(marksOf([...here, ...others], marks.value.happenings));
+  for (const { id, name } of there) {
+    const mark = result.get(here.find((service) => service.name === name)?.id ?? id);
+    if (mark !== undefined) result.set(id, mark);
+  }
+  return result;
+});
+
+/** The classes of a service's colour. */
+export function colourOf(mark: ServiceMark | undefined): string {
+  return mark === undefined ? '' : `s${mark.colour}${mark.hatched ? ' hatched' : ''}`;
+}

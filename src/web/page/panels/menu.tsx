@@ -1,0 +1,120 @@
+// A menu beside what was clicked: deeds with their lines, or other things to choose.
+
+import { signal } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { ghost, typeLine } from '../state/typing.ts';
+import type { Deed } from './actions.ts';
+
+export interface Choice {
+  readonly what: string;
+  /** A second line. */
+  readonly more?: string;
+  readonly choose: () => void;
+}
+
+interface Menu {
+  readonly opener: HTMLElement;
+  readonly title: string;
+  readonly entries: readonly (Deed | Choice)[];
+}
+
+const menu = signal<Menu | undefined>(undefined);
+
+export function openMenu(opener: HTMLElement, title: string, entries: readonly (Deed | Choice)[]): void {
+  menu.value = menu.value?.opener === opener ? undefined : { opener, title, entries };
+}
+
+export function closeMenu(): void {
+  const { opener } = menu.value ?? {};
+  menu.value = undefined;
+  ghost.value = '';
+  opener?.focus();
+}
+
+export function MenuLayer(): JSX.Element | null {
+  return menu.value === undefined ? null : <OpenMenu key={menu.value.title} menu={menu.value} />;
+}
+
+function OpenMenu({ menu: { opener, title, entries } }: { readonly menu: Menu }): JSX.Element {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (element === null) return;
+    const at = opener.getBoundingClientRect();
+    const { width, height } = element.getBoundingClientRect();
+    element.style.left = `${Math.max(8, Math.min(at.left, innerWidth - width - 8))}px`;
+    element.style.top = `${at.bottom + 6 + height > innerHeight ? Math.max(8, at.top - height - 6) : at.bottom + 6}px`;
+    element.querySelector('button')?.focus();
+  }, [opener]);
+  useEffect(() => {
+    const outside = (event: PointerEvent) => {
+      const { target } = event;
+      if (target instanceof Node && !box.current?.contains(target) && !opener.contains(target)) closeMenu();
+    };
+    addEventListener('pointerdown', outside);
+    return () => removeEventListener('pointerdown', outside);
+  }, [opener]);
+  const move = (event: KeyboardEvent) => {
+    const buttons = [...(box.current?.querySelectorAll('button') ?? [])];
+    const here = buttons.findIndex((button) => button.matches(':focus'));
+    const to = { ArrowDown: here + 1, ArrowUp: here - 1, Home: 0, End: -1 }[event.key];
+    if (event.key === 'Escape' || event.key === 'Tab') closeMenu();
+    else if (to !== undefined) buttons.at(to % buttons.length)?.focus();
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <div ref={box} class="menu layer" role="menu" aria-label={title} tabIndex={-1} onKeyDown={move}>
+      {entries.map((entry) =>
+        'line' in entry ? (
+          <DeedButton key={entry.line} deed={entry} role="menuitem" />
+        ) : (
+          <button
+            key={entry.what}
+            type="button"
+            role="menuitem"
+            class="try"
+            onClick={() => {
+              closeMenu();
+              entry.choose();
+            }}
+          >
+            <b>{entry.what}</b>
+            {entry.more !== undefined && <span class="soft">{entry.more}</span>}
+          </button>
+        ),
+      )}
+    </div>
+  );
+}
+
+/** A deed and its line. Pointing at it shows the line at the prompt; a click types it. */
+export function DeedButton({ deed, role }: { readonly deed: Deed; readonly role?: 'menuitem' }): JSX.Element {
+  const point = () => {
+    ghost.value = deed.line;
+  };
+  const leave = () => {
+    ghost.value = '';
+  };
+  return (
+    <button
+      type="button"
+      role={role}
+      class={`try ${deed.breaks === true && role !== undefined ? 'danger' : ''}`}
+      title={deed.line}
+      onPointerEnter={point}
+      onPointerLeave={leave}
+      onFocus={point}
+      onBlur={leave}
+      onClick={() => {
+        if (role !== undefined) closeMenu();
+        typeLine(deed.line, deed.at);
+      }}
+    >
+      <b>{deed.what}</b>
+      <code>{deed.line}</code>
+    </button>
+  );
+}

@@ -1,0 +1,108 @@
+// What only a phone has: the way to the parts of the page, a glance at the picture over the terminal, and reasons as a sheet.
+
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { headline } from '../diagram/headline-text.ts';
+import { chosen, forget } from '../state/explanation.ts';
+import { type Part, part } from '../state/preferences.ts';
+import { machines } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { tries } from './actions.ts';
+import { DeedButton } from './menu.tsx';
+import { Why } from './why.tsx';
+
+const parts: readonly Part[] = ['picture', 'terminal', 'story'];
+
+function Icon({ of }: { readonly of: Part }): JSX.Element {
+  return (
+    <svg width="22" height="22" viewBox="0 0 22 22" aria-hidden="true">
+      {of === 'picture' ? (
+        <>
+          <circle cx="11" cy="5" r="3" />
+          <circle cx="5" cy="16" r="3" />
+          <circle cx="17" cy="16" r="3" />
+        </>
+      ) : (
+        <path
+          d={of === 'terminal' ? 'M3 4h16v14H3zM6.5 8.5l3 2.5-3 2.5M12 14h4' : 'M4 5h14M4 11h14M4 17h8'}
+        />
+      )}
+    </svg>
+  );
+}
+
+export function Bar(): JSX.Element {
+  const t = texts.value;
+  return (
+    <nav class="bar" aria-label={t.parts}>
+      {parts.map((each) => (
+        <button
+          key={each}
+          type="button"
+          aria-current={each === part.value ? 'page' : undefined}
+          onClick={() => {
+            part.value = each;
+          }}
+        >
+          <Icon of={each} />
+          {t[each]}
+        </button>
+      ))}
+    </nav>
+  );
+}
+
+/** The headline and the machines in one line; a tap leads to the picture. */
+export function Glance(): JSX.Element {
+  const [head, more] = headline.value;
+  return (
+    <button
+      type="button"
+      class="glance"
+      onClick={() => {
+        part.value = 'picture';
+      }}
+    >
+      <span>
+        <b>{head}</b> {more}
+      </span>
+      {machines.value.length <= 12 && (
+        <span class="mini-nodes" aria-hidden="true">
+          {machines.value.map(({ name, truth, leads }) => (
+            <i key={name} class={truth === 'on' ? (leads ? 'lead' : '') : 'off'} />
+          ))}
+        </span>
+      )}
+    </button>
+  );
+}
+
+/** The first thing to try. */
+export function OneToTry(): JSX.Element | null {
+  const [deed] = tries.value;
+  return deed === undefined ? null : (
+    <div class="one-try">
+      <DeedButton deed={deed} />
+    </div>
+  );
+}
+
+/** Reasons over the lower part of the picture; what they are about stays in sight. */
+export function Sheet(): JSX.Element | null {
+  const t = texts.value;
+  const subject = chosen.value;
+  useEffect(() => {
+    if (subject !== undefined) document.querySelector('.is-chosen')?.scrollIntoView({ block: 'center' });
+  }, [subject]);
+  if (subject === undefined) return null;
+  return (
+    <section class="sheet" aria-label={t.why}>
+      <button type="button" class="quiet close" onClick={forget}>
+        {t.close}
+      </button>
+      <div class="panel">
+        <Why />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,53 @@
+// Words at the right: the story, an explanation, a comparison.
+
+import type { JSX } from 'preact';
+import { mostInLine, ServiceTable } from '../diagram/services.tsx';
+import { type Tab, tab } from '../state/preferences.ts';
+import { beside, machines, swarm } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { Comparing } from './compare.tsx';
+import { Find } from './find.tsx';
+import { Story } from './story.tsx';
+import { Why } from './why.tsx';
+
+export function Side(): JSX.Element {
+  const t = texts.value;
+  const tabs: readonly Tab[] = beside.value === undefined ? ['story', 'why'] : ['story', 'why', 'compare'];
+  const open = tabs.includes(tab.value) ? tab.value : 'story';
+  const services = swarm.value?.services.length ?? 0;
+  const move = (event: KeyboardEvent) => {
+    const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (step === undefined) return;
+    const next = tabs.at((tabs.indexOf(open) + step) % tabs.length);
+    if (next === undefined) return;
+    tab.value = next;
+    document.getElementById(`tab-${next}`)?.focus();
+  };
+  return (
+    <aside class="side" aria-label={t.words}>
+      <div class="tabs" role="tablist" aria-label={t.words} onKeyDown={move}>
+        {tabs.map((each) => (
+          <button
+            key={each}
+            type="button"
+            role="tab"
+            id={`tab-${each}`}
+            aria-selected={each === open}
+            aria-controls="words"
+            tabIndex={each === open ? 0 : -1}
+            onClick={() => {
+              tab.value = each;
+            }}
+          >
+            {t[each]}
+          </button>
+        ))}
+      </div>
+      <div class="panel" id="words" role="tabpanel" aria-labelledby={`tab-${open}`}>
+        {machines.value.length > 12 && open === 'story' && <Find />}
+        {services > mostInLine && open === 'story' && <ServiceTable />}
+        {open === 'story' ? <Story /> : open === 'why' ? <Why /> : <Comparing />}
+      </div>
+    </aside>
+  );
+}

@@ -1,0 +1,170 @@
+// The bar at the top: the branch that is shown, and what concerns the whole page.
+
+import type { JSX } from 'preact';
+import { compareWith, other } from '../state/comparison.ts';
+import { begin, chooseFile, save, savePicture, share } from '../state/files.ts';
+import { firstWorld } from '../state/first-world.ts';
+import { chooseLanguage, chooseTheme, language, phone, theme } from '../state/preferences.ts';
+import { tell } from '../state/worker-link.ts';
+import { beside, branches, shown } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { renameBranch, showKeys } from './dialogs.tsx';
+import { type Choice, openMenu } from './menu.tsx';
+
+export function Top(): JSX.Element {
+  const t = texts.value;
+  return (
+    <header class="top">
+      <span class="brand">
+        <svg width="22" height="20" viewBox="0 0 22 20" aria-hidden="true">
+          <circle class="lead" cx="11" cy="5" r="4" />
+          <circle class="dot" cx="4" cy="15" r="3" />
+          <circle class="dot" cx="18" cy="15" r="3" />
+        </svg>{' '}
+        swarmlab
+      </span>
+      <Branches />
+      <nav aria-label={t.page}>{phone.value ? <PhoneButtons /> : <Buttons />}</nav>
+    </header>
+  );
+}
+
+function Arrow(): JSX.Element {
+  return (
+    <svg width="10" height="10" viewBox="0 0 10 10" aria-hidden="true">
+      <path d="M2 3.5 5 6.5 8 3.5" fill="none" stroke="currentColor" stroke-width="1.5" />
+    </svg>
+  );
+}
+
+/** The branch that is shown, and beside it the one that it is compared with. */
+function Branches(): JSX.Element | null {
+  const t = texts.value;
+  const all = branches.value;
+  const here = all.find(({ id }) => id === shown.value);
+  if (here === undefined) return null;
+  const compares = beside.value !== undefined;
+  const compared = all.find(({ id }) => id === other.value);
+  const others = all.filter(({ id }) => id !== here.id);
+  const choices: readonly Choice[] = [
+    ...others.map((branch) => ({
+      what: branch.name,
+      more:
+        branch.parted === undefined
+          ? t.firstBranch
+          : `${t.partedAt(branch.parted.at)}${branch.line === undefined ? '' : `: ${branch.line}`}`,
+      choose: () => tell({ kind: 'branch', branch: branch.id }),
+    })),
+    ...(compares
+      ? []
+      : others.map((branch) => ({
+          what: t.compareWith(branch.name),
+          choose: () => compareWith(branch.id),
+        }))),
+    { what: t.renameIt(here.name), choose: () => renameBranch(here) },
+    { what: t.beginAnew, more: t.beginAnewMore, choose: () => begin(firstWorld) },
+  ];
+  return (
+    <>
+      <button
+        type="button"
+        class="branch"
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(event.currentTarget, t.branches, choices)}
+      >
+        {compares ? <span class="ab">A</span> : <span>{t.branch}</span>} <b>{here.name}</b> <Arrow />
+      </button>
+      {compares && compared !== undefined && (
+        <span class="branch">
+          <span class="ab b">B</span> <b>{compared.name}</b>
+        </span>
+      )}
+      {compares && (
+        <button type="button" class="quiet" onClick={() => compareWith(undefined)}>
+          {t.stopComparing}
+        </button>
+      )}
+    </>
+  );
+}
+
+function saveChoices(): readonly Choice[] {
+  const t = texts.value;
+  return [
+    { what: t.savePlan, more: t.savePlanMore, choose: () => void save('plan') },
+    { what: t.saveScript, more: t.saveScriptMore, choose: () => void save('script') },
+    { what: t.saveSession, more: t.saveSessionMore, choose: () => void save('session') },
+    { what: t.saveSvg, more: t.savePictureMore, choose: () => void savePicture('svg') },
+    { what: t.savePng, more: t.savePictureMore, choose: () => void savePicture('png') },
+  ];
+}
+
+function Buttons(): JSX.Element {
+  const t = texts.value;
+  const other = theme.value === 'dark' ? 'light' : 'dark';
+  const isChinese = language.value === 'zh';
+  return (
+    <>
+      <button type="button" class="quiet" onClick={() => void share()}>
+        {t.share}
+      </button>
+      <button
+        type="button"
+        class="quiet"
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(event.currentTarget, t.save, saveChoices())}
+      >
+        {t.save}
+      </button>
+      <button type="button" class="quiet" onClick={chooseFile}>
+        {t.open}
+      </button>
+      <button type="button" class="quiet" onClick={() => chooseTheme(other)}>
+        {t[other]}
+      </button>
+      <button
+        type="button"
+        class="quiet"
+        lang={isChinese ? 'en' : 'zh-CN'}
+        onClick={() => chooseLanguage(isChinese ? 'en' : 'zh')}
+      >
+        {t.otherLanguage}
+      </button>
+      <button type="button" class="quiet" onClick={showKeys}>
+        {t.keys} <kbd>?</kbd>
+      </button>
+    </>
+  );
+}
+
+/** On a phone: share, and a menu with the rest. */
+function PhoneButtons(): JSX.Element {
+  const t = texts.value;
+  const other = theme.value === 'dark' ? 'light' : 'dark';
+  const rest: readonly Choice[] = [
+    ...saveChoices().map((choice) => ({ what: `${t.save}: ${choice.what}`, choose: choice.choose })),
+    { what: t.openFile, choose: chooseFile },
+    { what: t[other], choose: () => chooseTheme(other) },
+    { what: t.otherLanguage, choose: () => chooseLanguage(language.value === 'zh' ? 'en' : 'zh') },
+  ];
+  return (
+    <>
+      <button type="button" class="touch" aria-label={t.share} onClick={() => void share()}>
+        <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
+          <path d="M10 12V3m-3.5 3L10 2.5 13.5 6M5 9.5H4v8h12v-8h-1" />
+        </svg>
+      </button>
+      <button
+        type="button"
+        class="touch"
+        aria-label={t.menu}
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(event.currentTarget, t.menu, rest)}
+      >
+        <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
+          <path d="M3 6h14M3 10h14M3 14h14" />
+        </svg>
+      </button>
+    </>
+  );
+}

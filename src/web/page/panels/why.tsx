@@ -1,0 +1,194 @@
+// Why something is as it is: one sentence, then its causes back to a root.
+
+import type { JSX } from 'preact';
+import type { Explanation, ExplanationLink, NodeRow } from '../../../explain/explanation.ts';
+import { UnderWay } from '../diagram/messages.tsx';
+import { BranchBeside, chosen, explain, explanation } from '../state/explanation.ts';
+import { seek } from '../state/seek.ts';
+import { branches, now } from '../state/world.ts';
+import { Told } from '../texts/engine-text.tsx';
+import { texts } from '../texts/texts.ts';
+import { moment, second } from '../timeline/format-time.ts';
+import { deedsOfTask } from './actions.ts';
+import { Advice } from './advice.tsx';
+import { DeedButton } from './menu.tsx';
+import { WhatIfs, whatIfsOf } from './what-if.tsx';
+
+export function Why(): JSX.Element {
+  const t = texts.value;
+  const answer = explanation.value;
+  if (chosen.value === undefined) {
+    return (
+      <>
+        <p class="soft">{t.nothingChosen}</p>
+        <UnderWay />
+      </>
+    );
+  }
+  if (answer === undefined) return <p class="soft">{t.thinking}</p>;
+  if ('refused' in answer) {
+    return (
+      <div class="stack">
+        <h2>{chosen.value.name}</h2>
+        <p class="soft">
+          <Told kind="refusal" words={answer.refused} />
+        </p>
+      </div>
+    );
+  }
+  const subject = chosen.value;
+  const { task, at, branch } = subject;
+  return (
+    <BranchBeside.Provider value={branch}>
+      {branch !== undefined && (
+        <p class="row as-of">
+          <span class="ab b">B</span> {branches.value[branch]?.name}
+        </p>
+      )}
+      {at !== undefined && (
+        <p class="soft as-of">
+          <button type="button" class="go" onClick={() => seek(at)}>
+            {t.asOf(at)}
+          </button>
+        </p>
+      )}
+      <Explained explanation={answer} />
+      {task !== undefined && answer.nodes === undefined && (
+        <button type="button" class="quiet" onClick={() => void explain(subject, `placement ${task}`)}>
+          {t.whereElse}
+        </button>
+      )}
+      {task !== undefined && branch === undefined && (
+        <div class="deeds">
+          {deedsOfTask(task).map((deed) => (
+            <DeedButton key={deed.line} deed={deed} />
+          ))}
+        </div>
+      )}
+      {branch === undefined && <WhatIfs whatIfs={whatIfsOf(answer, task)} />}
+    </BranchBeside.Provider>
+  );
+}
+
+export function Explained({
+  explanation: { line, chain, rule, next, ifOnly, youCan, nodes },
+  isHeaded = true,
+}: {
+  readonly explanation: Explanation;
+  /** Its line stands above it. */
+  readonly isHeaded?: boolean;
+}): JSX.Element {
+  const t = texts.value;
+  return (
+    <div class="stack wide">
+      {isHeaded && (
+        <h2>
+          <Told words={line} />
+        </h2>
+      )}
+      <Chain chain={chain} />
+      <dl class="facts">
+        {next !== undefined && (
+          <>
+            <dt>{t.nextFact}</dt>
+            <dd>
+              <Told words={next} />
+            </dd>
+          </>
+        )}
+        {ifOnly !== undefined && (
+          <>
+            <dt>{t.ifOnly}</dt>
+            <dd>
+              <Told words={ifOnly} />
+            </dd>
+          </>
+        )}
+        {rule !== undefined && (
+          <>
+            <dt>{t.rule}</dt>
+            <dd>
+              <Told words={rule.text} /> <span class="die">{rule.reference}</span>
+            </dd>
+          </>
+        )}
+      </dl>
+      {youCan !== undefined && <Advice text={youCan} />}
+      {nodes !== undefined && nodes.length > 1 && <Nodes nodes={nodes} />}
+    </div>
+  );
+}
+
+/** What the scheduler found of each machine. Its name leads to the reasons why it was not chosen. */
+function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
+  const t = texts.value;
+  const subject = chosen.value;
+  return (
+    <table class="diff places">
+      <caption class="label">{t.whereElse}</caption>
+      <tbody>
+        {nodes.map(({ node, chosen: isHere, rejected, ifOnly }) => (
+          <tr key={node}>
+            <th scope="row">
+              {subject === undefined || isHere ? (
+                node
+              ) : (
+                <button
+                  type="button"
+                  class="go"
+                  onClick={() => void explain(subject, `why-not ${node} for ${subject.task ?? subject.name}`)}
+                >
+                  {node}
+                </button>
+              )}
+            </th>
+            <td>
+              {rejected.length > 0 && !isHere ? (
+                <Told kind="reasons" words={rejected.join('; ')} />
+              ) : isHere ? (
+                t.chosenNode
+              ) : (
+                t.fits
+              )}
+              {ifOnly !== undefined && (
+                <span class="soft">{t.would[ifOnly.outcome](ifOnly.changes.join(', '))}</span>
+              )}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Causes, the root first. Each leads to its moment. */
+function Chain({ chain }: { readonly chain: readonly ExplanationLink[] }): JSX.Element {
+  const t = texts.value;
+  const here = chain.findLastIndex(({ at }) => at <= now.value);
+  // What follows at once needs a finer clock.
+  const isQuick = chain.some(({ at }, i) => i > 0 && at - (chain[i - 1]?.at ?? 0) < second / 10);
+  return (
+    <ol class="why">
+      {chain.map(({ at, actor, sentence, root, event }, i) => (
+        <li
+          key={`${event} ${sentence}`}
+          class={`${root === undefined ? '' : 'root'} ${i === here ? 'here' : ''}`}
+        >
+          <span class="who">
+            <span>{root === undefined ? <Told kind="part" words={actor} /> : t.roots[root]}</span>
+            <time>{moment(at, isQuick ? 3 : 1)}</time>
+          </span>
+          <button type="button" class="go" onClick={() => seek(at)}>
+            {i === here ? (
+              <b>
+                <Told words={sentence} />
+              </b>
+            ) : (
+              <Told words={sentence} />
+            )}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,74 @@
+// The way to the worker, which has the world.
+
+import type { Explanation } from '../../../explain/explanation.ts';
+import type { Answers, Comparison, Otherwise, Question, ToPage, ToWorker } from '../../protocol.ts';
+
+/** A worker, or what stands in for it. */
+export interface Post {
+  postMessage(message: ToWorker): void;
+}
+
+export interface Refusal {
+  readonly refused: string;
+}
+
+type Answer = Extract<ToPage, { kind: 'answer' }>['answer'];
+
+let post: Post | undefined;
+const waiting = new Map<number, (answer: Answer) => void>();
+let asked = 0;
+
+export function connect(worker: Post): void {
+  post = worker;
+}
+
+export function tell(message: ToWorker): void {
+  post?.postMessage(message);
+}
+
+export function answered({ id, answer }: Extract<ToPage, { kind: 'answer' }>): void {
+  waiting.get(id)?.(answer);
+  waiting.delete(id);
+}
+
+function ask(question: Question): Promise<Answer> {
+  asked += 1;
+  const id = asked;
+  return new Promise((resolve) => {
+    waiting.set(id, resolve);
+    tell({ kind: 'ask', id, question });
+  });
+}
+
+const noAnswer: Refusal = { refused: 'no answer' };
+
+/** @param where another branch or moment than the one that is shown */
+export async function askWhy(
+  subject: string,
+  where: { readonly branch?: number; readonly at?: number } = {},
+): Promise<Explanation | Refusal> {
+  const answer = await ask({ about: 'why', subject, ...where });
+  return 'chain' in answer || 'refused' in answer ? answer : noAnswer;
+}
+
+export async function askCompletion(machine: string, line: string): Promise<Answers['completion']> {
+  const answer = await ask({ about: 'completion', machine, line });
+  return 'candidates' in answer ? answer : { word: '', candidates: [] };
+}
+
+export async function askComparison(a: number, b: number): Promise<Comparison | Refusal> {
+  const answer = await ask({ about: 'compare', a, b });
+  return 'rows' in answer || 'refused' in answer ? answer : noAnswer;
+}
+
+export async function askWhatIf(name: string, otherwise: Otherwise): Promise<Answers['what-if'] | Refusal> {
+  const answer = await ask({ about: 'what-if', name, otherwise });
+  return 'branch' in answer || 'refused' in answer ? answer : noAnswer;
+}
+
+export async function askFile(
+  as: Extract<Question, { about: 'file' }>['as'],
+): Promise<Answers['file'] | Refusal> {
+  const answer = await ask({ about: 'file', as });
+  return 'digest' in answer || 'refused' in answer ? answer : noAnswer;
+}

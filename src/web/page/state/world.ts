@@ -1,0 +1,47 @@
+// What the page knows of the world: signals that the worker's messages set. Parts of the page that read one are drawn anew when it changes.
+
+import { batch, signal } from '@preact/signals';
+import type { MachinePicture, Picture } from '../../../observe/view-model.ts';
+import type { Branch, Frame, LinkPicture, Marks } from '../../protocol.ts';
+
+export type SwarmPicture = Omit<Picture, 'machines'>;
+
+const noMarks: Marks = { terms: [], happenings: [], busy: [], missing: [] };
+
+export const now = signal(0);
+export const end = signal(0);
+/** At which time runs now; 0 while it stands still. */
+export const speed = signal(0);
+export const behind = signal(false);
+/** Undefined until the first frame. */
+export const swarm = signal<SwarmPicture | undefined>(undefined);
+export const machines = signal<readonly MachinePicture[]>([]);
+export const links = signal<readonly LinkPicture[]>([]);
+export const marks = signal<Marks>(noMarks);
+export const beside = signal<Frame['beside']>(undefined);
+export const branches = signal<readonly Branch[]>([]);
+/** The branch that is shown. */
+export const shown = signal(0);
+
+export function takeFrame(frame: Frame): void {
+  batch(() => {
+    now.value = frame.now;
+    end.value = frame.end;
+    speed.value = frame.speed;
+    behind.value = frame.behind;
+    if (frame.picture !== undefined) swarm.value = frame.picture;
+    if (frame.links !== undefined) links.value = frame.links;
+    if (frame.marks !== undefined) marks.value = frame.marks;
+    if (frame.beside !== undefined || beside.value !== undefined) beside.value = frame.beside;
+    machines.value = changed(machines.value, frame);
+  });
+}
+
+/** The machines after a frame; those that did not change stay the same objects. */
+function changed(before: readonly MachinePicture[], frame: Frame): readonly MachinePicture[] {
+  const news = frame.machines ?? [];
+  if (news.length === 0 && before.length === frame.machineCount) return before;
+  const after = before.slice(0, frame.machineCount);
+  for (const [place, machine] of news) after[place] = machine;
+  return after;
+}

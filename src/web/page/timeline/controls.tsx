@@ -1,0 +1,136 @@
+// Playing, pausing and stepping, and how fast time runs.
+
+import type { JSX } from 'preact';
+import { openMenu } from '../panels/menu.tsx';
+import { calm, chooseSlowElections, pace, phone, slowElections } from '../state/preferences.ts';
+import { tell } from '../state/worker-link.ts';
+import { behind, beside, end, now, speed } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { digitsAt, moment } from './format-time.ts';
+
+export const paces: readonly number[] = [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 10, 60, 600];
+
+export function playOrPause(): void {
+  if (speed.value > 0) tell({ kind: 'speed', speed: 0 });
+  // With reduced motion time goes from happening to happening.
+  else if (calm.value) tell({ kind: 'step', by: 'happening' });
+  else tell({ kind: 'speed', speed: pace.value });
+}
+
+export function choosePace(to: number): void {
+  pace.value = to;
+  tell({ kind: 'speed', speed: to });
+}
+
+export function changePace(by: 1 | -1): void {
+  const next = paces[paces.indexOf(pace.value) + by];
+  if (next !== undefined) choosePace(next);
+}
+
+export function toggleSlowElections(): void {
+  chooseSlowElections(!slowElections.value);
+  tell({ kind: 'slow-elections', on: slowElections.value });
+}
+
+/** What is said beside the time. */
+function state(): string {
+  const t = texts.value;
+  if (beside.value !== undefined) return t.inBoth;
+  if (speed.value === 0) return now.value < end.value ? t.past(end.value - now.value) : t.isPaused;
+  if (speed.value < pace.value && speed.value < 0.1) return t.slowMotion;
+  if (now.value < end.value) return t.replays;
+  return behind.value ? t.isBehind : t.live;
+}
+
+const icons = {
+  pause: 'M4 3h3v10H4zM9 3h3v10H9z',
+  play: 'M5 3.2v9.6L13 8z',
+  back: 'M13 4v8L7 8zM3.5 4h2v8h-2z',
+  on: 'M3 4v8l6-4zM10.5 4h2v8h-2z',
+  happening: 'M2 4v8l5-4zM7.5 4v8l5-4zM13 4h1.6v8H13z',
+};
+
+interface IconButtonProps {
+  readonly icon: keyof typeof icons;
+  readonly label: string;
+  readonly act: () => void;
+  readonly large?: boolean;
+}
+
+function IconButton({ icon, label, act, large = false }: IconButtonProps): JSX.Element {
+  return (
+    <button type="button" class={large ? 'go' : 'step'} aria-label={label} title={label} onClick={act}>
+      <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
+        <path d={icons[icon]} />
+      </svg>
+    </button>
+  );
+}
+
+type Step = 'event' | 'event-back' | 'happening';
+
+const stepIcons = { 'event-back': 'back', event: 'on', happening: 'happening' } as const;
+
+/** How fast time runs, and a menu to change that. A phone has no room for the steps, so they are in the menu. */
+function Speed(): JSX.Element {
+  const t = texts.value;
+  const shown = speed.value > 0 ? speed.value : pace.value;
+  const steps = phone.value ? stepsOf() : [];
+  return (
+    <button
+      type="button"
+      class="speed"
+      aria-haspopup="menu"
+      aria-label={`${t.speed}: ${shown}×`}
+      onClick={(event) =>
+        openMenu(event.currentTarget, t.speed, [
+          ...steps.map(({ label, act }) => ({ what: label, choose: act })),
+          ...paces.map((each) => ({ what: `${each}×`, choose: () => choosePace(each) })).reverse(),
+          { what: `${slowElections.value ? '✓ ' : ''}${t.slowElections}`, choose: toggleSlowElections },
+        ])
+      }
+    >
+      {shown}×
+    </button>
+  );
+}
+
+function stepsOf(): readonly { readonly by: Step; readonly label: string; readonly act: () => void }[] {
+  const t = texts.value;
+  const steps = [
+    { by: 'event-back', label: t.eventBack },
+    { by: 'event', label: t.eventOn },
+    { by: 'happening', label: t.untilHappening },
+  ] as const;
+  return steps.map((step) => ({ ...step, act: () => tell({ kind: 'step', by: step.by }) }));
+}
+
+export function Play(): JSX.Element {
+  const t = texts.value;
+  const runs = speed.value > 0;
+  const go = (
+    <IconButton icon={runs ? 'pause' : 'play'} label={runs ? t.pause : t.play} act={playOrPause} large />
+  );
+  if (phone.value) {
+    return (
+      <>
+        {go}
+        <Speed />
+      </>
+    );
+  }
+  return (
+    <div class="player">
+      <div class="play">
+        {go}
+        {stepsOf().map(({ by, label, act }) => (
+          <IconButton key={by} icon={stepIcons[by]} label={label} act={act} />
+        ))}
+        <Speed />
+      </div>
+      <p class="clock">
+        <b>{moment(now.value, digitsAt(speed.value > 0 ? speed.value : pace.value))}</b> {state()}
+      </p>
+    </div>
+  );
+}

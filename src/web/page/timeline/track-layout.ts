@@ -1,0 +1,182 @@
+// Where things stand on the time line. It is worked out anew for each width, so that nothing is squeezed.
+
+import type { Happening, Marks } from '../../protocol.ts';
+import { moment, second } from './format-time.ts';
+import { newsOf } from './notable-events.ts';
+
+export interface Label {
+  readonly x: number;
+  readonly text: string;
+  readonly anchor: 'start' | 'end';
+}
+
+export interface Flag {
+  readonly key: string;
+  readonly at: number;
+  readonly x: number;
+  readonly bad: boolean;
+  /** The words of a newer flag stand over it. */
+  readonly isCovered: boolean;
+  /** Absent where there is no room for words. */
+  readonly label?: Label;
+  /** What is said of it when it is pointed at. */
+  readonly title: string;
+}
+
+export interface Band {
+  readonly key: string;
+  readonly x: number;
+  readonly width: number;
+  /** Undefined: nobody leads. */
+  readonly term: Marks['terms'][number] | undefined;
+  readonly lasts: number;
+  readonly text?: string;
+}
+
+export interface Bar {
+  readonly x: number;
+  readonly width: number;
+}
+
+export interface Tick {
+  readonly x: number;
+  readonly text: string;
+}
+
+export interface TrackLayout {
+  /** The moment at the right end. */
+  readonly range: number;
+  readonly bands: readonly Band[];
+  readonly flags: readonly Flag[];
+  readonly busy: readonly Bar[];
+  readonly missing: readonly Bar[];
+  readonly ticks: readonly Tick[];
+}
+
+export interface TrackWords {
+  readonly flag: (happening: Happening) => string;
+  readonly title: (happening: Happening) => string;
+  readonly term: (term: Marks['terms'][number]) => string;
+  readonly noLeader: (time: number) => string;
+}
+
+/** The moment at the right end: some time to come is shown, and it changes in steps. */
+export function rangeOf(end: number): number {
+  let range = 30 * second;
+  while (end > range * 0.94) range *= 1.25;
+  return range;
+}
+
+const steps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 43_200, 86_400];
+
+/** How wide words are, roughly: Chinese letters are as wide as they are high. */
+export function widthOf(text: string): number {
+  return [...text].reduce((sum, char) => sum + (char > '\u2e80' ? 12 : 6.3), 0);
+}
+
+export function layOut(marks: Marks, end: number, width: number, words: TrackWords): TrackLayout {
+  const range = rangeOf(end);
+  const xOf = (at: number) => (at / range) * width;
+  const bar = ({ from, to = end }: { readonly from: number; readonly to?: number }): Bar => ({
+    x: xOf(from),
+    width: Math.max(1.5, xOf(Math.min(to, end)) - xOf(from)),
+  });
+  return {
+    range,
+    bands: bandsOf(marks, end, xOf, words),
+    flags: flagsOf(newsOf(marks.happenings), xOf, width, words),
+    busy: marks.busy.map(bar),
+    missing: marks.missing.map(bar),
+    ticks: ticksOf(range, width, xOf),
+  };
+}
+
+function bandsOf({ terms }: Marks, end: number, xOf: (at: number) => number, words: TrackWords): Band[] {
+  const bands: Band[] = [];
+  const add = (from: number, to: number, term: Band['term'], text: string) => {
+    const [x, width] = [xOf(from), xOf(to) - xOf(from)];
+    if (width < 0.5) return;
+    const fits = widthOf(text) + 14 < width;
+    bands.push({
+      key: `${from}`,
+      x,
+      width: Math.max(1, width - 2),
+      term,
+      lasts: to - from,
+      ...(fits && { text }),
+    });
+  };
+  terms.forEach((term, i) => {
+    const to = term.to ?? end;
+    add(term.from, to, term, words.term(term));
+    const next = terms[i + 1]?.from ?? end;
+    if (next > to) add(to, next, undefined, words.noLeader(next - to));
+  });
+  return bands;
+}
+
+const bad: ReadonlySet<Happening['what']> = new Set([
+  'power-lost',
+  'cut-off',
+  'fault',
+  'task-failed',
+  'update-ended',
+]);
+
+/** Happenings without a flag: the bands and bars show them. */
+const unflagged: ReadonlySet<Happening['what']> = new Set([
+  'whole',
+  'believed',
+  'asks',
+  'leads',
+  'no-leader',
+]);
+
+function isFlagged(happening: Happening): boolean {
+  return happening.what === 'update-ended' ? happening.how !== 'completed' : !unflagged.has(happening.what);
+}
+
+/** A flag that touches the one before it has no room for words: of two labels the newer stays. */
+function flagsOf(
+  happenings: readonly Happening[],
+  xOf: (at: number) => number,
+  width: number,
+  words: TrackWords,
+): Flag[] {
+  const flags: Flag[] = [];
+  let free = width;
+  for (let i = happenings.length - 1; i >= 0; i -= 1) {
+    const happening = happenings[i];
+    if (happening === undefined || !isFlagged(happening)) continue;
+    const x = xOf(happening.at);
+    const former = flags.at(-1);
+    if (former !== undefined && former.x - x < 1 && former.bad === bad.has(happening.what)) continue;
+    const text = words.flag(happening);
+    const wide = widthOf(text) + 8;
+    const anchor = x + wide <= free ? 'start' : x <= free && x - wide > 0 ? 'end' : undefined;
+    const label: Label | undefined =
+      text === '' || anchor === undefined
+        ? undefined
+        : { x: anchor === 'start' ? x + 6 : x - 6, text, anchor };
+    flags.push({
+      key: `${happening.at} ${happening.what} ${i}`,
+      at: happening.at,
+      x,
+      bad: bad.has(happening.what),
+      isCovered: x > free + 8,
+      title: words.title(happening),
+      ...(label !== undefined && { label }),
+    });
+    free = Math.min(free, label?.anchor === 'end' ? x - wide - 6 : x - 8);
+  }
+  return flags.reverse();
+}
+
+function ticksOf(range: number, width: number, xOf: (at: number) => number): Tick[] {
+  const most = Math.max(2, width / 88);
+  const step = (steps.find((each) => range / (each * second) <= most) ?? 172_800) * second;
+  return Array.from({ length: Math.floor(range / step) + 1 }, (_, i) => ({
+    x: xOf(i * step),
+    text: moment(i * step),
+  }));
+}

@@ -1,0 +1,77 @@
+// What the page was told last, so that it hears only what is new.
+
+import type { SwarmWorld } from '../../cluster/types.ts';
+import type { MachinePicture, Picture } from '../../observe/view-model.ts';
+import type { Frame, LinkPicture, Marks } from '../protocol.ts';
+
+export class Told {
+  #world: SwarmWorld | undefined;
+  #events = -1;
+  #machines: readonly MachinePicture[] = [];
+  #marks: Marks | undefined;
+  #links = '';
+  #frame = '';
+  readonly #prompts = new Map<string, string | undefined>();
+
+  /** Everything is told again. */
+  forget(): void {
+    this.#world = undefined;
+    this.#machines = [];
+    this.#marks = undefined;
+    this.#links = '?';
+    this.#prompts.clear();
+  }
+
+  isPrompt(machine: string, prompt: string | undefined): boolean {
+    if (this.#prompts.has(machine) && this.#prompts.get(machine) === prompt) return false;
+    this.#prompts.set(machine, prompt);
+    return true;
+  }
+
+  /** The parts of a frame that are new. */
+  news(
+    world: SwarmWorld,
+    picture: Omit<Picture, 'machines'>,
+    machines: readonly MachinePicture[],
+    marks: Marks,
+    links: readonly LinkPicture[],
+  ): Pick<Frame, 'picture' | 'machines' | 'marks' | 'links'> {
+    const isNew = world !== this.#world || picture.events !== this.#events;
+    const changed = machines.flatMap((machine, place) =>
+      machine === this.#machines[place] ? [] : [[place, machine] as const],
+    );
+    const linksText = JSON.stringify(links);
+    const news = {
+      ...(isNew && { picture }),
+      ...(changed.length > 0 && { machines: changed }),
+      ...(marks !== this.#marks && { marks }),
+      ...(linksText !== this.#links && { links }),
+    };
+    this.#world = world;
+    this.#events = picture.events;
+    this.#machines = machines;
+    this.#marks = marks;
+    this.#links = linksText;
+    return news;
+  }
+
+  /** Whether a frame says anything that the one before did not. */
+  isNew({
+    now,
+    end,
+    speed,
+    behind,
+    picture,
+    machines,
+    marks,
+    links,
+    flights,
+    requests,
+    beside,
+  }: Frame): boolean {
+    const text = [now, end, speed, behind].join();
+    const isSame = text === this.#frame && flights.length === 0 && beside === undefined;
+    this.#frame = text;
+    return !isSame || [picture, machines, marks, links, requests].some((part) => part !== undefined);
+  }
+}

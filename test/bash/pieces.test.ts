@@ -1,0 +1,44 @@
+// Pieces of bash, each run by the bash of this machine and by the lab: they print the same, complaints included, and end with the same status.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { runScript } from '../../src/run/script.ts';
+
+/** A line with a percent sign alone stands between them. */
+const pieces = readFileSync(new URL('pieces.txt', import.meta.url), 'utf8').split(/^%\n/m);
+const folder = mkdtempSync(join(tmpdir(), 'swarmlab-pieces-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const between = '-- end of a piece --';
+const all = pieces.map(
+  (_, i) =>
+    `mkdir f${i}; cd f${i}; bash ../piece${i}.sh 2>&1 </dev/null; echo "status $?"; cd ..; echo '${between}'\n`,
+);
+for (const [i, piece] of pieces.entries()) writeFileSync(join(folder, `piece${i}.sh`), piece);
+writeFileSync(join(folder, 'all.sh'), all.join(''));
+
+function outputs(text: string): readonly string[] {
+  return text.split(`${between}\n`);
+}
+
+const real = spawnSync('bash', ['all.sh'], { cwd: folder, encoding: 'utf8' });
+rmSync(join(folder, 'f0'), { recursive: true, force: true });
+for (const i of pieces.keys()) rmSync(join(folder, `f${i}`), { recursive: true, force: true });
+let printed = '';
+const print = (text: string): void => {
+  printed += text;
+};
+await runScript(join(folder, 'all.sh'), { seed: '1', out: print, err: print });
+const [expected, found] = [outputs(real.stdout), outputs(printed)];
+
+test('there are enough of them', () => {
+  expect(pieces.length).toBeGreaterThan(60);
+  expect(expected).toHaveLength(pieces.length + 1);
+});
+
+test.each(pieces.map((piece, i) => [piece, i] as const))('%s', (_piece, i) => {
+  expect(found[i]).toBe(expected[i]);
+});

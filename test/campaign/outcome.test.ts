@@ -1,0 +1,55 @@
+// What shards write, and what is read of it.
+
+import { expect, test } from 'vitest';
+import { findings, junitText, readOutcomes, type SeedOutcome } from '../../src/campaign/outcome.ts';
+
+const good: SeedOutcome = { seed: '1', passed: true, time: 5, events: 7, digest: 'a', marks: [] };
+const bad: SeedOutcome = {
+  ...good,
+  seed: '2',
+  passed: false,
+  broken: { promise: 'web.running < 3 & "more"', at: 5, found: 'two\nof <web>', subject: 'web' },
+  plan: { swarmlab: 'plan', version: 1, seed: '2', cluster: { managers: 1 }, lines: [] },
+};
+const text = `${[good, bad, { ...bad, seed: '3' }].map((each) => JSON.stringify(each)).join('\n')}\n{"seeds":3}\n`;
+
+test('a shard is read as it was written, and each promise is told once', () => {
+  const read = readOutcomes(text, 'shard.json');
+  expect(read).toEqual([good, bad, { ...bad, seed: '3' }]);
+  expect(findings(read)).toEqual([bad]);
+});
+
+test('a line that is cut off is named', () => {
+  expect(() => readOutcomes(text.slice(0, 150), 'shard.json')).toThrow(
+    'shard.json: line 2 is no result of `swarmlab check --json`: its end may be missing; run its shard again',
+  );
+});
+
+test.each([
+  '{"seed":"1"}',
+  '{"seed":"1","passed":true,"time":1,"events":1,"digest":"a"}',
+  JSON.stringify({ ...bad, plan: undefined }),
+  JSON.stringify({ ...bad, plan: { ...bad.plan, lines: 3 } }),
+  JSON.stringify({ ...bad, broken: undefined }),
+])('damaged: %s', (line) => {
+  expect(() => readOutcomes(line, 'shard.json')).toThrow('shard.json: line 1 is no result of');
+});
+
+test('the report does not depend on which seed came back first', () => {
+  const outcomes = [{ ...bad, seed: '10' }, bad, good];
+  expect(findings(outcomes)).toEqual([bad]);
+  expect(junitText(outcomes)).toBe(junitText([...outcomes].reverse()));
+});
+
+test('build servers get XML in which texts are texts', () => {
+  expect(junitText([good, bad])).toBe(`<?xml version="1.0" encoding="UTF-8"?>
+<testsuites>
+  <testsuite name="swarmlab check" tests="2" failures="1">
+    <testcase classname="swarmlab" name="seed 1"/>
+    <testcase classname="swarmlab" name="seed 2">
+      <failure message="web.running &lt; 3 &amp; &quot;more&quot;: two&#10;of &lt;web&gt;"/>
+    </testcase>
+  </testsuite>
+</testsuites>
+`);
+});

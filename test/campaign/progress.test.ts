@@ -1,0 +1,23 @@
+// How far a campaign has come, as people see it.
+
+import { expect, test } from 'vitest';
+import type { SeedOutcome } from '../../src/campaign/outcome.ts';
+import { Tally } from '../../src/campaign/progress.ts';
+
+test('a line has the seeds, what failed, the speed, the virtual time and the coverage points', () => {
+  const tally = new Tally();
+  const outcome: SeedOutcome = {
+    seed: '1',
+    passed: true,
+    time: 90_000_000,
+    events: 7,
+    digest: 'a',
+    marks: ['a node leaves'],
+  };
+  tally.add(outcome);
+  expect(tally.text(500)).toMatch(/^1 seed, 2\.0 a second, 01:30 virtual, 1 of \d+ coverage points$/);
+  tally.add({ ...outcome, passed: false, marks: ['a node leaves', 'a rollback ends'] });
+  expect(tally.text(500)).toMatch(
+    /^2 seeds, 1 failed, 4\.0 a second, 03:00 virtual, 2 of \d+ coverage points$/,
+  );
+});

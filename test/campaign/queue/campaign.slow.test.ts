@@ -1,0 +1,243 @@
+// Campaigns over a real Redis: what workers find there is what one run finds, whoever is killed on the way.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { QueueEvents, Worker } from 'bullmq';
+import { Redis } from 'ioredis';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { release } from '../../../src/base/release.ts';
+import { drawPlan } from '../../../src/campaign/generate.ts';
+import { outcomeOf, type SeedOutcome } from '../../../src/campaign/outcome.ts';
+import { type Campaign, runOnQueue } from '../../../src/campaign/queue/campaign.ts';
+import { runWorker } from '../../../src/campaign/queue/worker.ts';
+import { tryAndVary } from '../../../src/campaign/vary.ts';
+import type { Plan } from '../../../src/session/plan/plan.ts';
+import { withProperties } from '../../../src/session/properties/lines.ts';
+import { cli } from '../../built.ts';
+import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
+
+const drawn = (from: number, to: number) =>
+  Array.from({ length: to - from + 1 }, (_, i) => drawPlan(String(from + i)));
+
+/** A promise that is broken. */
+const broken = withProperties(drawPlan('9'), ['web.running >= 99']);
+
+async function locally(plans: readonly Plan[]): Promise<readonly SeedOutcome[]> {
+  const outcomes = [];
+  for (const plan of plans) outcomes.push(outcomeOf(plan.seed, await tryAndVary(plan)));
+  return outcomes;
+}
+
+const bySeed = (one: SeedOutcome, other: SeedOutcome) => Number(one.seed) - Number(other.seed);
+
+describe.skipIf(!hasRedis)('a queue', () => {
+  let redis: TestRedis;
+  beforeEach(async () => {
+    redis = await TestRedis.start();
+  });
+  const stuckWorkers: Worker[] = [];
+  afterEach(async () => {
+    redis.thaw();
+    for (const worker of stuckWorkers.splice(0)) await worker.close(true);
+    await killAll();
+  });
+
+  /** What a campaign hears and is told; `heard` is called with each outcome. */
+  async function run(plans: readonly Plan[], options: Partial<Campaign> = {}) {
+    const outcomes: SeedOutcome[] = [];
+    const said: string[] = [];
+    const trouble = await runOnQueue(redis.address, {
+      plans,
+      say: (text) => said.push(text),
+      stop: new AbortController().signal,
+      ...options,
+      hear: (outcome) => {
+        outcomes.push(outcome);
+        options.hear?.(outcome);
+      },
+    }).then(
+      () => undefined,
+      (error) => String(error.message),
+    );
+    return { outcomes: outcomes.sort(bySeed), said, trouble };
+  }
+
+  test('two campaigns at once have the outcomes of local ones', async () => {
+    const one = drawn(1, 5);
+    const other = [...drawn(6, 8), broken];
+    const runs = [run(one), run(other)];
+    await startWorker(redis.address, 2);
+    const [first, second] = await Promise.all(runs);
+    expect(first?.outcomes).toEqual(await locally(one));
+    expect(second?.outcomes).toEqual(await locally(other));
+    expect(second?.outcomes.at(-1)).toMatchObject({
+      passed: false,
+      broken: { promise: 'web.running >= 99' },
+    });
+    expect([first?.trouble, second?.trouble]).toEqual([undefined, undefined]);
+    expect(first?.said.join()).toMatch(/^no worker waits at redis:.* yet: start some with /);
+  });
+
+  test('the shard of a worker that is killed is taken up by another, and counts once', async () => {
+    const events = new QueueEvents(release, { connection: { url: redis.address }, prefix: 'swarmlab' });
+    await events.waitUntilReady();
+    const begun = new Promise((resolve) => events.once('active', resolve));
+    const victim = await startWorker(redis.address);
+    const plans = drawn(1, 3);
+    const running = run(plans);
+    await begun;
+    await kill(victim);
+    await events.close();
+    await startWorker(redis.address);
+    expect(await running).toEqual({ outcomes: await locally(plans), said: [], trouble: undefined });
+  });
+
+  test('Redis may come back, even if it has forgotten everything', async () => {
+    await startWorker(redis.address);
+    const plans = drawn(1, 6);
+    let isHit = false;
+    const hear = () => {
+      if (isHit) return;
+      isHit = true;
+      void redis.stop().then(() => redis.start());
+    };
+    const { outcomes, said, trouble } = await run(plans, { hear });
+    expect(outcomes).toEqual(await locally(plans));
+    expect(trouble).toBeUndefined();
+    expect(said).toEqual([expect.stringContaining('does not answer'), expect.stringMatching(/ is back$/)]);
+  });
+
+  test('what was found before Redis went for good is not lost', async () => {
+    await startWorker(redis.address);
+    const { outcomes, trouble } = await run(drawn(1, 20), { hear: () => void redis.stop(), patience: 100 });
+    expect(outcomes.length).toBeGreaterThan(0);
+    expect(outcomes).toEqual(await locally(drawn(1, 20).slice(0, outcomes.length)));
+    expect(trouble).toBe(
+      `${redis.address} has not come back (ECONNREFUSED): start it again, and run the seeds that are missing`,
+    );
+  });
+
+  test('a campaign that is ended takes back what nobody has begun', async () => {
+    await startWorker(redis.address);
+    const stop = new AbortController();
+    const { outcomes, trouble } = await run(drawn(1, 40), { hear: () => stop.abort(), stop: stop.signal });
+    expect(trouble).toBeUndefined();
+    expect(outcomes.length).toBeGreaterThan(0);
+    expect(outcomes.length).toBeLessThan(40);
+    const client = new Redis(redis.address);
+    expect(await client.keys(`swarmlab:${release}:*-*-*`)).toEqual([]);
+    client.disconnect();
+  });
+
+  test('seeds whose result is damaged are named', async () => {
+    const connection = { url: redis.address };
+    const worker = new Worker(release, async () => '{"seed":"1","pass', { connection, prefix: 'swarmlab' });
+    const { outcomes, trouble } = await run(drawn(1, 1));
+    await worker.close();
+    expect(outcomes).toEqual([]);
+    expect(trouble).toBe(`${redis.address}: the result is damaged: run again with --seeds 1`);
+  });
+
+  test('a shard that has failed is tried again, three times in all', async () => {
+    let tries = 0;
+    const fail = async () => {
+      tries += 1;
+      throw new Error('seed 1 has ended its process with SIGKILL');
+    };
+    const worker = new Worker(release, fail, { connection: { url: redis.address }, prefix: 'swarmlab' });
+    const { trouble } = await run(drawn(1, 1));
+    await worker.close();
+    expect(tries).toBe(3);
+    expect(trouble).toBe(
+      `${redis.address}: seed 1 has ended its process with SIGKILL: run again with --seeds 1`,
+    );
+  });
+
+  /** A worker in this process that never finishes a shard. `onShard` is called when it takes one. */
+  function stuckWorker(onShard: () => void, address = redis.address) {
+    const run = () => new Promise<string>(onShard);
+    const worker = new Worker(release, run, { connection: { url: address }, prefix: 'swarmlab' });
+    worker.on('error', () => {});
+    stuckWorkers.push(worker);
+    return worker;
+  }
+
+  test('a frozen Redis ends the campaign', async () => {
+    stuckWorker(() => redis.freeze());
+    const { said, trouble } = await run(drawn(1, 3), { silence: 400, patience: 500 });
+    expect(said.at(-1)).toBe(`${redis.address} does not answer: it has 0.5 seconds to come back`);
+    expect(trouble).toMatch(/ has not come back \(no reply\): start it again, /);
+  });
+
+  test('a frozen Redis may come back, and does not delay Ctrl-C', async () => {
+    stuckWorker(() => redis.freeze());
+    const stop = new AbortController();
+    const steps = [() => redis.thaw(), () => redis.freeze(), () => stop.abort()];
+    const said: string[] = [];
+    const say = (text: string) => {
+      if (text.startsWith('no worker')) return;
+      said.push(text);
+      steps.shift()?.();
+    };
+    const { trouble } = await run(drawn(1, 3), { silence: 400, grace: 1, stop: stop.signal, say });
+    expect(said.join()).toMatch(/does not answer.*is back.*does not answer/);
+    expect(trouble).toBe(`${redis.address} does not answer: 3 shards may still be on the queue`);
+  });
+
+  test('a Redis that is frozen from the start is reported', async () => {
+    redis.freeze();
+    const { trouble } = await run(drawn(1, 1), { silence: 50 });
+    expect(trouble).toContain(`${redis.address} does not answer (no reply)`);
+  });
+
+  test.each([
+    ['by itself', 500, 'has not come back (no reply): start it again, then this worker'],
+    ['when it is stopped', 600_000, 'stopped while'],
+  ])('a worker whose Redis is frozen ends %s', async (_, patience, message) => {
+    const stop = new AbortController();
+    const onMessage = () => patience > 500 && stop.abort();
+    const options = { workers: 1, stop: stop.signal, silence: 400, patience, onMessage };
+    await expect(runWorker(redis.address, { ...options, onReady: () => redis.freeze() })).rejects.toThrow(
+      message,
+    );
+  });
+
+  test('workers in another database do not count', async () => {
+    await stuckWorker(() => {}, `${redis.address}/2`).waitUntilReady();
+    const stop = AbortSignal.abort();
+    const messagesIn = async (database: number) => {
+      const said: string[] = [];
+      const say = (text: string) => said.push(text);
+      await runOnQueue(`${redis.address}/${database}`, { plans: [], hear: () => {}, say, stop });
+      return said;
+    };
+    expect(await messagesIn(1)).toEqual([
+      expect.stringContaining(`no worker waits at ${redis.address}/1 yet`),
+    ]);
+    expect(await messagesIn(2)).toEqual([]);
+  });
+
+  test('SIGTERM removes the waiting shards from the queue', async () => {
+    const events = new QueueEvents(release, { connection: { url: redis.address }, prefix: 'swarmlab' });
+    await events.waitUntilReady();
+    const args = [cli, 'check', '--seeds', '1..5000', '--queue', redis.address];
+    const command = spawn(process.execPath, args, { stdio: 'ignore' });
+    events.once('waiting', () => command.kill('SIGTERM'));
+    expect(await once(command, 'exit')).toEqual([1, null]);
+    await events.close();
+    const client = new Redis(redis.address);
+    expect(await client.llen(`swarmlab:${release}:wait`)).toBe(0);
+    client.disconnect();
+  });
+
+  test('workers of another version are refused in a sentence', async () => {
+    const connection = { url: redis.address };
+    const worker = new Worker('0.0.1', async () => '', { connection, prefix: 'swarmlab' });
+    await worker.waitUntilReady();
+    const { trouble } = await run(drawn(1, 1));
+    await worker.close();
+    expect(trouble).toBe(
+      `the workers at ${redis.address} have swarmlab 0.0.1, and this is ${release}: install the same for both`,
+    );
+  });
+});

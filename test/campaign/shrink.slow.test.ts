@@ -1,0 +1,93 @@
+// Shorter plans: what may be left out, and what comes out of it.
+
+import { expect, test } from 'vitest';
+import { tryPlan } from '../../src/campaign/run-plan.ts';
+import { shorten } from '../../src/campaign/shrink.ts';
+import { smaller } from '../../src/campaign/shrink-passes.ts';
+import { checkPlan } from '../../src/session/plan/read.ts';
+
+type Line = readonly [at: string, type: string, on?: string];
+
+function planOf(lines: readonly Line[]) {
+  return checkPlan({
+    swarmlab: 'plan',
+    seed: '3',
+    cluster: { managers: 3, workers: 4, nodes: { worker4: { cpus: 8 } } },
+    lines: lines.map(([at, type, on]) => ({ at, type, ...(on !== undefined && { on }) })),
+    until: '1m40s',
+  });
+}
+
+const eventful = planOf([
+  ['0s', "lab promise 'web.running >= 3'"],
+  ['4.3s', 'docker network create -d overlay net'],
+  ['5.1s', 'docker service create -d --name web --publish 80:80 --replicas 5 --network net nginx'],
+  ['7s', 'docker service create -d --name db --replicas 2 postgres', 'worker4'],
+  ['22.4s', 'lab crash worker1 worker2; sleep 3; lab pause worker3'],
+  ['33s', 'lab heal'],
+  ['41.7s', 'lab crash manager2 worker4'],
+  ['50s', 'docker service scale -d db=5'],
+]);
+
+test('everything smaller is a plan, and none is the plan itself', () => {
+  const all = [...smaller(eventful)];
+  expect(all.length).toBeGreaterThan(50);
+  for (const plan of all) {
+    expect(checkPlan(plan)).toEqual(plan);
+    expect(plan).not.toEqual(eventful);
+  }
+});
+
+test('machines that are gone are in no line any more', () => {
+  const few = [...smaller(eventful)].filter(({ cluster }) => cluster.workers === 2 && cluster.managers === 3);
+  expect(few.map(({ lines, cluster }) => [cluster.nodes, lines.map(({ type }) => type)])).toEqual([
+    [
+      undefined,
+      expect.arrayContaining(['lab crash worker1 worker2; sleep 3', 'lab crash manager2', 'lab heal']),
+    ],
+  ]);
+});
+
+test('what is left is what breaks the promise, in plain times', async () => {
+  const found = await tryPlan(eventful);
+  expect(found.broken).toMatchObject({ promise: 'web.running >= 3' });
+  let runs = 0;
+  const { plan, broken } = await shorten(found, tryPlan, () => runs++ < 400);
+  expect(broken).toMatchObject({ promise: 'web.running >= 3' });
+  expect(plan.lines.map(({ type }) => type)).toEqual([
+    "lab promise 'web.running >= 3'",
+    expect.stringMatching(/^docker service create (?:-d )?--name web --replicas \d nginx$/),
+    expect.stringMatching(/^lab (?:crash|pause) \w+$/),
+  ]);
+  for (const { at } of plan.lines) expect(at).toMatch(/^\d+s$/);
+});
+
+test('a shorter plan that would run for a day is given up early, and the search ends by itself', async () => {
+  const lines = [
+    'lab image app --exit 1 --after 3s',
+    "lab promise 'in the end web.running >= 2 within 5s'",
+    'docker service create --name web app',
+  ].map((type) => ({ at: '0s', type }));
+  const found = await tryPlan({
+    swarmlab: 'plan',
+    version: 1,
+    seed: '1',
+    cluster: { managers: 1 },
+    lines,
+    until: '10s',
+  });
+  const stopped: number[] = [];
+  await shorten(
+    found,
+    async (plan, limit) => {
+      // Each line is needed here, so that the plan is also tried without its end.
+      if (JSON.stringify(plan.lines) !== JSON.stringify(lines)) return { ...found, broken: undefined };
+      const result = await tryPlan(plan, limit);
+      if (result.broken?.promise === 'the run ends') stopped.push(result.events);
+      return result;
+    },
+    () => true,
+  );
+  expect(stopped).not.toEqual([]);
+  expect(Math.max(...stopped)).toBeLessThan(10_000);
+});

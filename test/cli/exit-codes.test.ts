@@ -1,0 +1,24 @@
+// What `swarmlab shell` ends with, as docs/scripts.md says it.
+
+import { spawnSync } from 'node:child_process';
+import process from 'node:process';
+import { expect, test } from 'vitest';
+import { cli } from '../built.ts';
+
+test.each([
+  ['exit 3\n', [], 3, /^$/],
+  ['false\n', [], 1, /^$/],
+  ['', ['--load', 'nosuch.json'], 1, /^--load nosuch\.json: ENOENT: no such file or directory/],
+  [
+    '',
+    ['--save', 'nosuch/left.json'],
+    1,
+    /^--save nosuch\/left\.json: there is no folder nosuch to write to\n$/,
+  ],
+  ['', ['--speed', 'slow'], 2, /Give a number such as 1, 10 or 60, or max\./],
+])('%j with %j: %i', (input, flags, status, complaint) => {
+  const args = [cli, 'shell', '--managers', '1', '--workers', '0', ...flags];
+  const ended = spawnSync(process.execPath, args, { input, encoding: 'utf8' });
+  expect(ended).toMatchObject({ status, stdout: '' });
+  expect(ended.stderr).toMatch(complaint);
+});

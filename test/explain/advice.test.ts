@@ -1,0 +1,86 @@
+// Advice is offered only if its command worked on a copy of the world.
+
+import { expect, test } from 'vitest';
+import type { ClusterRequest } from '../../src/lab/cluster.ts';
+import type { Lab } from '../../src/lab/lab.ts';
+import { explained } from './harness.ts';
+
+const small: ClusterRequest = { managers: 1, workers: 1 };
+
+const create = (name: string, options: string) => (lab: Lab) => {
+  lab.docker(`service create -d --name ${name} ${options} nginx`);
+  lab.wait('20s');
+};
+
+test.each<[string, string, (lab: Lab) => void, string | undefined]>([
+  [
+    'web.1',
+    'a label that no node has',
+    create('web', '--constraint node.labels.ssd==yes'),
+    'Label it with docker node update --label-add ssd=yes worker1.',
+  ],
+  [
+    'web.1',
+    'a machine that is not there',
+    create('web', '--constraint node.hostname==elsewhere'),
+    "Ask for less with docker service update --constraint-rm 'node.hostname==elsewhere' web.",
+  ],
+  [
+    'web.1',
+    'the only node that fits is drained',
+    (lab) => {
+      lab.node.update('worker1', { availability: 'drain' });
+      create('web', '--constraint node.role==worker')(lab);
+    },
+    'Make it active with docker node update --availability active worker1.',
+  ],
+  [
+    'web.1',
+    'the only node that fits is off',
+    (lab) => {
+      lab.crash('worker1');
+      lab.untilNode('worker1', 'down');
+      create('web', '--constraint node.role==worker')(lab);
+    },
+    'Turn worker1 on again.',
+  ],
+  [
+    'web.2',
+    'one task a node',
+    create('web', '--replicas 2 --replicas-max-per-node 1 --constraint node.role==worker'),
+    'Allow more on a node with docker service update --replicas-max-per-node 2 web.',
+  ],
+  [
+    'web.1',
+    'a host port that another service has',
+    (lab) => {
+      create('other', '--mode global --publish mode=host,published=80,target=80')(lab);
+      create('web', '--publish mode=host,published=80,target=80')(lab);
+    },
+    'Publish another port with docker service update --publish-rm 80 --publish-add mode=host,published=81,target=80 web.',
+  ],
+  ['web', 'scaled to nothing', create('web', '--replicas 0'), 'Scale it up with docker service scale web=1.'],
+  [
+    'web.1',
+    'a port that is free on no node, of an image that does not start',
+    (lab) => {
+      lab.image('nginx', { startError: 'no' });
+      create('web', '--constraint node.labels.ssd==yes')(lab);
+    },
+    undefined,
+  ],
+])('%s: %s', (subject, _, script, youCan) => {
+  expect(explained(small, script, subject).youCan).toBe(youCan);
+});
+
+test('restoring a machine is advised only if that alone fixes the problem', () => {
+  const crash =
+    (...hosts: string[]) =>
+    (lab: Lab) => {
+      lab.crash(...hosts);
+      lab.wait('2s');
+    };
+  const cluster = { managers: 3, workers: 1 };
+  expect(explained(cluster, crash('worker1'), 'worker1').youCan).toBe('Turn worker1 on again.');
+  expect(explained(cluster, crash('worker1', 'manager1', 'manager2'), 'worker1').youCan).toBeUndefined();
+});

@@ -1,0 +1,56 @@
+// A random walk through a campaign of faults and commands: no explanation may contradict the world or break
+// the style rules. PROPERTY_SEED selects other walks, and WALKS sets their number.
+
+import process from 'node:process';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { subjects } from '../../src/explain/explain.ts';
+import { RunRecord } from '../../src/explain/record.ts';
+import { perform, setUpTrial } from '../cluster/run-trial.ts';
+import { trials } from '../cluster/trial.ts';
+import { falseClaims } from './claims.ts';
+import { explainIn, play } from './harness.ts';
+import { styleViolations } from './style-rules.ts';
+
+/** Limited because each subject may try advice in its own copy of the world. */
+const maxSubjects = 12;
+
+test('no explanation contradicts the world after random faults and commands', () => {
+  fc.assert(
+    fc.property(trials, (trial) => {
+      const swarm = setUpTrial(trial);
+      perform(swarm, trial);
+      const record = RunRecord.of(swarm.world);
+      // Tasks are the most numerous subjects and come last, so sample some of each kind.
+      const all = subjects(record).flatMap((name, i) =>
+        i % 3 === 0 && name.includes('.') ? [name, `placement ${name}`] : [name],
+      );
+      const stride = Math.ceil(all.length / maxSubjects);
+      for (const subject of all.filter((name, i) => i % stride === 0 || name === 'leader')) {
+        const explanation = explainIn(record, subject);
+        expect(
+          [...falseClaims(record, explanation), ...styleViolations(record, explanation)],
+          subject,
+        ).toEqual([]);
+      }
+    }),
+    { numRuns: Number(process.env.WALKS ?? 10) },
+  );
+});
+
+test('a false claim is detected', () => {
+  const record = RunRecord.of(play({ managers: 3, workers: 1 }, () => {}).world);
+  const saying = (line: string, youCan?: string) =>
+    falseClaims(record, { subject: '', line, chain: [], ...(youCan && { youCan }) });
+  expect(saying('manager1 leads with a majority, 3 of 3 managers: its timer ended first.')).toEqual([]);
+  for (const line of [
+    'manager1 leads: it is the only manager.',
+    'worker1 has lost power, 2.0 s ago; the swarm still calls it ready.',
+    'worker1 is drained since 00:01.000: it gets no new tasks, and has 0.',
+    'web runs 2 of 3 tasks: web.1 waits for a node.',
+  ]) {
+    expect(saying(line)).toContain(`not so: ${line}`);
+  }
+  expect(saying('', 'Use docker swarm init --force-new-cluster.')).toHaveLength(1);
+  expect(saying('', 'Turn worker7 on again.')).toEqual(['there is no worker7: Turn worker7 on again.']);
+});

@@ -1,0 +1,104 @@
+// Plans as the command runs them: what is shown, how they end, and the files that people have.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { kindOf } from '../../src/io/file-kind.ts';
+import { runPlan } from '../../src/run/plan.ts';
+import { readPlan } from '../../src/session/plan/read.ts';
+
+type Line = readonly [at: string, on: string, type: string];
+
+async function run(lines: readonly Line[], more = {}, seed = '1') {
+  const plan = readPlan(
+    JSON.stringify({
+      swarmlab: 'plan',
+      cluster: { managers: 1, workers: 2 },
+      lines: lines.map(([at, on, type]) => ({ at, on, type })),
+      ...more,
+    }),
+  );
+  let [out, err] = ['', ''];
+  const outcome = await runPlan(plan, {
+    seed,
+    out: (text) => {
+      out += text;
+    },
+    err: (text) => {
+      err += text;
+    },
+  });
+  return { ...outcome, out, err };
+}
+
+test('the terminals are shown one below the other', async () => {
+  const { out, err, exitCode } = await run([
+    ['5s', 'worker1', 'sleep 3; hostname'],
+    ['6s', 'worker2', 'sleep 1; hostname; hostname'],
+    ['4s', 'worker2', 'hostname'],
+  ]);
+  expect(out.split('\n')).toEqual([
+    '00:04.000 worker2:~$ hostname',
+    'worker2',
+    '00:05.000 worker1:~$ sleep 3; hostname',
+    '00:06.000 worker2:~$ sleep 1; hostname; hostname',
+    'worker2',
+    'worker2',
+    '==> worker1 <==',
+    'worker1',
+    '',
+  ]);
+  expect([exitCode, err]).toEqual([0, '']);
+});
+
+describe('the end', () => {
+  test('comes when every line has ended, or when the plan says', async () => {
+    expect((await run([['5s', 'worker1', 'sleep 3']])).time).toBe(8_000_000);
+    const { time, out } = await run(
+      [
+        ['5s', 'worker1', 'sleep 300'],
+        ['21s', 'worker2', 'hostname'],
+      ],
+      { until: '20s' },
+    );
+    expect([time, out.split('\n').length]).toEqual([20_000_000, 2]);
+  });
+
+  test('tells of a promise that was broken, and the run goes on', async () => {
+    const { out, err, exitCode, promises } = await run([
+      ['5s', 'manager1', 'lab expect leader worker1'],
+      ['6s', 'manager1', 'lab expect leader manager1'],
+    ]);
+    expect(err).toBe('at 00:05.000: expected leader worker1, but the leader is manager1\n');
+    expect([exitCode, promises]).toEqual([1, 1]);
+    expect(out).toContain('00:06.000 manager1:~$');
+  });
+
+  test('tells of a line that cannot be typed', async () => {
+    const { err, exitCode } = await run([
+      ['5s', 'manager1', 'lab cluster --workers 1'],
+      ['6s', 'worker2', 'hostname'],
+    ]);
+    expect(err).toBe(
+      'at 00:06.000: there is no machine worker2; there are manager1, manager2, manager3 and worker1\n',
+    );
+    expect(exitCode).toBe(1);
+  });
+});
+
+describe('a file', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'swarmlab-plans-'));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const text = '{\r\n  "swarmlab": "plan",\r\n  "lines": []\r\n}\r\n';
+  test.each([
+    ['a.json', text, 'plan'],
+    ['mark', `\ufeff${text}`, 'plan'],
+    ['utf16', Buffer.from(`\ufeff${text}`, 'utf16le'), 'plan'],
+    ['a.sh', '{ true; }', 'script'],
+    ['a.ts', 'export default {}', 'scenario'],
+  ])('is known by what it holds: %s', (name, content, kind) => {
+    writeFileSync(join(folder, name), content);
+    expect(kindOf(join(folder, name))).toBe(kind);
+  });
+});

@@ -1,0 +1,70 @@
+// Plans in addresses: back again as they were, and refused with the reason.
+
+import { describe, expect, test } from 'vitest';
+import { release } from '../../../src/base/release.ts';
+import { linkText, NewerLink, readLink } from '../../../src/session/plan/link.ts';
+import { readPlan } from '../../../src/session/plan/read.ts';
+import { Streams } from '../../../src/sim/random.ts';
+
+const plan = readPlan(
+  JSON.stringify({
+    swarmlab: 'plan',
+    lines: [
+      { at: '5s', type: 'docker service create -d --name web --replicas 5 nginx' },
+      { at: '20.5s', on: 'worker1', type: 'echo "\u00fc \u4e2d\u6587 \u{1f40b}"' },
+    ],
+  }),
+);
+const digest = '069fe76fcc048fa3';
+
+test('a link is short, has only what addresses may have, and leads back to the plan', async () => {
+  const text = await linkText({ plan, digest, release });
+  expect(text).toMatch(/^[\w~.-]+$/);
+  expect(text.length).toBeLessThan(400);
+  for (const sent of [text, `#${text}`, `${text}).`, text.replaceAll('~', '%7E')]) {
+    expect(await readLink(sent)).toEqual({ plan, digest, release });
+  }
+});
+
+describe('a link is refused', () => {
+  const refusalOf = async (text: string): Promise<unknown> => {
+    try {
+      return await readLink(text);
+    } catch (error) {
+      return error instanceof Error ? error.message : error;
+    }
+  };
+
+  test('when it is damaged or cut short, wherever', async () => {
+    const text = await linkText({ plan, digest, release });
+    const dice = new Streams('link', () => {}).stream('damage');
+    const begin = text.lastIndexOf('~') + 1;
+    for (let run = 0; run < 60; run++) {
+      const at = begin + dice.draw(text.length - begin - 1);
+      const other = text[at] === 'x' ? 'y' : 'x';
+      expect(await refusalOf(`${text.slice(0, at)}${other}${text.slice(at + 1)}`)).toMatch(
+        /damaged or cut short/,
+      );
+      expect(await refusalOf(text.slice(0, at))).toMatch(/damaged or cut short/);
+    }
+    expect(await refusalOf('')).toMatch(/damaged/);
+  });
+
+  test('when a later release made it in another form', async () => {
+    const newer = readLink('2~9.1.0~abc');
+    await expect(newer).rejects.toThrow('the link was made by swarmlab 9.1.0 and in a newer form');
+    await expect(newer).rejects.toBeInstanceOf(NewerLink);
+  });
+
+  test('when it is too large, or what is in it', async () => {
+    expect(await refusalOf('x'.repeat(100_000))).toMatch(/too large/);
+    const dice = new Streams('link', () => {}).stream('text');
+    const noise = Array.from({ length: 40_000 }, () => String.fromCharCode(33 + dice.draw(90))).join('');
+    const lines = (type: string) => ({ ...plan, lines: [{ at: '1s', type }] });
+    await expect(linkText({ plan: lines(noise), digest, release })).rejects.toThrow(
+      /too large for a link: .* send it as a file/,
+    );
+    const bomb = await linkText({ plan: lines('x'.repeat(5 * 1024 * 1024)), digest, release });
+    expect(await refusalOf(bomb)).toMatch(/too large: what is in it/);
+  });
+});

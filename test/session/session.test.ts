@@ -1,0 +1,103 @@
+// A session is saved, left and gone on with, to the last byte; and what is no session is refused in one sentence.
+
+import { describe, expect, test } from 'vitest';
+import { ScenarioFailure } from '../../src/base/failure.ts';
+import { lab } from '../../src/commands/lab.ts';
+import { docker } from '../../src/docker/docker.ts';
+import type { Fiber } from '../../src/engine/fiber.ts';
+import { minute, second } from '../../src/model/duration.ts';
+import { Session } from '../../src/session/session.ts';
+import { dockerHost, type Terminal } from '../../src/session/terminal.ts';
+import { quietTerminal } from '../lab/terminal.ts';
+
+const beginning = { seed: '7', cluster: { managers: 3, workers: 2 }, fresh: false };
+
+function run(session: Session, command: (at: Terminal) => Fiber<number>): string {
+  let said = '';
+  const out = (text: string): void => {
+    said += text;
+  };
+  const task = session.fibers.start(command(quietTerminal({ out, err: out })));
+  const limit = session.swarm.world.now + 10 * minute;
+  while (task.end === undefined && session.fibers.step(limit)) {}
+  return `${said}${JSON.stringify(task.end)}`;
+}
+
+const type = (session: Session, line: string): string =>
+  run(session, (at) => docker(line.split(' '), dockerHost(session, at)));
+const order = (session: Session, line: string): string =>
+  run(session, (at) => lab(line.split(' '), session, at));
+
+function goOn(session: Session): string {
+  const said = [
+    order(session, 'crash manager1'),
+    order(session, 'wait leader'),
+    order(session, 'wait converged web'),
+    type(session, '-H tcp://manager2:2375 service ps web'),
+    type(session, '-H tcp://manager2:2375 service create -d --name other nginx'),
+    order(session, 'wait 1m'),
+    order(session, 'status'),
+  ];
+  return `${said.join('')}${session.swarm.world.digest}`;
+}
+
+test('a saved session goes on as if it had never been left', () => {
+  const session = new Session(beginning);
+  type(session, 'service create -d --name web --replicas 3 nginx');
+  const steps = session.swarm.world.now + 3 * second;
+  while (session.fibers.step(steps)) {}
+  const saved = session.save();
+  const other = new Session({ seed: '1', cluster: { managers: 1 }, fresh: false });
+  other.load(saved);
+  expect(other.save()).toBe(saved);
+  expect(goOn(other)).toBe(goOn(session));
+  // When a leader was last heard is not saved, and not told then.
+  const told = ({ story }: Session) =>
+    story.map((line) => ({ ...line, text: line.text.replace(/: no leader heard .*/, '') }));
+  expect(told(other)).toEqual(told(session));
+});
+
+describe('a file that does not fit is refused, and says why', () => {
+  const good = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true }).save();
+  const notSession = 'this is no saved session';
+
+  test.each([
+    ['an empty file', '', notSession],
+    ['other text', '{"a":', notSession],
+    ['null', 'null', notSession],
+    ['other JSON', '{}', notSession],
+    ['the beginning of a session', good.slice(0, good.length / 2), 'cut short: its end is missing'],
+    ['a session without its last character', good.trim().slice(0, -1), 'cut short: its end is missing'],
+    ['a session with a hole', good.slice(0, 500) + good.slice(900), 'damaged'],
+    ['a changed number', good.replace('"managers":1', '"managers":2'), 'does not fit its checksum'],
+    ['no checksum', good.replace(/,"checksum".*/, '}'), 'does not fit its checksum'],
+    [
+      'a later format',
+      good.replace(/"version":\d+,"release":"[^"]*"/, '"version":900,"release":"7.8.9"'),
+      'saved by swarmlab 7.8.9 in format 900; this is swarmlab',
+    ],
+  ])('%s', (_, text, why) => {
+    const session = new Session(beginning);
+    const before = session.swarm.world.digest;
+    expect(() => session.load(text)).toThrow(ScenarioFailure);
+    expect(() => session.load(text)).toThrow(why);
+    expect(session.swarm.world.digest).toBe(before);
+    expect(type(session, 'node ls -q').split('\n').length).toBe(6);
+  });
+});
+
+test('a saved session may be laid out anew', () => {
+  const session = new Session(beginning);
+  const text = session.save();
+  const other = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
+  other.load(JSON.stringify(JSON.parse(text), undefined, 2));
+  expect(other.save()).toBe(text);
+});
+
+test('whoever waits in a world that is left is told so', () => {
+  const session = new Session(beginning);
+  const ended: unknown[] = [];
+  session.fibers.start(lab(['wait', '1h'], session, quietTerminal()), (end) => ended.push(end));
+  session.begin({ ...beginning, seed: '8' });
+  expect(ended).toMatchObject([{ error: { name: 'WorldLeft' } }]);
+});

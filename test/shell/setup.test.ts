@@ -1,0 +1,78 @@
+// Scripts that select their own world: the summary names the seed that ran, and a failed selection stops the script.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import process from 'node:process';
+import { afterAll, expect, test, vi } from 'vitest';
+import { planCommand } from '../../src/cli/run-plan.ts';
+import type { RunFlags } from '../../src/cli/run-scenario.ts';
+import { scriptCommand } from '../../src/cli/run-script.ts';
+import { runWith } from './run.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'swarmlab-setup-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** What `swarmlab run` prints on both streams. */
+async function printed(name: string, text: string, flags: Partial<RunFlags> = {}): Promise<string> {
+  const file = join(folder, name);
+  writeFileSync(file, text);
+  let all = '';
+  const spies = [process.stdout, process.stderr].map((stream) =>
+    vi.spyOn(stream, 'write').mockImplementation((chunk) => {
+      all += Buffer.from(chunk).toString();
+      return true;
+    }),
+  );
+  try {
+    await (name.endsWith('.sh') ? scriptCommand : planCommand)(file, { seed: '1', ...flags });
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+  return all;
+}
+
+const small = 'lab cluster --managers 1 --workers 0';
+
+test.each([
+  ['a.sh', `${small} --seed 7`],
+  ['b.sh', `${small}; lab seed 7`],
+  [
+    'c.json',
+    '{ "swarmlab": "plan", "cluster": { "managers": 1 }, "lines": [{ "at": "3s", "type": "lab seed 7" }] }',
+  ],
+])('the summary of %s names the seed that ran', async (name, text) => {
+  expect(await printed(name, text)).toContain('(seed 7,');
+  expect(JSON.parse(await printed(name, text, { json: true }))).toMatchObject({ seed: '7' });
+});
+
+test('--seeds counts the seeds that ran', async () => {
+  const seeds = ['1', '2', '3'];
+  expect(await printed('free.sh', small, { seeds })).toMatch(/^free.sh: 3 seeds: 3 passed, 0 failed/);
+  expect(await printed('fixed.sh', `${small} --seed 7`, { seeds })).toMatch(
+    /sets its own seed, so 3 runs used only seed 7\..*\nfixed.sh: 1 seed: 1 passed, 0 failed/,
+  );
+  expect(await printed('fixed.sh', `${small} --seed 7; false`, { seeds, json: true })).toContain(
+    '"seeds":1,"passed":0,"failed":["7"]',
+  );
+});
+
+test.each([
+  ['lab cluster --label nonsense', 1],
+  ['lab cluster --nonsense', 2],
+  ["lab seed ''", 1],
+  ['lab load-world missing.json', 1],
+  ['lab cluster --managers 0 | cat', 1],
+  ["bash -c 'lab cluster --managers 0'", 1],
+])('a failed `%s` stops the script', async (line, exitCode) => {
+  const result = await runWith(`${line}\necho continued`);
+  expect(result).toMatchObject({ exitCode, out: '' });
+  expect(result.all).toContain('line 1: stopped, because `lab ');
+});
+
+test('a script can handle the failure itself', async () => {
+  expect(await runWith(`lab load-world missing.json || ${small}\ndocker node ls -q | wc -l`)).toMatchObject({
+    exitCode: 0,
+    out: '1\n',
+  });
+});

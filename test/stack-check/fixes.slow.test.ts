@@ -1,0 +1,61 @@
+// Mends are tried: with all that are proposed, a stack has no weakness left.
+
+import { expect, test } from 'vitest';
+import { unpainted } from '../../src/base/screen.ts';
+import { checkStack } from '../../src/stack-check/check.ts';
+import { checkAndMend } from '../../src/stack-check/check-with-fixes.ts';
+import { changed } from '../../src/stack-check/edit-file.ts';
+import { reportText } from '../../src/stack-check/report-text.ts';
+
+const text = `
+services:
+  db:
+    image: postgres:18
+    volumes: ['data:/var/lib/postgresql/data']   # since 2019
+  web:
+    image: shop/web
+    ports: ['80:8080']
+    deploy:
+      replicas: 2
+      placement: { constraints: [node.hostname == box7] }
+volumes:
+  data:
+`;
+const stack = { stack: 'shop', text, env: new Map() };
+
+test('each weakness has a mend, and with all of them none is left', async () => {
+  const result = await checkAndMend(stack, {});
+  expect(result.weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual([
+    'data-not-in-volume db',
+    'update-loses web',
+    'machine-tied web',
+  ]);
+  const changes = result.weaknesses.flatMap(({ mend }) => mend?.changes ?? []);
+  const mended = changed(text, changes);
+  expect(mended).toContain('- data:/var/lib/postgresql\n');
+  expect(mended).not.toContain('box7');
+  expect((await checkStack({ ...stack, text: mended }, {})).weaknesses).toEqual([]);
+  const report = reportText(result, 'shop.yml', unpainted);
+  expect(report).toContain('docker node update --label-add db=yes NODE');
+  expect(report).toContain('below web in the file, in the place of the same keys:');
+});
+
+test('what is accepted is no weakness, and mends leave it alone', async () => {
+  const reason = 'it can be filled again';
+  const { weaknesses, accepted } = await checkAndMend(stack, {
+    accept: [
+      { weakness: 'data-not-in-volume', service: 'db', reason },
+      { weakness: 'machine-tied', reason },
+      { weakness: 'update-loses', reason },
+    ],
+  });
+  expect(weaknesses).toEqual([]);
+  expect(accepted.map((each) => each.weakness.service)).toEqual(['db', 'web', 'web']);
+});
+
+test('a promise of its operator is held in every try', async () => {
+  const { weaknesses } = await checkStack(stack, { promises: ['web answers within 5s'] });
+  expect(weaknesses[0]).toMatchObject({ name: 'promise-broken', when: 'it gets a new image' });
+  const missing = checkStack(stack, { promises: ['wbe answers'] });
+  await expect(missing).rejects.toThrow('is about wbe, and the services that run are: db, web');
+});

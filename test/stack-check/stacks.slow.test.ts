@@ -1,0 +1,38 @@
+// Stacks as people write them. Each of `weak/` has a first line with all that is to be found in it; nothing is to be found in those of `sound/`.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { unpainted } from '../../src/base/screen.ts';
+import { checkStack } from '../../src/stack-check/check.ts';
+import { checkAndMend } from '../../src/stack-check/check-with-fixes.ts';
+import { reportText } from '../../src/stack-check/report-text.ts';
+
+const filesIn = (folder: string) => {
+  const place = join(import.meta.dirname, folder);
+  return readdirSync(place).map((name) => [
+    name.replace('.yml', ''),
+    readFileSync(join(place, name), 'utf8'),
+  ]);
+};
+
+const weaknessesOf = async (text: string) => {
+  const { weaknesses } = await checkStack({ stack: 'shop', text, env: new Map() });
+  return weaknesses.map(({ name, service, when, why }) => ({ found: `${name} ${service}`, when, why }));
+};
+
+test.each(filesIn('weak'))('%s is weak in one way, which has a mend', async (_, text) => {
+  const [, expected = ''] = /^# (.*)/.exec(text) ?? [];
+  const result = await checkAndMend({ stack: 'shop', text, env: new Map() }, {});
+  expect(result.weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual(expected.split(', '));
+  expect(result.weaknesses.filter(({ mend }) => mend === undefined)).toEqual([]);
+  expect(reportText(result, 'shop.yml', unpainted)).not.toMatch(/undefined|NaN|check again/);
+});
+
+test.each(filesIn('sound'))('%s alarms nobody', async (_, text) => {
+  expect(await weaknessesOf(text)).toEqual([]);
+});
+
+test('a file without services does not pass for a sound stack', async () => {
+  await expect(weaknessesOf('version: "3"')).rejects.toThrow('it has no services');
+});

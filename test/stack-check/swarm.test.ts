@@ -1,0 +1,86 @@
+// Stacks on the machines of a swarm that is there, and what runs there.
+
+import { expect, test } from 'vitest';
+import { checkStack, checkSwarm } from '../../src/stack-check/check.ts';
+import { checkAndMendSwarm } from '../../src/stack-check/check-with-fixes.ts';
+import { inSwarm } from '../../src/stack-check/existing-swarm.ts';
+
+const service = (Name: string, Image: string, more = {}) => ({
+  Name,
+  Labels: { 'com.docker.stack.namespace': 'production' },
+  TaskTemplate: { ContainerSpec: { Image } },
+  Mode: { Replicated: { Replicas: 2 } },
+  ...more,
+});
+const ports = (PublishedPort: number) => ({
+  EndpointSpec: { Ports: [{ Protocol: 'tcp', TargetPort: 80, PublishedPort, PublishMode: 'ingress' }] },
+});
+const swarm = (managers: number) => ({
+  managers,
+  workers: 2,
+  names: { workers: ['left', 'right'] },
+  content: {
+    services: [
+      service('production_web', 'example/web:1', ports(80)),
+      service('other', 'example/other:1', { Labels: {} }),
+    ],
+  },
+});
+const found = ({ weaknesses }: Awaited<ReturnType<typeof checkSwarm>>) =>
+  weaknesses.map(({ name, service }) => `${name} ${service}`.trim());
+
+test('what runs in a swarm is tried there', async () => {
+  const result = await checkSwarm(swarm(3));
+  expect(found(result)).toEqual(['update-loses production_web']);
+  expect([result.managers, result.workers, result.tried]).toEqual([3, 2, 14]);
+});
+
+test('without a majority it is not the fault of services that nothing is replaced', async () => {
+  expect(found(await checkSwarm(swarm(1)))).toEqual(['update-loses production_web', 'no-majority']);
+});
+
+test('a single manager gets two others, and what is accepted is left alone', async () => {
+  const accept = [{ weakness: 'update-loses', reason: 'it is updated at night' }] as const;
+  const { weaknesses, accepted } = await checkAndMendSwarm(swarm(1), { accept });
+  expect(weaknesses.map(({ mend }) => mend?.commands)).toEqual([['docker node promote left right']]);
+  expect(accepted).toHaveLength(1);
+});
+
+test('a file takes the place of what runs of it, whatever its stack is called', async () => {
+  const text = `
+services:
+  web:
+    image: example/web:2
+    ports: ["80:80"]
+    healthcheck: { test: curl -f localhost, interval: 5s, start_period: 30s }
+    deploy: { replicas: 2, placement: { constraints: [node.hostname != left] }, update_config: { order: start-first, failure_action: rollback } }
+`;
+  const { file, cluster } = inSwarm({ stack: 'shop', text, env: new Map() }, swarm(3));
+  expect(file.stack).toBe('production');
+  expect(cluster.content?.services?.map(({ Name }) => Name)).toEqual(['other']);
+  const result = await checkStack(file, { cluster });
+  expect([found(result), result.made]).toEqual([[], []]);
+});
+
+test('the mends of what runs in a swarm are commands, which have been tried', async () => {
+  const mount = { Type: 'volume', Source: 'data', Target: '/var/lib/postgresql/data' };
+  const container = { Image: 'postgres:16', Mounts: [mount] };
+  const db = service('db', 'postgres:16', {
+    TaskTemplate: { ContainerSpec: container },
+    Mode: { Replicated: { Replicas: 1 } },
+  });
+  const content = { services: [service('web', 'example/web:1', ports(80)), db] };
+  const { weaknesses } = await checkAndMendSwarm({ ...swarm(3), content }, {});
+  expect(weaknesses.map(({ name, mend }) => [name, ...(mend?.commands ?? [])])).toEqual([
+    [
+      'data-left-behind',
+      'docker service ps db   # where it runs; NODE is the machine that has its data',
+      'docker node update --label-add db=yes NODE',
+      "docker service update --detach --constraint-add 'node.labels.db == yes' db",
+    ],
+    [
+      'update-loses',
+      expect.stringMatching(/^docker service update .*--health-cmd .*--update-order start-first .* web$/),
+    ],
+  ]);
+});
