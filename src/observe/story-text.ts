@@ -1,6 +1,6 @@
 // The story as lines of text, painted or not.
 
-import type { Colour, Paint } from '../base/screen.ts';
+import { type Colour, type Paint, unpainted } from '../base/screen.ts';
 import { formatTime } from '../base/time.ts';
 import type { StoryKind, StoryLine } from './story.ts';
 
