@@ -1,15 +1,14 @@
 // What somebody sees who looks at the world from outside: how things stand, what has happened, why, and whether it is as expected.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { atLeast, between, noArguments } from '../docker/command.ts';
+import { between, noArguments } from '../docker/command.ts';
 import { bool } from '../docker/flag.ts';
 import { alignColumns, listStyle } from '../docker/table.ts';
-import { explain } from '../explain/explain.ts';
-import { explanationText } from '../explain/text.ts';
 import { runsOn } from '../observe/running.ts';
 import { storyLines, teller } from '../observe/story-text.ts';
 import { expect } from './checks.ts';
-import type { LabCall, LabCommand } from './command.ts';
+import type { LabCommand } from './command.ts';
+import { explainCommand, whyNot } from './explain.ts';
 import { whole } from './flag-types.ts';
 
 const status: LabCommand = {
@@ -121,36 +120,5 @@ const log: LabCommand = {
 
 /** Of one entry no more lines than this: a transaction can have hundreds of changes. */
 const mostChanges = 6;
-
-const explainCommand: LabCommand = {
-  name: 'explain',
-  usage: 'SUBJECT...',
-  short: 'Tell why something is as it is, back to the command, fault, timer or draw it comes from',
-  long: `A subject is a task (web.3), a node, a service, leader, election, election 2, last, request (the last one that failed), or
-\`placement web.3\`.
-
-The rule at the end is told in full under docs/rules/: in a checkout of swarmlab, or in node_modules/swarmlab/ where it is installed.`,
-  arity: atLeast(1),
-  run: (call) => tellWhy(call, call.args.join(' ')),
-};
-
-const whyNot: LabCommand = {
-  name: 'why-not',
-  usage: '[NODE] SUBJECT',
-  short: 'Tell why a task, or a service, is not on a node, and what would have to change',
-  long: 'The subject is a task (web.3), or a service. Without a node it tells of all of them: why it is where it is, or nowhere.',
-  arity: between(1, 2),
-  run: (call) => {
-    const [first = '', subject] = call.args;
-    if (subject !== undefined) tellWhy(call, `why-not ${call.session.machine(first)} for ${subject}`);
-    else if (call.session.swarm.machines.some(({ name }) => name === first)) {
-      throw new ScenarioFailure(`say what is not on ${first}: \`lab why-not ${first} web.1\``);
-    } else tellWhy(call, `placement ${first}`);
-  },
-};
-
-function tellWhy({ session, terminal }: LabCall, subject: string): void {
-  terminal.out(`${explanationText(explain(session.swarm.world, subject))}\n`);
-}
 
 export const look: readonly LabCommand[] = [status, story, log, explainCommand, whyNot, expect];
