@@ -108,11 +108,6 @@ export function interpreterOf(text: string): string | undefined {
   return command.slice(command.lastIndexOf('/') + 1);
 }
 
-/** Whether a text is a script by what its first line says. */
-export function isShellScript(text: string): boolean {
-  return shells.test(interpreterOf(text) ?? '');
-}
-
 export interface ScriptStart {
   /** `$0`. */
   readonly name: string;

@@ -5,7 +5,7 @@ import type { Screen } from '../base/screen.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { Mistake } from './errors.ts';
 import { type FileNode, FileProblem } from './files.ts';
-import { Killed, turn, until } from './processes.ts';
+import { Killed, until } from './processes.ts';
 
 export abstract class Stream {
   #users = 0;
@@ -233,13 +233,5 @@ export class Descriptors {
     let descriptor = from;
     while (this.#streams.has(descriptor)) descriptor += 1;
     return descriptor;
-  }
-}
-
-/** A program that writes much gives others a turn. */
-export function* writeAll(output: Output, pieces: Iterable<string>): Fiber<void> {
-  for (const piece of pieces) {
-    yield* output.write(piece);
-    yield turn;
   }
 }

@@ -8,7 +8,6 @@ export type CommandNode = PipelineNode['commands'][number];
 export type Command<Type extends CommandNode['type']> = Extract<CommandNode, { type: Type }>;
 export type Redirection = Command<'SimpleCommand'>['redirections'][number];
 export type Assignment = Command<'SimpleCommand'>['assignments'][number];
-export type Arithmetic = Command<'ArithmeticCommand'>['expression'];
 export type Condition = Command<'ConditionalCommand'>['expression'];
 export type Part = WordNode['parts'][number];
 export type PartOf<Type extends Part['type']> = Extract<Part, { type: Type }>;

@@ -24,9 +24,10 @@ import { type Beginning, Session } from '../session/session.ts';
 import { brokenText } from '../session/simulator-error.ts';
 import { runMainScript } from '../shell/line-by-line.ts';
 import { place } from '../shell/machine-files.ts';
+import { Interrupt } from '../shell/program-context.ts';
 import { Recorder } from '../shell/recorder.ts';
 import { stopOnFailedSetup } from '../shell/setup-guard.ts';
-import { Interrupt, LabSystem, loginEnvironment } from '../shell/system.ts';
+import { LabSystem, loginEnvironment } from '../shell/system.ts';
 import { replayPlan } from './plan-file.ts';
 
 export interface ScriptOptions {

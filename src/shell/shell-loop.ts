@@ -17,7 +17,8 @@ import { brokenText } from '../session/simulator-error.ts';
 import { complete } from './completion.ts';
 import type { Console } from './console.ts';
 import { place } from './machine-files.ts';
-import { Interrupt, LabSystem, loginEnvironment, promptAt, type Surroundings } from './system.ts';
+import { Interrupt, type Surroundings } from './program-context.ts';
+import { LabSystem, loginEnvironment, promptAt } from './system.ts';
 
 /** The wall clock, and the pauses in which the terminal has a turn. */
 export interface Wall {

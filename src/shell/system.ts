@@ -2,17 +2,14 @@
 
 import { WorldLeft } from '../base/fibers.ts';
 import type { FileTree } from '../bash/files.ts';
-import type { Keyboard } from '../bash/interact.ts';
 import { evaluate } from '../bash/interpreter.ts';
-import { Processes, until } from '../bash/processes.ts';
+import { Processes } from '../bash/processes.ts';
 import type { Program, Shell, System } from '../bash/shell.ts';
 import { starters } from '../bash/tools/launchers.ts';
 import { filePrograms } from '../bash/tools/small-tools.ts';
-import type { Tools } from '../bash/tools/tools.ts';
-import type { Fiber } from '../engine/fiber.ts';
 import type { Session } from '../session/session.ts';
-import type { Terminal } from '../session/terminal.ts';
 import { MachineFiles, place } from './machine-files.ts';
+import type { Interrupt, Surroundings } from './program-context.ts';
 import { dockerProgram, downloadProgram, labProgram, requestProgram } from './programs/docker.ts';
 import { typistPrograms } from './programs/interactive.ts';
 import { machinePrograms } from './programs/machines.ts';
@@ -20,42 +17,6 @@ import { remotePrograms } from './programs/remote.ts';
 import { timePrograms } from './programs/time.ts';
 import { watchProgram } from './programs/watch.ts';
 import type { Recorder } from './recorder.ts';
-
-/** Ctrl-C: a program that sees it ends in its own way; then the line it is in ends. */
-export class Interrupt {
-  isPressed = false;
-  /** Programs under way that see to it themselves. */
-  watchers = 0;
-
-  /** Whether it was pressed, which is dealt with now. */
-  take(): boolean {
-    const { isPressed } = this;
-    this.isPressed = false;
-    return isPressed;
-  }
-}
-
-/** What programs of the lab need. */
-export interface Surroundings {
-  readonly session: Session;
-  readonly tools: Tools;
-  readonly interrupt: Interrupt;
-  /** Machines that are on, though their engines were stopped. */
-  readonly withoutEngine: Set<string>;
-  /** Somebody may type at other terminals meanwhile. */
-  readonly isShared?: true;
-  readonly onFailure?: System['onFailure'];
-  /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
-  readonly skipsLab?: ((args: readonly string[]) => boolean) | undefined;
-  /** Notes what programs do, where nobody types. */
-  readonly recorder?: Recorder;
-  /** Where somebody types, and what is shown before a line. */
-  readonly typing?: { readonly keyboard: Keyboard; readonly promptOf: (shell: Shell) => string };
-  /** What was typed before, the newest first. */
-  readonly history?: () => readonly string[];
-  /** Lets `lab` save and load worlds in real files; without it they are in files of the machines. */
-  readonly withRealFiles?: (terminal: Terminal) => Terminal;
-}
 
 /** What a login at a machine of the lab has. */
 export const loginEnvironment: ReadonlyMap<string, string> = new Map([
@@ -169,17 +130,4 @@ function endingWithWorld(program: Program): Program {
       throw error;
     }
   };
-}
-
-/** Lets a fiber run in the world of the session until it ends; it ends too when this one is ended. */
-export function* inWorld<R>(session: Session, fiber: Fiber<R>): Fiber<R> {
-  const task = session.fibers.start(fiber);
-  try {
-    if (task.end === undefined) yield until(() => task.end !== undefined);
-  } finally {
-    task.cancel();
-  }
-  if (task.end === undefined) throw new WorldLeft();
-  if ('error' in task.end) throw task.end.error;
-  return task.end.result;
 }

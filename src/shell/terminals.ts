@@ -17,7 +17,8 @@ import { second } from '../model/duration.ts';
 import { endLine, interruptLine } from '../session/plan/typed-lines.ts';
 import type { Session } from '../session/session.ts';
 import { place } from './machine-files.ts';
-import { Interrupt, LabSystem, loginEnvironment, promptAt, type Surroundings } from './system.ts';
+import { Interrupt, type Surroundings } from './program-context.ts';
+import { LabSystem, loginEnvironment, promptAt } from './system.ts';
 
 export interface TerminalOptions {
   readonly session: Session;

@@ -14,7 +14,8 @@ import { millisecond } from '../../model/duration.ts';
 import { dockerHost, type Terminal } from '../../session/terminal.ts';
 import { attempt } from '../condition.ts';
 import { curl, curlArguments } from '../curl.ts';
-import { inWorld, type LabSystem, type Surroundings } from '../system.ts';
+import { inWorld, type Surroundings } from '../program-context.ts';
+import type { LabSystem } from '../system.ts';
 
 /** What a docker client takes from Enter to its first request: commands of a script follow each other as those of a shell do. */
 const clientStart = 50 * millisecond;

@@ -5,7 +5,7 @@ import { readLetters } from '../../bash/short-options.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
 import { addressOf, machineNamed } from '../machine.ts';
-import { inWorld, type Surroundings } from '../system.ts';
+import { inWorld, type Surroundings } from '../program-context.ts';
 
 /** From the end of a machine to its engine's start: a small server that boots. */
 const bootTime = 30 * second;

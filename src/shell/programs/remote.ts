@@ -11,7 +11,7 @@ import { TextInput } from '../../bash/streams.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
 import { addressOf, machineNamed } from '../machine.ts';
-import { inWorld, type Surroundings } from '../system.ts';
+import { inWorld, type Surroundings } from '../program-context.ts';
 
 /** As ssh says that it is about the connection. */
 const noConnection = 255;

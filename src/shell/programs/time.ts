@@ -7,7 +7,7 @@ import { readLetters } from '../../bash/short-options.ts';
 import { runWords } from '../../bash/simple.ts';
 import { sleepUntil } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
-import { inWorld, type Surroundings } from '../system.ts';
+import { inWorld, type Surroundings } from '../program-context.ts';
 
 /** As GNU's timeout says it. */
 const timedOut = 124;

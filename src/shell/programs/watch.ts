@@ -11,7 +11,7 @@ import { Capture } from '../../bash/streams.ts';
 import { buildTime } from '../../docker/time-format.ts';
 import { formatInstant } from '../../engine/time.ts';
 import { second } from '../../model/duration.ts';
-import { inWorld, type Surroundings } from '../system.ts';
+import { inWorld, type Surroundings } from '../program-context.ts';
 
 /** What procps has at the least, seconds. */
 const leastInterval = 0.1;

@@ -1,0 +1,59 @@
+// What the programs of a simulated machine (`docker`, `lab`, `ssh`, `sleep` ...) need from the shell's host.
+
+import { WorldLeft } from '../base/fibers.ts';
+import type { Keyboard } from '../bash/interact.ts';
+import { until } from '../bash/processes.ts';
+import type { Shell, System } from '../bash/shell.ts';
+import type { Tools } from '../bash/tools/tools.ts';
+import type { Fiber } from '../engine/fiber.ts';
+import type { Session } from '../session/session.ts';
+import type { Terminal } from '../session/terminal.ts';
+import type { Recorder } from './recorder.ts';
+
+/** The state of Ctrl-C. A program that watches it exits gracefully; the rest of its command line is skipped. */
+export class Interrupt {
+  isPressed = false;
+  /** The number of running programs that handle Ctrl-C themselves. */
+  watchers = 0;
+
+  /** Returns whether Ctrl-C was pressed, and resets the flag. */
+  take(): boolean {
+    const { isPressed } = this;
+    this.isPressed = false;
+    return isPressed;
+  }
+}
+
+export interface Surroundings {
+  readonly session: Session;
+  readonly tools: Tools;
+  readonly interrupt: Interrupt;
+  /** Machines that are powered on, but whose Docker Engine is stopped. */
+  readonly withoutEngine: Set<string>;
+  /** Other terminals may run commands at the same time. */
+  readonly isShared?: true;
+  readonly onFailure?: System['onFailure'];
+  /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
+  readonly skipsLab?: ((args: readonly string[]) => boolean) | undefined;
+  /** Records the commands of a script as a plan. */
+  readonly recorder?: Recorder;
+  /** The keyboard and the prompt of an interactive shell. */
+  readonly typing?: { readonly keyboard: Keyboard; readonly promptOf: (shell: Shell) => string };
+  /** The command history, newest first. */
+  readonly history?: () => readonly string[];
+  /** Makes `lab` save and load worlds on the real disk. By default it uses the machines' in-memory files. */
+  readonly withRealFiles?: (terminal: Terminal) => Terminal;
+}
+
+/** Runs a fiber in the session's world and waits for its result. Killing the caller cancels the fiber. */
+export function* inWorld<R>(session: Session, fiber: Fiber<R>): Fiber<R> {
+  const task = session.fibers.start(fiber);
+  try {
+    if (task.end === undefined) yield until(() => task.end !== undefined);
+  } finally {
+    task.cancel();
+  }
+  if (task.end === undefined) throw new WorldLeft();
+  if ('error' in task.end) throw task.end.error;
+  return task.end.result;
+}
