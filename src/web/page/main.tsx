@@ -1,10 +1,10 @@
 // The page as visitors get it: the world runs in a worker.
 
 import type { ToPage, WorldSource } from '../protocol.ts';
-import { notify } from './panels/notices.tsx';
 import { start, take } from './start.tsx';
 import { begin } from './state/files.ts';
 import { firstWorld } from './state/first-world.ts';
+import { notify } from './state/notices.ts';
 import { pace, slowElections } from './state/preferences.ts';
 import { keepWorlds, lastWorld } from './state/storage.ts';
 import { tell } from './state/worker-link.ts';

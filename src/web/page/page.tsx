@@ -7,6 +7,7 @@ import { MenuLayer } from './panels/menu.tsx';
 import { Notices } from './panels/notices.tsx';
 import { Bar, Glance, Sheet } from './panels/phone.tsx';
 import { Side } from './panels/side.tsx';
+import { Definition } from './panels/term.tsx';
 import { Top } from './panels/top-bar.tsx';
 import { Imagining } from './panels/what-if.tsx';
 import { hidden } from './state/embedding.ts';
@@ -72,6 +73,7 @@ function Layers(): JSX.Element {
         <Notices />
       </div>
       <MenuLayer />
+      <Definition />
       <Dialogs />
       <p class="drop-here">{texts.value.dropHere}</p>
     </>

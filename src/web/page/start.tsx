@@ -1,8 +1,6 @@
 // Puts the page into a document and connects it with whoever has the world.
 
-import './tokens.css';
-import './parts.css';
-import './page.css';
+import './styles/index.css';
 import { effect } from '@preact/signals';
 import { render } from 'preact';
 import type { Frame, ToPage } from '../protocol.ts';
@@ -11,11 +9,11 @@ import { takeFlights } from './diagram/messages.tsx';
 import { takeMoment } from './diagram/motion.ts';
 import { takeRequests } from './diagram/requests.tsx';
 import { Page } from './page.tsx';
-import { notify } from './panels/notices.tsx';
 import { takeImagined } from './panels/what-if.tsx';
 import { listenToKeys } from './shortcuts.ts';
 import { followComparison } from './state/comparison.ts';
 import { openDropped } from './state/files.ts';
+import { notify } from './state/notices.ts';
 import { followChoices, terminal } from './state/preferences.ts';
 import { followSeeks } from './state/seek.ts';
 import { takeOutput, takePrompt } from './state/terminals.ts';

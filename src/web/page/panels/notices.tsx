@@ -1,29 +1,9 @@
 // Words from the page itself: what is the matter, what still works, one thing to do. They never replace the picture.
 
-import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { Notice } from '../../protocol.ts';
 import { saveSession } from '../state/files.ts';
+import { dismiss, notices, type PageNotice } from '../state/notices.ts';
 import { texts } from '../texts/texts.ts';
-
-export type PageNotice =
-  | Notice
-  | { readonly what: 'no workers' }
-  | { readonly what: 'copied' }
-  | { readonly what: 'refused'; readonly why: string };
-
-const notices = signal<readonly PageNotice[]>([]);
-/** How long good news stays, milliseconds. */
-const moment = 4_000;
-
-export function notify(notice: PageNotice): void {
-  notices.value = [...notices.value.filter(({ what }) => what !== notice.what), notice];
-  if (notice.what === 'copied') setTimeout(() => dismiss(notice), moment);
-}
-
-export function dismiss(notice: PageNotice): void {
-  notices.value = notices.value.filter((each) => each !== notice);
-}
 
 function wordsOf(notice: PageNotice): readonly [what: string, more: string] {
   const t = texts.value;

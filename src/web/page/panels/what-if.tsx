@@ -5,13 +5,13 @@ import type { JSX } from 'preact';
 import type { Explanation } from '../../../explain/explanation.ts';
 import type { Happening, Otherwise } from '../../protocol.ts';
 import { compareWith } from '../state/comparison.ts';
+import { notify } from '../state/notices.ts';
 import { calm, pace } from '../state/preferences.ts';
 import { askWhatIf, tell } from '../state/worker-link.ts';
 import { machines, marks, speed, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import type { Choice } from './menu.tsx';
-import { notify } from './notices.tsx';
 
 export interface WhatIf {
   /** What stands after "What if". */

@@ -4,9 +4,9 @@ import { fileText } from '../../../base/file-text.ts';
 import type { WorldSource } from '../../protocol.ts';
 import { pictureSvg, toPng } from '../diagram/export-image.ts';
 import { showLink } from '../panels/dialogs.tsx';
-import { notify } from '../panels/notices.tsx';
 import { texts } from '../texts/texts.ts';
 import { forget } from './explanation.ts';
+import { notify } from './notices.ts';
 import { askFile, tell } from './worker-link.ts';
 
 /** Larger files are none of ours, megabytes. */

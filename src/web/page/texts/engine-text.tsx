@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { ToldWords } from './en.ts';
+import type { ToldWords } from './en/why.ts';
 import { texts } from './texts.ts';
 
 interface ToldProps {

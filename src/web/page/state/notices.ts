@@ -1,0 +1,23 @@
+// The notices that are currently shown.
+
+import { signal } from '@preact/signals';
+import type { Notice } from '../../protocol.ts';
+
+export type PageNotice =
+  | Notice
+  | { readonly what: 'no workers' }
+  | { readonly what: 'copied' }
+  | { readonly what: 'refused'; readonly why: string };
+
+export const notices = signal<readonly PageNotice[]>([]);
+/** How long a confirmation is shown, in milliseconds. */
+const confirmationMs = 4_000;
+
+export function notify(notice: PageNotice): void {
+  notices.value = [...notices.value.filter(({ what }) => what !== notice.what), notice];
+  if (notice.what === 'copied') setTimeout(() => dismiss(notice), confirmationMs);
+}
+
+export function dismiss(notice: PageNotice): void {
+  notices.value = notices.value.filter((each) => each !== notice);
+}

@@ -1,0 +1,37 @@
+// English texts of the comparison of two branches.
+
+import type { ComparisonRow } from '../../../protocol.ts';
+import { moment } from '../../timeline/format-time.ts';
+import { many, seconds } from './format.ts';
+
+export const compareTexts = {
+  // Two branches.
+  theyParted: (at: number) => `They parted at ${moment(at, 3)}.`,
+  beganDifferently: 'They began differently.',
+  afterParting: (time: number) => `${seconds(time)} after they parted.`,
+  tasksRun: (running: number, wanted: number) =>
+    `${running} of ${wanted} tasks ${running === 1 ? 'runs' : 'run'}.`,
+  bothWhole: 'Both run everything.',
+  oneWhole: (whole: string, other: string, missing: number) =>
+    `${whole} is whole, ${other} misses ${many(missing, 'task')}.`,
+  neitherWhole: 'Both miss tasks.',
+  rows: {
+    tasks: 'Tasks that run',
+    leader: 'Leader',
+    managers: 'Managers up',
+    leaderless: 'Without a leader',
+    noticed: 'Loss noticed',
+    moved: 'Tasks moved',
+    requests: 'Requests lost',
+  } satisfies Record<ComparisonRow['what'], string>,
+  noticed: { 'not yet': 'not yet', 'no loss': 'no loss' },
+  never: 'never',
+  nobody: 'nobody',
+  after: (time: number) => `after ${seconds(time)}`,
+  lasting: (time: number) => seconds(time),
+  led: (machine: string, term: number) => `${machine}, term ${term}`,
+  of: (part: number, all: number) => `${part} of ${all}`,
+  sameInBoth: 'The same in both',
+  whyTheyDiffer: 'Why they differ',
+  what: 'What',
+};

@@ -1,0 +1,40 @@
+// English definitions of the main terms.
+
+type Entry = readonly [name: string, definition: string];
+
+const glossary = {
+  swarm: ['Swarm', 'A group of machines that run Docker and are managed as one cluster.'],
+  machine: [
+    'Machine',
+    'A simulated computer that runs Docker. Once it has joined a swarm, Docker calls it a node.',
+  ],
+  manager: [
+    'Manager',
+    'A node that stores the state of the swarm and accepts commands. Managers run tasks too.',
+  ],
+  worker: ['Worker', 'A node that only runs the tasks that the managers assign to it.'],
+  service: ['Service', 'What you ask the swarm to keep running: an image and a number of replicas.'],
+  task: ['Task', 'One container of a service on one node. A task never moves: a new task replaces it.'],
+  stack: ['Stack', 'A group of services that are described in one file and deployed together.'],
+  leader: ['Leader', 'The elected manager that orders all changes and schedules tasks.'],
+  quorum: [
+    'Quorum',
+    'More than half of the managers. Without it, tasks keep running but nothing can be changed.',
+  ],
+  term: ['Term', 'A numbered period with at most one leader. Every election starts a new term.'],
+  log: ['Raft log', 'The ordered list of changes to the swarm. An entry counts once a quorum has stored it.'],
+  pending: ['Pending', 'The state of a task that has not been assigned to a node yet.'],
+  availability: [
+    'Availability',
+    'Whether a node accepts tasks. Pause: no new tasks. Drain: its tasks are replaced on other nodes.',
+  ],
+  reservation: [
+    'Reservation',
+    'CPU or memory that is set aside for a task. The task is only placed where that much is free.',
+  ],
+  volume: ['Volume', 'Data on the disk of one machine. It does not follow a task to another machine.'],
+} satisfies Record<string, Entry>;
+
+export type TermName = keyof typeof glossary;
+
+export const glossaryTexts: { readonly glossary: Readonly<Record<TermName, Entry>> } = { glossary };

@@ -1,0 +1,34 @@
+// Chinese texts of the comparison of two branches.
+
+import { moment } from '../../timeline/format-time.ts';
+import type { compareTexts as english } from '../en/compare.ts';
+import { seconds } from './format.ts';
+
+export const compareTexts: typeof english = {
+  theyParted: (at) => `它们在 ${moment(at, 3)} 分开。`,
+  beganDifferently: '它们的开始不同。',
+  afterParting: (time) => `分开之后 ${seconds(time)}。`,
+  tasksRun: (running, wanted) => `${wanted} 个任务中有 ${running} 个在运行。`,
+  bothWhole: '两边都全部运行中。',
+  oneWhole: (whole, other, missing) => `${whole} 已完整，${other} 还缺 ${missing} 个任务。`,
+  neitherWhole: '两边都缺任务。',
+  rows: {
+    tasks: '运行中的任务',
+    leader: '领导者',
+    managers: '在线的管理节点',
+    leaderless: '没有领导者',
+    noticed: '发现断电',
+    moved: '移动的任务',
+    requests: '丢失的请求',
+  },
+  noticed: { 'not yet': '还没有', 'no loss': '没有断电' },
+  never: '从未',
+  nobody: '没有',
+  after: (time) => `${seconds(time)}后`,
+  lasting: seconds,
+  led: (machine, term) => `${machine}，任期 ${term}`,
+  of: (part, all) => `${part}/${all}`,
+  sameInBoth: '两边相同',
+  whyTheyDiffer: '为什么不同',
+  what: '内容',
+};

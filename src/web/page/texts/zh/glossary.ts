@@ -1,0 +1,26 @@
+// Chinese definitions of the main terms.
+
+import type { glossaryTexts as english } from '../en/glossary.ts';
+
+export const glossaryTexts: typeof english = {
+  glossary: {
+    swarm: ['集群（swarm）', '一组运行 Docker 的机器，作为一个整体来管理。'],
+    machine: ['机器', '一台运行 Docker 的模拟计算机。加入集群后，Docker 称它为节点（node）。'],
+    manager: ['管理节点（manager）', '保存集群状态并接受命令的节点。管理节点也运行任务。'],
+    worker: ['工作节点（worker）', '只运行管理节点分配给它的任务的节点。'],
+    service: ['服务（service）', '你要求集群持续运行的内容：一个镜像和副本数量。'],
+    task: ['任务（task）', '服务在某个节点上的一个容器。任务不会移动，只会被新任务替换。'],
+    stack: ['堆栈（stack）', '在一个文件中描述、一起部署的一组服务。'],
+    leader: ['领导者（leader）', '选举产生的管理节点，负责为所有变更排序并调度任务。'],
+    quorum: ['法定人数（quorum）', '超过半数的管理节点。失去它时，任务继续运行，但无法做任何变更。'],
+    term: ['任期（term）', '一段有编号的时期，其中最多有一个领导者。每次选举都开始新的任期。'],
+    log: ['Raft 日志', '集群变更的有序列表。超过半数的管理节点保存后，条目才生效。'],
+    pending: ['等待中（pending）', '任务还没有被分配到节点时的状态。'],
+    availability: [
+      '可用性（availability）',
+      '节点是否接受任务。pause：不接受新任务。drain：它的任务由其他节点上的新任务替换。',
+    ],
+    reservation: ['预留（reservation）', '为任务留出的 CPU 或内存。任务只会被放到剩余资源足够的节点上。'],
+    volume: ['卷（volume）', '某一台机器磁盘上的数据。它不会跟随任务到另一台机器。'],
+  },
+};

@@ -1,0 +1,95 @@
+// Chinese texts of the top bar, dialogs and notices.
+
+import { moment } from '../../timeline/format-time.ts';
+import type { pageTexts as english } from '../en/page.ts';
+
+export const pageTexts: typeof english = {
+  language: 'zh-CN',
+  branch: '分支',
+  branches: '分支',
+  share: '分享',
+  save: '保存',
+  open: '打开',
+  dark: '深色',
+  light: '浅色',
+  otherLanguage: 'EN',
+  keys: '按键',
+  menu: '菜单',
+  close: '关闭',
+  page: '页面',
+  parts: '页面的各部分',
+  picture: '画面',
+  terminal: '终端',
+  words: '文字',
+  linkCopied: '链接已复制，其中包含输入过的全部内容。',
+  linkShown: '请复制这个链接，其中包含输入过的全部内容。',
+  rename: '重命名',
+  renameIt: (name) => `重命名 ${name}`,
+  nameOfBranch: '分支名称',
+  compareWith: (name) => `与 ${name} 比较`,
+  stopComparing: '停止比较',
+  beginAnew: '重新开始',
+  beginAnewMore: '三个管理节点，三个工作节点，什么都没有运行',
+  partedAt: (at) => `在 ${moment(at, 1)} 分开`,
+  wentOn: '照原样继续',
+  firstBranch: '从头开始',
+  savePlan: '计划',
+  savePlanMore: '输入了什么、在什么时候：可以阅读、修改并再次播放',
+  saveScript: '脚本',
+  saveScriptMore: '同样的命令，用于 bash',
+  saveSession: '会话',
+  saveSessionMore: '现在的整个世界',
+  saveSvg: '图片，SVG',
+  savePng: '图片，PNG',
+  savePictureMore: '现在看到的画面',
+  openFile: '打开文件',
+  dropHere: '把计划、脚本或会话拖到这里打开。',
+
+  opening: '正在把你的集群播放到原来的时刻……',
+
+  comma: '，',
+  stop: '。',
+
+  story: '经过',
+  why: '为什么',
+  compare: '比较',
+
+  notice: (notice) => {
+    switch (notice.what) {
+      case 'damaged':
+        return ['这个链接或文件无法读取。', `${notice.reason} 你的集群保持原样。`];
+      case 'newer':
+        return [`它来自更新的 swarmlab ${notice.release}。`, '你的集群保持原样。'];
+      case 'differs':
+        return [
+          `swarmlab ${notice.release} 的运行结果不同。`,
+          notice.at === undefined
+            ? '你看到的可能与发送的不同。'
+            : `到 ${moment(notice.at, 1)} 为止是相同的。`,
+        ];
+      case 'full':
+        return ['集群超出了这个标签页的内存。', '时间已停止。你可以查看、回到过去和保存。'];
+      case 'broken':
+        return ['swarmlab 出现了缺陷。', `${notice.text} 你可以查看、回到过去和保存。`];
+    }
+  },
+  noWorkers: [
+    '这个浏览器无法运行集群。',
+    '它缺少模块 worker。最近三年的 Chrome、Firefox 或 Safari 都支持，也能打开同一个链接。',
+  ],
+  tooLarge: (name, megabytes) => `${name} 大于 ${megabytes} MB。`,
+  refused: '无法做到：',
+
+  keyList: [
+    ['Space', '播放和暂停'],
+    [', .', '上一个事件，下一个事件'],
+    ['n', '直到有事发生'],
+    ['+ -', '更快，更慢'],
+    ['← →', '在时间轴上：后退和前进'],
+    ['t', '到终端；Esc 离开'],
+    ['Ctrl M', '在终端中：另一台机器'],
+    ['/', '查找机器、任务或服务'],
+    ['s  y', '经过，为什么'],
+    ['?', '显示这些按键'],
+  ],
+};

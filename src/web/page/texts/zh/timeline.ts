@@ -1,0 +1,51 @@
+// Chinese texts of the timeline.
+
+import { moment } from '../../timeline/format-time.ts';
+import type { timelineTexts as english } from '../en/timeline.ts';
+import { faultIn, seconds } from './format.ts';
+
+export const timelineTexts: typeof english = {
+  time: '时间',
+  play: '播放',
+  pause: '暂停',
+  eventBack: '上一个事件',
+  eventOn: '下一个事件',
+  untilHappening: '直到有事发生',
+  speed: '速度',
+  slowElections: '选举时慢动作',
+  live: '实时',
+  isPaused: '时间已暂停',
+  past: (back) => `${seconds(back)}之前`,
+  replays: '播放过去',
+  slowMotion: '慢动作',
+  isBehind: '已是最快',
+  inBoth: '两个分支',
+  secondsAt: (at) => moment(at, 1),
+  termLed: (term, leader) => `任期 ${term}，${leader} 领导`,
+  noLeaderFor: (time) => `${seconds(time)}没有领导者`,
+  theyPart: '在这里分开',
+  flag: (happening) => {
+    switch (happening.what) {
+      case 'created':
+        return `创建 ${happening.service}`;
+      case 'removed':
+        return `移除 ${happening.service}`;
+      case 'scaled':
+        return `${happening.service} 调整为 ${happening.to}`;
+      case 'updated':
+        return `更新 ${happening.service}`;
+      case 'power-lost':
+        return `${happening.machine} 断电`;
+      case 'power-back':
+        return `${happening.machine} 恢复`;
+      case 'cut-off':
+        return `${happening.machine} 被隔断`;
+      case 'mended':
+        return '隔断已修复';
+      case 'fault':
+        return faultIn(happening.text);
+      default:
+        return '';
+    }
+  },
+};

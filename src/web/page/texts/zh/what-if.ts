@@ -1,0 +1,37 @@
+// Chinese texts of what-if branches.
+
+import type { whatIfTexts as english } from '../en/what-if.ts';
+import { faultIn } from './format.ts';
+
+export const whatIfTexts: typeof english = {
+  whatIf: '如果',
+  whatIfMore: '在旁边播放另一种未来',
+  imagines: '正在播放另一种未来……',
+  stopImagining: '停止',
+  undone: (happening) => {
+    switch (happening.what) {
+      case 'power-lost':
+        return [`${happening.machine} 没有断电？`, `${happening.machine} 保持供电`];
+      case 'cut-off':
+        return [`${happening.machine} 没有被隔断？`, `${happening.machine} 保持连接`];
+      case 'updated':
+        return [`你没有更新 ${happening.service}？`, `${happening.service} 保持原样`];
+      case 'scaled':
+        return [
+          `你没有要求 ${happening.to} 个 ${happening.service} 任务？`,
+          `${happening.service} 保持 ${happening.from} 个`,
+        ];
+      case 'removed':
+        return [`你没有移除 ${happening.service}？`, `${happening.service} 保留`];
+      case 'fault':
+        return ['这件事没有发生？', `没有：${faultIn(happening.text)}`];
+      default:
+        return undefined;
+    }
+  },
+  losesPower: (machine) => [`${machine} 现在失去电力？`, `${machine} 断电`],
+  comesBack: (machine) => [`${machine} 现在恢复供电？`, `${machine} 恢复供电`],
+  waitsBetween: (service) => ['每个任务之间等待 6 秒？', `${service} 更新时有间隔`],
+  goesBack: (service) => ['集群自动回滚？', `${service} 自动回滚`],
+  moreManagers: (n) => [`有 ${n} 个管理节点？`, `${n} 个管理节点`],
+};
