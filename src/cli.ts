@@ -11,7 +11,7 @@ import { release } from './base/release.ts';
 import type { WorkerFlags } from './campaign/queue/worker.ts';
 import type { CheckFlags, Shard } from './cli/check.ts';
 import type { PlayFlags } from './cli/play.ts';
-import type { RunFlags } from './cli/run-scenario.ts';
+import type { RunFlags } from './cli/run-common.ts';
 import type { ServeFlags } from './cli/serve.ts';
 import { kindOf } from './io/file-kind.ts';
 import type { Speed } from './serve/pacer.ts';

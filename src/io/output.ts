@@ -1,10 +1,11 @@
-// What a run looks like on a terminal. Part of the rim: writes to the standard streams.
-// Colour only on a terminal, and never against NO_COLOR.
+// Writes to stdout and stderr: messages, outcomes and a progress bar. Color is used only on a terminal, and
+// never if NO_COLOR is set.
 
 import process from 'node:process';
 import { colourCodes, type Paint } from '../base/screen.ts';
 import { formatTime } from '../base/time.ts';
 import type { Outcome } from '../lab/scenario.ts';
+import { bytesOfText } from '../model/bytes.ts';
 
 export function painter(stream: NodeJS.WriteStream): Paint {
   const { NO_COLOR } = process.env;
@@ -13,7 +14,11 @@ export function painter(stream: NodeJS.WriteStream): Paint {
     colours && colour !== undefined ? `\u001b[${colourCodes[colour]}m${text}\u001b[0m` : text;
 }
 
-/** How a run ended, in one line, and why, if it failed. `wall` is the time it took, milliseconds. */
+/**
+ * The outcome of a run in one line.
+ *
+ * @param wall the wall-clock time of the run, in milliseconds
+ */
 export function outcomeText(name: string, outcome: Outcome, wall: number, paint: Paint): string {
   const verdict = outcome.passed ? paint('green', 'passed') : paint('red', 'FAILED');
   const facts = [
@@ -21,14 +26,34 @@ export function outcomeText(name: string, outcome: Outcome, wall: number, paint:
     `${formatTime(outcome.time)} virtual`,
     `${(wall / 1000).toFixed(2)} s wall`,
     `${outcome.events} events`,
-    // A run that never began has none.
+    // A run that never started has no digest.
     ...(outcome.digest === '' ? [] : [`digest ${outcome.digest}`]),
   ];
   const promises = `${outcome.promises} ${outcome.promises === 1 ? 'check' : 'checks'} held`;
   return `${name}: ${verdict}, ${promises} (${facts.join(', ')})`;
 }
 
-/** A bar of seeds that have run, on a terminal alone. */
+/** Writes the output of a script to the real streams, byte for byte. */
+export class StreamWriter {
+  #isAtLineStart = true;
+
+  out = (text: string): void => this.#write(process.stdout, text);
+
+  err = (text: string): void => this.#write(process.stderr, text);
+
+  /** Ends an unfinished line, so that the next message starts on its own. */
+  endLine(): void {
+    if (!this.#isAtLineStart) this.err('\n');
+  }
+
+  #write(stream: NodeJS.WriteStream, text: string): void {
+    if (text === '') return;
+    this.#isAtLineStart = text.endsWith('\n');
+    stream.write(bytesOfText(text));
+  }
+}
+
+/** A progress bar on stderr. It is drawn only on a terminal. */
 export class Progress {
   readonly #stream = process.stderr;
   readonly #total: number;
@@ -41,7 +66,10 @@ export class Progress {
     this.tell(done / this.#total, `${done}/${this.#total}${failed > 0 ? `, ${failed} failed` : ''}`);
   }
 
-  /** @param share how much of all is done, from 0 to 1 @param text stands beside the bar, as far as there is room */
+  /**
+   * @param share the completed fraction, from 0 to 1
+   * @param text shown beside the bar, cut to the width of the terminal
+   */
   tell(share: number, text: string): void {
     if (this.#stream.isTTY !== true) return;
     const width = 20;

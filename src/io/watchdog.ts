@@ -1,54 +1,99 @@
-// Stops a run that computes without end, as `while (true) {}` in a scenario does. Nothing else could: while JavaScript runs, its process hears no
-// timer and no signal. The second thread takes a third of the time in which a small run has ended, so only what needs it has one. Part of the rim: a second thread looks at the first every second, through Node.js's inspector.
+// Stops a run that computes without end, such as `while (true) {}` in a scenario. Busy JavaScript handles
+// no timers or signals, so a worker thread interrupts the main thread every second through the Node.js
+// inspector. Starting that thread adds a third to a small run, so only files that may loop get one.
 
-import { closeSync, writeSync } from 'node:fs';
+import { closeSync, readFileSync, writeSync } from 'node:fs';
 import process from 'node:process';
 import { Worker } from 'node:worker_threads';
 import { exitCodes } from '../base/exit-codes.ts';
+import { formatTime } from '../base/time.ts';
+import type { SwarmWorld } from '../cluster/types.ts';
+import { withLocation } from './source-location.ts';
 
-/** Milliseconds between two looks. */
-const pause = 1_000;
-/** Between the loop and the file that is to be named. */
-const mostFrames = 200;
+/** Milliseconds between two checks. */
+const interval = 1_000;
+/** The CPU time that a run may use without progress, in seconds. */
+const maxStalledSeconds = 5;
+/** Deep enough to reach the user's file from a loop in code that it calls. */
+const maxFrames = 200;
 const name = 'swarmlabWatchdog';
 
-/** The second thread: it has the first call a function, wherever that is. */
+/** The worker thread. It makes the main thread call the check, whatever that thread is doing. */
 const observer = `
 const { Session } = require('node:inspector');
 setInterval(() => {
   const session = new Session();
   session.connectToMainThread();
   session.post('Runtime.evaluate', { expression: 'globalThis.${name}?.()' }, () => session.disconnect());
-}, ${pause});
+}, ${interval});
 `;
 
-/** Whether a module may compute without end: it has a loop that nothing but its condition ends, or files of its own that may have one. */
-export function mayBeEndless(text: string): boolean {
+/**
+ * Watches a scenario file. Call it before loading the file, whose top level may loop too.
+ *
+ * @returns the callback that registers the world of each run
+ */
+export function watchScenarioFile(file: string): (world: SwarmWorld) => void {
+  let current: SwarmWorld | undefined;
+  if (mayBeEndless(sourceOf(file))) {
+    watch(
+      () => current?.handled ?? 0,
+      (stack) => {
+        const when =
+          current === undefined ? '' : ` at ${formatTime(current.now)}, with seed ${current.seed}:`;
+        return `${withLocation(file, stack)}:${when} stopped: the scenario keeps computing while no virtual time passes`;
+      },
+    );
+  }
+  return (world) => {
+    current = world;
+  };
+}
+
+function sourceOf(file: string): string {
+  try {
+    return readFileSync(file, 'latin1');
+  } catch {
+    // The loader reports the error.
+    return '';
+  }
+}
+
+/** Whether a module has a loop that only its condition ends, or imports local files that may have one. */
+function mayBeEndless(text: string): boolean {
   return /\bwhile\b|\bdo\s*\{|\bfor\s*\([^)]*;|['"]\.\.?\//.test(text);
 }
 
-export interface Watched {
-  /** A number that changes as long as the run gets on. */
-  readonly progress: () => number;
-  /** What it may compute while it does not, in time of the processor. */
-  readonly seconds: number;
-  /** What to say once it does not. @param stack where it is */
-  readonly verdict: (stack: string | undefined) => string;
+/**
+ * Watches a bash script. The runner counts commands and the tools have limits, so only a regular expression
+ * with nested quantifiers can compute without end.
+ */
+export function watchScript(
+  text: string,
+  { progress, location }: { readonly progress: () => number; readonly location: () => string },
+): void {
+  if (/[+*}]\)[+*{]/.test(text))
+    watch(progress, () => `${location()}: stopped: this command does not finish`);
 }
 
 let thread: Worker | undefined;
 
-/** Watches from now on, in place of what was watched before. A run that gets nowhere ends the process, with exit code 1. */
-export function watch({ progress, seconds, verdict }: Watched): void {
-  let [seen, begun] = [Number.NaN, 0];
+/**
+ * Replaces the previous watch. A stalled run ends the process with exit code 1.
+ *
+ * @param progress returns a number that changes as long as the run makes progress
+ * @param message returns the error message, given the stack of the stalled code
+ */
+function watch(progress: () => number, message: (stack: string | undefined) => string): void {
+  let [lastProgress, cpuAtProgress] = [Number.NaN, 0];
   Reflect.set(globalThis, name, () => {
     const { user, system } = process.cpuUsage();
     const now = progress();
-    if (now !== seen) [seen, begun] = [now, user + system];
-    if (user + system - begun < seconds * 1e6) return;
-    Error.stackTraceLimit = mostFrames;
-    writeSync(process.stderr.fd, `${verdict(new Error().stack)}\n`);
-    // Node.js would add that it waits for a debugger.
+    if (now !== lastProgress) [lastProgress, cpuAtProgress] = [now, user + system];
+    if (user + system - cpuAtProgress < maxStalledSeconds * 1e6) return;
+    Error.stackTraceLimit = maxFrames;
+    writeSync(process.stderr.fd, `${message(new Error().stack)}\n`);
+    // Otherwise Node.js would print that it is waiting for the debugger to disconnect.
     closeSync(process.stderr.fd);
     process.exit(exitCodes.failed);
   });

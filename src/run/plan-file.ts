@@ -1,29 +1,23 @@
-// Runs a plan that was read from a file, with the files beside it. I/O boundary: reads that folder.
+// Reads a plan from a file, and runs it with the files of that folder.
 
+import { readFileSync, statSync } from 'node:fs';
+import { ScenarioFailure } from '../base/failure.ts';
+import { fileText } from '../base/file-text.ts';
 import { mirrorFolder } from '../io/folder.ts';
-import { parseDuration } from '../model/duration.ts';
 import type { Plan } from '../session/plan/plan.ts';
+import { mostCharacters, readPlan } from '../session/plan/read.ts';
 import { runPlan } from './plan.ts';
-import type { ScriptOptions, ScriptOutcome } from './script.ts';
+import type { ScriptOptions, ScriptOutcome } from './session-run.ts';
 
-export function replayPlan(plan: Plan, folder: string, options: ScriptOptions): Promise<ScriptOutcome> {
-  const { taken } = options;
-  return runPlan(plan, {
-    ...options,
-    fill: mirrorFolder(folder),
-    ...(taken && { taken: (recorded) => taken(withEndOf(plan, recorded)) }),
-  });
+/** @throws ScenarioFailure if the file is missing or is not a valid plan */
+export function readPlanFile(file: string): Plan {
+  const stat = statSync(file, { throwIfNoEntry: false });
+  if (stat?.isFile() !== true) throw new ScenarioFailure('there is no such file');
+  // UTF-16 has two bytes per character.
+  if (stat.size > 2 * mostCharacters) throw new ScenarioFailure('the file is too large for a plan');
+  return readPlan(fileText(readFileSync(file)));
 }
 
-/**
- * A recorded plan lasts until the end of the run. That differs from the source's end: it includes the time in which properties settle,
- * and the rest of the microsecond in which the last command ended.
- */
-function withEndOf(source: Plan, recorded: Plan): Plan {
-  if (source.until !== undefined) return { ...recorded, until: source.until };
-  const { until = '0s', ...open } = recorded;
-  const hasLineAtEnd = ({ lines }: Plan): boolean =>
-    lines.some(({ at }) => parseDuration(at) === parseDuration(until));
-  // Some lines are not recorded, such as Ctrl-C at an idle prompt. If the run ended with one, only `until` keeps its time.
-  return hasLineAtEnd(source) && !hasLineAtEnd(recorded) ? recorded : open;
+export function replayPlan(plan: Plan, folder: string, options: ScriptOptions): Promise<ScriptOutcome> {
+  return runPlan(plan, { ...options, fill: mirrorFolder(folder) });
 }

@@ -1,4 +1,4 @@
-// Runs a plan in a world of its own. Part of the rim: waits for the terminals.
+// The plan runner: runs the lines of a plan, each at its time, in a new session.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
@@ -9,11 +9,11 @@ import { propertyFailureText } from '../session/properties/failure.ts';
 import { Session } from '../session/session.ts';
 import { brokenText } from '../session/simulator-error.ts';
 import { type TerminalOptions, Terminals } from '../shell/terminals.ts';
-import { outcomeOf, type ScriptOptions, type ScriptOutcome, tellWhy } from './script.ts';
+import { outcomeOf, printExplanation, type ScriptOptions, type ScriptOutcome } from './session-run.ts';
 
 export interface PlanOptions extends ScriptOptions, Pick<TerminalOptions, 'fill'> {}
 
-/** Types the lines of a plan, each at its time. The exit code is 1 if `lab expect` has found something else than it should, or a line cannot be typed. */
+/** The exit code is 1 if an assertion or property fails, or if a line cannot be run. */
 export async function runPlan(plan: Plan, options: PlanOptions): Promise<ScriptOutcome> {
   const { seed, invariants = false, trace, err, fill } = options;
   const { cluster, fresh = false } = plan;
@@ -29,13 +29,30 @@ export async function runPlan(plan: Plan, options: PlanOptions): Promise<ScriptO
   }
   const failures = [...session.failedAssertions, ...session.properties.failures.map(propertyFailureText)];
   for (const failure of failures) err(`${failure}\n`);
-  options.taken?.(session.plan);
-  const { explain } = options;
-  const told = explain === undefined ? 0 : tellWhy(session, explain, options);
-  return outcomeOf(session, failures.length > 0 ? 1 : told);
+  options.onPlan?.(withEndOf(plan, session.plan));
+  const exitCode = printExplanation(session, options);
+  return outcomeOf(session, failures.length > 0 ? 1 : exitCode);
 }
 
-/** Types the lines of a plan, each at its time, and goes on to its end. @throws ScenarioFailure for a line that cannot be typed */
+/**
+ * Gives a recorded plan the end of its source. A recording lasts until the end of the run, which is later:
+ * it includes the time in which properties settle, and the rest of the last command's microsecond.
+ */
+function withEndOf(source: Plan, recorded: Plan): Plan {
+  if (source.until !== undefined) return { ...recorded, until: source.until };
+  const { until = '0s', ...open } = recorded;
+  const hasLineAtEnd = ({ lines }: Plan): boolean =>
+    lines.some(({ at }) => parseDuration(at) === parseDuration(until));
+  // Some lines are not recorded, such as Ctrl-C at an idle prompt. If the run ended with one, only `until`
+  // keeps its time.
+  return hasLineAtEnd(source) && !hasLineAtEnd(recorded) ? recorded : open;
+}
+
+/**
+ * Runs the lines of a plan in an existing session, and continues to the end of the plan.
+ *
+ * @throws ScenarioFailure if a line cannot be run or does not end
+ */
 export async function play(plan: Plan, session: Session, terminals: Terminals): Promise<void> {
   const end = plan.until === undefined ? lastMoment : parseDuration(plan.until);
   const { properties } = session;
@@ -55,13 +72,13 @@ export async function play(plan: Plan, session: Session, terminals: Terminals): 
     }
   } else if (await terminals.advance(end, () => mayContinue() && terminals.isBusy)) {
     throw new ScenarioFailure(
-      `stopped, for a line has not ended after ${formatDuration(lastMoment)}: give the plan an "until"`,
+      `stopped: a command is still running after ${formatDuration(lastMoment)}; give the plan an "until"`,
     );
   }
   properties.finish();
 }
 
-/** What several terminals show, one below the other. A machine's output has its name above it, unless its own line stands there. */
+/** Interleaves the output of several terminals. A header names the machine, unless its prompt already does. */
 function transcript(out: (text: string) => void): TerminalOptions['print'] {
   let last = '';
   return (machine, text, isTyped) => {

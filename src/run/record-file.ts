@@ -1,42 +1,61 @@
-// What somebody did, from any file that has it: a plan, a saved session, a script or a scenario. Part of the rim: files.
+// Turns any runnable file into a recording. A plan or saved session is read as it is. A script or scenario
+// is run once with seed 1, and its failures are printed to stderr.
 
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { statSync } from 'node:fs';
 import { ScenarioFailure } from '../base/failure.ts';
 import { kindOf } from '../io/file-kind.ts';
-import { readSessionFile } from '../io/session-file.ts';
+import { loadScenarios } from '../io/load-scenario.ts';
+import { complain, StreamWriter } from '../io/output.ts';
+import { messageOf, readSessionFile } from '../io/session-file.ts';
+import { withLocation } from '../io/source-location.ts';
+import { watchScenarioFile } from '../io/watchdog.ts';
+import type { Outcome } from '../lab/scenario.ts';
+import type { Plan } from '../session/plan/plan.ts';
+import { planText } from '../session/plan/read.ts';
+import { runScenario } from './scenario.ts';
+import { runScript } from './script.ts';
 
 export interface WorldFile {
-  /** A plan or a saved session; of a script or scenario, the plan of its run. */
+  /** The text of a plan or saved session. For a script or scenario, the plan of its run. */
   readonly text: string;
-  /** A script or scenario has failed by itself, and said why. */
+  /** Whether the script or scenario failed. The reason has been printed. */
   readonly hasFailed: boolean;
 }
 
-/** @throws ScenarioFailure */
+const seed = '1';
+
+/** @throws ScenarioFailure if the file cannot be read, or fails before a plan is recorded */
 export async function readWorld(file: string): Promise<WorldFile> {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true)
     throw new ScenarioFailure(`${file}: there is no such file`);
-  const kind = kindOf(file);
-  const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
-  const plan = join(folder, 'plan.json');
-  const flags = { seed: '1', quiet: true, plan };
-  let exitCode: number;
   try {
+    const kind = kindOf(file);
     if (kind === 'plan') return { text: readSessionFile(file), hasFailed: false };
-    if (kind === 'script') {
-      const { scriptCommand } = await import('../cli/run-script.ts');
-      exitCode = await scriptCommand(file, flags);
-    } else {
-      const { runCommand } = await import('../cli/run-scenario.ts');
-      exitCode = await runCommand(file, flags);
-    }
-    if (existsSync(plan)) return { text: readFileSync(plan, 'utf8'), hasFailed: exitCode !== 0 };
+    const plans: Plan[] = [];
+    const record = kind === 'script' ? recordScript : recordScenario;
+    const outcome = await record(file, (plan) => plans.push(plan));
+    if (!outcome.passed) complain(`${withLocation(file, outcome.stack)}: ${outcome.failure}`);
+    const [plan] = plans;
+    if (plan === undefined) throw new ScenarioFailure('no plan was recorded because of the error above');
+    return { text: planText(plan), hasFailed: !outcome.passed };
   } catch (error) {
-    throw new ScenarioFailure(`${file}: ${error instanceof Error ? error.message : String(error)}`);
-  } finally {
-    rmSync(folder, { recursive: true });
+    const message = messageOf(error);
+    throw new ScenarioFailure(message.startsWith(`${file}:`) ? message : `${file}: ${message}`);
   }
-  throw new ScenarioFailure(`${file}: there is no plan of what it does, for the reason above`);
+}
+
+async function recordScript(file: string, onPlan: (plan: Plan) => void): Promise<Outcome> {
+  const writer = new StreamWriter();
+  const outcome = await runScript(file, { seed, watchdog: true, out: () => {}, err: writer.err, onPlan });
+  writer.endLine();
+  return outcome;
+}
+
+function recordScenario(file: string, onPlan: (plan: Plan) => void): Outcome {
+  const started = watchScenarioFile(file);
+  const scenarios = loadScenarios(file);
+  const [scenario] = scenarios;
+  if (scenario === undefined || scenarios.length > 1)
+    throw new ScenarioFailure(`it has ${scenarios.length} scenarios: use a file that exports only one`);
+  return runScenario(scenario, { seed, started, taken: onPlan });
 }

@@ -51,10 +51,7 @@ describe('what cannot be checked is said in a sentence', () => {
     [[shop, '--promise', 'web'], /^--property: "web" is not a condition/],
     [[shop, '--shard', '3/2'], /Give a part such as 3\/16\./],
     [['--for', 'soon'], /Give a time such as 30s, 10m or 2h\./],
-    [
-      ['sim-scenarios/quorum-loss.ts'],
-      /has 4 scenarios.*\n.*there is no plan of what it does, for the reason above\n$/,
-    ],
+    [['sim-scenarios/quorum-loss.ts'], /it has 4 scenarios: use a file that exports only one\n$/],
     [['merge', shop], /there is no result of `swarmlab check --json`/],
   ] as const)('%j', (args, said) => {
     const { code, err, out } = check(...args);

@@ -9,7 +9,8 @@ import { docker } from '../../src/docker/docker.ts';
 import type { Lab } from '../../src/lab/lab.ts';
 import { runPlan } from '../../src/run/plan.ts';
 import { runScenario } from '../../src/run/scenario.ts';
-import { runScript, type ScriptOutcome } from '../../src/run/script.ts';
+import { runScript } from '../../src/run/script.ts';
+import type { ScriptOutcome } from '../../src/run/session-run.ts';
 import { scriptText } from '../../src/session/export/script-text.ts';
 import type { Plan } from '../../src/session/plan/plan.ts';
 import { planText, readPlan } from '../../src/session/plan/read.ts';
@@ -36,7 +37,7 @@ async function done(run: (options: Options) => Promise<ScriptOutcome>, seed = '1
   const print = (text: string) => {
     out += text;
   };
-  const outcome = await run({ seed, out: print, err: print, taken: (plan) => plans.push(plan) });
+  const outcome = await run({ seed, out: print, err: print, onPlan: (plan) => plans.push(plan) });
   const [plan] = plans;
   if (plan === undefined) throw new Error(`no plan was taken: ${out}`);
   return { ...outcome, plan, out };

@@ -136,7 +136,7 @@ describe('virtual time', () => {
     );
     expect(exitCode).toBe(1);
     expect(err).toMatch(
-      /: at 24:00:00\.000: stopped, for the script has used all its virtual time, 24 hours\n$/,
+      /: at 24:00:00\.000: stopped: the script has reached the limit of 24 hours of virtual time\n$/,
     );
   });
 

@@ -43,8 +43,7 @@ test('stack files with aliases of aliases, of 20,000 lists in each other, with 1
   });
 });
 
-const withoutRest =
-  'stopped, for it runs on and on without a second of rest: a loop that waits needs `sleep 1` or `lab wait`';
+const withoutRest = 'stopped: the script is in a busy loop; a loop that waits needs `sleep 1` or `lab wait`';
 
 test.each([
   ['while true; do :; done', `line 2: ${withoutRest}`],
@@ -52,14 +51,14 @@ test.each([
   ['while sleep 0; do true; done', `line 2: ${withoutRest}`],
   [
     'until docker service ls | grep -q web; do sleep 1; done',
-    'line 2: stopped, for the swarm has not changed for an hour, and the script looks again and again: give its loop an end, such as `timeout 10m`',
+    'line 2: stopped: the script has polled an unchanged swarm for an hour; give the loop a limit, such as `timeout 10m`',
   ],
   ['f() { f; }; f', 'line 2: f: maximum function nesting level exceeded (2000)'],
   ['f() { x=$(f); }; f', 'line 2: stopped, for 2000 shells run in each other'],
   ['f() { f | f & }; f; wait', 'line 2: stopped, for 4000 of its processes run at the same time'],
   ['x=text; while :; do x=$x$x; done', 'line 2: stopped, for x grows beyond 64 MiB'],
   ['echo {1..1000000000}', 'line 2: brace expansion: failed to allocate memory for 1000000000 elements'],
-  [`[[ ${'a'.repeat(60)} =~ ^(a+)+b$ ]]`, 'line 2: stopped, for this command computes on and on'],
+  [`[[ ${'a'.repeat(60)} =~ ^(a+)+b$ ]]`, 'line 2: stopped: this command does not finish'],
 ])('a script with %s', (script, complaint) => {
   const { said, status } = run('hazard.sh', `# What comes first.\n${script}\n`);
   expect(said).toBe(`hazard.sh: ${complaint}\n`);
@@ -69,7 +68,7 @@ test.each([
 test.each([
   [
     'while (true) {}',
-    '7:5: at 00:03.005, with seed 1: stopped, for it computes on and on while no virtual time passes',
+    '7:5: at 00:03.005, with seed 1: stopped: the scenario keeps computing while no virtual time passes',
   ],
   [
     "while (lab.leader() !== 'worker1') {}",

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { afterAll, expect, test, vi } from 'vitest';
+import type { RunFlags } from '../../src/cli/run-common.ts';
 import { planCommand } from '../../src/cli/run-plan.ts';
-import type { RunFlags } from '../../src/cli/run-scenario.ts';
 import { scriptCommand } from '../../src/cli/run-script.ts';
 import { runWith } from './run.ts';
 

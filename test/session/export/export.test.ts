@@ -9,7 +9,8 @@ import { writePlan } from '../../../src/io/write-plan.ts';
 import type { ClusterRequest } from '../../../src/lab/cluster.ts';
 import { bytesOfText } from '../../../src/model/bytes.ts';
 import { replayPlan } from '../../../src/run/plan-file.ts';
-import { runScript, type ScriptOptions, type ScriptOutcome } from '../../../src/run/script.ts';
+import { runScript } from '../../../src/run/script.ts';
+import type { ScriptOptions, ScriptOutcome } from '../../../src/run/session-run.ts';
 import { embeddedPlan } from '../../../src/session/export/embedded.ts';
 import { scriptText } from '../../../src/session/export/script-text.ts';
 import type { Plan, PlanLine } from '../../../src/session/plan/plan.ts';
@@ -24,7 +25,7 @@ async function capture(run: (options: ScriptOptions) => Promise<ScriptOutcome>, 
   const print = (text: string): void => {
     out += text;
   };
-  const outcome = await run({ seed, out: print, err: print, taken: (plan) => plans.push(plan) });
+  const outcome = await run({ seed, out: print, err: print, onPlan: (plan) => plans.push(plan) });
   const [plan] = plans;
   if (plan === undefined) throw new Error(`no plan was recorded: ${out}`);
   return { ...outcome, plan, out };
