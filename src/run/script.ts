@@ -12,8 +12,8 @@ import type { Process } from '../bash/processes.ts';
 import { createShell } from '../bash/programs.ts';
 import { Printer, TextInput } from '../bash/streams.ts';
 import { Tools } from '../bash/tools/tools.ts';
-import { watchScript } from '../io/watchdog.ts';
 import { mirrorFolder } from '../io/folder.ts';
+import { watchScript } from '../io/watchdog.ts';
 import { hour, second } from '../model/duration.ts';
 import { embeddedPlan } from '../session/export/embedded.ts';
 import type { Plan } from '../session/plan/plan.ts';
@@ -123,7 +123,9 @@ function drive(session: Session, system: LabSystem, tools: Tools, main: Process)
     const { now } = session.swarm.world;
     if (now - lastActiveAt >= minPause) commandsAtPause = system.commands;
     if (system.commands - commandsAtPause > maxCommandsWithoutPause) {
-      throw new Endless('stopped: the script is in a busy loop; a loop that waits needs `sleep 1` or `lab wait`');
+      throw new Endless(
+        'stopped: the script is in a busy loop; a loop that waits needs `sleep 1` or `lab wait`',
+      );
     }
     if (system.commands - lastChange.commands > pollingLimit.commands) {
       const version = versionOf(session);
