@@ -44,7 +44,8 @@ export class RealTerminal {
       });
     });
     this.ended = new Promise((resolve) => {
-      this.#process.on('close', resolve);
+      // xterm.js parses its input asynchronously.
+      this.#process.on('close', (status) => this.#terminal.write('', () => resolve(status)));
     });
     onTestFailed(() => {
       process.stderr.write(`the terminal showed:\n${this.rows.join('\n')}\n`);

@@ -60,7 +60,7 @@ describe('one poll', () => {
   test('prints nothing the second time that all tasks are running', () => {
     const running = snapshotOf([1, 2].map((Slot) => task(`t${Slot}`, two, { Slot })));
     const { progress } = computeProgress(noProgress, two, two, running);
-    expect(computeProgress(progress, two, two, running)).toEqual({ progress, told: [], converged: true });
+    expect(computeProgress(progress, two, two, running)).toEqual({ progress, messages: [], converged: true });
   });
 
   test('uses the first of two equal tasks in a slot', () => {
