@@ -1,4 +1,4 @@
 // Written by `npm run forms`.
 
-/** Names the form of all that programs remember. What a program of another form remembered is made anew (docs/determinism.md). */
+/** Hash of the schema of the programs' volatile state. Saved state with another hash is rebuilt (docs/determinism.md). */
 export const memoryForm = '7e5cb334330c';

@@ -1,90 +1,76 @@
-// What may not be used where a run must be the same every time. docs/determinism.md says why.
+// The determinism rules: what source files may not use (docs/determinism.md).
 
 import { codeOf, importsOf, lineOf, type Source, type Violation } from './source.ts';
 
-/** The rim: the files and folders that may touch the real world. docs/determinism.md names each, with what it does there. */
-export const rim: readonly string[] = [
-  'src/campaign/setup.ts',
-  'src/cli/check.ts',
-  'src/campaign/summary.ts',
+/** Files and folders that may use promises, and nothing else that is banned. */
+export const mayAwait: readonly string[] = [
   'src/campaign/custom-property.ts',
   'src/campaign/failed-commands.ts',
-  'src/cli/merge.ts',
+  'src/campaign/run-plan.ts',
+  'src/campaign/setup.ts',
+  'src/campaign/shrink.ts',
+  'src/campaign/vary.ts',
+  'src/run/plan.ts',
+  'src/session/plan/link.ts',
+  'src/shell/console.ts',
+  'src/shell/terminals.ts',
+  'src/stack-check/check-with-fixes.ts',
+  'src/stack-check/check.ts',
+  'src/stack-check/deploy.ts',
+  'src/stack-check/find-fixes.ts',
+  'src/stack-check/run-trial.ts',
+  'src/stack-check/running-services.ts',
+  'src/stack-check/settle.ts',
+  'src/stack-check/show.ts',
+  'src/testing.ts',
+  'src/web/worker/playground.ts',
+  'src/web/worker/run.ts',
+  'src/web/worker/what-if.ts',
+  'src/web/worker/why.ts',
+  'src/web/worker/worlds.ts',
+];
+
+/** The I/O boundary, which is exempt from all rules. docs/determinism.md says what each entry does. */
+export const mayDoIo: readonly string[] = [
   'src/campaign/queue/',
   'src/campaign/report.ts',
   'src/campaign/seed-process.ts',
   'src/campaign/seed-program.ts',
-  'src/campaign/shrink.ts',
-  'src/stack-check/check.ts',
-  'src/cli/check-stack.ts',
-  'src/stack-check/deploy.ts',
-  'src/stack-check/check-with-fixes.ts',
-  'src/stack-check/find-fixes.ts',
-  'src/stack-check/run-trial.ts',
-  'src/stack-check/settle.ts',
-  'src/stack-check/show.ts',
-  'src/stack-check/running-services.ts',
-  'src/campaign/run-plan.ts',
-  'src/campaign/vary.ts',
+  'src/campaign/summary.ts',
   'src/cli.ts',
-  'src/cli/run-scenario.ts',
-  'src/io/load-scenario.ts',
-  'src/io/output.ts',
-  'src/run/record-file.ts',
-  'src/session/plan/link.ts',
-  'src/cli/run-plan.ts',
+  'src/cli/',
+  'src/io/',
   'src/run/plan-file.ts',
-  'src/run/plan.ts',
-  'src/shell/terminals.ts',
-  'src/io/write-plan.ts',
-  'src/io/file-kind.ts',
-  'src/io/session-file.ts',
-  'src/shell/console.ts',
-  'src/io/folder.ts',
-  'src/io/history-file.ts',
-  'src/io/save-folder.ts',
-  'src/io/piped-console.ts',
-  'src/cli/run-script.ts',
+  'src/run/record-file.ts',
   'src/run/script.ts',
-  'src/shell/shell-loop.ts',
-  'src/cli/shell.ts',
-  'src/io/terminal-console.ts',
-  'src/io/watchdog.ts',
   'src/serve/clock.ts',
   'src/serve/lab-client.ts',
   'src/serve/lab-routes.ts',
   'src/serve/pacer.ts',
   'src/serve/page-files.ts',
-  'src/cli/play.ts',
-  'src/cli/serve.ts',
-  'src/serve/server.ts',
   'src/serve/run-stream.ts',
-  'src/testing.ts',
+  'src/serve/server.ts',
+  'src/shell/shell-loop.ts',
   'src/web/page/',
   'src/web/worker/server-run.ts',
-  'src/web/worker/what-if.ts',
-  'src/web/worker/playground.ts',
-  'src/web/worker/run.ts',
-  'src/web/worker/why.ts',
   'src/web/worker/worker.ts',
-  'src/web/worker/worlds.ts',
 ];
 
-/** Global names by what is wrong with them. */
+/** Global names by the reason for their ban. */
 const names: ReadonlyMap<string, readonly string[]> = new Map([
   ['a clock', ['Date', 'performance', 'Temporal']],
   ['randomness', ['crypto']],
   ['a timer', ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'requestAnimationFrame']],
   ['asynchrony', ['Promise', 'async', 'await']],
-  ['the outside', ['process', 'console', 'globalThis', 'fetch', 'require', 'eval', 'structuredClone']],
+  ['I/O', ['process', 'console', 'globalThis', 'fetch', 'require', 'eval', 'structuredClone']],
   ['a locale', ['Intl']],
   ['the garbage collector', ['WeakRef', 'FinalizationRegistry']],
 ]);
 
-/** Rounded the same by every engine. */
+/** Every JavaScript engine rounds these in the same way. */
 const exactMath = ['abs', 'ceil', 'clz32', 'floor', 'fround', 'imul', 'max', 'min', 'round', 'sign', 'trunc'];
 
-/** A name as itself: neither the property of something, nor a key; a key's colon is told from that of a choice. */
+/** Matches a global name, but not a property or an object key. A colon after `? name` belongs to a conditional. */
 function bare(words: readonly string[]): RegExp {
   const word = `(?<![\\w$#])(?<!(?<!\\.\\.)\\.)(?:${words.join('|')})(?![\\w$])`;
   return new RegExp(`${word}(?!\\s*\\??\\s*:)|(?<=\\?\\s*)${word}`, 'g');
@@ -97,19 +83,21 @@ const bans: readonly (readonly [pattern: RegExp, why: string])[] = [
     'randomness or inexact mathematics',
   ],
   [/\.\s*(?:localeCompare|toLocale\w+)\b/g, 'a locale'],
-  [/\.\s*(?:sort|toSorted)\s*\(\s*\)/g, 'an order by text: give a comparator'],
+  [/\.\s*(?:sort|toSorted)\s*\(\s*\)/g, 'sorting as strings: pass a comparator'],
   [/\bimport\s*\(/g, 'asynchrony'],
-  [/\bimport\s*\.\s*meta\b/g, 'the outside'],
+  [/\bimport\s*\.\s*meta\b/g, 'I/O'],
 ];
 
-export function isRim(path: string): boolean {
-  return rim.some((each) => (each.endsWith('/') ? path.startsWith(each) : path === each));
+function isIn(list: readonly string[], path: string): boolean {
+  return list.some((entry) => (entry.endsWith('/') ? path.startsWith(entry) : path === entry));
 }
 
-/** What a source that is not of the rim uses and may not. */
+/** The banned things that a source uses and is not allowed to. */
 export function banViolations({ path, text }: Source): Violation[] {
+  if (isIn(mayDoIo, path)) return [];
   const code = codeOf(text);
-  const used = bans.flatMap(([pattern, why]) =>
+  const applicable = bans.filter(([, why]) => why !== 'asynchrony' || !isIn(mayAwait, path));
+  const used = applicable.flatMap(([pattern, why]) =>
     [...code.matchAll(pattern)].map((match) => ({
       path,
       line: lineOf(text, match.index),
@@ -118,6 +106,6 @@ export function banViolations({ path, text }: Source): Violation[] {
   );
   const imported = importsOf(text)
     .filter(({ specifier }) => specifier.startsWith('node:'))
-    .map(({ specifier, line }) => ({ path, line, what: `${specifier}: the outside` }));
+    .map(({ specifier, line }) => ({ path, line, what: `${specifier}: I/O` }));
   return [...used, ...imported].sort((a, b) => a.line - b.line);
 }

@@ -1,25 +1,38 @@
-// No clock, no dice, no outside, no asynchrony: nowhere below lab/, and above it only in the files of the rim.
+// No clocks, randomness, I/O or promises, except in the files that bans.ts lists.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { banViolations, isRim, rim } from './bans.ts';
+import { banViolations, mayAwait, mayDoIo } from './bans.ts';
+import { layerOf, layers } from './layers.ts';
 import { readSources } from './source.ts';
-import { floorOf, floors } from './tower.ts';
 
 const sources = readSources('src');
 
-test('no source outside the rim uses what would make two runs differ', () => {
+test('no source uses what could make two runs differ', () => {
   expect(sources.length).toBeGreaterThan(20);
-  expect(sources.filter(({ path }) => !isRim(path)).flatMap(banViolations)).toEqual([]);
+  expect(sources.flatMap(banViolations)).toEqual([]);
 });
 
-test('the rim lies above docker/, and docs/determinism.md names the same files', () => {
-  for (const path of rim) {
-    expect(floors.indexOf(floorOf(path)), path).toBeGreaterThan(floors.indexOf('docker'));
+test('every exemption exists and lies above the core layers', () => {
+  for (const entry of [...mayAwait, ...mayDoIo]) {
+    expect(existsSync(entry), entry).toBe(true);
+    expect(layers.indexOf(layerOf(entry)), entry).toBeGreaterThan(layers.indexOf('lab'));
   }
+});
+
+test('docs/determinism.md lists the I/O boundary', () => {
   const page = readFileSync('docs/determinism.md', 'utf8');
-  const named = [...page.matchAll(/^- `(src\/[^`]+)`/gm)].map((match) => match[1]);
-  expect(named).toEqual(rim);
+  expect([...page.matchAll(/^\| `(src\/[^`]+)` \|/gm)].map(([, entry]) => entry)).toEqual(mayDoIo);
+});
+
+test('no file below io/ imports a Node.js module', () => {
+  const below = sources.filter(({ path }) => layers.indexOf(layerOf(path)) < layers.indexOf('io'));
+  expect(below.filter(({ text }) => /from 'node:/.test(text)).map(({ path }) => path)).toEqual([]);
+});
+
+test('a file that may await may still not read the clock', () => {
+  const source = { path: 'src/run/plan.ts', text: 'await run();\nDate.now();\n' };
+  expect(banViolations(source)).toMatchObject([{ line: 2 }]);
 });
 
 test.each([
@@ -57,7 +70,7 @@ test.each([
   'structuredClone(a);',
   'names.sort();',
   'names.toSorted( );',
-  "import { readFileSync } from 'node:fs';",
+  "import { existsSync, readFileSync } from 'node:fs';",
   "export * from 'node:os';",
 ])('%s is reported, with its file and line', (text) => {
   const source = { path: 'src/sim/planted.ts', text: `// A comment.\n\n${text}\n` };
@@ -81,6 +94,6 @@ test.each([
   'queue.toSorted(byTime);',
   "import { posix } from './node.ts';",
   'this.#process(event);',
-])('%s is not', (text) => {
+])('%s is allowed', (text) => {
   expect(banViolations({ path: 'src/sim/planted.ts', text })).toEqual([]);
 });

@@ -1,10 +1,10 @@
-// Nobody changes the form of what users save without noticing (docs/determinism.md).
+// A change to the schema of saved sessions must be deliberate (docs/determinism.md).
 
 import { expect, test } from 'vitest';
 import { memoryForm } from '../../src/cluster/memory-form.ts';
 import { currentForms, nameOf, recordedForms } from './forms.ts';
 
-test('the forms of what is in saved sessions are written down', () => {
+test('the recorded schemas of saved sessions match the types', () => {
   const recorded = recordedForms();
   const current = currentForms();
   expect(

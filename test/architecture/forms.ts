@@ -1,5 +1,5 @@
-// The forms of what is in a saved session, read from the types by the compiler: every field that can be reached, with what it may hold.
-// docs/determinism.md tells what follows from a change. Run as a program, it writes them down.
+// Derives the schemas of a saved session from its types: every reachable field with its type. As `npm run forms`, it
+// records them. docs/determinism.md says what to do when one changes.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -57,7 +57,7 @@ function found<T>(value: T | undefined): T {
 
 const optionalFlag = 1 << 24;
 const containers = /^(?:Readonly)?(Array|Map|Set)$/;
-/** What makes types of types has no name worth telling. */
+/** Utility types, whose names are not recorded. */
 const operators = /^(?:Omit|Partial|Pick|Readonly|Record|WithoutId)$/;
 /** A union of more characters than this has a section of its own, if it has a name. */
 const longUnion = 60;
@@ -141,7 +141,7 @@ class Description {
   }
 }
 
-/** @throws Error when the form of what lasts has changed within a version */
+/** @throws Error if the durable schema has changed without a new format version */
 function write({ lasting, memory }: Forms): void {
   const [version] = lasting.split('\n');
   const recorded = existsSync(lastingFile) ? readFileSync(lastingFile, 'utf8') : '';

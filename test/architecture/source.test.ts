@@ -1,4 +1,4 @@
-// The reader of the guards: what is code, and what is imported.
+// The source reader of the architecture tests.
 
 import { expect, test } from 'vitest';
 import { codeOf, importsOf } from './source.ts';

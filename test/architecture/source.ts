@@ -1,4 +1,4 @@
-// Reads the project's sources for the guards: which files there are, what of them is code, and what they import.
+// Reads the project's sources for the architecture tests: the files, their code without comments and literals, and their imports.
 
 import { readdirSync, readFileSync } from 'node:fs';
 
@@ -8,7 +8,7 @@ export interface Source {
   readonly text: string;
 }
 
-/** Something a guard does not allow. */
+/** A place that breaks a rule. */
 export interface Violation {
   readonly path: string;
   /** From 1. */
@@ -30,7 +30,7 @@ export function lineOf(text: string, index: number): number {
   return text.slice(0, index).split('\n').length;
 }
 
-/** What may stand before a regular expression, where a division cannot be. */
+/** What can precede a regular expression, but not a division. */
 const beforeExpression =
   /(?:^|[(,=:[!&|?{};+*%>~^-]|\b(?:return|typeof|case|in|of|throw|else|do|void|delete))\s*$/;
 
@@ -115,4 +115,10 @@ export function importsOf(text: string): Import[] {
     const specifier = text.slice(start, code.indexOf(match[1] ?? '', start));
     return { specifier, line: lineOf(text, start) };
   });
+}
+
+/** The specifiers that are loaded together with a module: its static imports, except `import type`. */
+export function staticImportsOf(text: string): string[] {
+  const statements = text.matchAll(/^(?:import|export)\s(?!type\b)(?:[^;']*?\sfrom\s)?'([^']+)'/gm);
+  return [...statements].map(([, specifier = '']) => specifier);
 }

@@ -1,17 +1,16 @@
-// What is loaded before a command begins: a static import of something large here is felt at every start.
+// Start-up time: a large static import slows down every command.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
+import { staticImportsOf } from './source.ts';
 
 /** The files and packages that the static imports of `path` load, itself included; types load nothing. */
 function loadedBy(path: string, loaded = new Set<string>()): Set<string> {
   if (loaded.has(path)) return loaded;
   loaded.add(path);
   if (!existsSync(path) || !path.endsWith('.ts')) return loaded;
-  for (const [, specifier = ''] of readFileSync(path, 'utf8').matchAll(
-    /^(?:import|export)\s(?!type\b)(?:[^;']*?\sfrom\s)?'([^']+)'/gm,
-  )) {
+  for (const specifier of staticImportsOf(readFileSync(path, 'utf8'))) {
     loadedBy(specifier.startsWith('.') ? posix.join(posix.dirname(path), specifier) : specifier, loaded);
   }
   return loaded;
@@ -22,9 +21,9 @@ test('the command line is read without the lab', () => {
   expect(loaded.sort((a, b) => (a < b ? -1 : 1))).toEqual([
     'commander',
     'package.json',
-    'src/cli.ts',
     'src/base/exit-codes.ts',
     'src/base/release.ts',
+    'src/cli.ts',
     'src/io/file-kind.ts',
   ]);
 });
@@ -32,5 +31,5 @@ test('the command line is read without the lab', () => {
 test('a scenario runs without bash, the server and the loader of TypeScript', () => {
   const loaded = [...loadedBy('src/cli/run-scenario.ts')];
   expect(loaded).toContain('src/sim/world.ts');
-  expect(loaded.filter((name) => /^(?:just-bash|tsx|src\/serve\/|src\/lab\/shell\/)/.test(name))).toEqual([]);
+  expect(loaded.filter((name) => /^(?:just-bash|tsx|src\/(?:serve|shell|bash)\/)/.test(name))).toEqual([]);
 });

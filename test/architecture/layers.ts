@@ -1,0 +1,90 @@
+// The layering rule: a folder of src/ may import only the folders below it (docs/architecture.md).
+
+import { posix } from 'node:path';
+import { importsOf, type Source, type Violation } from './source.ts';
+
+/** Lowest first. A file directly in src/ is a layer of its own; cli.ts shares one with cli/. */
+export const layers: readonly string[] = [
+  'sim',
+  'raft',
+  'model',
+  'store',
+  'manager',
+  'agent',
+  'cluster',
+  'invariants',
+  'engine',
+  'docker',
+  'base',
+  'bash',
+  'observe',
+  'explain',
+  'lab',
+  'session',
+  'commands',
+  'shell',
+  'io',
+  'run',
+  'campaign',
+  'stack-check',
+  'serve',
+  'web',
+  'index',
+  'testing',
+  'cli',
+];
+
+/** Layers that may import only some of those below them. */
+const restricted: ReadonlyMap<string, readonly string[]> = new Map([
+  // Published on its own as swarmlab/raft.
+  ['raft', []],
+  // Managers and agents know each other only by the messages of model/.
+  ['agent', ['sim', 'raft', 'model', 'store']],
+  // The docker command speaks to an engine only, as the real one does.
+  ['docker', ['sim', 'model', 'engine']],
+  // The interpreter knows nothing of Swarm. It needs engine/ for fibers.
+  ['bash', ['model', 'engine', 'base']],
+]);
+
+/** Files that every layer may import. */
+const shared: readonly string[] = ['src/sim/assert.ts', 'package.json'];
+
+/** The packages that layers below base/ may import, and which layers may. */
+const corePackages: ReadonlyMap<string, readonly string[]> = new Map([
+  // Managers edit records in drafts.
+  ['immer', ['store', 'manager']],
+  ['seedrandom', ['sim']],
+  // Compose files.
+  ['yaml', ['docker']],
+]);
+
+export function layerOf(path: string): string {
+  return (path.split('/')[1] ?? '').replace(/\.tsx?$/, '');
+}
+
+/** The imports of a source that break the rule. */
+export function layerViolations({ path, text }: Source): Violation[] {
+  const layer = layerOf(path);
+  const level = layers.indexOf(layer);
+  if (level < 0) return [{ path, line: 1, what: `${layer} is not a layer` }];
+  return importsOf(text).flatMap(({ specifier, line }) => {
+    const what = specifier.startsWith('.')
+      ? whyForbidden(layer, posix.join(posix.dirname(path), specifier))
+      : level < layers.indexOf('base') && corePackages.get(specifier)?.includes(layer) !== true
+        ? `${layer} may not import ${specifier}`
+        : undefined;
+    return what === undefined ? [] : [{ path, line, what }];
+  });
+}
+
+function whyForbidden(layer: string, target: string): string | undefined {
+  if (shared.includes(target)) return undefined;
+  if (!target.startsWith('src/')) return `${layer} imports ${target}, which is not in src`;
+  const other = layerOf(target);
+  if (other === layer) return undefined;
+  const allowed = restricted.get(layer);
+  if (allowed !== undefined) return allowed.includes(other) ? undefined : `${layer} may not import ${other}`;
+  const level = layers.indexOf(other);
+  if (level < 0) return `${other} is not a layer`;
+  return level < layers.indexOf(layer) ? undefined : `${layer} may not import ${other}, a layer above it`;
+}
