@@ -11,7 +11,7 @@ const sample = <T>(arbitrary: fc.Arbitrary<T>, numRuns = 300) => fc.sample(arbit
 /** The machines that each round hits. */
 const roundsOf = (lines: readonly string[]) =>
   lines
-    .filter((line) => !line.startsWith('lab mend'))
+    .filter((line) => !line.startsWith('lab repair'))
     .map((line) => [...new Set(line.match(/\b(?:manager|worker)\d+/g))]);
 
 const planRounds = (options: PlanOptions) =>
@@ -88,7 +88,7 @@ test.each([1, 2, 3])('a failure shrinks to the one fault that causes it (seed %i
   expect(plan).toMatchObject({
     seed: '0',
     cluster: { managers: 3, workers: 8 },
-    lines: [{ type: 'lab pause manager1' }, { type: 'lab mend; lab wait converged' }],
+    lines: [{ type: 'lab pause manager1' }, { type: 'lab repair; lab wait converged' }],
   });
 });
 
