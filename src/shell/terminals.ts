@@ -9,7 +9,7 @@ import { interact, Keyboard } from '../bash/interact.ts';
 import { live } from '../bash/lifecycle.ts';
 import type { Process } from '../bash/processes.ts';
 import { createShell } from '../bash/programs.ts';
-import type { CommandFailure } from '../bash/shell.ts';
+import type { CommandFailure, Shell } from '../bash/shell.ts';
 import { Printer } from '../bash/streams.ts';
 import { Tools } from '../bash/tools/tools.ts';
 import { sleepUntil } from '../engine/fiber.ts';
@@ -90,6 +90,15 @@ export class Terminals {
   promptOf(machine: string): string | undefined {
     const terminal = this.#terminals.get(machine);
     return terminal?.isOpen ? terminal.keyboard.prompt : promptAt({ host: machine, cwd: place });
+  }
+
+  /** The shell that last prompted at a machine's terminal; undefined before the first line is typed there. */
+  shellAt(machine: string): Shell | undefined {
+    return this.#terminals.get(machine)?.shell;
+  }
+
+  filesOf(machine: string): FileTree {
+    return this.#system.filesOf(machine);
   }
 
   /** Lines wait for their turn, or commands run that somebody typed. */
@@ -181,6 +190,12 @@ export class Terminals {
 /** One terminal: its keyboard, and the login shell that reads there. */
 class Terminal {
   readonly keyboard = new Keyboard();
+  /** The shell that prompted last. After `ssh` it is not the login shell. */
+  shell: Shell | undefined;
+  readonly #promptOf = (shell: Shell): string => {
+    this.shell = shell;
+    return promptAt(shell);
+  };
   readonly #machine: string;
   readonly #system: LabSystem;
   readonly #session: Session;
@@ -203,7 +218,7 @@ class Terminal {
     this.#session = surroundings.session;
     this.#print = print;
     this.#printed = new Printer((text) => print(machine, text, false), screen);
-    const typing = { keyboard: this.keyboard, promptOf: promptAt };
+    const typing = { keyboard: this.keyboard, promptOf: this.#promptOf };
     this.#system = new LabSystem(
       { ...surroundings, interrupt: this.#interrupt, isShared: true, typing },
       beside,
@@ -228,7 +243,7 @@ class Terminal {
       shell.descriptors.set(0, this.keyboard);
       shell.descriptors.set(1, this.#printed);
       shell.descriptors.set(2, this.#printed);
-      return live(shell, () => interact(shell, this.keyboard, promptAt));
+      return live(shell, () => interact(shell, this.keyboard, this.#promptOf));
     });
   }
 
