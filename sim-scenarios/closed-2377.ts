@@ -40,7 +40,7 @@ export default [
       lab.say(
         'Writes no longer commit. The command blocks until manager1 steps down, and then reports an error.',
       );
-      const answer = lab.refusal(() => lab.service.scale('web', 3));
+      const answer = lab.rejection(() => lab.service.scale('web', 3));
       lab.expect('manager1 lost leadership', answer?.includes('node lost leader status') === true);
       lab.until('another leader', () => !['manager1', undefined].includes(lab.leader()), '2m');
       const leader = lab.untilLeader();
@@ -48,7 +48,7 @@ export default [
 
       lab.say('manager1 cannot be reached, so it does not learn of the new leader.');
       lab.wait('30s');
-      const lost = lab.refusal(() => lab.node.ls());
+      const lost = lab.rejection(() => lab.node.ls());
       lab.expect(
         'manager1 reports that there is no leader',
         lost?.includes('The swarm does not have a leader') === true,
@@ -108,7 +108,7 @@ export default [
       lab.say('A new machine cannot join. The error mentions only a timeout.');
       lab.addMachine('late');
       const token = lab.swarm.joinToken('worker');
-      const answer = lab.refusal(() => lab.at('late').swarm.join('manager1', token));
+      const answer = lab.rejection(() => lab.at('late').swarm.join('manager1', token));
       lab.expect('the join timed out', answer?.includes('Timeout was reached before node joined') === true);
 
       lab.say(

@@ -30,36 +30,36 @@ export default {
     lab.say(
       'Seven standalone Raft nodes have the logs of the figure. A log is shown as the terms of its entries.',
     );
-    const stage = lab.raft([
+    const harness = lab.raft([
       { name: 'leader', log: leader, term: 7 },
       ...followers.map(({ name, log }) => ({ name, log, term: 7 })),
     ]);
 
     lab.say('The top node campaigns in term 8. A node votes for it unless its own log is more up to date.');
-    stage.campaign('leader');
+    harness.campaign('leader');
     for (const { name } of followers) {
-      stage.exchange('leader', name);
-      if (name === 'b') lab.expect('three votes of seven are not enough', !stage.leads('leader'));
+      harness.exchange('leader', name);
+      if (name === 'b') lab.expect('three votes of seven are not enough', !harness.leads('leader'));
     }
-    lab.expect('five votes of seven are enough', stage.leads('leader'));
+    lab.expect('five votes of seven are enough', harness.leads('leader'));
     const made = [...leader, 8];
-    lab.expectEqual('the log of the leader, with the first entry of its term', stage.log('leader'), made);
+    lab.expectEqual('the log of the leader, with the first entry of its term', harness.log('leader'), made);
 
     for (const { name, log, appends } of followers) {
       lab.say(`Follower (${name}) has ${log.join(' ')}.`);
       let needed = 0;
-      while (stage.log(name).join() !== made.join()) {
-        stage.exchange('leader', name);
+      while (harness.log(name).join() !== made.join()) {
+        harness.exchange('leader', name);
         needed++;
       }
       lab.expectEqual("appends until its log matches the leader's", needed, appends);
     }
 
     lab.say('All logs match. The messages in flight carry the commit index to the followers.');
-    stage.deliverAll();
+    harness.deliverAll();
     lab.expectEqual(
       'the commit index of each follower',
-      followers.map(({ name }) => stage.commit(name)),
+      followers.map(({ name }) => harness.commit(name)),
       [11, 11, 11, 11, 11, 11],
     );
   },

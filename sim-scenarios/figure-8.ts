@@ -10,67 +10,67 @@
 //
 // This is why a new leader starts by appending an empty entry.
 
-import type { Lab, RaftStage, Scenario } from 'swarmlab';
+import type { Lab, RaftHarness, Scenario } from 'swarmlab';
 
 const all = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
 /** Starts a campaign in the next term and exchanges messages with the given voters. */
-function ask(stage: RaftStage, candidate: string, ...voters: readonly string[]): void {
-  stage.campaign(candidate);
-  for (const voter of voters) stage.exchange(candidate, voter);
+function ask(harness: RaftHarness, candidate: string, ...voters: readonly string[]): void {
+  harness.campaign(candidate);
+  for (const voter of voters) harness.exchange(candidate, voter);
 }
 
 /** How many nodes have an entry of this term at an index. */
-function holders(stage: RaftStage, term: number, index: number): number {
-  return all.filter((name) => stage.log(name)[index - 1] === term).length;
+function holders(harness: RaftHarness, term: number, index: number): number {
+  return all.filter((name) => harness.log(name)[index - 1] === term).length;
 }
 
 /** Plays parts (a) to (c) of the figure. */
-function untilC(lab: Lab): RaftStage {
+function untilC(lab: Lab): RaftHarness {
   lab.say(
     'Five standalone Raft nodes each have one committed entry of term 1. Entries are shown as term/index.',
   );
-  const stage = lab.raft(
+  const harness = lab.raft(
     all.map((name) => ({ name, log: [1], commit: 1 })),
     { oneByOne: true },
   );
 
   lab.say('(a) S1 is elected in term 2. Its first entry, 2/2, reaches S2; then S1 crashes.');
-  ask(stage, 'S1', 'S2', 'S3', 'S4', 'S5');
-  stage.exchange('S1', 'S2');
-  stage.crash('S1');
-  lab.expectEqual('the nodes that have 2/2', holders(stage, 2, 2), 2);
+  ask(harness, 'S1', 'S2', 'S3', 'S4', 'S5');
+  harness.exchange('S1', 'S2');
+  harness.crash('S1');
+  lab.expectEqual('the nodes that have 2/2', holders(harness, 2, 2), 2);
 
   lab.say(
     '(b) S3 and S4, whose logs are not ahead, elect S5 in term 3. S5 crashes before it replicates its entry 3/2.',
   );
-  ask(stage, 'S5', 'S2', 'S3', 'S4');
-  lab.expect('S5 leads', stage.leads('S5'));
-  stage.crash('S5');
+  ask(harness, 'S5', 'S2', 'S3', 'S4');
+  lab.expect('S5 leads', harness.leads('S5'));
+  harness.crash('S5');
 
   lab.say('(c) S1 restarts. S3 and S4 have already voted in term 3, so S1 campaigns again in term 4.');
-  stage.restart('S1');
-  ask(stage, 'S1', 'S2', 'S3', 'S4');
-  lab.expect('S1 does not lead in term 3', !stage.leads('S1'));
-  ask(stage, 'S1', 'S2', 'S3');
-  stage.drop('S1', 'S4');
-  lab.expect('S1 leads in term 4', stage.leads('S1') && stage.term('S1') === 4);
+  harness.restart('S1');
+  ask(harness, 'S1', 'S2', 'S3', 'S4');
+  lab.expect('S1 does not lead in term 3', !harness.leads('S1'));
+  ask(harness, 'S1', 'S2', 'S3');
+  harness.drop('S1', 'S4');
+  lab.expect('S1 leads in term 4', harness.leads('S1') && harness.term('S1') === 4);
 
   lab.say('S1 resumes replication. S2 already has 2/2, and S3 receives it now.');
-  stage.exchange('S1', 'S2');
-  stage.exchange('S1', 'S3');
-  stage.exchange('S1', 'S3');
-  lab.expectEqual('the nodes that have 2/2', holders(stage, 2, 2), 3);
-  lab.expectEqual('the commit index of S1', stage.commit('S1'), 1);
-  return stage;
+  harness.exchange('S1', 'S2');
+  harness.exchange('S1', 'S3');
+  harness.exchange('S1', 'S3');
+  lab.expectEqual('the nodes that have 2/2', holders(harness, 2, 2), 3);
+  lab.expectEqual('the commit index of S1', harness.commit('S1'), 1);
+  return harness;
 }
 
 /** S1 crashes, and S5 campaigns in terms 4 and 5. */
-function returnOfS5(stage: RaftStage): void {
-  stage.crash('S1');
-  stage.restart('S5');
-  ask(stage, 'S5', 'S2', 'S3', 'S4');
-  ask(stage, 'S5', 'S2', 'S3', 'S4');
+function returnOfS5(harness: RaftHarness): void {
+  harness.crash('S1');
+  harness.restart('S5');
+  ask(harness, 'S5', 'S2', 'S3', 'S4');
+  ask(harness, 'S5', 'S2', 'S3', 'S4');
 }
 
 export default [
@@ -79,19 +79,19 @@ export default [
     cluster: { managers: 1 },
 
     script(lab) {
-      const stage = untilC(lab);
+      const harness = untilC(lab);
       lab.say(
         '(d) S1 crashes, and S5 restarts. S2 and S3 have already voted in term 4. In term 5, S3 and S4 vote for S5.',
       );
-      returnOfS5(stage);
-      lab.expect('S5 leads in term 5', stage.leads('S5') && stage.term('S5') === 5);
+      returnOfS5(harness);
+      lab.expect('S5 leads in term 5', harness.leads('S5') && harness.term('S5') === 5);
       lab.say('S5 replicates its log. Entry 2/2 is overwritten, although three of five nodes had it.');
-      stage.restart('S1');
-      stage.heartbeat('S5');
-      stage.deliverAll();
-      for (const name of all) lab.expectEqual(`the log of ${name}`, stage.log(name), [1, 3, 5]);
-      lab.expectEqual('the nodes that have 2/2', holders(stage, 2, 2), 0);
-      lab.expectEqual('the commit index of S5', stage.commit('S5'), 3);
+      harness.restart('S1');
+      harness.heartbeat('S5');
+      harness.deliverAll();
+      for (const name of all) lab.expectEqual(`the log of ${name}`, harness.log(name), [1, 3, 5]);
+      lab.expectEqual('the nodes that have 2/2', holders(harness, 2, 2), 0);
+      lab.expectEqual('the commit index of S5', harness.commit('S5'), 3);
     },
   },
   {
@@ -99,25 +99,25 @@ export default [
     cluster: { managers: 1 },
 
     script(lab) {
-      const stage = untilC(lab);
+      const harness = untilC(lab);
       lab.say(
         '(e) Before it crashes, S1 also replicates 4/3, an entry of its own term, to S3. S1, S2 and S3 are a majority.',
       );
-      stage.exchange('S1', 'S3');
-      lab.expectEqual('the nodes that have 4/3', holders(stage, 4, 3), 3);
-      lab.expectEqual('the commit index of S1', stage.commit('S1'), 3);
+      harness.exchange('S1', 'S3');
+      lab.expectEqual('the nodes that have 4/3', holders(harness, 4, 3), 3);
+      lab.expectEqual('the commit index of S1', harness.commit('S1'), 3);
 
       lab.say('S1 crashes, and S5 restarts. Its last entry, 3/2, is behind 4/3: only S4 votes for it.');
-      returnOfS5(stage);
-      lab.expect('S5 does not lead', !stage.leads('S5'));
+      returnOfS5(harness);
+      lab.expect('S5 does not lead', !harness.leads('S5'));
 
       lab.say('S2 wins instead. It has every committed entry.');
-      ask(stage, 'S2', 'S3', 'S4', 'S5');
-      lab.expect('S2 leads in term 6', stage.leads('S2') && stage.term('S2') === 6);
-      stage.restart('S1');
-      stage.heartbeat('S2');
-      stage.deliverAll();
-      for (const name of all) lab.expectEqual(`the log of ${name}`, stage.log(name), [1, 2, 4, 6]);
+      ask(harness, 'S2', 'S3', 'S4', 'S5');
+      lab.expect('S2 leads in term 6', harness.leads('S2') && harness.term('S2') === 6);
+      harness.restart('S1');
+      harness.heartbeat('S2');
+      harness.deliverAll();
+      for (const name of all) lab.expectEqual(`the log of ${name}`, harness.log(name), [1, 2, 4, 6]);
     },
   },
 ] satisfies Scenario[];

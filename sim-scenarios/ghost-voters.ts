@@ -44,7 +44,7 @@ export default [
       lab.say('Docker refuses to let a manager leave, and suggests --force.');
       lab.expectEqual(
         'docker swarm leave',
-        lab.refusal(() => lab.at('manager4').swarm.leave()),
+        lab.rejection(() => lab.at('manager4').swarm.leave()),
         leaving,
       );
       lab.say('With --force, the managers leave without notifying the others.');
@@ -72,7 +72,7 @@ export default [
       lab.wait('1m');
       lab.expectEqual(
         'docker node ls',
-        lab.refusal(() => lab.node.ls()),
+        lab.rejection(() => lab.node.ls()),
         noLeader,
       );
 

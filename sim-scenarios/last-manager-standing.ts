@@ -26,7 +26,7 @@ function containers(lab: Lab): readonly string[] {
 }
 
 function list(lab: Lab, host: string): string | undefined {
-  return lab.refusal(() => lab.at(host).node.ls());
+  return lab.rejection(() => lab.at(host).node.ls());
 }
 
 /** Checks the second and third phases. Call it while the survivor is still waiting for a leader. */

@@ -38,7 +38,7 @@ export default {
     lab.untilNode('manager3', 'down');
     lab.expectEqual(
       'docker node ls on manager3',
-      lab.refusal(() => lab.at('manager3').node.ls()),
+      lab.rejection(() => lab.at('manager3').node.ls()),
       noSwarm,
     );
     lab.expectEqual('the managers of the swarm', managers(lab, 'manager1'), [
@@ -66,7 +66,7 @@ export default {
     lab.wait('1m');
     lab.expectEqual(
       'docker node ls',
-      lab.refusal(() => lab.node.ls()),
+      lab.rejection(() => lab.node.ls()),
       noLeader,
     );
 
@@ -77,8 +77,9 @@ export default {
     const { node } = lab.at(leader);
     lab.expect(
       'the ambiguous name is rejected',
-      lab.refusal(() => node.demote('manager3'))?.endsWith('node manager3 is ambiguous (2 matches found)') ===
-        true,
+      lab
+        .rejection(() => node.demote('manager3'))
+        ?.endsWith('node manager3 is ambiguous (2 matches found)') === true,
     );
     const ghost = node.ls().find(({ name, status }) => name === 'manager3' && status === 'down');
     node.demote(ghost?.id ?? '');

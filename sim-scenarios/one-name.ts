@@ -88,7 +88,7 @@ export default [
         const { error } = lab.request(`${address}:5432`, { from: 'api.1' });
         lab.expect(`${address} is dead: ${error}`, error.startsWith('curl: (28) Connection timed out'));
       }
-      const answer = lab.refusal(() =>
+      const answer = lab.rejection(() =>
         lab.service.create('front', { image: 'nginx:1.27', endpointMode: 'dnsrr', publish: ['8080:80'] }),
       );
       lab.expect(

@@ -58,7 +58,7 @@ export default [
       lab.say('The automatic rollback cleared the previous spec, so there is nothing to roll back to.');
       lab.expect(
         'another rollback is rejected',
-        lab.refusal(() => lab.service.rollback('web'))?.endsWith('does not have a previous spec') === true,
+        lab.rejection(() => lab.service.rollback('web'))?.endsWith('does not have a previous spec') === true,
       );
     },
   },

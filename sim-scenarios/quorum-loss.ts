@@ -95,7 +95,7 @@ function loseOneMore(lab: Lab, failing: readonly string[]): void {
   lab.say('A write needs a majority, so it blocks until the leader steps down.');
   lab.expectEqual(
     'docker service scale',
-    lab.refusal(() => lab.service.scale('web', 9)),
+    lab.rejection(() => lab.service.scale('web', 9)),
     lostLeader,
   );
   const deposed = lab.seconds - lost;
@@ -117,5 +117,5 @@ function replicas(lab: Lab): number {
 }
 
 function refusedList(lab: Lab, host: string): string | undefined {
-  return lab.refusal(() => lab.at(host).node.ls());
+  return lab.rejection(() => lab.at(host).node.ls());
 }

@@ -15,14 +15,14 @@ const pace = 20;
 const minutes = 10;
 
 function pick<T>(lab: Lab, purpose: string, choices: readonly T[]): T {
-  const choice = choices[lab.draw(purpose, choices.length)];
+  const choice = choices[lab.random(purpose, choices.length)];
   if (choice === undefined) throw new Error('nothing to choose from');
   return choice;
 }
 
 /** Splits the machines at random into about a third and the rest. */
 function split(lab: Lab): readonly [few: readonly string[], rest: readonly string[]] {
-  const few = machines.filter(() => lab.draw('split', 3) === 0);
+  const few = machines.filter(() => lab.random('split', 3) === 0);
   return [few, machines.filter((machine) => !few.includes(machine))];
 }
 
@@ -32,7 +32,7 @@ const isReadyOrLost = ({ name, status }: NodeView): boolean =>
 /** Injects or repairs one random fault. Crashing a machine that is already down has no effect. */
 function randomFault(lab: Lab): void {
   const victim = pick(lab, 'victim', machines);
-  switch (lab.draw('trouble', 12)) {
+  switch (lab.random('trouble', 12)) {
     case 0:
     case 1:
       lab.crash(victim);
@@ -69,7 +69,7 @@ function randomFault(lab: Lab): void {
       return;
     }
     default:
-      lab.clock(victim, { percent: 90 + lab.draw('rate', 21), offset: `${lab.draw('offset', 2000)}ms` });
+      lab.clock(victim, { percent: 90 + lab.random('rate', 21), offset: `${lab.random('offset', 2000)}ms` });
   }
 }
 
@@ -84,7 +84,7 @@ function loseDisk(lab: Lab): string {
 
 /** A join that times out continues in the background, so a retry may find the machine already in the swarm. */
 function joins(lab: Lab, worker: string): boolean {
-  const refusal = lab.refusal(() => lab.at(worker).swarm.join('manager1', lab.swarm.joinToken('worker')));
+  const refusal = lab.rejection(() => lab.at(worker).swarm.join('manager1', lab.swarm.joinToken('worker')));
   return refusal === undefined || refusal.includes('already part of a swarm');
 }
 
@@ -92,8 +92,8 @@ function joins(lab: Lab, worker: string): boolean {
 function command(lab: Lab, round: number): void {
   const operator = lab.at(pick(lab, 'operator', managers));
   const service = pick(lab, 'service', ['web', 'api', 'cache', 'batch']);
-  lab.refusal(() => {
-    if (lab.draw('command', 2) === 0) operator.service.scale(service, 1 + lab.draw('replicas', 6));
+  lab.rejection(() => {
+    if (lab.random('command', 2) === 0) operator.service.scale(service, 1 + lab.random('replicas', 6));
     else operator.service.update(service, { image: `${service}:${round}` });
   });
 }
@@ -113,10 +113,10 @@ export default {
 
     const blank = new Set<string>();
     for (let round = 1; round * pace < minutes * 60; round++) {
-      lab.wait(`${pace / 2 + lab.draw('pause', pace)}s`);
+      lab.wait(`${pace / 2 + lab.random('pause', pace)}s`);
       randomFault(lab);
-      if (lab.draw('work', 3) === 0) command(lab, round);
-      if (lab.draw('disk-loss', 40) === 0) blank.add(loseDisk(lab));
+      if (lab.random('work', 3) === 0) command(lab, round);
+      if (lab.random('disk-loss', 40) === 0) blank.add(loseDisk(lab));
     }
 
     lab.say('All faults are repaired.');

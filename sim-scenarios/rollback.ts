@@ -58,7 +58,7 @@ export default {
     lab.expectEqual('the number of tasks with app:1', count('app:1'), 5);
     lab.expectEqual(
       'a second rollback',
-      lab.refusal(() => lab.service.rollback('web')),
+      lab.rejection(() => lab.service.rollback('web')),
       `Error response from daemon: rpc error: code = FailedPrecondition desc = service ${lab.inspect('web').id} does not have a previous spec`,
     );
 

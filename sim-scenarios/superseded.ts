@@ -51,7 +51,7 @@ export default [
       lab.say('Docker reports the rollback as completed.');
       lab.expect(
         'another rollback is rejected',
-        lab.refusal(() => lab.service.rollback('app'))?.endsWith('does not have a previous spec') === true,
+        lab.rejection(() => lab.service.rollback('app'))?.endsWith('does not have a previous spec') === true,
       );
     },
   },

@@ -45,7 +45,7 @@ export default {
     const crashed = lab.seconds;
     lab.expectEqual(
       'docker service scale',
-      lab.refusal(() => lab.service.scale('web', 4)),
+      lab.rejection(() => lab.service.scale('web', 4)),
       lostLeader,
     );
     const noticed = lab.seconds - crashed;
@@ -61,7 +61,7 @@ export default {
     lab.expectEqual('the leader', lab.leader(), undefined);
     lab.expectEqual(
       'docker node ls',
-      lab.refusal(() => lab.node.ls()),
+      lab.rejection(() => lab.node.ls()),
       noLeader,
     );
     lab.expectEqual('running containers', containers(), 3);

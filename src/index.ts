@@ -1,6 +1,6 @@
-// swarmlab as a library: scenarios and the lab they run in.
+// The main entry point of the library: `runScenario`, and the types of scenarios and the lab object.
 
-export { Refusal, ScenarioFailure } from './base/failure.ts';
+export { Refusal, Rejection, ScenarioFailure } from './base/failure.ts';
 export type {
   Decider,
   Explanation,
@@ -23,7 +23,13 @@ export type { LoadBalancer, LoadBalancerOptions } from './lab/load-balancer.ts';
 export type { LogOptions } from './lab/logs.ts';
 export type { NodeOptions, Operator } from './lab/operator.ts';
 export type { HealthOptions, RestartOptions, ServiceOptions, UpdateOptions } from './lab/options.ts';
-export type { RaftNode, RaftStage, RaftStageOptions } from './lab/raft-harness.ts';
+export type {
+  RaftHarness,
+  RaftHarnessOptions,
+  RaftNode,
+  RaftStage,
+  RaftStageOptions,
+} from './lab/raft-harness.ts';
 export { type RealSwarm, readRealSwarm } from './lab/real-swarm/cluster.ts';
 export type { Outcome, Scenario } from './lab/scenario.ts';
 export type { Reply, RequestOptions, Traffic, TrafficOptions } from './lab/traffic.ts';

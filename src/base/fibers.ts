@@ -1,46 +1,50 @@
-// Runs fibers in the world they wait for: each goes on as soon as its wait is over, in the order in which they were started.
+// The fiber scheduler. A fiber resumes as soon as its wait is over. Fibers that are ready at the same time
+// resume in the order in which they were started.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import { type Fiber, sleepUntil, type Wait } from '../engine/fiber.ts';
 
-/** How a fiber has ended. */
+/** The value that a fiber returned, or the error that it threw. */
 export type End<R> = { readonly result: R } | { readonly error: unknown };
 
-/** A fiber that was started, and perhaps has ended. */
+/** A handle on a started fiber. `end` is undefined until the fiber finishes. */
 export interface Task<R> {
   readonly end: End<R> | undefined;
-  /** Ends it where it waits: what it has open is closed, and it comes to no result. */
+  /** Stops a waiting fiber. Its `finally` blocks run, and it produces no result. */
   cancel(): void;
 }
 
 export class Fibers {
   readonly #swarm: Swarm;
-  readonly #running = new Set<Waiting>();
+  readonly #running = new Set<ScheduledFiber>();
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
   }
 
-  /** Starts a fiber, which runs at once as far as it can. @param ended told when it has ended, unless it is cancelled */
-  start<R>(fiber: Fiber<R>, ended?: (end: End<R>) => void): Task<R> {
-    const task = new RunningTask(fiber, ended);
+  /**
+   * Starts a fiber and runs it until its first wait.
+   * @param onEnd called when the fiber finishes, unless it is cancelled
+   */
+  start<R>(fiber: Fiber<R>, onEnd?: (end: End<R>) => void): Task<R> {
+    const task = new RunningFiber(fiber, onEnd);
     this.#running.add(task);
-    task.cancelled = () => this.#running.delete(task);
+    task.onCancel = () => this.#running.delete(task);
     this.#advance(task);
     return task;
   }
 
-  /** How many have not ended. */
+  /** The number of unfinished fibers. */
   get size(): number {
     return this.#running.size;
   }
 
-  /** The world is left: every fiber ends where it waits, with a `WorldLeft`. */
+  /** Ends every waiting fiber with a `WorldReplaced` error. Call it when another world replaces this one. */
   leave(): void {
     for (const task of [...this.#running]) task.leave();
   }
 
-  /** Virtual time at which the first fiber goes on whatever happens, microseconds; Infinity when none does. */
+  /** The earliest deadline of any fiber, in microseconds of virtual time. Infinity if none has a deadline. */
   get deadline(): number {
     let first = Number.POSITIVE_INFINITY;
     for (const { wait } of this.#running)
@@ -48,22 +52,22 @@ export class Fibers {
     return first;
   }
 
-  /** Lets every fiber go on whose wait is over. To be called after every event, and when time has passed. */
+  /** Resumes every fiber whose wait is over. Call it after every event and whenever time has advanced. */
   poll(): void {
     for (let moved = true; moved; ) {
       moved = false;
       for (const task of this.#running) {
         if (!this.#isOver(task.wait)) continue;
         this.#advance(task);
-        // What one does may be what another waits for.
+        // A resumed fiber may satisfy the wait of another.
         moved = true;
       }
     }
   }
 
   /**
-   * Handles the next event not later than `limit`, or lets time pass to the first deadline, or to `limit` itself.
-   * @returns false once it is `limit`
+   * Handles the next event, or advances time to the earliest deadline, but never goes past `limit`.
+   * @returns false once virtual time has reached `limit`
    */
   step(limit: number): boolean {
     const { world } = this.#swarm;
@@ -77,30 +81,30 @@ export class Fibers {
     return wait !== undefined && (wait.deadline <= this.#swarm.world.now || wait.until());
   }
 
-  #advance(task: Waiting): void {
+  #advance(task: ScheduledFiber): void {
     do task.advance();
     while (this.#isOver(task.wait));
     if (task.end !== undefined) this.#running.delete(task);
   }
 }
 
-/** A task as its runner sees it, whatever it comes to. */
-interface Waiting extends Task<unknown> {
+/** The scheduler's view of a fiber, independent of its result type. */
+interface ScheduledFiber extends Task<unknown> {
   readonly wait: Wait | undefined;
   advance(): void;
   leave(): void;
 }
 
-class RunningTask<R> implements Task<R>, Waiting {
+class RunningFiber<R> implements Task<R>, ScheduledFiber {
   readonly #fiber: Fiber<R>;
-  readonly #ended: ((end: End<R>) => void) | undefined;
+  readonly #onEnd: ((end: End<R>) => void) | undefined;
   end: End<R> | undefined;
   wait: Wait | undefined;
-  cancelled: () => void = () => {};
+  onCancel: () => void = () => {};
 
-  constructor(fiber: Fiber<R>, ended: ((end: End<R>) => void) | undefined) {
+  constructor(fiber: Fiber<R>, onEnd: ((end: End<R>) => void) | undefined) {
     this.#fiber = fiber;
-    this.#ended = ended;
+    this.#onEnd = onEnd;
   }
 
   advance(): void {
@@ -115,28 +119,28 @@ class RunningTask<R> implements Task<R>, Waiting {
     } catch (error) {
       this.end = { error };
     }
-    this.#ended?.(this.end);
+    this.#onEnd?.(this.end);
   }
 
   leave(): void {
-    // What leaves the world itself goes on.
+    // The fiber that is replacing the world is running, not waiting. It continues.
     if (this.wait === undefined) return;
     this.cancel();
     this.end = { error: new WorldLeft() };
-    this.#ended?.(this.end);
+    this.#onEnd?.(this.end);
   }
 
   cancel(): void {
     if (this.end !== undefined || this.wait === undefined) return;
     this.wait = undefined;
-    this.cancelled();
-    // Fibers close what they have open in their `finally`, and wait for nothing there.
+    this.onCancel();
+    // Fibers release their resources in `finally` blocks, and must not wait there.
     const closing: Iterator<Wait, unknown, void> = this.#fiber;
     closing.return?.();
   }
 }
 
-/** Why a fiber did not come to its end: its world was exchanged for another. */
+/** A fiber was aborted because another world replaced its own. */
 export class WorldLeft extends Error {
   override readonly name = 'WorldLeft';
 
@@ -145,25 +149,24 @@ export class WorldLeft extends Error {
   }
 }
 
-/** Why a fiber did not come to its end: the world may go no further. */
+/** A fiber was aborted because the world reached its time or event limit. */
 export class OutOfTime extends Error {
   override readonly name = 'OutOfTime';
 }
 
-/** How far a world may go. */
+/** Upper bounds on a run. */
 export interface Limits {
   /** Virtual time, microseconds. */
   readonly time: number;
   readonly events: number;
 }
 
-/** No limits. */
 export const endless: Limits = { time: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
 
 /**
- * Runs the world until a fiber has ended.
- * @param wake virtual time at which the fiber is looked after, even if nothing happens then
- * @throws OutOfTime when a limit is reached first, and what the fiber throws
+ * Runs the world until a fiber finishes.
+ * @param wake virtual time at which the fiber's wait is polled even if no event is due
+ * @throws LimitReached if a limit is reached first. Errors of the fiber are rethrown.
  */
 export function drive<R>(
   swarm: Swarm,
@@ -175,8 +178,8 @@ export function drive<R>(
   if (wake !== undefined) fibers.start(sleepUntil(wake));
   const task = fibers.start(fiber);
   while (task.end === undefined) {
-    const goesOn = fibers.step(time) && swarm.world.handled < events;
-    if (!goesOn && task.end === undefined) {
+    const withinLimits = fibers.step(time) && swarm.world.handled < events;
+    if (!withinLimits && task.end === undefined) {
       task.cancel();
       throw new OutOfTime('the command has not ended when time was up');
     }

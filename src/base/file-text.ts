@@ -1,8 +1,10 @@
-// What files of scripts, plans and sessions say, as editors save them.
+// Decodes script, plan and session files in the encodings that editors use.
 
 import { bytesOfText, textOfBytes } from '../model/bytes.ts';
 
-/** Editors on Windows put a mark at the beginning, and some save UTF-16 after it; what is very old ends lines with `\r` alone. */
+/**
+ * Decodes UTF-8, or UTF-16 with a byte order mark. Drops the mark, and converts CR-only line endings to LF.
+ */
 export function fileText(bytes: Uint8Array): string {
   const [first, second] = bytes;
   const text =

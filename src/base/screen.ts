@@ -1,4 +1,4 @@
-// The screen of whoever types, as programs see it that print to it: a terminal of the system, or one in a page.
+// The size and colours of the user's terminal, which is either a system terminal or one in the web page.
 
 /** Escape codes by colour. */
 export const colourCodes = {
@@ -13,19 +13,19 @@ export const colourCodes = {
 } as const;
 export type Colour = keyof typeof colourCodes;
 
-/** Paints text for one stream, or leaves it alone. */
+/** Colours text for one output stream, or returns it unchanged. */
 export type Paint = (colour: Colour | undefined, text: string) => string;
 
-/** For what is no terminal. */
+/** For output that is not a terminal. */
 export const unpainted: Paint = (_colour, text) => text;
 
-/** What asks for the rest of a command that is not finished. */
+/** The prompt for the next line of an incomplete command. */
 export const unfinishedPrompt = '> ';
 
 export interface Screen {
-  /** They change when somebody makes the window larger. */
+  /** Functions, because the user can resize the window. */
   readonly columns: () => number;
   readonly rows: () => number;
-  /** Colours, unless somebody does not want them. */
+  /** Adds colours unless the user has disabled them. */
   readonly paint: Paint;
 }

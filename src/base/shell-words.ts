@@ -1,8 +1,8 @@
-// A command line as one text, cut into words as a shell does it, without anything a shell would fill in.
+// Splits a command line into words by the shell's quoting rules, without any expansion.
 
 import { ScenarioFailure } from './failure.ts';
 
-/** @throws ScenarioFailure for a quote that does not end */
+/** @throws ScenarioFailure for an unterminated quote */
 export function lineWords(line: string): readonly string[] {
   const words: string[] = [];
   let word: string | undefined;
@@ -25,7 +25,7 @@ function unquoted(part: string): string {
   return part.startsWith('\\') ? part.slice(1) : part;
 }
 
-/** A word as a shell, and `lineWords`, would read it again. */
+/** Quotes a word, if needed, so that a shell or `splitWords` reads it back unchanged. */
 export function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }

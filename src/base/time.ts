@@ -1,9 +1,9 @@
-// Virtual time as the story shows it, and as dates.
+// The epoch and the display format of virtual time.
 
-/** The date at which virtual time begins for those who ask for dates: 2026-01-01 00:00:00 UTC, microseconds since 1970. */
+/** The date of virtual time 0, 2026-01-01 00:00:00 UTC, in microseconds since 1970. */
 export const standardEpoch = 1_767_225_600_000_000;
 
-/** `01:42.317`, or `3:01:42.317` from an hour on. */
+/** Formats as `01:42.317`, or as `3:01:42.317` from one hour up. */
 export function formatTime(microseconds: number): string {
   const milliseconds = Math.floor(microseconds / 1000);
   const pad = (value: number, width: number) => String(value).padStart(width, '0');

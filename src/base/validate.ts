@@ -1,24 +1,28 @@
-// What a script may give: each object that it hands to the lab is described once, by a `Shape`. What is not in the shape is refused with the
-// name that was meant, so that a typing error never passes for an option that is not given.
+// Runtime validation of the options that a script passes to the lab. A `Shape` describes each options object.
+// Unknown keys are rejected with a suggestion, so that a typo is never mistaken for an omitted option.
 
 import { parseDuration } from '../model/duration.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { ScenarioFailure } from './failure.ts';
 
-/** Looks at a value. @param what names it, as in `cluster.workers` @throws ScenarioFailure when it cannot be meant */
+/**
+ * Validates a value.
+ * @param what the value's name in messages, such as `cluster.workers`
+ * @throws ScenarioFailure if the value is invalid
+ */
 export type Check = (what: string, value: unknown) => void;
 
-/** The options of an object, each with what it may be. One that is `undefined` counts as not given. */
+/** One check for each option of `T`. An option set to `undefined` counts as omitted. */
 export type Shape<T> = { readonly [K in keyof T]-?: Check };
 
-/** An object with options of these names. */
+/** Accepts an object that has only these options. */
 export function options<T>(shape: Shape<T>): Check {
   return object(new Map(Object.entries<Check>(shape)));
 }
 
 export function object(checks: ReadonlyMap<string, Check>): Check {
   return (what, value) => {
-    if (!isRecord(value)) throw wrong(what, `an object with ${listOf([...checks.keys()])}`, value);
+    if (!isRecord(value)) throw invalid(what, `an object with ${listOf([...checks.keys()])}`, value);
     for (const [key, given] of Object.entries(value)) {
       const check = checks.get(key);
       if (check === undefined) throw new ScenarioFailure(unknownText(what, key, [...checks.keys()]));
@@ -27,7 +31,9 @@ export function object(checks: ReadonlyMap<string, Check>): Check {
   };
 }
 
-/** Refuses an option that is like one of ours. Others are its author's own. */
+/**
+ * Rejects a key that resembles a known one. Other unknown keys are allowed: they are the author's own data.
+ */
 export function refuseMisspelt(what: string, value: object, known: readonly string[]): void {
   for (const key of Object.keys(value)) {
     if (!known.includes(key) && nearestWord(key, known) !== undefined) {
@@ -36,17 +42,17 @@ export function refuseMisspelt(what: string, value: object, known: readonly stri
   }
 }
 
-/** Any object, whose values are all of one kind: labels, say. */
+/** Accepts an object with any keys whose values all pass `check`, such as labels. */
 export function mapOf(check: Check): Check {
   return (what, value) => {
-    if (!isRecord(value)) throw wrong(what, "an object like { key: 'value' }", value);
+    if (!isRecord(value)) throw invalid(what, "an object like { key: 'value' }", value);
     for (const [key, given] of Object.entries(value)) check(`${what}.${key}`, given);
   };
 }
 
 export function list(check: Check): Check {
   return (what, value) => {
-    if (!Array.isArray(value)) throw wrong(what, 'a list in brackets', value);
+    if (!Array.isArray(value)) throw invalid(what, 'a list in brackets', value);
     for (const [index, each] of value.entries()) check(`${what}[${index}]`, each);
   };
 }
@@ -58,34 +64,34 @@ export const callback: Check = kind('function', 'a function');
 
 function kind(type: 'string' | 'number' | 'boolean' | 'function', words: string): Check {
   return (what, value) => {
-    if (typeof value !== type || Number.isNaN(value)) throw wrong(what, words, value);
+    if (typeof value !== type || Number.isNaN(value)) throw invalid(what, words, value);
   };
 }
 
 export const time: Check = (what, value) => void duration(what, value);
 
-/** A text that can be read as something; the failure says why it cannot. */
+/** Accepts a string that `parse` accepts, and reports the parser's message otherwise. */
 export function readable(parse: (text: string) => unknown): Check {
   return (what, value) => {
-    if (typeof value !== 'string') throw wrong(what, 'a text', value);
+    if (typeof value !== 'string') throw invalid(what, 'a text', value);
     parsed(what, value, parse);
   };
 }
 
-/** One of a few texts. */
+/** Accepts one of the given strings. */
 export function oneOf<T extends string>(...words: readonly T[]): Check {
   return (what, value) => {
-    if (!words.some((word) => word === value)) throw wrong(what, listOf(words, 'or'), value, words);
+    if (!words.some((word) => word === value)) throw invalid(what, listOf(words, 'or'), value, words);
   };
 }
 
-/** A duration like `10s`, as microseconds. */
+/** Parses a duration such as `10s` into microseconds. */
 export function duration(what: string, value: unknown): number {
-  if (typeof value !== 'string') throw wrong(what, 'a duration like 500ms, 10s or 1m30s', value);
+  if (typeof value !== 'string') throw invalid(what, 'a duration like 500ms, 10s or 1m30s', value);
   return parsed(what, value, parseDuration);
 }
 
-/** What a text says, or a failure that names its place. */
+/** Parses a string. A `ParseFailure` becomes a `ScenarioFailure` that names the option. */
 export function parsed<R>(what: string, value: string, parse: (text: string) => R): R {
   try {
     return parse(value);
@@ -99,12 +105,19 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function wrong(what: string, wanted: string, value: unknown, words: readonly string[] = []): ScenarioFailure {
-  const meant = typeof value === 'string' ? nearestWord(value, words) : undefined;
-  return new ScenarioFailure(`${what} must be ${wanted}, not ${inWords(value)}${asks(meant)}`);
+function invalid(
+  what: string,
+  expected: string,
+  value: unknown,
+  words: readonly string[] = [],
+): ScenarioFailure {
+  const suggestion = typeof value === 'string' ? nearestWord(value, words) : undefined;
+  return new ScenarioFailure(
+    `${what} must be ${expected}, not ${describeValue(value)}${suggestionText(suggestion)}`,
+  );
 }
 
-function inWords(value: unknown): string {
+function describeValue(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (Array.isArray(value)) return 'a list';
   if (typeof value === 'function') return 'a function';
@@ -112,13 +125,13 @@ function inWords(value: unknown): string {
 }
 
 function unknownText(what: string, key: string, known: readonly string[]): string {
-  const meant = nearestWord(key, known);
-  const others = meant === undefined ? `; it has ${listOf(known)}` : asks(meant);
+  const suggestion = nearestWord(key, known);
+  const others = suggestion === undefined ? `; it has ${listOf(known)}` : suggestionText(suggestion);
   return `${what} has no option ${key}${others}`;
 }
 
-function asks(meant: string | undefined): string {
-  return meant === undefined ? '' : `; did you mean ${meant}?`;
+function suggestionText(suggestion: string | undefined): string {
+  return suggestion === undefined ? '' : `; did you mean ${suggestion}?`;
 }
 
 function listOf(words: readonly string[], last = 'and'): string {

@@ -1,13 +1,13 @@
-// Text for a screen, with words that stay whole at its edge.
+// Word wrapping for terminal output.
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are control characters
 const colours = /\u001b\[[\d;]*m/g;
-/** Where the next row of a line begins, at most: what is left must be worth reading. */
-const mostIndent = 40;
+/** The largest indent of a continuation row, in columns. More would leave too little room for text. */
+const maxIndent = 40;
 
 /**
- * Breaks lines at spaces. What a line goes on with stands below its last column: below the text in `  crash   Cut the power`, and below the
- * sentence in a line of the story.
+ * Wraps lines at spaces. Continuation rows align with the line's last column: with the description in
+ * `  crash   Cut the power`, and with the text of a story line.
  */
 export function wrapped(text: string, columns: number): string {
   return text
@@ -30,12 +30,12 @@ function wrappedLine(line: string, columns: number): string {
 }
 
 function indentOf(line: string, columns: number): number {
-  const most = Math.min(mostIndent, columns / 2);
-  const [beginning = ''] = /^.*\s{2,}(?=\S)/.exec(line.slice(0, most + 1)) ?? /^\s*/.exec(line) ?? [];
+  const limit = Math.min(maxIndent, columns / 2);
+  const [beginning = ''] = /^.*\s{2,}(?=\S)/.exec(line.slice(0, limit + 1)) ?? /^\s*/.exec(line) ?? [];
   return beginning.length;
 }
 
-/** Letters as wide as two are rare in what the lab says: its names come from command lines. */
+/** Counts every code point as one column. Wide characters are rare, since names come from command lines. */
 function widthOf(text: string): number {
   return [...text.replace(colours, '')].length;
 }

@@ -29,7 +29,7 @@ interface Entry {
   readonly name: string;
   readonly scenario: Scenario;
   /** Registers the world of a run with the watchdog. */
-  readonly started: (world: SwarmWorld) => void;
+  readonly onStart: (world: SwarmWorld) => void;
 }
 
 /** @returns the exit code */
@@ -51,11 +51,11 @@ export async function runCommand(file: string, flags: RunFlags): Promise<number>
 }
 
 function loadEntries(file: string): readonly Entry[] {
-  const started = watchScenarioFile(file);
+  const onStart = watchScenarioFile(file);
   return loadScenarios(file).map((scenario, i, { length }) => ({
     name: `${basename(file)}${length === 1 ? '' : ` ${i + 1}/${length}`}`,
     scenario,
-    started,
+    onStart,
   }));
 }
 
@@ -77,7 +77,7 @@ async function runOnce(
 /** @returns whether it passed */
 async function runEntry(
   file: string,
-  { name, scenario, started }: Entry,
+  { name, scenario, onStart }: Entry,
   { json, quiet, explain: subject, plan }: RunFlags,
   options: RunOptions,
 ): Promise<boolean> {
@@ -85,18 +85,18 @@ async function runEntry(
   const lineText = teller(paint);
   // A pipe has no width, and some terminals do not report theirs.
   const columns = process.stdout.columns || Number.POSITIVE_INFINITY;
-  const tell = (line: StoryLine) => print(json ? JSON.stringify(line) : wrapped(lineText(line), columns));
+  const onLine = (line: StoryLine) => print(json ? JSON.stringify(line) : wrapped(lineText(line), columns));
   if (!json && !quiet) print(paint('bold', scenario.title));
   let explanation: Explanation | Error | undefined;
   const plans: Plan[] = [];
   const start = performance.now();
   const outcome = runScenario(scenario, {
     ...options,
-    ...(!quiet && { tell }),
-    started,
-    ...(plan !== undefined && { taken: (recorded) => plans.push(recorded) }),
+    ...(!quiet && { onLine }),
+    onStart,
+    ...(plan !== undefined && { onPlan: (recorded) => plans.push(recorded) }),
     ...(subject !== undefined && {
-      over: (world: SwarmWorld) => {
+      onEnd: (world: SwarmWorld) => {
         explanation = tryExplain(world, subject);
       },
     }),
@@ -145,7 +145,7 @@ function runSeeds(
   const start = performance.now();
   for (const seed of seeds) {
     for (const entry of entries) {
-      const outcome = runScenario(entry.scenario, { seed, invariants, started: entry.started });
+      const outcome = runScenario(entry.scenario, { seed, invariants, onStart: entry.onStart });
       runs += 1;
       events += outcome.events;
       if (!outcome.passed) failures.push({ entry, outcome });

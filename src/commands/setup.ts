@@ -329,7 +329,7 @@ const draw: LabCommand = {
     const text = argument(call, 0);
     const bound = isWhole(text) ? Number(text) : 0;
     if (bound < 1) throw new ScenarioFailure(`a bound is a whole number from 1, not ${JSON.stringify(text)}`);
-    call.terminal.out(`${call.session.lab.draw('script', bound)}\n`);
+    call.terminal.out(`${call.session.lab.random('script', bound)}\n`);
   },
 };
 

@@ -1,4 +1,4 @@
-// Cluster volumes as a script makes and sees them, in docker's words.
+// The options and views of `lab.clusterVolume`.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { list, mapOf, oneOf, options, text } from '../base/validate.ts';
@@ -8,18 +8,21 @@ import type { Availability } from '../model/state.ts';
 
 /** The options of `docker volume create` for a cluster volume. */
 export interface VolumeOptions {
-  /** The CSI plugin; there is one of any name on every machine. */
+  /** The CSI plugin. Any name works: every machine has a simulated plugin of that name. */
   readonly driver: string;
   /** For mounts whose source is `group:GROUP`. */
   readonly group?: string;
-  /** Default single: on one node at a time. */
+  /** Default: `single`, one node at a time. */
   readonly scope?: VolumeSpec['scope'];
-  /** Default none: one user. */
+  /** Default: `none`, one task at a time. */
   readonly sharing?: VolumeSpec['sharing'];
   readonly availability?: Availability;
-  /** What the simulated plugin does: `{ create: '5s' }`, `publish`, `stage` ... and `fails: 'create'`. */
+  /**
+   * Configures the simulated plugin: durations of `create`, `publish`, `stage` and so on
+   * (`{ create: '5s' }`), and an operation that fails (`{ fails: 'create' }`).
+   */
   readonly options?: Readonly<Record<string, string>>;
-  /** Places that it can be reached from, such as `zone=east,rack=1`; default everywhere. */
+  /** The topologies from which the volume is accessible, such as `zone=east,rack=1`. Default: all. */
   readonly topology?: readonly string[];
 }
 
@@ -32,7 +35,10 @@ export interface VolumeView {
   readonly status: string;
 }
 
-/** `zone=east,rack=1`: a place as a set of segments. @throws ScenarioFailure for what is none */
+/**
+ * Parses a topology such as `zone=east,rack=1` into its segments.
+ * @throws ScenarioFailure if it is malformed
+ */
 export function parsePlace(text: string): Labels {
   const segments = text.split(',').map((segment): readonly [string, string] => {
     const at = segment.indexOf('=');
@@ -53,7 +59,10 @@ const check = options<VolumeOptions>({
   topology: list(text),
 });
 
-/** The flags of `docker volume create`. @throws ScenarioFailure for options that are not there */
+/**
+ * The flags of `docker volume create`.
+ * @throws ScenarioFailure for an invalid option
+ */
 export function volumeFlags(given: VolumeOptions): readonly string[] {
   check('clusterVolume.create', given);
   const { driver, group, scope, sharing, availability, topology = [] } = given;

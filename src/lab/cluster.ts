@@ -1,4 +1,4 @@
-// The cluster a scenario asks for, checked and turned into machines.
+// The `cluster` option of a scenario: its types, its validation, and its conversion to machines.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { isRecord, list, mapOf, number, oneOf, options, parsed, text, truth } from '../base/validate.ts';
@@ -9,7 +9,7 @@ import { parseBytes } from '../model/size.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
 import { parsePlace } from './cluster-volume.ts';
 
-/** What one machine is like, where it is not ordinary. */
+/** The settings in which one machine differs from the defaults. */
 export interface MachineRequest {
   /** Node labels, as `docker node update --label-add` sets them. */
   readonly labels?: Readonly<Record<string, string>>;
@@ -17,32 +17,34 @@ export interface MachineRequest {
   readonly engineLabels?: Readonly<Record<string, string>>;
   /** Default 4. */
   readonly cpus?: number;
-  /** Such as `8g`, the default. */
+  /** Default: `8g`. */
   readonly memory?: string;
-  /** Such as `linux/x86_64`, the default. */
+  /** Default: `linux/x86_64`. */
   readonly platform?: string;
-  /** What it offers besides: `gpu=2` an amount, `fpga=x,fpga=y` by name. */
+  /** Generic resources: a count (`gpu=2`) or named ones (`fpga=x,fpga=y`). */
   readonly generic?: string;
-  /** Its place as a CSI plugin sees it, such as `zone=east,rack=1`, by plugin. */
+  /** The machine's topology for each CSI plugin, such as `zone=east,rack=1`. */
   readonly csi?: Readonly<Record<string, string>>;
   /** As `docker node update --availability` sets it; default `active`. */
   readonly availability?: Availability;
-  /** The version that its engine says it has; default the one that is simulated. */
+  /** The version that its engine reports. Default: the simulated version. */
   readonly engine?: string;
   /** Plugins besides the built-in ones, such as `Volume/rexray` or `Log/loki`. */
   readonly plugins?: readonly string[];
-  /** It was on when the swarm was formed, and has no power now. */
+  /** The machine joins the swarm and is powered off before the script starts. */
   readonly off?: boolean;
 }
 
-/** What runs in a swarm, in the form of the Engine API. */
+/** The initial objects of a swarm, in the format of the Engine API. */
 export interface SwarmContent {
   /** As `docker network inspect` shows them. */
   readonly networks?: readonly ApiObject[];
-  /** Names: what is in them does not matter here. */
+  /** Names only. Secrets and configs get placeholder content. */
   readonly secrets?: readonly string[];
   readonly configs?: readonly string[];
-  /** Their specs, as `docker service inspect` shows them, with networks, secrets and configs by name. */
+  /**
+   * Service specs as `docker service inspect` shows them, referring to networks, secrets and configs by name.
+   */
   readonly services?: readonly ApiObject[];
 }
 
@@ -53,13 +55,18 @@ export interface ClusterRequest {
   readonly managers: number;
   /** `worker1`, `worker2` ...; default 0. */
   readonly workers?: number;
-  /** Managers ask first whether they would win an election (thesis 9.6). Default: not, as SwarmKit's. */
+  /** Enables Raft pre-vote (thesis 9.6). Default: false, as in SwarmKit. */
   readonly preVote?: boolean;
   /** By machine name. */
   readonly nodes?: Readonly<Record<string, MachineRequest>>;
-  /** The machines' own names, in place of `manager1` and `worker1`, as far as they go. */
+  /**
+   * Names to use instead of `manager1`, `worker1` and so on. Machines beyond the lists keep their default
+   * names.
+   */
   readonly names?: { readonly managers?: readonly string[]; readonly workers?: readonly string[] };
-  /** What the swarm has and runs from its beginning. `clusterFrom` reads it from what docker prints. */
+  /**
+   * Objects that exist before the script starts. `readRealSwarm` builds them from docker's inspect output.
+   */
   readonly content?: SwarmContent;
 }
 
@@ -95,13 +102,13 @@ function apiObject(what: string, value: unknown): void {
   if (!isRecord(value)) throw new ScenarioFailure(`${what} must be an object of the Engine API`);
 }
 
-/** The machine that requests come from, unless a script says otherwise. */
+/** The default source machine of requests. */
 export const clientName = 'client';
 
-/** More machines than this are surely a mistake. */
-const mostMachines = 10_000;
+/** The limit for managers and for workers. A larger number is almost certainly a typo. */
+const maxMachines = 10_000;
 
-/** @throws ScenarioFailure when no such cluster can be */
+/** @throws ScenarioFailure for an invalid cluster */
 export function clusterShape(request: ClusterRequest): ClusterShape {
   check('cluster', request);
   const { managers, workers = 0, nodes = {} } = request;
@@ -109,9 +116,9 @@ export function clusterShape(request: ClusterRequest): ClusterShape {
     ['managers', managers],
     ['workers', workers],
   ] as const) {
-    if (!Number.isSafeInteger(count) || count < 0 || count > mostMachines) {
+    if (!Number.isSafeInteger(count) || count < 0 || count > maxMachines) {
       throw new ScenarioFailure(
-        `cluster.${what} must be a whole number from 0 to ${mostMachines}, not ${count}`,
+        `cluster.${what} must be a whole number from 0 to ${maxMachines}, not ${count}`,
       );
     }
   }
@@ -135,7 +142,7 @@ export function clusterShape(request: ClusterRequest): ClusterShape {
   };
 }
 
-/** The machines of a cluster by name, managers first: the first one is where commands are typed. */
+/** The names and roles of a cluster's machines, managers first. Commands run on the first by default. */
 export function namesOf({
   managers,
   workers = 0,
@@ -146,15 +153,15 @@ export function namesOf({
   return [...named('manager', managers, names.managers), ...named('worker', workers, names.workers)];
 }
 
-/** The same cluster with other numbers of machines: what was said of one that is gone is gone too. */
+/** Changes the number of managers and workers, and drops the settings of machines that no longer exist. */
 export function resized(cluster: ClusterRequest, managers: number, workers: number): ClusterRequest {
   const { nodes = {}, ...rest } = cluster;
-  const there = new Set(namesOf({ ...rest, managers, workers }).map(({ name }) => name));
-  const left = Object.entries(nodes).filter(([name]) => there.has(name));
+  const remaining = new Set(namesOf({ ...rest, managers, workers }).map(({ name }) => name));
+  const left = Object.entries(nodes).filter(([name]) => remaining.has(name));
   return { ...rest, managers, workers, ...(left.length > 0 && { nodes: Object.fromEntries(left) }) };
 }
 
-/** Machines beside the swarm have these names. */
+/** Names reserved for machines outside the swarm. */
 export const takenNames: readonly string[] = [registryHost, clientName];
 
 function checkNames(names: readonly string[]): void {

@@ -10,7 +10,10 @@ interface Engines {
   engine(host: string): Endpoint;
 }
 
-/** The engine at `tcp://127.0.0.1:2375/worker1`, `tcp://worker1:2375`, `ssh://root@worker1`; a name may be the machine's IP address. */
+/**
+ * Finds the engine at `tcp://127.0.0.1:2375/worker1`, `tcp://worker1:2375` or `ssh://root@worker1`. The
+ * machine's IP address can replace its name.
+ */
 export function connect(engines: Engines, address: string): Endpoint | undefined {
   const match =
     /^(?<scheme>tcp|ssh|http):\/\/(?:[^@/]*@)?(?<name>[^:/]+)(?::\d+)?(?:\/(?<path>[^/]*)\/?)?$/.exec(

@@ -1,7 +1,8 @@
-// The docker clients of a scenario: whoever types at a machine runs our docker command against that machine's engine, and the world goes on
-// until it has ended. A condition of `lab.until` only looks: what it asks is answered in the same moment, and told to nobody.
+// Runs a scenario's docker commands: the simulated docker client talks to a machine's engine, and the world
+// advances until the command exits. Inside a condition of `lab.until`, commands are read-only, take no
+// virtual time and do not appear in the story.
 
-import { Refusal, ScenarioFailure } from '../base/failure.ts';
+import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import { drive, type Limits } from '../base/fibers.ts';
 import { lineWords, quoted } from '../base/shell-words.ts';
 import { formatTime, standardEpoch } from '../base/time.ts';
@@ -21,104 +22,110 @@ import { attempt, ParseFailure } from '../model/failure.ts';
 import { connect } from './connect.ts';
 import type { Audience } from './listener.ts';
 
-/** What a docker client takes from Enter to its first request: commands of a script follow each other as those of a shell do. */
-const clientStart = 50 * millisecond;
-/** A frozen machine takes a connection and says nothing. Whoever types there gives up after so long. */
-const patience = 21 * second;
+/** The startup time of the docker client. It spaces a script's commands as a shell would. */
+const clientStartupTime = 50 * millisecond;
+/** A frozen machine accepts a connection but never responds. The command fails after this timeout. */
+const frozenHostTimeout = 21 * second;
 
 export interface Input {
-  /** What the command reads from its standard input: the content of a config, a stack file. */
+  /** The command's standard input, such as the content of a config or a stack file. */
   readonly stdin?: string;
-  /** Ctrl-C is pressed after so many microseconds. */
+  /** Sends Ctrl-C after this many microseconds. */
   readonly interruptAfter?: number;
 }
 
-/** What a command has printed. */
+/** The exit code and output of a command. */
 export interface Output {
   readonly exitCode: number;
   readonly stdout: string;
   readonly stderr: string;
-  /** Both, in the order in which they came. */
+  /** stdout and stderr, interleaved in the order of writing. */
   readonly both: string;
 }
 
 export class DockerClients {
   readonly swarm: Swarm;
-  readonly #audience: Audience;
+  readonly #listener: Audience;
   readonly #limits: Limits;
   readonly #checkLimits: () => void;
   readonly #engines = new Map<string, Endpoint>();
-  /** What the client keeps in its user's home, wherever that user is. */
+  /** The client configuration (`~/.docker`), shared by all machines. */
   readonly #config = emptyConfig();
-  #looks = false;
+  #isReadOnly = false;
 
-  /** @param checkLimits throws when the scenario may go no further */
-  constructor(swarm: Swarm, audience: Audience, limits: Limits, checkLimits: () => void) {
+  /** @param checkLimits throws if the scenario has reached its time or event limit */
+  constructor(swarm: Swarm, listener: Audience, limits: Limits, checkLimits: () => void) {
     this.swarm = swarm;
-    this.#audience = audience;
+    this.#listener = listener;
     this.#limits = limits;
     this.#checkLimits = checkLimits;
   }
 
-  /** The user is logged in where an image comes from. */
+  /** Logs in to the registry of an image. */
   logIn(image: string): void {
-    // What is no image comes from nowhere; the command says so.
+    // An invalid image reference has no registry. The command itself reports the error.
     const registry = attempt(ParseFailure, () => registryOf(image));
     if (registry !== undefined)
       this.#config.credentials.set(registry, { username: 'operator', password: '' });
   }
 
-  /** Waits for a condition, which may look and do no more. */
+  /** Runs a function during which docker commands are read-only. */
   look(wait: () => boolean): boolean {
-    const before = this.#looks;
-    this.#looks = true;
+    const before = this.#isReadOnly;
+    this.#isReadOnly = true;
     try {
       return wait();
     } finally {
-      this.#looks = before;
+      this.#isReadOnly = before;
     }
   }
 
   /**
-   * Runs a docker command line, one text or its words.
-   * @returns what it prints, without the last line break
-   * @throws Refusal with docker's text when it fails
+   * Runs a docker command, given as a command line or as its arguments.
+   * @returns the standard output, without trailing newlines
+   * @throws Rejection with docker's error message if the command fails
    */
   run(host: string, line: string | readonly string[], input?: Input): string {
-    return this.#typed(host, textOf(line), input?.stdin, () => {
+    return this.#command(host, textOf(line), input?.stdin, () => {
       const { exitCode, stdout, stderr } = this.#output(host, wordsOf(line), input);
-      const complaint = withoutBreak(stderr);
-      if (exitCode !== 0) throw new Refusal(complaint || `docker has ended with exit code ${exitCode}`);
-      if (complaint !== '') this.#audience.refused(host, complaint);
-      return withoutBreak(stdout);
+      const errorOutput = trimNewlines(stderr);
+      if (exitCode !== 0) throw new Rejection(errorOutput || `docker has ended with exit code ${exitCode}`);
+      if (errorOutput !== '') this.#listener.refused(host, errorOutput);
+      return trimNewlines(stdout);
     });
   }
 
-  /** Runs a command that copies a stream, for all that it prints. @throws Refusal when it is refused before the stream begins */
+  /**
+   * Runs a streaming command, and returns stdout and stderr interleaved.
+   * @throws Rejection if it fails before the stream starts
+   */
   print(host: string, line: readonly string[], input?: Input): string {
-    return this.#typed(host, textOf(line), undefined, () => {
+    return this.#command(host, textOf(line), undefined, () => {
       const { exitCode, stderr, both } = this.#output(host, wordsOf(line), input);
       const isCut = /^error from daemon in stream: /m.test(stderr);
-      if (exitCode === 1 && !isCut) throw new Refusal(withoutBreak(stderr));
-      return withoutBreak(both);
+      if (exitCode === 1 && !isCut) throw new Rejection(trimNewlines(stderr));
+      return trimNewlines(both);
     });
   }
 
-  /** Reads from a machine's engine what a command line would print, as data. @throws Refusal with docker's text */
+  /**
+   * Fetches as data what a command would list. The story shows `line`.
+   * @throws Rejection with docker's error message
+   */
   read<R>(host: string, line: readonly string[], read: (client: Client) => Fiber<R>): R {
-    return this.#typed(host, textOf(line), undefined, () => {
+    return this.#command(host, textOf(line), undefined, () => {
       const address = { address: defaultAddress, endpoint: this.engine(host), failure: undefined };
       try {
         return this.#drive(read(createClient(address, undefined)));
       } catch (error) {
-        throw new Refusal(failureText(error));
+        throw new Rejection(failureText(error));
       }
     });
   }
 
   /** The engine of a machine. */
   engine(host: string): Endpoint {
-    if (this.#looks) return createReadOnlyEngine(this.swarm, host, { epoch: () => standardEpoch });
+    if (this.#isReadOnly) return createReadOnlyEngine(this.swarm, host, { epoch: () => standardEpoch });
     let engine = this.#engines.get(host);
     if (engine === undefined) {
       engine = createEngine(this.swarm, host, { epoch: () => standardEpoch, lazyEvents: true });
@@ -126,26 +133,28 @@ export class DockerClients {
     }
     return engine;
   }
-  /** Types a line: the story tells it, and what comes of it when that is a refusal. */
-  #typed<R>(host: string, line: string, stdin: string | undefined, act: () => R): R {
-    if (this.#looks) return this.#only(host, line, act);
-    const isSilent = () => this.swarm.world.isPaused(host);
-    this.#audience.typed(host, line, stdin ?? '');
-    this.swarm.advance(clientStart);
+
+  /** Runs `act` as a command, and reports the command and any error to the listener. */
+  #command<R>(host: string, line: string, stdin: string | undefined, act: () => R): R {
+    if (this.#isReadOnly) return this.#readOnlyCommand(host, line, act);
+    const isFrozen = () => this.swarm.world.isPaused(host);
+    this.#listener.typed(host, line, stdin ?? '');
+    this.swarm.advance(clientStartupTime);
     try {
-      if (isSilent() && !this.swarm.runUntil(() => !isSilent(), patience)) throw new Refusal(noDaemonMessage);
+      if (isFrozen() && !this.swarm.runUntil(() => !isFrozen(), frozenHostTimeout))
+        throw new Rejection(noDaemonMessage);
       return act();
     } catch (error) {
-      if (error instanceof Refusal) this.#audience.refused(host, error.message);
+      if (error instanceof Rejection) this.#listener.refused(host, error.message);
       throw error;
     } finally {
       this.#checkLimits();
     }
   }
 
-  /** @throws ScenarioFailure for a line that does more than look */
-  #only<R>(host: string, line: string, act: () => R): R {
-    if (this.swarm.world.isPaused(host)) throw new Refusal(noDaemonMessage);
+  /** @throws ScenarioFailure if the command is not read-only */
+  #readOnlyCommand<R>(host: string, line: string, act: () => R): R {
+    if (this.swarm.world.isPaused(host)) throw new Rejection(noDaemonMessage);
     try {
       return act();
     } catch (error) {
@@ -191,9 +200,9 @@ export class DockerClients {
     return { exitCode, stdout, stderr, both };
   }
 
-  /** @param wake virtual time at which the fiber is to be looked at whatever happens */
+  /** @param wake virtual time at which the fiber's wait is polled even if no event is due */
   #drive<R>(fiber: Fiber<R>, wake?: number): R {
-    if (!this.#looks) return drive(this.swarm, fiber, this.#limits, wake);
+    if (!this.#isReadOnly) return drive(this.swarm, fiber, this.#limits, wake);
     const { done, value } = fiber.next();
     if (done !== true) throw new ReadOnlyViolation('this takes time');
     return value;
@@ -206,13 +215,13 @@ function wordsOf(line: string | readonly string[]): readonly string[] {
   return words[0] === 'docker' ? words.slice(1) : words;
 }
 
-/** The line as the story tells it. */
+/** The command line as the story shows it. */
 function textOf(line: string | readonly string[]): string {
   return typeof line === 'string'
     ? `docker ${line.trim().replace(/^docker\s+/, '')}`
     : ['docker', ...line.map(quoted)].join(' ');
 }
 
-function withoutBreak(text: string): string {
+function trimNewlines(text: string): string {
   return text.replace(/\n+$/, '');
 }

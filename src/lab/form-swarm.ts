@@ -1,4 +1,5 @@
-// How the machines of a cluster become its swarm, with all that it is to run from its beginning.
+// Forms a swarm from the machines of a cluster, and creates its initial networks, secrets, configs and
+// services.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { drive } from '../base/fibers.ts';
@@ -21,14 +22,14 @@ import { tryParseImage } from '../model/image.ts';
 import { areAllConverged, Blocking } from '../observe/converged.ts';
 import type { ApiObject, ClusterRequest, SwarmContent } from './cluster.ts';
 
-/** What secrets and configs have in them whose content nobody knows. */
-const standIn = 'stand-in';
-/** Services that never come up are left as they are. */
-const patience = 2 * minute;
-/** By then managers have noticed that a machine is off. */
-const timeToNotice = 30 * second;
+/** The content of secrets and configs, whose real content is unknown. */
+const placeholder = 'stand-in';
+/** How long to wait for the initial services. The run starts even if some have not converged. */
+const convergenceTimeout = 2 * minute;
+/** How long to wait for the managers to mark a powered-off machine down. */
+const detectionTimeout = 30 * second;
 
-/** @throws ScenarioFailure when the engine refuses some of the content */
+/** @throws ScenarioFailure if the engine rejects any of the content */
 export function formSwarm(swarm: Swarm, { content, nodes = {} }: ClusterRequest): void {
   assembleSwarm(swarm);
   turnOff(
@@ -37,39 +38,39 @@ export function formSwarm(swarm: Swarm, { content, nodes = {} }: ClusterRequest)
   );
   if (content === undefined) return;
   const services = (content.services ?? []).map(readSpec);
-  letJobsEnd(swarm, services);
-  drive(swarm, make(clientOf(swarm), content, services));
+  scriptJobImages(swarm, services);
+  drive(swarm, createContent(clientOf(swarm), content, services));
   const blocking = new Blocking();
   swarm.runUntil(() => {
     const state = swarm.state();
     return state !== undefined && areAllConverged(swarm.world, state, blocking);
-  }, patience);
+  }, convergenceTimeout);
 }
 
 function turnOff(swarm: Swarm, hosts: readonly string[]): void {
   if (hosts.length === 0) return;
   for (const host of hosts) swarm.fault({ kind: 'crash', host });
-  const isNoticed = () =>
+  const isDetected = () =>
     swarm
       .state()
       ?.list('node')
       .every(
         ({ description, status }) => status.state === 'down' || !hosts.includes(description?.hostname ?? ''),
       ) ?? false;
-  swarm.runUntil(isNoticed, timeToNotice);
+  swarm.runUntil(isDetected, detectionTimeout);
 }
 
-function readSpec(service: ApiObject, place: number): api.ServiceSpec {
+function readSpec(service: ApiObject, index: number): api.ServiceSpec {
   try {
     return decode(parseJson(JSON.stringify(service)) ?? null, serviceSpec);
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
-    throw new ScenarioFailure(`cluster.content.services[${place}] is no spec of a service: ${error.message}`);
+    throw new ScenarioFailure(`cluster.content.services[${index}] is no spec of a service: ${error.message}`);
   }
 }
 
-/** What a job runs comes to an end, unless another service runs the same for ever. */
-function letJobsEnd(swarm: Swarm, services: readonly api.ServiceSpec[]): void {
+/** Makes the images of jobs exit after 1 s, unless a long-running service uses the same image. */
+function scriptJobImages(swarm: Swarm, services: readonly api.ServiceSpec[]): void {
   const isJob = ({ Mode }: api.ServiceSpec) => Boolean(Mode.ReplicatedJob ?? Mode.GlobalJob);
   const imageOf = ({ TaskTemplate }: api.ServiceSpec) => TaskTemplate.ContainerSpec?.Image ?? '';
   const others = new Set(services.filter((each) => !isJob(each)).map(imageOf));
@@ -85,7 +86,11 @@ function clientOf(swarm: Swarm): Client {
   return createClient({ address: defaultAddress, endpoint, failure: undefined }, undefined);
 }
 
-function* make(client: Client, content: SwarmContent, services: readonly api.ServiceSpec[]): Fiber<void> {
+function* createContent(
+  client: Client,
+  content: SwarmContent,
+  services: readonly api.ServiceSpec[],
+): Fiber<void> {
   const { networks = [], secrets = [], configs = [] } = content;
   const post = function* (kind: string, body: ApiObject | api.ServiceSpec): Fiber<string> {
     try {
@@ -98,7 +103,7 @@ function* make(client: Client, content: SwarmContent, services: readonly api.Ser
   };
   for (const network of networks) yield* post('network', network);
   const [secretIds, configIds] = [new Map<string, string>(), new Map<string, string>()];
-  const Data = encodeBase64(standIn);
+  const Data = encodeBase64(placeholder);
   for (const Name of secrets) secretIds.set(Name, yield* post('secret', { Name, Data }));
   for (const Name of configs) configIds.set(Name, yield* post('config', { Name, Data }));
   for (const service of services) yield* post('service', withIds(service, secretIds, configIds));

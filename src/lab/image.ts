@@ -1,4 +1,5 @@
-// How a script says what an image does, in few words; unsaid parts simply work.
+// The options of `lab.image`, and their conversion to an `ImageBehaviour`. By default an image works without
+// faults.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, list, number, oneOf, options, text, time, truth } from '../base/validate.ts';
@@ -8,56 +9,63 @@ import { parseBytes } from '../model/size.ts';
 import type { Platform } from '../model/spec.ts';
 
 export interface ImageScript {
-  /** What is in it: a tag that comes to mean another content has another digest from then on. */
+  /** Identifies the content. Changing it gives the tag a new digest, like pushing a new build. */
   readonly content?: string;
   /**
-   * How long a pull takes (`3s`), or why it fails: `missing` (no such tag), `denied` (no such repository), `private` (denied to all
-   * who send no credentials). Any other text stands for trouble of the machine: a task without the image is rejected with it.
+   * The duration of a pull (`3s`), or why it fails: `missing` (no such tag), `denied` (no such repository) or
+   * `private` (needs credentials). Any other string is an error on the machine: a task is rejected with it if
+   * the machine does not have the image.
    */
   readonly pull?: string;
-  /** What it is built for, such as `linux/amd64`; default everything. */
+  /** The supported platforms, such as `linux/amd64`. Default: all. */
   readonly platforms?: readonly string[];
   /** How long the container takes to start (`500ms`). */
   readonly start?: string;
-  /** The start fails with this text. */
+  /** Starting the container fails with this message. */
   readonly startError?: string;
-  /** The program ends by itself, or the kernel kills it for want of memory. */
+  /** The program exits by itself, or is killed for running out of memory. */
   readonly exits?:
     | { readonly after: string; readonly code: number }
     | { readonly after: string; readonly outOfMemory: true };
   /**
-   * What its health check sees: never healthy, or healthy from some time after the start, until some other. An image without this has no health
-   * check, and one of the service passes once the program answers requests.
+   * The result of the health check: never healthy, or healthy from `after` until `until`, both measured from
+   * the start. Without this option the image has no health check, and a service's own check passes once the
+   * program serves requests.
    */
   readonly health?: 'never' | { readonly after: string; readonly until?: string };
-  /** How it takes SIGTERM: how long it needs (`3s`), or `ignores`, and is killed after the grace period. */
+  /**
+   * How long the program takes to exit on SIGTERM (`3s`). With `ignores` it is killed after the grace period.
+   */
   readonly stop?: string;
-  /** How it answers requests: from when on (`after`, since it runs), how long each takes (`in`), and how many per cent of them fail with a 500. */
+  /**
+   * How it serves requests: its startup time (`after`), its response time (`in`), and the percentage of
+   * requests that fail with status 500.
+   */
   readonly serves?: {
     readonly after?: string;
     readonly in?: string;
     readonly errorPercent?: number;
-    /** The size of an answer, such as `100k`; it fits into one small packet unless this is given. */
+    /** The size of a response, such as `100k`. Default: small enough for one packet. */
     readonly bytes?: string;
   };
   /**
-   * Services without which the program does not work, such as `db:5432`, by the names that they have for its container. It asks for them before it
-   * listens, and again for each request: without them it answers with a 500.
+   * Services that the program depends on, such as `db:5432`, by their DNS names in its container. It contacts
+   * them before it listens, and again for each request, which fails with status 500 if one is unavailable.
    */
   readonly needs?: readonly string[];
-  /** What it does if one is away when it starts: `exits` with 1, the default, or `waits`. */
+  /** What it does if a dependency is unavailable at startup: `exits` with code 1 (default), or `waits`. */
   readonly without?: 'exits' | 'waits';
-  /** What the program writes: a line some time after it runs (`0s`), or a line every so often. */
+  /** Lines that the program logs, once (`after` it starts) or repeatedly (`every`). */
   readonly logs?: readonly LogScript[];
 }
 
 export type LogScript = ({ readonly after: string } | { readonly every: string }) & {
   readonly line: string;
-  /** Where it writes; default standard output. */
+  /** Default: `stdout`. */
   readonly to?: 'stdout' | 'stderr';
 };
 
-/** `exits` and each of `logs` in all their forms. */
+/** The union types of `exits` and `logs`, flattened for validation. */
 interface Exits {
   readonly after?: string;
   readonly code?: number;
@@ -95,8 +103,8 @@ const check = options<ImageScript>({
   logs: list(options<LogLine>({ after: time, every: time, line: text, to: oneOf('stdout', 'stderr') })),
 });
 
-/** The check of an image that a script gave a health. */
-const ownCheck = {
+/** The HEALTHCHECK of an image that sets `health`. */
+const imageHealthCheck = {
   test: ['CMD-SHELL', 'check'],
   interval: 5 * second,
   timeout: 5 * second,
@@ -121,8 +129,8 @@ export function imageBehaviour(script: ImageScript): ImageBehaviour {
     ...(start !== undefined && { start: { kind: 'time', time: duration('start', start) } as const }),
     ...(startError !== undefined && { start: { kind: 'error', text: startError } as const }),
     ...(exits && { run: runBehaviour(exits) }),
-    ...(health !== undefined && { healthCheck: ownCheck, health: healthBehaviour(health) }),
-    // The image has no check of its own then. One of the service asks the program, and nobody answers yet.
+    ...(health !== undefined && { healthCheck: imageHealthCheck, health: healthBehaviour(health) }),
+    // The image has no check of its own, but a service's check fails until the program serves requests.
     ...(health === undefined &&
       serves?.after !== undefined && { health: healthBehaviour({ after: serves.after }) }),
     ...(stop !== undefined && { stop: stopBehaviour(stop) }),
@@ -179,7 +187,7 @@ function serveBehaviour({
     ...(after !== undefined && { after: duration('serves.after', after) }),
     ...(time !== undefined && { time: duration('serves.in', time) }),
     fails: { num: Math.round(errorPercent * 10), den: 1_000 },
-    ...(bytes !== undefined && { bytes: answerSize(bytes) }),
+    ...(bytes !== undefined && { bytes: responseSize(bytes) }),
   };
 }
 
@@ -191,7 +199,7 @@ function neededService(text: string): { readonly name: string; readonly port: nu
   throw new ScenarioFailure(`a service that an image needs is like db:5432, not ${JSON.stringify(text)}`);
 }
 
-function answerSize(text: string): number {
+function responseSize(text: string): number {
   try {
     return parseBytes(text);
   } catch {

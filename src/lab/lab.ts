@@ -1,7 +1,7 @@
-// The lab object of a scenario script. Everything is synchronous: a call returns when the world has come to where it should, and virtual
-// time passes only inside such calls. Looking is free, and sees what no one inside could: the truth at this moment.
+// The lab object that a scenario's script receives. Every method is synchronous, and virtual time passes only
+// inside the calls that run a command or wait. Queries (see `Inspector`) take no virtual time.
 
-import { Refusal, ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import { Rejection, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import type { Limits } from '../base/fibers.ts';
 import { duration, list, number, oneOf, options, text, time } from '../base/validate.ts';
 import type { Swarm } from '../cluster/swarm.ts';
@@ -28,7 +28,7 @@ import { type LinkOptions, linkSettings } from './link.ts';
 import type { Audience } from './listener.ts';
 import { balancerConfig, LoadBalancer, type LoadBalancerOptions } from './load-balancer.ts';
 import { type LineOptions, Operator } from './operator.ts';
-import { type RaftNode, RaftStage, type RaftStageOptions } from './raft-harness.ts';
+import { RaftHarness, type RaftHarnessOptions, type RaftNode } from './raft-harness.ts';
 import {
   firewallPorts,
   Outside,
@@ -48,36 +48,39 @@ const checkUpdateState = oneOf(...updateStates);
 const checkRegistry = oneOf('down', 'up');
 const checkGroup = list(text);
 
-/** What tells whoever waits that it is in vain. */
-interface InVain {
+/** Explains why a wait fails. */
+interface WaitDiagnostics {
+  /** Why the condition cannot become true while the script only waits. A reason ends the wait early. */
   readonly never?: () => string | undefined;
+  /** What was still missing when the wait timed out. */
   readonly lacking?: () => string | undefined;
 }
 
+/** Runs commands, injects faults, advances virtual time and checks assertions in one simulated swarm. */
 export class Lab extends Sight {
   readonly #swarm: Swarm;
   readonly #limits: Limits;
-  readonly #audience: Audience;
+  readonly #listener: Audience;
   readonly #operators = new Map<string, Operator>();
   readonly #clients: DockerClients;
-  readonly #outside: Outside;
-  /** The script's own chance: outside the world, which knows only what the script then does. */
-  readonly #dice: Streams;
+  readonly #requests: Outside;
+  /** The script's random streams. They are outside the world, which records only what the script does. */
+  readonly #random: Streams;
 
-  constructor(swarm: Swarm, limits: Limits, audience: Audience) {
+  constructor(swarm: Swarm, limits: Limits, listener: Audience) {
     super(swarm);
     this.#swarm = swarm;
     this.#limits = limits;
-    this.#audience = audience;
-    this.#dice = new Streams(swarm.world.seed, () => {});
-    this.#clients = new DockerClients(swarm, audience, limits, () => this.#checkLimits());
-    this.#outside = new Outside(swarm, audience, (what, condition, limit) =>
+    this.#listener = listener;
+    this.#random = new Streams(swarm.world.seed, () => {});
+    this.#clients = new DockerClients(swarm, listener, limits, () => this.#checkLimits());
+    this.#requests = new Outside(swarm, listener, (what, condition, limit) =>
       this.until(what, condition, limit),
     );
   }
 
   /**
-   * Evaluates a condition with docker commands restricted to reading, and answered at once.
+   * Evaluates a condition. Docker commands inside it are read-only and take no virtual time.
    *
    * @internal
    */
@@ -87,12 +90,12 @@ export class Lab extends Sight {
 
   // Commands.
 
-  /** The operator at the first machine: `manager1`, unless the machines have names of their own. */
+  /** The operator on the first machine: `manager1`, unless the cluster sets other names. */
   get #first(): Operator {
     return this.at(this.#swarm.machines[0]?.name ?? '');
   }
 
-  /** The operator at a node: `lab.at('manager2').node.ls()`. */
+  /** Runs commands on another machine: `lab.at('manager2').node.ls()`. */
   at(host: string): Operator {
     this.check([host]);
     let operator = this.#operators.get(host);
@@ -104,66 +107,74 @@ export class Lab extends Sight {
   }
 
   /**
-   * Types a docker command at manager1: `lab.docker('service create -d --name web --replicas 3 nginx')`, or its words in a list. It has ended
-   * when this returns. @returns what docker prints, without the last line break @throws Refusal with docker's text when it fails
+   * Runs a docker command to completion on the first manager:
+   * `lab.docker('service create -d --name web nginx')`.
+   * @param line a command line, or its arguments as an array
+   * @returns the standard output, without trailing newlines
+   * @throws Rejection with docker's error message if the command fails
    */
   docker(line: string | readonly string[], given: LineOptions = {}): string {
     return this.#first.docker(line, given);
   }
 
-  /** Services, as commanded at manager1. */
+  /** `docker service` commands, run on the first manager. */
   get service(): Operator['service'] {
     return this.#first.service;
   }
 
-  /** Nodes, as commanded at manager1. */
+  /** `docker node` commands, run on the first manager. */
   get node(): Operator['node'] {
     return this.#first.node;
   }
 
-  /** Cluster volumes, as commanded at manager1. */
+  /** `docker volume` commands for cluster volumes, run on the first manager. */
   get clusterVolume(): Operator['clusterVolume'] {
     return this.#first.clusterVolume;
   }
 
-  /** Configs, as commanded at manager1. */
+  /** `docker config` commands, run on the first manager. */
   get config(): Operator['config'] {
     return this.#first.config;
   }
 
-  /** Secrets, as commanded at manager1. */
+  /** `docker secret` commands, run on the first manager. */
   get secret(): Operator['secret'] {
     return this.#first.secret;
   }
 
-  /** The swarm itself, as commanded at manager1. */
+  /** `docker swarm` commands, run on the first manager. */
   get swarm(): Operator['swarm'] {
     return this.#first.swarm;
   }
 
-  /** Does something that may be refused: the text docker prints then, or undefined when it went well. */
-  refusal(act: () => unknown): string | undefined {
+  /** Runs commands that may fail. Returns docker's error message, or undefined if they succeed. */
+  rejection(act: () => unknown): string | undefined {
     try {
       act();
       return undefined;
     } catch (error) {
-      if (error instanceof Refusal) return error.message;
+      if (error instanceof Rejection) return error.message;
       throw error;
     }
   }
 
+  /** @deprecated Use {@link Lab.rejection}. */
+  refusal(act: () => unknown): string | undefined {
+    return this.rejection(act);
+  }
+
   // Images.
 
-  /** Says what an image does, on every node or on one alone. Containers that exist keep what they have. */
+  /** Defines how an image behaves, on every node or only `on` one. Existing containers are not affected. */
   image(name: string, script: ImageScript, where: { readonly on?: string } = {}): void {
     checkOn('image', where);
     const { on } = where;
     if (on !== undefined) this.check([on]);
     this.#swarm.scriptImage(name, imageBehaviour(script), on);
-    this.#audience.imaged?.(name, script, on);
+    this.#listener.onImage?.(name, script, on);
   }
 
-  /** The registry refuses every pull, or serves again. */
+  /** Takes the registry down, so that every pull fails, or brings it back up. */
   registry(state: 'down' | 'up'): void {
     checkRegistry('the state of the registry', state);
     this.#swarm.setRegistryDown(state === 'down');
@@ -171,34 +182,41 @@ export class Lab extends Sight {
 
   // Time.
 
-  /** Lets time pass: `lab.wait('10s')`. */
+  /** Advances virtual time: `lab.wait('10s')`. */
   wait(time: string): void {
     this.#run(() => false, duration('wait', time));
   }
 
-  /** Waits until a condition holds, which may only look, after every event. @throws ScenarioFailure when it does not within the limit */
+  /**
+   * Waits until a condition is true. It is evaluated after every event and must be read-only.
+   * @throws ScenarioFailure if it is still false after `limit`
+   */
   until(what: string, condition: () => boolean, limit = '2m'): void {
     this.#until(what, condition, limit);
   }
 
-  /** @param inVain what tells why it will never come, for nobody acts while a script waits, and what was lacking when time was up */
-  #until(what: string, condition: () => boolean, limit: string, { never, lacking }: InVain = {}): void {
-    const vain = atChanges(this.#swarm, () => never?.());
-    const isOver = () => condition() || vain() !== undefined;
+  #until(
+    what: string,
+    condition: () => boolean,
+    limit: string,
+    { never, lacking }: WaitDiagnostics = {},
+  ): void {
+    const blocker = atChanges(this.#swarm, () => never?.());
+    const isOver = () => condition() || blocker() !== undefined;
     this.#clients.look(() => this.#run(isOver, duration('until', limit)));
     if (this.#clients.look(condition)) return;
-    const early = vain();
+    const early = blocker();
     throw new WaitFailure(this.time, what, early === undefined ? limit : undefined, early ?? lacking?.());
   }
 
-  /** Waits until a manager leads. Returns its name. */
+  /** Waits until there is a leader, and returns its name. */
   untilLeader(limit = '60s'): string {
     const never = () => neverLed(this.#swarm);
     this.#until('a leader', () => this.leader() !== undefined, limit, { never });
     return this.leader() ?? '';
   }
 
-  /** Waits until a service, or every service, has the containers of all its tasks running and no update under way. */
+  /** Waits until a service, or every service, has converged: see {@link Lab.converged}. */
   untilConverged(service?: string, limit = '5m'): void {
     const is = () => this.converged(service);
     this.#until(`${service ?? 'every service'} to converge`, is, limit, {
@@ -207,6 +225,7 @@ export class Lab extends Sight {
     });
   }
 
+  /** Waits until the managers report a node with this status. */
   untilNode(name: string, status: NodeState, limit = '2m'): void {
     this.check([name]);
     checkNodeState('the state of a node', status);
@@ -215,6 +234,7 @@ export class Lab extends Sight {
     this.#until(`node ${name} to be ${status}`, is, limit, { never });
   }
 
+  /** Waits until the update status of a service has this state. */
   untilUpdate(service: string, state: UpdateState, limit = '10m'): void {
     checkUpdateState('the state of an update', state);
     const now = () => this.updateStatus(service)?.state;
@@ -235,7 +255,7 @@ export class Lab extends Sight {
       },
       Math.min(limit, Math.max(left, 0)),
     );
-    // A condition that holds at the last moment counts.
+    // A condition that becomes true exactly at a limit still counts.
     if (!held) this.#checkLimits();
     return held;
   }
@@ -256,25 +276,29 @@ export class Lab extends Sight {
 
   // Traffic.
 
-  /** Networks, as commanded at manager1. */
+  /** `docker network` commands, run on the first manager. */
   get network(): Operator['network'] {
     return this.#first.network;
   }
 
   /**
-   * Sends requests until it is stopped: `lab.traffic({ to: 'worker2:8080', perSecond: 100 })` from a machine outside the swarm, or from a
-   * container: `lab.traffic({ from: 'web.1', to: 'db' })`.
+   * Sends requests until `stop` is called. They come from a machine outside the swarm, as in
+   * `lab.traffic({ to: 'worker2:8080', perSecond: 100 })`, or from a container, as in
+   * `lab.traffic({ from: 'web.1', to: 'db' })`.
    */
   traffic(options: TrafficOptions): Traffic {
-    return this.#outside.traffic(options);
+    return this.#requests.traffic(options);
   }
 
-  /** Sends one request, and waits for its end: `lab.request('worker2:8080')`, `lab.request('db', { from: 'web.1' })`. */
+  /**
+   * Sends one request and waits for its result: `lab.request('worker2:8080')`, or
+   * `lab.request('db', { from: 'web.1' })`.
+   */
   request(to: string, options: RequestOptions = {}): Reply {
-    return this.#outside.request(to, options);
+    return this.#requests.request(to, options);
   }
 
-  /** A load balancer outside the swarm, a machine of its own: requests go to `NAME:PORT`. */
+  /** Adds an external load balancer on its own machine. Send requests to `NAME:PORT`. */
   loadBalancer(name: string, options: LoadBalancerOptions): LoadBalancer {
     this.#checkNewName(name);
     const config = balancerConfig(options);
@@ -283,9 +307,9 @@ export class Lab extends Sight {
     return new LoadBalancer(this.#swarm, name);
   }
 
-  // Machines and chance.
+  // Machines and randomness.
 
-  /** A new machine that is in no swarm: `lab.at('worker9').swarm.join(...)` puts it into one. */
+  /** Adds a machine that is not in a swarm. Join it with `lab.at('worker9').swarm.join(...)`. */
   addMachine(name: string): void {
     this.#checkNewName(name);
     this.#swarm.addMachine({ name, role: 'worker' });
@@ -302,32 +326,43 @@ export class Lab extends Sight {
       throw new ScenarioFailure(`there is a machine ${name} already`);
   }
 
-  /** A whole number from 0 to `bound` - 1, drawn by the seed: for scripts that play by chance. `purpose` names the stream. */
-  draw(purpose: string, bound: number): number {
+  /**
+   * Returns a random integer from 0 to `bound` - 1, determined by the seed. `purpose` names the random
+   * stream.
+   */
+  random(purpose: string, bound: number): number {
     if (!Number.isSafeInteger(bound) || bound < 1) {
       throw new ScenarioFailure(`draw needs a whole number from 1 as its bound, not ${bound}`);
     }
-    return this.#dice.stream(`lab/${purpose}`).draw(bound);
+    return this.#random.stream(`lab/${purpose}`).draw(bound);
   }
 
-  /** Raft nodes beside the swarm, with the logs and terms given: every message arrives when the script says so. */
-  raft(nodes: readonly RaftNode[], options: RaftStageOptions = {}): RaftStage {
-    return new RaftStage(nodes, options, this.#audience);
+  /** @deprecated Use {@link Lab.random}. */
+  draw(purpose: string, bound: number): number {
+    return this.random(purpose, bound);
+  }
+
+  /**
+   * Creates Raft nodes, separate from the swarm, with the given logs and terms. The script delivers each
+   * message.
+   */
+  raft(nodes: readonly RaftNode[], options: RaftHarnessOptions = {}): RaftHarness {
+    return new RaftHarness(nodes, options, this.#listener);
   }
 
   // Faults.
 
-  /** Power off: memory and what was not synced are gone. */
+  /** Cuts the power. Memory and unsynced disk writes are lost. */
   crash(...hosts: string[]): void {
     this.#each(hosts, (host) => ({ kind: 'crash', host }));
   }
 
-  /** Power on. */
+  /** Powers machines on. */
   restart(...hosts: string[]): void {
     this.#each(hosts, (host) => ({ kind: 'restart', host }));
   }
 
-  /** Power on, and the engines run after so long: `lab.boot('40s', 'worker1')`. Time does not pass meanwhile. */
+  /** Powers machines on after a boot time: `lab.boot('40s', 'worker1')`. Returns without advancing time. */
   boot(time: string, ...hosts: string[]): void {
     const delay = duration('boot', time);
     if (delay < 0) throw new ScenarioFailure(`a machine needs no less than 0s to boot, not ${time}`);
@@ -335,16 +370,17 @@ export class Lab extends Sight {
     for (const host of hosts) this.#swarm.faultLater({ kind: 'restart', host }, delay);
   }
 
-  /** Alive but not scheduled. */
+  /** Freezes machines. They keep their memory but run nothing until `resume`. */
   pause(...hosts: string[]): void {
     this.#each(hosts, (host) => ({ kind: 'pause', host }));
   }
 
+  /** Unfreezes paused machines. */
   resume(...hosts: string[]): void {
     this.#each(hosts, (host) => ({ kind: 'resume', host }));
   }
 
-  /** Empties the disks of machines that are down. */
+  /** Erases the disks of machines, which must be down. */
   wipe(...hosts: string[]): void {
     for (const host of hosts) {
       this.check([host]);
@@ -354,12 +390,12 @@ export class Lab extends Sight {
     this.#each(hosts, (host) => ({ kind: 'wipe', host }));
   }
 
-  /** Cuts machines off from everybody else, and from each other unless named together in a partition. */
+  /** Cuts each machine off from all others. Use `partition` to keep several connected to each other. */
   isolate(...hosts: string[]): void {
     for (const host of hosts) this.partition([host], this.#others([host]));
   }
 
-  /** Cuts both directions between groups. */
+  /** Drops all packets between the groups, in both directions. */
   partition(...groups: readonly (readonly string[])[]): void {
     for (const group of groups) this.#checkGroup(group);
     const all = groups.flat();
@@ -377,30 +413,34 @@ export class Lab extends Sight {
     this.check(group);
   }
 
-  /** Cuts one direction: nothing from `from` reaches `to`. */
+  /** Drops all packets from `from` to `to`. The other direction still works. */
   cut(from: readonly string[], to: readonly string[]): void {
     this.#checkGroup(from);
     this.#checkGroup(to);
     this.#fault({ kind: 'cut', from, to });
   }
 
-  /** Mends every cut. */
+  /** Removes every cut and partition. */
   heal(): void {
     this.#fault({ kind: 'heal' });
   }
 
-  /** A firewall at a machine drops what arrives there on a port: `lab.closePort('worker1', '4789/udp')`. Without a protocol, on all. */
+  /**
+   * Drops a machine's incoming packets on a port: `lab.closePort('worker1', '4789/udp')`. A port without a
+   * protocol means both TCP and UDP.
+   */
   closePort(host: string, port: string): void {
     this.check([host]);
     for (const each of firewallPorts(port)) this.#fault({ kind: 'close', host, port: each });
   }
 
+  /** Undoes `closePort`. */
   openPort(host: string, port: string): void {
     this.check([host]);
     for (const each of firewallPorts(port)) this.#fault({ kind: 'open', host, port: each });
   }
 
-  /** Makes links slow or lossy, both directions between the machines named. */
+  /** Makes the links between two groups of machines slow or lossy, in both directions. */
   link(between: readonly string[], and: readonly string[], options: LinkOptions): void {
     this.#checkGroup(between);
     this.#checkGroup(and);
@@ -409,7 +449,7 @@ export class Lab extends Sight {
     this.#fault({ kind: 'link', from: and, to: between, settings });
   }
 
-  /** A clock that runs at `percent` of the right speed from now on, and jumps by `offset`. */
+  /** Makes a machine's clock run at `percent` of the normal speed (default 100), and jump by `offset`. */
   clock(host: string, given: { percent?: number; offset?: string }): void {
     this.check([host]);
     checkClock('clock', given);
@@ -433,37 +473,45 @@ export class Lab extends Sight {
     return this.#swarm.world.hostNames().filter((name) => !hosts.includes(name));
   }
 
-  // Saying and promising.
+  // Output and assertions.
 
   /**
-   * Tells in the story why something is as it is, and returns it as data: a task (`web.3`, or its ID), a node, a service, `election`,
-   * `election 2`, `leader` or `last`; `placement web.3` and `why-not worker2 for web.3` tell of nodes and filters. The run is made again
-   * for it, and changed by nothing. @throws ScenarioFailure for any other subject
+   * Explains the causes of a state in the story, and returns the explanation as data. The run is replayed for
+   * this and does not change.
+   * @param subject a task (`web.3`, or its ID), a node, a service, `election`, `election 2`, `leader`,
+   * `last`, `placement web.3` or `why-not worker2 for web.3`
+   * @throws ScenarioFailure for any other subject
    */
   explain(subject: string): Explanation {
     const explanation = explain(this.#swarm.world, subject);
-    this.#audience.say(explanationText(explanation));
+    this.#listener.say(explanationText(explanation));
     return explanation;
   }
 
-  /** A line of the story. */
+  /** Adds a line to the story. */
   say(text: string): void {
-    this.#audience.say(text);
+    this.#listener.say(text);
   }
 
-  /** A promise of the scenario: it fails when this does not hold. */
-  expect(promise: string, holds: boolean): void {
-    if (!holds) throw new ScenarioFailure(`at ${this.time}: expected that ${promise}`);
-    this.#audience.kept(promise);
+  /**
+   * Asserts that a condition is true.
+   * @throws ScenarioFailure if it is false
+   */
+  expect(description: string, holds: boolean): void {
+    if (!holds) throw new ScenarioFailure(`at ${this.time}: expected that ${description}`);
+    this.#listener.kept(description);
   }
 
-  /** A promise about a value. */
+  /**
+   * Asserts that two values have the same JSON.
+   * @throws ScenarioFailure if they differ
+   */
   expectEqual(what: string, found: unknown, expected: unknown): void {
     const foundText = JSON.stringify(found);
     const expectedText = JSON.stringify(expected);
     if (foundText !== expectedText) {
       throw new ScenarioFailure(`at ${this.time}: ${what}: expected ${expectedText}, found ${foundText}`);
     }
-    this.#audience.kept(`${what}: ${expectedText}`);
+    this.#listener.kept(`${what}: ${expectedText}`);
   }
 }

@@ -1,22 +1,25 @@
-// How a script says what a link is like, and the settings that makes.
+// Converts the options of `lab.link` to the settings of a simulated link.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, number, options, time } from '../base/validate.ts';
 import type { LinkSettings } from '../sim/fault.ts';
 
-/** A link's settings as a script gives them: durations like `50ms`, probabilities in per cent. */
+/** The options of `lab.link`. Durations are strings such as `50ms`. Percentages range from 0 to 100. */
 export interface LinkOptions {
   readonly latency?: string;
   readonly jitter?: string;
   readonly lossPercent?: number;
   readonly duplicatePercent?: number;
   readonly reorderPercent?: number;
-  /** Bytes of the largest packet that passes. Packets of overlay networks have up to 1,500, unless the network's driver has another `mtu`. */
+  /**
+   * The largest packet that passes, in bytes. Overlay packets have up to 1,500, unless the network's driver
+   * sets another `mtu`.
+   */
   readonly mtu?: number;
 }
 
-/** Every link must carry so many (RFC 791). */
-const leastMtu = 68;
+/** The minimum MTU of IPv4, in bytes (RFC 791). */
+const minMtu = 68;
 
 const check = options<LinkOptions>({
   latency: time,
@@ -27,12 +30,12 @@ const check = options<LinkOptions>({
   mtu: number,
 });
 
-/** @throws ScenarioFailure for a probability that is none */
+/** @throws ScenarioFailure for an invalid option */
 export function linkSettings(given: LinkOptions): Partial<LinkSettings> {
   check('link', given);
   const { latency, jitter, lossPercent, duplicatePercent, reorderPercent, mtu } = given;
-  if (mtu !== undefined && !(Number.isSafeInteger(mtu) && mtu >= leastMtu)) {
-    throw new ScenarioFailure(`link: the largest packet has ${leastMtu} bytes or more, not ${mtu}`);
+  if (mtu !== undefined && !(Number.isSafeInteger(mtu) && mtu >= minMtu)) {
+    throw new ScenarioFailure(`link: the largest packet has ${minMtu} bytes or more, not ${mtu}`);
   }
   const ratio = (percent: number) => {
     if (percent >= 0 && percent <= 100) return { num: Math.round(percent * 10), den: 1000 };

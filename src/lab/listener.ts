@@ -1,19 +1,20 @@
-// Those who hear what a script does and says of itself.
+// The callbacks through which the lab reports what a script does, for the story and for recording a plan.
 
 import type { ImageScript } from './image.ts';
 
 export interface Audience {
+  /** The script added a line to the story. */
   say(text: string): void;
-  /** What a Raft node does that is not part of the swarm. */
+  /** A node of a `RaftHarness` did something. */
   told(who: string, text: string): void;
-  /** What becomes of requests to services. */
+  /** Requests were started, or have a result. */
   requested(who: string, text: string): void;
-  /** A promise that held. */
-  kept(promise: string): void;
-  /** A command line typed at a machine, with what it reads from its standard input. */
+  /** An assertion passed. */
+  kept(description: string): void;
+  /** A command is about to run on a machine, with this standard input. */
   typed(host: string, command: string, stdin: string): void;
-  /** The script of an image was set. */
-  imaged?(name: string, script: ImageScript, on: string | undefined): void;
-  /** What docker printed there instead of doing it. */
+  /** The behaviour of an image was set. */
+  onImage?(name: string, script: ImageScript, on: string | undefined): void;
+  /** A docker command printed an error or a warning. */
   refused(host: string, text: string): void;
 }

@@ -1,4 +1,5 @@
-// What `ls` and `ps` give a script: the records that docker's own commands list, read through the same requests, as plain data.
+// The results of the lab's `ls` and `ps` methods: what docker's commands list, fetched with the same API
+// requests and returned as plain data.
 
 import { type Client, fetchJson, fetchList } from '../docker/client.ts';
 import { managerStatus } from '../docker/commands/node-ls.ts';
@@ -19,7 +20,7 @@ export interface ServiceView {
   readonly id: string;
   /** `replicated`, `global`, `replicated job` or `global job`. */
   readonly mode: string;
-  /** `2/3`; `2/3 (max 1 per node)`; of jobs `0/2 (3/5 completed)`. */
+  /** `2/3`, `2/3 (max 1 per node)`, or for a job `0/2 (3/5 completed)`. */
   readonly replicas: string;
   readonly image: string;
 }
@@ -64,9 +65,9 @@ export function* nodes(client: Client): Fiber<readonly NodeView[]> {
     .map((node) => ({
       name: node.Description.Hostname ?? node.ID,
       id: node.ID,
-      status: oneWord(nodeStates, node.Status.State),
-      availability: oneWord(availabilities, node.Spec.Availability),
-      manager: oneWord(['', 'Leader', 'Reachable', 'Unreachable'], managerStatus({ node })),
+      status: expectOneOf(nodeStates, node.Status.State),
+      availability: expectOneOf(availabilities, node.Spec.Availability),
+      manager: expectOneOf(['', 'Leader', 'Reachable', 'Unreachable'], managerStatus({ node })),
       labels: new Map(Object.entries(node.Spec.Labels ?? {})),
     }))
     .sort((a, b) => compareText(a.name, b.name));
@@ -84,7 +85,7 @@ export function* clusterVolumes(client: Client): Fiber<readonly VolumeView[]> {
               name,
               group: own.Spec.Group ?? '',
               driver,
-              availability: oneWord(availabilities, own.Spec.Availability),
+              availability: expectOneOf(availabilities, own.Spec.Availability),
               status: statusText(own),
             },
           ],
@@ -92,7 +93,7 @@ export function* clusterVolumes(client: Client): Fiber<readonly VolumeView[]> {
     .sort((a, b) => compareText(a.name, b.name));
 }
 
-/** The names of the networks that the swarm has. */
+/** The names of the swarm-scoped networks. */
 export function* networkNames(client: Client): Fiber<readonly string[]> {
   const found = yield* fetchList<Network>(client, '/networks');
   return found
@@ -106,10 +107,10 @@ export function* fileNames(client: Client, kind: 'config' | 'secret'): Fiber<rea
   return found.map(({ Spec }) => Spec.Name ?? '').sort(compareText);
 }
 
-/** @throws CommandFailure for a word that no engine says */
-function oneWord<T extends string>(words: readonly T[], said: string | undefined): T {
-  const word = words.find((each) => each === said);
+/** @throws CommandFailure if the engine returned any other value */
+function expectOneOf<T extends string>(words: readonly T[], value: string | undefined): T {
+  const word = words.find((each) => each === value);
   if (word === undefined)
-    throw new CommandFailure(`the engine says ${said}, which is none of ${words.join(', ')}`);
+    throw new CommandFailure(`the engine says ${value}, which is none of ${words.join(', ')}`);
   return word;
 }

@@ -1,4 +1,4 @@
-// A load balancer outside the swarm, as a script asks for it and looks at it.
+// The options of `lab.loadBalancer`, and the handle that it returns.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, list, number, oneOf, options, text, time } from '../base/validate.ts';
@@ -7,23 +7,28 @@ import { maxRetries, type Retries, retryPolicies } from '../cluster/retries.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 
 export interface LoadBalancerOptions {
-  /** Where it listens; default 80. */
+  /** The port to listen on. Default: 80. */
   readonly port?: number;
-  /** `worker1:8080`: a port of a machine each. */
+  /** Each is a machine and a port, such as `worker1:8080`. */
   readonly backends: readonly string[];
-  /** From one health check of a backend to the next; default `2s`. */
+  /** The interval between health checks of a backend. Default: `2s`. */
   readonly healthEvery?: string;
-  /** How long a backend may take to answer a request once it has the connection, or for a whole check; default `1s`. */
+  /** The timeout for a response once connected, and for a whole health check. Default: `1s`. */
   readonly timeout?: string;
-  /** How long it may take until it has the connection; default a quarter of `timeout`, so that all four tries of `same` fit into that. */
+  /**
+   * The timeout for connecting. Default: a quarter of `timeout`, so that the four attempts of `same` fit into
+   * it.
+   */
   readonly connectTimeout?: string;
-  /** So many good checks in a row bring a backend back; default 2. */
+  /** Consecutive passed health checks before a backend is marked up. Default: 2. */
   readonly rise?: number;
-  /** So many bad ones take it out; default 3. */
+  /** Consecutive failed health checks before a backend is marked down. Default: 3. */
   readonly fall?: number;
   /**
-   * Who gets a request that a backend has failed. `same`, the default: the same one, three times more, if there was no connection, as with
-   * HAProxy. `next`: the next one, as with nginx, and a backend that has failed gets no requests for 10 s. `none`: nobody.
+   * The retry policy for failed requests.
+   * - `same` (default): retry a failed connection three times on the same backend, as HAProxy does.
+   * - `next`: try the next backend and skip the failed one for 10 s, as nginx does.
+   * - `none`: do not retry.
    */
   readonly retries?: Retries;
 }
@@ -39,7 +44,7 @@ const check = options<LoadBalancerOptions>({
   retries: oneOf(...retryPolicies),
 });
 
-/** @throws ScenarioFailure when there can be no such load balancer */
+/** @throws ScenarioFailure for an invalid option */
 export function balancerConfig(given: LoadBalancerOptions): Omit<LoadBalancerConfig, 'role' | 'addr'> {
   check('loadBalancer', given);
   const {
@@ -63,15 +68,15 @@ export function balancerConfig(given: LoadBalancerOptions): Omit<LoadBalancerCon
   }
   const checkEvery = duration('loadBalancer.healthEvery', healthEvery);
   if (checkEvery <= 0) throw new ScenarioFailure('loadBalancer.healthEvery must be more than nothing');
-  const answerIn = duration('loadBalancer.timeout', timeout);
+  const responseTimeout = duration('loadBalancer.timeout', timeout);
   return {
     port,
     backends: backends.map(parseBackend),
     checkEvery,
-    timeout: answerIn,
+    timeout: responseTimeout,
     connectTimeout:
       connectTimeout === undefined
-        ? Math.floor(answerIn / (1 + maxRetries))
+        ? Math.floor(responseTimeout / (1 + maxRetries))
         : duration('loadBalancer.connectTimeout', connectTimeout),
     rise,
     fall,
@@ -96,7 +101,9 @@ export class LoadBalancer {
     this.name = name;
   }
 
-  /** The backends that it gives requests to now, such as `worker1:8080`; none while its machine is down. */
+  /**
+   * The backends that are marked up, such as `worker1:8080`. Empty while the load balancer's machine is down.
+   */
   up(): readonly string[] {
     const { world } = this.#swarm;
     const config = world.configOf(this.name);

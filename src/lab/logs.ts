@@ -1,18 +1,18 @@
-// The options of `docker service logs`, and its words.
+// The options of `lab.service.logs`, and their conversion to flags of `docker service logs`.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { number, options, time, truth } from '../base/validate.ts';
 
 export interface LogOptions {
-  /** So many of the last lines of every task; default all. */
+  /** Show only the last N lines of each task. Default: all. */
   readonly tail?: number;
-  /** Lines of this last time alone, such as `5m`. */
+  /** Show only lines newer than this duration, such as `5m`. */
   readonly since?: string;
-  /** Each line with the time at which it was written, by its machine's clock. */
+  /** Prefix each line with the time at which it was written, by its machine's clock. */
   readonly timestamps?: boolean;
-  /** Go on with what is written for so long (`30s`), then interrupt the command. */
+  /** Follow the output for this duration, such as `30s`, then interrupt the command. */
   readonly follow?: string;
-  /** Each line with the labels and variables that the log driver's options name. */
+  /** Prefix each line with the labels and variables that the log driver's options name. */
   readonly details?: boolean;
 }
 
@@ -29,7 +29,7 @@ const check = options<LogOptions>({
   details: truth,
 });
 
-/** The flags. @throws ScenarioFailure when an option makes no sense */
+/** @throws ScenarioFailure for an invalid option */
 export function logFlags(given: LogOptions): readonly string[] {
   check('service.logs', given);
   const { tail, since, timestamps = false, follow, details = false } = given;

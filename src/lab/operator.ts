@@ -1,6 +1,7 @@
-// An operator at one machine. Everything is a docker line, typed there: `docker(...)` takes any, the others are short ways to write one.
+// Runs docker commands on one machine. `docker(...)` takes any command line; the other methods are typed
+// shorthands that build one.
 
-import { Refusal, ScenarioFailure } from '../base/failure.ts';
+import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import { duration, list, mapOf, number, oneOf, options, text, truth } from '../base/validate.ts';
 import type { Client } from '../docker/client.ts';
 import type { Fiber } from '../engine/fiber.ts';
@@ -20,7 +21,7 @@ export interface NodeOptions {
 }
 
 export interface LineOptions {
-  /** What the command reads from its standard input: the content of a config, a stack file. */
+  /** The command's standard input, such as the content of a config or a stack file. */
   readonly stdin?: string;
 }
 
@@ -49,15 +50,17 @@ export class Operator {
   }
 
   /**
-   * Types a docker command: `lab.docker('service create -d --name web --replicas 3 nginx')`, or its words in a list. It has ended when this
-   * returns. @returns what docker prints, without the last line break @throws Refusal with docker's text when it fails
+   * Runs a docker command to completion: `lab.at('manager2').docker('service create -d --name web nginx')`.
+   * @param line a command line, or its arguments as an array
+   * @returns the standard output, without trailing newlines
+   * @throws Rejection with docker's error message if the command fails
    */
   docker(line: string | readonly string[], given: LineOptions = {}): string {
     checkLine('docker', given);
-    return this.#type(line, given);
+    return this.#run(line, given);
   }
 
-  #type(line: string | readonly string[], input?: Input): string {
+  #run(line: string | readonly string[], input?: Input): string {
     return this.#clients.run(this.host, line, input);
   }
 
@@ -72,9 +75,9 @@ export class Operator {
       const { image } = given;
       if (image === undefined) throw new ScenarioFailure(`service ${name} needs an image`);
       if (given.withRegistryAuth === true) this.#clients.logIn(image);
-      return this.#type(['service', 'create', '--detach', '--name', name, ...flags, image]);
+      return this.#run(['service', 'create', '--detach', '--name', name, ...flags, image]);
     },
-    /** `docker service update --detach NAME ...`: what is not given stays. */
+    /** `docker service update --detach NAME ...`. Omitted options keep their values. */
     update: (name: string, given: ServiceOptions): void => {
       const before = this.#clients.swarm.state()?.findByName('service', name)?.spec ?? nothing;
       const flags = serviceFlags('service.update', given, before);
@@ -85,30 +88,31 @@ export class Operator {
         throw new ScenarioFailure(`service ${name}: networks are given when a service is created`);
       }
       if (given.withRegistryAuth === true) this.#clients.logIn(given.image ?? before.task.container.image);
-      this.#type(['service', 'update', '--detach', ...flags, name]);
+      this.#run(['service', 'update', '--detach', ...flags, name]);
     },
     /** `docker service scale --detach NAME=REPLICAS`. */
     scale: (name: string, replicas: number): void => {
       number('the number of replicas', replicas);
       try {
-        this.#type(['service', 'scale', '--detach', `${name}=${replicas}`]);
+        this.#run(['service', 'scale', '--detach', `${name}=${replicas}`]);
       } catch (error) {
-        // Docker names the service before what the daemon says, since there may be several. Programs know the text without the name.
-        const said = `${name}: Error response from daemon: `;
-        if (!(error instanceof Refusal && error.message.startsWith(said))) throw error;
-        throw new Refusal(error.message.slice(name.length + 2));
+        // Docker prefixes the daemon's error with the service name. Released programs expect it without the
+        // prefix.
+        const prefix = `${name}: Error response from daemon: `;
+        if (!(error instanceof Rejection && error.message.startsWith(prefix))) throw error;
+        throw new Rejection(error.message.slice(name.length + 2));
       }
     },
     /** `docker service rollback --detach NAME`. */
-    rollback: (name: string): void => void this.#type(['service', 'rollback', '--detach', name]),
+    rollback: (name: string): void => void this.#run(['service', 'rollback', '--detach', name]),
     /** `docker service rm NAME`. */
-    remove: (name: string): void => void this.#type(['service', 'rm', name]),
+    remove: (name: string): void => void this.#run(['service', 'rm', name]),
     /** `docker service ls`, sorted by name. */
     ls: (): readonly listings.ServiceView[] => this.#read(['service', 'ls'], listings.services),
     /** `docker service ps NAME`: its tasks, old ones included. */
     ps: (name: string): readonly TaskView[] =>
       this.#read(['service', 'ps', name], (client) => listings.tasks(client, name)),
-    /** `docker service logs NAME`: what it prints, line by line; NAME may be the ID of a task. */
+    /** `docker service logs NAME`: the lines of its output. NAME may be a task ID. */
     logs: (name: string, given: LogOptions = {}): readonly string[] => {
       const line = ['service', 'logs', ...logFlags(given), name];
       const { follow } = given;
@@ -123,12 +127,12 @@ export class Operator {
     create: (name: string, given: { readonly subnet?: string } = {}): string => {
       checkSubnet('network.create', given);
       const flags = given.subnet === undefined ? [] : ['--subnet', given.subnet];
-      return this.#type(['network', 'create', '--driver', 'overlay', ...flags, name]);
+      return this.#run(['network', 'create', '--driver', 'overlay', ...flags, name]);
     },
     /** `docker network ls`: the names of the swarm's networks, sorted. */
     ls: (): readonly string[] => this.#read(['network', 'ls'], listings.networkNames),
     /** `docker network rm NAME`. */
-    remove: (name: string): void => void this.#type(['network', 'rm', name]),
+    remove: (name: string): void => void this.#run(['network', 'rm', name]),
   };
 
   readonly config = this.#files('config');
@@ -138,26 +142,29 @@ export class Operator {
     return {
       /** `docker config create NAME -`, with the content on its standard input. Returns the ID. */
       create: (name: string, content: string): string =>
-        this.#type([kind, 'create', name, '-'], { stdin: content }),
+        this.#run([kind, 'create', name, '-'], { stdin: content }),
       /** `docker config ls`: the names, sorted. */
       ls: (): readonly string[] => this.#read([kind, 'ls'], (client) => listings.fileNames(client, kind)),
       /** `docker config rm NAME`. */
-      remove: (name: string): void => void this.#type([kind, 'rm', name]),
+      remove: (name: string): void => void this.#run([kind, 'rm', name]),
     };
   }
 
   readonly clusterVolume = {
-    /** `docker volume create --driver DRIVER --type mount ... NAME`; does not wait for the plugin. Returns the ID. */
+    /**
+     * `docker volume create --driver DRIVER --type mount ... NAME`; does not wait for the plugin. Returns the
+     * ID.
+     */
     create: (name: string, given: VolumeOptions): string => {
-      this.#type(['volume', 'create', ...volumeFlags(given), name]);
+      this.#run(['volume', 'create', ...volumeFlags(given), name]);
       return this.#clients.swarm.state()?.findByName('volume', name)?.id ?? '';
     },
     /** `docker volume update --availability AVAILABILITY NAME`. */
     update: (name: string, availability: Availability): void =>
-      void this.#type(['volume', 'update', '--availability', availability, name]),
-    /** `docker volume rm NAME`: it goes once the plugin has deleted it. */
+      void this.#run(['volume', 'update', '--availability', availability, name]),
+    /** `docker volume rm NAME`. The volume disappears once the plugin has deleted it. */
     remove: (name: string, given: Force = {}): void =>
-      void this.#type(['volume', 'rm', ...forced('clusterVolume.remove', given), name]),
+      void this.#run(['volume', 'rm', ...forceFlag('clusterVolume.remove', given), name]),
     /** `docker volume ls --cluster`, sorted by name. */
     ls: (): readonly VolumeView[] => this.#read(['volume', 'ls', '--cluster'], listings.clusterVolumes),
   };
@@ -174,69 +181,72 @@ export class Operator {
         ...Object.entries(addLabels).flatMap(([key, value]) => ['--label-add', `${key}=${value}`]),
         ...removeLabels.flatMap((key) => ['--label-rm', key]),
       ];
-      this.#type(['node', 'update', ...flags, name]);
+      this.#run(['node', 'update', ...flags, name]);
     },
-    /** `docker node promote NAME`: done when the desired role is stored; the node becomes a manager by itself. */
-    promote: (name: string): void => void this.#type(['node', 'promote', name]),
+    /**
+     * `docker node promote NAME`. Returns when the desired role is stored; the node becomes a manager later.
+     */
+    promote: (name: string): void => void this.#run(['node', 'promote', name]),
     /** `docker node demote NAME`. */
-    demote: (name: string): void => void this.#type(['node', 'demote', name]),
+    demote: (name: string): void => void this.#run(['node', 'demote', name]),
     /** `docker node rm NAME`. */
     remove: (name: string, given: Force = {}): void =>
-      void this.#type(['node', 'rm', ...forced('node.remove', given), name]),
+      void this.#run(['node', 'rm', ...forceFlag('node.remove', given), name]),
   };
 
   readonly swarm = {
-    /** `docker swarm init`, and with `forceNewCluster` the way back from a lost quorum. */
+    /** `docker swarm init`. Use `forceNewCluster` to recover from a lost quorum. */
     init: (given: { readonly forceNewCluster?: boolean } = {}): void => {
       checkInit('swarm.init', given);
-      this.#type(['swarm', 'init', ...(given.forceNewCluster === true ? ['--force-new-cluster'] : [])]);
+      this.#run(['swarm', 'init', ...(given.forceNewCluster === true ? ['--force-new-cluster'] : [])]);
     },
     /** `docker swarm join --token TOKEN MANAGER`. */
     join: (manager: string, token: string): void =>
-      void this.#type(['swarm', 'join', '--token', token, `${manager}:2377`]),
+      void this.#run(['swarm', 'join', '--token', token, `${manager}:2377`]),
     /** `docker swarm leave`. */
-    leave: (given: Force = {}): void => void this.#type(['swarm', 'leave', ...forced('swarm.leave', given)]),
+    leave: (given: Force = {}): void =>
+      void this.#run(['swarm', 'leave', ...forceFlag('swarm.leave', given)]),
     /** `docker swarm join-token -q ROLE`. */
     joinToken: (role: NodeRole): string => {
       checkRole('the role of a token', role);
-      return this.#type(['swarm', 'join-token', '-q', role]);
+      return this.#run(['swarm', 'join-token', '-q', role]);
     },
-    /** `docker swarm join-token --rotate ROLE`: the old token is refused from now on. */
+    /** `docker swarm join-token --rotate ROLE`: invalidates the old token. */
     rotateToken: (role: NodeRole): void => {
       checkRole('the role of a token', role);
-      this.#type(['swarm', 'join-token', '--rotate', role]);
+      this.#run(['swarm', 'join-token', '--rotate', role]);
     },
     /** `docker swarm update --autolock`. */
-    setAutolock: (autoLock: boolean): void => void this.#type(['swarm', 'update', `--autolock=${autoLock}`]),
+    setAutolock: (autoLock: boolean): void => void this.#run(['swarm', 'update', `--autolock=${autoLock}`]),
     /** `docker swarm unlock-key -q`; empty without autolock. */
     unlockKey: (): string => {
       try {
-        return this.#type(['swarm', 'unlock-key', '-q']);
+        return this.#run(['swarm', 'unlock-key', '-q']);
       } catch (error) {
-        if (error instanceof Refusal && error.message === 'no unlock key is set') return '';
+        if (error instanceof Rejection && error.message === 'no unlock key is set') return '';
         throw error;
       }
     },
     /** `docker swarm unlock`, with the key at its prompt. */
-    unlock: (key: string): void => void this.#type(['swarm', 'unlock'], { stdin: `${key}\n` }),
-    /** `docker swarm update --dispatcher-heartbeat PERIOD`: nodes take it up with their next heartbeat. */
+    unlock: (key: string): void => void this.#run(['swarm', 'unlock'], { stdin: `${key}\n` }),
+    /** `docker swarm update --dispatcher-heartbeat PERIOD`. Nodes adopt it with their next heartbeat. */
     setDispatcherHeartbeat: (period: string): void => {
       duration('the heartbeat', period);
-      this.#type(['swarm', 'update', '--dispatcher-heartbeat', period]);
+      this.#run(['swarm', 'update', '--dispatcher-heartbeat', period]);
     },
     /** `docker swarm update --task-history-limit N`. */
     setTaskHistoryLimit: (limit: number): void =>
-      void this.#type(['swarm', 'update', '--task-history-limit', String(limit)]),
+      void this.#run(['swarm', 'update', '--task-history-limit', String(limit)]),
   };
 
-  /** `docker kill` of the container of a task that runs here, by the task's name (`web.1`). */
+  /** `docker kill` for the container of a task on this machine, by task name (`web.1`). */
   kill(task: string): void {
     const found = containersOn(this.#clients.swarm, this.host).find(({ name }) => name === task);
-    this.#type(['kill', found === undefined ? task : `${task}.${found.taskId}`]);
+    this.#run(['kill', found === undefined ? task : `${task}.${found.taskId}`]);
   }
 }
 
-function forced(call: string, given: Force): readonly string[] {
+function forceFlag(call: string, given: Force): readonly string[] {
   checkForce(call, given);
   return given.force === true ? ['--force'] : [];
 }

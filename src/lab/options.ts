@@ -1,8 +1,9 @@
-// The options of a service, as a script gives them to `lab.service.create` and `update`. What docker makes of them: service-flags.ts.
+// The options of `lab.service.create` and `lab.service.update`. service-flags.ts converts them to docker
+// flags.
 
 import type { FailureAction, RestartCondition, ServiceMode } from '../model/spec.ts';
 
-/** How an update or a rollback proceeds. Durations are like `10s`. */
+/** The configuration of an update or a rollback. Durations are strings such as `10s`. */
 export interface UpdateOptions {
   readonly parallelism?: number;
   readonly delay?: string;
@@ -19,7 +20,10 @@ export interface RestartOptions {
   readonly window?: string;
 }
 
-/** A health check by a command. What is not given is the engine's choice: 30s, 30s, 3 retries, no start period. */
+/**
+ * A health check command. The defaults are the engine's: interval 30s, timeout 30s, 3 retries, no start
+ * period.
+ */
 export interface HealthOptions {
   readonly interval?: string;
   readonly timeout?: string;
@@ -31,35 +35,35 @@ export interface HealthOptions {
 export interface ServiceOptions {
   readonly image?: string;
   readonly mode?: ServiceMode['kind'];
-  /** Of a replicated job, how many tasks are to complete. */
+  /** The number of replicas. For a replicated job, the number of tasks that must complete. */
   readonly replicas?: number;
-  /** Of a replicated job, how many tasks run at a time; default all. */
+  /** The number of tasks of a replicated job that run at the same time. Default: all. */
   readonly maxConcurrent?: number;
   readonly labels?: Readonly<Record<string, string>>;
-  /** Such as `SLOT={{.Task.Slot}}`: placeholders are filled in on the node. */
+  /** Such as `SLOT={{.Task.Slot}}`. Templates are expanded on the node. */
   readonly env?: readonly string[];
-  /** May have placeholders. */
+  /** May contain templates. */
   readonly hostname?: string;
-  /** Names, or `source=db,target=/run/db`; files in `/run/secrets` unless the target says otherwise. */
+  /** Names, or `source=db,target=/run/db`. The files are in `/run/secrets` unless a target is given. */
   readonly secrets?: readonly string[];
-  /** Likewise; files in `/`. */
+  /** Like `secrets`. The files are in `/` unless a target is given. */
   readonly configs?: readonly string[];
-  /** `data:/var/lib/data` (a volume), `/srv/www:/www:ro` (a directory), or `type=tmpfs,target=/tmp`. */
+  /** `data:/var/lib/data` (a volume), `/srv/www:/www:ro` (a bind mount), or `type=tmpfs,target=/tmp`. */
   readonly mounts?: readonly string[];
   /** Such as `node.labels.zone==a`. */
   readonly constraints?: readonly string[];
-  /** Such as `node.labels.rack`: tasks are spread over its values. */
+  /** Labels, such as `node.labels.rack`, over whose values the tasks are spread. */
   readonly spread?: readonly string[];
   /** 0 = no limit. */
   readonly maxReplicasPerNode?: number;
   readonly reserveCpus?: number;
   /** Such as `512m`. */
   readonly reserveMemory?: string;
-  /** Amounts of what nodes offer besides, such as `gpu=2`. */
+  /** Generic resources to reserve, such as `gpu=2`. */
   readonly genericResources?: readonly string[];
   /** Such as `8080:80` or `8080:80/udp`; ingress mode unless `host` is added, as in `8080:80/tcp/host`. */
   readonly publish?: readonly string[];
-  /** Names of overlay networks; `create` alone. */
+  /** Names of overlay networks. Only for `create`. */
   readonly networks?: readonly string[];
   readonly endpointMode?: 'vip' | 'dnsrr';
   readonly stopGracePeriod?: string;
@@ -67,7 +71,7 @@ export interface ServiceOptions {
   readonly restart?: RestartOptions;
   readonly update?: UpdateOptions;
   readonly rollback?: UpdateOptions;
-  /** Sends the credentials of a client that is logged in along with the service; from then on they stay in it. */
+  /** Logs in to the image's registry and sends the credentials with the service, which keeps them. */
   readonly withRegistryAuth?: boolean;
   /** Replaces all tasks even when nothing else has changed. */
   readonly force?: boolean;

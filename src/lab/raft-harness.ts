@@ -1,5 +1,6 @@
-// A handful of Raft nodes beside the swarm, for what happens between two messages: no network and no clock, a message arrives when the script
-// says so. The algorithm is that of the paper: no pre-vote, no leases. Takes no virtual time.
+// A harness for stepping through Raft message by message, separate from the swarm. It has no network and no
+// clock, and takes no virtual time: the script delivers each message. It runs the algorithm of the paper,
+// without pre-vote or leases.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { list, number, options, text, truth } from '../base/validate.ts';
@@ -24,29 +25,29 @@ import {
 import { assert } from '../sim/assert.ts';
 import type { Audience } from './listener.ts';
 
-/** A node as a script puts it on the stage. */
+/** The initial state of a node. */
 export interface RaftNode {
   readonly name: string;
   /** The terms of its entries, from index 1. */
   readonly log: readonly number[];
   /** The last committed index; default 0. */
   readonly commit?: number;
-  /** Default: that of its last entry. */
+  /** Default: the term of the last entry. */
   readonly term?: number;
 }
 
-export interface RaftStageOptions {
-  /** One entry in each append, instead of all that are missing. */
+export interface RaftHarnessOptions {
+  /** Send one entry per append, instead of all missing entries. */
   readonly oneByOne?: boolean;
 }
 
 const checkNodes = list(options<RaftNode>({ name: text, log: list(number), commit: number, term: number }));
-const checkStage = options<RaftStageOptions>({ oneByOne: truth });
+const checkOptions = options<RaftHarnessOptions>({ oneByOne: truth });
 
 type Raft = RaftState<null, null>;
 
-/** What a node has on its disk, and in memory while it runs. */
-interface Actor {
+/** A node's durable state, and its volatile state (`raft`) while it runs. */
+interface HarnessNode {
   readonly name: string;
   readonly id: number;
   hardState: HardState;
@@ -54,50 +55,53 @@ interface Actor {
   raft: Raft | undefined;
 }
 
-/** Nothing here waits, so nothing is drawn; entries have no content. */
+/** Election timeouts are unused, so no randomness is needed. Entries have no content. */
 const environment: Environment<null> = { random: () => 0, sizeOf: () => 0 };
 
-export class RaftStage {
-  readonly #actors = new Map<string, Actor>();
+/**
+ * A group of Raft nodes whose elections, messages and crashes a script controls. Create it with `lab.raft`.
+ */
+export class RaftHarness {
+  readonly #nodes = new Map<string, HarnessNode>();
   readonly #names = new Map<number, string>();
-  readonly #audience: Audience;
+  readonly #listener: Audience;
   readonly #oneByOne: boolean;
-  #underWay: Message<null, null>[] = [];
+  #inFlight: Message<null, null>[] = [];
 
-  constructor(nodes: readonly RaftNode[], given: RaftStageOptions, audience: Audience) {
+  constructor(nodes: readonly RaftNode[], given: RaftHarnessOptions, listener: Audience) {
     checkNodes('raft', nodes);
-    checkStage('raft', given);
-    this.#audience = audience;
+    checkOptions('raft', given);
+    this.#listener = listener;
     this.#oneByOne = given.oneByOne ?? false;
     for (const { name, log, commit = 0, term = log.at(-1) ?? 0 } of nodes) {
-      if (this.#actors.has(name)) throw new ScenarioFailure(`there are two Raft nodes ${name}`);
+      if (this.#nodes.has(name)) throw new ScenarioFailure(`there are two Raft nodes ${name}`);
       if (log.some((each, i) => each < (log[i - 1] ?? 1) || each > term) || commit > log.length) {
         throw new ScenarioFailure(
           `no Raft node in term ${term} has the log ${log.join(' ')}, ${commit} committed`,
         );
       }
-      const id = this.#actors.size + 1;
+      const id = this.#nodes.size + 1;
       const entries = log.map(
         (each, i): Entry<null> => ({ kind: 'normal', term: each, index: i + 1, data: null }),
       );
       this.#names.set(id, name);
-      this.#actors.set(name, { name, id, hardState: { term, vote: NONE, commit }, entries, raft: undefined });
+      this.#nodes.set(name, { name, id, hardState: { term, vote: NONE, commit }, entries, raft: undefined });
     }
-    for (const actor of this.#actors.values()) this.#boot(actor);
+    for (const node of this.#nodes.values()) this.#boot(node);
   }
 
-  // Doing.
+  // Actions.
 
-  /** A node's election timeout has passed: it asks for votes in the next term. */
+  /** Fires a node's election timeout: it requests votes for the next term. */
   campaign(name: string): void {
     const raft = this.#running(name);
     if (raft.role === 'leader') throw new ScenarioFailure(`${name} leads already`);
     campaign(raft, environment);
-    this.#tell(name, `asks for votes in term ${raft.term}`);
+    this.#report(name, `asks for votes in term ${raft.term}`);
     this.#settle(name);
   }
 
-  /** The leader sends a heartbeat to everybody. */
+  /** Makes the leader send a heartbeat to every other node. */
   heartbeat(name: string): void {
     const raft = this.#running(name);
     if (raft.role !== 'leader') throw new ScenarioFailure(`${name} does not lead, and sends no heartbeats`);
@@ -105,134 +109,134 @@ export class RaftStage {
     this.#settle(name);
   }
 
-  /** The oldest message under way between two nodes arrives. */
+  /** Delivers the oldest message in flight from one node to another. */
   deliver(from: string, to: string): void {
     const message = this.#take(from, to);
     if (message === undefined) throw new ScenarioFailure(`no message is under way from ${from} to ${to}`);
-    this.#arrive(message);
+    this.#receive(message);
   }
 
-  /** Everything under way arrives in the order in which it was sent, with all that follows from it. */
+  /** Delivers all messages in the order in which they were sent, including responses, until none is left. */
   deliverAll(): void {
-    for (let message = this.#underWay.shift(); message !== undefined; message = this.#underWay.shift()) {
-      this.#arrive(message);
+    for (let message = this.#inFlight.shift(); message !== undefined; message = this.#inFlight.shift()) {
+      this.#receive(message);
     }
   }
 
-  /** A request from one node to another arrives, and its answer. */
+  /** Delivers a request from one node to another, and then the response. */
   exchange(from: string, to: string): void {
     this.deliver(from, to);
     this.deliver(to, from);
   }
 
-  /** Everything under way between two nodes is lost. */
+  /** Drops all messages in flight from one node to another. */
   drop(from: string, to: string): void {
     for (let message = this.#take(from, to); message !== undefined; message = this.#take(from, to)) {
-      this.#tell(from, `-> ${to}: ${messageText(message)} (lost)`);
+      this.#report(from, `-> ${to}: ${messageText(message)} (lost)`);
     }
   }
 
-  /** A node stops. What is under way to it or from it is lost, and what it has not saved. */
+  /** Crashes a node. Its volatile state and the messages in flight to or from it are lost. */
   crash(name: string): void {
     const { id } = this.#running(name);
-    this.#actor(name).raft = undefined;
-    this.#underWay = this.#underWay.filter(({ from, to }) => from !== id && to !== id);
-    this.#tell(name, 'crashes');
+    this.#node(name).raft = undefined;
+    this.#inFlight = this.#inFlight.filter(({ from, to }) => from !== id && to !== id);
+    this.#report(name, 'crashes');
   }
 
-  /** A node comes up with what it has saved. */
+  /** Restarts a crashed node from its durable state. */
   restart(name: string): void {
-    const actor = this.#actor(name);
-    if (actor.raft !== undefined) throw new ScenarioFailure(`${name} runs already`);
-    this.#boot(actor);
-    this.#tell(name, `restarts in term ${actor.hardState.term}, with ${logText(this.log(name))}`);
+    const node = this.#node(name);
+    if (node.raft !== undefined) throw new ScenarioFailure(`${name} runs already`);
+    this.#boot(node);
+    this.#report(name, `restarts in term ${node.hardState.term}, with ${logText(this.log(name))}`);
   }
 
-  // Looking.
+  // Queries.
 
   /** The terms of a node's entries, from index 1. */
   log(name: string): readonly number[] {
-    return this.#actor(name).entries.map(({ term }) => term);
+    return this.#node(name).entries.map(({ term }) => term);
   }
 
   term(name: string): number {
-    return this.#actor(name).hardState.term;
+    return this.#node(name).hardState.term;
   }
 
   /** The last index that a node knows to be committed. */
   commit(name: string): number {
-    return this.#actor(name).hardState.commit;
+    return this.#node(name).hardState.commit;
   }
 
-  /** Whether a node believes that it leads. */
+  /** Whether a node considers itself the leader. */
   leads(name: string): boolean {
-    return this.#actor(name).raft?.role === 'leader';
+    return this.#node(name).raft?.role === 'leader';
   }
 
-  #actor(name: string): Actor {
-    const actor = this.#actors.get(name);
-    if (actor !== undefined) return actor;
+  #node(name: string): HarnessNode {
+    const node = this.#nodes.get(name);
+    if (node !== undefined) return node;
     throw new ScenarioFailure(
-      `there is no Raft node ${name}; there are ${[...this.#actors.keys()].join(', ')}`,
+      `there is no Raft node ${name}; there are ${[...this.#nodes.keys()].join(', ')}`,
     );
   }
 
   #running(name: string): Raft {
-    const { raft } = this.#actor(name);
+    const { raft } = this.#node(name);
     if (raft === undefined) throw new ScenarioFailure(`${name} has crashed`);
     return raft;
   }
 
-  #boot(actor: Actor): void {
-    const { id, hardState, entries } = actor;
+  #boot(node: HarnessNode): void {
+    const { id, hardState, entries } = node;
     const configuration = votersOnly([...this.#names.keys()]);
     const snapshot = { index: 0, term: 0, configuration, data: null };
     const maxAppendBytes = this.#oneByOne ? 0 : NO_LIMIT;
     const config = { ...SWARM_CONFIG, checkQuorum: false, maxAppendBytes };
-    actor.raft = restart({ id, config, hardState, snapshot, entries }, environment);
-    this.#settle(actor.name);
+    node.raft = restart({ id, config, hardState, snapshot, entries }, environment);
+    this.#settle(node.name);
   }
 
   #take(from: string, to: string): Message<null, null> | undefined {
-    const { id: sender } = this.#actor(from);
-    const { id: receiver } = this.#actor(to);
-    const place = this.#underWay.findIndex((message) => message.from === sender && message.to === receiver);
-    return place < 0 ? undefined : this.#underWay.splice(place, 1)[0];
+    const { id: sender } = this.#node(from);
+    const { id: receiver } = this.#node(to);
+    const index = this.#inFlight.findIndex((message) => message.from === sender && message.to === receiver);
+    return index < 0 ? undefined : this.#inFlight.splice(index, 1)[0];
   }
 
-  #arrive(message: Message<null, null>): void {
+  #receive(message: Message<null, null>): void {
     const from = this.#name(message.from);
     const to = this.#name(message.to);
-    this.#tell(from, `-> ${to}: ${messageText(message)}`);
+    this.#report(from, `-> ${to}: ${messageText(message)}`);
     step(this.#running(to), environment, message);
     this.#settle(to);
   }
 
-  /** Has a node do all it can do now: save, send, apply. Tells what is different afterwards. */
+  /** Processes all pending work of a node (persist, send, apply), and reports what changed. */
   #settle(name: string): void {
-    const actor = this.#actor(name);
+    const node = this.#node(name);
     const raft = this.#running(name);
     const log = logText(this.log(name));
-    const { commit } = actor.hardState;
+    const { commit } = node.hardState;
     while (hasReady(raft)) {
       const { entries, hardState, messages, softState } = takeReady(raft, environment);
       const [first] = entries;
-      if (first !== undefined) actor.entries.length = first.index - 1;
-      actor.entries.push(...entries);
-      actor.hardState = hardState ?? actor.hardState;
-      if (softState?.role === 'leader') this.#tell(name, `wins the election of term ${raft.term}`);
-      for (const message of messages) if (this.#runs(message.to)) this.#underWay.push(message);
+      if (first !== undefined) node.entries.length = first.index - 1;
+      node.entries.push(...entries);
+      node.hardState = hardState ?? node.hardState;
+      if (softState?.role === 'leader') this.#report(name, `wins the election of term ${raft.term}`);
+      for (const message of messages) if (this.#isRunning(message.to)) this.#inFlight.push(message);
       advance(raft, environment);
     }
     const now = logText(this.log(name));
-    if (now !== log) this.#tell(name, `has ${now}`);
-    if (actor.hardState.commit !== commit)
-      this.#tell(name, `knows ${actor.hardState.commit} entries to be committed`);
+    if (now !== log) this.#report(name, `has ${now}`);
+    if (node.hardState.commit !== commit)
+      this.#report(name, `knows ${node.hardState.commit} entries to be committed`);
   }
 
-  /** What is sent to a node that has crashed is lost. */
-  #runs(id: number): boolean {
-    return this.#actor(this.#name(id)).raft !== undefined;
+  /** Messages to a crashed node are dropped. */
+  #isRunning(id: number): boolean {
+    return this.#node(this.#name(id)).raft !== undefined;
   }
 
   #name(id: number): string {
@@ -241,8 +245,8 @@ export class RaftStage {
     return name;
   }
 
-  #tell(who: string, text: string): void {
-    this.#audience.told(who, text);
+  #report(who: string, text: string): void {
+    this.#listener.told(who, text);
   }
 }
 
@@ -250,7 +254,7 @@ function logText(terms: readonly number[]): string {
   return terms.length === 0 ? 'an empty log' : `the log ${terms.join(' ')}`;
 }
 
-/** Entries are told as term/index. */
+/** Shows entries as term/index. */
 function messageText(message: Message<null, null>): string {
   switch (message.kind) {
     case 'vote':
@@ -273,3 +277,9 @@ function messageText(message: Message<null, null>): string {
       return message.kind;
   }
 }
+
+/** @deprecated Use {@link RaftHarness}. */
+export type RaftStage = RaftHarness;
+
+/** @deprecated Use {@link RaftHarnessOptions}. */
+export type RaftStageOptions = RaftHarnessOptions;

@@ -1,4 +1,5 @@
-// Mends everything that was broken: machines, the network, clocks, disks, firewalls, the registry. What operators asked for stays, such as a drain.
+// Clears all injected faults: machines, network, clocks, disks, firewalls and the registry. Changes made with
+// docker commands, such as a drain, stay.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
@@ -8,12 +9,13 @@ import { defaultSyncLatency } from '../sim/host.ts';
 import { localNetwork } from '../sim/network.ts';
 
 export function mend(swarm: Swarm): void {
-  const mends = new Map<string, Fault | undefined>();
+  const repairs = new Map<string, Fault | undefined>();
   for (const { input } of swarm.world.journal) {
-    if (input.kind === 'fault') for (const [what, fault] of mendsOf(input.fault)) mends.set(what, fault);
+    if (input.kind === 'fault')
+      for (const [resource, fault] of repairsOf(input.fault)) repairs.set(resource, fault);
   }
   const { world } = swarm;
-  for (const fault of mends.values()) {
+  for (const fault of repairs.values()) {
     if (fault === undefined) continue;
     if (fault.kind === 'restart' && world.isUp(fault.host)) continue;
     if (fault.kind === 'resume' && !world.isPaused(fault.host)) continue;
@@ -22,10 +24,10 @@ export function mend(swarm: Swarm): void {
   if (swarm.isRegistryDown) swarm.setRegistryDown(false);
 }
 
-/** What undoes a fault, by what it has broken; nothing for what the fault itself has mended. */
-function mendsOf(
+/** The fault that undoes `fault`, keyed by the affected resource. Undefined if `fault` itself restored it. */
+function repairsOf(
   fault: Intervention<SwarmTypes>,
-): readonly (readonly [what: string, mend: Fault | undefined])[] {
+): readonly (readonly [resource: string, repair: Fault | undefined])[] {
   switch (fault.kind) {
     case 'crash':
     case 'stop':
@@ -51,7 +53,7 @@ function mendsOf(
       return [[`port/${fault.host}/${fault.port}`, undefined]];
     case 'link': {
       const { from, to, settings } = fault;
-      // The largest packet there is passes everywhere.
+      // The maximum IP packet size, which removes the MTU limit.
       const usual = { ...localNetwork(), ...(settings.mtu !== undefined && { mtu: 65_535 }) };
       return [[`link/${from.join()}/${to.join()}`, { kind: 'link', from, to, settings: usual }]];
     }

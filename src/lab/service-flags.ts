@@ -1,5 +1,5 @@
-// The words of `docker service create` and `docker service update` that say the same as a script's options: `--replicas 4`. Each option is
-// described once: what its value may be, and its flag.
+// Converts `ServiceOptions` to flags of `docker service create` and `docker service update`, such as
+// `--replicas 4`. One table gives each option's validation and its flag.
 
 import {
   type Check,
@@ -25,7 +25,10 @@ import type { HealthOptions, RestartOptions, ServiceOptions, UpdateOptions } fro
 
 interface Option {
   readonly check: Check;
-  /** @param value has passed the check @param before what the service has; undefined when it is created */
+  /**
+   * @param value has passed the check
+   * @param before the current spec; undefined for `create`
+   */
   readonly words: (value: unknown, before: ServiceSpec | undefined) => readonly string[];
 }
 
@@ -34,13 +37,13 @@ type Options<T> = { readonly [K in keyof T]-?: Option };
 /** How the values of a list become flags, and how the flags of an update change it. */
 interface ListRules {
   readonly check?: Check;
-  /** A value of a script as docker's flag has it; default as it is. */
+  /** Converts a script's value to the flag's syntax. Default: unchanged. */
   readonly read?: (value: string) => string;
-  /** What `--x-rm` takes for a value; default the value. */
+  /** The argument of `--x-rm` for a value. Default: the value. */
   readonly removed?: (value: string) => string;
-  /** A new value takes the place of an old one that is removed by the same word; to remove that too could leave neither. */
+  /** A new value replaces an old one with the same `--x-rm` argument. Also removing it could delete both. */
   readonly replaces?: true;
-  /** The order counts. */
+  /** The order of the values is significant. */
   readonly ordered?: true;
 }
 
@@ -65,7 +68,7 @@ const healthOptions: Options<HealthOptions> = {
   startPeriod: flag('--health-start-period', time),
 };
 
-/** In the order in which the command line has them. */
+/** In command-line order. */
 const serviceOptions: Options<ServiceOptions> = {
   image: { check: text, words: (image, before) => (before === undefined ? [] : ['--image', String(image)]) },
   mode: flag('--mode', oneOf('replicated', 'global', 'replicated-job', 'global-job')),
@@ -129,9 +132,9 @@ const checkOptions = checkOf(serviceOptions);
 
 /**
  * The flags for these options.
- * @param call what the script calls, as in `service.create`
- * @param before what the service has; undefined when it is created
- * @throws ScenarioFailure for options that are not there, and values that cannot be meant
+ * @param call the method's name in messages, such as `service.create`
+ * @param before the current spec; undefined for `create`
+ * @throws ScenarioFailure for an unknown option or an invalid value
  */
 export function serviceFlags(
   call: string,
@@ -142,7 +145,7 @@ export function serviceFlags(
   return wordsOf(serviceOptions, options, before);
 }
 
-/** What a service has that is not there: docker will say so. */
+/** Stands in for the spec of a service that does not exist, so that docker itself reports the error. */
 export const nothing: ServiceSpec = {
   name: '',
   labels: noLabels,
@@ -167,7 +170,7 @@ function flag(name: string, check: Check): Option {
   return { check, words: (value) => [name, String(value)] };
 }
 
-/** Options of an object of their own, with words that are there whichever of them are given. */
+/** A nested options object. The `always` arguments are added whenever the object is given. */
 function group<T>(options: Options<T>, ...always: readonly string[]): Option {
   return {
     check: checkOf(options),
@@ -176,8 +179,8 @@ function group<T>(options: Options<T>, ...always: readonly string[]): Option {
 }
 
 /**
- * A flag that is given once for each value: `--constraint` when a service is created, `--constraint-add` and `-rm` when it is updated.
- * @param valuesOf what a service has, as the flag says it
+ * A repeated flag: `--constraint` for `create`, `--constraint-add` and `--constraint-rm` for `update`.
+ * @param valuesOf a service's current values, in the flag's syntax
  */
 function flags(
   name: string,
@@ -216,7 +219,7 @@ function changes(
   ];
 }
 
-/** The texts of a list, or the pairs of an object. */
+/** The strings of an array, or the `key=value` pairs of an object. */
 function textsOf(value: unknown): readonly string[] {
   if (Array.isArray(value)) return value.map(String);
   return isRecord(value) ? Object.entries(value).map(pair) : [];
@@ -242,7 +245,7 @@ function portText({ publishedPort, targetPort, protocol, publishMode }: PortConf
   return portFlag(`${publishedPort}:${targetPort}/${protocol}/${publishMode}`);
 }
 
-/** A port of a script as docker has it: `8080:80`, `53:53/udp`, and the long form for `8080:80/tcp/host`. */
+/** Converts a port to docker's syntax: `8080:80`, `53:53/udp`, or the long form for `8080:80/tcp/host`. */
 function portFlag(given: string): string {
   const [, published, target, protocol = 'tcp', mode] =
     /^(\d+):(\d+)(?:\/(tcp|udp|sctp))?(?:\/(host|ingress))?$/.exec(given) ?? [];

@@ -1,4 +1,5 @@
-// Requests that a script sends to services: where they come from and go to, what became of them, and what curl would print.
+// Simulated HTTP requests from a script to services: their source and target, their results, and curl's error
+// messages.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, number, options, type Shape, text, time, truth } from '../base/validate.ts';
@@ -10,34 +11,40 @@ import { clientName } from './cluster.ts';
 import type { Audience } from './listener.ts';
 
 export interface RequestOptions {
-  /** A machine; or a container by its task (`web.1`), or the first of a service (`web`). Default: `client`, a machine outside the swarm. */
+  /**
+   * The source: a machine, the container of a task (`web.1`), or the first container of a service (`web`).
+   * Default: `client`, a machine outside the swarm.
+   */
   readonly from?: string;
-  /** How long an answer may take; default `1s`. */
+  /** How long to wait for a response. Default: `1s`. */
   readonly timeout?: string;
 }
 
 export interface TrafficOptions extends RequestOptions {
-  /** `worker2:8080`, a port of a machine; from a container also a name or address in its networks: `db`, `tasks.db:5432`, `10.0.1.2`. */
+  /**
+   * A port of a machine, such as `worker2:8080`. From a container, also a name or address in its networks:
+   * `db`, `tasks.db:5432`, `10.0.1.2`.
+   */
   readonly to: string;
-  /** Between two requests, `10ms`. */
+  /** The interval between requests, such as `10ms`. */
   readonly every?: string;
-  /** Instead of `every`; default 10. */
+  /** The request rate, if `every` is not given. Default: 10. */
   readonly perSecond?: number;
-  /** One connection carries all requests, as those of a pool do, until one of them fails. */
+  /** Reuse one connection, as a connection pool does, until a request fails. */
   readonly keepAlive?: boolean;
 }
 
-/** How a request ended. */
+/** The result of a request. */
 export interface Reply {
   /** The task that answered, `web.1`; empty when none did. */
   readonly task: string;
   /** The machine that answered; empty when none did. */
   readonly node: string;
-  /** Where the request came from, as the task saw it. */
+  /** The source address that the task saw. */
   readonly client: string;
-  /** What curl prints; empty when all went well. */
+  /** curl's error message; empty on success. */
   readonly error: string;
-  /** Seconds. */
+  /** The duration of the request, in seconds. */
   readonly time: number;
 }
 
@@ -54,27 +61,27 @@ const checkTraffic = options<TrafficOptions>({
 const defaultTimeout = '1s';
 const defaultPerSecond = 10;
 const defaultPort = 80;
-/** So many requests are as good as without end. */
-const endless = Number.MAX_SAFE_INTEGER;
+/** The request count of a stream that runs until it is stopped. */
+const unlimited = Number.MAX_SAFE_INTEGER;
 
 type Until = (what: string, condition: () => boolean, limit: string) => void;
 
-/** Everybody who uses services of a swarm. */
+/** Sends single requests and streams of requests. */
 export class Outside {
   readonly #swarm: Swarm;
-  readonly #audience: Audience;
+  readonly #listener: Audience;
   readonly #until: Until;
 
-  constructor(swarm: Swarm, audience: Audience, until: Until) {
+  constructor(swarm: Swarm, listener: Audience, until: Until) {
     this.#swarm = swarm;
-    this.#audience = audience;
+    this.#listener = listener;
     this.#until = until;
   }
 
   traffic(given: TrafficOptions): Traffic {
     checkTraffic('traffic', given);
     const { to, from, timeout = defaultTimeout, every, perSecond, keepAlive = false } = given;
-    const gap = gapOf(every, perSecond);
+    const interval = intervalOf(every, perSecond);
     const limit = timeoutOf(timeout);
     const origin = this.#origin(from, to);
     const traffic = new Traffic(
@@ -83,12 +90,15 @@ export class Outside {
       () => this.#swarm.hasRequestsInFlight(origin.host, started),
       () => {
         this.#until(`the requests to ${to} to end`, () => traffic.ended, '1h');
-        this.#audience.requested(from ?? clientName, traffic.summary());
+        this.#listener.requested(from ?? clientName, traffic.summary());
       },
     );
-    this.#audience.requested(from ?? clientName, `sends a request to ${to} every ${gap / millisecond} ms`);
-    const stream = { target: origin.target, every: gap, timeout: limit, keepAlive };
-    const started = this.#swarm.startRequests(origin.host, stream, endless, (note) => traffic.hear(note));
+    this.#listener.requested(
+      from ?? clientName,
+      `sends a request to ${to} every ${interval / millisecond} ms`,
+    );
+    const stream = { target: origin.target, every: interval, timeout: limit, keepAlive };
+    const started = this.#swarm.startRequests(origin.host, stream, unlimited, (note) => traffic.hear(note));
     return traffic;
   }
 
@@ -99,11 +109,14 @@ export class Outside {
     if (reply === undefined) throw new Error('a request that has ended has a reply');
     const answered = `is answered by ${reply.task === '' ? reply.node : `${reply.task} on ${reply.node}`}`;
     const text = reply.error === '' ? answered : reply.error;
-    this.#audience.requested(options.from ?? clientName, `asks ${to}: ${text}`);
+    this.#listener.requested(options.from ?? clientName, `asks ${to}: ${text}`);
     return reply;
   }
 
-  /** Sends one request. Returns what tells its reply, once it has ended. */
+  /**
+   * Sends one request without waiting. The returned function gives the reply, or undefined until there is
+   * one.
+   */
   send(to: string, given: RequestOptions): () => Reply | undefined {
     checkRequest('request', given);
     const { from, timeout = defaultTimeout } = given;
@@ -163,11 +176,11 @@ export class Outside {
   }
 }
 
-/** A stream of requests, and what has become of them so far. */
+/** A stream of requests, with counts of their results so far. */
 export class Traffic {
   readonly #to: string;
   readonly #halt: () => void;
-  readonly #underWay: () => boolean;
+  readonly #inFlight: () => boolean;
   readonly #wait: () => void;
   readonly #byTask = new Map<string, number>();
   readonly #byNode = new Map<string, number>();
@@ -180,11 +193,15 @@ export class Traffic {
   #httpErrors = 0;
   #slowest = 0;
 
-  /** @param halt sends no more @param underWay whether some have not ended @param wait lets the world go on until all have */
-  constructor(to: string, halt: () => void, underWay: () => boolean, wait: () => void) {
+  /**
+   * @param halt stops sending
+   * @param inFlight whether any request is unfinished
+   * @param wait runs the world until all requests have finished
+   */
+  constructor(to: string, halt: () => void, inFlight: () => boolean, wait: () => void) {
     this.#to = to;
     this.#halt = halt;
-    this.#underWay = underWay;
+    this.#inFlight = inFlight;
     this.#wait = wait;
   }
 
@@ -192,74 +209,74 @@ export class Traffic {
     return this.#sent;
   }
 
-  /** Answered well. */
+  /** Requests that succeeded. */
   get answered(): number {
     return this.#answered;
   }
 
-  /** Nobody listened. */
+  /** Requests whose connection was refused. */
   get refused(): number {
     return this.#refused;
   }
 
-  /** Closed before there was an answer: the container was killed over it. */
+  /** Requests whose connection closed before the response, because the container was killed. */
   get closed(): number {
     return this.#closed;
   }
 
-  /** No answer came in time. */
+  /** Requests that got no response in time. */
   get timedOut(): number {
     return this.#timedOut;
   }
 
-  /** The name was not known. */
+  /** Requests whose host name did not resolve. */
   get unresolved(): number {
     return this.#unresolved;
   }
 
-  /** Answers with an HTTP error, of a program or of a load balancer. */
+  /** Requests that got an HTTP error status from a task or a load balancer. */
   get httpErrors(): number {
     return this.#httpErrors;
   }
 
-  /** All that have ended and were not answered well. */
+  /** Finished requests that did not succeed, for any reason. */
   get failed(): number {
     return this.#refused + this.#closed + this.#timedOut + this.#unresolved + this.#httpErrors;
   }
 
-  /** Good answers by the task that gave them. */
+  /** Successful responses per task. */
   get byTask(): ReadonlyMap<string, number> {
     return this.#byTask;
   }
 
-  /** Good answers by the machine that gave them. */
+  /** Successful responses per machine. */
   get byNode(): ReadonlyMap<string, number> {
     return this.#byNode;
   }
 
-  /** How long the slowest good answer took, seconds. */
+  /** The duration of the slowest successful request, in seconds. */
   get slowest(): number {
     return this.#slowest;
   }
 
-  /** Sends no more, and waits until what is under way has ended. */
+  /** Stops sending, and waits for the requests in flight to finish. */
   stop(): this {
     this.halt();
     this.#wait();
     return this;
   }
 
-  /** Sends no more. */
+  /** Stops sending, without waiting. */
   halt(): void {
     this.#halt();
   }
 
-  /** No request is under way. When the machine they came from has crashed nobody knows how the last of them would have ended. */
+  /** Whether no request is in flight. If the source machine crashed, its last requests have no result. */
   get ended(): boolean {
-    return !this.#underWay();
+    return !this.#inFlight();
   }
 
-  /** Takes what has become of a request. */
+  /** Counts a request that was sent or has finished. */
   hear(note: RequestsNote): void {
     if (note.kind === 'request.sent') {
       this.#sent += 1;
@@ -291,7 +308,7 @@ export class Traffic {
     }
   }
 
-  /** One line of the story. */
+  /** The counts as one line for the story. */
   summary(): string {
     const kinds = [
       ['refused', this.#refused],
@@ -324,7 +341,7 @@ function replyOf(
   };
 }
 
-/** What `curl --fail` prints to its standard error (7.88). */
+/** What `curl --fail` 7.88 prints to standard error. */
 function errorText(ending: RequestOutcome, to: string, milliseconds: number): string {
   const [host = '', port = String(defaultPort)] = to.replace(/\/.*$/, '').split(':');
   switch (ending.kind) {
@@ -341,11 +358,11 @@ function errorText(ending: RequestOutcome, to: string, milliseconds: number): st
   }
 }
 
-function gapOf(every: string | undefined, perSecond = defaultPerSecond): number {
+function intervalOf(every: string | undefined, perSecond = defaultPerSecond): number {
   if (every !== undefined) {
-    const gap = duration('traffic.every', every);
-    if (gap <= 0) throw new ScenarioFailure(`traffic.every must be more than nothing, not ${every}`);
-    return gap;
+    const interval = duration('traffic.every', every);
+    if (interval <= 0) throw new ScenarioFailure(`traffic.every must be more than nothing, not ${every}`);
+    return interval;
   }
   if (!Number.isSafeInteger(perSecond) || perSecond < 1 || perSecond > second) {
     throw new ScenarioFailure(`traffic.perSecond must be a whole number from 1, not ${perSecond}`);
@@ -359,7 +376,7 @@ function timeoutOf(text: string): number {
   return timeout;
 }
 
-/** `4789/udp` as it is, `7946` in each protocol. */
+/** Expands a port without a protocol, such as `7946`, to TCP and UDP. `4789/udp` is returned unchanged. */
 export function firewallPorts(text: string): readonly string[] {
   const [, port, protocol] = /^(\d+)(?:\/(tcp|udp|sctp))?$/.exec(text) ?? [];
   if (port === undefined) {

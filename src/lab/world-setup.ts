@@ -1,10 +1,10 @@
-// How a world begins.
+// The inputs from which a world is created.
 
 import type { ClusterRequest } from './cluster.ts';
 
 export interface Beginning {
   readonly seed: string;
   readonly cluster: ClusterRequest;
-  /** The machines are in no swarm yet. */
+  /** If true, the machines start without a swarm. */
   readonly fresh: boolean;
 }

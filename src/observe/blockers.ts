@@ -1,43 +1,49 @@
-// Why it is in vain to wait: what will never come unless somebody does something, and what was lacking when time was up.
+// Diagnostics for waits: why a condition cannot become true without another command or fault, and what was
+// missing at a timeout. Each function returns a reason, or undefined if it finds none.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Service, Task } from '../model/objects.ts';
 import { isTerminal, type NodeState, taskStateName, type UpdateState } from '../model/state.ts';
 import type { Reader } from '../store/reader.ts';
-import { isWanted, wantedCount } from './converged.ts';
+import { shouldRun, wantedCount } from './converged.ts';
 
-/** Looks again only when something has changed. */
-export function atChanges<R>(swarm: Swarm, look: () => R): () => R {
+/** Caches the result of `compute` until the swarm changes. */
+export function atChanges<R>(swarm: Swarm, compute: () => R): () => R {
   let last: { readonly changes: number; readonly found: R } | undefined;
   return () => {
-    if (last?.changes !== swarm.changes) last = { changes: swarm.changes, found: look() };
+    if (last?.changes !== swarm.changes) last = { changes: swarm.changes, found: compute() };
     return last.found;
   };
 }
 
-/** Whether a member runs, or is about to: a new one counts for the quorum a moment before its manager starts. */
+/**
+ * Whether a member is running or starting. A new member counts for the quorum just before its manager starts.
+ */
 export function isAbleToVote(swarm: Swarm, host: string): boolean {
   return (
     !swarm.world.isPaused(host) && (swarm.managerOf(host) ?? swarm.memoryOf(host)?.joining) !== undefined
   );
 }
 
-/** Why no manager will lead: too few of them run. */
+/** Why no leader can be elected: too few managers are running. */
 export function neverLed(swarm: Swarm): string | undefined {
   if (swarm.hasScheduledInputs) return undefined;
   const managers = swarm.managers();
   if (managers.length === 0) return 'no manager runs';
   const shortages = managers.map(([, { members }]) => {
-    const there = [...members.values()].filter(({ host }) => isAbleToVote(swarm, host)).length;
+    const running = [...members.values()].filter(({ host }) => isAbleToVote(swarm, host)).length;
     const needed = Math.floor(members.size / 2) + 1;
-    return there >= needed
+    return running >= needed
       ? undefined
-      : `${there} of ${members.size} managers ${there === 1 ? 'runs' : 'run'}, and ${needed} are needed`;
+      : `${running} of ${members.size} managers ${running === 1 ? 'runs' : 'run'}, and ${needed} are needed`;
   });
   return shortages.includes(undefined) ? undefined : shortages[0];
 }
 
-/** Whether a manager may still start or end by itself: a node takes its new role some time after its record has it (R-R128, R-R134). */
+/**
+ * Whether a manager may still start or stop by itself: a node adopts a new role some time after it is stored
+ * (R-R128, R-R134).
+ */
 export function areRolesChanging(swarm: Swarm): boolean {
   if (swarm.hasScheduledInputs) return true;
   if (neverLed(swarm) !== undefined) return false;
@@ -51,7 +57,7 @@ export function areRolesChanging(swarm: Swarm): boolean {
   });
 }
 
-/** Why a node will never be in a state. */
+/** Why a node cannot reach a state. */
 export function neverNode(swarm: Swarm, name: string, wanted: NodeState): string | undefined {
   const { world } = swarm;
   if (swarm.hasScheduledInputs) return undefined;
@@ -60,7 +66,7 @@ export function neverNode(swarm: Swarm, name: string, wanted: NodeState): string
   return neverLed(swarm);
 }
 
-/** Why an update will never be in a state: one that is paused goes on by a command alone. */
+/** Why a paused update cannot reach a state: only a command resumes it. */
 export function neverBecomes({ updateStatus, spec }: Service, wanted: string): string | undefined {
   const now = updateStatus?.state;
   // A rollback that was to be rolled back is paused only until its updater ends (R-O91).
@@ -69,13 +75,13 @@ export function neverBecomes({ updateStatus, spec }: Service, wanted: string): s
   return paused && now !== wanted ? `it is ${now}` : undefined;
 }
 
-/** Why an update will never be in a state, if nobody begins another: it is over. */
+/** Why a finished update cannot reach a state, unless another update starts. */
 export function neverAgain(now: UpdateState | undefined, wanted: string): string | undefined {
   const over = now === 'completed' || now === 'rollback_completed';
   return over && now !== wanted ? `it is ${now}` : undefined;
 }
 
-/** Why a service, or one of all, will never run all its tasks. */
+/** Why a service, or any service if no name is given, cannot converge. */
 export function neverConverges(swarm: Swarm, name?: string): string | undefined {
   if (swarm.hasScheduledInputs) return undefined;
   const state = swarm.state();
@@ -84,31 +90,32 @@ export function neverConverges(swarm: Swarm, name?: string): string | undefined 
   );
   return (
     neverLed(swarm) ??
-    (state && services.map((each) => neverWhole(swarm, state, each)).find((why) => why !== undefined))
+    (state && services.map((each) => abandonedSlot(swarm, state, each)).find((why) => why !== undefined))
   );
 }
 
-/** A task has ended for good: nobody serves its slot, and the leader has nothing left to do about it. */
-function neverWhole(swarm: Swarm, state: Reader, service: Service): string | undefined {
+/** Finds a slot whose task has ended and will not be replaced: the leader has no pending work for it. */
+function abandonedSlot(swarm: Swarm, state: Reader, service: Service): string | undefined {
   const leadership = swarm.leadership();
   if (leadership === undefined || service.spec.mode.kind !== 'replicated') return undefined;
   const { inFlight, queue, reactors } = leadership;
   if (inFlight !== undefined || queue.length > 0) return undefined;
   if (reactors === undefined || reactors.replicated.updates.active.has(service.id)) return undefined;
   const { timer, writing } = reactors.dispatcher.batch;
-  // What agents have reported is still to be written.
+  // Status updates from agents are still waiting to be written.
   if (timer !== undefined || writing !== undefined) return undefined;
   const tasks = state.tasksOfService(service.id);
-  // Looked for first: most services have none, and this is asked after every change.
+  // Fast path: most services have no terminal task, and this runs after every change.
   if (!tasks.some(({ status }) => isTerminal(status.state))) return undefined;
-  const served = new Set(tasks.filter(isWanted).map(({ slot }) => slot));
+  const served = new Set(tasks.filter(shouldRun).map(({ slot }) => slot));
   if (served.size >= wantedCount(state, service)) return undefined;
   const ended = newest(tasks.filter(({ slot, status }) => !served.has(slot) && isTerminal(status.state)));
   return ended && `${taskText(state, service, ended)}, and its restart policy allows no other`;
 }
 
 /**
- * What a service waits for, or the first of all that have not converged, in docker's words; undefined when no task tells.
+ * The task error that blocks a service, or the first service that has not converged. Undefined if there is
+ * none.
  * @param converged whether a service has converged, by its name
  */
 export function whatIsLacking(
@@ -120,23 +127,24 @@ export function whatIsLacking(
   const waiting = state
     ?.list('service')
     .find(({ spec }) => (name === undefined || spec.name === name) && !converged(spec.name));
-  return state && waiting && (whatIsUnallocated(swarm, state, waiting) ?? whatItLacks(state, waiting));
+  return state && waiting && (allocationError(swarm, state, waiting) ?? taskError(state, waiting));
 }
 
 /** A task without its addresses has no error. The reason is only in the leader's log (R-A3). */
-function whatIsUnallocated(swarm: Swarm, state: Reader, service: Service): string | undefined {
+function allocationError(swarm: Swarm, state: Reader, service: Service): string | undefined {
   const allocator = swarm.leadership()?.reactors?.allocator;
   if (allocator === undefined) return undefined;
   const { parkedServices, parkedTasks } = allocator;
-  const task = state.tasksOfService(service.id).find((each) => isWanted(each) && parkedTasks.has(each.id));
+  const task = state.tasksOfService(service.id).find((each) => shouldRun(each) && parkedTasks.has(each.id));
   return (
     task && `${taskText(state, service, task)}: ${parkedServices.get(service.id) ?? parkedTasks.get(task.id)}`
   );
 }
 
-function whatItLacks(state: Reader, service: Service): string | undefined {
-  const told = state.tasksOfService(service.id).filter(({ status }) => status.err !== '');
-  const task = told.find(isWanted) ?? newest(told.filter(({ status }) => isTerminal(status.state)));
+function taskError(state: Reader, service: Service): string | undefined {
+  const withErrors = state.tasksOfService(service.id).filter(({ status }) => status.err !== '');
+  const task =
+    withErrors.find(shouldRun) ?? newest(withErrors.filter(({ status }) => isTerminal(status.state)));
   return task && taskText(state, service, task);
 }
 

@@ -1,4 +1,4 @@
-// When a service has come to rest as it was asked for.
+// Decides whether services have converged to their desired state.
 
 import type { SwarmWorld } from '../cluster/types.ts';
 import { isDirty } from '../manager/orchestrator/dirty.ts';
@@ -8,12 +8,14 @@ import { TaskState } from '../model/state.ts';
 import type { Reader } from '../store/reader.ts';
 import { runsOn } from './running.ts';
 
-/** What stood in the way the last time. It is looked at first, which mostly spares a look at everything else after an event. */
+/**
+ * Caches what last prevented convergence. Checking that first usually avoids a full scan after each event.
+ */
 export class Blocking {
   serviceId = '';
   /** By service. */
   readonly taskIds = new Map<string, string>();
-  /** The tasks of jobs that were not done. The store hands out the same list until one of them changes. */
+  /** The task lists of unfinished jobs. The store returns the same array until one of the tasks changes. */
   readonly undone = new WeakMap<Service, readonly Task[]>();
 }
 
@@ -26,8 +28,8 @@ export function areAllConverged(world: SwarmWorld, state: Reader, blocking: Bloc
 }
 
 /**
- * True when a job has completed all its tasks, or the containers of all tasks of a service run, on nodes that are ready, as many as it asks
- * for, and no update is under way. A machine that is off runs nothing, whether the managers have noticed or not.
+ * Whether a job has completed, or a service runs the desired number of containers on ready nodes with no
+ * update in progress. A powered-off machine runs nothing, even if the managers have not detected it yet.
  */
 export function isConverged(world: SwarmWorld, state: Reader, service: Service, blocking: Blocking): boolean {
   if (service.jobStatus !== undefined) {
@@ -39,45 +41,45 @@ export function isConverged(world: SwarmWorld, state: Reader, service: Service, 
   const update = service.updateStatus?.state;
   if (update === 'updating' || update === 'rollback_started') return false;
   const last = state.get('task', blocking.taskIds.get(service.id) ?? '');
-  if (last !== undefined && isWanted(last) && !isSettled(world, state, service, last)) return false;
-  const wanted = state.tasksOfService(service.id).filter(isWanted);
+  if (last !== undefined && shouldRun(last) && !isSettled(world, state, service, last)) return false;
+  const wanted = state.tasksOfService(service.id).filter(shouldRun);
   const waiting = wanted.findLast((task) => !isSettled(world, state, service, task));
   if (waiting === undefined) return wanted.length === wantedCount(state, service);
   blocking.taskIds.set(service.id, waiting.id);
   return false;
 }
 
-/** Whether a task is meant to run. */
-export function isWanted({ desiredState }: Task): boolean {
+/** Whether a task's desired state is running, or an earlier state. */
+export function shouldRun({ desiredState }: Task): boolean {
   return desiredState <= TaskState.Running;
 }
 
-/** Whether a task runs as its service asks for it. */
+/** Whether a task is running on a ready node with the service's current spec. */
 function isSettled(world: SwarmWorld, state: Reader, service: Service, task: Task): boolean {
   if (task.status.state !== TaskState.Running) return false;
   const node = state.get('node', task.nodeId);
   const host = node?.description?.hostname;
   if (node?.status.state !== 'ready' || node.spec.availability === 'drain' || host === undefined)
     return false;
-  // A paused update leaves old tasks where they are; short of that every task must be what the service asks for.
+  // A paused update leaves old tasks in place. Otherwise every task must match the current spec.
   const update = service.updateStatus?.state;
   const paused = update === 'paused' || update === 'rollback_paused';
   return (paused || !isDirty(state, service, task)) && runsOn(world, host, task.id);
 }
 
-/** As many tasks as a service that is no job asks for, as things are. */
+/** The desired number of tasks of a replicated or global service. */
 export function wantedCount(state: Reader, service: Service): number {
   const { mode } = service.spec;
   return mode.kind === 'replicated' ? mode.replicas : seatsOf(state, service).length;
 }
 
-/** The nodes on which a global service is to have a task. */
+/** The nodes on which a global service should have a task. */
 export function seatsOf(state: Reader, { spec }: Service): readonly Node[] {
   const { constraints } = spec.task.placement;
   return state.list('node').filter((node) => !isUnusable(node) && meetsConstraints(constraints, node));
 }
 
-/** A job is done when as many tasks as it wants have completed in its iteration. */
+/** A job is done when the required number of tasks of its current iteration have completed. */
 function isDone({ spec: { mode }, jobStatus }: Service, all: readonly Task[]): boolean {
   const tasks = all.filter(({ jobIteration }) => jobIteration === jobStatus?.iteration);
   const complete = tasks.filter(({ status }) => status.state === TaskState.Complete).length;

@@ -1,9 +1,9 @@
-// Faults in words, for the story.
+// Describes faults for the story.
 
 import { formatDuration } from '../model/duration.ts';
 import type { Fault } from '../sim/fault.ts';
 
-/** As a sentence begins; a machine's name stays as it is. */
+/** Capitalizes a fault description, unless it starts with a machine's name. */
 export function beginning(text: string): string {
   return /^(the|nothing|every) /.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }

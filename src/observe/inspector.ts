@@ -1,5 +1,5 @@
-// What a script sees, and anyone who looks from outside: the truth at this moment, which no one inside could know. Looking is free and
-// changes nothing.
+// The read-only queries of the lab object. They read the simulator's state directly, so they see more than
+// any node can. They take no virtual time and change nothing.
 
 import { resolveName } from '../agent/network/names.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -24,23 +24,23 @@ import {
 } from './views.ts';
 import { Volume } from './volume.ts';
 
-/** No script needs so many looks at one moment. */
-const mostLooks = 200_000;
+/** More queries than this at one instant mean that the script is in a busy loop. */
+const maxQueries = 200_000;
 
 export class Sight {
   readonly #swarm: Swarm;
   readonly #blocking = new Blocking();
   readonly #nodes = new NodeViews();
-  /** How often somebody has looked at this same moment. */
-  readonly #looked = { times: 0, handled: 0, now: 0 };
+  /** The number of queries since the world last advanced. */
+  readonly #queries = { times: 0, handled: 0, now: 0 };
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
   }
 
-  /** @throws ScenarioFailure naming a machine that is not there */
+  /** @throws ScenarioFailure if a machine does not exist */
   protected check(hosts: readonly string[]): void {
-    this.#look();
+    this.#countQuery();
     const known = this.#swarm.world.hostNames();
     for (const host of hosts) {
       if (known.includes(host)) continue;
@@ -53,19 +53,19 @@ export class Sight {
 
   /** Virtual time since the start, as the story shows it. */
   get time(): string {
-    this.#look();
+    this.#countQuery();
     return formatTime(this.#swarm.world.now);
   }
 
   /** Virtual seconds since the start, with a fraction. */
   get seconds(): number {
-    this.#look();
+    this.#countQuery();
     return this.#swarm.world.now / second;
   }
 
-  /** The manager that leads; undefined while none does. */
+  /** The name of the leader; undefined if there is none. */
   leader(): string | undefined {
-    this.#look();
+    this.#countQuery();
     return this.#swarm.leader();
   }
 
@@ -75,7 +75,9 @@ export class Sight {
     return this.#swarm.managerOf(host)?.raft.term ?? 0;
   }
 
-  /** The newest entries of a manager's Raft log, oldest first: what each changes, and which managers have it. */
+  /**
+   * The newest entries of a manager's Raft log, oldest first: what each changes, and which managers have it.
+   */
   log(host: string, last = 20): readonly LogEntryView[] {
     this.check([host]);
     return raftLog(this.#swarm, host, last);
@@ -83,11 +85,11 @@ export class Sight {
 
   /** Managers that are up, in order. */
   managers(): readonly string[] {
-    this.#look();
+    this.#countQuery();
     return this.#swarm.managers().map(([host]) => host);
   }
 
-  /** All nodes, sorted by name, as the most advanced manager has them. */
+  /** All nodes, sorted by name, from the store of the most up-to-date manager. */
   nodes(): readonly NodeView[] {
     return this.#nodes.of(this.#swarm, this.#state().list('node'));
   }
@@ -100,7 +102,7 @@ export class Sight {
       .map((task) => taskView(state, task));
   }
 
-  /** The tasks of a service that run and are meant to. */
+  /** The tasks of a service whose state and desired state are both running. */
   running(service: string): readonly TaskView[] {
     return this.tasks(service).filter((task) => task.state === 'running' && task.desired === 'running');
   }
@@ -110,35 +112,41 @@ export class Sight {
     return this.#service(service).updateStatus;
   }
 
-  /** The whole record of a service. Images are named as users do it, without the digest that docker adds. */
+  /** The stored service object. Image names omit the digest that docker adds. */
   inspect(service: string): Service {
     const found = this.#service(service);
     const { spec, previousSpec } = found;
-    return { ...found, spec: named(spec), ...(previousSpec && { previousSpec: named(previousSpec) }) };
+    return {
+      ...found,
+      spec: withShortImage(spec),
+      ...(previousSpec && { previousSpec: withShortImage(previousSpec) }),
+    };
   }
 
-  /** Names of the tasks whose containers run on a machine, whatever the managers know of it. */
+  /** The names of the tasks whose containers run on a machine, regardless of what the managers know. */
   containers(host: string): readonly string[] {
     this.check([host]);
     return containersOn(this.#swarm, host).map(({ name }) => name);
   }
 
-  /** The container of a task that runs, by the task's name (`web.1`), with what its program finds in it. */
+  /** The running container of a task, by task name (`web.1`), with its environment, mounts and files. */
   container(task: string): ContainerView {
     const view = runningContainer(this.#swarm, task);
     if (view === undefined) throw new ScenarioFailure(`at ${this.time}: no container of ${task} runs`);
     return view;
   }
 
-  /** A named volume of a machine, or with an absolute path a directory of it: to look into, and to write to as a program would. */
+  /**
+   * A named volume on a machine, or a host directory if `name` is an absolute path, for reading and writing.
+   */
   volume(host: string, name: string): Volume {
     this.check([host]);
     return new Volume(this.#swarm, host, name);
   }
 
   /**
-   * What the engine's name server answers a container (`web.1`) now: a service's virtual IP, or the addresses of its tasks for `tasks.NAME` and
-   * in mode dnsrr. In ascending order; empty when the name is not known there.
+   * Resolves a name in the embedded DNS server of a container (`web.1`). Returns a service's virtual IP, or
+   * its task addresses for `tasks.NAME` and in dnsrr mode, in ascending order. Empty if the name is unknown.
    */
   resolve(name: string, { from }: { readonly from: string }): readonly string[] {
     const { node, taskId } = this.container(from);
@@ -148,7 +156,7 @@ export class Sight {
     return resolveName(agent, task, name)?.addresses ?? [];
   }
 
-  /** True when a service, or every service, has the containers of all its tasks running and no update under way. */
+  /** Whether a service, or every service, runs the containers of all its tasks with no update in progress. */
   converged(service?: string): boolean {
     const state = this.#swarm.state();
     if (state === undefined) return false;
@@ -157,21 +165,24 @@ export class Sight {
     return isConverged(world, state, this.#service(service), this.#blocking);
   }
 
-  /** Looking takes no time: who looks again and again until something changes waits for ever. @throws ScenarioFailure when somebody does */
-  #look(): void {
+  /**
+   * Counts a query. Queries take no time, so a loop that polls without waiting would never end.
+   * @throws ScenarioFailure for such a loop
+   */
+  #countQuery(): void {
     const { handled, now } = this.#swarm.world;
-    const looked = this.#looked;
-    looked.times = looked.handled === handled && looked.now === now ? looked.times + 1 : 0;
-    looked.handled = handled;
-    looked.now = now;
-    if (looked.times < mostLooks) return;
+    const queries = this.#queries;
+    queries.times = queries.handled === handled && queries.now === now ? queries.times + 1 : 0;
+    queries.handled = handled;
+    queries.now = now;
+    if (queries.times < maxQueries) return;
     throw new ScenarioFailure(
-      `at ${formatTime(now)}: the script has looked ${mostLooks} times without virtual time going by: let it pass with lab.until, lab.untilLeader or lab.wait`,
+      `at ${formatTime(now)}: the script has looked ${maxQueries} times without virtual time going by: let it pass with lab.until, lab.untilLeader or lab.wait`,
     );
   }
 
   #state(): Reader {
-    this.#look();
+    this.#countQuery();
     const state = this.#swarm.state();
     if (state === undefined)
       throw new ScenarioFailure(`at ${this.time}: no manager runs, so there is nothing to look at`);
@@ -185,7 +196,7 @@ export class Sight {
   }
 }
 
-function named(spec: ServiceSpec): ServiceSpec {
+function withShortImage(spec: ServiceSpec): ServiceSpec {
   const { container } = spec.task;
   return {
     ...spec,

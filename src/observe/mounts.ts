@@ -1,11 +1,14 @@
-// Mounts as a script gives them: `data:/var/lib/data`, `/srv/www:/www:ro`, or docker's own `type=tmpfs,target=/tmp`.
+// Converts mounts such as `data:/var/lib/data` and `/srv/www:/www:ro` to the syntax of `--mount`.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import type { Mount } from '../model/spec.ts';
 
 const forms = 'data:/var/lib/data, /srv/www:/www:ro or type=tmpfs,target=/tmp';
 
-/** A mount of a script as docker's flag has it. @throws ScenarioFailure for what is none */
+/**
+ * Converts a script's mount to the value of `--mount`.
+ * @throws ScenarioFailure if it is malformed
+ */
 export function mountFlag(text: string): string {
   if (text.includes('=')) return text;
   const [, source, target, option] = /^([^:]+):([^:]+)(?::(ro))?$/.exec(text) ?? [];
@@ -16,7 +19,7 @@ export function mountFlag(text: string): string {
   return mountText({ type, source, target, readOnly: option === 'ro' });
 }
 
-/** As docker's flag has it. */
+/** Formats a mount as the value of `--mount`. */
 export function mountText({
   type,
   source,

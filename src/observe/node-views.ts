@@ -1,4 +1,5 @@
-// The nodes as a script sees them. A condition may ask after every event, so what depends on the records alone is kept until they change.
+// Builds node views. A condition may request them after every event, so they are cached until a node object
+// changes.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import { isMemberReachable } from '../manager/peers.ts';
@@ -25,16 +26,18 @@ export class NodeViews {
 function managerStatus(swarm: Swarm, leader: string | undefined, node: Node): NodeView['manager'] {
   if (node.role !== 'manager') return '';
   if (node.description?.hostname === leader) return 'Leader';
-  return isThere(swarm, leader, node) ? 'Reachable' : 'Unreachable';
+  return isReachable(swarm, leader, node) ? 'Reachable' : 'Unreachable';
 }
 
-/** As the leader sees the others, which is what docker shows. Without a leader docker says nothing, and those count that run. */
-function isThere(swarm: Swarm, leader: string | undefined, { id, description }: Node): boolean {
-  const asked = leader === undefined ? undefined : swarm.managerOf(leader);
-  if (asked === undefined) {
+/**
+ * Reachability as the leader sees it, which is what docker shows. Without a leader, running managers count.
+ */
+function isReachable(swarm: Swarm, leader: string | undefined, { id, description }: Node): boolean {
+  const leaderState = leader === undefined ? undefined : swarm.managerOf(leader);
+  if (leaderState === undefined) {
     return swarm.managers().some(([host]) => host === description?.hostname && !swarm.world.isPaused(host));
   }
-  for (const { nodeId, raftId } of asked.members.values())
-    if (nodeId === id) return isMemberReachable(asked, raftId);
+  for (const { nodeId, raftId } of leaderState.members.values())
+    if (nodeId === id) return isMemberReachable(leaderState, raftId);
   return true;
 }

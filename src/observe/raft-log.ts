@@ -1,5 +1,5 @@
-// The Raft log of a manager, for people: what each entry changes, and which managers have it. Looks into all running managers at once, which
-// nobody inside could. Of a machine that is off it shows what lies on its disk.
+// A readable view of a manager's Raft log: what each entry changes, and which managers store it. It reads the
+// memory of all running managers, and the disks of those that are powered off.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import type { EntryData } from '../manager/peer.ts';
@@ -8,11 +8,11 @@ import type { Member } from '../model/calls.ts';
 import { type Entry, type Operation, termAt } from '../raft/index.ts';
 import { describeAction } from '../store/describe.ts';
 
-/** An entry as the managers have it. */
+/** A log entry and its replication state. */
 export interface LogEntryView {
   readonly index: number;
   readonly term: number;
-  /** As far as the manager that was asked knows. An entry that is not committed may be lost. */
+  /** As known to the queried manager. An uncommitted entry may be lost. */
   readonly state: 'applied' | 'committed' | 'uncommitted';
   /** The running managers that have it, in their log or in a snapshot. */
   readonly holders: readonly string[];
@@ -22,7 +22,10 @@ export interface LogEntryView {
   readonly changes: readonly string[];
 }
 
-/** The newest entries of a manager's log, oldest first; of a machine that is off those on its disk. Older ones may be in its snapshot alone. */
+/**
+ * The last entries of a manager's log, oldest first, read from disk if it is powered off. Compacted entries
+ * are not included.
+ */
 export function raftLog(swarm: Swarm, host: string, last: number): readonly LogEntryView[] {
   const manager = swarm.managerOf(host) ?? managerOnDisk(swarm, host);
   if (manager === undefined || last === 0) return [];
@@ -46,7 +49,7 @@ export function raftLog(swarm: Swarm, host: string, last: number): readonly LogE
   });
 }
 
-/** The manager that comes up from the disk of a machine that is off, in a copy of the world. */
+/** Recovers the state of a powered-off manager by restarting it in a fork of the world. */
 export function managerOnDisk({ world }: Swarm, host: string): ManagerState | undefined {
   if (world.isUp(host)) return undefined;
   const copy = world.fork();
@@ -88,7 +91,7 @@ function describeOperation(
   }
 }
 
-/** A member that is gone is in no list any more, but in the entry with which it came, as long as that is there. */
+/** Finds a removed member's name in the entry that added it, unless that entry has been compacted. */
 function formerMember(entries: readonly Entry<EntryData>[], id: number): string {
   for (const entry of entries) {
     const member = entry.kind === 'configuration' ? memberIn(entry.change?.context ?? null) : undefined;

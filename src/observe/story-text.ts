@@ -1,4 +1,4 @@
-// The story as lines of text, painted or not.
+// Formats story lines as text, with or without colours.
 
 import { type Colour, type Paint, unpainted } from '../base/screen.ts';
 import { formatTime } from '../base/time.ts';
@@ -18,10 +18,10 @@ const colourOf: { readonly [K in StoryKind]: Colour | undefined } = {
 };
 
 const whoWidth = 12;
-/** Before what somebody does: the time, and who it is. */
+/** The width of the time and actor columns. */
 const textIndent = ' '.repeat(whoWidth + 12);
 
-/** One line of the story: time, who, what. */
+/** Formats one line: time, actor, text. */
 export function storyText(line: StoryLine, paint: Paint): string {
   const time = paint('dim', formatTime(line.at).padStart(9));
   if (line.kind === 'say') return `\n${time}  ${paint('yellow', line.text)}`;
@@ -30,8 +30,8 @@ export function storyText(line: StoryLine, paint: Paint): string {
   return `${time}  ${paint(colourOf[line.kind], `${who} ${line.text}`)}`;
 }
 
-/** Who acts in the story and is no machine. */
-const parts: ReadonlyMap<string, string> = new Map([
+/** Descriptions of the leader components that appear as actors. */
+const components: ReadonlyMap<string, string> = new Map([
   ['orchestrator', 'creates tasks, as many as were asked for, and replaces those that fail'],
   ['scheduler', 'chooses a node for each task'],
   ['dispatcher', 'gives nodes their tasks, and notices when one is silent'],
@@ -39,20 +39,20 @@ const parts: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Tells a story line by line, and says of each part of the leader what it is when it first acts.
- * @param introduced those of whom that was said
+ * Returns a line formatter that describes each leader component the first time it appears.
+ * @param introduced the components that were already described; the formatter adds to it
  */
 export function teller(paint: Paint, introduced = new Set<string>()): (line: StoryLine) => string {
   return (line) => {
-    const part = parts.get(line.who);
-    if (part === undefined || introduced.has(line.who)) return storyText(line, paint);
+    const component = components.get(line.who);
+    if (component === undefined || introduced.has(line.who)) return storyText(line, paint);
     introduced.add(line.who);
-    const note = `(the part of the leader that ${part})`;
+    const note = `(the part of the leader that ${component})`;
     return `${storyText(line, paint)}\n${textIndent}${paint('dim', note)}`;
   };
 }
 
-/** Lines for those who read them as the output of a command. */
+/** Formats lines without colours, as the output of a command. */
 export function storyLines(lines: readonly StoryLine[]): string {
   return lines.map((line) => `${storyText(line, unpainted)}\n`).join('');
 }

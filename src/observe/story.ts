@@ -1,5 +1,5 @@
-// The story of a run: what its events and notes mean, in plain sentences. One term a thing, the actor first, numbers from the facts.
-// Sees everything, changes nothing, prints nothing.
+// The story: a readable log of a run, built from the world's events and notes. Each line names its actor
+// first. The story only observes the world and does no I/O.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
@@ -15,7 +15,7 @@ import { faultText } from './fault-text.ts';
 import { type TaskChange, taskChanges, taskName } from './task-changes.ts';
 import { volumeChanges } from './volume-changes.ts';
 
-/** What kind of line it is: colour and filters go by it. */
+/** The category of a line, used for colours and filters. */
 export type StoryKind =
   | 'command'
   | 'fault'
@@ -32,53 +32,53 @@ export interface StoryLine {
   /** Virtual time, microseconds. */
   readonly at: number;
   readonly kind: StoryKind;
-  /** Who acts: a machine, a part of the leader, the operator. */
+  /** The actor: a machine, a leader component or the operator. */
   readonly who: string;
   readonly text: string;
 }
 
-/** So many campaigns in a row are told one by one. */
-const mostCampaigns = 5;
+/** The number of consecutive election attempts of a manager that are reported individually. */
+const maxReportedCampaigns = 5;
 
-/** Listens to a world and tells `hear` line by line. */
+/** Watches a world and calls `onLine` for each line of its story. */
 export class Story implements Watcher<SwarmTypes> {
-  readonly #hear: (line: StoryLine) => void;
+  readonly #onLine: (line: StoryLine) => void;
   #now = 0;
-  /** A script has begun to type commands. */
-  #typed = false;
+  /** Whether a script has run its first command. */
+  #hasRunCommand = false;
   /** Host names of nodes, as they become known. */
   readonly #names = new Map<string, string>();
-  /** Names of tasks by their IDs: messages have the IDs alone. */
+  /** Task names by ID, because status messages contain only IDs. */
   readonly #taskNames = new Map<string, string>();
-  /** When each manager last heard a leader, or led itself. */
-  readonly #heard = new Map<string, number>();
-  /** How often each manager has asked for votes since it heard a leader or won. */
-  readonly #asked = new Map<string, number>();
-  /** When each node was last said to be given up by others, who find it out within seconds of each other. */
-  readonly #givenUp = new Map<string, number>();
-  /** The term each manager leads in. */
+  /** When each manager last heard from a leader, or was the leader. */
+  readonly #lastLeaderContact = new Map<string, number>();
+  /** Election attempts of each manager since it last heard from a leader or won. */
+  readonly #campaigns = new Map<string, number>();
+  /** When each node was last reported unreachable. Its peers detect that within seconds of each other. */
+  readonly #lastUnreachable = new Map<string, number>();
+  /** The term in which each manager was last elected. */
   readonly #terms = new Map<string, number>();
 
-  constructor(hear: (line: StoryLine) => void) {
-    this.#hear = hear;
+  constructor(onLine: (line: StoryLine) => void) {
+    this.#onLine = onLine;
   }
 
-  /** Goes on with a world that was saved: who is who, and who leads. */
+  /** Continues with a loaded world: reads its node names and its leader. */
   resume(swarm: Swarm): void {
-    this.#typed = true;
+    this.#hasRunCommand = true;
     for (const node of swarm.state()?.list('node') ?? []) this.#names.set(node.id, nodeName(node));
     for (const [host, { leadership }] of swarm.managers()) {
       if (leadership !== undefined) this.#terms.set(host, leadership.term);
     }
   }
 
-  /** What is not an event of the world: what the script says, and what it types. */
+  /** Adds a line that does not come from the world, such as a script's command or comment. */
   tell(at: number, kind: StoryKind, who: string, text: string): void {
-    if (kind === 'command') this.#typed = true;
-    this.#hear({ at, kind, who, text });
+    if (kind === 'command') this.#hasRunCommand = true;
+    this.#onLine({ at, kind, who, text });
   }
 
-  /** Learns the names of what there is in a world that others have told of before. */
+  /** Reads the names of the nodes and tasks that existed before this story started. */
   meet(state: Reader): void {
     for (const node of state.list('node')) this.#names.set(node.id, nodeName(node));
     for (const task of state.list('task')) this.#taskNames.set(task.id, taskName(task, this.#nodeOf(task)));
@@ -88,14 +88,14 @@ export class Story implements Watcher<SwarmTypes> {
     this.#now = event.at;
     if (event.kind === 'fault') {
       const { body } = event;
-      // Adding and scripting machines is the stage, not the play.
+      // Adding and configuring machines is setup, not a fault.
       if (body.kind !== 'add' && body.kind !== 'configure') this.#line('fault', 'fault', faultText(body));
-    } else if (event.kind === 'command') this.#entry(event.to, event.body);
+    } else if (event.kind === 'command') this.#setupCommand(event.to, event.body);
     else if (event.kind === 'message' && event.body.kind === 'raft') {
       const { kind } = event.body.message;
       if (kind !== 'append' && kind !== 'heartbeat') return;
-      this.#heard.set(event.to, event.at);
-      this.#asked.delete(event.to);
+      this.#lastLeaderContact.set(event.to, event.at);
+      this.#campaigns.delete(event.to);
     }
   }
 
@@ -110,10 +110,10 @@ export class Story implements Watcher<SwarmTypes> {
         for (const group of groupEvents(note.events)) this.#changes(group);
         return;
       case 'network.gave-up':
-        if (this.#now - (this.#givenUp.get(note.node) ?? Number.NEGATIVE_INFINITY) > minute) {
+        if (this.#now - (this.#lastUnreachable.get(note.node) ?? Number.NEGATIVE_INFINITY) > minute) {
           this.#line('node', host, `gets no answer from ${note.node}, and sends it no more requests`);
         }
-        this.#givenUp.set(note.node, this.#now);
+        this.#lastUnreachable.set(note.node, this.#now);
         return;
       case 'image.not-pulled':
         this.#line('node', host, `cannot pull ${note.image}: ${note.reason}`);
@@ -130,12 +130,12 @@ export class Story implements Watcher<SwarmTypes> {
   }
 
   #line(kind: StoryKind, who: string, text: string): void {
-    this.#hear({ at: this.#now, kind, who, text });
+    this.#onLine({ at: this.#now, kind, who, text });
   }
 
-  /** Machines enter the swarm before any script runs, and nobody is told of it as typed. */
-  #entry(host: string, body: SwarmTypes['body']): void {
-    if (this.#typed) return;
+  /** Shows the initial `swarm init` and `swarm join`, which happen before a script runs, as commands. */
+  #setupCommand(host: string, body: SwarmTypes['body']): void {
+    if (this.#hasRunCommand) return;
     if (body.kind === 'node.init') this.#line('command', 'operator', `on ${host}: docker swarm init`);
     if (body.kind !== 'node.join') return;
     this.#line('command', 'operator', `on ${host}: docker swarm join ${body.manager}:2377`);
@@ -144,20 +144,21 @@ export class Story implements Watcher<SwarmTypes> {
   #raft(host: string, note: Exclude<ManagerNote, { readonly kind: 'store.changed' }>): void {
     switch (note.kind) {
       case 'raft.campaign': {
-        const asked = (this.#asked.get(host) ?? 0) + 1;
-        this.#asked.set(host, asked);
-        if (asked > mostCampaigns) {
-          if (asked === mostCampaigns + 1) this.#line('raft', host, 'goes on asking, again and again');
+        const campaigns = (this.#campaigns.get(host) ?? 0) + 1;
+        this.#campaigns.set(host, campaigns);
+        if (campaigns > maxReportedCampaigns) {
+          if (campaigns === maxReportedCampaigns + 1)
+            this.#line('raft', host, 'goes on asking, again and again');
           return;
         }
-        const heard = this.#heard.get(host);
+        const heard = this.#lastLeaderContact.get(host);
         const why = heard === undefined ? '' : `: no leader heard for ${seconds(this.#now - heard)}`;
         const asks = note.preVote ? 'asks whether it could win' : 'asks for votes in';
         this.#line('raft', host, `${asks} term ${note.term}${why}`);
         return;
       }
       case 'raft.elected':
-        this.#asked.delete(host);
+        this.#campaigns.delete(host);
         this.#terms.set(host, note.term);
         this.#line('raft', host, `wins the election of term ${note.term}`);
         return;
@@ -165,7 +166,7 @@ export class Story implements Watcher<SwarmTypes> {
         this.#line('raft', host, `leads: everything committed before term ${note.term} is applied`);
         return;
       case 'raft.deposed': {
-        this.#heard.set(host, this.#now);
+        this.#lastLeaderContact.set(host, this.#now);
         const why =
           note.term === this.#terms.get(host)
             ? 'too few managers answer'
@@ -178,7 +179,7 @@ export class Story implements Watcher<SwarmTypes> {
     }
   }
 
-  /** Changes of one kind of record that one transaction made. */
+  /** Reports one transaction's changes to objects of one kind. */
   #changes(events: readonly StoreEvent[]): void {
     const [first] = events;
     switch (first?.kind) {
@@ -284,7 +285,7 @@ export class Story implements Watcher<SwarmTypes> {
   }
 }
 
-/** Splits a transaction's events into runs of one kind of record. */
+/** Splits a transaction's events into consecutive groups of the same object kind. */
 function groupEvents(events: readonly StoreEvent[]): StoreEvent[][] {
   const groups: StoreEvent[][] = [];
   for (const event of events) {
@@ -330,11 +331,12 @@ function specChanges(before: Node, after: Node): string[] {
 
 function serviceChanges(before: Service, after: Service): string[] {
   const texts: string[] = [];
-  const compare = (what: string, look: (service: Service) => string) => {
-    if (look(before) !== look(after)) texts.push(`has ${what} ${look(after)} (was ${look(before)})`);
+  const compare = (what: string, read: (service: Service) => string) => {
+    if (read(before) !== read(after))
+      texts.push(`has ${what} ${read(after)} (was ${read(before)})`);
   };
   compare('image', ({ spec }) => shortImage(spec.task.container.image));
-  // The same tag may have come to mean something else.
+  // The same tag may now point to another digest.
   if (texts.length === 0)
     compare('digest', ({ spec }) => spec.task.container.image.split('@')[1] ?? '(none)');
   compare('replicas', ({ spec: { mode } }) => {

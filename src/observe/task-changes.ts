@@ -1,4 +1,4 @@
-// What happens to tasks, in words, for the story: tasks that one transaction changed in the same way share a line.
+// Describes task changes for the story. Tasks that one transaction changed in the same way share a line.
 
 import { shortImage } from '../docker/tasks.ts';
 import type { Task } from '../model/objects.ts';
@@ -8,7 +8,7 @@ export interface TaskChange {
   readonly who: string;
   /** `%` stands for the tasks. */
   readonly text: string;
-  /** The task, with what sets it apart from others of the same change. */
+  /** The task's name, with its node where that matters. */
   readonly subject: string;
   readonly slot: number;
   readonly trouble: boolean;
@@ -20,8 +20,8 @@ export function taskName({ slot, serviceAnnotations }: Task, node: string): stri
 }
 
 /**
- * The changes of a task that the story tells: created, placed, running, ended, told to stop, stuck. What an agent does between being given
- * a task and running it is left out.
+ * The changes of a task that the story reports: created, scheduled, running, finished, shut down,
+ * unschedulable. The agent's steps between assigned and running are omitted.
  *
  * @param before undefined for a new task
  * @param node the host name of the task's node; empty while it has none
@@ -53,7 +53,7 @@ export function taskChanges(before: Task | undefined, after: Task, node: string)
   }
   switch (state) {
     case TaskState.Assigned:
-      // A task that nobody wants any more is placed too, so that an agent can end it (R-O9).
+      // A task that should already be shut down is scheduled too, so that an agent can end it (R-O9).
       if (desiredState >= TaskState.Shutdown) add('scheduler', 'places %, to be shut down there', placed);
       else add('scheduler', bound ? 'confirms %' : 'places %', placed);
       break;
@@ -74,7 +74,8 @@ export function taskChanges(before: Task | undefined, after: Task, node: string)
       break;
     case TaskState.Failed:
     case TaskState.Rejected: {
-      // Evicted by a part of the leader, which says so in the message, or given up by the agent.
+      // Either an enforcer on the leader evicted the task and named itself in the message, or the agent
+      // failed it.
       const [, enforcer] = /^task rejected by (.*)$/.exec(message) ?? [];
       if (enforcer === undefined) warn(node, `% ${taskStateName(state)}: ${err || message}`);
       else warn('enforcer', `rejects %: ${err}`, placed);

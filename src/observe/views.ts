@@ -1,10 +1,11 @@
-// What a script sees when it looks: nodes, services and tasks in docker's words, plain and small.
+// Small plain-data views of nodes, tasks and containers, in docker's terms, for scripts.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import type { NodeMemory } from '../cluster/types.ts';
 import { shortImage } from '../docker/tasks.ts';
 import type { Node, Task } from '../model/objects.ts';
 import { type Availability, type NodeState, taskStateName, type UpdateState } from '../model/state.ts';
+import { taskName } from '../model/task-name.ts';
 import type { Reader } from '../store/reader.ts';
 import { mountText } from './mounts.ts';
 
@@ -35,16 +36,16 @@ export interface TaskView {
   readonly error: string;
 }
 
-/** A container that runs, as its program finds it. */
+/** A running container, as seen from inside. */
 export interface ContainerView {
   /** The task's ID. */
   readonly taskId: string;
   /** The machine it is on. */
   readonly node: string;
   readonly hostname: string;
-  /** `KEY=value`, placeholders filled in. */
+  /** `KEY=value`, with templates expanded. */
   readonly env: readonly string[];
-  /** As docker's flag has them, placeholders filled in. */
+  /** In the syntax of `--mount`, with templates expanded. */
   readonly mounts: readonly string[];
   /** The contents of its secrets and configs, by path. */
   readonly files: ReadonlyMap<string, string>;
@@ -75,11 +76,6 @@ export function taskView(reader: Reader, task: Task): TaskView {
   };
 }
 
-/** R-O11. */
-function taskName(task: Task): string {
-  return `${task.serviceAnnotations.name}.${task.slot === 0 ? task.nodeId : task.slot}`;
-}
-
 function nodeName(reader: Reader, nodeId: string): string {
   return reader.get('node', nodeId)?.description?.hostname ?? nodeId;
 }
@@ -95,7 +91,7 @@ export function nodeView(node: Node, manager: NodeView['manager']): NodeView {
   };
 }
 
-/** The containers that run on a machine, whatever the managers know of them, by the names of their tasks. */
+/** The running containers of a machine, sorted by task name, regardless of what the managers know. */
 export function containersOn(
   swarm: Swarm,
   host: string,
@@ -109,7 +105,7 @@ export function containersOn(
   return found.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** The running container of a task by its name; on the first machine that has one. */
+/** The running container of a task, by task name. If several machines have one, the first is used. */
 export function runningContainer(swarm: Swarm, task: string): ContainerView | undefined {
   for (const { name: node } of swarm.machines) {
     const found = containersOn(swarm, node).find(({ name }) => name === task);

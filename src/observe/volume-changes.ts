@@ -1,4 +1,4 @@
-// What happens to cluster volumes, in words, for the story.
+// Describes changes of cluster volumes for the story.
 
 import type { Volume } from '../model/objects.ts';
 import type { StoreEvent } from '../store/event.ts';
@@ -17,21 +17,21 @@ export function volumeChanges(
     texts.push(`has availability ${after.spec.availability} (was ${before.spec.availability})`);
   }
   if (before.pendingDelete !== after.pendingDelete) texts.push('is to be deleted');
-  const were = places(before);
-  const are = places(after);
-  for (const [nodeId, state] of are) {
-    if (were.get(nodeId) !== state) texts.push(placeText(state).replace('%', nodeName(nodeId)));
+  const previous = publishStates(before);
+  const current = publishStates(after);
+  for (const [nodeId, state] of current) {
+    if (previous.get(nodeId) !== state) texts.push(publishText(state).replace('%', nodeName(nodeId)));
   }
-  for (const nodeId of were.keys()) if (!are.has(nodeId)) texts.push(`has left ${nodeName(nodeId)}`);
+  for (const nodeId of previous.keys()) if (!current.has(nodeId)) texts.push(`has left ${nodeName(nodeId)}`);
   return texts;
 }
 
-function places({ publish }: Volume): ReadonlyMap<string, Volume['publish'][number]['state']> {
+function publishStates({ publish }: Volume): ReadonlyMap<string, Volume['publish'][number]['state']> {
   return new Map(publish.map(({ nodeId, state }) => [nodeId, state]));
 }
 
 /** `%` stands for the node. */
-function placeText(state: Volume['publish'][number]['state']): string {
+function publishText(state: Volume['publish'][number]['state']): string {
   switch (state) {
     case 'pending-publish':
       return 'is wanted on %';

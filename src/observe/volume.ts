@@ -1,4 +1,4 @@
-// A named volume of a machine, or a directory of it, as a script looks into it and writes to it in a program's place.
+// Lets a script read and write a named volume or a host directory, as a container's program would.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
@@ -15,18 +15,18 @@ export class Volume {
     this.#name = name;
   }
 
-  /** Writes one value, as a program does. The volume is made if it is not there; a crash within a few milliseconds undoes it. */
+  /** Writes a value, creating the volume if needed. A crash within a few milliseconds loses the write. */
   write(key: string, value: string): void {
     this.#volumes();
     this.#swarm.postCommand(this.#host, { kind: 'node.write', volume: this.#name, key, value });
   }
 
-  /** What was last written under a key; undefined when nothing was. */
+  /** The last value written under a key; undefined if there is none. */
   read(key: string): string | undefined {
     return this.#volumes().get(this.#name)?.get(key);
   }
 
-  /** Whether it is there at all. */
+  /** Whether the volume exists. */
   get exists(): boolean {
     return this.#volumes().has(this.#name);
   }

@@ -52,10 +52,10 @@ async function recordScript(file: string, onPlan: (plan: Plan) => void): Promise
 }
 
 function recordScenario(file: string, onPlan: (plan: Plan) => void): Outcome {
-  const started = watchScenarioFile(file);
+  const onStart = watchScenarioFile(file);
   const scenarios = loadScenarios(file);
   const [scenario] = scenarios;
   if (scenario === undefined || scenarios.length > 1)
     throw new ScenarioFailure(`it has ${scenarios.length} scenarios: use a file that exports only one`);
-  return runScenario(scenario, { seed, started, taken: onPlan });
+  return runScenario(scenario, { seed, onStart, onPlan });
 }

@@ -1,6 +1,6 @@
-// Runs a scenario in a world of its own, and says how it ended. Prints nothing.
+// Runs a scenario in a new world and returns its outcome. Prints nothing.
 
-import { Refusal, ScenarioFailure } from '../base/failure.ts';
+import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import type { Limits } from '../base/fibers.ts';
 import { formatTime } from '../base/time.ts';
 import { callback, duration, number, options, refuseMisspelt, text, time, truth } from '../base/validate.ts';
@@ -20,26 +20,38 @@ import { WorldError } from '../sim/world.ts';
 
 export interface RunOptions {
   readonly seed: string;
-  /** Told of every line of the story as it happens. */
-  readonly tell?: (line: StoryLine) => void;
-  /** Told of every line of the trace. */
-  readonly trace?: (line: string) => void;
-  /** Checks all invariants after every event. */
+  /** Checks all invariants after every event. Default: false. */
   readonly invariants?: boolean;
-  /** Told of the world before the script begins. */
+  /** Called with each line of the story as it happens. */
+  readonly onLine?: (line: StoryLine) => void;
+  /** Called with each line of the event trace. */
+  readonly trace?: (line: string) => void;
+  /** Called with the new world, before the swarm is formed and the script starts. */
+  readonly onStart?: (world: SwarmWorld) => void;
+  /** Called after the run with a plan that replays it. */
+  readonly onPlan?: (plan: Plan) => void;
+  /** Called with the world after the run, whether it passed or failed. Not called if no world was created. */
+  readonly onEnd?: (world: SwarmWorld) => void;
+  /** @deprecated Use `onLine`. */
+  readonly tell?: (line: StoryLine) => void;
+  /** @deprecated Use `onStart`. */
   readonly started?: (world: SwarmWorld) => void;
-  /** Gets the plan of what was done. */
+  /** @deprecated Use `onPlan`. */
   readonly taken?: (plan: Plan) => void;
-  /** Told of the world once the run is over, however it ended; not when there is none. */
+  /** @deprecated Use `onEnd`. */
   readonly over?: (world: SwarmWorld) => void;
 }
 
 const checkRun = options<RunOptions>({
-  // JavaScript takes a number as well.
+  // JavaScript callers may pass a number.
   seed: (what, value) => (typeof value === 'number' ? undefined : text(what, value)),
-  tell: callback,
-  trace: callback,
   invariants: truth,
+  onLine: callback,
+  trace: callback,
+  onStart: callback,
+  onPlan: callback,
+  onEnd: callback,
+  tell: callback,
   started: callback,
   taken: callback,
   over: callback,
@@ -49,16 +61,17 @@ const checkLimits = options<NonNullable<Scenario['limits']>>({ time, events: num
 const defaultTimeLimit = '24h';
 const defaultEventLimit = 20_000_000;
 
-/** Runs a scenario to its end. Whatever goes wrong is in the outcome. */
+/** Runs a scenario to its end. Failures are returned in the outcome, not thrown. */
 export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
+  const { onLine = given.tell, onStart = given.started, onPlan = given.taken, onEnd = given.over } = given;
   let swarm: Swarm | undefined;
-  let takePlan = (): void => {};
+  let emitPlan = (): void => {};
   let promises = 0;
-  const story = given.tell && new Story(given.tell);
+  const story = onLine && new Story(onLine);
   const ended = (failure?: unknown): Outcome => ({
     passed: failure === undefined,
     failure: failure === undefined ? undefined : failureText(failure, swarm),
-    stack: failure instanceof Error && !isOurDefect(failure) ? failure.stack : undefined,
+    stack: failure instanceof Error && !isSimulatorBug(failure) ? failure.stack : undefined,
     seed: given.seed,
     time: swarm?.world.now ?? 0,
     events: swarm?.world.handled ?? 0,
@@ -79,33 +92,32 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     ];
     swarm = Swarm.create(given.seed, clusterShape(scenario.cluster), watchers);
     const { world } = swarm;
-    given.started?.(world);
+    onStart?.(world);
     if (given.invariants === true) watchInvariants(swarm);
     formSwarm(swarm, scenario.cluster);
-    const recorder = given.taken && new ScenarioRecorder(world);
-    takePlan = () => {
+    const recorder = onPlan && new ScenarioRecorder(world);
+    emitPlan = () => {
       const { cluster } = scenario;
-      if (recorder)
-        given.taken?.(recorder.typed.plan({ seed: given.seed, cluster, fresh: false }, world.now));
+      if (recorder) onPlan?.(recorder.typed.plan({ seed: given.seed, cluster, fresh: false }, world.now));
     };
     const lab = new Lab(swarm, limits, {
       say: (text) => story?.tell(world.now, 'say', '', text),
       told: (who, text) => story?.tell(world.now, 'raft', who, text),
       requested: (who, text) => story?.tell(world.now, 'request', who, text),
-      kept: (promise) => {
+      kept: (description) => {
         promises += 1;
-        story?.tell(world.now, 'kept', '', promise);
+        story?.tell(world.now, 'kept', '', description);
       },
       typed: (host, command, stdin) => {
         story?.tell(world.now, 'command', 'operator', `on ${host}: ${command}`);
         recorder?.docker(host, command, stdin);
       },
-      ...(recorder && { imaged: (name, script, on) => recorder.image(name, script, on) }),
+      ...(recorder && { onImage: (name, script, on) => recorder.image(name, script, on) }),
       refused: (host, text) => story?.tell(world.now, 'trouble', host, text),
     });
     const result: unknown = scenario.script(lab);
     if (isThenable(result)) {
-      // Its rejection would come after the run has ended, and be nobody's.
+      // The promise may reject after the run has ended, which would be an unhandled rejection.
       result.then(undefined, () => {});
       throw new ScenarioFailure(
         'the script is async, but virtual time passes in the calls of the lab: write it without async and await',
@@ -115,8 +127,8 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
   } catch (error) {
     return ended(error);
   } finally {
-    takePlan();
-    if (swarm !== undefined) given.over?.(swarm.world);
+    emitPlan();
+    if (swarm !== undefined) onEnd?.(swarm.world);
   }
 }
 
@@ -126,12 +138,12 @@ function isThenable(
   return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
 }
 
-/** Nothing a script can do breaks the simulation or an invariant. */
-function isOurDefect(failure: Error): boolean {
+/** A script cannot break the simulation or an invariant, so these errors are bugs in swarmlab. */
+function isSimulatorBug(failure: Error): boolean {
   return failure instanceof WorldError || failure instanceof BrokenInvariant;
 }
 
-/** A ScenarioFailure says itself when it was, if that matters. */
+/** Prefixes the virtual time, except for a `ScenarioFailure`, which includes it where it matters. */
 function failureText(failure: unknown, swarm: Swarm | undefined): string {
   if (failure instanceof ScenarioFailure) return failure.message;
   if (failure instanceof WorldError) {
@@ -142,7 +154,7 @@ function failureText(failure: unknown, swarm: Swarm | undefined): string {
     const causes = swarm?.world.lastCauses.map((cause) => `\n  ${cause}`).join('') ?? '';
     return `at ${time}: an invariant is broken, which is a defect of swarmlab: ${failure.invariant}: ${failure.details}${causes}`;
   }
-  if (failure instanceof Refusal) return `at ${time}: a command was refused: ${failure.message}`;
+  if (failure instanceof Rejection) return `at ${time}: a command was refused: ${failure.message}`;
   if (failure instanceof Error) return `at ${time}: the script threw ${failure.name}: ${failure.message}`;
   return `at ${time}: the script threw ${String(failure)}`;
 }

@@ -69,7 +69,7 @@ export class MachineFiles {
   #noise(): string {
     let text = '';
     for (let i = 0; i < deviceLength; i++) {
-      const byte = this.#session.lab.draw('script', 256);
+      const byte = this.#session.lab.random('script', 256);
       text += String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte);
     }
     return text;

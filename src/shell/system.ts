@@ -81,7 +81,7 @@ export class LabSystem implements System {
 
   now = (): number => this.session.date;
 
-  draw = (bound: number): number => this.session.lab.draw('script', bound);
+  draw = (bound: number): number => this.session.lab.random('script', bound);
 
   program = (name: string): Program | undefined => {
     const program = this.#programs.get(name);

@@ -19,7 +19,7 @@ function* after(swarm: Swarm, seconds: number, said: string[], name: string): Fi
   }
 }
 
-test('fibers go on when their time has come, in its order', () => {
+test('fibers resume in the order of their deadlines', () => {
   const swarm = machines();
   const fibers = new Fibers(swarm);
   const said: string[] = [];
@@ -33,7 +33,7 @@ test('fibers go on when their time has come, in its order', () => {
   expect(swarm.world.now).toBe(5 * second);
 });
 
-test('a condition is looked at after every event, and what one fiber does lets another go on at once', () => {
+test('conditions are polled after every event, and one fiber can wake another immediately', () => {
   const swarm = machines();
   const fibers = new Fibers(swarm);
   let done = false;
@@ -51,7 +51,7 @@ test('a condition is looked at after every event, and what one fiber does lets a
   expect(waiting.end).toEqual({ result: 2 * second });
 });
 
-test('a cancelled fiber closes what it has open, and tells nobody', () => {
+test('a cancelled fiber runs its finally blocks and does not call onEnd', () => {
   const swarm = machines();
   const fibers = new Fibers(swarm);
   const said: string[] = [];
@@ -64,7 +64,7 @@ test('a cancelled fiber closes what it has open, and tells nobody', () => {
   expect(ended).toEqual([]);
 });
 
-test('who leaves a world ends what waits in it', () => {
+test('replacing the world aborts its waiting fibers', () => {
   const swarm = machines();
   const fibers = new Fibers(swarm);
   const said: string[] = [];
@@ -75,7 +75,7 @@ test('who leaves a world ends what waits in it', () => {
   expect(ended).toEqual([{ error: new WorldLeft() }]);
 });
 
-test('drive gives the result, throws what the fiber throws, and stops at its limit', () => {
+test('drive returns the result, rethrows errors, and stops at its limit', () => {
   const swarm = machines();
   expect(drive(swarm, after(swarm, 1, [], 'it'))).toBe('it');
   function* fails(): Fiber<void> {

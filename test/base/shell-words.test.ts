@@ -11,11 +11,11 @@ test.each([
   expect(lineWords(line)).toEqual(words);
 });
 
-test('a quote that does not end is a mistake', () => {
+test('rejects an unterminated quote', () => {
   expect(() => lineWords("say 'half")).toThrow('a quote that does not end');
 });
 
-test('what was quoted is read as it was', () => {
+test('quoted words are read back unchanged', () => {
   fc.assert(
     fc.property(fc.array(fc.string()), (words) => {
       expect(lineWords(words.map(quoted).join(' '))).toEqual(words);

@@ -1,10 +1,10 @@
-// What a script mistypes is refused, with the name that was meant.
+// Invalid options are rejected, with a suggestion for a misspelled name.
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../src/lab/lab.ts';
 import { runScenario } from '../../src/run/scenario.ts';
 
-/** Runs a scenario as JavaScript would: without types. */
+/** Runs a scenario without type checking, as a JavaScript caller would. */
 function failure(parts: object, options: object = {}): string | undefined {
   const scenario = { title: 'test', cluster: { managers: 2, workers: 1 }, script() {}, ...parts };
   return runScenario(scenario, { seed: '1', ...options }).failure;
@@ -24,18 +24,18 @@ test.each<[object, string]>([
   expect(failure(parts)).toBe(message);
 });
 
-test('what an author adds to a scenario is no typing error', () => {
+test('a scenario may have extra properties of its own', () => {
   expect(failure({ tags: ['mine'] })).toBeUndefined();
 });
 
-test('options of a run are checked; its seed may be a number', () => {
+test('run options are validated, and the seed may be a number', () => {
   expect(failure({}, { invariant: true })).toBe(
     'runScenario has no option invariant; did you mean invariants?',
   );
   expect(failure({}, { seed: 7 })).toBeUndefined();
 });
 
-/** Calls a method as JavaScript would: whatever its parameters are. */
+/** Calls a method with arbitrary arguments, as a JavaScript caller could. */
 const call =
   (method: (lab: Lab) => (...given: never[]) => unknown, ...given: readonly unknown[]) =>
   (lab: Lab): unknown =>

@@ -1,4 +1,4 @@
-// Words stay whole at the edge of a screen.
+// Word wrapping.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -14,7 +14,7 @@ test.each([
   expect(wrapped(text, columns)).toBe(rows);
 });
 
-test('nothing is lost, and no row is too long that has a place to break at', () => {
+test('no text is lost, and only unbreakable rows exceed the width', () => {
   const word = fc.stringMatching(/^[a-z]{1,8}$/);
   fc.assert(
     fc.property(fc.array(word, { minLength: 1 }), fc.integer({ min: 20, max: 100 }), (words, columns) => {

@@ -31,7 +31,7 @@ function idleSwarm(): Swarm {
 export async function benchSwarm(): Promise<BenchRow[]> {
   // The tour first: cold, as a user meets it.
   const begun = performance.now();
-  const outcome = runScenario(tour, { seed: '1', tell: () => {} });
+  const outcome = runScenario(tour, { seed: '1', onLine: () => {} });
   const tourTime = performance.now() - begun;
   if (!outcome.passed) throw new Error(`the tour failed: ${outcome.failure}`);
 

@@ -55,7 +55,7 @@ export function benchTraffic(): Promise<BenchRow[]> {
         }
       },
     },
-    { seed: '1', tell: () => {} },
+    { seed: '1', onLine: () => {} },
   );
   if (failure !== undefined) throw new Error(failure);
   return Promise.resolve(rows);

@@ -132,7 +132,7 @@ describe.concurrent('swarmlab run', () => {
   });
 
   test('runs many seeds, and says how to replay those that fail', async () => {
-    const file = write('seeds.ts', script("lab.expect('the time is whole', lab.draw('luck', 2) === 0);"));
+    const file = write('seeds.ts', script("lab.expect('the time is whole', lab.random('luck', 2) === 0);"));
     const { code, out, err } = await swarmlab('run', file, '--seeds', '1..8');
     expect(code).toBe(1);
     const [, passed, failed] =

@@ -311,9 +311,9 @@ test('E7: without a majority there is no leader, and docker gives two kinds of e
     lab.wait('5s');
     lab.node.ls();
     lab.until('nobody to lead', () => lab.leader() === undefined);
-    lab.refusal(() => lab.node.ls());
+    lab.rejection(() => lab.node.ls());
     lab.wait('15s');
-    lab.refusal(() => lab.node.ls());
+    lab.rejection(() => lab.node.ls());
   });
   const record = RunRecord.of(swarm.world);
   const explanation = explainIn(record, 'leader');

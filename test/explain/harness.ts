@@ -39,7 +39,7 @@ function run(scenario: Scenario, seed: string): { readonly outcome: Outcome; rea
   let ended: SwarmWorld | undefined;
   const outcome = runScenario(scenario, {
     seed,
-    over: (world) => {
+    onEnd: (world) => {
       ended = world;
     },
   });

@@ -1,4 +1,4 @@
-// Whatever somebody types or saves, each reader of ours ends in a result or in a refusal of its own kind, and soon.
+// Fuzz tests: on any input, each parser quickly returns a result or throws its own error type.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -13,55 +13,60 @@ import { openSession } from '../../src/session/saved-session.ts';
 import { Session } from '../../src/session/session.ts';
 import { runDocker } from '../docker/compose/process.ts';
 
-/** Texts of the pieces that a language is made of, and texts of anything. */
+/** Generates strings from the tokens of a language, and arbitrary strings. */
 function textOf(pieces: string): fc.Arbitrary<string> {
   const unit = fc.constantFrom(...pieces.split(' '), ' ', '\n');
   return fc.oneof(fc.string({ unit, maxLength: 60 }), fc.string({ maxLength: 40 }));
 }
 
-type Refusal = abstract new (...args: never[]) => Error;
+type ErrorClass = abstract new (...args: never[]) => Error;
 
-function endsWell(reader: (text: string) => unknown, refusals: readonly Refusal[]): (text: string) => void {
+function endsWell(
+  reader: (text: string) => unknown,
+  errorClasses: readonly ErrorClass[],
+): (text: string) => void {
   return (text) => {
     try {
       reader(text);
     } catch (error) {
-      const isRefusal = refusals.some((kind) => error instanceof kind);
-      if (!isRefusal) throw error;
+      const isExpected = errorClasses.some((kind) => error instanceof kind);
+      if (!isExpected) throw error;
     }
   };
 }
 
 const names = { get: () => '3', set: () => {} };
 
-test.each<readonly [name: string, pieces: string, reader: (text: string) => unknown, refusal: Refusal]>([
+test.each<readonly [name: string, pieces: string, reader: (text: string) => unknown, errorClass: ErrorClass]>(
   [
-    'templates',
-    '{{ }} {{- . .Name | " ` ( ) if else end range with define template $x := , json 1 -1 0x /* */',
-    (text) => parseTemplate(text, (name) => name === 'json'),
-    TemplateError,
+    [
+      'templates',
+      '{{ }} {{- . .Name | " ` ( ) if else end range with define template $x := , json 1 -1 0x /* */',
+      (text) => parseTemplate(text, (name) => name === 'json'),
+      TemplateError,
+    ],
+    ['durations', '1 0 . - + h m s ms us ns µs 99999999999999999999 e', parseDuration, ParseFailure],
+    [
+      'constraints',
+      'node.role node.labels.a engine.labels.b == != = ! manager node.ip 10.0.0.0/8',
+      (text) => parseConstraints([text]),
+      ConstraintError,
+    ],
+    [
+      'scripts',
+      `if then fi for x in do done { } ( ) (( )) [[ ]] $( $(( $ { } " ' \` ; & | && || < > << <<E E \\ = a=( case esac ;; select # ! function`,
+      read,
+      SyntaxProblem,
+    ],
+    [
+      'arithmetic',
+      '1 0 x y[ ] + ++ - -- * ** / % << >> < <= == = += ( ) ? : , && || ! ~ 08 0x 16#ff',
+      (text) => evaluate(text, names),
+      ArithmeticProblem,
+    ],
   ],
-  ['durations', '1 0 . - + h m s ms us ns µs 99999999999999999999 e', parseDuration, ParseFailure],
-  [
-    'constraints',
-    'node.role node.labels.a engine.labels.b == != = ! manager node.ip 10.0.0.0/8',
-    (text) => parseConstraints([text]),
-    ConstraintError,
-  ],
-  [
-    'scripts',
-    `if then fi for x in do done { } ( ) (( )) [[ ]] $( $(( $ { } " ' \` ; & | && || < > << <<E E \\ = a=( case esac ;; select # ! function`,
-    read,
-    SyntaxProblem,
-  ],
-  [
-    'arithmetic',
-    '1 0 x y[ ] + ++ - -- * ** / % << >> < <= == = += ( ) ? : , && || ! ~ 08 0x 16#ff',
-    (text) => evaluate(text, names),
-    ArithmeticProblem,
-  ],
-])('%s', (_name, pieces, reader, refusal) => {
-  fc.assert(fc.property(textOf(pieces), endsWell(reader, [refusal])), { numRuns: 400 });
+)('%s', (_name, pieces, reader, errorClass) => {
+  fc.assert(fc.property(textOf(pieces), endsWell(reader, [errorClass])), { numRuns: 400 });
 });
 
 test('stack files', () => {

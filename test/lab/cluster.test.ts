@@ -1,4 +1,4 @@
-// Scenarios that cannot begin, and those that do not end.
+// Scenarios that cannot start, and scenarios that never end.
 
 import { expect, test } from 'vitest';
 import type { ClusterRequest } from '../../src/lab/cluster.ts';
@@ -31,11 +31,11 @@ test.each<[cluster: ClusterRequest, failure: string]>([
     { managers: 1, nodes: { manager1: { platform: 'linux' } } },
     'cluster.nodes.manager1.platform must be like linux/x86_64, not "linux"',
   ],
-])('%j is no cluster', (cluster, text) => {
+])('rejects the cluster %j', (cluster, text) => {
   expect(failure({ cluster })).toBe(text);
 });
 
-test('a script that does not end is stopped by virtual time', () => {
+test('the time limit stops an endless script', () => {
   const endless: Scenario = {
     title: 't',
     cluster: { managers: 1 },
@@ -51,7 +51,7 @@ test('a script that does not end is stopped by virtual time', () => {
   expect(outcome.time).toBe(600_000_000);
 });
 
-test('a script that does not end is stopped by events, whatever it waits for', () => {
+test('the event limit stops an endless script in every kind of wait', () => {
   for (const script of [
     ((lab) => {
       for (;;) lab.node.ls();
@@ -68,11 +68,11 @@ test('a script that does not end is stopped by events, whatever it waits for', (
   }
 });
 
-test('a limit that is no duration is refused', () => {
+test('rejects a limit that is not a duration', () => {
   expect(failure({ limits: { time: 'long' } })).toBe('limits.time: time: invalid duration "long"');
 });
 
-test('an async script is refused, and what it throws later is nobody\u2019s', async () => {
+test('rejects an async script without causing an unhandled rejection', async () => {
   const script = async () => {
     await null;
     throw new Error('too late');

@@ -1,11 +1,11 @@
-// Docker lines that a scenario types, and the short ways to write them.
+// `lab.docker` and its typed shorthands.
 
 import { expect, test } from 'vitest';
 import { failureOf, passes } from './play.ts';
 
 const small = { managers: 1, workers: 2 };
 
-test('any docker line runs at a machine, and gives what it prints', () => {
+test('any docker command runs on a machine and returns its output', () => {
   const { texts } = passes(small, (lab) => {
     const id = lab.docker('service create -d --name web --replicas 2 --label "a=b c" nginx:1.27');
     expect(id).toMatch(/^[0-9a-z]{25}$/);
@@ -16,8 +16,8 @@ test('any docker line runs at a machine, and gives what it prints', () => {
     const there = lab.at('worker1').docker("docker ps --format '{{.Names}}'");
     expect(there).toBe(here.map(({ name, id }) => `${name}.${id}`).join('\n'));
     expect(lab.docker('config create motd -', { stdin: 'hello' })).toMatch(/^[0-9a-z]{25}$/);
-    expect(lab.refusal(() => lab.at('worker1').docker('node ls'))).toContain('not a swarm manager');
-    // Without `-d` it takes as long as the service does.
+    expect(lab.rejection(() => lab.at('worker1').docker('node ls'))).toContain('not a swarm manager');
+    // Without `-d`, the command waits for the service to converge.
     const before = lab.seconds;
     expect(lab.docker('service update --force web')).toContain('converged');
     expect(lab.seconds - before).toBeGreaterThan(5);
@@ -30,7 +30,7 @@ test('any docker line runs at a machine, and gives what it prints', () => {
   ]);
 });
 
-test('the line in the story is the line that ran: typed again, it makes the same service', () => {
+test('running the command that the story shows creates the same service', () => {
   const options = {
     image: 'nginx:1.27',
     replicas: 3,
@@ -68,7 +68,7 @@ test('the line in the story is the line that ran: typed again, it makes the same
   });
 });
 
-test('docker events tells what was before anybody asked', () => {
+test('docker events includes events from before its first call', () => {
   passes(small, (lab) => {
     lab.service.create('web', { image: 'nginx:1.27', constraints: ['node.hostname==worker1'] });
     lab.untilConverged('web');
@@ -84,7 +84,7 @@ test('docker events tells what was before anybody asked', () => {
   });
 });
 
-test('what docker prints beside its answer is told, as on a terminal', () => {
+test('warnings on stderr appear in the story', () => {
   const { texts } = passes(small, (lab) => {
     lab.image('gone:1', { pull: 'missing' });
     lab.service.create('web', { image: 'gone:1' });
@@ -92,7 +92,7 @@ test('what docker prints beside its answer is told, as on a terminal', () => {
   expect(texts.join('\n')).toContain('image gone:1 could not be accessed on a registry');
 });
 
-test('lists that an update is given replace those that were there, in their order', () => {
+test('lists in an update replace the existing ones, in order', () => {
   passes(small, (lab) => {
     lab.service.create('web', {
       image: 'a:1',
@@ -116,17 +116,17 @@ test('lists that an update is given replace those that were there, in their orde
   });
 });
 
-test('a machine that is frozen answers nobody, and whoever types there gives up', () => {
+test('a command on a frozen machine times out', () => {
   passes({ managers: 3 }, (lab) => {
     lab.pause('manager2');
     const before = lab.seconds;
-    const answer = lab.refusal(() => lab.at('manager2').service.ls());
+    const answer = lab.rejection(() => lab.at('manager2').service.ls());
     expect(answer).toContain('Cannot connect to the Docker daemon');
     expect(lab.seconds - before).toBeCloseTo(21, 0);
   });
 });
 
-test('a condition may look: it takes no time, and the story does not tell it', () => {
+test('a read-only command in a condition takes no time and is not in the story', () => {
   const { texts } = passes(small, (lab) => {
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2 });
     let looked = 0;
@@ -146,7 +146,7 @@ test('a condition may look: it takes no time, and the story does not tell it', (
   expect(texts.filter((text) => text.startsWith('operator'))).toHaveLength(2);
 });
 
-test('a condition that looks leaves the run as it is', () => {
+test('read-only commands in a condition do not change the run', () => {
   const digest = (look: boolean) =>
     passes(small, (lab) => {
       lab.service.create('web', { image: 'nginx:1.27', replicas: 2 });
@@ -170,7 +170,7 @@ test.each([
   expect(failure).toContain(`a condition may only look, and \`docker ${line}\` does more`);
 });
 
-test('logs take time, and a condition has none', () => {
+test('a condition cannot fetch logs, which takes time', () => {
   const failure = failureOf(small, (lab) => {
     lab.service.create('web', { image: 'nginx:1.27' });
     lab.until('it', () => lab.service.logs('web').length > 0);

@@ -1,4 +1,4 @@
-// The engines of a session run from its beginning: `docker events` tells what was before anybody asked.
+// A session's engines run from its start, so `docker events` includes events from before its first call.
 
 import { expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';
@@ -18,17 +18,17 @@ function events(session: Session, host: string): readonly string[] {
     .map(({ Type, Action, Actor }) => `${Type} ${Action} ${Actor.Attributes?.name ?? ''}`);
 }
 
-test('a swarm that was put together by itself has told of its nodes', () => {
+test('a swarm that was formed automatically has node events', () => {
   const session = new Session({ seed: '1', cluster: { managers: 3, workers: 2 }, fresh: false });
   const told = events(session, 'manager1');
   // A node has no name before it has registered.
   expect(told).toContain('node create ');
   expect(told).toContain('node update worker2');
-  // Of the swarm it tells nothing but the network that has come to it.
+  // The only swarm event here is the creation of a network on this node.
   expect(events(session, 'worker1')).toEqual(['network create ingress']);
 });
 
-test('a machine that comes later has an engine too, and another world has engines of its own', () => {
+test('an added machine has an engine, and a replaced world has new engines', () => {
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
   session.lab.addMachine('late');
   session.machinesChanged();

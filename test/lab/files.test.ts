@@ -1,4 +1,4 @@
-// Configs, secrets and placeholders, from the command to the container.
+// Configs, secrets and templates, from the command to the container.
 
 import { expect, test } from 'vitest';
 import { failureOf, passes } from './play.ts';
@@ -15,13 +15,13 @@ test('configs and secrets are created, listed and removed', () => {
     lab.config.remove('a');
     lab.secret.remove('s');
     expect([lab.config.ls(), lab.secret.ls()]).toEqual([[], []]);
-    expect(lab.refusal(() => lab.config.remove('a'))).toContain('config a not found');
-    expect(lab.refusal(() => lab.secret.create('s', ''))).toContain('data is empty');
-    expect(lab.refusal(() => lab.config.create('-', 'text'))).toContain('invalid name');
+    expect(lab.rejection(() => lab.config.remove('a'))).toContain('config a not found');
+    expect(lab.rejection(() => lab.secret.create('s', ''))).toContain('data is empty');
+    expect(lab.rejection(() => lab.config.create('-', 'text'))).toContain('invalid name');
   });
 });
 
-test('a container has what its service asks for, with placeholders filled in', () => {
+test('a container has the files and variables of its service, with templates expanded', () => {
   const { texts } = passes(small, (lab) => {
     lab.secret.create('password', 'one');
     lab.config.create('motd', 'hello');
@@ -51,11 +51,11 @@ test('a container has what its service asks for, with placeholders filled in', (
         ]),
       });
     }
-    expect(lab.refusal(() => lab.config.remove('motd'))).toContain(
+    expect(lab.rejection(() => lab.config.remove('motd'))).toContain(
       "config 'motd' is in use by the following service: db",
     );
 
-    // A new secret in the place of the old one, as it is done: the file keeps its name.
+    // The usual secret rotation: a new secret replaces the old one under the same file name.
     lab.secret.create('password2', 'two');
     lab.service.update('db', { secrets: ['source=password2,target=password'], configs: [] });
     lab.untilUpdate('db', 'completed');
@@ -89,11 +89,11 @@ test('a rollback to a spec whose secret is gone is accepted, and its tasks fail 
   });
 });
 
-test('what cannot be is refused', () => {
+test('invalid configs and secrets are rejected', () => {
   passes(small, (lab) => {
     lab.secret.create('s', 'text');
     const create = (options: object) =>
-      lab.refusal(() => lab.service.create('x', { image: 'x', ...options }));
+      lab.rejection(() => lab.service.create('x', { image: 'x', ...options }));
     expect(create({ secrets: ['nope'] })).toBe('secret not found: nope');
     expect(create({ configs: ['nope'] })).toBe('config not found: nope');
     expect(create({ secrets: ['s', 's'] })).toBe('duplicate secret target for s not allowed');

@@ -15,7 +15,7 @@ function shown(lab: Lab, name: string): string | undefined {
   return lab.service.ls().find((service) => service.name === name)?.replicas;
 }
 
-test('a replicated job runs so many tasks at a time, and no more than asked for in all', () => {
+test('a replicated job respects its concurrency and its total number of tasks', () => {
   const { texts } = passes(small, (lab) => {
     createImage(lab);
     lab.service.create('backup', { image: 'backup', mode: 'replicated-job', replicas: 5, maxConcurrent: 2 });
@@ -32,7 +32,7 @@ test('a replicated job runs so many tasks at a time, and no more than asked for 
   );
 });
 
-test('a scaled job runs again as a whole, with the new number (R-O71)', () => {
+test('scaling a job runs it again with the new total (R-O71)', () => {
   const { texts } = passes(small, (lab) => {
     createImage(lab);
     lab.service.create('backup', { image: 'backup', mode: 'replicated-job', replicas: 2 });
@@ -57,11 +57,11 @@ test('a global job runs once on every node', () => {
   });
 });
 
-test('what docker refuses of jobs is refused', () => {
+test('invalid job options are rejected as docker rejects them', () => {
   passes(small, (lab) => {
     createImage(lab);
     const create = (options: Parameters<Lab['service']['create']>[1]) =>
-      lab.refusal(() => lab.service.create('x', { image: 'backup', ...options }));
+      lab.rejection(() => lab.service.create('x', { image: 'backup', ...options }));
     const configured = 'update and rollback configuration is not supported for jobs';
     expect(create({ mode: 'replicated-job', update: { delay: '5s' } })).toBe(configured);
     expect(create({ mode: 'global-job', rollback: { parallelism: 2 } })).toBe(configured);
@@ -74,10 +74,10 @@ test('what docker refuses of jobs is refused', () => {
     );
     lab.service.create('job', { image: 'backup', mode: 'replicated-job' });
     lab.service.create('all', { image: 'backup', mode: 'global' });
-    expect(lab.refusal(() => lab.service.update('job', { replicas: 2 }))).toBe(
+    expect(lab.rejection(() => lab.service.update('job', { replicas: 2 }))).toBe(
       'replicas can only be used with replicated mode',
     );
-    expect(lab.refusal(() => lab.service.scale('all', 2))).toBe(
+    expect(lab.rejection(() => lab.service.scale('all', 2))).toBe(
       'all: scale can only be used with replicated or replicated-job mode',
     );
     // Docker takes the flag, and changes nothing.

@@ -8,7 +8,7 @@ const one = { managers: 1 };
 const small = { managers: 1, workers: 2 };
 const trio = { managers: 3 };
 
-test('a script begins with a swarm that is ready, has its labels, and is led by manager1', () => {
+test('a script starts with a ready, labelled swarm led by manager1', () => {
   passes({ managers: 3, workers: 2, nodes: { worker1: { labels: { zone: 'a' } } } }, (lab) => {
     expect(lab.leader()).toBe('manager1');
     expect(lab.managers()).toEqual(['manager1', 'manager2', 'manager3']);
@@ -23,7 +23,7 @@ test('a script begins with a swarm that is ready, has its labels, and is led by 
   });
 });
 
-test('machines are as the cluster says', () => {
+test('machines have the configured properties', () => {
   const nodes = {
     worker1: { cpus: 16, memory: '64g', platform: 'linux/aarch64', engineLabels: { site: 'attic' } },
   };
@@ -135,19 +135,19 @@ test('nodes are labelled, drained and removed; the task history limit is set', (
     ]);
     lab.node.remove('worker2');
     expect(lab.nodes()).toHaveLength(2);
-    expect(lab.refusal(() => lab.node.remove('worker1'))).toMatch(/node .* is not down/);
+    expect(lab.rejection(() => lab.node.remove('worker1'))).toMatch(/node .* is not down/);
     lab.node.remove('worker1', { force: true });
     expect(lab.nodes()).toHaveLength(1);
     lab.swarm.setTaskHistoryLimit(1);
   });
 });
 
-test('docker kill ends the container of a task, on its own machine alone', () => {
+test('docker kill stops the container of a task, only on its own machine', () => {
   passes({ managers: 1, workers: 1 }, (lab) => {
     lab.service.create('web', { image: 'nginx:1', constraints: ['node.role==worker'] });
     lab.untilConverged();
     const missing = 'Error response from daemon: cannot kill container: web.1: No such container: web.1';
-    expect(lab.refusal(() => lab.at('manager1').kill('web.1'))).toBe(missing);
+    expect(lab.rejection(() => lab.at('manager1').kill('web.1'))).toBe(missing);
     expect(lab.containers('worker1')).toEqual(['web.1']);
     lab.at('worker1').kill('web.1');
     expect(lab.containers('worker1')).toEqual([]);
@@ -156,23 +156,23 @@ test('docker kill ends the container of a task, on its own machine alone', () =>
   });
 });
 
-test('a refusal is what docker prints, or nothing', () => {
+test("lab.rejection returns docker's error message, or undefined", () => {
   passes(one, (lab) => {
-    expect(lab.refusal(() => lab.service.update('no', { image: 'a:1' }))).toBe(
+    expect(lab.rejection(() => lab.service.update('no', { image: 'a:1' }))).toBe(
       'Error response from daemon: service no not found',
     );
-    expect(lab.refusal(() => lab.service.create('web', { image: 'a:1' }))).toBeUndefined();
+    expect(lab.rejection(() => lab.service.create('web', { image: 'a:1' }))).toBeUndefined();
     lab.crash('manager1');
     const asked = lab.seconds;
-    expect(lab.refusal(() => lab.service.ls())).toBe(
+    expect(lab.rejection(() => lab.service.ls())).toBe(
       'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?',
     );
     expect(lab.seconds - asked).toBeLessThan(0.1);
-    expect(() => lab.refusal(() => lab.wait('nonsense'))).toThrow('time: invalid duration');
+    expect(() => lab.rejection(() => lab.wait('nonsense'))).toThrow('time: invalid duration');
   });
 });
 
-test('images do what the script says, everywhere or on one node', () => {
+test('image behaviour applies to all nodes or to one', () => {
   const end = (lab: Lab, image: string, script: Parameters<Lab['image']>[1]) => {
     lab.image(image, script);
     lab.service.create(image, { image, restart: { condition: 'none' } });
@@ -230,7 +230,7 @@ test('the registry can be down', () => {
   });
 });
 
-test('time passes in calls, exactly', () => {
+test('calls advance virtual time exactly', () => {
   passes(one, (lab) => {
     const begun = lab.seconds;
     lab.wait('1m30s');
@@ -242,7 +242,7 @@ test('time passes in calls, exactly', () => {
   });
 });
 
-test('converged means running as the service asks, on nodes that may run it', () => {
+test('converged requires the current spec to run on eligible nodes', () => {
   passes(small, (lab) => {
     expect(lab.converged()).toBe(true);
     lab.service.create('web', { image: 'nginx:1', replicas: 3 });
@@ -259,7 +259,7 @@ test('converged means running as the service asks, on nodes that may run it', ()
   });
 });
 
-test('a crashed manager is missed and comes back', () => {
+test('a crashed manager becomes unreachable, and recovers after a restart', () => {
   passes(trio, (lab) => {
     const term = lab.term('manager1');
     lab.crash('manager1');
@@ -292,7 +292,7 @@ test('a wiped machine has forgotten the swarm', () => {
     lab.restart('worker1');
     lab.untilNode('worker1', 'down');
     lab.wait('1m');
-    expect(lab.refusal(() => lab.at('worker1').node.ls())).toBe(
+    expect(lab.rejection(() => lab.at('worker1').node.ls())).toBe(
       'Error response from daemon: This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.',
     );
   });
@@ -343,7 +343,7 @@ test('a clock that runs four times as fast makes its manager campaign first', ()
   });
 });
 
-test('promises are counted and told', () => {
+test('passed assertions are counted and appear in the story', () => {
   const { outcome, texts } = passes(one, (lab) => {
     lab.say('Now.');
     lab.expect('the sky is up', true);
@@ -444,7 +444,7 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
     },
     'at 00:02.005: the script threw a text',
   ],
-])('%s fails the scenario, and says so', (_what, script, failure) => {
+])('%s fails the scenario with a message', (_what, script, failure) => {
   if (typeof failure === 'string') expect(failureOf(one, script)).toBe(failure);
   else expect(failureOf(one, script)).toMatch(failure);
 });

@@ -5,7 +5,7 @@ import { passes } from './play.ts';
 import { counts, publish, sendFor } from './requests.ts';
 
 describe('a load balancer', () => {
-  test('takes out the backends that do not answer, and brings them back', () => {
+  test('marks unresponsive backends down, and up again', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2, '8080:80/tcp/host');
       const backends = ['worker1:8080', 'worker2:8080'];
@@ -33,8 +33,8 @@ describe('a load balancer', () => {
     });
   });
 
-  // The sources of these times stand in test/cluster/retries.test.ts.
-  test('connects again to a backend that refuses, three times with a pause, and to no other', () => {
+  // test/cluster/retries.test.ts gives the sources of these times.
+  test('retries a refused connection three times with a delay, on the same backend', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       const options = { healthEvery: '1h', connectTimeout: '5s' };
       lab.loadBalancer('lb', { ...options, backends: ['worker1:8080'] });
@@ -54,7 +54,7 @@ describe('a load balancer', () => {
     });
   });
 
-  test('connects again at once to a backend that is silent, which may lead to another task', () => {
+  test('retries a timed-out connection immediately, which may reach another task', () => {
     passes({ managers: 1, workers: 3 }, (lab) => {
       publish(lab, 3);
       lab.loadBalancer('mesh', { backends: ['worker1:8080'], healthEvery: '1h' });
@@ -72,7 +72,7 @@ describe('a load balancer', () => {
     });
   });
 
-  test('waits for an answer once it has a connection, and asks nobody else', () => {
+  test('does not retry once it is connected', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       lab.image('slow', { serves: { in: '900ms' } });
       lab.image('slower', { serves: { in: '1100ms' } });
@@ -87,7 +87,7 @@ describe('a load balancer', () => {
     });
   });
 
-  test('sends again what gets lost, if it may wait for more than a second', () => {
+  test('retransmits lost packets if the timeout is over one second', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       publish(lab, 1);
       const patient = { healthEvery: '1h', timeout: '10s', connectTimeout: '10s', retries: 'none' } as const;
@@ -101,7 +101,7 @@ describe('a load balancer', () => {
   });
 
   // nginx 1.28.0, src/http/ngx_http_upstream_round_robin.c: `max_fails` is 1 and `fail_timeout` 10 s.
-  test('gives what a backend fails to the next if it is told to, and avoids that backend for 10 s', () => {
+  test('with retries next, tries the next backend and skips the failed one for 10 s', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2, '8080:80/tcp/host');
       const backends = ['worker1:8080', 'worker2:8080'];
@@ -117,7 +117,7 @@ describe('a load balancer', () => {
       expect(slow.length).toBe(3);
       expect(slow.map((tick) => tick - (slow[0] ?? 0))).toEqual([0, 10, 20]);
 
-      // The only one that is left fails: nobody is, which is no time-out.
+      // The last backend fails too. No backend is left, which is not a timeout.
       lab.crash('worker2');
       expect(lab.request('lb').error).toContain('error: 502');
 
@@ -131,7 +131,7 @@ describe('a load balancer', () => {
     });
   });
 
-  test('tries nothing twice if it is told so', () => {
+  test('with retries none, does not retry', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       const options = { backends: ['worker1:9'], healthEvery: '1h', timeout: '4s' };
       lab.loadBalancer('strict', { ...options, retries: 'none' });

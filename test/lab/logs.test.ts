@@ -18,7 +18,7 @@ function createWeb(lab: Lab): void {
 
 const small = { managers: 3, workers: 2 };
 
-test('lines come from every node, with the task and node that they are of', () => {
+test('lines come from every node, prefixed with their task and node', () => {
   const { texts } = passes(small, (lab) => {
     createWeb(lab);
     const expected = lab
@@ -53,7 +53,7 @@ test('slots align to the digits of the replicas, and timestamps come first', () 
   });
 });
 
-test('what a dead node holds is missing, and docker says so', () => {
+test('the logs of a dead node are missing, and docker reports it', () => {
   passes(small, (lab) => {
     createWeb(lab);
     const id = lab.nodes().find(({ name }) => name === 'worker1')?.id;
@@ -71,7 +71,7 @@ test('what a dead node holds is missing, and docker says so', () => {
   });
 });
 
-test('a node that falls silent while it is asked is given up with its session', () => {
+test('a node that stops responding is dropped when its session expires', () => {
   passes(small, (lab) => {
     createWeb(lab);
     lab.isolate('worker1');
@@ -79,7 +79,7 @@ test('a node that falls silent while it is asked is given up with its session', 
   });
 });
 
-test('followed for a while, lines come as they are written, of tasks that come meanwhile too', () => {
+test('follow streams new lines, including those of new tasks', () => {
   const { texts } = passes(small, (lab) => {
     createWeb(lab);
     lab.image('late:1', { logs: [{ after: '3s', line: 'late', to: 'stderr' }] });
@@ -91,14 +91,14 @@ test('followed for a while, lines come as they are written, of tasks that come m
   expect(texts.some((text) => text.includes('docker service logs --follow --timestamps late'))).toBe(true);
 });
 
-test('what there is not is refused', () => {
+test('rejects an unknown service or task', () => {
   passes(small, (lab) => {
-    expect(lab.refusal(() => lab.service.logs('nope'))).toBe('no such task or service: nope');
-    expect(lab.refusal(() => lab.at('worker1').service.logs('web'))).toContain('not a swarm manager');
+    expect(lab.rejection(() => lab.service.logs('nope'))).toBe('no such task or service: nope');
+    expect(lab.rejection(() => lab.at('worker1').service.logs('web'))).toContain('not a swarm manager');
   });
 });
 
-test('scripts and options that make no sense fail the scenario', () => {
+test('invalid log scripts and options fail the scenario', () => {
   const one = { managers: 1 };
   const image = (logs: NonNullable<Parameters<Lab['image']>[1]['logs']>) => (lab: Lab) =>
     lab.image('a', { logs });

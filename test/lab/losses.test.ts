@@ -1,4 +1,4 @@
-// What a client loses when something happens to a swarm. docs/requests.md says it, with the rules it follows from; each of its rows is staged here.
+// Request failures during faults and updates. Each row of the tables in docs/requests.md is reproduced here.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -18,7 +18,7 @@ interface Row {
   readonly how: string;
 }
 
-/** Situation, copies, seconds, and how requests fail. */
+/** Situation, replicas, seconds, and how requests fail. */
 const row = /^\| ([^|]+) \| (\d) \| ([\d.]+)(?: to ([\d.]+))? s \| ([^|]*)\|/gm;
 
 const rows = [...readFileSync('docs/requests.md', 'utf8').matchAll(row)].map(
@@ -71,7 +71,7 @@ const stages: Readonly<Record<string, { readonly image?: ImageScript; readonly a
   'Node leaves the swarm': { act: (lab) => lab.at(nodeOfWeb(lab)).swarm.leave() },
 };
 
-test('every row has a stage, and every stage a row', () => {
+test('the table rows and the setups match one to one', () => {
   expect([...new Set(rows.map(({ situation }) => situation))]).toEqual(Object.keys(stages));
   expect(rows.length).toBeGreaterThanOrEqual(15);
 });

@@ -1,4 +1,4 @@
-// What the name server of an engine answers containers.
+// The embedded DNS server that containers use.
 
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../src/lab/lab.ts';
@@ -37,7 +37,7 @@ describe('names', () => {
     });
   });
 
-  test('nobody finds anybody on the ingress network', () => {
+  test('names do not resolve on the ingress network', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       lab.network.create('back');
       lab.service.create('db', { image: 'db:1', networks: ['back'], publish: ['5432:5432'] });
@@ -90,7 +90,7 @@ describe('names', () => {
     });
   });
 
-  test('R-N12: a name that several networks know is answered by the first of them by name, an internal one last', () => {
+  test('R-N12: a name in several networks resolves in the first by name, internal networks last', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       lab.docker('network create --driver overlay --internal a');
       for (const name of ['c', 'b']) lab.network.create(name);
@@ -117,7 +117,7 @@ describe('names', () => {
     });
   });
 
-  test('a machine that crashes sends nothing more, and nobody waits for what it had sent', () => {
+  test('a crashed machine stops sending, and its requests in flight are not awaited', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 1);
       const { node } = lab.container('web.1');

@@ -1,4 +1,4 @@
-// Programs that need another service: what they do when it is away, at their start and later.
+// Programs that depend on another service, when it is unavailable at startup and later.
 
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../src/lab/lab.ts';
@@ -6,7 +6,7 @@ import { failureOf, passes, play } from './play.ts';
 
 const cluster = { managers: 1, workers: 2 };
 
-/** A database, and an application before it that is published at port 8080. */
+/** A database, and an application that depends on it and is published on port 8080. */
 function deploy(lab: Lab, without: 'exits' | 'waits', replicas = 1): void {
   lab.image('app', { needs: ['db:5432'], without });
   lab.docker('network create --driver overlay inner');
@@ -20,7 +20,7 @@ const states = (lab: Lab, service: string) => lab.tasks(service).map(({ state })
 const ask = (lab: Lab) => lab.request('manager1:8080', { timeout: '10s' }).error;
 
 describe('a program that needs a database', () => {
-  test('serves when it is there, and answers with an error as long as it is away', () => {
+  test('serves while the database is up, and returns errors while it is down', () => {
     passes(cluster, (lab) => {
       deploy(lab, 'exits');
       lab.wait('30s');
@@ -36,7 +36,7 @@ describe('a program that needs a database', () => {
     });
   });
 
-  test('exits when it starts without it, again and again, and says why', () => {
+  test('exits repeatedly if the database is down at startup, and logs why', () => {
     passes(cluster, (lab) => {
       deploy(lab, 'exits');
       lab.docker('service scale -d db=0');
@@ -49,7 +49,7 @@ describe('a program that needs a database', () => {
     });
   });
 
-  test('waits for it if it was made so, and is not healthy meanwhile', () => {
+  test('can wait for the database, and is not healthy until then', () => {
     passes(cluster, (lab) => {
       deploy(lab, 'waits');
       lab.docker('service scale -d db=0');
@@ -64,7 +64,7 @@ describe('a program that needs a database', () => {
     });
   });
 
-  test('hangs with it when its machine has just lost power', () => {
+  test('hangs when the machine of the database has just lost power', () => {
     passes(cluster, (lab) => {
       deploy(lab, 'exits');
       lab.wait('30s');
@@ -74,7 +74,7 @@ describe('a program that needs a database', () => {
     });
   });
 
-  test('loses nothing to a link that loses a packet now and then', () => {
+  test('tolerates occasional packet loss', () => {
     passes(cluster, (lab) => {
       deploy(lab, 'exits');
       lab.wait('30s');
@@ -87,7 +87,7 @@ describe('a program that needs a database', () => {
   });
 });
 
-test('a chain of needs passes errors on, and two that come to need each other end', () => {
+test('errors propagate along a dependency chain, and a dependency cycle terminates', () => {
   const { outcome } = play(cluster, (lab) => {
     deploy(lab, 'exits', 2);
     lab.image('front', { needs: ['app'] });
@@ -111,7 +111,7 @@ test('a chain of needs passes errors on, and two that come to need each other en
   expect(outcome.failure).toBeUndefined();
 });
 
-test('what is no service is refused', () => {
+test('rejects a malformed dependency', () => {
   const refused = (needs: readonly string[], without?: 'waits') =>
     failureOf(cluster, (lab) => lab.image('app', { needs, ...(without && { without }) }));
   expect(refused(['db:0'])).toContain('a service that an image needs is like db:5432, not "db:0"');

@@ -1,4 +1,4 @@
-// What machines offer besides CPU and memory: generic resources and cluster volumes, through a whole swarm.
+// Generic resources and cluster volumes, end to end.
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../src/lab/lab.ts';
@@ -17,7 +17,7 @@ function places(lab: Lab, service: string): string[] {
     .sort();
 }
 
-test('tasks go where there is enough, and containers learn what they hold (R-G8, R-G9)', () => {
+test('tasks are scheduled where resources suffice, and containers see what they reserved (R-G8, R-G9)', () => {
   passes(rich, (lab) => {
     lab.service.create('learn', { image: 'learn', genericResources: ['gpu=1'], replicas: 4 });
     lab.until('three run', () => lab.running('learn').length === 3);
@@ -30,10 +30,10 @@ test('tasks go where there is enough, and containers learn what they hold (R-G8,
   });
 });
 
-test('docker refuses what is no amount, a daemon what is no list', () => {
+test('malformed generic resources are rejected, for a service and for a node', () => {
   passes(rich, (lab) => {
     const ask = (text: string) =>
-      lab.refusal(() => lab.service.create('x', { image: 'x', genericResources: [text] }));
+      lab.rejection(() => lab.service.create('x', { image: 'x', genericResources: [text] }));
     expect(ask('foo')).toContain('invalid generic-resource format `foo` expected `name=value`');
     expect(ask('gpu=a')).toBe(
       'invalid generic-resource request `gpu=a`, Named Generic Resources is not supported for service create or update',
@@ -49,7 +49,7 @@ test('docker refuses what is no amount, a daemon what is no list', () => {
   );
 });
 
-test('a cluster volume is made, mounted, drained and removed', () => {
+test('a cluster volume is created, mounted, drained and removed', () => {
   const cluster = {
     managers: 1,
     workers: 2,
@@ -72,7 +72,7 @@ test('a cluster volume is made, mounted, drained and removed', () => {
     });
     lab.untilConverged('db');
     expect(places(lab, 'db')).toEqual(['worker2']);
-    // The task that has the volume is not in its own way.
+    // The task that uses the volume does not block its own replacement.
     const { nodes = [] } = lab.explain('db.1');
     const rejected = nodes.map(({ node, rejected: reasons }) => `${node}: ${reasons.join()}`).sort();
     expect(rejected).toEqual([
@@ -81,7 +81,7 @@ test('a cluster volume is made, mounted, drained and removed', () => {
       'worker2: ',
     ]);
     expect(lab.clusterVolume.ls()[0]?.status).toBe('in use (1 node)');
-    expect(lab.refusal(() => lab.clusterVolume.remove('data'))).toContain('volume is still in use');
+    expect(lab.rejection(() => lab.clusterVolume.remove('data'))).toContain('volume is still in use');
     lab.clusterVolume.update('data', 'drain');
     lab.until('the task is gone', () => lab.running('db').length === 0);
     expect(lab.tasks('db').some(({ error }) => error === 'attached to volume which is being drained')).toBe(

@@ -1,4 +1,4 @@
-// Small scenarios for tests: run, with everything that is told of them.
+// Test helpers that run a small scenario and collect its story.
 
 import type { ClusterRequest } from '../../src/lab/cluster.ts';
 import type { Lab } from '../../src/lab/lab.ts';
@@ -27,7 +27,7 @@ export function play(cluster: ClusterRequest, script: (lab: Lab) => void, seed =
     },
     limits: { time: '2h', events: 200_000 },
   };
-  const outcome = runScenario(scenario, { seed, tell: (line) => lines.push(line) });
+  const outcome = runScenario(scenario, { seed, onLine: (line) => lines.push(line) });
   const own = lines.slice(begun);
   return { outcome, lines: own, texts: own.map(({ who, text }) => `${who} ${text}`.trim()) };
 }

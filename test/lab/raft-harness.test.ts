@@ -1,10 +1,11 @@
-// The stage of Raft nodes: messages arrive when the script says so and in the order of their link; what was saved outlives a crash.
+// RaftHarness: messages arrive only when the script delivers them, in order per link, and durable state
+// survives a crash.
 
 import { describe, expect, test } from 'vitest';
 import { ScenarioFailure } from '../../src/base/failure.ts';
-import { type RaftNode, RaftStage } from '../../src/lab/raft-harness.ts';
+import { RaftHarness, type RaftNode } from '../../src/lab/raft-harness.ts';
 
-function stage(nodes: readonly RaftNode[], oneByOne = false): { stage: RaftStage; told: string[] } {
+function stage(nodes: readonly RaftNode[], oneByOne = false): { stage: RaftHarness; told: string[] } {
   const told: string[] = [];
   const audience = {
     say() {},
@@ -14,13 +15,13 @@ function stage(nodes: readonly RaftNode[], oneByOne = false): { stage: RaftStage
     requested() {},
     told: (who: string, text: string) => void told.push(`${who} ${text}`),
   };
-  return { stage: new RaftStage(nodes, { oneByOne }, audience), told };
+  return { stage: new RaftHarness(nodes, { oneByOne }, audience), told };
 }
 
 const three: readonly RaftNode[] = ['A', 'B', 'C'].map((name) => ({ name, log: [1], commit: 1 }));
 
-describe('a stage of Raft nodes', () => {
-  test('moves no message by itself', () => {
+describe('RaftHarness', () => {
+  test('delivers no message by itself', () => {
     const { stage: nodes, told } = stage(three);
     nodes.campaign('A');
     expect(nodes.term('A')).toBe(2);
@@ -41,14 +42,14 @@ describe('a stage of Raft nodes', () => {
     ]);
   });
 
-  test('delivers everything in the end, and tells what is committed', () => {
+  test('deliverAll delivers every message, and commits are reported', () => {
     const { stage: nodes } = stage(three);
     nodes.campaign('A');
     nodes.deliverAll();
     for (const name of ['A', 'B', 'C']) expect(nodes.commit(name)).toBe(2);
   });
 
-  test('a crash loses what is under way, and keeps term, vote and log', () => {
+  test('a crash loses messages in flight, and keeps term, vote and log', () => {
     const { stage: nodes } = stage(three);
     nodes.campaign('A');
     nodes.deliver('A', 'B');
@@ -65,7 +66,7 @@ describe('a stage of Raft nodes', () => {
     expect(nodes.log('C')).toEqual([1]);
   });
 
-  test('what is dropped comes with a later heartbeat', () => {
+  test('dropped entries are sent again after a heartbeat', () => {
     const { stage: nodes } = stage(three);
     nodes.campaign('A');
     nodes.exchange('A', 'B');
@@ -77,7 +78,7 @@ describe('a stage of Raft nodes', () => {
     expect(nodes.log('C')).toEqual([1, 2]);
   });
 
-  test('one by one, a follower gets one entry an append', () => {
+  test('with oneByOne, each append carries one entry', () => {
     const nodes = [
       { name: 'A', log: [1, 1, 1], commit: 1 },
       { name: 'B', log: [1, 1, 1], commit: 1 },
@@ -99,7 +100,7 @@ describe('a stage of Raft nodes', () => {
     expect(lengths(true)).toEqual([1, 2, 3, 4]);
   });
 
-  test.each<[string, (nodes: RaftStage) => void, string]>([
+  test.each<[string, (nodes: RaftHarness) => void, string]>([
     ['an unknown node', (nodes) => nodes.log('D'), 'there is no Raft node D; there are A, B, C'],
     ['a heartbeat of a follower', (nodes) => nodes.heartbeat('A'), 'A does not lead'],
     ['a restart of one that runs', (nodes) => nodes.restart('A'), 'A runs already'],
@@ -111,7 +112,7 @@ describe('a stage of Raft nodes', () => {
       },
       'A has crashed',
     ],
-  ])('refuses %s', (_what, act, text) => {
+  ])('rejects %s', (_what, act, text) => {
     const { stage: nodes } = stage(three);
     expect(() => act(nodes)).toThrow(ScenarioFailure);
     expect(() => act(stage(three).stage)).toThrow(text);
@@ -133,7 +134,7 @@ describe('a stage of Raft nodes', () => {
       ],
       'two Raft nodes A',
     ],
-  ])('refuses %s', (_what, nodes, text) => {
+  ])('rejects %s', (_what, nodes, text) => {
     expect(() => stage(nodes)).toThrow(text);
   });
 });

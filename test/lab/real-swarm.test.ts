@@ -1,4 +1,4 @@
-// A swarm is taken from what docker prints of it, in every way that people save that, and is there again.
+// Importing a real swarm from docker's inspect output, in each format in which users save it.
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ScenarioFailure } from '../../src/base/failure.ts';
@@ -92,7 +92,7 @@ test('it has the same nodes and services, on the same machines', () => {
   expect(session.save()).not.toContain('sesame');
 });
 
-test('networks have their own names and settings if they were saved too, and likely ones if not', () => {
+test('networks keep their names and settings if they are in the file, and are inferred otherwise', () => {
   const shownNetworks = (session: Session) =>
     type(session, "docker network ls --filter scope=swarm --format '{{.Name}}'").trim().split('\n').sort();
   const whole = readRealSwarm(nodes + services + networks);
@@ -112,7 +112,7 @@ test('networks have their own names and settings if they were saved too, and lik
   ]);
 });
 
-describe('however it was saved', () => {
+describe('file formats', () => {
   const values = (...texts: readonly string[]) => texts.map((text) => JSON.parse(text));
   test.each<[string, () => string]>([
     ['the other way round', () => services + nodes],
@@ -133,7 +133,7 @@ describe('however it was saved', () => {
     expect(readRealSwarm(text())).toEqual(readRealSwarm(nodes + services));
   });
 
-  test('nodes alone are machines, services alone get ordinary ones', () => {
+  test('a file may have only nodes, or only services, which get the default cluster', () => {
     const alone = readRealSwarm(nodes);
     expect(alone.cluster.content).toBeUndefined();
     expect(alone.cluster.names?.managers).toEqual(['ip-10-0-0-1.ec2.internal', 'Zeus', 'a_2']);
@@ -144,7 +144,7 @@ describe('however it was saved', () => {
   });
 });
 
-test('machines that share a name, or have one that is taken, are told apart', () => {
+test('duplicate and reserved machine names are made unique', () => {
   const named = (...names: readonly string[]) => {
     const list = JSON.parse(nodes);
     for (const [i, name] of names.entries()) list[i].Description.Hostname = name;
@@ -160,7 +160,7 @@ test('machines that share a name, or have one that is taken, are told apart', ()
   );
 });
 
-test('a plan, a script and a saved session have all of it', () => {
+test('plans, scripts and saved sessions keep the imported swarm', () => {
   const session = open(nodes + services);
   type(session, 'docker service scale -d web=4');
   const { plan } = session;
@@ -176,7 +176,7 @@ test('a plan, a script and a saved session have all of it', () => {
   expect(listsOf(again)).toEqual(lists);
 });
 
-describe('what is something else is refused in a sentence', () => {
+describe('other files are rejected with one sentence', () => {
   const refusal = (text: string): string => {
     try {
       readRealSwarm(text);

@@ -1,4 +1,4 @@
-// What tests of requests share: a published service, so much traffic to its end, and how it was spread.
+// Helpers for request tests: publish a service, send traffic, and see how it was distributed.
 
 import type { Lab } from '../../src/lab/lab.ts';
 import type { Traffic } from '../../src/lab/traffic.ts';
@@ -12,7 +12,7 @@ export function publish(lab: Lab, replicas: number, publishOption = '8080:80', i
   lab.wait('2s');
 }
 
-/** So much traffic, to its end. */
+/** Sends traffic for a duration and waits for it to finish. */
 export function sendFor(lab: Lab, time: string, to: string, from?: string): Traffic {
   const traffic = lab.traffic({ to, perSecond: 100, ...(from !== undefined && { from }) });
   lab.wait(time);

@@ -1,8 +1,8 @@
-// A terminal for tests that type a command themselves.
+// A terminal for tests that run a command directly.
 
 import type { Terminal } from '../../src/session/terminal.ts';
 
-/** Nobody sits at it: it shows nothing, has no files and types nothing, but for what `own` says. */
+/** A terminal with no output, files or input, except for the overrides in `own`. */
 export function quietTerminal(own: Partial<Terminal> = {}): Terminal {
   return {
     out: () => {},

@@ -1,11 +1,11 @@
-// What becomes of requests when machines, links and ports fail.
+// Requests while machines, links and ports fail.
 
 import { describe, expect, test } from 'vitest';
 import { passes } from './play.ts';
 import { publish, sendFor, workers } from './requests.ts';
 
-describe('when something is broken', () => {
-  test('nothing passes a cut between client and node', () => {
+describe('under faults', () => {
+  test('a cut between client and node drops all requests', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2);
       const traffic = lab.traffic({ to: 'worker1:8080', perSecond: 100 });
@@ -21,7 +21,7 @@ describe('when something is broken', () => {
     });
   });
 
-  test('a cut between two nodes costs the requests that need it, for as long as others reach both', () => {
+  test('a cut between two nodes fails the requests that cross it, as long as other nodes reach both', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2);
       lab.partition(['worker1'], ['worker2']);
@@ -32,7 +32,7 @@ describe('when something is broken', () => {
     });
   });
 
-  test('a node that crashes is given up after some seconds, long before the managers do', () => {
+  test('peers detect a crashed node within seconds, long before the managers do', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2);
       const traffic = lab.traffic({ to: 'manager1:8080', perSecond: 100 });
@@ -41,13 +41,14 @@ describe('when something is broken', () => {
       lab.wait('10s');
       expect(lab.nodes().map(({ status }) => status)).toEqual(['ready', 'ready', 'ready']);
       traffic.stop();
-      // Every second request, for 5 to 8 s: up to 3 until it is asked, 1 until it is suspected, 4 until it is given up.
+      // Every second request fails for 5 to 8 s: up to 3 s until the probe, 1 s until suspicion, 4 s until
+      // removal.
       expect(traffic.timedOut).toBeGreaterThan(250);
       expect(traffic.timedOut).toBeLessThan(401);
     });
   });
 
-  test('nodes look after each other whether or not there are requests', () => {
+  test('nodes probe each other even without traffic', () => {
     passes({ managers: 1, workers: 3 }, (lab) => {
       lab.service.create('web', { image: 'web:1', mode: 'global', publish: ['8080:80'] });
       lab.untilConverged();
@@ -58,7 +59,7 @@ describe('when something is broken', () => {
     });
   });
 
-  test('a node that never took part learns from a manager who serves what, and who has just died with it', () => {
+  test('a node that is new to a network learns its endpoints from a manager, including those that just died', () => {
     passes({ managers: 1, workers: 3 }, (lab) => {
       const constraints = [workers, 'node.hostname!=worker3'];
       lab.service.create('web', { image: 'web:1', replicas: 2, publish: ['8080:80'], constraints });
@@ -71,7 +72,7 @@ describe('when something is broken', () => {
     });
   });
 
-  test('a request that is lost is sent again after 1, 3 and 7 s, and to another task once the first is given up', () => {
+  test('a lost request is retransmitted after 1, 3 and 7 s, and reaches another task once the first is removed', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2);
       lab.crash('worker2');
@@ -82,7 +83,7 @@ describe('when something is broken', () => {
     });
   });
 
-  test('a request costs a round trip for the handshake of TCP as well', () => {
+  test('a request needs an extra round trip for the TCP handshake', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       lab.image('web:1', { serves: { in: '10ms' } });
       publish(lab, 1, '8080:80/tcp/host');
@@ -95,7 +96,7 @@ describe('when something is broken', () => {
     });
   });
 
-  test('a swarm of one node answers at once, and long ways are no failure', () => {
+  test('a single-node swarm responds immediately, and high latency causes no failures', () => {
     passes({ managers: 1 }, (lab) => {
       lab.service.create('web', { image: 'web:1', publish: ['8080:80'] });
       lab.untilConverged();
@@ -110,7 +111,7 @@ describe('when something is broken', () => {
     });
   });
 
-  test('a network that doubles and reorders messages changes no count', () => {
+  test('duplicated and reordered packets do not change the counts', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2);
       const all = ['client', 'manager1', 'worker1', 'worker2'];
@@ -130,7 +131,7 @@ describe('when something is broken', () => {
       expect(traffic.timedOut / traffic.sent).toBeGreaterThan(0.49);
       expect([...traffic.byNode.keys()]).toEqual(['worker1']);
       expect(lab.nodes().every(({ status }) => status === 'ready')).toBe(true);
-      // Its own task it reaches, and no other.
+      // The node reaches its own task and no other.
       const own = sendFor(lab, '20s', 'worker2:8080');
       expect([...own.byNode.keys()]).toEqual(['worker2']);
       expect(own.timedOut).toBeGreaterThan(900);
@@ -139,7 +140,7 @@ describe('when something is broken', () => {
     });
   });
 
-  test('a closed 7946 makes a node fail in the eyes of the others, though its tasks run', () => {
+  test('closing 7946 makes peers consider a node failed, although its tasks run', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2);
       expect(lab.request('worker1:8080').error).toBe('');
@@ -154,7 +155,8 @@ describe('when something is broken', () => {
     });
   });
 
-  // moby, libnetwork/drivers/overlay/encryption.go, `maxMTU`: containers get what the option says less the 50 bytes of VXLAN.
+  // moby, libnetwork/drivers/overlay/encryption.go, `maxMTU`: containers get what the option says less the 50
+  // bytes of VXLAN.
   test('a link with a small MTU loses large answers between containers, unless their network has small packets', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       lab.image('big', { serves: { bytes: '100k' } });
@@ -210,7 +212,7 @@ describe('when something is broken', () => {
     });
   });
 
-  test('a node that comes up again serves what it gets, and nothing of before', () => {
+  test('a restarted node serves its new tasks and none of its old ones', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 4);
       lab.crash('worker2');

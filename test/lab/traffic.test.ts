@@ -1,4 +1,4 @@
-// Requests of a script, from outside and from containers: where they get to, who answers, and what is printed when nobody does.
+// Requests from outside and from containers: routing, responses and error messages.
 
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../src/lab/lab.ts';
@@ -42,7 +42,7 @@ describe('the routing mesh', () => {
     });
   });
 
-  test('nobody listens at a port that is not published, or whose service runs nowhere', () => {
+  test('connections are refused on a port that is not published or has no running task', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       publish(lab, 1);
       expect(lab.request('worker1:8081').error).toMatch(
@@ -68,7 +68,7 @@ describe('the routing mesh', () => {
     });
   });
 
-  test('a service that is removed leaves its port', () => {
+  test('removing a service closes its port', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2);
       expect(lab.request('worker1:8080').error).toBe('');
@@ -92,14 +92,14 @@ describe('a container', () => {
         return traffic.stop();
       };
       const careless = update('slow:1');
-      // From when the old one was told to stop until the new one listened.
+      // From the stop signal of the old task until the new one listens.
       expect(careless.refused).toBeGreaterThan(50);
       const careful = update('slow:2');
       expect(careful.answered).toBe(careful.sent);
     });
   });
 
-  test('has the health check of its service asked of a program that does not listen yet', () => {
+  test('fails the health check of its service while its program does not listen yet', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       lab.image('slow:1', { serves: { after: '12s' } });
       lab.docker(
@@ -112,7 +112,7 @@ describe('a container', () => {
     });
   });
 
-  test('that is killed loses what it works on', () => {
+  test('loses its requests in progress when it is killed', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       lab.image('web:1', { serves: { in: '500ms' } });
       publish(lab, 1);
@@ -127,7 +127,7 @@ describe('a container', () => {
     });
   });
 
-  test('that has been told to stop finishes what it works on, if its program takes the time', () => {
+  test('finishes its requests in progress after the stop signal, if its program waits for them', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       const stopping = (stop: string) => {
         lab.image(`web:${stop}`, { serves: { in: '4s' }, stop });
@@ -143,7 +143,8 @@ describe('a container', () => {
         lab.wait('30s');
         return traffic;
       };
-      // Others turn away two seconds before the signal: what came earlier is under way for up to two seconds after it.
+      // Peers stop routing to it 2 s before the signal, so earlier requests are in flight for up to 2 s after
+      // it.
       expect(stopping('3s').failed).toBe(0);
       const hasty = stopping('100ms');
       expect(hasty.closed).toBeGreaterThan(40);
@@ -151,7 +152,7 @@ describe('a container', () => {
     });
   });
 
-  test('takes nothing new from its stop signal on, unless its program ignores that', () => {
+  test('accepts no requests after its stop signal, unless its program ignores the signal', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       const answeredAfterSignal = (stop: string) => {
         const image = `web:${stop}`;
@@ -160,7 +161,7 @@ describe('a container', () => {
         lab.untilConverged();
         const traffic = lab.traffic({ to: 'worker1:8080', perSecond: 10 });
         lab.service.remove('web');
-        // Without networks nobody must turn away first: the signal comes a second later (R-O7).
+        // Without networks there is no delay for deregistration: the signal comes one second later (R-O7).
         lab.wait('6s');
         traffic.stop();
         lab.wait('20s');
@@ -181,7 +182,7 @@ describe('a container', () => {
     });
   });
 
-  test('fails as many requests as its image says', () => {
+  test('fails the percentage of requests that its image specifies', () => {
     passes({ managers: 1, workers: 1 }, (lab) => {
       lab.image('web:1', { serves: { errorPercent: 10 } });
       publish(lab, 1);
@@ -206,11 +207,11 @@ test.each([
   [(lab: Lab) => lab.loadBalancer('worker1', { backends: [] }), 'there is a machine worker1 already'],
   [(lab: Lab) => lab.loadBalancer('lb', { backends: [], fall: 0 }), 'fall must be a whole number from 1'],
   [(lab: Lab) => lab.image('a', { serves: { errorPercent: 101 } }), 'errorPercent must be from 0 to 100'],
-])('%s is refused', (act, text) => {
+])('%s is rejected', (act, text) => {
   expect(failureOf({ managers: 1, workers: 1 }, act)).toContain(text);
 });
 
-test('the story tells when a node gives another up', () => {
+test('the story reports when a node finds a peer unreachable', () => {
   const { texts } = passes({ managers: 1, workers: 2 }, (lab) => {
     publish(lab, 2);
     const traffic = lab.traffic({ to: 'worker1:8080', perSecond: 20 });
@@ -223,7 +224,7 @@ test('the story tells when a node gives another up', () => {
   ]);
 });
 
-test('the story tells of traffic in few lines', () => {
+test('the story summarizes traffic in a few lines', () => {
   const { texts } = passes({ managers: 1, workers: 1 }, (lab) => {
     publish(lab, 1);
     lab.request('worker1:8080');

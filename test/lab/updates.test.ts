@@ -1,4 +1,4 @@
-// The traps of updates, in a whole swarm: scheduler, agents and network are the real ones, so what is written here is what a user would see.
+// Pitfalls of updates, end to end: with the scheduler, agents and network, as a user would see them.
 
 import { describe, expect, test } from 'vitest';
 import type { ClusterRequest } from '../../src/lab/cluster.ts';
@@ -10,7 +10,7 @@ function stage(cluster: ClusterRequest, script: (lab: Lab) => void): void {
   expect(play(cluster, script).outcome.failure).toBeUndefined();
 }
 
-/** Every state and message that the update of a service has had since the last look, in order. */
+/** The update states and messages of a service since the last call, in order. */
 function watchStatus(lab: Lab, service: string, until: () => boolean, limit = '10m'): readonly string[] {
   const seen: string[] = [];
   lab.until(
@@ -82,7 +82,7 @@ describe('an update', () => {
     });
   });
 
-  test('that is superseded goes on to the new version in every slot, and forgets the first (O-E101)', () => {
+  test('that is superseded moves every slot to the newest version (O-E101)', () => {
     stage({ managers: 1, workers: 3 }, (lab) => {
       lab.service.create('web', { image: 'app:1', replicas: 3, update: { delay: '20s' } });
       lab.untilConverged('web');
@@ -97,7 +97,7 @@ describe('an update', () => {
     });
   });
 
-  test('of a global service waits for ever for a task that nobody wants any more (R-O9, R-O80)', () => {
+  test('of a global service waits forever for a pending task that should be shut down (R-O9, R-O80)', () => {
     const cluster = { managers: 1, workers: 2, nodes: { worker1: { cpus: 4 }, worker2: { cpus: 4 } } };
     stage(cluster, (lab) => {
       const place = (node: string) => ({ constraints: [`node.hostname==${node}`] });
@@ -109,13 +109,14 @@ describe('an update', () => {
       lab.until('a task that waits', () => waiting()?.error === 'insufficient resources on 1 node');
       expect(waiting()?.node).toBe('worker1');
 
-      // Its node is drained: the task is to shut down, and never had a node that could do it.
+      // Its node is drained: the task should shut down, but was never assigned to a node that could do that.
       lab.node.update('worker1', { availability: 'drain' });
       lab.wait('1h');
       expect(waiting()).toMatchObject({ desired: 'shutdown' });
       expect(lab.updateStatus('agent')?.state).toBe('updating');
 
-      // Once there is room it is assigned, for the scheduler does not mind, and shut down there: that is an end, and too early.
+      // Once there is room, the scheduler assigns it anyway and the agent shuts it down, which counts as an
+      // early exit.
       lab.service.remove('hog');
       lab.node.update('worker1', { availability: 'active' });
       lab.untilUpdate('agent', 'paused');

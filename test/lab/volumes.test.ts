@@ -27,7 +27,7 @@ test('a volume outlives containers, services, the machine and the swarm, but not
     lab.restart('worker1');
     expect(volume.read('k')).toBe('three');
     lab.untilNode('worker1', 'ready');
-    // To mount it again makes no new one.
+    // Mounting it again does not create a new volume.
     lab.service.create('db', options);
     lab.untilConverged('db');
     expect(volume.read('k')).toBe('three');
@@ -89,7 +89,7 @@ test('a machine has the paths that popular stacks mount: those of Portainer, swa
   });
 });
 
-test('mounts are typed as docker has them', () => {
+test("mounts are passed in docker's syntax", () => {
   const { texts } = passes(small, (lab) => {
     lab.service.create('db', { image: 'db:1', replicas: 0, mounts: ['a:/a', 'b:/b', 'c:/c'] });
     lab.service.update('db', { mounts: ['a:/a', 'new:/b'] });
@@ -102,7 +102,7 @@ test('mounts are typed as docker has them', () => {
   expect(typed).toContain('update --detach --mount-rm /c --mount-add type=volume,source=new,target=/b db');
 });
 
-test('a mount is short or long', () => {
+test('mounts have a short and a long syntax', () => {
   const volume = 'type=volume,source=a,target=/a';
   expect(['a:/a', '/a:/a:ro', volume].map(mountFlag)).toEqual([
     volume,
@@ -112,7 +112,7 @@ test('a mount is short or long', () => {
   for (const wrong of ['a', 'a:/a:rw']) expect(() => mountFlag(wrong)).toThrow('a mount must be like');
 });
 
-test('the volumes of a machine that is down cannot be looked at', () => {
+test('the volumes of a machine that is down cannot be read', () => {
   const failure = failureOf(small, (lab) => {
     lab.crash('worker1');
     lab.volume('worker1', 'data').read('k');

@@ -1,4 +1,5 @@
-// Waiting: until containers really run, no longer than it can help, and with a reason when it fails.
+// Waits: they last until containers really run, end early if they cannot succeed, and give a reason when they
+// fail.
 
 import { expect, test } from 'vitest';
 import { docker } from '../../src/docker/docker.ts';
@@ -15,7 +16,7 @@ function failureOf(script: (lab: Lab) => void): string {
   return runScenario({ title: 'test', cluster, script }, { seed: '1' }).failure ?? 'none';
 }
 
-test('a service has converged when its containers run, not when its tasks are said to', () => {
+test('a service has converged when its containers run, not when its tasks are reported as running', () => {
   const failure = failureOf((lab) => {
     lab.service.create('web', { image: 'nginx', replicas: 3, ...onWorkers });
     lab.untilConverged('web');
@@ -38,7 +39,7 @@ test("a wait that times out gives docker's reason", () => {
   );
 });
 
-test('nobody waits for an update that has paused', () => {
+test('a wait for a paused update ends early', () => {
   const failure = failureOf((lab) => {
     lab.image('app:2', { startError: 'no' });
     lab.service.create('app', { image: 'app:1', replicas: 2 });
@@ -68,7 +69,7 @@ test.each<[string, (lab: Lab) => void]>([
       while (lab.containers('worker1').length === 0) {}
     },
   ],
-])('a script that looks again and again is stopped: %s', (_, script) => {
+])('a script that polls without waiting is stopped: %s', (_, script) => {
   expect(failureOf(script)).toContain('without virtual time going by');
 });
 
@@ -88,7 +89,7 @@ test('lab wait and lab expect know how an update ended, failures, images and man
   lab('wait managers 2');
 });
 
-test('a docker command that waits for what never comes asks again only when something has changed', () => {
+test('a blocked docker command polls again only after a change', () => {
   const events = (detach: string) => {
     const stage = new Stage(1, 1);
     stage.interruptAt = 1_800_000_000;
@@ -106,7 +107,7 @@ test.each([
   ['update web completed', 'image nginx:2 --start-error no', 'it is paused'],
   ['image web nginx:3', 'image nginx:2 --start-error no', 'its spec has the image nginx:2'],
   ['managers 4', 'pause worker1', '3 managers run'],
-])('wait %s stops at once when it cannot come any more', (condition, trouble, why) => {
+])('wait %s ends immediately when it cannot succeed', (condition, trouble, why) => {
   const stage = new Stage(3, 1);
   stage.docker('service create -d --name web nginx:1');
   stage.lab('wait converged web');
@@ -119,7 +120,7 @@ test.each([
   expect(stage.session.swarm.world.now).toBe(now);
 });
 
-test('who waits for a task that has ended for good, or for a service that is removed, is told so', () => {
+test('a wait for a task that will not be replaced, or for a removed service, ends with the reason', () => {
   const stage = new Stage(1, 1);
   stage.lab('image once --exit 0 --after 5s');
   stage.docker('service create -d --name once --restart-condition none once');
@@ -136,7 +137,7 @@ test('who waits for a task that has ended for good, or for a service that is rem
   expect(stage.lab('wait tasks once 1').err).toMatch(/: once was removed\n$/);
 });
 
-test('somebody else may still bring back what is waited for', () => {
+test('a wait continues if another client can still satisfy it', () => {
   const stage = new Stage(3, 0);
   stage.lab('crash manager2 manager3');
   stage.lab('wait 30s');
@@ -149,7 +150,7 @@ test('somebody else may still bring back what is waited for', () => {
   expect(stage.lab('wait leader').exitCode).toBe(0);
 });
 
-test('lab wait until waits for any docker or lab line, and says why one can never succeed', () => {
+test('lab wait until takes any docker or lab command, and reports why one can never succeed', () => {
   const stage = new Stage(1, 1);
   stage.docker('service create -d --name web --replicas 2 nginx');
   const told = stage.session.story.filter(({ kind }) => kind === 'command' || kind === 'kept').length;
@@ -168,7 +169,7 @@ test('lab wait until waits for any docker or lab line, and says why one can neve
   expect(stage.digest).toBe(digest);
 });
 
-test('lab log shows what a manager that is off holds on its disk, and lab status who is not reachable', () => {
+test('lab log shows the disk of a powered-off manager, and lab status shows unreachable managers', () => {
   const stage = new Stage(3, 1);
   stage.docker('service create -d --name web nginx');
   stage.lab('wait 5s');
@@ -184,7 +185,7 @@ test('lab log shows what a manager that is off holds on its disk, and lab status
   expect(lab.nodes().find(({ name }) => name === 'manager3')?.manager).toBe('Unreachable');
 });
 
-test('a docker command that sleeps through rounds without news tells the same, at the same times, as one that asks in each', () => {
+test('skipping unchanged polls does not change the output or the timing of a docker command', () => {
   const told = (knowsChanges: boolean) => {
     const { session } = new Stage(1, 1);
     const lines: (readonly [milliseconds: number, text: string])[] = [];
@@ -213,7 +214,7 @@ test('a docker command that sleeps through rounds without news tells the same, a
   expect(lines).toEqual(told(false));
 });
 
-test('a wait for a service goes on through an election', () => {
+test('a wait for a service continues through an election', () => {
   const failure = failureOf((lab) => {
     lab.service.create('web', { image: 'nginx', replicas: 6 });
     lab.untilConverged();
@@ -236,14 +237,14 @@ test.each([1, 3])(
   },
 );
 
-test('a wait for managers goes on while one of them boots', () => {
+test('a wait for managers continues while one of them boots', () => {
   const stage = new Stage(3, 0);
   stage.lab('crash manager3');
   stage.session.lab.boot('30s', 'manager3');
   expect(stage.lab('wait managers 3')).toMatchObject({ exitCode: 0, err: '' });
 });
 
-test('a wait for a service goes on while the second manager joins', () => {
+test('a wait for a service continues while the second manager joins', () => {
   const stage = new Stage(1, 1);
   stage.lab('image nginx --pull 1m');
   stage.docker('service create -d --name web nginx');
@@ -263,7 +264,7 @@ test.each([
   expect(stage.lab('wait update web completed').err.split('": ').at(-1)).toBe(why);
 });
 
-test('R-O92: a wait for an image goes on while a paused update restarts its only task with it', () => {
+test('R-O92: a wait for an image continues while a paused update restarts its only task with it', () => {
   const stage = new Stage(1, 0);
   stage.docker('service create --name web app:1');
   stage.lab('image app:2 --start-error no');
@@ -274,7 +275,7 @@ test('R-O92: a wait for an image goes on while a paused update restarts its only
   expect(stage.lab('wait image web app:2')).toMatchObject({ exitCode: 0, err: '' });
 });
 
-test('R-A3: a wait tells that a network is full, which no task does', () => {
+test('R-A3: a wait reports an exhausted subnet, which no task error shows', () => {
   const failure = failureOf((lab) => {
     lab.docker('network create -d overlay --subnet 10.9.0.0/28 small');
     lab.docker('service create -d --name web --network small --replicas 20 nginx');

@@ -1,4 +1,4 @@
-// The Raft logs of the managers as somebody sees them who can look into all of them.
+// The view of the managers' Raft logs.
 
 import { beforeEach, expect, test } from 'vitest';
 import type { Lab } from '../../src/lab/lab.ts';
@@ -12,7 +12,7 @@ beforeEach(() => {
   ({ lab } = stage.session);
 });
 
-test('an entry is held by all, and says what it changes', () => {
+test('an entry lists its holders and its changes', () => {
   stage.docker('service create -d --name web --replicas 3 nginx');
   stage.lab('wait converged web');
   stage.docker('service scale -d web=5');
@@ -28,7 +28,7 @@ test('an entry is held by all, and says what it changes', () => {
   expect(() => lab.log('worker9')).toThrow('there is no machine worker9');
 });
 
-test('members come and go, and a leader begins with an entry of its own', () => {
+test('membership changes and the empty entry of a new leader are described', () => {
   const joined = lab.log('manager1', 100).flatMap(({ changes }) => changes);
   expect(joined).toEqual(expect.arrayContaining(['raft: manager2 joins', 'raft: manager3 joins']));
   expect(joined).toContain('(the first of its leader)');
@@ -37,7 +37,7 @@ test('members come and go, and a leader begins with an entry of its own', () => 
   expect(lab.log('manager1', 100).flatMap(({ changes }) => changes)).toContain('raft: manager3 leaves');
 });
 
-test('what a leader writes that is cut off stays with it, until it is lost', () => {
+test('an entry of an isolated leader is not replicated, and is later overwritten', () => {
   const leader = lab.leader() ?? '';
   const term = lab.term(leader);
   stage.lab(`isolate ${leader}`);
@@ -54,11 +54,11 @@ test('what a leader writes that is cut off stays with it, until it is lost', () 
   expect(instead?.term).toBeGreaterThan(term);
 });
 
-test('what is in a snapshot alone is held as well', () => {
+test('a manager holds an entry that is only in its snapshot', () => {
   const [, follower = ''] = lab.managers();
   stage.lab(`crash ${follower}`);
   stage.docker('swarm update --snapshot-interval 20');
-  // As many entries are kept for those that are behind (R-R20).
+  // This many entries are kept for slow followers (R-R20).
   for (let i = 0; i < 550; i++) stage.docker(`node update --label-add number=${i} worker1`);
   stage.lab(`restart ${follower}`);
   stage.lab('wait 20s');

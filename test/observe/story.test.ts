@@ -1,4 +1,4 @@
-// The story: what a reader is told of a run. Texts are compared whole where they are docker's or ours to the letter.
+// The story of a run. Lines are compared in full where their exact wording matters.
 
 import { expect, test } from 'vitest';
 import { unpainted } from '../../src/base/screen.ts';
@@ -14,14 +14,14 @@ function story(cluster: ClusterRequest, script: (lab: Lab) => void): readonly st
   return passes(cluster, script).texts;
 }
 
-/** The commands of a script, as they are told. */
+/** The commands of a script, as the story shows them. */
 function commands(script: (lab: Lab) => void): readonly string[] {
   return passes(small, script)
     .lines.filter(({ kind }) => kind === 'command')
     .map(({ text }) => text);
 }
 
-test('a swarm is put together before the eyes of the reader', () => {
+test('the story shows how the swarm is formed', () => {
   const lines: string[] = [];
   runScenario(
     {
@@ -29,7 +29,7 @@ test('a swarm is put together before the eyes of the reader', () => {
       cluster: { managers: 2, workers: 1, nodes: { worker1: { labels: { a: '1' } } } },
       script() {},
     },
-    { seed: '1', tell: ({ who, text }) => lines.push(`${who} ${text}`) },
+    { seed: '1', onLine: ({ who, text }) => lines.push(`${who} ${text}`) },
   );
   expect(lines).toEqual(
     expect.arrayContaining([
@@ -44,7 +44,7 @@ test('a swarm is put together before the eyes of the reader', () => {
   );
 });
 
-test('commands are told as they would be typed', () => {
+test('commands appear as command lines', () => {
   expect(
     commands((lab) => {
       lab.service.create('web', {
@@ -85,7 +85,7 @@ test('commands are told as they would be typed', () => {
   ]);
 });
 
-test('an update tells what it adds and what it removes', () => {
+test('an update command shows what it adds and removes', () => {
   expect(
     commands((lab) => {
       lab.service.create('web', {
@@ -121,7 +121,7 @@ test('an update tells what it adds and what it removes', () => {
   ]);
 });
 
-test('node commands tell what they change alone', () => {
+test('node commands show only what they change', () => {
   expect(
     commands((lab) => {
       lab.node.update('worker1', { addLabels: { zone: 'a' } });
@@ -141,9 +141,9 @@ test('node commands tell what they change alone', () => {
   ]);
 });
 
-test('a refused command is followed by what docker prints, to the letter', () => {
+test("a rejected command is followed by docker's exact error", () => {
   const { lines } = passes(small, (lab) => {
-    lab.refusal(() => lab.service.remove('web'));
+    lab.rejection(() => lab.service.remove('web'));
   });
   expect(lines.map(({ kind, who, text }) => [kind, who, text])).toEqual([
     ['command', 'operator', 'on manager1: docker service rm web'],
@@ -168,7 +168,7 @@ test('tasks that change together share a line, in the order of their slots', () 
   );
 });
 
-test('tasks of a global service are called after their nodes', () => {
+test('tasks of a global service are named after their nodes', () => {
   const texts = story(small, (lab) => {
     lab.service.create('agent', { image: 'monitor:3', mode: 'global' });
     lab.untilConverged();
@@ -178,7 +178,7 @@ test('tasks of a global service are called after their nodes', () => {
   expect(texts).toContain('worker2 runs agent.worker2');
 });
 
-test('an update is told with what changed, its tasks, and docker\u2019s own status', () => {
+test("an update shows what changed, its tasks, and docker's update status", () => {
   const texts = story(small, (lab) => {
     lab.service.create('web', { image: 'nginx:1' });
     lab.untilConverged();
@@ -207,7 +207,7 @@ test('an update is told with what changed, its tasks, and docker\u2019s own stat
   );
 });
 
-test('failures are told with the exact error, as trouble', () => {
+test('failures are trouble lines with the exact error', () => {
   const { lines } = passes(small, (lab) => {
     lab.image('bad', { exits: { after: '1s', code: 3 } });
     lab.image('gone', { pull: 'missing' });
@@ -227,7 +227,7 @@ test('failures are told with the exact error, as trouble', () => {
   expect(troubles).toHaveLength(4);
 });
 
-test('a task that ends well, is removed, or is evicted', () => {
+test('a task that completes, is removed, or is evicted', () => {
   const texts = story(small, (lab) => {
     lab.image('ends', { exits: { after: '1s', code: 0 } });
     lab.service.create('ends', { image: 'ends', restart: { condition: 'none' } });
@@ -248,7 +248,7 @@ test('a task that ends well, is removed, or is evicted', () => {
   expect(texts).toContain('orchestrator removes web.1');
 });
 
-test('a machine that joins by a command of the script is told once', () => {
+test('a join by the script is reported once', () => {
   const joins = story(small, (lab) => {
     lab.addMachine('late');
     lab.at('late').swarm.join('manager1', lab.swarm.joinToken('worker'));
@@ -260,7 +260,7 @@ test('a machine that joins by a command of the script is told once', () => {
   ]);
 });
 
-test('elections and their ends are told with the reason', () => {
+test('elections and step-downs are reported with their reason', () => {
   const texts = story({ managers: 3 }, (lab) => {
     lab.isolate('manager1');
     lab.until('another leader', () => lab.leader() !== undefined && lab.leader() !== 'manager1');
@@ -286,7 +286,7 @@ test('elections and their ends are told with the reason', () => {
   );
 });
 
-test('a leader that hears of a later term says so', () => {
+test('a leader that sees a later term reports it', () => {
   const texts = story({ managers: 3 }, (lab) => {
     lab.isolate('manager3');
     lab.until('manager3 to ask for votes', () => lab.term('manager3') > 2);
@@ -297,7 +297,7 @@ test('a leader that hears of a later term says so', () => {
   expect(texts).toContain('manager1 leads no longer: another manager is in term 3');
 });
 
-test('each time that a manager asks for votes is told, until it goes on for long', () => {
+test('repeated election attempts are reported up to a limit', () => {
   const asks = (preVote: boolean): string[] =>
     story({ managers: 3, preVote }, (lab) => {
       lab.isolate('manager3');
@@ -309,7 +309,7 @@ test('each time that a manager asks for votes is told, until it goes on for long
     ...[3, 4, 5, 6, 7].map((term) => `manager3 asks for votes in term ${term}: no leader heard for`),
     'manager3 goes on asking, again and again',
   ]);
-  // Its term stays: it asks the same thing again.
+  // Its term does not change, so it repeats the same request.
   expect(new Set(asks(true))).toEqual(
     new Set([
       'manager3 asks whether it could win term 3: no leader heard for',
@@ -318,7 +318,7 @@ test('each time that a manager asks for votes is told, until it goes on for long
   );
 });
 
-test('nodes that go and come are told by the dispatcher', () => {
+test('the dispatcher reports nodes that go down and come back', () => {
   const { lines } = passes(small, (lab) => {
     lab.crash('worker1', 'worker2');
     lab.untilNode('worker1', 'down');
@@ -345,7 +345,7 @@ test('nodes that go and come are told by the dispatcher', () => {
   expect(down.length).toBeGreaterThan(0);
 });
 
-test('every fault has its words', () => {
+test('every fault has a description', () => {
   const faults = passes({ managers: 1, workers: 1 }, (lab) => {
     lab.pause('worker1');
     lab.resume('worker1');
@@ -377,7 +377,7 @@ test('every fault has its words', () => {
   ]);
 });
 
-test('each part of the leader is introduced when it first acts', () => {
+test('each leader component is described when it first acts', () => {
   const tell = teller(unpainted);
   const line = { at: 0, kind: 'task', who: 'scheduler', text: 'places web.1 on worker1' } as const;
   expect([tell(line), tell(line), tell({ ...line, who: 'worker1' })]).toEqual([

@@ -221,7 +221,7 @@ test('a scenario: its docker commands, and what it did to machines, links and im
         lab.wait('10s');
       },
     },
-    { seed: '2', taken: (plan) => plans.push(plan) },
+    { seed: '2', onPlan: (plan) => plans.push(plan) },
   );
   expect(outcome.failure).toBeUndefined();
   const [plan] = plans;
@@ -251,7 +251,7 @@ test('the plan of a scenario leads to the same swarm', async () => {
     lab.untilConverged();
     tasks.push(...lab.running('web').map(({ name, node }) => `${name} ${node}`));
   };
-  runScenario({ title: 'Loss', cluster, script }, { seed: '2', taken: (plan) => plans.push(plan) });
+  runScenario({ title: 'Loss', cluster, script }, { seed: '2', onPlan: (plan) => plans.push(plan) });
   const [plan = planOf([])] = plans;
   const ps = "docker service ps web -f desired-state=running --format '{{.Name}} {{.Node}}'";
   const { until = '', ...rest } = plan;

@@ -28,8 +28,8 @@ test('the docs contain complete scenarios', () => {
 test('the transcript in the README is a part of the tour', () => {
   const [, transcript = 'none'] = /^```text\n(.*?)^```$/ms.exec(readme) ?? [];
   const lines: string[] = [];
-  const tell = (line: StoryLine) => lines.push(storyText(line, (_colour, text) => text));
-  expect(runScenario(tour, { seed: '1', tell }).failure).toBeUndefined();
+  const onLine = (line: StoryLine) => lines.push(storyText(line, (_colour, text) => text));
+  expect(runScenario(tour, { seed: '1', onLine }).failure).toBeUndefined();
   expect(`${lines.join('\n')}\n`).toContain(transcript);
 });
 
@@ -44,9 +44,10 @@ test.each(whole.map((code, i) => [i + 1, code] as const))('example %i passes', (
 });
 
 test('the docs mention every method of the lab object', () => {
+  const deprecated = ['refusal', 'draw'];
   const methods = [Lab.prototype, Sight.prototype]
     .flatMap((prototype) => Object.getOwnPropertyNames(prototype))
-    .filter((name) => name !== 'constructor' && name !== 'check');
+    .filter((name) => name !== 'constructor' && name !== 'check' && !deprecated.includes(name));
   expect(methods.filter((name) => !docs.includes(`lab.${name}`))).toEqual([]);
 });
 

@@ -42,7 +42,7 @@ describe.each(scenarios)('%s', (name, scenario) => {
     const watched = runScenario(scenario, {
       seed: '7',
       trace: (line) => lines.push(line),
-      tell: () => {
+      onLine: () => {
         told += 1;
       },
     });

@@ -1,4 +1,4 @@
-// The cluster of a real swarm, from what docker prints of it: the same machines, with the services and what they need.
+// Imports a real swarm: builds a cluster with the same machines and services from docker's inspect output.
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import { isRecord } from '../../base/validate.ts';
@@ -11,22 +11,23 @@ import { howToCollect, type Inspected, readInspected } from './read.ts';
 
 export interface RealSwarm {
   readonly cluster: ClusterRequest;
-  /** What had to be guessed, or is not as in the real swarm: a sentence each. */
+  /** One sentence for each guess, and for each difference from the real swarm. */
   readonly notes: readonly string[];
 }
 
 /**
- * A cluster like a real swarm: the same machines, services, networks, secrets and configs.
- * @param text what `docker node inspect` and `docker service inspect` have printed, one after the other; or a cluster as plans have it
- * @throws ScenarioFailure in one sentence for a text that is cut short, or something else
+ * Builds a cluster with the machines, services, networks, secrets and configs of a real swarm.
+ * @param text the concatenated output of `docker node inspect` and `docker service inspect`, or the `cluster`
+ * of a plan as JSON
+ * @throws ScenarioFailure if the text is truncated or has another format
  */
 export function readRealSwarm(text: string): RealSwarm {
-  const own = ownCluster(text);
+  const own = parseClusterRequest(text);
   if (own !== undefined) return { cluster: own, notes: [] };
   const inspected = readInspected(text);
   const notes: string[] = [];
   const names = machineNames(inspected, notes);
-  const machines = inspected.nodes.length === 0 ? ordinary : machinesOf(inspected.nodes, names);
+  const machines = inspected.nodes.length === 0 ? defaultCluster : machinesOf(inspected.nodes, names);
   if (inspected.nodes.length === 0)
     notes.push('the file has no nodes: there are three managers and three workers');
   const content = contentOf(inspected, names, notes);
@@ -35,10 +36,10 @@ export function readRealSwarm(text: string): RealSwarm {
   return { cluster, notes };
 }
 
-const ordinary: ClusterRequest = { managers: 3, workers: 3 };
+const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
 
-/** As a plan has it, and a script that was made of one. */
-function ownCluster(text: string): ClusterRequest | undefined {
+/** Parses a `ClusterRequest`, as stored in a plan or an exported script. Undefined for any other format. */
+function parseClusterRequest(text: string): ClusterRequest | undefined {
   if (!/^\s*\{\s*"managers"/.test(text)) return undefined;
   let data: unknown;
   try {
@@ -59,7 +60,9 @@ const isDown = ({ Status }: api.Node) => Status.State === 'down';
 const isManager = ({ Spec }: api.Node) => Spec.Role === 'manager';
 const hostname = ({ Description, ID }: api.Node) => Description.Hostname || ID;
 
-/** The name of each machine here, by the ID of its node. Those that are left out have none. */
+/**
+ * The simulated machine's name for each node ID. A down node whose host name another node uses is omitted.
+ */
 function machineNames({ nodes }: Inspected, notes: string[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   for (const node of nodes) {
@@ -92,7 +95,7 @@ function machinesOf(nodes: readonly api.Node[], names: ReadonlyMap<string, strin
   const sorted = nodes
     .flatMap((node) => ({ node, name: names.get(node.ID) ?? '' }))
     .filter(({ name }) => name !== '')
-    // The leader comes first: the first machine begins the swarm, and leads it.
+    // The leader comes first, because the first machine initializes the swarm and becomes its leader.
     .sort((a, b) => rank(a.node) - rank(b.node) || (a.name < b.name ? -1 : 1));
   const managers = sorted.filter(({ node }) => isManager(node)).map(({ name }) => name);
   const workers = sorted.filter(({ node }) => !isManager(node)).map(({ name }) => name);
@@ -128,8 +131,8 @@ function machineOf(node: api.Node): MachineRequest {
     const place = Object.entries(AccessibleTopology?.Segments ?? {}).map(([key, value]) => `${key}=${value}`);
     return place.length === 0 ? [] : [[PluginName, place.join(',')]];
   });
-  const labels = filled(Spec.Labels);
-  const engineLabels = filled(Engine.Labels);
+  const labels = nonEmpty(Spec.Labels);
+  const engineLabels = nonEmpty(Engine.Labels);
   return {
     ...(labels && { labels }),
     ...(engineLabels && { engineLabels }),
@@ -146,11 +149,11 @@ function machineOf(node: api.Node): MachineRequest {
   };
 }
 
-function filled(map: api.StringMap | null | undefined): api.StringMap | undefined {
+function nonEmpty(map: api.StringMap | null | undefined): api.StringMap | undefined {
   return map && Object.keys(map).length > 0 ? map : undefined;
 }
 
-/** Those that are not the default. */
+/** Whether this is an availability other than the default. */
 function isAvailability(text: string | undefined): text is 'pause' | 'drain' {
   return text === 'pause' || text === 'drain';
 }

@@ -1,4 +1,4 @@
-// What runs in a real swarm, ready to be made again: names in place of the IDs that it had there.
+// Converts the services of a real swarm to specs that can be created again, with names instead of IDs.
 
 import { isRecord } from '../../base/validate.ts';
 import { serviceSpec } from '../../engine/api/service.ts';
@@ -9,7 +9,10 @@ import type { ApiObject, SwarmContent } from '../cluster.ts';
 import { networksOf } from './networks.ts';
 import type { Inspected } from './read.ts';
 
-/** @param machines the names of machines here, by the ID of their nodes @returns undefined when nothing runs there */
+/**
+ * @param machines the simulated machine's name for each node ID
+ * @returns undefined if the swarm has no services or networks
+ */
 export function contentOf(
   { nodes, services, networks: saved }: Inspected,
   machines: ReadonlyMap<string, string>,
@@ -60,12 +63,12 @@ function unique(names: readonly string[]): readonly string[] {
   return [...new Set(names)].filter((name) => name !== '').sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** The docker client shows defaults where nothing was said, in jobs too, which the engine then would not take. */
+/** The docker client fills in defaults when it inspects a job, and the engine would reject them. */
 function withoutDefaults({ UpdateConfig: _, RollbackConfig: __, ...spec }: api.ServiceSpec): api.ServiceSpec {
   const { RestartPolicy, ...task } = spec.TaskTemplate;
   const { Condition, ...restart } = RestartPolicy ?? {};
-  const said = Condition === undefined || Condition === 'any' ? restart : { ...restart, Condition };
-  return { ...spec, TaskTemplate: { ...task, RestartPolicy: said } };
+  const explicit = Condition === undefined || Condition === 'any' ? restart : { ...restart, Condition };
+  return { ...spec, TaskTemplate: { ...task, RestartPolicy: explicit } };
 }
 
 function specOf(
@@ -87,7 +90,10 @@ function specOf(
   };
 }
 
-/** IDs of secrets and configs mean nothing here. What stands in the environment is nobody's business: passwords, often. */
+/**
+ * Clears the IDs of secrets and configs. Clears environment values except templates: they often hold
+ * passwords.
+ */
 function containerOf({ Env, Secrets, Configs, ...container }: api.ContainerSpec): api.ContainerSpec {
   return {
     ...container,

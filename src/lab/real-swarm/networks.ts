@@ -1,19 +1,20 @@
-// The networks of a real swarm. Services name theirs by ID alone: a network that was not saved beside them gets a name and a subnet by its use.
+// Imports the networks of a real swarm. Services refer to networks only by ID, so the name and subnet of a
+// network that is missing from the file are inferred from the services that use it.
 
 import type * as api from '../../engine/api.ts';
 import { formatSubnet, parseSubnet } from '../../model/ip.ts';
 import type { ApiObject } from '../cluster.ts';
 
 const stackLabel = 'com.docker.stack.namespace';
-/** What the lab's own ingress network has, whatever the real one had. */
+/** The prefix of the simulated ingress subnet, which does not depend on the real one. */
 const ingressSubnet = '10.0.0.';
 
 export interface RealNetworks {
   /** By ID. */
   readonly names: ReadonlyMap<string, string>;
-  /** To be made. */
+  /** The bodies of the requests that create the networks. */
   readonly requests: readonly ApiObject[];
-  /** Names that were made up. */
+  /** The names that were inferred. */
   readonly guessed: readonly string[];
 }
 
@@ -78,7 +79,7 @@ function isTaken(subnet: string): boolean {
   return subnet.startsWith(ingressSubnet);
 }
 
-/** A service has an address of its own on every overlay network, unless it wants none; on `host` there is none. */
+/** A service has a virtual IP on each overlay network, except in dnsrr mode. It has none on `host`. */
 function isOverlay({ Spec, Endpoint }: api.Service, id: string): boolean {
   if (Spec.EndpointSpec?.Mode === 'dnsrr') return true;
   return (Endpoint.VirtualIPs ?? []).some(({ NetworkID, Addr = '' }) => NetworkID === id && Addr !== '');

@@ -1,4 +1,4 @@
-// What docker prints of a real swarm, as people save it: lists one after the other, lists in a list, single objects, nodes alone.
+// Parses saved `docker inspect` output: concatenated arrays, nested arrays, single objects, or only nodes.
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import { network } from '../../engine/api/network.ts';
@@ -20,44 +20,44 @@ export const howToCollect =
 
 type Fields = ReadonlyMap<string, Parsed>;
 
-/** Whether a text is likely to be what docker prints of nodes or services. */
+/** Whether a string looks like the inspect output of nodes or services. */
 export function isInspected(text: string): boolean {
   if (!/^\s*[[{]/.test(text) || /^\s*\{[^{}[\]]*"swarmlab"/.test(text)) return false;
   return /"(?:Hostname|TaskTemplate)"\s*:/.test(text);
 }
 
-/** @throws ScenarioFailure in one sentence for a text that is cut short, or something else */
+/** @throws ScenarioFailure if the text is truncated or has another format */
 export function readInspected(text: string): Inspected {
   const objects = [...objectsIn(valuesOf(text))];
   const nodes = objects.filter((each) => has(each, 'Description') && has(each, 'Spec'));
   const services = objects.filter((each) => has(fieldsOf(each, 'Spec'), 'TaskTemplate'));
   const networks = objects.filter((each) => has(each, 'Driver') && has(each, 'Scope') && has(each, 'IPAM'));
-  if (nodes.length + services.length === 0) throw new ScenarioFailure(otherKind(objects));
+  if (nodes.length + services.length === 0) throw new ScenarioFailure(wrongObjectsMessage(objects));
   return {
-    nodes: once(
-      nodes.map((each) => typed('node', each, node)),
+    nodes: uniqueBy(
+      nodes.map((each) => decodeObject('node', each, node)),
       ({ ID }) => ID,
     ),
-    services: once(
-      services.map((each) => typed('service', each, service)),
+    services: uniqueBy(
+      services.map((each) => decodeObject('service', each, service)),
       ({ ID }) => ID,
     ),
-    networks: once(
-      networks.map((each) => typed('network', each, network)),
+    networks: uniqueBy(
+      networks.map((each) => decodeObject('network', each, network)),
       ({ Id }) => Id,
     ),
   };
 }
 
-/** A file that was added to twice has the same things twice: what came last counts. */
-function once<T>(found: readonly T[], idOf: (each: T) => string): readonly T[] {
+/** A file that was appended to twice contains duplicates. The last one wins. */
+function uniqueBy<T>(found: readonly T[], idOf: (each: T) => string): readonly T[] {
   return [...new Map(found.map((each) => [idOf(each), each])).values()];
 }
 
 function valuesOf(text: string): readonly Parsed[] {
   const begin = text.trimStart();
   if (begin === '') throw new ScenarioFailure(`the file is empty: ${howToCollect}`);
-  if (!/^[[{]/.test(begin)) throw new ScenarioFailure(otherText(begin));
+  if (!/^[[{]/.test(begin)) throw new ScenarioFailure(notJsonMessage(begin));
   try {
     return parseJsonStream(text);
   } catch (error) {
@@ -72,14 +72,14 @@ function valuesOf(text: string): readonly Parsed[] {
   }
 }
 
-/** Docker complains on the standard error, which may have come into the file too. */
+/** Docker's standard error may have been redirected into the file too. */
 function hint(rest: string): string {
   return /^(?:Error|error|"docker|docker:|WARNING|Usage)/.test(rest)
     ? '; it was printed by docker as a complaint: take it out'
     : '';
 }
 
-function otherText(text: string): string {
+function notJsonMessage(text: string): string {
   const line = text.split('\n', 1)[0]?.trim().slice(0, 80) ?? '';
   if (/^ID\s+(?:HOSTNAME|NAME)\b/.test(line))
     return `this is a list without details, as \`docker node ls\` prints it: ${howToCollect}`;
@@ -89,7 +89,7 @@ function otherText(text: string): string {
   return `this is not what docker prints of nodes and services: ${howToCollect}`;
 }
 
-function otherKind(objects: readonly Fields[]): string {
+function wrongObjectsMessage(objects: readonly Fields[]): string {
   const [first] = objects;
   if (first === undefined) return `there is no node and no service in it: ${howToCollect}`;
   if (has(first, 'swarmlab')) {
@@ -100,7 +100,7 @@ function otherKind(objects: readonly Fields[]): string {
   return `there is no node and no service in it, but other things: ${howToCollect}`;
 }
 
-/** Lists may lie in lists, and in objects under names that people chose. */
+/** Flattens nested arrays, and objects whose values are all arrays, such as `{ "nodes": [...] }`. */
 function* objectsIn(values: readonly Parsed[]): Generator<Fields> {
   for (const value of values) {
     if (isList(value)) yield* objectsIn(value);
@@ -125,7 +125,7 @@ function fieldsOf(fields: Fields, key: string): Fields | undefined {
   return value instanceof Map ? value : undefined;
 }
 
-function typed<T>(what: string, fields: Fields, schema: Schema<T>): T {
+function decodeObject<T>(what: string, fields: Fields, schema: Schema<T>): T {
   try {
     return decode(fields, schema);
   } catch (error) {

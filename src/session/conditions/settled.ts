@@ -15,7 +15,7 @@ import { csiFails } from '../../model/csi.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Node, Service, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
-import { isWanted, seatsOf } from '../../observe/converged.ts';
+import { seatsOf, shouldRun } from '../../observe/converged.ts';
 import type { Reader } from '../../store/reader.ts';
 
 /** The first thing that is not as it should be in a swarm without faults; undefined when it is at rest. */
@@ -79,7 +79,7 @@ function servicesWrong(swarm: Swarm): string | undefined {
 }
 
 function serviceWrong(swarm: Swarm, state: Reader, service: Service): string | undefined {
-  const tasks = state.tasksOfService(service.id).filter(isWanted);
+  const tasks = state.tasksOfService(service.id).filter(shouldRun);
   if (tasks.some((task) => lacksVolume(state, task))) return undefined;
   const waiting = tasks.filter(({ status }) => status.state <= TaskState.Pending);
   for (const task of waiting) {
@@ -165,7 +165,7 @@ function updateWrong(swarm: Swarm, state: Reader, service: Service): string | un
   const isWaiting = ({ status, nodeId }: Task): boolean =>
     status.state <= TaskState.Pending ||
     (status.state < TaskState.Running && state.get('node', nodeId)?.status.state !== 'ready');
-  if (neverBegan || tasks.some(isWaiting) || !tasks.some(isWanted)) return undefined;
+  if (neverBegan || tasks.some(isWaiting) || !tasks.some(shouldRun)) return undefined;
   return `its update is ${update}`;
 }
 
