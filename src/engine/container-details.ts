@@ -3,6 +3,7 @@
 import type { Container } from '../agent/container.ts';
 import { hexOf } from '../model/hex.ts';
 import type { Task } from '../model/objects.ts';
+import { fullTaskName } from '../model/task-name.ts';
 import {
   containerConfig,
   containerState,
@@ -18,7 +19,6 @@ import { type LocalContainer, labelsOf, stateOf } from './local-containers.ts';
 import { configOf, type Engine, instantOf } from './node.ts';
 import { formatInstant, zeroInstant } from './time.ts';
 import { toTaskSpec } from './wire/service-spec.ts';
-import { taskName } from './wire/task.ts';
 
 export function detailsOf(engine: Engine, local: LocalContainer): api.ContainerDetails {
   const { task, container } = local;
@@ -54,7 +54,7 @@ export function detailsOf(engine: Engine, local: LocalContainer): api.ContainerD
     HostsPath: hasRun ? `${files}/hosts` : '',
     // Only the json-file driver reports a path.
     LogPath: hasRun && logDriverOf(local) === 'json-file' ? `${files}/${container.id}-json.log` : '',
-    Name: `/${taskName(task)}`,
+    Name: `/${fullTaskName(task)}`,
     Driver: 'overlay2',
     Platform: 'linux',
     HostConfig: hostConfigOf(engine, local),

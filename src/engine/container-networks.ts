@@ -4,6 +4,7 @@
 import { withoutPrefix } from '../agent/network/endpoints.ts';
 import { swarmNetworksOnNode } from '../agent/network/network.ts';
 import { hexOf } from '../model/hex.ts';
+import { fullTaskName } from '../model/task-name.ts';
 import { endpointSettings } from './api/container.ts';
 import type * as api from './api.ts';
 import { type LocalContainer, listLocalContainers } from './local-containers.ts';
@@ -11,7 +12,6 @@ import { bridgeSubnet, findLocalNetwork, gateway, predefinedNetworks } from './l
 import { macOf } from './network-endpoints.ts';
 import { type Engine, volatileStateOf } from './node.ts';
 import { toMap } from './wire/common.ts';
-import { taskName } from './wire/task.ts';
 
 /** The endpoints by network name. A container whose task has no network is on the local `bridge`. */
 export function endpointsOf(
@@ -50,7 +50,7 @@ function overlayEndpoint(
   };
   if (container.startedAt === 0) return unused;
   // DNS names remain after the container exits. They do not include the service's aliases.
-  const names = new Set([taskName(task), container.id.slice(0, 12), container.hostname]);
+  const names = new Set([fullTaskName(task), container.id.slice(0, 12), container.hostname]);
   const started = { ...unused, DNSNames: [...names] };
   if (container.phase !== 'running') return started;
   return {
@@ -97,7 +97,7 @@ export function containersOnLocal(
     if (endpoint === undefined || local.container.phase !== 'running') return [];
     const { EndpointID, MacAddress, IPAddress, IPPrefixLen } = endpoint;
     const resource: api.EndpointResource = {
-      Name: taskName(local.task),
+      Name: fullTaskName(local.task),
       EndpointID,
       MacAddress,
       IPv4Address: IPAddress === '' ? '' : `${IPAddress}/${IPPrefixLen}`,

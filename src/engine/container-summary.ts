@@ -5,12 +5,12 @@ import { findImage } from '../agent/local-images.ts';
 import { humanDuration } from '../model/duration.ts';
 import { familiarImage, tryParseImage, withDefaultTag } from '../model/image.ts';
 import type { Task } from '../model/objects.ts';
+import { fullTaskName } from '../model/task-name.ts';
 import type * as api from './api.ts';
 import { endpointsOf } from './container-networks.ts';
 import { hostPortsOf, networkModeOf, portKey } from './host-config.ts';
 import { type LocalContainer, labelsOf, stateOf } from './local-containers.ts';
 import { type Engine, instantOf, volatileStateOf } from './node.ts';
-import { taskName } from './wire/task.ts';
 
 export function toContainerSummary(engine: Engine, local: LocalContainer): api.ContainerSummary {
   const { task, container } = local;
@@ -18,7 +18,7 @@ export function toContainerSummary(engine: Engine, local: LocalContainer): api.C
   const quotedArgs = args.map((arg) => (arg.includes(' ') ? `'${arg}'` : arg));
   return {
     Id: container.id,
-    Names: [`/${taskName(task)}`],
+    Names: [`/${fullTaskName(task)}`],
     Image: imageNameOf(engine, local),
     ImageID: container.imageId,
     Command: [path, ...quotedArgs].join(' '),

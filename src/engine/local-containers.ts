@@ -2,11 +2,11 @@
 
 import type { Container } from '../agent/container.ts';
 import type { Task } from '../model/objects.ts';
+import { fullTaskName } from '../model/task-name.ts';
 import type * as api from './api.ts';
 import { RequestFailure } from './failure.ts';
 import { type Engine, volatileStateOf } from './node.ts';
 import { fromMap, toMap } from './wire/common.ts';
-import { taskName } from './wire/task.ts';
 
 /** A container with its task. */
 export interface LocalContainer {
@@ -31,7 +31,9 @@ export function listLocalContainers(engine: Engine): readonly LocalContainer[] {
 export function findContainer(engine: Engine, key: string): LocalContainer {
   const name = key.replace(/^\//, '');
   const containers = listLocalContainers(engine);
-  const exact = containers.filter(({ task, container }) => container.id === key || taskName(task) === name);
+  const exact = containers.filter(
+    ({ task, container }) => container.id === key || fullTaskName(task) === name,
+  );
   const found = exact.length > 0 ? exact : containers.filter(({ container }) => container.id.startsWith(key));
   const [match, ...others] = found;
   if (match === undefined) throw new RequestFailure(404, `No such container: ${key}`);
@@ -54,7 +56,7 @@ export function labelsOf(task: Task): api.StringMap {
       'com.docker.swarm.service.name': serviceAnnotations.name,
       'com.docker.swarm.task': '',
       'com.docker.swarm.task.id': id,
-      'com.docker.swarm.task.name': taskName(task),
+      'com.docker.swarm.task.name': fullTaskName(task),
     }),
   );
 }

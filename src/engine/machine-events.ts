@@ -10,13 +10,13 @@ import type { NodeMemory } from '../cluster/types.ts';
 import { hexOf } from '../model/hex.ts';
 import { lookupLabel } from '../model/labels.ts';
 import type { Task } from '../model/objects.ts';
+import { fullTaskName } from '../model/task-name.ts';
 import { predefinedLabel } from '../model/validate.ts';
 import { type Attributes, emitEvent } from './emit-event.ts';
 import { labelsOf } from './local-containers.ts';
 import { findLocalNetwork } from './local-networks.ts';
 import type { Engine } from './node.ts';
 import { driverOf } from './wire/network.ts';
-import { taskName } from './wire/task.ts';
 
 /** The exit code of a program that was killed. */
 const killedCode = 137;
@@ -141,7 +141,7 @@ export class LocalEventWatcher {
       container,
       attributes: [
         ['image', task?.spec.container.image ?? ''],
-        ['name', task === undefined ? taskId : taskName(task)],
+        ['name', task === undefined ? taskId : fullTaskName(task)],
         ...(task === undefined ? [] : Object.entries(labelsOf(task))),
       ],
       networks: this.#networksOfTask(task),

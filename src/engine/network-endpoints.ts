@@ -5,10 +5,10 @@ import { swarmNetworksOnNode } from '../agent/network/network.ts';
 import { hexOf } from '../model/hex.ts';
 import type { Task } from '../model/objects.ts';
 import { isTerminal } from '../model/state.ts';
+import { fullTaskName } from '../model/task-name.ts';
 import type * as api from './api.ts';
 import { configOf, type Engine, type Tables, volatileStateOf } from './node.ts';
 import { toNetwork } from './wire/network.ts';
-import { taskName } from './wire/task.ts';
 
 /** The swarm networks present on this node, each with its load balancer and local containers. */
 export function inspectSwarmNetworks(engine: Engine): readonly api.Network[] {
@@ -55,7 +55,7 @@ export function containersOn(engine: Engine, networkId: string): Record<string, 
     if (container?.phase !== 'running' || attachment === undefined) return [];
     const [address = ''] = attachment.addresses;
     const endpoint: api.EndpointResource = {
-      Name: taskName(task),
+      Name: fullTaskName(task),
       EndpointID: hexOf(`${container.id}/${networkId}`, 64),
       MacAddress: macOf(address),
       IPv4Address: address,
@@ -90,7 +90,7 @@ export function withVerboseDetails(network: api.Network, { service, task, node }
       Ports: [],
       LocalLBIndex: 256,
       Tasks: serviceTasks.map((each) => ({
-        Name: taskName(each),
+        Name: fullTaskName(each),
         EndpointID: hexOf(`${each.id}/${network.Id}`, 64),
         EndpointIP: addressOn(each, network.Id),
         Info: { 'Host IP': nodes.find((host) => host.id === each.nodeId)?.status.addr ?? '' },

@@ -2,6 +2,7 @@
 // the meantime.
 
 import { managersPort } from '../cluster/ports.ts';
+import { majority } from '../raft/quorum.ts';
 import { forceNewCluster, restoreHosts, verifiedAdvice } from './advice.ts';
 import { currentOutage } from './availability.ts';
 import { type Disruption, lastDisruption } from './disruptions.ts';
@@ -25,7 +26,7 @@ export function explainNoLeader(record: RunRecord): Explanation {
         )
       : [];
   const members = hosts.length;
-  const needed = Math.floor(members / 2) + 1;
+  const needed = majority(members);
   const hears = (host: string, other: string) =>
     !world.isCut(other, host) && !world.isClosed(host, managersPort);
   const reachableFrom = (host: string) =>

@@ -4,6 +4,8 @@
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Service, Task } from '../model/objects.ts';
 import { isTerminal, type NodeState, taskStateName, type UpdateState } from '../model/state.ts';
+import { taskName } from '../model/task-name.ts';
+import { majority } from '../raft/quorum.ts';
 import type { Reader } from '../store/reader.ts';
 import { shouldRun, wantedCount } from './converged.ts';
 
@@ -32,7 +34,7 @@ export function neverLed(swarm: Swarm): string | undefined {
   if (managers.length === 0) return 'no manager runs';
   const shortages = managers.map(([, { members }]) => {
     const running = [...members.values()].filter(({ host }) => isAbleToVote(swarm, host)).length;
-    const needed = Math.floor(members.size / 2) + 1;
+    const needed = majority(members.size);
     return running >= needed
       ? undefined
       : `${running} of ${members.size} managers ${running === 1 ? 'runs' : 'run'}, and ${needed} are needed`;
@@ -110,7 +112,7 @@ function abandonedSlot(swarm: Swarm, state: Reader, service: Service): string | 
   const served = new Set(tasks.filter(shouldRun).map(({ slot }) => slot));
   if (served.size >= wantedCount(state, service)) return undefined;
   const ended = newest(tasks.filter(({ slot, status }) => !served.has(slot) && isTerminal(status.state)));
-  return ended && `${taskText(state, service, ended)}, and its restart policy allows no other`;
+  return ended && `${taskText(state, ended)}, and its restart policy allows no other`;
 }
 
 /**
@@ -136,16 +138,14 @@ function allocationError(swarm: Swarm, state: Reader, service: Service): string 
   if (allocator === undefined) return undefined;
   const { parkedServices, parkedTasks } = allocator;
   const task = state.tasksOfService(service.id).find((each) => shouldRun(each) && parkedTasks.has(each.id));
-  return (
-    task && `${taskText(state, service, task)}: ${parkedServices.get(service.id) ?? parkedTasks.get(task.id)}`
-  );
+  return task && `${taskText(state, task)}: ${parkedServices.get(service.id) ?? parkedTasks.get(task.id)}`;
 }
 
 function taskError(state: Reader, service: Service): string | undefined {
   const withErrors = state.tasksOfService(service.id).filter(({ status }) => status.err !== '');
   const task =
     withErrors.find(shouldRun) ?? newest(withErrors.filter(({ status }) => isTerminal(status.state)));
-  return task && taskText(state, service, task);
+  return task && taskText(state, task);
 }
 
 function newest(tasks: readonly Task[]): Task | undefined {
@@ -153,8 +153,9 @@ function newest(tasks: readonly Task[]): Task | undefined {
 }
 
 /** `web.1 is pending: no suitable node`. */
-function taskText(state: Reader, { spec }: Service, { slot, nodeId, status }: Task): string {
-  const seat = slot === 0 ? (state.get('node', nodeId)?.description?.hostname ?? '') : slot;
+function taskText(state: Reader, task: Task): string {
+  const { nodeId, status } = task;
+  const node = state.get('node', nodeId)?.description?.hostname ?? '';
   const why = status.err === '' ? '' : `: ${status.err}`;
-  return `${spec.name}.${seat} is ${taskStateName(status.state)}${why}`;
+  return `${taskName(task, node)} is ${taskStateName(status.state)}${why}`;
 }

@@ -10,6 +10,7 @@ import type { Node, Service, Task } from '../model/objects.ts';
 import { countTasks } from '../model/service-counts.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { type Entry, lastIndex } from '../raft/index.ts';
+import { majority } from '../raft/quorum.ts';
 import type { Reader } from '../store/reader.ts';
 import { entryWords } from './entry-summary.ts';
 import { holds, managerOnDisk } from './raft-log.ts';
@@ -189,7 +190,7 @@ function runningManager(
   const clock = { left: Math.max(0, of - raft.electionElapsed * second), of };
   if (role === 'follower') return { name, state: 'follows', term, clock, copies };
   const got = raft.votes.filter(({ granted }) => granted).length;
-  const needed = Math.floor(configuration.voters.length / 2) + 1;
+  const needed = majority(configuration.voters.length);
   return {
     name,
     state: 'asks',

@@ -3,6 +3,7 @@
 import type { EntryData } from '../manager/peer.ts';
 import type { Task } from '../model/objects.ts';
 import { taskStateName } from '../model/state.ts';
+import { taskName } from '../model/task-name.ts';
 import type { Entry } from '../raft/index.ts';
 import type { StoreEvent } from '../store/event.ts';
 
@@ -23,7 +24,7 @@ function actionWords(action: StoreEvent, hostOf: (id: string) => string): string
   switch (action.kind) {
     case 'task': {
       const task = action.action === 'remove' ? action.before : action.after;
-      const name = `${task.serviceAnnotations.name}.${task.slot === 0 ? hostOf(task.nodeId) : task.slot}`;
+      const name = taskName(task, hostOf(task.nodeId));
       return `task ${name}: ${action.action === 'update' ? taskWords(action.before, action.after) : verb}`;
     }
     case 'node': {

@@ -7,12 +7,13 @@ import { shortImage } from '../docker/tasks.ts';
 import type { ManagerNote } from '../manager/context.ts';
 import { minute, second } from '../model/duration.ts';
 import type { Node, Service, Task } from '../model/objects.ts';
+import { taskName } from '../model/task-name.ts';
 import type { SimEvent } from '../sim/event.ts';
 import type { Watcher } from '../sim/world.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import { faultText } from './fault-text.ts';
-import { type TaskChange, taskChanges, taskName } from './task-changes.ts';
+import { type TaskChange, taskChanges } from './task-changes.ts';
 import { volumeChanges } from './volume-changes.ts';
 
 /** The category of a line, used for colours and filters. */
@@ -332,8 +333,7 @@ function specChanges(before: Node, after: Node): string[] {
 function serviceChanges(before: Service, after: Service): string[] {
   const texts: string[] = [];
   const compare = (what: string, read: (service: Service) => string) => {
-    if (read(before) !== read(after))
-      texts.push(`has ${what} ${read(after)} (was ${read(before)})`);
+    if (read(before) !== read(after)) texts.push(`has ${what} ${read(after)} (was ${read(before)})`);
   };
   compare('image', ({ spec }) => shortImage(spec.task.container.image));
   // The same tag may now point to another digest.

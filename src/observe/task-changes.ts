@@ -3,6 +3,7 @@
 import { shortImage } from '../docker/tasks.ts';
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../model/state.ts';
+import { taskName } from '../model/task-name.ts';
 
 export interface TaskChange {
   readonly who: string;
@@ -12,11 +13,6 @@ export interface TaskChange {
   readonly subject: string;
   readonly slot: number;
   readonly trouble: boolean;
-}
-
-/** `web.1`, or `agent.worker1` for a task that is bound to a node. */
-export function taskName({ slot, serviceAnnotations }: Task, node: string): string {
-  return `${serviceAnnotations.name}.${slot === 0 ? node : slot}`;
 }
 
 /**

@@ -71,6 +71,7 @@ function votesIn(member: Progress, outgoing: boolean): boolean {
   return outgoing ? member.outgoingVoter : member.voter;
 }
 
-function majority(voters: number): number {
+/** The smallest number of voters that is more than half. */
+export function majority(voters: number): number {
   return (voters >> 1) + 1;
 }

@@ -2,7 +2,7 @@
 // looked for wherever the service runs later.
 
 import type { Swarm } from '../cluster/swarm.ts';
-import { taskName } from '../observe/task-changes.ts';
+import { taskName } from '../model/task-name.ts';
 import type { Member } from './services.ts';
 
 export interface Running {

@@ -6,6 +6,7 @@ import { equalData } from '../model/equal.ts';
 import type { Kind, Records } from '../model/objects.ts';
 import { formatBytes } from '../model/size.ts';
 import { TaskState, taskStateName } from '../model/state.ts';
+import { taskName } from '../model/task-name.ts';
 import type { StoreEvent } from './event.ts';
 
 /** One line without a line break. */
@@ -28,8 +29,7 @@ const names: { readonly [K in Kind]: (record: Records[K]) => string } = {
   secret: ({ spec }) => spec.name,
   service: ({ spec }) => spec.name,
   // As `docker service ps` prints it (R-O11).
-  task: ({ id, serviceAnnotations, slot, nodeId }) =>
-    serviceAnnotations.name === '' ? id : `${serviceAnnotations.name}.${slot === 0 ? nodeId : slot}`,
+  task: (task) => (task.serviceAnnotations.name === '' ? task.id : taskName(task)),
   volume: ({ spec }) => spec.name,
 };
 

@@ -3,6 +3,7 @@
 
 import type { Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
+import { fullTaskName, taskName } from '../../model/task-name.ts';
 import type { ServiceEndpoint } from '../../model/traffic.ts';
 import type { Container } from '../container.ts';
 import type { AgentState } from '../state.ts';
@@ -80,7 +81,7 @@ function endpointsOf(task: Task, container: Container): readonly ServiceEndpoint
         networkId,
         networkName: name,
         address: withoutPrefix(address),
-        names: [`${taskName(task)}.${task.id}`, container.id.slice(0, 12), container.hostname],
+        names: [fullTaskName(task), container.id.slice(0, 12), container.hostname],
         disabled: isDisabled(container),
         virtualIp: withoutPrefix(virtualIp),
         aliases,
@@ -96,11 +97,6 @@ function endpointsOf(task: Task, container: Container): readonly ServiceEndpoint
 export function ingressOf({ endpoint, networks }: Task): string | undefined {
   const publishes = endpoint?.ports.some(({ publishMode }) => publishMode === 'ingress');
   return publishes ? networks[0]?.networkId : undefined;
-}
-
-/** The task's display name, such as `web.1` (R-O11). */
-export function taskName(task: Task): string {
-  return `${task.serviceAnnotations.name}.${task.slot === 0 ? task.nodeId : task.slot}`;
 }
 
 /** Strips the prefix length: `10.0.1.5/24` becomes `10.0.1.5`. */

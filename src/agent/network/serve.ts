@@ -2,12 +2,12 @@
 // when a container exits.
 
 import { millisecond } from '../../model/duration.ts';
+import { taskName } from '../../model/task-name.ts';
 import { type Answer, defaultMtu, vxlanOverhead } from '../../model/traffic.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
-import { taskName } from './endpoints.ts';
 import type { Serving } from './state.ts';
 
 /** The response time if the image's script sets none. */

@@ -5,6 +5,7 @@ import type { Container } from '../../agent/container.ts';
 import { second } from '../../model/duration.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { isSignal, killSignal, parseSignal } from '../../model/signal.ts';
+import { fullTaskName } from '../../model/task-name.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import type { Stream } from '../http.ts';
@@ -14,7 +15,6 @@ import { type Engine, sendCommand, volatileStateOf, waitFor } from '../node.ts';
 import { boolParameter, type Query } from '../query.ts';
 import { empty, type Reply, type Route, type RouteCall } from '../route.ts';
 import { isOlder } from '../version.ts';
-import { taskName } from '../wire/task.ts';
 
 const noCreate = 'standalone containers are not simulated: use docker service create';
 const noRestart =
@@ -158,7 +158,7 @@ function* remove(engine: Engine, { params: [key = ''], query }: RouteCall): Fibe
     yield* waitFor(engine, () => isGone(engine, container) || isUp(container));
     if (isGone(engine, container)) return empty(204);
   }
-  const name = JSON.stringify(`/${taskName(task)}`);
+  const name = JSON.stringify(`/${fullTaskName(task)}`);
   throw new RequestFailure(
     409,
     `cannot remove container ${name}: container is running: stop the container before removing or force remove`,

@@ -1,13 +1,13 @@
 // Looks up services and tasks by ID, name or ID prefix, for the service, task and log routes.
 
 import type { Service, Task } from '../../model/objects.ts';
+import { fullTaskName } from '../../model/task-name.ts';
 import { find } from '../lookup.ts';
-import { taskName } from '../wire/task.ts';
 
 export function findService(key: string, services: readonly Service[]): Service {
   return find('service', key, services, ({ spec }) => spec.name);
 }
 
 export function findTask(key: string, tasks: readonly Task[]): Task {
-  return find('task', key, tasks, taskName);
+  return find('task', key, tasks, fullTaskName);
 }

@@ -3,6 +3,7 @@
 import { isDirty } from '../../manager/orchestrator/dirty.ts';
 import type { Network, Node, Service } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
+import { fullTaskName } from '../../model/task-name.ts';
 import { slice } from '../api/schema.ts';
 import { task as taskType } from '../api/task.ts';
 import { RequestFailure } from '../failure.ts';
@@ -18,7 +19,7 @@ import {
 import { type Engine, queryTables, requireManager } from '../node.ts';
 import { type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { readerOf } from '../tables.ts';
-import { taskName, toTask } from '../wire/task.ts';
+import { toTask } from '../wire/task.ts';
 import { findService, findTask } from './find.ts';
 import { taskLogs } from './logs.ts';
 import { findNode } from './nodes.ts';
@@ -52,7 +53,7 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
       (chosen.services === undefined || chosen.services.has(task.serviceId)) &&
       (chosen.nodes === undefined || chosen.nodes.has(task.nodeId)) &&
       (states.length === 0 || states.includes(task.desiredState)) &&
-      matchesPrefix(filters, 'name', taskName(task)) &&
+      matchesPrefix(filters, 'name', fullTaskName(task)) &&
       matchesPrefix(filters, 'id', task.id) &&
       matchesLabels(filters, 'label', task.serviceAnnotations.labels) &&
       (!filters.has('_up-to-date') || (service !== undefined && !isDirty(reader, service, task))) &&

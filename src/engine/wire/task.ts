@@ -29,16 +29,6 @@ export function toTask(task: Task, networks: ReadonlyMap<string, Network>, epoch
   };
 }
 
-/** The name of a task and its container: `service.slot.id`, or `service.node.id` for a global service. */
-export function taskName({
-  serviceAnnotations,
-  slot,
-  nodeId,
-  id,
-}: Pick<Task, 'serviceAnnotations' | 'slot' | 'nodeId' | 'id'>): string {
-  return `${serviceAnnotations.name}.${slot === 0 ? nodeId : slot}.${id}`;
-}
-
 function toStatus(
   { state, timestamp, message, err, container, ports }: TaskStatus,
   epoch: number,

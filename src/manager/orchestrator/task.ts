@@ -5,6 +5,7 @@ import { defaultClusterSpec } from '../../model/defaults.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import type { LogDriver } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
+import { fullTaskName } from '../../model/task-name.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
 
@@ -15,14 +16,6 @@ import type { Transaction } from '../../store/transaction.ts';
 export interface Place {
   readonly slot: number;
   readonly nodeId: string;
-}
-
-/**
- * `web.2.<id>`, or `web.<node>.<id>` in slot 0, which also holds the first task of a replicated job (R-O11).
- * The container has the same name.
- */
-export function taskName(serviceName: string, place: Place, taskId: string): string {
-  return `${serviceName}.${place.slot === 0 ? place.nodeId : place.slot}.${taskId}`;
 }
 
 /** The desired state of a started task: complete for a job's task, running for all others (R-O59). */
@@ -43,10 +36,11 @@ export function createTask(
 ): Task {
   const { spec, specVersion, jobStatus } = service;
   const logDriver = spec.task.logDriver ?? defaultLogDriver(tx);
+  const serviceAnnotations = { name: spec.name, labels: spec.labels };
   return tx.create('task', {
     id,
-    annotations: { name: taskName(spec.name, place, id), labels: [] },
-    serviceAnnotations: { name: spec.name, labels: spec.labels },
+    annotations: { name: fullTaskName({ ...place, id, serviceAnnotations }), labels: [] },
+    serviceAnnotations,
     serviceId: service.id,
     slot: place.slot,
     nodeId: place.nodeId,

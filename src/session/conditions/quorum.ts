@@ -3,6 +3,7 @@
 import { managersPort } from '../../cluster/ports.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import { atChanges, isAbleToVote, neverLed } from '../../observe/blockers.ts';
+import { majority } from '../../raft/quorum.ts';
 import type { Probe } from './probe.ts';
 
 export function quorumProbe(swarm: Swarm): Probe {
@@ -27,7 +28,7 @@ function whyNoQuorum(swarm: Swarm): string | undefined {
     ({ host }) =>
       host === leader || (isAbleToVote(swarm, host) && reaches(leader, host) && reaches(host, leader)),
   ).length;
-  const needed = Math.floor(members.length / 2) + 1;
+  const needed = majority(members.length);
   if (reached >= needed) return undefined;
   return `${leader} leads and reaches ${reached} of ${members.length} managers, and ${needed} are needed`;
 }

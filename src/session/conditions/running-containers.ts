@@ -3,7 +3,7 @@
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
 import type { Mount, PortConfig } from '../../model/spec.ts';
-import { taskName } from '../../observe/task-changes.ts';
+import { taskName } from '../../model/task-name.ts';
 import type { SimEvent } from '../../sim/event.ts';
 import type { Watcher } from '../../sim/world.ts';
 

@@ -1,5 +1,6 @@
 // From what was noticed to what is weak: one cause has one entry, and each is shown by the first try that shows it.
 
+import { majority } from '../../raft/quorum.ts';
 import type { Fact, Held, Weakness } from '../result.ts';
 import type { Member } from '../services.ts';
 import { judgeData } from './data.ts';
@@ -62,9 +63,7 @@ function withoutMajority(tried: readonly Tried[], managers: number): Weakness | 
     breaks: 'no manager takes commands, and nothing that fails is replaced',
     when: name,
     why:
-      managers === 1
-        ? 'it is the only manager'
-        : `${Math.floor(managers / 2) + 1} of ${managers} managers must be on`,
+      managers === 1 ? 'it is the only manager' : `${majority(managers)} of ${managers} managers must be on`,
     try: name,
     plan: first.plan,
     also: rest.map((each) => each.tried.name),

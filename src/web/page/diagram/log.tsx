@@ -2,6 +2,7 @@
 
 import type { JSX } from 'preact';
 import type { LogCopy, ManagerPicture } from '../../../observe/view-model.ts';
+import { majority } from '../../../raft/quorum.ts';
 import { phone } from '../state/preferences.ts';
 import { machines, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -69,7 +70,7 @@ export function Quorum(): JSX.Element | null {
   const cut = new Set(machines.value.filter(({ truth }) => truth === 'cut').map(({ name }) => name));
   const isUp = ({ name, state }: ManagerPicture) => state !== 'off' && state !== 'locked' && !cut.has(name);
   const up = managers.filter(isUp).length;
-  const needed = Math.floor(managers.length / 2) + 1;
+  const needed = majority(managers.length);
   const lost = managers.some(({ name }) => cut.has(name));
   return (
     <span class="quorum">
