@@ -1,17 +1,16 @@
-// Programs that start others: `bash`, `env`, `sudo`, `xargs`.
+// Programs that run other programs: `bash`, `env`, `sudo`, `nice`, `xargs`.
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { FileProblem } from '../files.ts';
 import { live } from '../lifecycle.ts';
 import { optionLetters } from '../parameters.ts';
 import { createShell, runProgram, runScript } from '../programs.ts';
-import type { Call, Program, Shell } from '../shell.ts';
-import { readLetters } from '../short-options.ts';
+import type { Program, Shell } from '../shell.ts';
 import { runWords } from '../simple.ts';
-import { tool } from './tool.ts';
+import { type Tool, type ToolSyntax, tool } from './tool.ts';
 import { xargs } from './xargs.ts';
 
-/** `bash -ec COMMAND`, `bash FILE`, `bash -s` with a script to read. */
+/** `bash -ec COMMAND`, `bash FILE`, or `bash -s` with a script on standard input. */
 export function shellProgram(name: string): Program {
   return function* ({ args, env, input, errors, shell }) {
     const short: string[] = [];
@@ -50,7 +49,7 @@ export function shellProgram(name: string): Program {
   };
 }
 
-/** Runs a program with an environment of its own. */
+/** Runs a program with the given environment. */
 function* runWith(shell: Shell, env: ReadonlyMap<string, string>, words: readonly string[]): Fiber<number> {
   const { system, proc, host, cwd, name } = shell;
   const inner = createShell(system, proc, { env, host, cwd, name });
@@ -77,38 +76,44 @@ const env = tool('env', { options: envOptions, stopAtOperand: true, errorStatus:
       yield* output.write(`${name}=${value}${options.has('0') ? '\0' : '\n'}`);
 });
 
-/** Everybody is root here. */
-function* sudo({ args, env: given, errors, shell }: Call): Fiber<number> {
-  const { letters, rest } = readLetters(
-    args.filter((arg) => !/^--(?:preserve-env\b.*|login|non-interactive|set-home)$/.test(arg)),
-    'ugCDhpRrTtU',
-    'AbEeHiKklnPSsVv',
-  );
-  const variables = new Map(given);
-  const words = [...rest];
+const sudoOptions = `u,user= g,group= p,prompt= C,close-from= r,role= t,type= A,askpass E preserve-env=? H,set-home
+  i,login K,remove-timestamp k,reset-timestamp n,non-interactive P,preserve-groups S,stdin s,shell v,validate`;
+
+/** Every user is root, so the options that choose a user or ask for a password have no effect. */
+const sudo = tool('sudo', { options: sudoOptions, stopAtOperand: true }, function* (call) {
+  const { options, operands, errors, shell } = call;
+  const variables = new Map(call.env);
+  const words = [...operands];
   while (/^[A-Za-z_]\w*=/.test(words[0] ?? '')) {
     const [, name = '', value = ''] = /^([^=]+)=(.*)$/s.exec(words.shift() ?? '') ?? [];
     variables.set(name, value);
   }
-  if (words.length > 0) return yield* runWith(shell, variables, words);
-  if (letters.has('v') || letters.has('k')) return 0;
-  if (letters.has('s') || letters.has('i')) return yield* runProgram(shell, 'bash', []);
-  errors.print('usage: sudo [-u user] command\n');
-  return 1;
+  if (words.length > 0) call.status = yield* runWith(shell, variables, words);
+  else if (options.has('v', 'k', 'K')) call.status = 0;
+  else if (options.has('s', 'i')) call.status = yield* runProgram(shell, 'bash', []);
+  else {
+    errors.print('usage: sudo [-u user] command\n');
+    call.status = 1;
+  }
+});
+
+/** A program that only runs its command, because what it changes (priority, buffering ...) is not simulated. */
+function transparentLauncher(name: string, syntax: ToolSyntax): Tool {
+  return tool(name, { errorStatus: 125, operands: [1], stopAtOperand: true, ...syntax }, function* (call) {
+    call.status = yield* runWords(call.shell, call.operands, true);
+  });
 }
 
-/** `nohup`, `nice`, `stdbuf`: what they change is nothing here. */
-function plainly(valued: string): Program {
-  return function* ({ args, shell }) {
-    return yield* runWords(shell, readLetters(args, valued, '0123456789').rest, true);
-  };
+/** Rewrites `nice -10` and `nice --10` to the form with `-n`. */
+function withAdjustmentOption(args: readonly string[]): readonly string[] {
+  return args.map((arg, i) => (i === 0 ? arg.replace(/^-(?=[-+]?\d+$)/, '-n') : arg));
 }
 
-/** Builtins that are programs too. */
+/** Builtins that also exist as programs. */
 const builtins = ['echo', 'printf', 'true', 'false', 'test', '[', 'kill', 'pwd'];
 
-/** What scripts prepare machines with, which these do not need: packages, open ports, owners, keys, colours. */
-const needless =
+/** Provisioning commands that simulated machines do not need: packages, firewalls, owners, keys, colours. */
+const noOps =
   'apt apt-get yum dnf apk ufw firewall-cmd sysctl modprobe chown chgrp sync logger clear tput stty ssh-add ssh-copy-id ssh-keyscan'.split(
     ' ',
   );
@@ -125,12 +130,12 @@ export const starters: readonly (readonly [string, Program])[] = [
     ({ shell, args }) => runWords(shell, [name, ...args], true),
   ]),
   env,
-  ['sudo', sudo],
-  ['nohup', plainly('')],
-  ['nice', plainly('n')],
-  ['stdbuf', plainly('ioe')],
-  ['setsid', plainly('')],
-  ['sshpass', plainly('pfd')],
-  ...needless.map((name) => [name, doNothing] as const),
+  sudo,
+  transparentLauncher('nohup', { options: '' }),
+  transparentLauncher('nice', { options: 'n,adjustment=', rewrite: withAdjustmentOption }),
+  transparentLauncher('stdbuf', { options: 'i,input= o,output= e,error=' }),
+  transparentLauncher('setsid', { options: 'c,ctty w,wait', errorStatus: 1 }),
+  transparentLauncher('sshpass', { options: 'p= f= d= P= e v', errorStatus: 1 }),
+  ...noOps.map((name) => [name, doNothing] as const),
   xargs,
 ];

@@ -1,19 +1,26 @@
-// `sleep` and `timeout`: by the time of the world.
+// `sleep` and `timeout`, in virtual time.
 
 import { startShell } from '../../bash/lifecycle.ts';
 import { type Signal, signals, until } from '../../bash/processes.ts';
 import type { Program } from '../../bash/shell.ts';
-import { readLetters } from '../../bash/short-options.ts';
 import { runWords } from '../../bash/simple.ts';
-import { sleepUntil } from '../../engine/fiber.ts';
+import { ToolFailure, unsupported } from '../../bash/tools/failure.ts';
+import { type ToolCall, tool } from '../../bash/tools/tool.ts';
+import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
 import { inWorld, type Surroundings } from '../program-context.ts';
 
-/** As GNU's timeout says it. */
+/** The exit code of GNU `timeout` when the command timed out. */
 const timedOut = 124;
 
+const timeoutSyntax = {
+  options: 'k,kill-after= s,signal= f,foreground p,preserve-status v,verbose',
+  stopAtOperand: true,
+  errorStatus: 125,
+} as const;
+
 /** Microseconds of `5`, `0.5`, `10s`, `2m`, `1h`, `1d`, `infinity`; NaN for anything else. */
-function lengthOf(text: string): number {
+function parseDuration(text: string): number {
   if (text === 'infinity' || text === 'inf') return Number.MAX_SAFE_INTEGER / 2;
   const [, count, unit = 's'] = /^(\d+(?:\.\d*)?|\.\d+)([smhd]?)$/.exec(text) ?? [];
   const length = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 }[unit];
@@ -24,34 +31,25 @@ function lengthOf(text: string): number {
 
 export function timePrograms({ session }: Surroundings): readonly (readonly [string, Program])[] {
   const sleep: Program = function* ({ args, errors }) {
-    const duration = args.map(lengthOf).reduce((sum, each) => sum + each, 0);
+    const duration = args.map(parseDuration).reduce((sum, each) => sum + each, 0);
     if (args.length === 0 || Number.isNaN(duration)) {
-      errors.print('sleep: invalid time interval; it is like 5, 0.5, 10s, 2m, 1h\n');
+      errors.print('sleep: invalid time interval; use a value such as 5, 0.5, 10s, 2m or 1h\n');
       return 1;
     }
     yield* inWorld(session, sleepUntil(session.swarm.world.now + duration));
     return 0;
   };
 
-  const timeout: Program = function* ({ args, errors, shell }) {
-    const long = args.map((arg) =>
-      arg.replace(/^--(?:signal|kill-after)=/, (name) => (name === '--signal=' ? '-s' : '-k')),
-    );
-    const { values, rest, letters } = readLetters(
-      long.filter((arg) => !/^--(?:foreground|preserve-status|verbose)$/.test(arg)),
-      'ks',
-      'fpv',
-    );
-    const [time = '', ...words] = rest;
-    const duration = lengthOf(time);
-    const kill = lengthOf(values.get('k') ?? 'infinity');
+  function* timeout({ options, operands, shell }: ToolCall): Fiber<number> {
+    const [time = '', ...words] = operands;
+    const duration = parseDuration(time);
+    const kill = parseDuration(options.value('k') ?? 'infinity');
     if (Number.isNaN(duration) || Number.isNaN(kill) || words.length === 0) {
-      errors.print('timeout: it is like `timeout 10s COMMAND`\n');
-      return 125;
+      throw new ToolFailure('expected a duration and a command, as in `timeout 10s COMMAND`');
     }
-    const signal = signalOf(values.get('s') ?? 'TERM');
+    const signal = signalOf(options.value('s') ?? 'TERM');
     const child = startShell(shell, (inner) => runWords(inner, words, true));
-    const endsBefore = function* (length: number) {
+    const waitForChild = function* (length: number) {
       const timer = session.fibers.start(sleepUntil(session.swarm.world.now + length));
       try {
         yield until(() => child.status !== undefined || timer.end !== undefined);
@@ -60,23 +58,24 @@ export function timePrograms({ session }: Surroundings): readonly (readonly [str
       }
     };
     try {
-      // For ever, as GNU has it.
-      yield* endsBefore(duration === 0 ? lengthOf('infinity') : duration);
+      // As in GNU timeout, 0 disables the limit.
+      yield* waitForChild(duration === 0 ? parseDuration('infinity') : duration);
       if (child.status !== undefined) return child.status;
       child.kill(signal);
-      yield* endsBefore(kill);
-      const isPreserved = letters.has('p') || args.includes('--preserve-status');
-      if (child.status !== undefined) return isPreserved ? child.status : timedOut;
+      yield* waitForChild(kill);
+      if (child.status !== undefined) return options.has('p') ? child.status : timedOut;
       child.kill('KILL');
       return 128 + signals.KILL;
     } finally {
       child.kill('KILL');
     }
-  };
+  }
 
   return [
     ['sleep', sleep],
-    ['timeout', timeout],
+    tool('timeout', timeoutSyntax, function* (call) {
+      call.status = yield* timeout(call);
+    }),
   ];
 }
 
@@ -85,7 +84,8 @@ function signalOf(text: string): Signal {
   const found = Object.entries(signals).find(
     ([each, number]) => each === name || String(number) === name,
   )?.[0];
-  return found !== undefined && isSignal(found) ? found : 'TERM';
+  if (found === undefined || !isSignal(found)) throw unsupported(`signal '${text}'`);
+  return found;
 }
 
 function isSignal(name: string): name is Signal {
