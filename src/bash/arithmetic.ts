@@ -1,16 +1,16 @@
-// Arithmetic of bash: whole numbers of 64 bits, variables by their bare names, assignments.
+// Shell arithmetic: 64-bit integers, variables by name, and assignments.
 
 export class ArithmeticProblem extends Error {
   override readonly name = 'ArithmeticProblem';
 }
 
-/** Where variables are. A subscript is a text, which whoever has the variable reads. */
+/** Access to variables. The implementation evaluates the subscript. */
 export interface Names {
   readonly get: (name: string, subscript: string | undefined) => string;
   readonly set: (name: string, subscript: string | undefined, value: string) => void;
 }
 
-/** Operators from the weakest binding to the strongest; those of a row bind alike. */
+/** Binary operators from lowest to highest precedence, one level per row. */
 const levels: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
@@ -35,44 +35,44 @@ interface Token {
 }
 
 /** A variable, or an item of an array. */
-interface Place {
+interface Target {
   readonly name: string;
   readonly subscript: string | undefined;
 }
 
-/** How deep names may stand for expressions with names in them. */
-const mostNested = 64;
+/** The maximum recursion depth for variables whose values are expressions. */
+const maxDepth = 64;
 
 /** @throws ArithmeticProblem */
 export function evaluate(text: string, names: Names, depth = 0): bigint {
-  if (depth > mostNested)
+  if (depth > maxDepth)
     throw new ArithmeticProblem(`${text}: expression recursion level exceeded (error token is "${text}")`);
   if (/^\s*$/.test(text)) return 0n;
-  return new Reader(text, names, depth).whole();
+  return new Evaluator(text, names, depth).run();
 }
 
-/** Loops calculate the same again and again. */
-const scanned = new Map<string, readonly Token[]>();
-const mostScanned = 1_000;
+/** A token cache. Loops evaluate the same expressions repeatedly. */
+const tokenCache = new Map<string, readonly Token[]>();
+const maxCached = 1_000;
 
-class Reader {
+class Evaluator {
   readonly #text: string;
   readonly #names: Names;
   readonly #depth: number;
   readonly #tokens: readonly Token[];
   #next = 0;
-  /** Not zero in a branch that is not taken: there nothing is assigned or divided. */
+  /** Positive in a short-circuited branch, where assignments and division by zero have no effect. */
   #skipping = 0;
 
   constructor(text: string, names: Names, depth: number) {
     this.#text = text;
     this.#names = names;
     this.#depth = depth;
-    const known = scanned.get(text);
+    const known = tokenCache.get(text);
     this.#tokens = known ?? this.#scan();
     if (known !== undefined) return;
-    if (scanned.size > mostScanned) scanned.clear();
-    scanned.set(text, this.#tokens);
+    if (tokenCache.size > maxCached) tokenCache.clear();
+    tokenCache.set(text, this.#tokens);
   }
 
   #scan(): readonly Token[] {
@@ -95,51 +95,51 @@ class Reader {
     return new ArithmeticProblem(`${this.#text.trimStart()}: ${what} (error token is "${rest}")`);
   }
 
-  whole(): bigint {
+  run(): bigint {
     const value = this.#list();
     if (this.#next < this.#tokens.length) throw this.#problem('syntax error in expression');
     return value;
   }
 
-  #sees(...signs: readonly string[]): boolean {
+  #peek(...signs: readonly string[]): boolean {
     const token = this.#tokens[this.#next];
     return token?.kind === 'sign' && signs.includes(token.text);
   }
 
-  #takes(...signs: readonly string[]): string | undefined {
-    if (!this.#sees(...signs)) return undefined;
+  #accept(...signs: readonly string[]): string | undefined {
+    if (!this.#peek(...signs)) return undefined;
     this.#next += 1;
     return this.#tokens[this.#next - 1]?.text;
   }
 
   #expect(sign: string): void {
-    if (this.#takes(sign) === undefined) throw this.#problem(`missing \`${sign}'`);
+    if (this.#accept(sign) === undefined) throw this.#problem(`missing \`${sign}'`);
   }
 
   #list(): bigint {
     let value = this.#assignment();
-    while (this.#takes(',') !== undefined) value = this.#assignment();
+    while (this.#accept(',') !== undefined) value = this.#assignment();
     return value;
   }
 
   #assignment(): bigint {
     const begin = this.#next;
     const target = this.#tokens[begin]?.kind === 'name' ? this.#name() : undefined;
-    const sign = target && this.#takes('=', '+=', '-=', '*=', '/=', '%=', '<<=', '>>=', '&=', '^=', '|=');
+    const sign = target && this.#accept('=', '+=', '-=', '*=', '/=', '%=', '<<=', '>>=', '&=', '^=', '|=');
     if (target === undefined || sign === undefined) {
       this.#next = begin;
-      return this.#choice();
+      return this.#ternary();
     }
     const value = this.#assignment();
-    return this.#put(
+    return this.#assign(
       target,
       sign === '=' ? value : this.#apply(sign.slice(0, -1), this.#read(target), value),
     );
   }
 
-  #choice(): bigint {
+  #ternary(): bigint {
     const condition = this.#binary(0);
-    if (this.#takes('?') === undefined) return condition;
+    if (this.#accept('?') === undefined) return condition;
     const yes = this.#unless(condition === 0n, () => this.#assignment());
     this.#expect(':');
     const no = this.#unless(condition !== 0n, () => this.#assignment());
@@ -157,9 +157,9 @@ class Reader {
     const signs = levels[level];
     if (signs === undefined) return this.#unary();
     let left = this.#binary(level + 1);
-    for (let sign = this.#takes(...signs); sign !== undefined; sign = this.#takes(...signs)) {
+    for (let sign = this.#accept(...signs); sign !== undefined; sign = this.#accept(...signs)) {
       const isDecided = (sign === '&&' && left === 0n) || (sign === '||' && left !== 0n);
-      // Powers bind from the right.
+      // `**` is right-associative.
       const right = this.#unless(isDecided, () => this.#binary(sign === '**' ? level : level + 1));
       left = this.#apply(sign, left, right);
     }
@@ -213,16 +213,16 @@ class Reader {
   }
 
   #unary(): bigint {
-    const sign = this.#takes('+', '-', '!', '~', '++', '--');
+    const sign = this.#accept('+', '-', '!', '~', '++', '--');
     switch (sign) {
       case undefined:
         return this.#operand();
       case '++':
       case '--': {
-        // Two signs, not one.
+        // Without a variable, these are two unary signs that cancel out.
         if (this.#tokens[this.#next]?.kind !== 'name') return this.#unary();
         const target = this.#name();
-        return this.#put(target, this.#read(target) + (sign === '++' ? 1n : -1n));
+        return this.#assign(target, this.#read(target) + (sign === '++' ? 1n : -1n));
       }
       case '+':
         return this.#unary();
@@ -244,11 +244,11 @@ class Reader {
     if (token?.kind === 'name') {
       const target = this.#name();
       const value = this.#read(target);
-      const sign = this.#takes('++', '--');
-      if (sign !== undefined) this.#put(target, value + (sign === '++' ? 1n : -1n));
+      const sign = this.#accept('++', '--');
+      if (sign !== undefined) this.#assign(target, value + (sign === '++' ? 1n : -1n));
       return value;
     }
-    if (this.#takes('(') === undefined) throw this.#problem('syntax error: operand expected');
+    if (this.#accept('(') === undefined) throw this.#problem('syntax error: operand expected');
     const value = this.#list();
     this.#expect(')');
     return value;
@@ -268,19 +268,19 @@ class Reader {
     const known = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_';
     let value = 0n;
     for (const digit of base <= 36 ? digits.toLowerCase() : digits) {
-      const worth = known.indexOf(digit);
-      if (worth < 0 || worth >= base) throw this.#problem('value too great for base', at);
-      value = value * BigInt(base) + BigInt(worth);
+      const digitValue = known.indexOf(digit);
+      if (digitValue < 0 || digitValue >= base) throw this.#problem('value too great for base', at);
+      value = value * BigInt(base) + BigInt(digitValue);
     }
     return wrapped(value);
   }
 
-  /** A name, and what stands in brackets after it. */
-  #name(): Place {
+  /** Parses a variable name with an optional subscript. */
+  #name(): Target {
     const token = this.#tokens[this.#next];
     this.#next += 1;
     const name = token?.text ?? '';
-    if (!this.#sees('[')) return { name, subscript: undefined };
+    if (!this.#peek('[')) return { name, subscript: undefined };
     const begin = (this.#tokens[this.#next]?.at ?? 0) + 1;
     let depth = 0;
     do {
@@ -294,16 +294,16 @@ class Reader {
     return { name, subscript: this.#text.slice(begin, end).replace(/^\[/, '') };
   }
 
-  #read({ name, subscript }: Place): bigint {
+  #read({ name, subscript }: Target): bigint {
     if (this.#skipping > 0) return 0n;
     const text = this.#names.get(name, subscript);
     return /^-?(?:0|[1-9]\d{0,17})$/.test(text) ? BigInt(text) : evaluate(text, this.#names, this.#depth + 1);
   }
 
-  #put({ name, subscript }: Place, value: bigint): bigint {
-    const kept = wrapped(value);
-    if (this.#skipping === 0) this.#names.set(name, subscript, String(kept));
-    return kept;
+  #assign({ name, subscript }: Target, value: bigint): bigint {
+    const result = wrapped(value);
+    if (this.#skipping === 0) this.#names.set(name, subscript, String(result));
+    return result;
   }
 }
 

@@ -7,7 +7,10 @@ import type { Shell } from './shell.ts';
 import type { Assignment, Part, WordNode } from './syntax.ts';
 import { assign, Items, inLetters, type Variable } from './variables.ts';
 
-/** @param variable what is assigned to, when it is not the one that is seen under that name @throws Mistake */
+/**
+ * @param variable the target, if it is not the variable that the name resolves to
+ * @throws Mistake
+ */
 export function* assignTo(
   shell: Shell,
   { name, value, append, array }: Assignment,
@@ -23,7 +26,7 @@ export function* assignTo(
   const items = append ? itemsOf(before) : new Items(isTable);
   let next = isTable ? 0 : items.end;
   const pairs: string[] = [];
-  // The words may be about the array itself: it changes when all are known.
+  // The words may refer to the array itself, so it changes only after all are expanded.
   const added: (readonly [key: string, value: string])[] = [];
   for (const word of array) {
     const keyed = keyedWord(word);
@@ -40,7 +43,7 @@ export function* assignTo(
       else added.push([String(next++), field]);
     }
   }
-  // A table without brackets: keys and values in turn.
+  // An associative array without subscripts: keys and values alternate.
   for (let i = 0; i < pairs.length; i += 2) added.push([pairs[i] ?? '', pairs[i + 1] ?? '']);
   assign(name, target, items);
   for (const [key, value] of added) items.set(key, inLetters(value, target));
@@ -50,14 +53,14 @@ function itemsOf(value: Variable['value']): Items {
   return value instanceof Items ? value : Items.list(value ? [value] : []);
 }
 
-/** `[key]=value` of a list, as two words; undefined for every other. */
+/** Splits an array element `[key]=value` into two words; undefined for any other word. */
 function keyedWord({ parts }: WordNode): { readonly key: WordNode; readonly value: WordNode } | undefined {
   const plain = parts.map(
     (part): Part => (part.type === 'Glob' ? { type: 'Literal', value: part.pattern } : part),
   );
   const [first] = plain;
   if (first?.type !== 'Literal' || !first.value.startsWith('[')) return undefined;
-  const whole = joined(plain);
+  const whole = mergeLiterals(plain);
   const at = whole.findIndex((part) => part.type === 'Literal' && part.value.includes(']='));
   const end = whole[at];
   if (end?.type !== 'Literal') return undefined;
@@ -69,8 +72,8 @@ function keyedWord({ parts }: WordNode): { readonly key: WordNode; readonly valu
   return { key: { type: 'Word', parts: key }, value: { type: 'Word', parts: value } };
 }
 
-/** Literals that follow each other as one. */
-function joined(parts: readonly Part[]): readonly Part[] {
+/** Merges adjacent literals. */
+function mergeLiterals(parts: readonly Part[]): readonly Part[] {
   const found: Part[] = [];
   for (const part of parts) {
     const last = found.at(-1);
@@ -81,9 +84,9 @@ function joined(parts: readonly Part[]): readonly Part[] {
   return found;
 }
 
-/** A word such as `x=1` or `a=(1 2)` that stands after `declare` or `export`; undefined when it is only a name. */
+/** Parses an argument of `declare` or `export`, such as `x=1` or `a=(1 2)`; undefined for a bare name. */
 export function assignmentIn({ parts }: WordNode): Assignment | undefined {
-  const [first, ...others] = joined(
+  const [first, ...others] = mergeLiterals(
     parts.map((part): Part => (part.type === 'Glob' ? { type: 'Literal', value: part.pattern } : part)),
   );
   if (first?.type !== 'Literal') return undefined;
@@ -106,7 +109,7 @@ export function assignmentIn({ parts }: WordNode): Assignment | undefined {
   };
 }
 
-/** The words of `(1 "2 3")`, whose blanks are characters of its literals. */
+/** Splits `(1 "2 3")` into words, at the whitespace in its literals. */
 function wordsBetween(parts: readonly Part[]): WordNode[] {
   const words: WordNode[] = [];
   let word: Part[] = [];

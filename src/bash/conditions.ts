@@ -1,4 +1,4 @@
-// Conditions: `[[ $x == a* ]]`, and `test` and `[`, which get theirs as words.
+// Conditional expressions: `[[ $x == a* ]]`, `test` and `[`.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { Mistake } from './errors.ts';
@@ -31,7 +31,7 @@ export function* conditionHolds(shell: Shell, condition: Condition): Fiber<boole
     case 'CondUnary': {
       const operand = yield* textOf(shell, condition.operand);
       yield* trace(shell, `[[ ${condition.operator} ${shownWord(operand)} ]]`);
-      return one(shell, condition.operator, operand);
+      return unaryTest(shell, condition.operator, operand);
     }
     case 'CondBinary': {
       const left = yield* textOf(shell, condition.left);
@@ -42,12 +42,12 @@ export function* conditionHolds(shell: Shell, condition: Condition): Fiber<boole
         yield* trace(shell, `[[ ${left} ${operator} ${pattern} ]]`);
         return fits(left, pattern, shell.options.has('nocasematch')) !== (operator === '!=');
       }
-      return two(shell, left, operator, yield* textOf(shell, condition.right), true);
+      return binaryTest(shell, left, operator, yield* textOf(shell, condition.right), true);
     }
   }
 }
 
-/** `=~`: what the groups fit is in `BASH_REMATCH`. */
+/** `=~`. Stores the capture groups in `BASH_REMATCH`. */
 function* matches(shell: Shell, text: string, word: WordNode): Fiber<boolean> {
   let source = '';
   for (const piece of yield* piecesOf(shell, word)) {
@@ -79,7 +79,7 @@ const posix: ReadonlyMap<string, string> = new Map([
   ['xdigit', '[0-9a-fA-F]'],
 ]);
 
-function one(shell: Shell, operator: string, operand: string): boolean {
+function unaryTest(shell: Shell, operator: string, operand: string): boolean {
   const node = (follow = true) =>
     operand === '' ? undefined : shell.files.find(shell.path(operand), follow);
   switch (operator) {
@@ -133,9 +133,15 @@ function isTerminal(shell: Shell, descriptor: number): boolean {
   return shell.isInteractive && stream !== undefined && stream instanceof Input === (descriptor === 0);
 }
 
-function two(shell: Shell, left: string, operator: string, right: string, calculates: boolean): boolean {
+function binaryTest(
+  shell: Shell,
+  left: string,
+  operator: string,
+  right: string,
+  isArithmetic: boolean,
+): boolean {
   const number = (text: string): bigint => {
-    if (calculates) return calculate(shell, text);
+    if (isArithmetic) return calculate(shell, text);
     if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new Mistake(`${text}: integer expression expected`);
     return BigInt(text.trim().replace(/^\+/, ''));
   };
@@ -179,7 +185,7 @@ export function* test(shell: Shell, name: string, args: readonly string[]): Fibe
   const words = name === '[' ? args.slice(0, -1) : args;
   try {
     if (name === '[' && args.at(-1) !== ']') throw new Mistake("missing `]'");
-    return Number(!new Words(shell, words).whole());
+    return Number(!new TestExpression(shell, words).evaluate());
   } catch (error) {
     if (!(error instanceof Mistake)) throw error;
     yield* shell.complain(`${name}: ${error.message}`);
@@ -187,8 +193,8 @@ export function* test(shell: Shell, name: string, args: readonly string[]): Fibe
   }
 }
 
-/** The expression of `test`: what a word is depends on how many there are. */
-class Words {
+/** Evaluates the arguments of `test`, whose meaning depends on their number. */
+class TestExpression {
   readonly #shell: Shell;
   readonly #words: readonly string[];
   #next = 0;
@@ -198,7 +204,7 @@ class Words {
     this.#words = words;
   }
 
-  whole(): boolean {
+  evaluate(): boolean {
     const [first = '', second = '', third = ''] = this.#words;
     switch (this.#words.length) {
       case 0:
@@ -208,49 +214,49 @@ class Words {
       case 2:
         if (first === '!') return second === '';
         if (!/^-[a-zA-Z]$/.test(first)) throw new Mistake(`${first}: unary operator expected`);
-        return one(this.#shell, first, second);
+        return unaryTest(this.#shell, first, second);
       case 3:
-        if (binary.has(second)) return two(this.#shell, first, second, third, false);
+        if (binary.has(second)) return binaryTest(this.#shell, first, second, third, false);
     }
-    const answer = this.#any();
+    const result = this.#or();
     if (this.#next < this.#words.length) throw new Mistake('too many arguments');
-    return answer;
+    return result;
   }
 
-  #takes(word: string): boolean {
+  #accept(word: string): boolean {
     if (this.#words[this.#next] !== word) return false;
     this.#next += 1;
     return true;
   }
 
-  #any(): boolean {
-    let answer = this.#every();
-    while (this.#takes('-o')) answer = this.#every() || answer;
-    return answer;
+  #or(): boolean {
+    let result = this.#and();
+    while (this.#accept('-o')) result = this.#and() || result;
+    return result;
   }
 
-  #every(): boolean {
-    let answer = this.#single();
-    while (this.#takes('-a')) answer = this.#single() && answer;
-    return answer;
+  #and(): boolean {
+    let result = this.#primary();
+    while (this.#accept('-a')) result = this.#primary() && result;
+    return result;
   }
 
-  #single(): boolean {
+  #primary(): boolean {
     const [first, second = '', third] = this.#words.slice(this.#next);
     if (first === undefined) throw new Mistake('argument expected');
     if (third !== undefined && binary.has(second)) {
       this.#next += 3;
-      return two(this.#shell, first, second, third, false);
+      return binaryTest(this.#shell, first, second, third, false);
     }
-    if (this.#takes('!')) return !this.#single();
-    if (this.#takes('(')) {
-      const answer = this.#any();
-      if (!this.#takes(')')) throw new Mistake("`)' expected");
-      return answer;
+    if (this.#accept('!')) return !this.#primary();
+    if (this.#accept('(')) {
+      const result = this.#or();
+      if (!this.#accept(')')) throw new Mistake("`)' expected");
+      return result;
     }
     if (/^-[a-zA-Z]$/.test(first) && this.#next + 1 < this.#words.length) {
       this.#next += 2;
-      return one(this.#shell, first, second);
+      return unaryTest(this.#shell, first, second);
     }
     this.#next += 1;
     return first !== '';

@@ -1,6 +1,6 @@
-// How a shell leaves what it is doing.
+// Exceptions that implement the control flow and the errors of a shell.
 
-/** The shell ends. */
+/** `exit`. */
 export class Exit extends Error {
   override readonly name = 'Exit';
   readonly status: number;
@@ -22,7 +22,7 @@ export class Return extends Error {
   }
 }
 
-/** `break` and `continue`, with how many loops they are about. */
+/** `break` and `continue`, with the number of enclosing loops. */
 export class Leave extends Error {
   override readonly name = 'Leave';
   readonly how: 'break' | 'continue';
@@ -35,10 +35,12 @@ export class Leave extends Error {
   }
 }
 
-/** A command cannot be run as it is written. The message is the one of bash, without the place. */
+/**
+ * An error in a command, such as a bad substitution. The message is that of bash, without the file and line.
+ */
 export class Mistake extends Error {
   override readonly name = 'Mistake';
-  /** The line it is in ends, or the whole shell, unless somebody types at it. */
+  /** What the error aborts. In an interactive shell it is always only the line. */
   readonly ends: 'line' | 'shell';
 
   constructor(message: string, ends: 'line' | 'shell' = 'line') {
@@ -47,7 +49,7 @@ export class Mistake extends Error {
   }
 }
 
-/** The whole run is over: what it does would go on without end, or take all memory. */
+/** Aborts the whole run, which would never end or would exhaust memory. */
 export class Endless extends Error {
   override readonly name = 'Endless';
 }

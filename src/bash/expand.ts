@@ -1,4 +1,4 @@
-// Words as the texts they stand for: braces, tildes, variables, commands, arithmetic; then fields, then the names of files.
+// Word expansion: braces, tildes, parameters, commands and arithmetic, then field splitting and globbing.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { Mistake } from './errors.ts';
@@ -9,13 +9,13 @@ import type { Shell } from './shell.ts';
 import { substituteCommand, substituteProcess } from './substitute.ts';
 import type { Part, PartOf, WordNode } from './syntax.ts';
 
-/** A piece of what a word stands for, or the end of a field. */
+/** A part of an expanded word, or `next` for a field boundary. */
 export type Piece =
   | {
       readonly text: string;
-      /** Its characters are themselves, and an empty one is a field too. */
+      /** Quoted text is not globbed, and forms a field even if it is empty. */
       readonly isQuoted: boolean;
-      /** Blanks in it end fields. */
+      /** Whether field splitting applies. */
       readonly splits: boolean;
     }
   | 'next';
@@ -24,11 +24,11 @@ export function quoted(text: string): Piece {
   return { text, isQuoted: true, splits: false };
 }
 
-/** The fields of words, as a command gets them. */
+/** Fully expands words to the arguments of a command. */
 export function* fieldsOf(shell: Shell, words: readonly WordNode[]): Fiber<string[]> {
   const fields: string[] = [];
   for (const word of words) {
-    for (const single of withoutBraces(word)) {
+    for (const single of expandBraces(word)) {
       for (const { text, pattern } of split(yield* piecesOf(shell, single), separators(shell))) {
         for (const name of fileNames(shell, text, pattern)) fields.push(name);
       }
@@ -37,14 +37,14 @@ export function* fieldsOf(shell: Shell, words: readonly WordNode[]): Fiber<strin
   return fields;
 }
 
-/** The text of a word that is one, whatever blanks are in it. */
+/** Expands a word to one string, without field splitting or globbing. */
 export function* textOf(shell: Shell, word: WordNode): Fiber<string> {
   let text = '';
   for (const piece of yield* piecesOf(shell, word)) text += piece === 'next' ? ' ' : piece.text;
   return text;
 }
 
-/** A word as a pattern: what is quoted in it fits only itself. */
+/** Expands a word to a pattern in which quoted characters are literal. */
 export function* patternOf(shell: Shell, word: WordNode): Fiber<string> {
   let pattern = '';
   for (const piece of yield* piecesOf(shell, word)) {
@@ -71,7 +71,7 @@ function* expandPart(shell: Shell, part: Part, isQuoted: boolean): Fiber<readonl
       return [quoted(part.value)];
     case 'DoubleQuoted': {
       const pieces = yield* piecesOf(shell, { type: 'Word', parts: part.parts }, true);
-      // Quotes around nothing are an empty field; around a list without items they are none.
+      // `""` is an empty field, but `"$@"` without items is no field.
       return pieces.length === 0 && !part.parts.some(isList) ? [quoted('')] : pieces;
     }
     case 'Glob':
@@ -87,7 +87,7 @@ function* expandPart(shell: Shell, part: Part, isQuoted: boolean): Fiber<readonl
     case 'TildeExpansion':
       return [quoted(homeOf(shell, part))];
     case 'BraceExpansion':
-      // Where a word is one text, braces are characters.
+      // Braces are literal where a word expands to one string.
       return [{ text: bracesText(part), isQuoted, splits: false }];
   }
 }
@@ -105,16 +105,16 @@ function homeOf(shell: Shell, { user }: PartOf<'TildeExpansion'>): string {
 
 // Braces.
 
-/** The words that a word with braces stands for. */
-function withoutBraces(word: WordNode): readonly WordNode[] {
+/** Brace expansion. */
+function expandBraces(word: WordNode): readonly WordNode[] {
   const at = word.parts.findIndex(({ type }) => type === 'BraceExpansion');
   const part = word.parts[at];
   if (part?.type !== 'BraceExpansion') return [word];
   const before = word.parts.slice(0, at);
-  const rest = withoutBraces({ type: 'Word', parts: word.parts.slice(at + 1) });
+  const rest = expandBraces({ type: 'Word', parts: word.parts.slice(at + 1) });
   const items = part.items.flatMap((item): readonly (readonly Part[])[] =>
     item.type === 'Word'
-      ? withoutBraces(item.word).map(({ parts }) => parts)
+      ? expandBraces(item.word).map(({ parts }) => parts)
       : rangeOf(item).map((value) => [{ type: 'Literal', value }]),
   );
   checkCount(items.length * rest.length);
@@ -123,12 +123,12 @@ function withoutBraces(word: WordNode): readonly WordNode[] {
   );
 }
 
-/** Words that braces may stand for. */
-const mostWords = 1_000_000;
+/** The maximum number of words from a brace expansion. */
+const maxWords = 1_000_000;
 
-/** @throws Mistake in bash's words */
+/** @throws Mistake with the message of bash */
 function checkCount(count: number): void {
-  if (count > mostWords) {
+  if (count > maxWords) {
     throw new Mistake(`brace expansion: failed to allocate memory for ${count} elements`);
   }
 }
@@ -168,11 +168,11 @@ function bracesText({ items }: PartOf<'BraceExpansion'>): string {
 
 interface Field {
   readonly text: string;
-  /** What the names of files are to fit. */
+  /** The field as a glob pattern. */
   readonly pattern: string;
 }
 
-/** What ends fields: `IFS`. */
+/** The field separators: `IFS`. */
 export function separators(shell: Shell): string {
   return shell.variables.text('IFS') ?? ' \t\n';
 }
@@ -198,7 +198,7 @@ function split(pieces: readonly Piece[], ifs: string): readonly Field[] {
       for (const part of fieldsIn(piece.text, ifs, blank)) {
         if (part === 'blank') finish();
         else if (part === 'separator') {
-          // Two of them have an empty field between them.
+          // Two adjacent separators enclose an empty field.
           field ??= { text: '', pattern: '' };
           finish();
         } else add(part.text, false);
@@ -209,7 +209,7 @@ function split(pieces: readonly Piece[], ifs: string): readonly Field[] {
   return fields;
 }
 
-/** The texts between separators. Blanks around another separator belong to it. */
+/** Splits text at separators. Whitespace around a non-whitespace separator is part of it. */
 function* fieldsIn(
   text: string,
   ifs: string,

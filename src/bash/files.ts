@@ -1,5 +1,5 @@
-// The files of the lab's machines, in memory. Contents are text; a byte that is no text is kept as one (model/bytes.ts). Each machine has a
-// tree of its own, in which some folders are shared by all.
+// The in-memory file system of a machine. Content is a string in which invalid UTF-8 bytes are preserved
+// (model/bytes.ts). Each machine has its own tree; some folders are shared.
 
 import { bytesOfText, textOfBytes } from '../model/bytes.ts';
 
@@ -42,7 +42,7 @@ export class FileNode {
   }
 }
 
-/** Characters of a file: its script, and whoever reads it, have them in memory. */
+/** The maximum length of a file, which is held in memory. */
 export const mostCharacters = 64 * 1024 * 1024;
 
 /** A directory entry that scripts may not open. Reading it, or any path below it, fails with the reason. */
@@ -58,7 +58,7 @@ export class Inaccessible extends FileNode {
   }
 }
 
-/** What is read from it is made anew each time; what is written to it is gone. */
+/** A device file: each read generates new content, and writes are discarded. */
 export class Device extends FileNode {
   readonly #read: () => string;
 
@@ -109,13 +109,13 @@ export class Link {
 
 export type Node = FileNode | Folder | Link;
 
-/** In the words of libc. */
+/** A file system error, worded as in libc. */
 export class FileProblem extends Error {
   override readonly name = 'FileProblem';
 }
 
 const missing = 'No such file or directory';
-const mostLinks = 40;
+const maxLinks = 40;
 
 /** The error message for a path that was expected to be a folder. */
 export function whyNoFolder(node: Node | undefined): string {
@@ -136,7 +136,7 @@ export function absolute(path: string, cwd: string): string {
 export class FileTree {
   readonly root: Folder;
   readonly #now: () => number;
-  /** Told of every folder that is made. */
+  /** Called for every folder that is created. */
   onFolder: (path: string) => void = () => {};
 
   /** @param now microseconds since 1970 */
@@ -145,12 +145,15 @@ export class FileTree {
     this.root = new Folder(now());
   }
 
-  /** What is at an absolute path; undefined when nothing is. @param follow go where a link at its end leads */
+  /**
+   * The node at an absolute path, if any.
+   * @param follow follow a symbolic link at the end of the path
+   */
   find(path: string, follow = true): Node | undefined {
     return this.#walk(path, follow, 0)?.node;
   }
 
-  /** The path without links. */
+  /** The path with all symbolic links resolved. */
   real(path: string): string | undefined {
     const found = this.#walk(path, true, 0);
     return found?.node === undefined ? undefined : found.path;
@@ -161,7 +164,7 @@ export class FileTree {
     follow: boolean,
     links: number,
   ): { readonly path: string; readonly node: Node | undefined } | undefined {
-    if (links > mostLinks) throw new FileProblem('Too many levels of symbolic links');
+    if (links > maxLinks) throw new FileProblem('Too many levels of symbolic links');
     const parts = path.split('/').filter((part) => part !== '');
     let node: Node | undefined = this.root;
     let place = '';
@@ -188,7 +191,10 @@ export class FileTree {
     return node.text;
   }
 
-  /** The file there, made when there is none. @throws FileProblem */
+  /**
+   * Returns the file at a path, and creates it if necessary.
+   * @throws FileProblem
+   */
   demand(path: string): FileNode {
     const place = this.#walk(path, true, 0);
     const node = place?.node;
@@ -198,30 +204,36 @@ export class FileTree {
       return node;
     }
     if (node !== undefined) throw new FileProblem('Is a directory');
-    const made = new FileNode('', 0o644, this.#now());
-    this.put(place?.path ?? path, made);
-    return made;
+    const created = new FileNode('', 0o644, this.#now());
+    this.put(place?.path ?? path, created);
+    return created;
   }
 
   write(path: string, text: string): void {
     this.demand(path).text = text;
   }
 
-  /** Puts something at a path, in place of what is there. @throws FileProblem when its folder is missing */
+  /**
+   * Adds or replaces the node at a path.
+   * @throws FileProblem if the parent folder is missing
+   */
   put(path: string, node: Node): void {
-    const [folder, name] = this.#place(path);
+    const [folder, name] = this.#parentOf(path);
     folder.entries.set(name, node);
     folder.time = this.#now();
   }
 
-  #place(path: string): readonly [folder: Folder, name: string] {
+  #parentOf(path: string): readonly [folder: Folder, name: string] {
     const at = path.lastIndexOf('/');
     const folder = this.find(path.slice(0, at) || '/');
     if (folder?.kind !== 'folder') throw new FileProblem(whyNoFolder(folder));
     return [folder, path.slice(at + 1)];
   }
 
-  /** @param parents make those that are missing too, and be content with one that is there @throws FileProblem */
+  /**
+   * @param parents as `mkdir -p`: create missing parents, and accept an existing folder
+   * @throws FileProblem
+   */
   makeFolder(path: string, parents = false): void {
     const node = this.find(path);
     if (node !== undefined) {
@@ -242,7 +254,7 @@ export class FileTree {
 
   /** @throws FileProblem */
   remove(path: string): void {
-    const [folder, name] = this.#place(path);
+    const [folder, name] = this.#parentOf(path);
     if (!folder.entries.delete(name)) throw new FileProblem(missing);
   }
 
@@ -251,7 +263,7 @@ export class FileTree {
     this.put(path, new Link(target, this.#now()));
   }
 
-  /** A copy with all that is in it. */
+  /** A recursive copy. */
   copyOf(node: Node): Node {
     if (node.kind === 'link') return new Link(node.target, this.#now());
     if (node.kind === 'file') return new FileNode(node.text, node.mode, this.#now());

@@ -1,4 +1,4 @@
-// A shell that somebody types at: it asks for a line, does it, and asks again.
+// The read-eval loop of an interactive shell.
 
 import { unfinishedPrompt } from '../base/screen.ts';
 import type { Fiber } from '../engine/fiber.ts';
@@ -9,18 +9,18 @@ import type { Shell } from './shell.ts';
 import { Input } from './streams.ts';
 import { openHeredoc, read, SyntaxProblem } from './syntax.ts';
 
-/** What somebody answered to a prompt. */
+/** The user's response to a prompt. */
 export type Answer =
   | { readonly kind: 'line'; readonly text: string }
-  /** Ctrl-C: what was typed is dropped. */
+  /** Ctrl-C: the input is discarded. */
   | { readonly kind: 'dropped' }
   /** Ctrl-D, or the end of a file. */
   | { readonly kind: 'end' };
 
-/** The keyboard. Whoever drives the shells looks for a question and answers it; no time passes meanwhile. */
+/** Terminal input. The host polls `prompt` and calls `answer`; no virtual time passes in between. */
 export class Keyboard extends Input {
   override readonly isTerminal = true;
-  /** What is asked now. */
+  /** The current prompt; undefined while nothing is reading. */
   prompt: string | undefined;
   #answer: Answer | undefined;
 
@@ -40,7 +40,7 @@ export class Keyboard extends Input {
     return this.#answer ?? { kind: 'end' };
   }
 
-  /** What a program reads that somebody types at. */
+  /** Reads a line for a program, without a prompt. */
   protected *more(): Fiber<string> {
     const answer = yield* this.ask('');
     if (answer.kind === 'dropped') throw new Killed('INT');
@@ -48,10 +48,10 @@ export class Keyboard extends Input {
   }
 }
 
-/** As bash says that Ctrl-C ended a command. */
+/** The exit status after Ctrl-C. */
 const interrupted = 130;
 
-/** Does line after line until `exit` or the end of the input. @param promptOf what is shown before each @returns the status it ends with */
+/** Runs commands until `exit` or the end of the input, and returns the shell's exit status. */
 export function* interact(
   shell: Shell,
   keyboard: Keyboard,
@@ -59,7 +59,7 @@ export function* interact(
 ): Fiber<number> {
   for (;;) {
     yield* showEnded(shell);
-    const text = yield* whole(keyboard, promptOf(shell));
+    const text = yield* readCommand(keyboard, promptOf(shell));
     if (text === undefined) return shell.status;
     try {
       if (text !== '') shell.status = yield* shell.system.evaluate(shell, read(text));
@@ -73,7 +73,7 @@ export function* interact(
   }
 }
 
-/** What ends a line, and not the shell. */
+/** Handles an error that aborts the line but not the shell, and returns the line's status. */
 function* statusAfter(shell: Shell, error: unknown): Fiber<number> {
   shell.loops = 0;
   shell.tested = 0;
@@ -87,13 +87,13 @@ function* statusAfter(shell: Shell, error: unknown): Fiber<number> {
   return status;
 }
 
-/** A line, or several that belong together; undefined when there is no more. */
-function* whole(keyboard: Keyboard, prompt: string): Fiber<string | undefined> {
+/** Reads a complete command, which may span lines; undefined at the end of the input. */
+function* readCommand(keyboard: Keyboard, prompt: string): Fiber<string | undefined> {
   const buffer = new LineBuffer();
   for (let asked = prompt; ; asked = unfinishedPrompt) {
     const answer = yield* keyboard.ask(asked);
     if (answer.kind === 'dropped') return '';
-    // What is missing at the end of a file, bash says.
+    // Return an incomplete command too, so that the parser reports what is missing.
     if (answer.kind === 'end') return buffer.text === '' ? undefined : buffer.text;
     const command = buffer.add(answer.text);
     if (command !== undefined) return command;
@@ -119,7 +119,7 @@ export class LineBuffer {
   }
 }
 
-/** A quote, a here-document or a command has begun and not ended. */
+/** Whether the text ends inside a quote, a here-document or a command. */
 export function isUnfinished(text: string): boolean {
   if (/(?:^|[^\\])(?:\\\\)*\\$/.test(text)) return true;
   if (/(?:^|[^|])(?:\||\|\||&&)\s*$/.test(text)) return true;

@@ -1,4 +1,4 @@
-// Runs scripts: lists, pipelines, loops, functions. A command that waits is a fiber that waits, so that whatever runs beside it goes on.
+// Executes lists, pipelines, loops and functions. Commands are fibers, so other jobs run while one waits.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { conditionHolds } from './conditions.ts';
@@ -27,23 +27,23 @@ import {
   sourceOf,
 } from './syntax.ts';
 
-/** Runs a script in a shell. @returns its status */
+/** Runs a script in a shell, and returns its status. */
 export function* evaluate(shell: Shell, { statements }: ScriptNode): Fiber<number> {
   let status = 0;
-  /** The line that a mistake has ended. */
-  let over = 0;
+  /** The line that an error aborted. Its remaining statements are skipped. */
+  let abortedLine = 0;
   for (const statement of statements) {
-    if (over > 0 && lineOf(statement) === over) continue;
+    if (abortedLine > 0 && lineOf(statement) === abortedLine) continue;
     try {
       status = yield* runStatement(shell, statement);
     } catch (error) {
-      const isOver = error instanceof Mistake && (error.ends === 'line' || shell.isInteractive);
-      if (!isOver || (shell.options.has('errexit') && !shell.isInteractive)) throw error;
+      const abortsLine = error instanceof Mistake && (error.ends === 'line' || shell.isInteractive);
+      if (!abortsLine || (shell.options.has('errexit') && !shell.isInteractive)) throw error;
       yield* shell.complain(error.message);
       shell.reportFailure({ status: 1, message: error.message });
       status = 1;
       shell.status = status;
-      over = lineOf(statement);
+      abortedLine = lineOf(statement);
     }
   }
   return status;
@@ -79,13 +79,14 @@ function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<
       ? yield* runPipeline(shell, pipeline)
       : yield* tested(shell, () => runPipeline(shell, pipeline), operators.includes('||', i));
     shell.status = status;
-    if (status !== 0 && isLast && !pipeline.negated && countsFailures(pipeline)) yield* failed(shell);
+    if (status !== 0 && isLast && !pipeline.negated && countsFailures(pipeline))
+      yield* onUntestedFailure(shell);
     if (shell.waiting.length > 0) yield* runWaiting(shell);
   }
   return status;
 }
 
-/** What fails in it is an answer, not a failure. */
+/** Runs a command as a condition: its failure does not trigger `set -e` or the ERR trap. */
 export function* tested(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
   shell.tested += 1;
   if (isHandled) shell.handled += 1;
@@ -97,7 +98,7 @@ export function* tested(shell: Shell, run: () => Fiber<number>, isHandled = true
   }
 }
 
-/** Of a group, a loop or a condition the command in it that failed was counted. */
+/** False for groups, loops and `if`, whose failing inner command was already counted. */
 function countsFailures({ commands }: PipelineNode): boolean {
   const [command, ...others] = commands;
   return (
@@ -109,8 +110,11 @@ function countsFailures({ commands }: PipelineNode): boolean {
   );
 }
 
-/** A command has failed, and nobody asked whether it would. @throws Exit under `set -e` */
-function* failed(shell: Shell): Fiber<void> {
+/**
+ * Handles an untested failure.
+ * @throws Exit under `set -e`
+ */
+function* onUntestedFailure(shell: Shell): Fiber<void> {
   if (shell.tested > 0) return;
   const { status } = shell;
   shell.reportFailure({ status });
@@ -141,7 +145,7 @@ function* runAlone(shell: Shell, command: CommandNode): Fiber<number> {
   return status;
 }
 
-/** Each command in a shell of its own, at the same time. */
+/** Runs the commands of a pipeline concurrently, each in a subshell. */
 function* runStages(shell: Shell, { commands, pipeStderr }: PipelineNode): Fiber<number> {
   const stages: Process[] = [];
   let before: Pipe | undefined;
@@ -185,7 +189,7 @@ function* runReading(shell: Shell, command: CommandNode, pipe: Pipe): Fiber<numb
 
 function* startJob(shell: Shell, statement: StatementNode): Fiber<number> {
   const proc = startShell(shell, function* (inner) {
-    // A job does not read what the shell reads.
+    // A script's background job does not share its standard input.
     if (!shell.isInteractive) inner.descriptors.set(0, new TextInput(''));
     return yield* runList(inner, statement);
   });
@@ -198,13 +202,13 @@ function* startJob(shell: Shell, statement: StatementNode): Fiber<number> {
 
 // Commands.
 
-/** Commands after which others have a turn. */
-const mostAtOnce = 500;
+/** The number of commands after which a shell yields to other processes. */
+const commandsPerTurn = 500;
 
 export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
   const { system } = shell;
   system.commands += 1;
-  if (system.commands % mostAtOnce === 0) yield turn;
+  if (system.commands % commandsPerTurn === 0) yield turn;
   if (system.takeInterrupt()) throw new Killed('INT');
   const line = command.type === 'Subshell' ? lineOf(command.body[0]) : command.line;
   if (line !== undefined && line > 0) shell.line = line + shell.lineOffset;
@@ -248,7 +252,7 @@ function* runCompound(
         ? runSelect(shell, command)
         : runFor(shell, command);
     case 'CStyleFor':
-      return yield* runCounting(shell, command);
+      return yield* runArithmeticFor(shell, command);
     case 'While':
     case 'Until':
       return yield* runWhile(shell, command);
@@ -264,7 +268,7 @@ function* runCompound(
   }
 }
 
-/** What `set -x` shows. */
+/** Prints a line of `set -x`. */
 export function* trace(shell: Shell, text: string): Fiber<void> {
   if (shell.options.has('xtrace')) yield* shell.write(2, `${shell.variables.text('PS4') ?? '+ '}${text}\n`);
 }
@@ -277,8 +281,11 @@ function* runIf(shell: Shell, { clauses, elseBody }: Command<'If'>): Fiber<numbe
   return elseBody === null ? 0 : yield* runStatements(shell, elseBody);
 }
 
-/** The body of a loop. @returns whether the loop goes on */
-function* runRound(shell: Shell, body: readonly StatementNode[]): Fiber<boolean> {
+/**
+ * Runs one iteration of a loop.
+ * @returns whether the loop continues
+ */
+function* runIteration(shell: Shell, body: readonly StatementNode[]): Fiber<boolean> {
   shell.loops += 1;
   try {
     shell.status = yield* runStatements(shell, body);
@@ -301,7 +308,7 @@ function* runFor(shell: Shell, { variable, words, body }: Command<'For'>): Fiber
       yield* trace(shell, `for ${variable} in ${values.map(shownWord).join(' ')}`);
     }
     shell.assign(variable, value);
-    if (!(yield* runRound(shell, body))) break;
+    if (!(yield* runIteration(shell, body))) break;
   }
   return shell.status;
 }
@@ -322,17 +329,20 @@ function* runSelect(shell: Shell, { variable, words, body }: Command<'For'>): Fi
     shell.variables.set('REPLY', reply);
     shell.variables.set(name, /^\d+$/.test(reply) ? (values[Number(reply) - 1] ?? '') : '');
     if (reply === '') isAsked = false;
-    else if (!(yield* runRound(shell, body))) break;
+    else if (!(yield* runIteration(shell, body))) break;
   }
   return shell.status;
 }
 
-function* runCounting(shell: Shell, { init, condition, update, body }: Command<'CStyleFor'>): Fiber<number> {
+function* runArithmeticFor(
+  shell: Shell,
+  { init, condition, update, body }: Command<'CStyleFor'>,
+): Fiber<number> {
   const calculate = (part: typeof init): Fiber<bigint> => calculateText(shell, part?.originalText ?? '1');
   yield* calculate(init);
   shell.status = 0;
   while ((yield* calculate(condition)) !== 0n) {
-    if (!(yield* runRound(shell, body))) break;
+    if (!(yield* runIteration(shell, body))) break;
     yield* calculate(update);
   }
   return shell.status;
@@ -345,9 +355,9 @@ function* runWhile(shell: Shell, { type, condition, body }: Command<'While' | 'U
     const answer = yield* tested(shell, () => runStatements(shell, condition));
     shell.loops -= 1;
     if ((answer === 0) !== (type === 'While')) return status;
-    const goesOn = yield* runRound(shell, body);
+    const continues = yield* runIteration(shell, body);
     status = shell.status;
-    if (!goesOn) return status;
+    if (!continues) return status;
   }
 }
 
@@ -356,15 +366,15 @@ function* runCase(shell: Shell, { word, items }: Command<'Case'>): Fiber<number>
   yield* trace(shell, `case ${shownWord(text)} in`);
   const ignoreCase = shell.options.has('nocasematch');
   let status = 0;
-  let isTaken = false;
+  let isMatched = false;
   for (const { patterns, body, terminator } of items) {
-    for (const pattern of isTaken ? [] : patterns) {
-      isTaken ||= fits(text, yield* patternOf(shell, pattern), ignoreCase);
+    for (const pattern of isMatched ? [] : patterns) {
+      isMatched ||= fits(text, yield* patternOf(shell, pattern), ignoreCase);
     }
-    if (!isTaken) continue;
+    if (!isMatched) continue;
     status = yield* runStatements(shell, body);
     if (terminator === ';;') break;
-    isTaken = terminator === ';&';
+    isMatched = terminator === ';&';
   }
   return status;
 }

@@ -1,4 +1,4 @@
-// The life of a shell, from its first command to what it has a trap for at its end.
+// The lifecycle of a shell: subshells, nesting limits, traps and cleanup.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { Endless, Exit, Leave, Mistake, Return } from './errors.ts';
@@ -6,17 +6,17 @@ import { Killed, onNewStack, type Process } from './processes.ts';
 import type { Shell } from './shell.ts';
 import { read, SyntaxProblem } from './syntax.ts';
 
-/** Runs what a shell is there for, and its trap for the end; closes what it has open. @returns its status */
+/** Runs a shell's body and its EXIT trap, closes its descriptors, and returns its status. */
 export function* live(shell: Shell, body: () => Fiber<number>): Fiber<number> {
   const { proc } = shell;
-  const heard = proc.onSignal;
+  const outerHandler = proc.onSignal;
   proc.onSignal = (signal) => {
-    if (!shell.traps.has(signal)) return heard?.(signal) ?? false;
+    if (!shell.traps.has(signal)) return outerHandler?.(signal) ?? false;
     if (shell.traps.get(signal) !== '') shell.waiting.push(signal);
     return true;
   };
   try {
-    shell.status = yield* ended(shell, () => nested(shell, 'shell', shell.name, body));
+    shell.status = yield* runToExit(shell, () => nested(shell, 'shell', shell.name, body));
     yield* runTrap(shell, 'EXIT');
     return shell.status;
   } catch (error) {
@@ -26,30 +26,33 @@ export function* live(shell: Shell, body: () => Fiber<number>): Fiber<number> {
     }
     throw error;
   } finally {
-    proc.onSignal = heard;
+    proc.onSignal = outerHandler;
     shell.descriptors.closeAll();
   }
 }
 
-/** What may run in each other: functions, scripts, subshells, `eval`. */
-const mostNested = 2_000;
-/** So many of them share a part of JavaScript's stack. */
-const nestedOnStack = 40;
+/** The maximum nesting depth of functions, scripts, subshells and `eval`. */
+const maxNesting = 2_000;
+/** Nesting levels per JavaScript stack. Deeper levels continue in a new process, to avoid an overflow. */
+const levelsPerStack = 40;
 
-/** Runs what belongs to a command that has not ended. @throws Mistake in bash's words when there is no end to it */
+/**
+ * Runs one nesting level deeper.
+ * @throws Mistake with the message of bash if the limit is reached
+ */
 export function* nested<R>(
   shell: Shell,
   kind: 'function' | 'eval' | 'source' | 'shell',
   name: string,
   run: () => Fiber<R>,
 ): Fiber<R> {
-  if (shell.depth >= mostNested) {
-    if (kind === 'shell') throw new Endless(`stopped, for ${mostNested} shells run in each other`);
-    throw new Mistake(`${name}: maximum ${kind} nesting level exceeded (${mostNested})`);
+  if (shell.depth >= maxNesting) {
+    if (kind === 'shell') throw new Endless(`stopped: shells are nested ${maxNesting} deep`);
+    throw new Mistake(`${name}: maximum ${kind} nesting level exceeded (${maxNesting})`);
   }
   shell.depth += 1;
   try {
-    if (shell.depth % nestedOnStack > 0) return yield* run();
+    if (shell.depth % levelsPerStack > 0) return yield* run();
     return yield* onNewStack(shell.system.processes, run());
   } finally {
     shell.depth -= 1;
@@ -69,7 +72,7 @@ export function* returning(shell: Shell, run: () => Fiber<number>): Fiber<number
   return status;
 }
 
-/** A copy of the shell as it is now, in a process of its own. */
+/** Starts a subshell in a new process. */
 export function startShell(
   shell: Shell,
   run: (inner: Shell) => Fiber<number>,
@@ -83,13 +86,13 @@ export function startShell(
   });
 }
 
-function* ended(shell: Shell, body: () => Fiber<number>): Fiber<number> {
+function* runToExit(shell: Shell, body: () => Fiber<number>): Fiber<number> {
   try {
     return yield* body();
   } catch (error) {
     if (error instanceof Exit || error instanceof Return) return error.status;
     if (error instanceof Leave) return 0;
-    // Where somebody types, it ends a command and not the lab.
+    // In an interactive shell this ends only the command.
     if (error instanceof Endless && shell.isInteractive) {
       yield* shell.complain(error.message);
       return 1;
@@ -100,13 +103,13 @@ function* ended(shell: Shell, body: () => Fiber<number>): Fiber<number> {
   }
 }
 
-/** Runs the commands of a trap, if there are any. The status stays, unless they end the shell. */
+/** Runs a trap, if it is set. It preserves the status, unless it exits the shell. */
 export function* runTrap(shell: Shell, name: string): Fiber<void> {
   const text = shell.traps.get(name);
   if (text === undefined || text === '') return;
   const { status, line, isInTrap } = shell;
   shell.isInTrap = true;
-  // What ends the shell again does not run it again.
+  // An `exit` inside the EXIT trap must not run it again.
   if (name === 'EXIT') shell.traps.delete(name);
   try {
     yield* evaluateText(shell, text);
@@ -120,14 +123,14 @@ export function* runTrap(shell: Shell, name: string): Fiber<void> {
   }
 }
 
-/** Runs the traps of signals that have come. */
+/** Runs the traps of pending signals. */
 export function* runWaiting(shell: Shell): Fiber<void> {
   for (let signal = shell.waiting.shift(); signal !== undefined; signal = shell.waiting.shift()) {
     yield* runTrap(shell, signal);
   }
 }
 
-/** Runs a text in the shell, as `eval` does. @returns its status */
+/** Runs a string in the current shell, as `eval` does, and returns its status. */
 export function* evaluateText(shell: Shell, text: string): Fiber<number> {
   const { lineOffset } = shell;
   shell.lineOffset = shell.line - 1;

@@ -1,4 +1,5 @@
-// Variables by what scripts write: `x`, `a[2]`, `m[key]`, and those that a shell has without being told, such as `RANDOM` and `LINENO`.
+// Resolves variable references (`x`, `a[2]`, `m[key]`), including special variables such as `RANDOM` and
+// `LINENO`.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { millisecond, second } from '../model/duration.ts';
@@ -9,13 +10,13 @@ import type { Shell } from './shell.ts';
 import { commandText, readText } from './syntax.ts';
 import { assign, Items, inLetters, type Variable } from './variables.ts';
 
-/** `a[2]` as its name and what is in the brackets. */
+/** Splits `a[2]` into name and subscript. */
 export function parted(name: string): readonly [name: string, subscript: string | undefined] {
   const [, base = name, subscript] = /^([A-Za-z_]\w*)\[([\s\S]*)\]$/.exec(name) ?? [];
   return [base, subscript];
 }
 
-/** What the shell itself knows; undefined for every other name. */
+/** The value of a special variable; undefined for any other name. */
 export function ownValue(shell: Shell, name: string): string | Items | undefined {
   const { system, frames } = shell;
   switch (name) {
@@ -69,10 +70,13 @@ export function lookUp(shell: Shell, name: string): string | Items | undefined {
   return variable === undefined ? ownValue(shell, name) : variable.value;
 }
 
-/** The key that a subscript stands for. @throws Mistake for a number below the first */
+/**
+ * Evaluates a subscript to an array key.
+ * @throws Mistake if a negative index is out of range
+ */
 export function* keyOf(shell: Shell, name: string, subscript: string): Fiber<string> {
   const value = lookUp(shell, name);
-  const text = yield* plain(shell, subscript);
+  const text = yield* expandText(shell, subscript);
   if (value instanceof Items && value.isTable) return text;
   const number = calculate(shell, text);
   if (number >= 0n) return String(number);
@@ -81,19 +85,25 @@ export function* keyOf(shell: Shell, name: string, subscript: string): Fiber<str
   return String(BigInt(end) + number);
 }
 
-/** A text that has variables and commands in it, without its quotes. */
-function* plain(shell: Shell, text: string): Fiber<string> {
+/** Removes quotes, and expands variables and commands. */
+function* expandText(shell: Shell, text: string): Fiber<string> {
   const bare = text.replace(/(["'])(.*?)\1/gs, '$2');
   return /[$`]/.test(bare) ? yield* textOf(shell, readText(bare)) : bare;
 }
 
-/** @param text as it is written @throws Mistake */
+/**
+ * Expands and evaluates an arithmetic expression.
+ * @throws Mistake
+ */
 export function* calculateText(shell: Shell, text: string): Fiber<bigint> {
-  // Between signs of `((i>=3))` the parser puts blanks.
+  // The parser inserts a space between the operator characters of `((i>=3))`.
   return calculate(shell, yield* plain(shell, text.replace(/([<>=!]) (?=[<>=])/g, '$1')));
 }
 
-/** @param text in which nothing is left to be expanded @throws Mistake */
+/**
+ * Evaluates an arithmetic expression that is already expanded.
+ * @throws Mistake
+ */
 export function calculate(shell: Shell, text: string): bigint {
   try {
     return evaluate(text, namesOf(shell));
@@ -125,7 +135,11 @@ function namesOf(shell: Shell): Names {
   };
 }
 
-/** Assigns a text, or adds to what is there. @param name `x` or `a[2]` @throws Mistake */
+/**
+ * Assigns or appends a string.
+ * @param name `x` or `a[2]`
+ * @throws Mistake
+ */
 export function* setVariable(
   shell: Shell,
   name: string,
@@ -155,12 +169,12 @@ export function* setVariable(
 function setItem(variable: Variable, name: string, key: string, value: string): void {
   const items = variable.value instanceof Items ? variable.value : new Items(false);
   if (typeof variable.value === 'string') items.set('0', variable.value);
-  // Refuses what may not be changed.
+  // Throws if the variable is read-only.
   assign(name, variable, items);
   items.set(key, inLetters(value, variable));
 }
 
-/** A time in milliseconds and less, as `time` shows it. */
+/** Formats a duration as `time` does: `1m2.345s`. */
 export function elapsed(microseconds: number): string {
   const minutes = Math.floor(microseconds / (60 * second));
   const rest = Math.floor((microseconds % (60 * second)) / millisecond);

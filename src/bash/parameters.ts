@@ -1,4 +1,4 @@
-// `$x`, `${x:-y}`, `${a[@]/b/c}` and their like.
+// Parameter expansion: `$x`, `${x:-y}`, `${a[@]/b/c}` and so on.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { Mistake } from './errors.ts';
@@ -14,11 +14,11 @@ type Parameter = PartOf<'ParameterExpansion'>;
 type Operation = NonNullable<Parameter['operation']>;
 type OperationOf<Type extends Operation['type']> = Extract<Operation, { type: Type }>;
 
-/** What a parameter stands for. */
-interface Found {
+/** The value of a parameter. */
+interface Value {
   /** Undefined when it is not set. */
   readonly values: readonly string[] | undefined;
-  /** `@`: each a field of its own, though quoted; `*`: joined. */
+  /** In quotes, `@` gives one field per value and `*` joins the values. */
   readonly list?: '@' | '*';
 }
 
@@ -27,7 +27,7 @@ export function* expandParameter(
   { parameter, operation }: Parameter,
   isQuoted: boolean,
 ): Fiber<readonly Piece[]> {
-  const pieces = (found: Found): readonly Piece[] => piecesIn(shell, found, isQuoted);
+  const pieces = (found: Value): readonly Piece[] => piecesIn(shell, found, isQuoted);
   switch (operation?.type) {
     case 'ArrayKeys': {
       const value = lookUp(shell, operation.array);
@@ -44,7 +44,7 @@ export function* expandParameter(
     case 'Indirection': {
       const name = shell.variables.find(parameter)?.reference
         ? parameter
-        : (yield* look(shell, parameter)).values?.[0];
+        : (yield* readParameter(shell, parameter)).values?.[0];
       if (name === undefined || name === '') throw new Mistake(`${parameter}: invalid indirect expansion`);
       return yield* expandParameter(
         shell,
@@ -60,17 +60,17 @@ export function* expandParameter(
     case 'AssignDefault':
     case 'ErrorIfUnset':
     case 'UseAlternative':
-      return yield* byPresence(shell, parameter, operation, isQuoted);
+      return yield* expandDefault(shell, parameter, operation, isQuoted);
     default:
       return pieces(
         operation
-          ? yield* changed(shell, parameter, operation)
-          : demand(shell, parameter, yield* look(shell, parameter)),
+          ? yield* applyOperation(shell, parameter, operation)
+          : checkSet(shell, parameter, yield* readParameter(shell, parameter)),
       );
   }
 }
 
-function piecesIn(shell: Shell, { values = [], list }: Found, isQuoted: boolean): readonly Piece[] {
+function piecesIn(shell: Shell, { values = [], list }: Value, isQuoted: boolean): readonly Piece[] {
   if (list === '*' && isQuoted) return [quoted(values.join(separators(shell).slice(0, 1)))];
   return values.flatMap((text, i): readonly Piece[] => [
     ...(i > 0 ? (['next'] as const) : []),
@@ -78,16 +78,16 @@ function piecesIn(shell: Shell, { values = [], list }: Found, isQuoted: boolean)
   ]);
 }
 
-/** @throws Mistake for what is not set, under `set -u` */
-function demand(shell: Shell, parameter: string, found: Found): Found {
+/** @throws Mistake for an unset parameter under `set -u` */
+function checkSet(shell: Shell, parameter: string, found: Value): Value {
   if (found.values === undefined && shell.options.has('nounset')) {
     throw new Mistake(`${parameter}: unbound variable`, 'shell');
   }
   return found;
 }
 
-function* look(shell: Shell, parameter: string): Fiber<Found> {
-  const one = (value: string | undefined): Found => ({ values: value === undefined ? undefined : [value] });
+function* readParameter(shell: Shell, parameter: string): Fiber<Value> {
+  const one = (value: string | undefined): Value => ({ values: value === undefined ? undefined : [value] });
   if (parameter === '@' || parameter === '*') return { values: shell.positional, list: parameter };
   if (/^\d+$/.test(parameter)) {
     return one(parameter === '0' ? shell.name : shell.positional[Number(parameter) - 1]);
@@ -134,26 +134,26 @@ export const optionLetters: ReadonlyMap<string, string> = new Map([
   ['T', 'functrace'],
 ]);
 
-type ByPresence = OperationOf<'DefaultValue' | 'AssignDefault' | 'ErrorIfUnset' | 'UseAlternative'>;
+type DefaultOperation = OperationOf<'DefaultValue' | 'AssignDefault' | 'ErrorIfUnset' | 'UseAlternative'>;
 
-/** What depends on whether there is a value. */
-function* byPresence(
+/** Expands `${x:-y}`, `${x:=y}`, `${x:?y}` and `${x:+y}`. */
+function* expandDefault(
   shell: Shell,
   parameter: string,
-  operation: ByPresence,
+  operation: DefaultOperation,
   isQuoted: boolean,
 ): Fiber<readonly Piece[]> {
-  const found = yield* look(shell, parameter);
+  const found = yield* readParameter(shell, parameter);
   const values = found.list !== undefined && found.values?.length === 0 ? undefined : found.values;
-  const isThere = values !== undefined && !(operation.checkEmpty && values.join('') === '');
+  const isSet = values !== undefined && !(operation.checkEmpty && values.join('') === '');
   const other = function* (): Fiber<readonly Piece[]> {
     if (operation.word === null) return [];
     const pieces = yield* piecesOf(shell, operation.word, isQuoted);
-    // A text that stands there without quotes is split like a value.
+    // Unquoted literal text here is subject to field splitting.
     return pieces.map((piece) => (piece === 'next' || piece.isQuoted ? piece : { ...piece, splits: true }));
   };
-  if (operation.type === 'UseAlternative') return isThere ? yield* other() : [];
-  if (isThere) return piecesIn(shell, found, isQuoted);
+  if (operation.type === 'UseAlternative') return isSet ? yield* other() : [];
+  if (isSet) return piecesIn(shell, found, isQuoted);
   if (operation.type === 'DefaultValue') return yield* other();
   const text = operation.word === null ? '' : yield* textOf(shell, operation.word);
   if (operation.type === 'ErrorIfUnset') {
@@ -165,15 +165,15 @@ function* byPresence(
   return piecesIn(shell, { values: [text] }, isQuoted);
 }
 
-type Change = OperationOf<
+type StringOperation = OperationOf<
   'Length' | 'Substring' | 'PatternRemoval' | 'PatternReplacement' | 'CaseModification' | 'Transform'
 >;
 
-/** What makes other texts of the values. */
-function* changed(shell: Shell, parameter: string, operation: Change): Fiber<Found> {
-  const found = demand(shell, parameter, yield* look(shell, parameter));
+/** Applies an operator that computes new strings from the values. */
+function* applyOperation(shell: Shell, parameter: string, operation: StringOperation): Fiber<Value> {
+  const found = checkSet(shell, parameter, yield* readParameter(shell, parameter));
   const { values = [], list } = found;
-  const each = (change: (value: string) => string): Found => ({
+  const each = (change: (value: string) => string): Value => ({
     ...found,
     values: found.values?.map(change),
   });
@@ -181,7 +181,7 @@ function* changed(shell: Shell, parameter: string, operation: Change): Fiber<Fou
     case 'Length':
       return { values: [String(list === undefined ? [...(values[0] ?? '')].length : values.length)] };
     case 'Substring':
-      return yield* cut(shell, parameter, found, operation);
+      return yield* substring(shell, parameter, found, operation);
     case 'PatternRemoval': {
       const pattern = yield* patternOf(shell, operation.pattern);
       return each((value) => without(value, pattern, operation.side, operation.greedy));
@@ -204,12 +204,12 @@ function* changed(shell: Shell, parameter: string, operation: Change): Fiber<Fou
   }
 }
 
-function* cut(
+function* substring(
   shell: Shell,
   parameter: string,
-  { values = [], list }: Found,
+  { values = [], list }: Value,
   { offset, length }: OperationOf<'Substring'>,
-): Fiber<Found> {
+): Fiber<Value> {
   const from = Number(yield* calculateText(shell, offset.originalText ?? ''));
   const count = length === null ? undefined : Number(yield* calculateText(shell, length.originalText ?? ''));
   const whole: readonly string[] =
@@ -239,11 +239,11 @@ function transformed(
   shell: Shell,
   parameter: string,
   { operator }: OperationOf<'Transform'>,
-  found: Found,
-): Found {
+  found: Value,
+): Value {
   const [name] = parted(parameter);
   const variable = shell.variables.find(name);
-  const each = (change: (value: string) => string): Found => ({
+  const each = (change: (value: string) => string): Value => ({
     ...found,
     values: found.values?.map(change),
   });
@@ -274,7 +274,7 @@ function transformed(
   }
 }
 
-/** As `declare` has them: `ax`. */
+/** A variable's attributes as `declare` prints them: `ax`. */
 export function attributes(variable: Variable | undefined): string {
   if (variable === undefined) return '';
   const { value, integer, reference, readonly, exported, letters } = variable;

@@ -1,15 +1,15 @@
-// Patterns of bash: `*.txt`, `[a-z]?`, `@(a|b)`. A character after a backslash is itself.
+// Pattern matching and globbing: `*.txt`, `[a-z]?`, `@(a|b)`. A backslash makes the next character literal.
 
 import { absolute, type FileTree } from './files.ts';
 
 const special = /[\\*?[\]()|+@!]/g;
 
-/** A text as a pattern that only that text fits. */
+/** Returns a pattern that matches only this text. */
 export function escaped(text: string): string {
   return text.replace(special, '\\$&');
 }
 
-/** Whether it could fit more than one text. */
+/** Whether it has unescaped wildcards. */
 export function isPattern(pattern: string): boolean {
   return /(?<!\\)(?:\\\\)*(?:[*?[]|[+@!]\()/.test(pattern);
 }
@@ -33,7 +33,7 @@ const classes: ReadonlyMap<string, string> = new Map([
   ['cntrl', '\\x00-\\x1f\\x7f'],
 ]);
 
-/** `[[:alpha:]_]`, as JavaScript has it, and where it ends; undefined when it is none. */
+/** Translates a bracket expression such as `[[:alpha:]_]` and returns its end; undefined if there is none. */
 function bracket(pattern: string, at: number): readonly [source: string, end: number] | undefined {
   const [whole, not, inner = ''] =
     /^\[([!^]?)(\]?(?:\[:\w+:\]|\\[\s\S]|[^\]])*)\]/.exec(pattern.slice(at)) ?? [];
@@ -52,17 +52,21 @@ const groups: ReadonlyMap<string, string> = new Map([
   ['@', ')'],
 ]);
 
-/** The source of a regular expression that fits what the pattern fits. @param any what `?` stands for @param many what `*` does */
+/**
+ * Translates a pattern to the source of a regular expression.
+ * @param any the translation of `?`
+ * @param many the translation of `*`
+ */
 export function regexOf(pattern: string, any = '[^]', many = `${any}*`): string {
   let source = '';
-  /** How the groups that are open are closed. */
+  /** The closing text of each open group. */
   const open: string[] = [];
   for (let at = 0; at < pattern.length; at++) {
     const letter = pattern.charAt(at);
     const next = pattern.charAt(at + 1);
     const found = letter === '[' ? bracket(pattern, at) : undefined;
     if (letter === '!' && next === '(' && open.length === 0) {
-      // What it does not fit is judged with what comes after it.
+      // The negative lookahead has to include the rest of the pattern.
       const end = closingAt(pattern, at + 1);
       const inner = regexOf(`@${pattern.slice(at + 1, end + 1)}`, any);
       const rest = regexOf(pattern.slice(end + 1), any, many);
@@ -87,7 +91,7 @@ export function regexOf(pattern: string, any = '[^]', many = `${any}*`): string 
   return source;
 }
 
-/** Where the bracket that opens there is closed; the end, when it is not. */
+/** The index of the matching parenthesis, or the pattern's length if there is none. */
 function closingAt(pattern: string, from: number): number {
   let depth = 0;
   for (let at = from; at < pattern.length; at++) {
@@ -103,7 +107,7 @@ function literal(letter: string): string {
   return letter.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&');
 }
 
-/** `@(a|b)`, `*(x)`: what fits those has to be tried. */
+/** Whether it has extglob groups such as `@(a|b)` or `*(x)`, which need backtracking. */
 function hasGroups(pattern: string): boolean {
   return /[?*+@!]\(/.test(pattern);
 }
@@ -111,7 +115,8 @@ function hasGroups(pattern: string): boolean {
 export function fits(text: string, pattern: string, ignoreCase = false): boolean {
   const flags = ignoreCase ? 'i' : '';
   if (hasGroups(pattern)) return new RegExp(`^(?:${regexOf(pattern)})$`, flags).test(text);
-  // What is between two stars may be taken where it is first found: one regular expression for all would try every other place too.
+  // Match each part between stars at its first occurrence. A single regular expression would backtrack over
+  // all others.
   const [first = '', ...others] = regexOf(pattern, '[^]', '\0').split('\0');
   const last = others.pop();
   if (last === undefined) return new RegExp(`^${first}$`, flags).test(text);
@@ -120,15 +125,15 @@ export function fits(text: string, pattern: string, ignoreCase = false): boolean
   return rest !== undefined && new RegExp(`${last}$`, flags).test(rest);
 }
 
-/** The text after the first place that fits. */
+/** The text after the first match. */
 function after(text: string, regex: RegExp): string | undefined {
   const found = regex.exec(text);
   return found === null ? undefined : text.slice(found.index + found[0].length);
 }
 
-/** The text without the part at that side that fits; the longest or the shortest there is. */
+/** Removes the longest or shortest matching prefix or suffix. */
 export function without(text: string, pattern: string, side: 'prefix' | 'suffix', longest: boolean): string {
-  if (hasGroups(pattern)) return withoutTried(text, pattern, side, longest);
+  if (hasGroups(pattern)) return stripByTrial(text, pattern, side, longest);
   if (side === 'prefix') {
     return after(text, new RegExp(`^${regexOf(pattern, '[^]', longest ? '[^]*' : '[^]*?')}`)) ?? text;
   }
@@ -136,7 +141,7 @@ export function without(text: string, pattern: string, side: 'prefix' | 'suffix'
   return found?.[1] ?? text;
 }
 
-function withoutTried(text: string, pattern: string, side: 'prefix' | 'suffix', longest: boolean): string {
+function stripByTrial(text: string, pattern: string, side: 'prefix' | 'suffix', longest: boolean): string {
   const whole = new RegExp(`^(?:${regexOf(pattern)})$`);
   const lengths = Array.from({ length: text.length + 1 }, (_, i) => (longest ? text.length - i : i));
   const length = lengths.find((count) =>
@@ -146,7 +151,7 @@ function withoutTried(text: string, pattern: string, side: 'prefix' | 'suffix', 
   return side === 'prefix' ? text.slice(length) : text.slice(0, text.length - length);
 }
 
-/** The paths that fit, sorted; hidden ones only for a pattern that begins with a dot. */
+/** Expands a glob to sorted paths. Hidden files match only a pattern that starts with a dot. */
 export function pathsLike(
   pattern: string,
   cwd: string,
@@ -190,13 +195,15 @@ function below(
     .map((name) => base + name);
 }
 
-/** All folders below, and the one itself. */
-function deep(base: string, cwd: string, files: FileTree): readonly string[] {
+/** All paths below a folder, except hidden ones. */
+function descendants(base: string, cwd: string, files: FileTree): readonly string[] {
   const folder = files.find(absolute(base, cwd));
   if (folder?.kind !== 'folder') return [];
   const inner = [...folder.entries].flatMap(([name, node]) => {
     if (name.startsWith('.')) return [];
-    return node.kind === 'folder' ? [base + name, ...deep(`${base}${name}/`, cwd, files)] : [base + name];
+    return node.kind === 'folder'
+      ? [base + name, ...descendants(`${base}${name}/`, cwd, files)]
+      : [base + name];
   });
   return inner.filter((path) => path !== '');
 }

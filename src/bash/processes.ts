@@ -1,5 +1,5 @@
-// Processes: what runs beside each other in virtual time, each a fiber. A process goes on when its wait is over; one at a time, in the order
-// in which they were started, so that two runs of one seed are the same. Whoever drives them lets virtual time pass when none can go on.
+// Processes: fibers that run concurrently in virtual time. Ready processes run one at a time, in the order
+// they were started, so a seed always gives the same run. The caller advances time when none is ready.
 
 import type { Fiber, Wait } from '../engine/fiber.ts';
 import { Endless } from './errors.ts';
@@ -18,7 +18,7 @@ export const signals = {
 
 export type Signal = keyof typeof signals;
 
-/** A process was ended from outside. What it has open is closed on the way. */
+/** Thrown into a process to kill it. Its descriptors are closed as the stack unwinds. */
 export class Killed extends Error {
   override readonly name = 'Killed';
   readonly signal: Signal;
@@ -28,29 +28,29 @@ export class Killed extends Error {
     this.signal = signal;
   }
 
-  /** As a shell counts it. */
+  /** The exit status that a shell reports. */
   get status(): number {
     return 128 + signals[this.signal];
   }
 }
 
-/** Goes on when it is true, whatever the time. */
+/** A wait for a condition, without a deadline. */
 export function until(done: () => boolean): Wait {
   return { until: done, deadline: Number.POSITIVE_INFINITY };
 }
 
-/** Lets the others go on. */
+/** Yields to the other processes. */
 export const turn = until(() => true);
 
 export class Process {
   readonly pid: number;
-  /** Once it has ended. */
+  /** The exit status; undefined while the process runs. */
   status: number | undefined;
-  /** Takes a signal that the process has a trap for, and says so. */
+  /** Returns true if the process traps the signal. */
   onSignal: ((signal: Signal) => boolean) | undefined;
-  /** Closes what it has open, however it ends. */
+  /** Called however the process ends, to close its descriptors. */
   onEnd: () => void = () => {};
-  /** A shell has its number. */
+  /** Whether a shell already uses this process ID. */
   hasShell = false;
   #killed: Signal | undefined;
   #wait: Wait = turn;
@@ -61,7 +61,7 @@ export class Process {
     this.#fiber = body(this);
   }
 
-  /** Nothing, once it has ended. */
+  /** Does nothing if the process has ended. */
   kill(signal: Signal): void {
     if (this.status !== undefined || (signal !== 'KILL' && this.onSignal?.(signal))) return;
     this.#killed ??= signal;
@@ -71,7 +71,7 @@ export class Process {
     return this.#killed !== undefined || this.#wait.until();
   }
 
-  /** Goes on to the next wait, or to the end. */
+  /** Runs until the next wait, or to the end. */
   advance(): void {
     const signal = this.#killed;
     this.#killed = undefined;
@@ -108,23 +108,23 @@ export function* onNewStack<R>(processes: Processes, fiber: Fiber<R>): Fiber<R> 
   return end.result;
 }
 
-/** Processes that may run beside each other: as many as Linux gives somebody who is logged in. */
-const mostProcesses = 4_000;
+/** The maximum number of concurrent processes, similar to a per-user limit on Linux. */
+const maxProcesses = 4_000;
 
 export class Processes {
   readonly #running = new Map<number, Process>();
   #next = 1_000;
 
   start(body: (self: Process) => Fiber<number>): Process {
-    if (this.#running.size >= mostProcesses) {
-      throw new Endless(`stopped, for ${mostProcesses} of its processes run at the same time`);
+    if (this.#running.size >= maxProcesses) {
+      throw new Endless(`stopped: ${maxProcesses} processes are running at the same time`);
     }
     const proc = new Process(this.newId(), body);
     this.#running.set(proc.pid, proc);
     return proc;
   }
 
-  /** The number of a process, or of a shell in one. */
+  /** Allocates an ID for a process, or for a shell within one. */
   newId(): number {
     this.#next += 1;
     return this.#next;
@@ -134,13 +134,16 @@ export class Processes {
     return this.#running.get(pid);
   }
 
-  /** One of them can go on. */
+  /** Whether any process can run. */
   get isReady(): boolean {
     for (const proc of this.#running.values()) if (proc.isReady) return true;
     return false;
   }
 
-  /** Lets each go on whose wait is over. @returns whether there was one */
+  /**
+   * Runs each ready process once.
+   * @returns whether there was one
+   */
   advance(): boolean {
     let moved = false;
     for (const proc of [...this.#running.values()]) {

@@ -1,4 +1,4 @@
-// Programs and scripts that are files: what a name leads to along `PATH`, and a shell that begins anew for a script.
+// Finds programs and script files on `PATH`, and starts a new shell for a script.
 
 import { decodeFile } from '../base/file-text.ts';
 import type { Fiber } from '../engine/fiber.ts';
@@ -10,14 +10,14 @@ import { Input, Output, TextInput } from './streams.ts';
 import { withOpened } from './substitute.ts';
 import { read, SyntaxProblem } from './syntax.ts';
 
-type Found =
+type Lookup =
   | { readonly path: string; readonly program: Program | undefined }
   | { readonly problem: string; readonly status: number };
 
-const usual = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Where a name leads to. */
-export function locate(shell: Shell, name: string): Found {
+/** Resolves a command name to a file, or to the error that bash prints. */
+export function locate(shell: Shell, name: string): Lookup {
   const { files, system } = shell;
   if (name.includes('/')) {
     const path = shell.path(name);
@@ -27,7 +27,7 @@ export function locate(shell: Shell, name: string): Found {
     if ((node.mode & 0o111) === 0) return { problem: 'Permission denied', status: 126 };
     return { path, program: programAt(system, files.real(path) ?? path) };
   }
-  for (const folder of (shell.variables.text('PATH') ?? usual).split(':')) {
+  for (const folder of (shell.variables.text('PATH') ?? defaultPath).split(':')) {
     const path = shell.path(`${folder || '.'}/${name}`);
     const node = files.find(path);
     if (node?.kind === 'file' && (node.mode & 0o111) !== 0) {
@@ -37,16 +37,16 @@ export function locate(shell: Shell, name: string): Found {
   return { problem: 'command not found', status: 127 };
 }
 
-/** Programs are where Linux has them; a script elsewhere may have the name of one. */
+/** Built-in programs are in `/usr/bin`. A script elsewhere may have the same name as one. */
 function programAt(system: System, path: string): Program | undefined {
   const [, name] = /^\/(?:usr\/)?bin\/([^/]+)$/.exec(path) ?? [];
   return name === undefined ? undefined : system.program(name);
 }
 
-/** What a program takes, in simple commands of a shell. */
-const programEffort = 25;
+/** How many simple commands a program counts as, for the loop limits. */
+const programCost = 25;
 
-/** Runs what is neither a function nor a builtin. @returns its status */
+/** Runs a command that is neither a function nor a builtin, and returns its status. */
 export function* runProgram(shell: Shell, name: string, args: readonly string[]): Fiber<number> {
   const found = locate(shell, name);
   if ('problem' in found) {
@@ -56,7 +56,7 @@ export function* runProgram(shell: Shell, name: string, args: readonly string[])
     return found.status;
   }
   const { path, program } = found;
-  shell.system.commands += programEffort;
+  shell.system.commands += programCost;
   return yield* withOpened(shell, args, () =>
     program === undefined ? runFile(shell, name, path, args) : program(callOf(shell, args)),
   );
@@ -82,7 +82,7 @@ const nowhere = new (class extends Output {
   print(): void {}
 })();
 
-/** Shells whose scripts are bash, or near enough. */
+/** Shells whose scripts are run as bash. */
 const shells = /^(?:ba|da|a|k|z)?sh$/;
 
 function* runFile(shell: Shell, name: string, path: string, args: readonly string[]): Fiber<number> {
@@ -95,8 +95,8 @@ function* runFile(shell: Shell, name: string, path: string, args: readonly strin
   return yield* runScript(shell, text, { name, positional: args });
 }
 
-/** What the first line of a script names: `bash` for `#!/usr/bin/env bash`; undefined when it names none. */
-export function interpreterOf(text: string): string | undefined {
+/** The interpreter in a script's `#!` line, if it has one: `bash` for `#!/usr/bin/env bash`. */
+function interpreterOf(text: string): string | undefined {
   const [, path = '', words = ''] = /^#! *(\S+)(.*)/.exec(text) ?? [];
   if (path === '') return undefined;
   const command = path.endsWith('/env')
@@ -112,15 +112,15 @@ export interface ScriptStart {
   /** `$0`. */
   readonly name: string;
   readonly positional?: readonly string[];
-  /** By their long names. */
+  /** Shell options, by their long names. */
   readonly options?: readonly string[];
   readonly env?: ReadonlyMap<string, string>;
-  /** The machine; that of the shell, unless it is another. */
+  /** Default: the machine of the calling shell. */
   readonly host?: string;
   readonly cwd?: string;
 }
 
-/** Runs a text in a shell that knows what programs know of the one that starts it. @returns its status */
+/** Runs a script in a new shell that inherits only what a child process would, and returns its status. */
 export function* runScript(shell: Shell, text: string, start: ScriptStart): Fiber<number> {
   const env = start.env ?? shell.variables.exported;
   const { host = shell.host, cwd = shell.cwd } = start;
@@ -136,10 +136,13 @@ export function* runScript(shell: Shell, text: string, start: ScriptStart): Fibe
   return yield* live(inner, () => runText(inner, savedByEditor.test(text) ? decodeFile(text) : text));
 }
 
-/** Tells a script file from a `bash -c` command, whose carriage returns are data: a byte order mark, a leading comment or a final CR. */
+/**
+ * Distinguishes a script file from a `bash -c` command, whose carriage returns are data: a file has a byte
+ * order mark, a leading comment or a final CR.
+ */
 const savedByEditor = /^(?:\ufeff|\udcff\udcfe|\udcfe\udcff|#)|\r$/;
 
-/** A shell as it begins. */
+/** Creates a shell in its initial state. */
 export function createShell(
   system: System,
   proc: Process,
@@ -167,14 +170,17 @@ export function createShell(
   return shell;
 }
 
-/** A second shell in a process has a number of its own. */
+/** A second shell in the same process gets its own process ID. */
 function ids(system: System, proc: Process): { readonly id: number; readonly mainId: number } {
   const id = proc.hasShell ? system.processes.newId() : proc.pid;
   proc.hasShell = true;
   return { id, mainId: id };
 }
 
-/** Runs a whole script. @returns its status; 2 for what is no bash */
+/**
+ * Parses and runs a script.
+ * @returns its status; 2 for a syntax error
+ */
 export function* runText(shell: Shell, text: string): Fiber<number> {
   try {
     return yield* shell.system.evaluate(shell, read(text));

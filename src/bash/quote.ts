@@ -1,19 +1,19 @@
-// Texts as bash writes them so that it could read them again, and the escapes that it reads.
+// Shell quoting and backslash escapes.
 
-/** `a b` as `'a b'`: what `${x@Q}` and `set -x` show. */
+/** Quotes `a b` as `'a b'`, as `${x@Q}` and `set -x` do. */
 export function quotedWord(text: string): string {
   if (/\p{Cc}/u.test(text)) return `$'${withEscapes(text)}'`;
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
-/** Quoted when it has to be. */
+/** Quotes a word only if necessary. */
 export function shownWord(text: string): string {
   return text !== '' && /^[\w%+,./:=@^~\u0080-\uffff-]+$/.test(text) && !text.startsWith('~')
     ? text
     : quotedWord(text);
 }
 
-/** `a b` as `a\ b`: what `printf %q` shows. */
+/** Quotes `a b` as `a\ b`, as `printf %q` does. */
 export function backslashed(text: string): string {
   if (text === '') return "''";
   if (/\p{Cc}/u.test(text)) return `$'${withEscapes(text)}'`;
@@ -55,15 +55,15 @@ const letters: ReadonlyMap<string, string> = new Map([
   ['"', '"'],
 ]);
 
-/** A byte below 0x80 is a character; others wait for those that come with them, as stray ones (model/bytes.ts). */
+/** A byte of 0x80 or more is kept as a raw byte, to be decoded with its neighbours later (model/bytes.ts). */
 function byte(code: number): string {
   const value = code & 0xff;
   return String.fromCharCode(value < 0x80 ? value : 0xdc00 + value);
 }
 
 /**
- * What `echo -e`, `printf` and its `%b` make of backslashes.
- * @param octal how bytes begin that are given in octal digits: `\0` for echo and %b, `\` for printf
+ * Interprets backslash escapes, as `echo -e`, `printf` and its `%b` do.
+ * @param octal the prefix of octal escapes: `\0` for echo and %b, `\` for printf
  * @returns the text, and whether `\c` ended it
  */
 export function readEscapes(

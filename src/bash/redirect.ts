@@ -1,4 +1,4 @@
-// Where a command reads from and writes to: `> file`, `2>&1`, `<<< text`.
+// Redirections: `> file`, `2>&1`, `<<< text`.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { Mistake } from './errors.ts';
@@ -8,7 +8,10 @@ import type { Shell } from './shell.ts';
 import { type Descriptors, FileOutput, Input, Output, type Stream, TextInput } from './streams.ts';
 import type { Redirection } from './syntax.ts';
 
-/** Runs something with redirections that end with it. @returns its status; 1 when they cannot be made */
+/**
+ * Runs a command with temporary redirections.
+ * @returns its status; 1 if a redirection fails
+ */
 export function* redirected(
   shell: Shell,
   redirections: readonly Redirection[],
@@ -33,14 +36,17 @@ export function* redirected(
   }
 }
 
-/** Changes the descriptors of a shell. @returns what is wrong with the redirection, if something is */
+/**
+ * Applies a redirection to the shell's descriptors.
+ * @returns an error message if it fails
+ */
 export function* redirect(shell: Shell, redirection: Redirection): Fiber<string | undefined> {
   const { operator, target, fdVariable } = redirection;
   const { descriptors } = shell;
   const isInput = operator.startsWith('<');
-  const place =
-    fdVariable === undefined ? (redirection.fd ?? (isInput ? 0 : 1)) : descriptors.free(firstNamed);
-  if (fdVariable !== undefined) shell.variables.set(fdVariable, String(place));
+  const targetFd =
+    fdVariable === undefined ? (redirection.fd ?? (isInput ? 0 : 1)) : descriptors.free(firstNamedDescriptor);
+  if (fdVariable !== undefined) shell.variables.set(fdVariable, String(targetFd));
   if (target.type === 'HereDoc') {
     const text = yield* textOf(shell, target.content);
     if (target.terminated === false) {
@@ -48,23 +54,23 @@ export function* redirect(shell: Shell, redirection: Redirection): Fiber<string 
       const what = `here-document at line ${shell.line} delimited by end-of-file (wanted \`${target.delimiter}')`;
       yield* shell.write(2, `${shell.name}: line ${last}: warning: ${what}\n`);
     }
-    descriptors.set(place, new TextInput(target.stripTabs ? text.replace(/^\t+/gm, '') : text));
+    descriptors.set(targetFd, new TextInput(target.stripTabs ? text.replace(/^\t+/gm, '') : text));
     return undefined;
   }
   if (operator === '<<<') {
-    descriptors.set(place, new TextInput(`${yield* textOf(shell, target)}\n`));
+    descriptors.set(targetFd, new TextInput(`${yield* textOf(shell, target)}\n`));
     return undefined;
   }
   const words = yield* fieldsOf(shell, [target]);
   const [word] = words;
   if (word === undefined || words.length > 1) return `${yield* textOf(shell, target)}: ambiguous redirect`;
   if ((operator === '>&' || operator === '<&') && /^(?:\d+-?|-)$/.test(word)) {
-    return duplicate(descriptors, place, word);
+    return duplicate(descriptors, targetFd, word);
   }
   try {
     const stream = isInput && operator !== '<>' ? openInput(shell, word) : openOutput(shell, word, operator);
-    descriptors.set(place, stream);
-    // `&> file` and `>& file` are for both.
+    descriptors.set(targetFd, stream);
+    // `&> file` and `>& file` redirect standard error too.
     if (operator.startsWith('&') || (operator === '>&' && redirection.fd === null))
       descriptors.set(2, stream);
     return undefined;
@@ -74,22 +80,22 @@ export function* redirect(shell: Shell, redirection: Redirection): Fiber<string 
   }
 }
 
-const firstNamed = 10;
+const firstNamedDescriptor = 10;
 
-function duplicate(descriptors: Descriptors, place: number, word: string): string | undefined {
+function duplicate(descriptors: Descriptors, targetFd: number, word: string): string | undefined {
   if (word === '-') {
-    descriptors.close(place);
+    descriptors.close(targetFd);
     return undefined;
   }
   const source = Number.parseInt(word, 10);
   const stream = descriptors.get(source);
   if (stream === undefined) return `${source}: Bad file descriptor`;
-  descriptors.set(place, stream);
+  descriptors.set(targetFd, stream);
   if (word.endsWith('-')) descriptors.close(source);
   return undefined;
 }
 
-/** `/dev/stdin`, `/dev/fd/63`: what the shell has open there. */
+/** The stream behind a path such as `/dev/stdin` or `/dev/fd/63`. */
 function device(shell: Shell, path: string): Stream | undefined {
   const [, name, number] = /^\/dev\/(?:(stdin|stdout|stderr)|fd\/(\d+))$/.exec(path) ?? [];
   if (name === undefined && number === undefined) return undefined;
@@ -115,8 +121,8 @@ export function openOutput(shell: Shell, word: string, operator: string): Output
   const stream = device(shell, path);
   if (stream instanceof Output) return stream;
   if (stream !== undefined) throw new FileProblem('Permission denied');
-  const isThere = shell.files.find(path)?.kind === 'file';
-  if (operator === '>' && isThere && shell.options.has('noclobber') && path !== '/dev/null') {
+  const exists = shell.files.find(path)?.kind === 'file';
+  if (operator === '>' && exists && shell.options.has('noclobber') && path !== '/dev/null') {
     throw new FileProblem('cannot overwrite existing file');
   }
   const file = shell.files.demand(path);
@@ -124,7 +130,10 @@ export function openOutput(shell: Shell, word: string, operator: string): Output
   return new FileOutput(file);
 }
 
-/** What a command reads. @throws Mistake when that is closed */
+/**
+ * The input at a descriptor.
+ * @throws Mistake if a descriptor other than 0 is closed
+ */
 export function inputOf(shell: Shell, descriptor = 0): Input {
   const stream = shell.descriptors.get(descriptor);
   if (stream instanceof Input) return stream;

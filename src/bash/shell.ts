@@ -1,4 +1,4 @@
-// A shell: all that one knows from a command to the next. A subshell is a copy of it.
+// The state of a shell that persists between commands. A subshell is a copy of it.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { absolute, type FileTree } from './files.ts';
@@ -7,30 +7,33 @@ import { Descriptors, type Input, Output } from './streams.ts';
 import type { Command, ScriptNode } from './syntax.ts';
 import { Variables } from './variables.ts';
 
-/** What shells need of whoever has them. */
+/** What shells need from their host. */
 export interface System {
   readonly processes: Processes;
-  /** What its shells did so far, in simple commands: a program counts as many. */
+  /** The number of simple commands run so far. A program counts as several. */
   commands: number;
-  /** The shell that ran the last of them. */
+  /** The shell that ran the last command. */
   at?: Shell;
   readonly filesOf: (host: string) => FileTree;
-  /** Where somebody is who was at a machine, which may be gone. */
+  /** The machine that a shell on `host` is now on: `host` may be gone after another world is loaded. */
   readonly machineNow: (host: string) => string;
   /** Microseconds since 1970. */
   readonly now: () => number;
-  /** A whole number below the bound, by the seed. */
+  /** A seeded random integer in [0, bound). */
   readonly draw: (bound: number) => number;
-  /** What is no builtin of bash: `docker`, `ssh`, `grep`. */
+  /** Looks up a program that is not a builtin: `docker`, `ssh`, `grep`. */
   readonly program: (name: string) => Program | undefined;
-  /** Whether Ctrl-C was pressed: what comes after it in the line is not run. */
+  /** Returns and clears the Ctrl-C flag. If it was set, the rest of the line is skipped. */
   readonly takeInterrupt: () => boolean;
-  /** What was typed before, the newest first. */
+  /** The command history, newest first. */
   readonly history: () => readonly string[];
-  /** Runs a script in a shell that is there. @returns its status */
+  /** Runs a script in an existing shell, and returns its status. */
   readonly evaluate: (shell: Shell, script: ScriptNode) => Fiber<number>;
-  /** Set where a condition is looked at: programs change nothing that others see. Told why one cannot be run. */
-  readonly onlyLooks?: (refused: string) => void;
+  /**
+   * Set while a condition is evaluated, when programs must be read-only. Called with the reason if one is
+   * rejected.
+   */
+  readonly onlyLooks?: (reason: string) => void;
   /** Receives each failure that the script does not handle with `||`, `!`, `if`, `while` or `until`. */
   readonly onFailure?: ((failure: CommandFailure) => void) | undefined;
 }
@@ -43,14 +46,14 @@ export interface CommandFailure {
   readonly message?: string;
 }
 
-/** What a program is started with. */
+/** The invocation of a program. */
 export interface Call {
   readonly args: readonly string[];
   readonly env: ReadonlyMap<string, string>;
   readonly input: Input;
   readonly output: Output;
   readonly errors: Output;
-  /** The shell that started it, for programs that start others. */
+  /** The calling shell, for programs that run other programs. */
   readonly shell: Shell;
 }
 
@@ -63,7 +66,7 @@ export interface Job {
   readonly text: string;
 }
 
-/** A function or a file that runs. */
+/** A running function or sourced file. */
 export interface Frame {
   readonly name: string;
   readonly source: string;
@@ -71,7 +74,7 @@ export interface Frame {
   readonly line: number;
 }
 
-interface Beginning {
+interface ShellOptions {
   readonly host: string;
   readonly name: string;
   readonly cwd: string;
@@ -82,11 +85,10 @@ interface Beginning {
 
 export class Shell {
   readonly system: System;
-  /** The machine it is at. */
   readonly #host: string;
   readonly proc: Process;
   readonly id: number;
-  /** `$$`: of the shell that this one is a copy of. */
+  /** `$$`: the ID of the top-level shell, also in a subshell. */
   readonly mainId: number;
   variables = new Variables();
   readonly functions: Map<string, Command<'FunctionDef'>>;
@@ -98,44 +100,44 @@ export class Shell {
   cwd: string;
   readonly options: Set<string>;
   readonly aliases: Map<string, string>;
-  /** Commands by what they are run for: `EXIT`, `ERR`, `TERM` ... */
+  /** Trap commands by signal name: `EXIT`, `ERR`, `TERM` ... */
   readonly traps: Map<string, string>;
   readonly waiting: Signal[] = [];
   readonly jobs: Job[] = [];
   lastJob: Process | undefined;
   status = 0;
   pipeStatus: readonly number[] = [0];
-  /** Of the last command substitution of a command. */
+  /** The status of the current command's last command substitution. */
   substituted: number | undefined;
-  /** How deep it is in conditions, where a failure is an answer and `set -e` does not count it. */
+  /** The nesting depth of conditions, in which `set -e` ignores a failure. */
   tested = 0;
   /** Like `tested`, but inherited by child shells, and without `a && b`, which does not handle a failure of `a`. */
   handled = 0;
   loops = 0;
   line = 1;
-  /** Lines before the text that runs, when that is part of another. */
+  /** The number of lines before the running text, when it is part of a larger script. */
   lineOffset = 0;
   frames: readonly Frame[] = [];
-  /** Scripts, functions and subshells that run in each other, up to what runs now. */
+  /** The nesting depth of scripts, functions and subshells. */
   depth = 0;
-  /** Descriptors that the words of the command of now have opened. */
+  /** Descriptors opened by the current command's process substitutions. */
   readonly opened: number[] = [];
   lastArgument = '';
   /** `$BASH_COMMAND`: the simple command that is running, or that triggered the running trap. */
   command: Command<'SimpleCommand'> | undefined;
   isInTrap = false;
   readonly isInteractive: boolean;
-  /** Microseconds since 1970, when it was started. */
+  /** The start time, in microseconds since 1970. */
   began: number;
-  /** Where in a cluster of letters `getopts` is. */
+  /** The position of `getopts` within a group of letters such as `-abc`. */
   optionLetter = 0;
-  /** The word that it is in. */
+  /** The index of the argument that `getopts` is reading. */
   optionWord = 1;
-  /** What `pushd` has left. */
+  /** The directory stack of `pushd`. */
   readonly places: string[] = [];
 
-  constructor(system: System, proc: Process, beginning: Beginning) {
-    const { host, name, cwd, isInteractive = false, id = proc.pid, mainId = proc.pid } = beginning;
+  constructor(system: System, proc: Process, options: ShellOptions) {
+    const { host, name, cwd, isInteractive = false, id = proc.pid, mainId = proc.pid } = options;
     this.system = system;
     this.proc = proc;
     this.id = id;
@@ -153,7 +155,7 @@ export class Shell {
     this.began = system.now();
   }
 
-  /** A copy, which changes nothing of this one. Its descriptors are to be closed by whoever runs it. */
+  /** Creates a subshell. The caller must close its descriptors. */
   copy(proc: Process, descriptors = this.descriptors.copy(), system = this.system): Shell {
     const id = proc === this.proc ? this.system.processes.newId() : proc.pid;
     const { host, name, cwd, isInteractive, mainId } = this;
@@ -165,7 +167,7 @@ export class Shell {
     copy.options.clear();
     for (const option of this.options) copy.options.add(option);
     for (const [name, text] of this.aliases) copy.aliases.set(name, text);
-    // What is ignored stays so.
+    // Ignored signals stay ignored.
     for (const [name, text] of this.traps) if (text === '') copy.traps.set(name, text);
     copy.positional = this.positional;
     copy.status = this.status;
@@ -200,13 +202,13 @@ export class Shell {
     if (this.options.has('allexport')) this.variables.demand(name).exported = true;
   }
 
-  /** Complains as bash does, with the place. */
+  /** Prints an error as bash does, with the file and line. */
   *complain(message: string): Fiber<void> {
     const place = this.isInteractive ? 'bash' : `${this.source}: line ${this.line}`;
     yield* this.write(2, `${place}: ${message}\n`);
   }
 
-  /** To a descriptor; nowhere when it is closed. */
+  /** Writes to a descriptor. Does nothing if it is closed. */
   *write(descriptor: number, text: string): Fiber<void> {
     const stream = this.descriptors.get(descriptor);
     if (text !== '' && stream instanceof Output) yield* stream.write(text);

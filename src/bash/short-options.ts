@@ -1,17 +1,21 @@
-// Options of a single letter, as most small commands have them: `-rn 5`, `-n5`, `--`.
+// A lenient parser for single-letter options: `-rn 5`, `-n5`, `--`. For strict parsing see tools/options.ts.
 
 export interface Letters {
-  /** Those without a value. */
+  /** The options without a value. */
   readonly letters: ReadonlySet<string>;
-  /** The last value of each that has one. */
+  /** The last value of each option that takes one. */
   readonly values: ReadonlyMap<string, string>;
   readonly rest: readonly string[];
-  /** The first that is none of them. */
+  /** The first unknown option. */
   readonly unknown: string | undefined;
 }
 
-/** Reads options up to the first word that is none. @param valued letters with a value @param plain letters without one */
-export function readLetters(args: readonly string[], valued: string, plain: string): Letters {
+/**
+ * Parses options up to the first operand.
+ * @param withValue the letters that take a value
+ * @param switches the letters that take none
+ */
+export function readLetters(args: readonly string[], withValue: string, switches: string): Letters {
   const letters = new Set<string>();
   const values = new Map<string, string>();
   let unknown: string | undefined;
@@ -21,13 +25,13 @@ export function readLetters(args: readonly string[], valued: string, plain: stri
     if (!/^-[^-]/.test(word)) break;
     for (let at = 1; at < word.length; at++) {
       const letter = word.charAt(at);
-      if (valued.includes(letter)) {
+      if (withValue.includes(letter)) {
         const joined = word.slice(at + 1);
         if (joined === '') next += 1;
         values.set(letter, joined || (args[next] ?? ''));
         break;
       }
-      if (plain.includes(letter)) letters.add(letter);
+      if (switches.includes(letter)) letters.add(letter);
       else unknown ??= `-${letter}`;
     }
   }

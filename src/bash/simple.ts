@@ -1,4 +1,4 @@
-// Simple commands: the words, what they are assigned and redirected to, and whom they call.
+// Executes simple commands: expands the words, applies assignments and redirections, and calls the command.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { assignTo } from './arrays.ts';
@@ -19,7 +19,7 @@ type SimpleCommand = Command<'SimpleCommand'>;
 export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> {
   shell.substituted = undefined;
   if (!shell.isInTrap) shell.command = written;
-  const command = withoutAlias(shell, written);
+  const command = expandAlias(shell, written);
   const { assignments, name, args, redirections } = command;
   const isDeclaring = name !== null && isDeclaration(name);
   const words = name === null ? [] : yield* fieldsOf(shell, isDeclaring ? [name] : [name, ...args]);
@@ -63,7 +63,10 @@ export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> 
   });
 }
 
-/** A command that is assignments alone. @returns the status of what was substituted in them */
+/**
+ * Runs a command that has only assignments.
+ * @returns the status of its last command substitution
+ */
 function* assignAll(shell: Shell, assignments: SimpleCommand['assignments']): Fiber<number> {
   for (const assignment of assignments) {
     yield* assignTo(shell, assignment);
@@ -76,8 +79,8 @@ function* traceAssignment(shell: Shell, name: string): Fiber<void> {
   yield* trace(shell, `${name}=${shownWord(shell.variables.text(name) ?? '')}`);
 }
 
-/** The command with what its first word is short for. */
-function withoutAlias(shell: Shell, command: SimpleCommand): SimpleCommand {
+/** Expands an alias in the command's first word. */
+function expandAlias(shell: Shell, command: SimpleCommand): SimpleCommand {
   const [part, ...more] = command.name?.parts ?? [];
   if (part?.type !== 'Literal' || more.length > 0 || !shell.options.has('expand_aliases')) return command;
   const text = shell.aliases.get(part.value);
@@ -92,7 +95,10 @@ function withoutAlias(shell: Shell, command: SimpleCommand): SimpleCommand {
   };
 }
 
-/** Runs a command by its words. @param skipFunctions as `command` does @returns its status */
+/**
+ * Runs a command from its expanded words, and returns its status.
+ * @param skipFunctions bypass functions, as `command` does
+ */
 export function* runWords(shell: Shell, words: readonly string[], skipFunctions = false): Fiber<number> {
   const [name = '', ...args] = words;
   const called = skipFunctions ? undefined : shell.functions.get(name);

@@ -1,5 +1,5 @@
-// What file descriptors stand for: files, pipes, the terminal, a text. A stream is shared by all who have it open, and so is the place they
-// have read to; it ends when the last of them closes it.
+// The streams behind file descriptors: files, pipes, the terminal and strings. Descriptors that share a
+// stream share its read position. A stream ends when its last descriptor is closed.
 
 import type { Screen } from '../base/screen.ts';
 import type { Fiber } from '../engine/fiber.ts';
@@ -23,18 +23,18 @@ export abstract class Stream {
     return this.#users;
   }
 
-  /** Nobody has it open any more. */
+  /** Called when the last descriptor is closed. */
   protected end(): void {}
 }
 
 export abstract class Output extends Stream {
-  /** Where it is seen at once; undefined for files and pipes. */
+  /** Undefined for files and pipes. */
   readonly screen: Screen | undefined = undefined;
 
-  /** At once, as programs do that wait for something else meanwhile. */
+  /** Writes without blocking, for programs that are waiting for something else. */
   abstract print(text: string): void;
 
-  /** A pipe that is full lets its writer wait. */
+  /** Writes, and blocks while a pipe is full. */
   *write(text: string): Fiber<void> {
     yield* [];
     this.print(text);
@@ -42,57 +42,56 @@ export abstract class Output extends Stream {
 }
 
 export abstract class Input extends Stream {
-  /** What was read and is not taken yet. */
-  #held = '';
+  /** Text that was read but not consumed yet. */
+  #buffer = '';
   #at = 0;
 
-  /** Somebody types at it. */
   readonly isTerminal: boolean = false;
 
-  /** More of it; empty at the end. */
+  /** Reads the next chunk; empty at the end of the input. */
   protected abstract more(): Fiber<string>;
 
   *#fill(): Fiber<boolean> {
     const text = yield* this.more();
     if (text === '') return false;
-    this.#held = this.#held.slice(this.#at) + text;
+    this.#buffer = this.#buffer.slice(this.#at) + text;
     this.#at = 0;
     return true;
   }
 
-  /** What is there, at least one character; empty at the end. */
+  /** Reads what is available, at least one character; empty at the end of the input. */
   *some(): Fiber<string> {
-    if (this.#at === this.#held.length && !(yield* this.#fill())) return '';
-    return this.#take(this.#held.length);
+    if (this.#at === this.#buffer.length && !(yield* this.#fill())) return '';
+    return this.#take(this.#buffer.length);
   }
 
-  /** Up to the delimiter and with it; what is left when there is none. */
+  /** Reads up to and including the delimiter, or to the end of the input. */
   *line(delimiter = '\n'): Fiber<string> {
     let searched = 0;
     for (;;) {
-      const end = this.#held.indexOf(delimiter, this.#at + searched);
+      const end = this.#buffer.indexOf(delimiter, this.#at + searched);
       if (end >= 0) return this.#take(end + 1);
-      searched = this.#held.length - this.#at;
-      if (!(yield* this.#fill())) return this.#take(this.#held.length);
+      searched = this.#buffer.length - this.#at;
+      if (!(yield* this.#fill())) return this.#take(this.#buffer.length);
     }
   }
 
-  /** So many characters, or what is left; no more than up to the delimiter and with it, if there is one. */
+  /** Reads up to `count` characters, and stops after the delimiter if one is given. */
   *characters(count: number, delimiter = ''): Fiber<string> {
-    const end = (): number => (delimiter === '' ? -1 : this.#held.indexOf(delimiter, this.#at));
-    while (this.#held.length - this.#at < count && end() < 0 && (yield* this.#fill()));
-    const most = Math.min(this.#at + count, this.#held.length);
-    return this.#take(end() < 0 ? most : Math.min(most, end() + 1));
+    const end = (): number => (delimiter === '' ? -1 : this.#buffer.indexOf(delimiter, this.#at));
+    while (this.#buffer.length - this.#at < count && end() < 0 && (yield* this.#fill()));
+    const limit = Math.min(this.#at + count, this.#buffer.length);
+    return this.#take(end() < 0 ? limit : Math.min(limit, end() + 1));
   }
 
-  /** All of it, to its end. */
+  /** Reads to the end of the input. */
   *all(): Fiber<string> {
     while (yield* this.#fill());
-    return this.#take(this.#held.length);
+    return this.#take(this.#buffer.length);
   }
 
   #take(end: number): string {
-    const text = this.#held.slice(this.#at, end);
+    const text = this.#buffer.slice(this.#at, end);
     this.#at = end;
     return text;
   }
@@ -132,7 +131,7 @@ export class FileOutput extends Output {
   }
 }
 
-/** Whatever prints: the terminal, a sink. */
+/** An output that passes its text to a callback. */
 export class Printer extends Output {
   readonly print: (text: string) => void;
   override readonly screen: Screen | undefined;
@@ -144,7 +143,7 @@ export class Printer extends Output {
   }
 }
 
-/** What a command substitution reads: complete when all who write to it have ended. */
+/** Collects the output of a command substitution. It is complete when every writer has closed it. */
 export class Capture extends Output {
   text = '';
 
@@ -157,13 +156,13 @@ export class Capture extends Output {
   }
 }
 
-/** Characters that wait in a pipe before its writer does. */
-const room = 65_536;
+/** The number of buffered characters at which a pipe's writer blocks. */
+const pipeCapacity = 65_536;
 
 export class Pipe {
-  #held = '';
-  #isWritten = true;
-  #isRead = true;
+  #buffer = '';
+  #hasWriter = true;
+  #hasReader = true;
   readonly input: Input;
   readonly output: Output;
 
@@ -171,29 +170,30 @@ export class Pipe {
     const pipe = this;
     this.input = new (class extends Input {
       protected *more(): Fiber<string> {
-        if (pipe.#held === '') yield until(() => pipe.#held !== '' || !pipe.#isWritten);
-        const text = pipe.#held;
-        pipe.#held = '';
+        if (pipe.#buffer === '') yield until(() => pipe.#buffer !== '' || !pipe.#hasWriter);
+        const text = pipe.#buffer;
+        pipe.#buffer = '';
         return text;
       }
 
       protected override end(): void {
-        pipe.#isRead = false;
+        pipe.#hasReader = false;
       }
     })();
     this.output = new (class extends Output {
       print(text: string): void {
-        if (!pipe.#isRead) throw new Killed('PIPE');
-        pipe.#held += text;
+        if (!pipe.#hasReader) throw new Killed('PIPE');
+        pipe.#buffer += text;
       }
 
       override *write(text: string): Fiber<void> {
         this.print(text);
-        if (pipe.#held.length >= room) yield until(() => pipe.#held.length < room || !pipe.#isRead);
+        if (pipe.#buffer.length >= pipeCapacity)
+          yield until(() => pipe.#buffer.length < pipeCapacity || !pipe.#hasReader);
       }
 
       protected override end(): void {
-        pipe.#isWritten = false;
+        pipe.#hasWriter = false;
       }
     })();
   }
@@ -228,7 +228,7 @@ export class Descriptors {
     for (const descriptor of [...this.#streams.keys()]) this.close(descriptor);
   }
 
-  /** The first number that is free, from there on. */
+  /** The first unused descriptor, starting at `from`. */
   free(from: number): number {
     let descriptor = from;
     while (this.#streams.has(descriptor)) descriptor += 1;

@@ -1,4 +1,4 @@
-// What commands print in the words of others: `$(command)`, and `<(command)`, which is the path of a pipe.
+// Command substitution, `$(command)`, and process substitution, `<(command)`.
 
 import type { Fiber } from '../engine/fiber.ts';
 import { bytesOfText, textOfBytes } from '../model/bytes.ts';
@@ -9,35 +9,38 @@ import { runWords } from './simple.ts';
 import { Capture, Input, Output, Pipe } from './streams.ts';
 import { literal, type PartOf, type ScriptNode } from './syntax.ts';
 
-/** Runs a script in a copy of the shell. @returns what it printed, without line breaks at its end */
+/**
+ * Runs a script in a subshell.
+ * @returns its output, without trailing newlines
+ */
 export function substituteCommand(shell: Shell, body: ScriptNode): Fiber<string> {
   const script = withCat(body);
-  return printedBy(shell, (inner) => inner.system.evaluate(inner, script));
+  return outputOf(shell, (inner) => inner.system.evaluate(inner, script));
 }
 
-/** What a command prints, by its words. */
+/** Runs a command from its expanded words, and returns its output. */
 export function captured(shell: Shell, words: readonly string[]): Fiber<string> {
-  return printedBy(shell, (inner) => runWords(inner, words, true));
+  return outputOf(shell, (inner) => runWords(inner, words, true));
 }
 
-function* printedBy(shell: Shell, run: (inner: Shell) => Fiber<number>): Fiber<string> {
+function* outputOf(shell: Shell, run: (inner: Shell) => Fiber<number>): Fiber<string> {
   const capture = new Capture();
   const inner = shell.copy(shell.proc);
   inner.descriptors.set(1, capture);
   if (!shell.options.has('inherit_errexit')) inner.options.delete('errexit');
   shell.substituted = yield* live(inner, () => run(inner));
-  // What runs on in the background may still print.
+  // A background job may still write to it.
   if (capture.isOpen) yield until(() => !capture.isOpen);
   shell.status = shell.substituted;
-  return joined(capture.text).replaceAll('\0', '').replace(/\n+$/, '');
+  return decodeBytes(capture.text).replaceAll('\0', '').replace(/\n+$/, '');
 }
 
-/** Bytes that came one by one make characters together. */
-function joined(text: string): string {
+/** Decodes UTF-8 sequences that were written byte by byte. */
+function decodeBytes(text: string): string {
   return /[\udc80-\udcff]/.test(text) ? textOfBytes(bytesOfText(text)) : text;
 }
 
-/** `$(< file)` is a word for `$(cat < file)`. */
+/** Rewrites `$(< file)` to `$(cat < file)`. */
 function withCat(body: ScriptNode): ScriptNode {
   const [statement, ...others] = body.statements;
   const [pipeline] = statement?.pipelines ?? [];
@@ -63,22 +66,22 @@ export function* substituteProcess(
   const descriptors = shell.descriptors.copy();
   descriptors.set(isRead ? 1 : 0, isRead ? pipe.output : pipe.input);
   startShell(shell, (inner) => inner.system.evaluate(inner, body), descriptors);
-  let descriptor = firstPath;
+  let descriptor = firstDescriptor;
   while (shell.files.find(pathOf(descriptor)) !== undefined) descriptor += 1;
-  // Nobody else takes that number meanwhile.
+  // Reserve the descriptor number.
   shell.files.write(pathOf(descriptor), '');
   shell.descriptors.set(descriptor, isRead ? pipe.input : pipe.output);
   shell.opened.push(descriptor);
   return pathOf(descriptor);
 }
 
-const firstPath = 63;
+const firstDescriptor = 63;
 
 function pathOf(descriptor: number): string {
   return `/dev/fd/${descriptor}`;
 }
 
-/** Closes the pipes that words have opened since. */
+/** Closes the pipes of process substitutions, from index `since` of `shell.opened`. */
 export function closeOpened(shell: Shell, since: number): void {
   for (const descriptor of shell.opened.splice(since)) {
     shell.descriptors.close(descriptor);
@@ -86,7 +89,10 @@ export function closeOpened(shell: Shell, since: number): void {
   }
 }
 
-/** Runs a program that is given such paths: it finds files there, and what it wrote to them goes on into the pipes. */
+/**
+ * Runs a program whose arguments may name process substitutions. Each appears to it as a file: input is
+ * copied in before it starts, and output is sent to the pipe when it ends.
+ */
 export function* withOpened<R>(shell: Shell, args: readonly string[], run: () => Fiber<R>): Fiber<R> {
   const used = shell.opened.filter((descriptor) => args.some((arg) => arg.includes(pathOf(descriptor))));
   for (const descriptor of used) {

@@ -1,4 +1,5 @@
-// Scripts as trees. just-bash reads them; what it has no word for, `select`, is read as a `for` with a mark on its variable.
+// Parses scripts with just-bash. It does not support `select`, which is parsed as a `for` with a marked
+// variable.
 
 import { parse, type ScriptNode, type StatementNode, serialize, type WordNode } from 'just-bash';
 
@@ -12,14 +13,14 @@ export type Condition = Command<'ConditionalCommand'>['expression'];
 export type Part = WordNode['parts'][number];
 export type PartOf<Type extends Part['type']> = Extract<Part, { type: Type }>;
 
-/** Before the variable of a `for` that was a `select`. */
+/** The prefix of the variable of a `for` that was a `select`. */
 export const selectMark = '__select__';
 
-/** What is no bash, in its words. */
+/** A syntax error, worded as in bash. */
 export class SyntaxProblem extends Error {
   override readonly name = 'SyntaxProblem';
   readonly line: number;
-  /** There is no more of the text, and there would have to be. */
+  /** The input ended in the middle of a command. */
   readonly atEnd: boolean;
 
   constructor(message: string, line: number, atEnd: boolean) {
@@ -31,9 +32,9 @@ export class SyntaxProblem extends Error {
 
 /** @throws SyntaxProblem */
 export function read(text: string): ScriptNode {
-  // What Windows ends lines with.
+  // Normalise Windows line endings.
   let source = text.replaceAll('\r\n', '\n');
-  // The parser never comes to the end of such a word, which is none of bash.
+  // The parser loops forever on such a word, which is invalid in bash too.
   if (/\}\S*\$\{\[/.test(source)) throw new SyntaxProblem('bad substitution', 1, false);
   for (;;) {
     try {
@@ -47,7 +48,7 @@ export function read(text: string): ScriptNode {
   }
 }
 
-/** The text with the `select` that the message complains of as a `for`; undefined when it is about something else. */
+/** Rewrites the `select` that a parser error points at to a `for`; undefined for any other error. */
 function withoutSelect(source: string, message: string): string | undefined {
   const [, row, column] = /error at (\d+):(\d+): .*`select'/.exec(message) ?? [];
   if (row === undefined) return undefined;
@@ -60,7 +61,7 @@ function withoutSelect(source: string, message: string): string | undefined {
   return lines.join('\n');
 }
 
-/** The text with quotes around nothing before the `!(` that the parser takes for no word; undefined when it complains of something else. */
+/** Inserts `''` before a `!(` that the parser does not accept as a word; undefined for any other error. */
 function withoutLoneGroup(source: string, message: string): string | undefined {
   const [, row, column] = /error at (\d+):(\d+): .*(?:`\('|got LPAREN)/.exec(message) ?? [];
   const lines = source.split('\n');
@@ -74,24 +75,24 @@ function withoutLoneGroup(source: string, message: string): string | undefined {
 
 function problem(message: string, source: string): SyntaxProblem {
   const last = source.split('\n').length + (source.endsWith('\n') ? 0 : 1);
-  const [, row, column, said = message] =
+  const [, row, column, detail = message] =
     /^(?:Parse error at |line )(\d+)(?::(\d+))?: (.*)$/s.exec(message) ?? [];
   const line = Number(row ?? last);
-  if (/got EOF|unexpected end of/i.test(said)) {
+  if (/got EOF|unexpected end of/i.test(detail)) {
     return new SyntaxProblem('syntax error: unexpected end of file', last, true);
   }
-  const [, token] = /got (\w+)/.exec(said) ?? [];
+  const [, token] = /got (\w+)/.exec(detail) ?? [];
   if (token !== undefined) {
     return new SyntaxProblem(`syntax error near unexpected token \`${token.toLowerCase()}'`, line, false);
   }
-  // A body that is to come: the complaint is about the word after it, which is not there.
+  // If nothing follows the error's position, the command's body is still to come.
   const rest = source
     .split('\n')
     .slice(line - 1)
     .join('\n')
     .slice(Number(column ?? 1) - 1);
   const isAtEnd = column !== undefined && rest.trim() === '';
-  return new SyntaxProblem(said, line, isAtEnd || /unexpected EOF|unterminated/i.test(said));
+  return new SyntaxProblem(detail, line, isAtEnd || /unexpected EOF|unterminated/i.test(detail));
 }
 
 /** The delimiter of a here-document that the text leaves open; undefined if there is none, or if the text does not parse. */
@@ -113,11 +114,14 @@ function openHeredocIn(node: unknown): string | undefined {
     .find((delimiter) => delimiter !== undefined);
 }
 
-const texts = new Map<string, WordNode>();
+const parsedTexts = new Map<string, WordNode>();
 
-/** A text in which variables and commands are expanded, and quotes are characters: what here-documents and arithmetic have. */
+/**
+ * Parses text as in a here-document or in arithmetic: variables and commands are expanded, and quotes are
+ * literal.
+ */
 export function readText(text: string): WordNode {
-  const known = texts.get(text);
+  const known = parsedTexts.get(text);
   if (known !== undefined) return known;
   const [statement] = parse(`: <<__text__\n${text}\n__text__`).statements;
   const [command] = statement?.pipelines[0]?.commands ?? [];
@@ -125,18 +129,18 @@ export function readText(text: string): WordNode {
   if (target?.type !== 'HereDoc') throw new SyntaxProblem('bad substitution', 1, false);
   const parts = [...target.content.parts];
   const last = parts.pop();
-  // The line break is the one before the end of the here-document.
+  // Drop the newline before the here-document's delimiter.
   if (last?.type === 'Literal') parts.push({ ...last, value: last.value.replace(/\n$/, '') });
   const word: WordNode = { type: 'Word', parts };
-  if (texts.size > mostTexts) texts.clear();
-  texts.set(text, word);
+  if (parsedTexts.size > maxParsedTexts) parsedTexts.clear();
+  parsedTexts.set(text, word);
   return word;
 }
 
-/** Texts that are kept as they were read: loops read the same ones again. */
-const mostTexts = 1_000;
+/** The size of the parse cache. Loops parse the same texts repeatedly. */
+const maxParsedTexts = 1_000;
 
-/** A command as it could be typed. */
+/** The source text of a statement. */
 export function sourceOf(statement: StatementNode): string {
   return serialize({ type: 'Script', statements: [{ ...statement, background: false }] }).trim();
 }
@@ -146,7 +150,10 @@ export function commandText(command: CommandNode): string {
   return sourceOf({ type: 'Statement', pipelines, operators: [], background: false });
 }
 
-/** The text of `((a - b))`, which the parser takes for a command `a` in two subshells; undefined for what is none. */
+/**
+ * The text of `((a - b))`, which the parser mistakes for a command in two subshells; undefined for a real
+ * subshell.
+ */
 export function misreadArithmetic({ body }: Command<'Subshell'>): string | undefined {
   const [inner] = body[0]?.pipelines[0]?.commands ?? [];
   if (body.length !== 1 || inner?.type !== 'Subshell') return undefined;

@@ -1,12 +1,13 @@
-// Variables of a shell: texts, lists and tables, with what `declare` says of them. A function's own hide those of whoever called it.
+// Shell variables: strings, indexed and associative arrays, and their attributes. Scoping is dynamic: a
+// function's locals hide those of its callers.
 
 import { Endless, Mistake } from './errors.ts';
 
-/** An array of bash; by number, or by text when it is a table. */
+/** An indexed array, or an associative one if `isTable` is true. */
 export class Items {
   readonly isTable: boolean;
   readonly #items = new Map<string, string>();
-  /** Of a list: the number after the last, and whether the numbers come in their order. */
+  /** For an indexed array: the highest index plus one, and whether the items were inserted in order. */
   #end = 0;
   #isSorted = true;
 
@@ -43,7 +44,7 @@ export class Items {
     }
   }
 
-  /** A list in the order of its numbers. */
+  /** An indexed array is sorted by index. */
   get entries(): readonly (readonly [key: string, value: string])[] {
     const entries = [...this.#items];
     return this.isTable || this.#isSorted ? entries : entries.sort(([a], [b]) => Number(a) - Number(b));
@@ -53,7 +54,7 @@ export class Items {
     return this.entries.map(([, value]) => value);
   }
 
-  /** The number after the last. */
+  /** The highest index plus one. */
   get end(): number {
     return this.#end;
   }
@@ -69,12 +70,12 @@ export interface Variable {
   readonly?: boolean;
   integer?: boolean;
   letters?: 'upper' | 'lower' | undefined;
-  /** It stands for the variable that it names. */
+  /** A nameref (`declare -n`): the value is the name of another variable. */
   reference?: boolean;
 }
 
-/** What one text may hold. */
-const mostCharacters = 64 * 2 ** 20;
+/** The maximum length of a string. */
+const maxLength = 64 * 2 ** 20;
 
 type Scope = Map<string, Variable>;
 
@@ -100,38 +101,38 @@ export class Variables {
     return undefined;
   }
 
-  /** The text of a variable; of an array its first item. */
+  /** The value of a variable; for an array, element 0. */
   text(name: string): string | undefined {
     const value = this.find(name)?.value;
     return value instanceof Items ? value.get('0') : value;
   }
 
-  /** The variable of that name, made where there is none. */
+  /** Returns a variable, and creates it globally if it does not exist. */
   demand(name: string): Variable {
     const own = this.#own(name);
     if (own?.reference === true && typeof own.value === 'string' && own.value !== '')
       return this.demand(own.value);
-    return own ?? this.#make(name, 0);
+    return own ?? this.#create(name, 0);
   }
 
-  /** A variable of the function that runs. */
+  /** Returns a local variable of the current function, and creates it if necessary. */
   local(name: string): Variable {
     const inner = this.#scopes.length - 1;
-    return this.#scopes[inner]?.get(name) ?? this.#make(name, inner);
+    return this.#scopes[inner]?.get(name) ?? this.#create(name, inner);
   }
 
-  #make(name: string, scope: number): Variable {
+  #create(name: string, scope: number): Variable {
     const variable: Variable = { value: undefined };
     this.#scopes[scope]?.set(name, variable);
     return variable;
   }
 
-  /** @throws Mistake for what may not be changed */
+  /** @throws Mistake if the variable is read-only */
   set(name: string, value: string): void {
     assign(name, this.demand(name), value);
   }
 
-  /** @throws Mistake for what may not be changed */
+  /** @throws Mistake if the variable is read-only */
   unset(name: string): void {
     for (let i = this.#scopes.length - 1; i >= 0; i--) {
       const found = this.#scopes[i]?.get(name);
@@ -142,7 +143,7 @@ export class Variables {
     }
   }
 
-  /** Variables made from now on are a function's own. */
+  /** Starts a new local scope. */
   enter(): void {
     this.#scopes.push(new Map());
   }
@@ -151,14 +152,14 @@ export class Variables {
     this.#scopes.pop();
   }
 
-  /** All that can be seen, by name, sorted. */
+  /** All visible variables, sorted by name. */
   get all(): readonly (readonly [name: string, variable: Variable])[] {
     const seen = new Map<string, Variable>();
     for (const scope of this.#scopes) for (const [name, variable] of scope) seen.set(name, variable);
     return [...seen].sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
-  /** What programs are given. */
+  /** The environment for programs. */
   get exported(): Map<string, string> {
     return new Map(
       this.all.flatMap(([name, { value, exported }]) =>
@@ -185,11 +186,11 @@ export class Variables {
   }
 }
 
-/** @throws Mistake for what may not be changed */
+/** @throws Mistake if the variable is read-only */
 export function assign(name: string, variable: Variable, value: string | Items): void {
   if (variable.readonly === true) throw new Mistake(`${name}: readonly variable`, 'shell');
-  if (typeof value === 'string' && value.length > mostCharacters) {
-    throw new Endless(`stopped, for ${name} grows beyond ${mostCharacters / 2 ** 20} MiB`);
+  if (typeof value === 'string' && value.length > maxLength) {
+    throw new Endless(`stopped: ${name} grows beyond ${maxLength / 2 ** 20} MiB`);
   }
   if (value instanceof Items) variable.value = value;
   else if (variable.value instanceof Items) variable.value.set('0', inLetters(value, variable));

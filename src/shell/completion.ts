@@ -1,5 +1,5 @@
-// What the shell offers at Tab: commands and flags from the tables of docker and lab, and what may follow them by their usage. A plain
-// function, for whatever terminal somebody types at.
+// Tab completion: commands and flags from the tables of docker and lab, and arguments from their usage lines.
+// Works with any terminal.
 
 import { asHelp } from '../commands/command.ts';
 import { labCommands } from '../commands/lab.ts';
@@ -13,8 +13,8 @@ import { type Files, namesFor } from './placeholders.ts';
 const labRoot: Command = { name: 'lab', short: '', commands: labCommands.map(asHelp) };
 const shellCommands =
   'docker lab help curl ssh sleep watch timeout date jq grep awk cat ls cd history clear exit'.split(' ');
-/** Programs that are followed by a command, each with the words before it. */
-const before: ReadonlyMap<string, number> = new Map([
+/** Programs that run a command, with the number of operands before it. */
+const launchers: ReadonlyMap<string, number> = new Map([
   ['ssh', 1],
   ['timeout', 1],
   ['watch', 0],
@@ -23,21 +23,24 @@ const before: ReadonlyMap<string, number> = new Map([
 ]);
 const machinePrograms: readonly string[] = ['ssh', 'ping', 'curl', 'scp'];
 
-/** What the last word of a line may be, sorted, and that word as it is now. The only one there is comes with the space after it. */
+/**
+ * Returns the sorted completions for the last word of a line, and that word. A unique match ends with a
+ * space.
+ */
 export function complete(
   line: string,
   session: Session,
   files: Files = () => [],
 ): readonly [found: string[], word: string] {
-  // What begins after a pipe, a semicolon or a bracket is a command of its own; what follows `>` is a file.
+  // A new command starts after a pipe, a semicolon or a parenthesis. A file name follows `>`.
   const [, rest = ''] = /([^|;&(]*)$/.exec(line) ?? [];
   const words = rest.trimStart().split(/\s+/);
   const word = words.pop() ?? '';
   const isFile = /^\d*[<>]/.test(words.at(-1) ?? '') || /^[./~]/.test(word);
-  const offered = isFile ? files(word) : offers(words, word, session, files);
+  const offered = isFile ? files(word) : candidates(words, word, session, files);
   const found = [...new Set(offered)].filter((offer) => offer.startsWith(word)).sort(byText);
   const [only, ...more] = found;
-  // After some there is more to come.
+  // No space follows a match that ends with a separator.
   return [only !== undefined && more.length === 0 && !/[=:/,]$/.test(only) ? [`${only} `] : found, word];
 }
 
@@ -45,23 +48,28 @@ function byText(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-function offers(typed: readonly string[], word: string, session: Session, files: Files): readonly string[] {
+function candidates(
+  typed: readonly string[],
+  word: string,
+  session: Session,
+  files: Files,
+): readonly string[] {
   const [program, ...words] = typed;
   if (program === undefined) return shellCommands;
-  const skipped = before.get(program);
-  // Options of theirs, as in `watch -n 10`, may stand before the command.
+  const skipped = launchers.get(program);
+  // The launcher's own options, as in `watch -n 10`, may come before the command.
   const inner = words.findIndex((each) => shellCommands.includes(each));
-  if (skipped !== undefined && inner >= 0) return offers(words.slice(inner), word, session, files);
+  if (skipped !== undefined && inner >= 0) return candidates(words.slice(inner), word, session, files);
   if (skipped !== undefined && words.length >= skipped) return shellCommands;
-  if (program === 'docker') return ofCommand(root, words, word, session, files);
+  if (program === 'docker') return commandCandidates(root, words, word, session, files);
   if (program === 'lab' || program === 'help') {
     const tree = program === 'lab' ? labRoot : { name: 'help', short: '', commands: [root, labRoot] };
-    return ofCommand(tree, words, word, session, files);
+    return commandCandidates(tree, words, word, session, files);
   }
   return machinePrograms.includes(program) ? namesFor('NODE', session, files, word) : files(word);
 }
 
-function ofCommand(
+function commandCandidates(
   tree: Command,
   words: readonly string[],
   word: string,
@@ -72,7 +80,7 @@ function ofCommand(
   const args: string[] = [];
   let flag: Flag | undefined;
   for (const each of words) {
-    // The value of the flag before.
+    // The value of the previous flag.
     if (flag !== undefined) flag = undefined;
     else if (each.startsWith('-')) flag = flagAwaiting(command, each);
     else {
@@ -92,8 +100,8 @@ function ofCommand(
   }
   const inner = (command.commands ?? []).filter(({ hidden }) => hidden !== true).map((each) => each.name);
   if (inner.length > 0) return inner;
-  return placesOf((command.usage ?? '').replace(/CONDITION$/, conditionForms), args).flatMap((place) =>
-    namesFor(place, session, files, word),
+  return nextPlaceholders((command.usage ?? '').replace(/CONDITION$/, conditionForms), args).flatMap(
+    (place) => namesFor(place, session, files, word),
   );
 }
 
@@ -121,7 +129,10 @@ const flagValues: ReadonlyMap<string, string> = new Map([
   ['on', 'NODE'],
 ]);
 
-/** Values that a flag's help names, as in `("active", "pause", "drain")`, or what is in the world of its kind. */
+/**
+ * The values that a flag's help lists, as in `("active", "pause", "drain")`, or the names of matching
+ * objects.
+ */
 function valuesOf({ name, usage }: Flag, session: Session, files: Files, word: string): readonly string[] {
   const place = flagValues.get(name);
   if (place !== undefined) return namesFor(place, session, files, word);
@@ -129,8 +140,10 @@ function valuesOf({ name, usage }: Flag, session: Session, files: Files, word: s
   return list.match(/[\w-]+/g)?.filter((value) => value !== 'or') ?? [];
 }
 
-/** What may stand at the next place by a usage such as `leader [NODE] | node NODE STATE`: placeholders, and words that are meant so. */
-function placesOf(usage: string, args: readonly string[]): readonly string[] {
+/**
+ * The placeholders and keywords that may come next in a usage line such as `leader [NODE] | node NODE STATE`.
+ */
+function nextPlaceholders(usage: string, args: readonly string[]): readonly string[] {
   return usage.split(' | ').flatMap((form) => {
     const places = form
       .replace('[OPTIONS]', '')
@@ -141,7 +154,7 @@ function placesOf(usage: string, args: readonly string[]): readonly string[] {
     const isEndless = places.at(-1)?.includes('...') === true;
     const at = isEndless ? Math.min(args.length, places.length - 1) : args.length;
     if (!fits) return [];
-    // What is optional may be left out.
+    // An optional argument may be skipped.
     const isOptional = places[at]?.startsWith('[') === true && !isEndless;
     const next = isOptional ? places.slice(at, at + 2) : places.slice(at, at + 1);
     return next.map((place) => (place === 'STATE' ? `${args[0] ?? ''} STATE` : place));

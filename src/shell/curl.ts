@@ -1,5 +1,5 @@
-// The `curl` of scripts: requests to published ports, through the routing mesh of the world, and to the engines of its machines. What a
-// container answers is its own name, `web.1 on worker2`: there is no page to show.
+// `curl` for scripts: sends requests to published ports through the routing mesh, and to the machines'
+// engines. Containers serve no pages, so a response names its task: `web.1 on worker2`.
 
 import { lineWords } from '../base/shell-words.ts';
 import { readLetters } from '../bash/short-options.ts';
@@ -16,11 +16,11 @@ interface Options {
   readonly url: URL;
   readonly method: string;
   readonly data: string | undefined;
-  /** Prints nothing of what goes wrong. */
+  /** Suppresses error messages. */
   readonly silent: boolean;
   /** An HTTP error is a failure (22). */
   readonly fail: boolean;
-  /** Status line and headers come first, or are all there is. */
+  /** `include` prints the status line and headers before the body; `headOnly` prints only them. */
   readonly include: boolean;
   readonly headOnly: boolean;
   readonly output: string | undefined;
@@ -34,13 +34,13 @@ interface Options {
 
 interface Retry {
   readonly times: number;
-  /** Microseconds; undefined for a second, then twice as long each time. */
+  /** Microseconds. Undefined for exponential backoff, starting at one second. */
   readonly delay: number | undefined;
-  /** What is tried again: what may pass, refused connections too, or every error. */
-  readonly what: 'passing' | 'refused' | 'all';
+  /** Which errors are retried: transient ones, refused connections too, or all. */
+  readonly what: 'transient' | 'refused' | 'all';
 }
 
-interface Answer {
+interface Reply {
   readonly status: number;
   readonly headers: ReadonlyMap<string, string>;
   readonly body: string;
@@ -49,7 +49,10 @@ interface Answer {
 const enginePorts: ReadonlySet<string> = new Set(['2375', '2376']);
 const defaultTimeout = 120 * second;
 
-/** @param args what follows the word `curl` @returns its exit code, as curl's own */
+/**
+ * @param args the arguments after `curl`
+ * @returns the exit code that real curl would give
+ */
 export function* curl(args: readonly string[], session: Session, terminal: Terminal): Fiber<number> {
   const options = optionsOf(args);
   if (typeof options === 'string') {
@@ -57,14 +60,12 @@ export function* curl(args: readonly string[], session: Session, terminal: Termi
     return 2;
   }
   const { url, silent, fail, include, headOnly, output, write, retry } = options;
-  let answer = yield* ask(options, session, terminal);
+  let answer = yield* sendRequest(options, session, terminal);
   for (let tries = 0; tries < retry.times && isWorthRetry(answer, options); tries++) {
-    yield* sleepUntil(
-      session.swarm.world.now + (retry.delay ?? second * 2 ** Math.min(tries, mostDoublings)),
-    );
-    answer = yield* ask(options, session, terminal);
+    yield* sleepUntil(session.swarm.world.now + (retry.delay ?? second * 2 ** Math.min(tries, maxDoublings)));
+    answer = yield* sendRequest(options, session, terminal);
   }
-  const result = fail && !('code' in answer) && answer.status >= 400 ? refusedPage(answer.status) : answer;
+  const result = fail && !('code' in answer) && answer.status >= 400 ? httpFailure(answer.status) : answer;
   if ('code' in result) {
     if (!silent) terminal.err(`curl: (${result.code}) ${result.why}\n`);
   } else {
@@ -74,7 +75,7 @@ export function* curl(args: readonly string[], session: Session, terminal: Termi
     if (output === undefined) terminal.out(text);
     else if (output !== '/dev/null') terminal.writeFile(output, text);
   }
-  // Also of what failed: 000 is no answer at all.
+  // `--write-out` also applies to failures; 000 means no response.
   const code = String('status' in answer ? answer.status : 0).padStart(3, '0');
   const values = new Map([
     ['http_code', code],
@@ -87,29 +88,29 @@ export function* curl(args: readonly string[], session: Session, terminal: Termi
   return 'code' in result ? result.code : 0;
 }
 
-/** So long does curl wait at most between two tries: ten minutes. */
-const mostDoublings = 9;
+/** Caps the backoff at 512 seconds, close to curl's limit of ten minutes. */
+const maxDoublings = 9;
 
-function refusedPage(status: number): Failed {
+function httpFailure(status: number): Failure {
   return { code: 22, why: `The requested URL returned error: ${status}` };
 }
 
-function isWorthRetry(answer: Answer | Failed, { fail, retry }: Options): boolean {
+function isWorthRetry(answer: Reply | Failure, { fail, retry }: Options): boolean {
   if ('status' in answer) {
-    const passes = [408, 429, 500, 502, 503, 504].includes(answer.status);
-    return passes || (fail && answer.status >= 400 && retry.what === 'all');
+    const isTransient = [408, 429, 500, 502, 503, 504].includes(answer.status);
+    return isTransient || (fail && answer.status >= 400 && retry.what === 'all');
   }
   return answer.code === 28 || retry.what === 'all' || (answer.code === 7 && retry.what === 'refused');
 }
 
-type Failed = { readonly code: number; readonly why: string };
+type Failure = { readonly code: number; readonly why: string };
 
-function* ask(options: Options, session: Session, terminal: Terminal): Fiber<Answer | Failed> {
+function* sendRequest(options: Options, session: Session, terminal: Terminal): Fiber<Reply | Failure> {
   const { url, socket } = options;
   const here = machineAt(terminal, session);
   const host = machineOf(session, url.hostname, here);
   if (host === undefined) return { code: 6, why: `Could not resolve host: ${url.hostname}` };
-  if (socket || enginePorts.has(url.port)) return yield* askEngine(options, session, terminal, host);
+  if (socket || enginePorts.has(url.port)) return yield* requestEngine(options, session, terminal, host);
   const seconds = Math.floor(options.timeout / 1_000);
   const replyTo = session.outside.send(`${host}:${url.port || '80'}`, {
     from: here,
@@ -125,14 +126,14 @@ function* ask(options: Options, session: Session, terminal: Terminal): Fiber<Ans
   return { status: 200, headers: new Map([['content-type', 'text/plain']]), body: `${by}\n` };
 }
 
-function* askEngine(
+function* requestEngine(
   { url, method, data = '', headers, socket }: Options,
   session: Session,
   terminal: Terminal,
   host: string,
-): Fiber<Answer | Failed> {
+): Fiber<Reply | Failure> {
   if (!socket && url.pathname.startsWith('/lab/'))
-    return yield* askLab(url.pathname, data, session, terminal);
+    return yield* requestLab(url.pathname, data, session, terminal);
   const [, name = '', rest = '/'] = /^\/([^/]*)(\/.*)?$/.exec(url.pathname) ?? [];
   const named = !socket && session.swarm.machines.some((machine) => machine.name === name);
   const endpoint = named ? session.engine(name) : connect(session, `tcp://${host}:2375`);
@@ -141,7 +142,7 @@ function* askEngine(
   try {
     const response = yield* endpoint.request({ method, target, headers, body: data });
     if (typeof response.body === 'string') return { ...response, body: response.body };
-    // A stream that is followed has no end: what is there is taken, up to the first pause.
+    // Read a streamed response until it ends.
     const decoder = new TextDecoder();
     let body = '';
     for (;;) {
@@ -155,7 +156,7 @@ function* askEngine(
   }
 }
 
-function* askLab(path: string, line: string, session: Session, terminal: Terminal): Fiber<Answer> {
+function* requestLab(path: string, line: string, session: Session, terminal: Terminal): Fiber<Reply> {
   const headers = new Map([['content-type', 'text/plain']]);
   if (path === '/lab/story') return { status: 200, headers, body: storyLines(session.story) };
   if (path !== '/lab/command') return { status: 404, headers, body: '{"message":"page not found"}\n' };
@@ -173,7 +174,7 @@ function* askLab(path: string, line: string, session: Session, terminal: Termina
   return { status: code === 0 ? 200 : 400, headers, body };
 }
 
-/** The machine of that name or address; `localhost` is the one the terminal is at. */
+/** Resolves a name or address to a machine; `localhost` is the terminal's machine. */
 function machineOf({ swarm }: Session, name: string, here: string): string | undefined {
   if (name === 'localhost' || name === '127.0.0.1') return here;
   return swarm.world.hostNames().find((host) => {
@@ -182,8 +183,8 @@ function machineOf({ swarm }: Session, name: string, here: string): string | und
   });
 }
 
-/** Options that have a value, by their letters; those without a name are taken and do nothing here. */
-const valued: ReadonlyMap<string, string> = new Map([
+/** Short options that take a value. Those without a long name are accepted and ignored. */
+const shortWithValue: ReadonlyMap<string, string> = new Map([
   ['X', 'request'],
   ['d', 'data'],
   ['o', 'output'],
@@ -192,12 +193,12 @@ const valued: ReadonlyMap<string, string> = new Map([
   ['H', 'header'],
   ...[...'uAebcxE'].map((letter) => [letter, ''] as const),
 ]);
-const longValued: ReadonlySet<string> = new Set(
+const longWithValue: ReadonlySet<string> = new Set(
   `request data data-raw data-binary json output write-out max-time connect-timeout header unix-socket retry retry-delay retry-max-time url
   user user-agent referer cookie cookie-jar proxy cert key cacert resolve interface`.split(/\s+/),
 );
-const plain = 'sSfikLNgIvq#46';
-const longPlain: ReadonlyMap<string, string> = new Map([
+const shortSwitches = 'sSfikLNgIvq#46';
+const longSwitches: ReadonlyMap<string, string> = new Map([
   ['silent', 's'],
   ['show-error', 'S'],
   ['fail', 'f'],
@@ -210,21 +211,21 @@ const longPlain: ReadonlyMap<string, string> = new Map([
     .map((name) => [name, name] as const),
 ]);
 
-interface Words {
+interface ParsedArguments {
   readonly switches: ReadonlySet<string>;
-  /** Of each option the last value; headers are all there. */
+  /** The last value of each option, except for headers. */
   readonly values: ReadonlyMap<string, string>;
   readonly headers: ReadonlyMap<string, string>;
   readonly url: string | undefined;
 }
 
-/** @returns the first option that there is not, or what all of them say */
-function wordsOf(args: readonly string[]): Words | string {
+/** @returns the parsed arguments, or the first unknown option */
+function parseArguments(args: readonly string[]): ParsedArguments | string {
   const switches = new Set<string>();
   const values = new Map<string, string>();
   const headers = new Map<string, string>();
   let url: string | undefined;
-  /** What data is said to be, unless a header says it. */
+  /** The content type of the data, unless a header sets one. */
   let type = 'application/x-www-form-urlencoded';
   const rest = [...args];
   const take = (name: string, value: string): void => {
@@ -238,14 +239,14 @@ function wordsOf(args: readonly string[]): Words | string {
     const long = word.startsWith('--') ? word.slice(2) : undefined;
     if (!word.startsWith('-')) url = word;
     else if (long !== undefined) {
-      if (longValued.has(long)) take(long, rest.shift() ?? '');
-      else if (longPlain.has(long)) switches.add(longPlain.get(long) ?? '');
+      if (longWithValue.has(long)) take(long, rest.shift() ?? '');
+      else if (longSwitches.has(long)) switches.add(longSwitches.get(long) ?? '');
       else return word;
     } else {
       for (let at = 1; at < word.length; at++) {
         const letter = word.charAt(at);
-        const name = valued.get(letter);
-        if (name === undefined && !plain.includes(letter)) return `-${letter}`;
+        const name = shortWithValue.get(letter);
+        if (name === undefined && !shortSwitches.includes(letter)) return `-${letter}`;
         if (name === undefined) switches.add(letter);
         else {
           // The rest of the word is its value, or the next word.
@@ -259,19 +260,19 @@ function wordsOf(args: readonly string[]): Words | string {
   return { switches, values, headers, url: values.get('url') ?? url };
 }
 
-/** @returns what is wrong with them, if something is */
+/** @returns the options, or an error message */
 function optionsOf(args: readonly string[]): Options | string {
-  const words = wordsOf(args);
-  if (typeof words === 'string') return `option ${words}: the curl of the lab has no such option`;
+  const words = parseArguments(args);
+  if (typeof words === 'string') return `option ${words}: is not supported in swarmlab`;
   const { switches, values, headers, url } = words;
   if (url === undefined) return 'no URL specified';
   const whole = url.includes('://') ? url : `http://${url}`;
   if (!whole.startsWith('http://') || !URL.canParse(whole)) {
-    return `${url} is no http:// URL, and the lab has no others`;
+    return `${url} is not an http:// URL; swarmlab supports no other scheme`;
   }
   const seconds = values.get('max-time') ?? values.get('connect-timeout');
   const timeout = seconds === undefined ? defaultTimeout : Number(seconds) * second;
-  if (!(timeout > 0)) return `${seconds} is no number of seconds`;
+  if (!(timeout > 0)) return `${seconds} is not a number of seconds`;
   const data = values.get('data');
   const delay = Number(values.get('retry-delay') ?? 0) * second;
   return {
@@ -292,14 +293,14 @@ function optionsOf(args: readonly string[]): Options | string {
         ? 'all'
         : switches.has('retry-connrefused')
           ? 'refused'
-          : 'passing',
+          : 'transient',
     },
     socket: values.has('unix-socket'),
     headers,
   };
 }
 
-/** `wget -qO- URL`, in the words of curl; undefined for options that mean nothing here. */
+/** Translates the arguments of `wget -qO- URL` to those of curl. Other options are ignored. */
 export function curlArguments(args: readonly string[]): readonly string[] {
   const { letters, values, rest } = readLetters(
     args.filter((arg) => !arg.startsWith('--')),

@@ -1,18 +1,18 @@
-// What a shell says first: what this is, how time passes, what to type.
+// The banner of `swarmlab shell`: the swarm, how time advances, and a first command to try.
 
 import type { Session } from '../session/session.ts';
 
-/** @param rate virtual seconds in a second */
+/** @param rate virtual seconds per wall-clock second */
 export function greeting({ swarm, lab, beginning }: Session, rate: number, isLoaded: boolean): string {
   const count = swarm.machines.length;
   const machines = `${count} simulated ${count === 1 ? 'machine' : 'machines'}`;
   const isFresh = beginning.fresh && swarm.state() === undefined;
-  const what = isFresh ? `${machines} with Docker, in no swarm yet` : `A Docker swarm of ${machines}`;
-  const speed = Number.isFinite(rate) ? (rate === 1 ? '' : ` ${rate} times as fast`) : ' as fast as it can';
+  const what = isFresh ? `${machines} with Docker, not in a swarm yet` : `A Docker swarm of ${machines}`;
+  const speed = Number.isFinite(rate) ? ` at ${rate}x speed` : ' at full speed';
   return [
-    `${what}${isLoaded ? `, as it was left at ${lab.time}` : ': break what you like'}.`,
-    `Time stands still while you type, and runs${speed} during a command.`,
-    `Type \`${isFresh ? 'docker swarm init' : 'docker node ls'}\` first. \`help\` tells what else there is.`,
+    `${what}${isLoaded ? `, resumed at ${lab.time}` : ''}.`,
+    `Virtual time is paused at the prompt, and runs${speed} during a command.`,
+    `Start with \`${isFresh ? 'docker swarm init' : 'docker node ls'}\`, or type \`help\` for more commands.`,
     '',
   ].join('\n');
 }

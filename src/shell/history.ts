@@ -1,24 +1,24 @@
-// Lines that were typed before, and the ways back to them: Up, Down and Ctrl-R. Plain functions, for whatever terminal somebody types at.
+// Command history, with Up, Down and Ctrl-R. Pure functions that work with any terminal.
 
 /** The newest comes first. */
 export type History = readonly string[];
 
-const mostLines = 1_000;
+const maxLines = 1_000;
 
-/** The history with one more line. As in bash, none is kept that begins with a space or says the same as the one before. */
+/** Adds a line. As in bash, it is dropped if it starts with a space or repeats the previous line. */
 export function remembered(history: History, line: string): History {
   if (line.trim() === '' || line.startsWith(' ') || line === history[0]) return history;
-  return [line, ...history].slice(0, mostLines);
+  return [line, ...history].slice(0, maxLines);
 }
 
-/** How far somebody has gone back from the line they were typing. */
+/** A position in the history, and the line that the user was typing. */
 export interface Recall {
   readonly draft: string;
-  /** In the history; -1 is the draft itself. */
+  /** An index into the history; -1 is the draft. */
   readonly place: number;
 }
 
-/** Up and Down: the next line that begins as the draft does; the same as before when there is none. */
+/** Up and Down: moves to the next line that starts with the draft. Up stays in place if there is none. */
 export function recall(history: History, { draft, place }: Recall, direction: 'older' | 'newer'): Recall {
   const step = direction === 'older' ? 1 : -1;
   const now = recalled(history, { draft, place });
@@ -33,7 +33,7 @@ export function recalled(history: History, { draft, place }: Recall): string {
   return history[place] ?? draft;
 }
 
-/** Ctrl-R: a look for the newest line with some letters in it. */
+/** The state of Ctrl-R, a search for the newest line that contains a string. */
 export interface Search extends Recall {
   readonly letters: string;
   readonly failed: boolean;
@@ -43,18 +43,21 @@ export function beginSearch(draft: string): Search {
   return { draft, place: -1, letters: '', failed: false };
 }
 
-/** Looks for other letters, from the line that was found on; letters that were taken back are looked for from the newest. */
+/**
+ * Changes the search string. A longer one continues from the current match; any other restarts at the newest
+ * line.
+ */
 export function searchFor(history: History, search: Search, letters: string): Search {
   const from = letters.startsWith(search.letters) ? Math.max(search.place, 0) : 0;
-  return found(history, { ...search, letters }, from);
+  return findMatch(history, { ...search, letters }, from);
 }
 
-/** Ctrl-R again: the next older line with the same letters. */
+/** Ctrl-R again: moves to the next older match. */
 export function searchOn(history: History, search: Search): Search {
-  return found(history, search, search.place + 1);
+  return findMatch(history, search, search.place + 1);
 }
 
-function found(history: History, search: Search, from: number): Search {
+function findMatch(history: History, search: Search, from: number): Search {
   if (search.letters === '') return { ...search, place: -1, failed: false };
   const now = recalled(history, search);
   const place = history.findIndex(
@@ -63,7 +66,7 @@ function found(history: History, search: Search, from: number): Search {
   return place < 0 ? { ...search, failed: true } : { ...search, place, failed: false };
 }
 
-/** What stands before the line meanwhile, as bash has it. */
+/** The prompt during a search, as in bash. */
 export function searchPrompt({ letters, failed }: Search): string {
   return `(${failed ? 'failed ' : ''}reverse-i-search)\`${letters}': `;
 }

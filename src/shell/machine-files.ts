@@ -1,15 +1,16 @@
-// The files of the machines of a session: each world's machines have their own, and the folder of the script is on all of them.
+// The file systems of a session's machines. Each machine of each world has its own; the script's folder is
+// shared.
 
 import { Device, FileNode, FileTree, Folder } from '../bash/files.ts';
 import type { Session } from '../session/session.ts';
 
-/** Where a script finds the files of its own folder, at every machine alike. */
+/** Where the script's folder is mounted on every machine. */
 export const place = '/lab';
 
-/** What Linux machines have, whatever is put on them. */
+/** Folders that exist on every Linux machine. */
 const usualFolders =
   '/dev/fd /etc /home /mnt /opt /proc /root /run /srv /sys /tmp /usr/bin /usr/local/bin /var/lib/docker /var/log /var/run';
-/** Characters that a device without an end gives at once: tools read to the end. */
+/** The number of characters read from an endless device such as `/dev/zero`, since tools read to the end. */
 const deviceLength = 65_536;
 
 export class MachineFiles {
@@ -26,7 +27,7 @@ export class MachineFiles {
     this.#binaries = new Folder(session.date);
   }
 
-  /** Puts programs into `/usr/bin` of all machines, unless they are there. */
+  /** Adds the programs that are missing from `/usr/bin`, which all machines share. */
   install(programs: Iterable<string>): void {
     const { entries, time } = this.#binaries;
     for (const name of programs) if (!entries.has(name)) entries.set(name, new FileNode('', 0o755, time));
@@ -60,13 +61,13 @@ export class MachineFiles {
     device('null', () => '');
     device('tty', () => '');
     device('zero', () => '\0'.repeat(deviceLength));
-    for (const name of ['random', 'urandom']) device(name, () => this.#noise());
-    tree.onFolder = (path) => this.#tellWorld(host, path);
+    for (const name of ['random', 'urandom']) device(name, () => this.#randomBytes());
+    tree.onFolder = (path) => this.#registerFolder(host, path);
     return tree;
   }
 
-  /** Bytes by the seed. */
-  #noise(): string {
+  /** Random bytes that depend on the seed. */
+  #randomBytes(): string {
     let text = '';
     for (let i = 0; i < deviceLength; i++) {
       const byte = this.#session.lab.random('script', 256);
@@ -75,15 +76,15 @@ export class MachineFiles {
     return text;
   }
 
-  /** A folder that is made on a machine can be mounted by its tasks. */
-  #tellWorld(host: string, path: string): void {
+  /** Registers a new folder with its machine, so that tasks can bind-mount it. */
+  #registerFolder(host: string, path: string): void {
     const { swarm } = this.#session;
     if (path.startsWith(`${place}/`) || !swarm.world.isUp(host)) return;
     if (swarm.memoryOf(host)?.volumes.has(path) === true) return;
     swarm.postCommand(host, { kind: 'node.make-volume', name: path, options: [], labels: [] });
   }
 
-  /** Makes the folders of a script known to the machines that are to mount them. */
+  /** Registers a path with every running machine that has it, so that tasks can bind-mount it. */
   showFolder(path: string): void {
     const { swarm } = this.#session;
     for (const { name } of swarm.machines) {

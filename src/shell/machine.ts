@@ -1,4 +1,4 @@
-// The machines of a session as scripts name them, by name or address.
+// Looks up the machines of a session by name or address.
 
 import type { Session } from '../session/session.ts';
 

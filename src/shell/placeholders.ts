@@ -1,30 +1,34 @@
-// What the placeholders of usages stand for: `SERVICE` for the services that there are.
+// Expands the placeholders of usage lines for completion: `SERVICE` becomes the names of existing services.
 
 import { nodeStates, updateStates } from '../observe/views.ts';
 import type { Session } from '../session/session.ts';
 
-/** The files that a path may lead to, folders with a slash at their end. */
+/** Lists the completions of a path. Folders end with a slash. */
 export type Files = (path: string) => readonly string[];
 
-/** @param place a word of a usage, such as `NODE`, `[SERVICE...]`, `SERVICE|TASK`, `(worker|manager)` @param word what is typed of it */
-export function namesFor(place: string, session: Session, files: Files, word: string): readonly string[] {
-  if (place === 'node STATE') return nodeStates;
-  if (place === 'update STATE') return [...updateStates, 'ended'];
-  // `worker1,worker2`: each comes after the last comma.
-  if (place.includes('[,')) {
+/**
+ * @param usageWord a word of a usage line, such as `NODE`, `[SERVICE...]`, `SERVICE|TASK` or
+ * `(worker|manager)`
+ * @param word what the user has typed so far
+ */
+export function namesFor(usageWord: string, session: Session, files: Files, word: string): readonly string[] {
+  if (usageWord === 'node STATE') return nodeStates;
+  if (usageWord === 'update STATE') return [...updateStates, 'ended'];
+  // In a list such as `worker1,worker2`, complete the part after the last comma.
+  if (usageWord.includes('[,')) {
     const others = word.slice(0, word.lastIndexOf(',') + 1);
     return namesFor('NODE', session, files, '').map((name) => `${others}${name}`);
   }
-  const bare = place.replace(/[[\]()]|\.\.\./g, '');
+  const bare = usageWord.replace(/[[\]()]|\.\.\./g, '');
   const [, name = '', separator] = /^([A-Z]+)([=:])/.exec(bare) ?? [];
   if (separator !== undefined) return namesFor(name, session, files, word).map((each) => each + separator);
   return bare.split('|').flatMap((each) => {
     if (each === 'file' || each === 'FILE') return files(word);
-    return /^[a-z]/.test(each) ? [each] : named(each, session);
+    return /^[a-z]/.test(each) ? [each] : objectNames(each, session);
   });
 }
 
-function named(placeholder: string, { swarm, lab, docker, forks }: Session): readonly string[] {
+function objectNames(placeholder: string, { swarm, lab, docker, forks }: Session): readonly string[] {
   const state = swarm.state();
   const machines = swarm.machines.map(({ name }) => name);
   const specs = (kind: 'service' | 'network' | 'config' | 'secret' | 'volume'): readonly string[] =>

@@ -1,5 +1,5 @@
-// What the commands of a script do, as the lines of a plan. A script decides as it runs; a plan has what came of it: the commands that
-// changed something, stated a property or failed, with the files, the input and the variables that they read.
+// Records a script's run as a plan. The plan has no control flow: it lists the commands that changed
+// something, stated a property or failed, with the files, input and variables that they read.
 
 import { absolute, Device, type FileTree, Inaccessible } from '../bash/files.ts';
 import type { Call, CommandFailure, Program } from '../bash/shell.ts';
@@ -12,36 +12,36 @@ import { statesProperty } from '../session/properties/lines.ts';
 import type { Session } from '../session/session.ts';
 import type { JournalEntry } from '../sim/event.ts';
 
-/** Programs that act on the swarm or its machines themselves. */
-const acting: ReadonlySet<string> = new Set(
+/** Programs that change the swarm or its machines directly. */
+const mutatingPrograms: ReadonlySet<string> = new Set(
   'docker lab curl systemctl service reboot shutdown poweroff mkdir'.split(' '),
 );
-/** What only waits or looks, whatever others change meanwhile. */
-const looks = /^lab (?:wait|expect)\b/;
-/** Characters of a file that a line of a plan may carry. */
-const mostInFile = 100_000;
+/** Commands that only wait or assert, even if something else changes the swarm meanwhile. */
+const readOnlyLine = /^lab (?:wait|expect)\b/;
+/** The largest file that a plan embeds, in bytes. */
+const maxFileSize = 100_000;
 
 /** The exit status of `command not found`. */
 const notFound = 127;
 
 export class Recorder {
   readonly #session: Session;
-  /** Files that the plan has written already, by machine and path. */
+  /** The content of files that the plan already writes, by machine and path. */
   readonly #written = new Map<string, string>();
 
   constructor(session: Session) {
     this.#session = session;
   }
 
-  /** The program, which notes what it does. */
+  /** Wraps a program so that its calls are recorded. */
   program(name: string, program: Program): Program {
-    if (!acting.has(name)) return program;
-    const [session, noteLine] = [this.#session, this.#note.bind(this)];
+    if (!mutatingPrograms.has(name)) return program;
+    const [session, recordLine] = [this.#session, this.#record.bind(this)];
     return function* (call) {
       const { typed, swarm } = session;
       const { journal, now } = swarm.world;
       const before = journal.length;
-      const input = new HeardInput(call.input);
+      const input = new RecordingInput(call.input);
       const files = filesOf(call);
       let status = 0;
       try {
@@ -57,12 +57,12 @@ export class Recorder {
             ? statesProperty(`${name} ${call.args[0]}`)
             : !isHandled && (name === 'docker' || name === 'lab');
         if ((hasActed || matters) && typed !== undefined) {
-          const line = lineOf(name, call, files, input.heard);
-          noteLine(
+          const line = lineOf(name, call, files, input.recorded);
+          recordLine(
             now,
             call,
             files,
-            status !== 0 && isHandled && input.heard === '' ? `${line} || true` : line,
+            status !== 0 && isHandled && input.recorded === '' ? `${line} || true` : line,
           );
         }
       }
@@ -76,8 +76,13 @@ export class Recorder {
     typed?.add(swarm.world.now, swarm.machines[0]?.name ?? '', words.map(quotedForTerminal).join(' '));
   };
 
-  #note(at: number, { shell: { host, cwd } }: Call, files: ReadonlyMap<string, string>, line: string): void {
-    if (looks.test(line)) return;
+  #record(
+    at: number,
+    { shell: { host, cwd } }: Call,
+    files: ReadonlyMap<string, string>,
+    line: string,
+  ): void {
+    if (readOnlyLine.test(line)) return;
     const { typed } = this.#session;
     for (const [path, text] of files) {
       const key = `${host}:${path}`;
@@ -95,8 +100,8 @@ export class Recorder {
 }
 
 /** An input that remembers what was read from it. */
-class HeardInput extends Input {
-  heard = '';
+class RecordingInput extends Input {
+  recorded = '';
   override readonly isTerminal: boolean;
   readonly #input: Input;
 
@@ -108,7 +113,7 @@ class HeardInput extends Input {
 
   protected *more(): Fiber<string> {
     const text = yield* this.#input.line();
-    this.heard += text;
+    this.recorded += text;
     return text;
   }
 }
@@ -118,24 +123,24 @@ function isChange({ input }: JournalEntry<SwarmTypes>, name: string): boolean {
   return isDeed(input.body) || (name === 'lab' && input.body.kind === 'requests.start');
 }
 
-/** The files that the words of a command name, and those that are named in them, by their paths. */
+/** The content of the files that a command's arguments name, and of the files that those name, by path. */
 function filesOf({ args, shell }: Call): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
-  const look = (words: readonly string[], files: FileTree, from: (word: string) => string): void => {
+  const collect = (words: readonly string[], files: FileTree, from: (word: string) => string): void => {
     for (const word of words) {
       const path = word === '' ? '' : from(word);
       const node =
         /^\/(?:usr|etc|proc|sys|dev|var\/run)\//.test(path) || path === '' ? undefined : files.find(path);
       if (node?.kind !== 'file' || node instanceof Device || found.has(path)) continue;
-      if (node instanceof Inaccessible || node.size > mostInFile) continue;
+      if (node instanceof Inaccessible || node.size > maxFileSize) continue;
       const { text } = node;
 
       found.set(path, text);
       const folder = path.slice(0, path.lastIndexOf('/'));
-      look(text.match(/[\w./-]+\.\w+/g) ?? [], files, (name) => absolute(name, folder));
+      collect(text.match(/[\w./-]+\.\w+/g) ?? [], files, (name) => absolute(name, folder));
     }
   };
-  look(
+  collect(
     args.flatMap((arg) => [arg, ...arg.split(/[=,:@]/)]),
     shell.files,
     (word) => shell.path(word),

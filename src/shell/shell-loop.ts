@@ -1,5 +1,5 @@
-// Drives the shell that somebody types at: asks the terminal for lines, and lets time pass while a command waits. Part of the rim: waits for
-// whoever types, and for the wall clock.
+// The event loop of the interactive shell: reads lines from the console, and advances virtual time while a
+// command waits. Waits for the user and for the wall clock.
 
 import { unpainted } from '../base/screen.ts';
 import type { FileTree } from '../bash/files.ts';
@@ -7,7 +7,7 @@ import { type Answer, interact, Keyboard } from '../bash/interact.ts';
 import { live } from '../bash/lifecycle.ts';
 import type { Process } from '../bash/processes.ts';
 import { createShell } from '../bash/programs.ts';
-import type { Shell as Login } from '../bash/shell.ts';
+import type { Shell as BashShell } from '../bash/shell.ts';
 import { Printer } from '../bash/streams.ts';
 import { Tools } from '../bash/tools/tools.ts';
 import { second } from '../model/duration.ts';
@@ -20,7 +20,7 @@ import { place } from './machine-files.ts';
 import { Interrupt, type Surroundings } from './program-context.ts';
 import { LabSystem, loginEnvironment, promptAt } from './system.ts';
 
-/** The wall clock, and the pauses in which the terminal has a turn. */
+/** The wall clock. `pause` yields to the event loop, so that the console can handle input. */
 export interface Wall {
   /** Milliseconds. */
   readonly now: () => number;
@@ -32,20 +32,20 @@ export const realWall: Wall = {
   pause: () => new Promise((resolve) => setTimeout(resolve, 5)),
 };
 
-/** A slice of a wait, after which the terminal has a turn, milliseconds. */
+/** Milliseconds of work after which the loop yields to the console. */
 const slice = 20;
-/** Turns of processes after which it has one, however quick they are. */
-const mostTurns = 20;
-/** What a command may go on for after Ctrl-C, to end in its own way: virtual time. */
-const grace = second;
+/** Process turns after which it yields, however fast they are. */
+const maxTurns = 20;
+/** The virtual time that a command gets to exit by itself after Ctrl-C. */
+const gracePeriod = second;
 const endless = Number.MAX_SAFE_INTEGER;
 
 export interface ShellOptions {
   readonly session: Session;
   readonly console: Console;
-  /** Virtual seconds in a second; Infinity for as fast as it goes. */
+  /** Virtual seconds per wall-clock second; Infinity for full speed. */
   readonly rate: number;
-  /** Fills in the files of the folder that the shell is in, before every line: somebody may change them meanwhile. */
+  /** Refreshes the files of the shell's folder. Called before every line, because the user may edit them. */
   readonly fill: (files: FileTree) => void;
   readonly withRealFiles?: Surroundings['withRealFiles'];
   readonly wall?: Wall;
@@ -61,8 +61,8 @@ export class Shell {
   readonly #system: LabSystem;
   readonly #interrupt = new Interrupt();
   readonly #fill: () => void;
-  /** The shell that asked last. */
-  #at: Login | undefined;
+  /** The shell that showed the last prompt. */
+  #currentShell: BashShell | undefined;
 
   constructor({ session, console, rate, fill, withRealFiles, wall = realWall }: ShellOptions) {
     this.#session = session;
@@ -110,13 +110,13 @@ export class Shell {
     }
   }
 
-  /** What Tab may put in the place of the last word of a line. */
+  /** Returns the completions for the last word of a line, and that word. */
   complete(line: string): readonly [found: readonly string[], word: string] {
     return complete(line, this.#session, (path) => this.#filesAt(path));
   }
 
   #filesAt(path: string): readonly string[] {
-    const shell = this.#at;
+    const shell = this.#currentShell;
     if (shell === undefined) return [];
     const folder = path.slice(0, path.lastIndexOf('/') + 1);
     const place = shell.path(folder.replace(/^~(?=\/)/, shell.variables.text('HOME') ?? ''));
@@ -128,25 +128,25 @@ export class Shell {
       .map((name) => `${folder}${name}${shell.files.find(`${place}/${name}`)?.kind === 'folder' ? '/' : ''}`);
   }
 
-  #promptOf(shell: Login): string {
-    this.#at = shell;
+  #promptOf(shell: BashShell): string {
+    this.#currentShell = shell;
     const { paint = unpainted } = this.#console.screen ?? {};
     const [, host = '', rest = ''] = /^([^:]*)(.*)$/s.exec(promptAt(shell)) ?? [];
     return `${paint('dim', this.#session.lab.time)} ${paint('cyan', host)}${rest}`;
   }
 
   async #drive(main: Process): Promise<void> {
-    let [turns, begun] = [0, this.#wall.now()];
+    let [turns, startedAt] = [0, this.#wall.now()];
     while (main.status === undefined) {
       if (this.#system.processes.advance()) {
         turns += 1;
-        if (turns < mostTurns && this.#wall.now() - begun < slice) continue;
+        if (turns < maxTurns && this.#wall.now() - startedAt < slice) continue;
         await this.#wall.pause();
-        [turns, begun] = [0, this.#wall.now()];
+        [turns, startedAt] = [0, this.#wall.now()];
       } else if (this.#tools.isWaiting) {
         this.#tools.runNext();
       } else if (this.#keyboard.prompt !== undefined) {
-        // A line is read when everything of its microsecond has happened, as those of plans are.
+        // As in plans, a line is read only after all events of the current microsecond.
         if (this.#finishMoment()) continue;
         this.#interrupt.isPressed = false;
         const { prompt } = this.#keyboard;
@@ -167,7 +167,7 @@ export class Shell {
     return true;
   }
 
-  /** Keeps what was typed, for whoever takes the session out as a plan. */
+  /** Records the input, so that the session can be exported as a plan. */
   #record(prompt: string, answer: Answer): void {
     const { typed, swarm } = this.#session;
     const keys = { dropped: interruptLine, end: endLine };
@@ -175,28 +175,28 @@ export class Shell {
     typed?.answer(swarm.world.now, swarm.machines[0]?.name ?? '', prompt, text);
   }
 
-  /** A process can go on, or a command asks something. */
+  /** Whether a process can run, or a command is waiting for input. */
   get #isReady(): boolean {
     return this.#system.processes.isReady || this.#keyboard.prompt !== undefined;
   }
 
-  /** Lets time pass until something can go on, with a turn for the terminal after every slice. */
+  /** Advances time until a process can run, and yields to the console after every slice. */
   async #wait(main: Process): Promise<void> {
     let virtual = this.#session.swarm.world.now;
     let wall = this.#wall.now();
     let end: number | undefined;
     while (!this.#isReady) {
       const { fibers, swarm } = this.#session;
-      const begun = this.#wall.now();
+      const startedAt = this.#wall.now();
       const due =
-        this.#rate === Number.POSITIVE_INFINITY ? endless : virtual + (begun - wall) * 1_000 * this.#rate;
+        this.#rate === Number.POSITIVE_INFINITY ? endless : virtual + (startedAt - wall) * 1_000 * this.#rate;
       let behind = true;
-      while (!this.#isReady && this.#wall.now() - begun < slice && behind) {
+      while (!this.#isReady && this.#wall.now() - startedAt < slice && behind) {
         behind = fibers.step(Math.min(Math.floor(due), end ?? due));
       }
       if (this.#isReady) return;
       const { now } = swarm.world;
-      // What was too much for one slice is not made up for.
+      // If the simulation fell behind the wall clock, it does not try to catch up.
       if (behind) {
         virtual = now;
         wall = this.#wall.now();
@@ -207,7 +207,7 @@ export class Shell {
         while (this.#finishMoment());
         this.#record('', { kind: 'dropped' });
         fibers.poll();
-        end = now + grace;
+        end = now + gracePeriod;
         if (this.#isReady) return;
       }
       if (now >= end || this.#interrupt.watchers === 0) {
@@ -215,7 +215,7 @@ export class Shell {
         this.#interrupt.isPressed = false;
         return;
       }
-      // Whatever it does to end in its own way, it need not be watched.
+      // Run the grace period at full speed.
       virtual = end;
     }
   }

@@ -1,4 +1,4 @@
-// What the shells of a session share: its world, the files of its machines, and the programs that act on them.
+// Connects bash to a session: gives its shells the world, the machines' files and the programs.
 
 import { WorldLeft } from '../base/fibers.ts';
 import type { FileTree } from '../bash/files.ts';
@@ -18,7 +18,7 @@ import { timePrograms } from './programs/time.ts';
 import { watchProgram } from './programs/watch.ts';
 import type { Recorder } from './recorder.ts';
 
-/** What a login at a machine of the lab has. */
+/** The environment of a login shell. */
 export const loginEnvironment: ReadonlyMap<string, string> = new Map([
   ['HOME', '/root'],
   ['USER', 'root'],
@@ -28,7 +28,7 @@ export const loginEnvironment: ReadonlyMap<string, string> = new Map([
   ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
 ]);
 
-/** What is shown before a line: `manager1:~$ `. */
+/** The prompt, such as `manager1:~$ `. */
 export function promptAt({ host, cwd }: Pick<Shell, 'host' | 'cwd'>): string {
   const shown = cwd === place ? '~' : cwd.startsWith(`${place}/`) ? `~${cwd.slice(place.length)}` : cwd;
   return `${host}:${shown}$ `;
@@ -47,13 +47,15 @@ export class LabSystem implements System {
   readonly #programs: ReadonlyMap<string, Program>;
   readonly #recorder: Recorder | undefined;
 
-  /** @param beside the system of another terminal at the same machines: both have the same processes and files */
-  constructor(surroundings: Surroundings, beside?: LabSystem) {
+  /**
+   * @param sibling the system of another terminal of the session, whose processes and files this one shares
+   */
+  constructor(surroundings: Surroundings, sibling?: LabSystem) {
     const { session, tools, interrupt, history = () => [] } = surroundings;
     this.#history = history;
     this.session = session;
     this.onFailure = surroundings.onFailure;
-    this.processes = beside?.processes ?? new Processes();
+    this.processes = sibling?.processes ?? new Processes();
     this.#interrupt = interrupt;
     this.#recorder = surroundings.recorder;
     const programs: readonly (readonly [string, Program])[] = [
@@ -71,7 +73,7 @@ export class LabSystem implements System {
       ...(surroundings.typing ? typistPrograms : []),
     ];
     this.#programs = new Map(programs.map(([name, program]) => [name, endingWithWorld(program)]));
-    this.files = beside?.files ?? new MachineFiles(session);
+    this.files = sibling?.files ?? new MachineFiles(session);
     this.files.install(this.#programs.keys());
   }
 
@@ -88,7 +90,7 @@ export class LabSystem implements System {
     return program && containingBugs(name, this.#recorder?.program(name, program) ?? program);
   };
 
-  /** In a world with other machines, whoever was at one that is gone is at the first. */
+  /** After another world is loaded, a shell whose machine no longer exists moves to the first machine. */
   machineNow = (host: string): string => {
     const { machines } = this.session.swarm;
     return machines.some(({ name }) => name === host) ? host : (machines[0]?.name ?? host);
@@ -120,7 +122,7 @@ function containingBugs(name: string, program: Program): Program {
   };
 }
 
-/** When its world is exchanged for another, a program ends as if the line had gone dead. */
+/** When its world is replaced, a program exits with 1, as if its connection had dropped. */
 function endingWithWorld(program: Program): Program {
   return function* (call) {
     try {

@@ -1,5 +1,5 @@
-// The terminals of a session: at each machine a login shell, at which lines are typed. Whoever runs a plan or a page types here, and decides
-// how time passes.
+// The terminals of a session, one login shell per machine. The plan runner and the playground send lines to
+// them, and control how time advances.
 
 import type { Task } from '../base/fibers.ts';
 import type { Screen } from '../base/screen.ts';
@@ -22,71 +22,75 @@ import { LabSystem, loginEnvironment, promptAt } from './system.ts';
 
 export interface TerminalOptions {
   readonly session: Session;
-  /** What a terminal shows: each line as it is read, after its prompt (`isTyped`), and what commands print. */
+  /** Receives each line as it is read, with its prompt (`isTyped`), and the output of commands. */
   readonly print: (machine: string, text: string, isTyped: boolean) => void;
-  /** On which that is seen at once, with its width; default: none, and docker tells its progress line by line. */
+  /** The screen that shows the output. Default: none, and docker prints its progress line by line. */
   readonly screen?: Screen;
   /** Receives each failure that a line does not handle itself. */
   readonly onFailure?: (machine: string, failure: CommandFailure) => void;
   readonly skipsLab?: Surroundings['skipsLab'];
-  /** Puts files into the folder in which every shell begins. */
+  /** Adds files to the folder in which every shell starts. */
   readonly fill?: (files: FileTree) => void;
 }
 
-/** What a command may go on for that ends in its own way after Ctrl-C: virtual time. */
-const grace = second;
-/** Commands that a terminal may run while no virtual time passes: a loop that waits for something waits in vain. */
-const mostAtOnce = 100_000;
+/** The virtual time that a command gets to exit by itself after Ctrl-C. */
+const gracePeriod = second;
+/** The most commands that a terminal may run while no virtual time passes. This stops busy-wait loops. */
+const maxCommandsPerInstant = 100_000;
 
-type Shown = Pick<TerminalOptions, 'print' | 'screen'>;
+type Display = Pick<TerminalOptions, 'print' | 'screen'>;
 
-interface Typed {
+interface QueuedLine {
   readonly machine: string;
   readonly line: string;
 }
 
 /**
- * A line is read when everything of its microsecond has happened. So the same lines at the same times give the same run, whatever the steps
- * in which time passes.
+ * A line is read only after all events of its microsecond. The same lines at the same times therefore give
+ * the same run, whatever the steps in which time advances.
  */
 export class Terminals {
   readonly #session: Session;
-  readonly #shown: Shown;
+  readonly #display: Display;
   readonly #onFailure: TerminalOptions['onFailure'];
   readonly #skipsLab: TerminalOptions['skipsLab'];
   readonly #tools = new Tools();
-  /** Of which the terminals' systems have their processes and files. */
+  /** Owns the processes and files that the terminals' systems share. */
   readonly #system: LabSystem;
   readonly #withoutEngine = new Set<string>();
   readonly #terminals = new Map<string, Terminal>();
-  /** What was typed and is not read yet, at all machines, in its order. */
-  #typed: Typed[] = [];
+  /** Lines that are not read yet, for all machines, in the order they were typed. */
+  #queue: QueuedLine[] = [];
 
   constructor({ session, print, screen, fill, onFailure, skipsLab }: TerminalOptions) {
     this.#onFailure = onFailure;
     this.#skipsLab = skipsLab;
     this.#session = session;
-    this.#shown = { print, ...(screen && { screen }) };
+    this.#display = { print, ...(screen && { screen }) };
     this.#system = new LabSystem({
       session,
       tools: this.#tools,
       interrupt: new Interrupt(),
       withoutEngine: this.#withoutEngine,
     });
-    session.onWorld(() => this.#enter());
+    session.onWorld(() => this.#onWorldReplaced());
     fill?.(this.#system.filesOf(session.swarm.machines[0]?.name ?? ''));
   }
 
   /**
-   * Types a line at a machine now, or several with line breaks between them; `^C` is Ctrl-C, `^D` Ctrl-D. If a command runs there, the
-   * line waits for its turn. It is read by `advance`. @throws ScenarioFailure when there is no such machine
+   * Queues one or more lines for a machine; `^C` is Ctrl-C and `^D` is Ctrl-D. `advance` reads them once no
+   * command is running there.
+   * @throws ScenarioFailure if there is no such machine
    */
   type(machine: string, line: string): void {
     this.#session.machine(machine);
-    for (const each of line.split(/\r?\n/)) this.#typed.push({ machine, line: each });
+    for (const each of line.split(/\r?\n/)) this.#queue.push({ machine, line: each });
   }
 
-  /** What a machine asks for: `manager1:~$ `, `> ` for the rest of a command, nothing for what a program reads; undefined while a command runs. */
+  /**
+   * A machine's prompt: `manager1:~$ `, `> ` for a continuation line, or empty when a program is reading.
+   * Undefined while a command runs.
+   */
   promptOf(machine: string): string | undefined {
     const terminal = this.#terminals.get(machine);
     return terminal?.isOpen ? terminal.keyboard.prompt : promptAt({ host: machine, cwd: place });
@@ -101,20 +105,21 @@ export class Terminals {
     return this.#system.filesOf(machine);
   }
 
-  /** Lines wait for their turn, or commands run that somebody typed. */
+  /** Whether lines are queued or commands are running. */
   get isBusy(): boolean {
-    if (this.#typed.length > 0) return true;
+    if (this.#queue.length > 0) return true;
     for (const { isOpen, keyboard } of this.#terminals.values())
       if (isOpen && keyboard.prompt === undefined) return true;
     return false;
   }
 
   /**
-   * Lets virtual time pass to `limit`, microseconds, and every command go on whose wait is over, or until `mayGoOn` is false, which is asked
-   * between two events. What was typed before is read on the way. @returns true once it is `limit` and everything of it has happened
+   * Advances virtual time to `limit`, in microseconds, reading queued lines and running commands on the way.
+   * @param mayContinue called between events; false stops early
+   * @returns true once `limit` is reached and all its events are handled
    */
-  async advance(limit: number, mayGoOn: () => boolean): Promise<boolean> {
-    while (mayGoOn()) {
+  async advance(limit: number, mayContinue: () => boolean): Promise<boolean> {
+    while (mayContinue()) {
       const { swarm, fibers } = this.#session;
       if (this.#system.processes.advance()) this.#stopLoops();
       else if (this.#tools.isWaiting) this.#tools.runNext();
@@ -128,20 +133,23 @@ export class Terminals {
     return false;
   }
 
-  /** Lets what was typed first go in that somebody waits for. @returns whether there was something */
+  /**
+   * Delivers the oldest queued line whose terminal is ready for it.
+   * @returns whether anything was done
+   */
   #read(): boolean {
     for (const terminal of this.#terminals.values()) if (terminal.enforceInterrupt()) return true;
-    for (const [i, { machine, line }] of this.#typed.entries()) {
+    for (const [i, { machine, line }] of this.#queue.entries()) {
       const terminal = this.#terminals.get(machine) ?? this.#open(machine);
       if (line === interruptLine) {
-        // What was typed for later is not meant any more.
-        this.#typed = this.#typed.filter((other, j) => j > i || other.machine !== machine);
+        // Ctrl-C discards the lines queued before it on this machine.
+        this.#queue = this.#queue.filter((other, j) => j > i || other.machine !== machine);
         terminal.interrupt();
         return true;
       }
       if (terminal.isOpen && terminal.keyboard.prompt === undefined) continue;
       if (terminal.isOpen) {
-        this.#typed.splice(i, 1);
+        this.#queue.splice(i, 1);
         terminal.answer(line);
       } else terminal.open();
       return true;
@@ -149,16 +157,16 @@ export class Terminals {
     return false;
   }
 
-  /** Ends every shell with what runs in it, and forgets what was typed for later. */
+  /** Kills every shell and discards the queued lines. */
   close(): void {
-    this.#typed = [];
+    this.#queue = [];
     for (const terminal of this.#terminals.values()) terminal.close();
     this.#terminals.clear();
   }
 
   #open(machine: string): Terminal {
     const onFailure = this.#onFailure;
-    const terminal = new Terminal(machine, this.#system, this.#shown, {
+    const terminal = new Terminal(machine, this.#system, this.#display, {
       onFailure: onFailure && ((failure) => onFailure(machine, failure)),
       skipsLab: this.#skipsLab,
       session: this.#session,
@@ -169,14 +177,14 @@ export class Terminals {
     return terminal;
   }
 
-  /** The terminals go on in another world, but for those whose machines are gone. */
-  #enter(): void {
+  /** Keeps the terminals when the world is replaced, except those whose machines no longer exist. */
+  #onWorldReplaced(): void {
     const { swarm } = this.#session;
     this.#withoutEngine.clear();
-    const isThere = (machine: string): boolean => swarm.machines.some(({ name }) => name === machine);
-    this.#typed = this.#typed.filter(({ machine }) => isThere(machine));
+    const exists = (machine: string): boolean => swarm.machines.some(({ name }) => name === machine);
+    this.#queue = this.#queue.filter(({ machine }) => exists(machine));
     for (const [machine, terminal] of this.#terminals) {
-      if (isThere(machine)) continue;
+      if (exists(machine)) continue;
       terminal.close();
       this.#terminals.delete(machine);
     }
@@ -187,7 +195,7 @@ export class Terminals {
   }
 }
 
-/** One terminal: its keyboard, and the login shell that reads there. */
+/** One terminal: a keyboard and the login shell that reads from it. */
 class Terminal {
   readonly keyboard = new Keyboard();
   /** The shell that prompted last. After `ssh` it is not the login shell. */
@@ -201,31 +209,31 @@ class Terminal {
   readonly #session: Session;
   readonly #interrupt = new Interrupt();
   readonly #print: TerminalOptions['print'];
-  readonly #printed: Printer;
+  readonly #printer: Printer;
   #login: Process | undefined;
-  /** Runs since Ctrl-C was pressed, until the command has ended. */
-  #patience: Task<void> | undefined;
-  /** Commands that had run when this moment began. */
+  /** The grace period of the running command after Ctrl-C. */
+  #graceTimer: Task<void> | undefined;
+  /** The command count at the start of the current microsecond. */
   #moment = { at: -1, commands: 0, isStopped: false };
 
   constructor(
     machine: string,
-    beside: LabSystem,
-    { print, screen }: Shown,
+    sibling: LabSystem,
+    { print, screen }: Display,
     surroundings: Pick<Surroundings, 'session' | 'tools' | 'withoutEngine' | 'onFailure' | 'skipsLab'>,
   ) {
     this.#machine = machine;
     this.#session = surroundings.session;
     this.#print = print;
-    this.#printed = new Printer((text) => print(machine, text, false), screen);
+    this.#printer = new Printer((text) => print(machine, text, false), screen);
     const typing = { keyboard: this.keyboard, promptOf: this.#promptOf };
     this.#system = new LabSystem(
       { ...surroundings, interrupt: this.#interrupt, isShared: true, typing },
-      beside,
+      sibling,
     );
   }
 
-  /** Somebody is logged in. */
+  /** Whether the login shell is running. */
   get isOpen(): boolean {
     return this.#login !== undefined && this.#login.status === undefined;
   }
@@ -241,8 +249,8 @@ class Terminal {
       };
       const shell = createShell(this.#system, proc, start);
       shell.descriptors.set(0, this.keyboard);
-      shell.descriptors.set(1, this.#printed);
-      shell.descriptors.set(2, this.#printed);
+      shell.descriptors.set(1, this.#printer);
+      shell.descriptors.set(2, this.#printer);
       return live(shell, () => interact(shell, this.keyboard, this.#promptOf));
     });
   }
@@ -252,14 +260,14 @@ class Terminal {
     this.#login?.kill('KILL');
   }
 
-  /** Reads a line for what asks for one. */
+  /** Passes a line to the shell or program that is reading. */
   answer(text: string): void {
     this.#echo(text);
     this.#record(text);
     this.keyboard.answer(text === endLine ? { kind: 'end' } : { kind: 'line', text });
   }
 
-  /** Keeps what was typed, for whoever takes the session out as a plan. */
+  /** Records the input, so that the session can be exported as a plan. */
   #record(text: string): void {
     const { typed, swarm } = this.#session;
     typed?.answer(swarm.world.now, this.#machine, this.keyboard.prompt ?? '', text);
@@ -271,7 +279,7 @@ class Terminal {
     this.#print(this.#machine, `${time}${prompt}${text}\n`, true);
   }
 
-  /** Ctrl-C: drops what was typed of a command, or ends the one that runs. */
+  /** Ctrl-C: discards an incomplete command, or interrupts the running one. */
   interrupt(): void {
     if (!this.isOpen || this.keyboard.prompt !== undefined) {
       this.#echo(interruptLine);
@@ -279,38 +287,41 @@ class Terminal {
       if (this.isOpen) this.keyboard.answer({ kind: 'dropped' });
       return;
     }
-    this.#printed.print(`${interruptLine}\n`);
+    this.#printer.print(`${interruptLine}\n`);
     this.#record(interruptLine);
     const { fibers, swarm } = this.#session;
     this.#interrupt.isPressed = true;
-    this.#patience?.cancel();
-    this.#patience = fibers.start(sleepUntil(swarm.world.now + grace));
+    this.#graceTimer?.cancel();
+    this.#graceTimer = fibers.start(sleepUntil(swarm.world.now + gracePeriod));
     fibers.poll();
   }
 
-  /** Ends a command that does not end by itself after Ctrl-C. @returns whether it has ended one */
+  /**
+   * Kills a command that has not exited by itself after Ctrl-C.
+   * @returns whether it killed one
+   */
   enforceInterrupt(): boolean {
-    if (this.#patience === undefined) return false;
+    if (this.#graceTimer === undefined) return false;
     const isOver = this.keyboard.prompt !== undefined || !this.#interrupt.isPressed || !this.isOpen;
-    const isPatient = this.#interrupt.watchers > 0 && this.#patience.end === undefined;
-    if (!isOver && isPatient) return false;
+    const isInGracePeriod = this.#interrupt.watchers > 0 && this.#graceTimer.end === undefined;
+    if (!isOver && isInGracePeriod) return false;
     if (!isOver) this.#login?.kill('INT');
     this.#interrupt.isPressed = false;
-    this.#patience.cancel();
-    this.#patience = undefined;
+    this.#graceTimer.cancel();
+    this.#graceTimer = undefined;
     return !isOver;
   }
 
-  /** Ends a command that goes on for ever while no time passes. */
+  /** Kills a command that loops while no time passes. */
   stopLoop(): void {
     const { now } = this.#session.swarm.world;
     const { commands } = this.#system;
     if (now !== this.#moment.at) this.#moment = { at: now, commands, isStopped: false };
-    if (commands - this.#moment.commands <= mostAtOnce) return;
-    this.#printed.print(
-      `bash: stopped, for it ran ${mostAtOnce} commands and no virtual time passed: a loop that waits needs a \`sleep\` or \`lab wait\`\n`,
+    if (commands - this.#moment.commands <= maxCommandsPerInstant) return;
+    this.#printer.print(
+      `bash: stopped: ${maxCommandsPerInstant} commands ran and no virtual time passed; a loop that waits needs a \`sleep\` or \`lab wait\`\n`,
     );
-    // It may have a trap for the first.
+    // The first signal may be trapped.
     this.#login?.kill(this.#moment.isStopped ? 'KILL' : 'INT');
     this.#moment = { at: now, commands, isStopped: true };
   }

@@ -1,4 +1,4 @@
-// Pieces of bash, each run by the bash of this machine and by the lab: they print the same, complaints included, and end with the same status.
+// Runs bash snippets in real bash and in swarmlab, and compares their output, errors and exit status.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runScript } from '../../src/run/script.ts';
 
-/** A line with a percent sign alone stands between them. */
+/** Snippets are separated by a line that holds only a percent sign. */
 const pieces = readFileSync(new URL('pieces.txt', import.meta.url), 'utf8').split(/^%\n/m);
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-pieces-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -34,7 +34,7 @@ const print = (text: string): void => {
 await runScript(join(folder, 'all.sh'), { seed: '1', out: print, err: print });
 const [expected, found] = [outputs(real.stdout), outputs(printed)];
 
-test('there are enough of them', () => {
+test('the snippets are loaded', () => {
   expect(pieces.length).toBeGreaterThan(60);
   expect(expected).toHaveLength(pieces.length + 1);
 });

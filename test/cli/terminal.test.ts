@@ -17,9 +17,9 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     const terminal = new RealTerminal(small, { columns: 120 });
     await terminal.prompt();
     expect(terminal.rows).toEqual([
-      'A Docker swarm of 2 simulated machines: break what you like.',
-      'Time stands still while you type, and runs 60 times as fast during a command.',
-      'Type `docker node ls` first. `help` tells what else there is.',
+      'A Docker swarm of 2 simulated machines.',
+      'Virtual time is paused at the prompt, and runs at 60x speed during a command.',
+      'Start with `docker node ls`, or type `help` for more commands.',
       expect.stringMatching(/^00:\d\d\.\d{3} manager1:~\$$/),
     ]);
     const states = new Set<string>();
@@ -119,9 +119,7 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     const second = new RealTerminal('shell --load left.json', { cwd: folder });
     const names = 'docker service ls --format "{{.Name}}"';
     expect(await second.run(names)).toEqual(['db', 'web']);
-    expect(second.rows[0]).toMatch(
-      /^A Docker swarm of 2 simulated machines, as it was left at 00:\d\d\.\d{3}\.$/,
-    );
+    expect(second.rows[0]).toMatch(/^A Docker swarm of 2 simulated machines, resumed at 00:\d\d\.\d{3}\.$/);
     writeFileSync(join(folder, 'notes'), 'a note\n');
     expect(await second.run('cat notes')).toEqual(['a note']);
     await second.run('lab load-world mine.json');

@@ -174,7 +174,7 @@ describe('machines', () => {
   test('ssh without a command does what it is given to read, and says so when that is nothing', async () => {
     const { out, err } = await run('ssh worker2 <<E\nhostname\nE\nssh worker2 || echo "code $?"\n');
     expect(out).toBe('worker2\ncode 255\n');
-    expect(err).toContain('ssh: say what to do at worker2: ssh worker2 COMMAND\n');
+    expect(err).toContain('ssh: a command is required here: ssh worker2 COMMAND\n');
   });
 
   test('contexts and DOCKER_HOST choose the engine', async () => {
@@ -275,7 +275,7 @@ test('lab wait until runs any line of the shell, and the moment it succeeds is t
 
 test('why a script was stopped begins on a line of its own', async () => {
   const { all } = await runWith('printf "no line break"\nx=text; while :; do x=$x$x; done\n');
-  expect(all).toMatch(/^no line break\n.*script\.sh: line 2: stopped, for x grows beyond 64 MiB\n$/);
+  expect(all).toMatch(/^no line break\n.*script\.sh: line 2: stopped: x grows beyond 64 MiB\n$/);
 });
 
 test.each(['#!/bin/sh', '#!/usr/bin/env bash', '#! /usr/bin/env -S bash -eu', '\ufeff#!/bin/bash'])(

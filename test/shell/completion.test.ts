@@ -1,4 +1,4 @@
-// What Tab offers.
+// Tab completion.
 
 import { describe, expect, test } from 'vitest';
 import { drive } from '../../src/base/fibers.ts';
@@ -75,7 +75,7 @@ test.each([
   else expect(found).toEqual([whole]);
 });
 
-test('files are offered where a file belongs', () => {
+test('files are offered where a file name is expected', () => {
   const files = (path: string) => ['notes/', 'stack.yml'].filter((name) => name.startsWith(path));
   for (const line of [
     'docker stack deploy -c ',

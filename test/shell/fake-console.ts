@@ -1,4 +1,5 @@
-// A terminal with nobody at it: lines typed in advance, what was printed, and Ctrl-C at chosen moments. Time is what the test says it is.
+// A scripted console with a fake clock: it supplies lines, records the output, and presses Ctrl-C after a set
+// time.
 
 import type { Answer } from '../../src/bash/interact.ts';
 import type { Console } from '../../src/shell/console.ts';
@@ -7,16 +8,19 @@ import type { Wall } from '../../src/shell/shell-loop.ts';
 export class FakeConsole implements Console, Wall {
   readonly screen = undefined;
   readonly history = ['newer', 'older'];
-  /** Everything that somebody at the terminal sees. */
+  /** All output, as a user would see it. */
   seen = '';
   readonly #answers: Answer[];
   #interrupt: () => void = () => {};
-  /** Pauses of a command until Ctrl-C is pressed. */
+  /** The number of pauses in a command before Ctrl-C is pressed. */
   readonly #patience: number;
   #pauses = 0;
   #time = 0;
 
-  /** @param lines what is typed; `^C` drops what has been typed of a line @param patience in pauses; then Ctrl-C is pressed */
+  /**
+   * @param lines the input; `^C` discards an incomplete command
+   * @param patience the number of pauses before Ctrl-C is pressed
+   */
   constructor(lines: readonly string[], patience = Number.POSITIVE_INFINITY) {
     this.#answers = lines.map((text) => (text === '^C' ? { kind: 'dropped' } : { kind: 'line', text }));
     this.#patience = patience;

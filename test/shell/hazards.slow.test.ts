@@ -1,4 +1,5 @@
-// What would take all time or memory ends in a result or in one clear sentence, in a process that has 512 MB and 20 seconds of a processor.
+// Input that would exhaust time or memory ends with a result or a clear error, within 512 MB and 20 CPU
+// seconds.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,7 +13,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-hazards-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Runs a file; what it complains of is without the folder, and without the summary. */
+/** Runs a file. The folder and the summary are removed from its error output. */
 function run(name: string, text: string) {
   const file = join(folder, name);
   writeFileSync(file, text);
@@ -36,7 +37,7 @@ printf '[%.0s' {1..20000} > nested.yml
 for file in bomb nested large; do docker stack config -c $file.yml | grep -c 'V[0-9]' >&2; done
 `;
 
-test('stack files with aliases of aliases, of 20,000 lists in each other, with 100,000 variables', () => {
+test('stack files with nested aliases, 20,000 nested lists, or 100,000 variables', () => {
   expect(run('hazard.sh', stacks)).toMatchObject({
     said: 'yaml: document contains excessive aliasing\n0\nyaml: exceeded max depth of 200\n0\n100000\n',
     status: 0,
@@ -54,9 +55,9 @@ test.each([
     'line 2: stopped: the script has polled an unchanged swarm for an hour; give the loop a limit, such as `timeout 10m`',
   ],
   ['f() { f; }; f', 'line 2: f: maximum function nesting level exceeded (2000)'],
-  ['f() { x=$(f); }; f', 'line 2: stopped, for 2000 shells run in each other'],
-  ['f() { f | f & }; f; wait', 'line 2: stopped, for 4000 of its processes run at the same time'],
-  ['x=text; while :; do x=$x$x; done', 'line 2: stopped, for x grows beyond 64 MiB'],
+  ['f() { x=$(f); }; f', 'line 2: stopped: shells are nested 2000 deep'],
+  ['f() { f | f & }; f; wait', 'line 2: stopped: 4000 processes are running at the same time'],
+  ['x=text; while :; do x=$x$x; done', 'line 2: stopped: x grows beyond 64 MiB'],
   ['echo {1..1000000000}', 'line 2: brace expansion: failed to allocate memory for 1000000000 elements'],
   [`[[ ${'a'.repeat(60)} =~ ^(a+)+b$ ]]`, 'line 2: stopped: this command does not finish'],
 ])('a script with %s', (script, complaint) => {

@@ -1,4 +1,4 @@
-// Earlier lines, and the ways back to them.
+// Command history and its search.
 
 import { expect, test } from 'vitest';
 import {
@@ -15,11 +15,11 @@ import {
 const lines = ['docker node ls', 'lab status', ' secret', 'docker ps', 'docker ps', ''];
 const history = lines.reduce<History>(remembered, []);
 
-test('neither secrets, nor empty lines, nor the same again', () => {
+test('lines that start with a space, empty lines and repeats are not kept', () => {
   expect(history).toEqual(['docker ps', 'lab status', 'docker node ls']);
 });
 
-test('Up goes to older lines that begin alike, and Down comes back to what was typed', () => {
+test('Up recalls older lines with the same prefix, and Down returns to the draft', () => {
   const draft = { draft: 'doc', place: -1 };
   const once = recall(history, draft, 'older');
   const twice = recall(history, once, 'older');
@@ -31,7 +31,7 @@ test('Up goes to older lines that begin alike, and Down comes back to what was t
   expect(recalled(history, recall(history, recall(history, twice, 'newer'), 'newer'))).toBe('doc');
 });
 
-test('Ctrl-R finds the newest line with the letters, then older ones, and says when there is none', () => {
+test('Ctrl-R finds the newest match, then older ones, and reports when there is none', () => {
   const first = searchFor(history, beginSearch('typed'), 's');
   expect(recalled(history, first)).toBe('docker ps');
   const next = searchOn(history, first);

@@ -1,9 +1,9 @@
-// What scripts for swarms ask the machines, and do to them.
+// The programs with which scripts query and control machines.
 
 import { expect, test } from 'vitest';
 import { runWith } from './run.ts';
 
-test('machines tell their names, addresses and hardware', async () => {
+test('machines report their names, addresses and hardware', async () => {
   const { all } = await runWith(`
     hostname -I
     ssh worker1 'echo $(hostname) $(hostname -I) $(nproc) $(id -u) $(uname -sn)'
@@ -23,7 +23,7 @@ test('machines tell their names, addresses and hardware', async () => {
   ]);
 });
 
-test('docker-machine finds them, enters them and points docker at them', async () => {
+test('docker-machine lists machines, runs ssh, and points docker at them', async () => {
   const { all } = await runWith(`
     lab cluster --managers 1 --workers 1
     docker-machine ls
@@ -54,13 +54,13 @@ test('docker-machine finds them, enters them and points docker at them', async (
     'Stopped',
     'Docker machine "worker9" does not exist. Use "docker-machine ls" to list machines.',
     'code 1',
-    'docker-machine: the lab has ls, ip, ssh, scp, env and status; machines are made by `lab cluster`',
+    'docker-machine: only ls, ip, ssh, scp, env and status are supported; create machines with `lab cluster`',
     'code 1',
     '',
   ]);
 });
 
-test('envsubst fills in what is exported, or only what it is told to', async () => {
+test('envsubst substitutes exported variables, or only the listed ones', async () => {
   const { out } = await runWith(
     `
     export NAME=web TAG=1.27
@@ -72,7 +72,7 @@ test('envsubst fills in what is exported, or only what it is told to', async () 
   expect(out).toBe('image: web:1.27\nimage: web:$TAG$UNKNOWN\n');
 });
 
-test('tasks mount folders that were made on their machine, and those beside a stack file', async () => {
+test('tasks mount folders created on their machine, and folders next to a stack file', async () => {
   const stack = `services:
   web:
     image: nginx
@@ -105,7 +105,7 @@ test('an engine and a machine are restarted', async () => {
   expect(out).toBe('code 0\nactive\nReady\ncode 255\nDown\nReady\n');
 });
 
-test('curl says what it sends: data is a form, unless it is told otherwise', async () => {
+test('curl sends data as a form unless another content type is given', async () => {
   const { out } = await runWith(`lab cluster --managers 1 --workers 0
     send() { curl -s localhost:2375/volumes/create "$@"; echo; }
     send -d '{"Name":"v1"}'
@@ -120,7 +120,7 @@ test('curl says what it sends: data is a form, unless it is told otherwise', asy
   ]);
 });
 
-test('curl takes its options as people write them, and tries again', async () => {
+test('curl accepts the usual option forms, and retries', async () => {
   const { all } = await runWith(`
     curl -so /dev/null -w '%{http_code}\\n' localhost:8080; echo "code $?"
     docker service create -d --name web -p 8080:80 --constraint node.hostname==worker1 nginx > /dev/null
@@ -137,7 +137,7 @@ test('curl takes its options as people write them, and tries again', async () =>
     'web.1 on worker1',
     '200 web.1 on worker1',
     'HTTP/1.1 200',
-    'curl: option --ftp-pasv: the curl of the lab has no such option',
+    'curl: option --ftp-pasv: is not supported in swarmlab',
     'code 2',
     'web.1 on worker1',
     'code 4',

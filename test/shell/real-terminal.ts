@@ -1,5 +1,5 @@
-// A pseudo-terminal with a program at it, and what somebody sees there. util-linux's `script` makes the pseudo-terminal; xterm.js reads what is
-// drawn on it. Nobody sleeps: a test waits for what it sees.
+// Runs swarmlab in a pseudo-terminal (util-linux `script`) and renders its screen with xterm.js. Tests wait
+// for screen content and never sleep.
 
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
 import process from 'node:process';
@@ -21,14 +21,14 @@ interface Options {
 }
 
 export class RealTerminal {
-  /** Everything that was drawn, with its control characters. */
+  /** The raw output, including control characters. */
   drawn = '';
   readonly #terminal: xterm.Terminal;
   readonly #process: ChildProcessWithoutNullStreams;
   readonly #looks = new Set<() => void>();
   readonly ended: Promise<number | null>;
 
-  /** @param args of swarmlab */
+  /** @param args the arguments of swarmlab */
   constructor(args: string, { columns = 80, rows = 30, cwd = process.cwd(), env = {} }: Options = {}) {
     this.#terminal = new xterm.Terminal({ cols: columns, rows, allowProposedApi: true });
     const command = `stty rows ${rows} cols ${columns}; exec ${process.execPath} ${cli} ${args}`;
@@ -55,7 +55,7 @@ export class RealTerminal {
     });
   }
 
-  /** What is seen now, and what has moved out of sight above it; without empty rows at the end. */
+  /** The screen and its scrollback, without trailing empty rows. */
   get rows(): readonly string[] {
     const rows = Array.from({ length: this.#terminal.buffer.active.length }, (_, i) => this.#rowAt(i));
     return rows.slice(0, rows.findLastIndex((row) => row !== '') + 1);
@@ -91,7 +91,10 @@ export class RealTerminal {
     });
   }
 
-  /** Types a command at the next prompt, and waits for the one after it. @returns the rows between */
+  /**
+   * Types a command at the next prompt, and waits for the following prompt.
+   * @returns the rows in between
+   */
   async run(line: string): Promise<readonly string[]> {
     await this.prompt();
     const begun = this.rows.length;
@@ -100,7 +103,7 @@ export class RealTerminal {
     return this.rows.slice(begun, -1);
   }
 
-  /** Waits for a prompt with nothing typed at it. */
+  /** Waits for an empty prompt. */
   async prompt(): Promise<void> {
     await this.until(({ row }) => /:\S+\$$/.test(row));
   }

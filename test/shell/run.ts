@@ -1,11 +1,14 @@
-// Runs a script of a test in a folder of its own.
+// Runs a test script in a temporary folder.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { runScript } from '../../src/run/script.ts';
 
-/** @param files beside the script, by their paths @returns what the script printed, on both streams together and on the standard one */
+/**
+ * @param files files next to the script, by path
+ * @returns the outcome, with standard output in `out` and both streams in `all`
+ */
 export async function runWith(script: string, files: Readonly<Record<string, string>> = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-script-'));
   for (const [path, text] of Object.entries({ ...files, 'script.sh': script })) {

@@ -1,4 +1,4 @@
-// The shell's loop, driven by a terminal that is none: what is printed line by line, what stays from line to line, and Ctrl-C.
+// The interactive shell, driven by a fake console: output, state between lines, and Ctrl-C.
 
 import { describe, expect, test } from 'vitest';
 import type { FileTree } from '../../src/bash/files.ts';
@@ -9,7 +9,7 @@ import { FakeConsole } from './fake-console.ts';
 
 interface Typed {
   readonly rate?: number;
-  /** Pauses of five milliseconds until Ctrl-C. */
+  /** The number of 5 ms pauses before Ctrl-C. */
   readonly patience?: number;
 }
 
@@ -18,7 +18,7 @@ async function type(lines: readonly string[], { rate = 60, patience }: Typed = {
   const console = new FakeConsole(lines, patience);
   const fill = (files: FileTree) => files.write('/lab/notes.txt', 'a note\n');
   const exitCode = await new Shell({ session, console, rate, fill, wall: console }).run();
-  // The time of a prompt, which is not what these tests are of.
+  // Remove the prompt's time, which these tests do not check.
   const seen = console.seen.replace(/^(?:\d+:)?\d\d:\d\d\.\d{3} /gm, '').split('\n');
   return { session, exitCode, seen };
 }
@@ -85,7 +85,7 @@ describe('a line', () => {
   });
 });
 
-test('variables, functions, the folder and the status stay from line to line', async () => {
+test('variables, functions, the directory and the status persist between lines', async () => {
   const { seen, exitCode } = await type([
     'x=1',
     'f() { echo "f $1 $x"; }',
@@ -102,7 +102,7 @@ test('variables, functions, the folder and the status stay from line to line', a
   expect(exitCode, 'the end of input ends with the status of the last line').toBe(7);
 });
 
-test('what the last line printed is seen before it ends the shell', async () => {
+test('the output of the last line is shown before the shell exits', async () => {
   const { seen, exitCode } = await type(['{ echo bye; exit 3; }']);
   expect(seen).toEqual([`${prompt}{ echo bye; exit 3; }`, 'bye', '']);
   expect(exitCode).toBe(3);
@@ -148,7 +148,7 @@ describe('ssh', () => {
     expect(exitCode).toBe(4);
   });
 
-  test('to a machine that is not there, or is off', async () => {
+  test('to a machine that does not exist, or is off', async () => {
     const { seen } = await type(['lab crash worker1', 'ssh worker1', 'ssh nosuch', 'ssh worker2 hostname']);
     expect(seen.slice(1)).toEqual([
       `${prompt}ssh worker1`,
@@ -164,7 +164,7 @@ describe('ssh', () => {
 });
 
 describe('time', () => {
-  test('passes at the rate while a command waits', async () => {
+  test('advances at the given rate while a command waits', async () => {
     const { session } = await type(['lab wait 1m']);
     expect(session.swarm.world.now).toBeGreaterThan(60_000_000);
     const slow = await type(['lab wait 1h'], { rate: 1, patience: 200 });
@@ -172,7 +172,7 @@ describe('time', () => {
     expect(slow.session.swarm.world.now).toBeLessThan(60_000_000);
   });
 
-  test('as fast as it goes', async () => {
+  test('advances at full speed', async () => {
     const { session } = await type(['lab wait 1h'], { rate: Number.POSITIVE_INFINITY });
     expect(session.swarm.world.now).toBeGreaterThan(3_600_000_000);
   });
@@ -200,13 +200,13 @@ describe('Ctrl-C', () => {
     expect(seen.slice(-6)).toEqual([`${prompt}echo $?`, '130', `${prompt}echo after`, 'after', end, '']);
   });
 
-  test('ends what is left of the line too', async () => {
+  test('skips the rest of the line too', async () => {
     const { seen, session } = await type(['lab wait 1h; lab crash worker1', 'echo $?'], interrupted);
     expect(session.swarm.world.isUp('worker1')).toBe(true);
     expect(seen.slice(-3)).toEqual(['130', end, '']);
   });
 
-  test('while a service converges leaves the service', async () => {
+  test('keeps a service that is still converging', async () => {
     const { seen } = await type(
       [
         'docker service create --name web --constraint node.role==x nginx',
@@ -218,7 +218,7 @@ describe('Ctrl-C', () => {
     expect(seen.slice(-3)).toEqual(['web 0/1', end, '']);
   });
 
-  test('ends a loop, and what it has set stays', async () => {
+  test('ends a loop, and keeps the variables that it set', async () => {
     const { seen } = await type(
       ['f() { echo "f $x"; }', 'x=1', 'while true; do x=2; sleep 1; done; echo never', 'echo $?', 'f'],
       interrupted,
@@ -228,12 +228,12 @@ describe('Ctrl-C', () => {
   });
 });
 
-test('Ctrl-C ends a loop that waits for nothing', async () => {
+test('Ctrl-C ends a busy loop', async () => {
   const { seen } = await type(['while true; do :; done; echo never', 'echo $?'], { patience: 3 });
   expect(seen.slice(-4)).toEqual([`${prompt}echo $?`, '130', end, '']);
 });
 
-test('docker asks, and waits for the answer', async () => {
+test('docker prompts, and waits for the answer', async () => {
   const { seen } = await type([
     'docker network create -d overlay unused > id.txt',
     'docker network prune',
@@ -247,12 +247,12 @@ test('docker asks, and waits for the answer', async () => {
   expect(seen.slice(-3)).toEqual(['0', end, '']);
 });
 
-test('another world, and the shell goes on in it', async () => {
+test('the shell continues after the world is replaced', async () => {
   const { seen } = await type(['lab cluster --managers 1 --workers 0', 'docker node ls -q | wc -l']);
   expect(seen.slice(1)).toEqual([`${prompt}docker node ls -q | wc -l`, '1', end, '']);
 });
 
-test('help tells lines that can be typed one after the other', async () => {
+test('the commands in help work in the listed order', async () => {
   const { seen: help } = await type(['help', 'help docker node ls']);
   const lines = wishes.map(([, line]) => line);
   for (const line of lines)
@@ -269,7 +269,7 @@ test('help tells lines that can be typed one after the other', async () => {
   expect(statuses).toEqual(lines.map((line) => (line.startsWith('watch') ? 'status 124' : 'status 0')));
 });
 
-test('the story goes on with names in a world that was saved', async () => {
+test('the event log keeps its names after a world is saved and loaded', async () => {
   const { seen } = await type([
     'docker service create --name web --replicas 2 nginx > id.txt',
     'lab fork here; lab load-world here',

@@ -1,5 +1,5 @@
-// Terminals at several machines: what they show, who waits for whom, Ctrl-C, other worlds; and that nothing depends on the steps in which
-// time passes.
+// Terminals on several machines: output, queueing, Ctrl-C, replacing the world, and independence from the
+// steps in which time advances.
 
 import { describe, expect, test } from 'vitest';
 import type { Screen } from '../../src/base/screen.ts';
@@ -13,11 +13,14 @@ type Typed = readonly [at: number, machine: string, line: string];
 interface Ended {
   readonly session: Session;
   readonly terminals: Terminals;
-  /** What each machine's terminal has shown, line by line. */
+  /** The lines that each machine's terminal has shown. */
   readonly seen: (machine: string) => readonly string[];
 }
 
-/** Types lines at their seconds, and goes on to the end. @param dice by which time passes in steps, that end anywhere */
+/**
+ * Types lines at their times, in seconds, and runs to the end.
+ * @param dice picks random steps in which time advances
+ */
 async function play(lines: readonly Typed[], end: number, dice?: Stream, screen?: Screen): Promise<Ended> {
   const session = new Session({ seed: '1', cluster: { managers: 3, workers: 2 }, fresh: false });
   const shown = new Map<string, string>();
@@ -45,7 +48,7 @@ async function play(lines: readonly Typed[], end: number, dice?: Stream, screen?
   return { session, terminals, seen };
 }
 
-test('a machine has a prompt before anybody has typed there, and none while a command runs', async () => {
+test('a machine has a prompt before its first line, and none while a command runs', async () => {
   const { terminals } = await play([[10, 'worker1', 'sleep 5']], 11);
   expect(terminals.promptOf('worker1')).toBeUndefined();
   expect(terminals.promptOf('worker2')).toBe('worker2:~$ ');
@@ -55,7 +58,7 @@ test('a machine has a prompt before anybody has typed there, and none while a co
   expect(terminals.isBusy).toBe(false);
 });
 
-test('a line waits for its turn at its machine, and for nobody elsewhere', async () => {
+test('a line waits only for commands on its own machine', async () => {
   const { seen } = await play(
     [
       [10, 'worker1', 'sleep 5; echo one'],
@@ -73,7 +76,7 @@ test('a line waits for its turn at its machine, and for nobody elsewhere', async
   expect(seen('worker2')).toEqual(['00:11.000 worker2:~$ hostname', 'worker2']);
 });
 
-test('a command has several lines, and a program reads others', async () => {
+test('a command can span lines, and a program can read lines', async () => {
   const lines = ['for i in 1 2; do', 'echo $i; done', 'read x; echo "<$x>"', 'a line'];
   const { seen } = await play([[10, 'manager2', lines.join('\n')]], 11);
   expect(seen('manager2')).toEqual([
@@ -88,7 +91,7 @@ test('a command has several lines, and a program reads others', async () => {
 });
 
 describe('Ctrl-C', () => {
-  test('ends the command of its machine alone, with what was typed for later', async () => {
+  test('ends only the command on its machine, and discards the queued lines', async () => {
     const { seen } = await play(
       [
         [10, 'worker1', 'sleep 5; echo one'],
@@ -108,7 +111,7 @@ describe('Ctrl-C', () => {
     expect(seen('worker2')).toEqual(['00:10.000 worker2:~$ sleep 5; echo two', 'two']);
   });
 
-  test('lets docker end in its own way', async () => {
+  test('lets docker exit gracefully', async () => {
     const { seen } = await play(
       [
         [10, 'manager1', 'docker service create --name web --replicas 2 nosuch:1'],
@@ -119,7 +122,7 @@ describe('Ctrl-C', () => {
     expect(seen('manager1').join('\n')).toContain('Operation continuing in background.');
   });
 
-  test('drops what was typed of a command', async () => {
+  test('discards an incomplete command', async () => {
     const { seen } = await play([[10, 'worker1', "echo 'a\n^C\necho b\n^C"]], 11);
     expect(seen('worker1')).toEqual([
       "00:10.000 worker1:~$ echo 'a",
@@ -144,7 +147,7 @@ test('a loop in which no time passes is stopped', async () => {
   );
 });
 
-test('Ctrl-D ends what a program reads, and the login', async () => {
+test('Ctrl-D ends the input of a program, and the login shell', async () => {
   const { seen } = await play(
     [[10, 'worker1', 'cat > notes\na note\n^D\nwc notes\na=1\n^D\necho "<$a>"']],
     12,
@@ -161,7 +164,7 @@ test('Ctrl-D ends what a program reads, and the login', async () => {
   ]);
 });
 
-test('after exit somebody logs in anew', async () => {
+test('a line after exit starts a new login shell', async () => {
   const { seen } = await play(
     [
       [10, 'worker1', 'a=1; exit'],
@@ -186,7 +189,7 @@ test('a machine that lost its power keeps its terminal', async () => {
   ]);
 });
 
-test('terminals go on in another world, if their machines are there', async () => {
+test('terminals continue in another world if their machines exist', async () => {
   const { seen, terminals, session } = await play(
     [
       [10, 'manager1', 'a=1'],
@@ -218,7 +221,7 @@ const busy: readonly Typed[] = [
   [15, 'manager2', 'docker service ps web'],
 ];
 
-test('a run is the same in whatever steps time passes', async () => {
+test('a run does not depend on the steps in which time advances', async () => {
   const once = await play(busy, 20);
   const dice = new Streams('steps', () => {}).stream('steps');
   for (let run = 0; run < 6; run++) {
@@ -229,7 +232,7 @@ test('a run is the same in whatever steps time passes', async () => {
   }
 });
 
-test('a run is the same wherever it is shown', async () => {
+test('a run does not depend on the screen', async () => {
   const lines = busy.slice(0, 4);
   const plain = await play(lines, 20);
   const screen = { columns: () => 100, rows: () => 20, paint: (_colour: unknown, text: string) => text };

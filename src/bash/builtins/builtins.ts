@@ -1,4 +1,4 @@
-// The commands that a shell does itself, by name.
+// The table of builtin commands.
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { test } from '../conditions.ts';
@@ -25,7 +25,7 @@ import { mapFile, readLine } from './read.ts';
 
 export type Builtin = (shell: Shell, args: readonly string[]) => Fiber<number>;
 
-function gives(status: number): Builtin {
+function constantStatus(status: number): Builtin {
   return function* () {
     yield* [];
     return status;
@@ -38,7 +38,10 @@ function* calculate(shell: Shell, args: readonly string[]): Fiber<number> {
   return Number(value === 0n);
 }
 
-/** `history`, or `history 10` for the last of it. What cannot be changed here, as with `-c`, stays. */
+/**
+ * `history`, or `history 10` for the last 10 lines. Options that change the history, such as `-c`, are
+ * ignored.
+ */
 function* history(shell: Shell, [count = '']: readonly string[]): Fiber<number> {
   if (count.startsWith('-')) return 0;
   const lines = [...shell.system.history()].reverse();
@@ -60,16 +63,16 @@ function* printLimit(shell: Shell, args: readonly string[]): Fiber<number> {
 }
 
 export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
-  [':', gives(0)],
-  ['true', gives(0)],
-  ['false', gives(1)],
+  [':', constantStatus(0)],
+  ['true', constantStatus(0)],
+  ['false', constantStatus(1)],
   ['.', source],
   ['source', source],
   ['[', (shell, args) => test(shell, '[', args)],
   ['test', (shell, args) => test(shell, 'test', args)],
   ['alias', alias],
   ['unalias', unalias],
-  ['bg', gives(0)],
+  ['bg', constantStatus(0)],
   ['break', leaveLoop('break')],
   [
     'builtin',
@@ -80,9 +83,9 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['continue', leaveLoop('continue')],
   ['declare', declareTexts('declare')],
   ['dirs', dirs],
-  ['disown', gives(0)],
+  ['disown', constantStatus(0)],
   ['echo', echo],
-  ['enable', gives(0)],
+  ['enable', constantStatus(0)],
   ['eval', evalWords],
   ['exec', exec],
   ['exit', exit],
@@ -108,7 +111,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['set', set],
   ['shift', shift],
   ['shopt', shopt],
-  ['times', gives(0)],
+  ['times', constantStatus(0)],
   ['trap', trapSignals],
   ['type', type],
   ['typeset', declareTexts('typeset')],

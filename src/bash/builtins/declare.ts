@@ -1,4 +1,5 @@
-// `declare`, `local`, `export`, `readonly`: what follows them are assignments, not words.
+// `declare`, `local`, `export`, `readonly` and `unset`. The arguments of the first four are parsed as
+// assignments.
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { assignmentIn, assignTo } from '../arrays.ts';
@@ -44,7 +45,7 @@ function plainText({ parts }: WordNode): string {
   return parts.map((part) => (part.type === 'SingleQuoted' ? part.value : '')).join('');
 }
 
-/** The same words where they come from an expansion. */
+/** The same builtins, for arguments that are already expanded. */
 export function declareTexts(name: string): (shell: Shell, args: readonly string[]) => Fiber<number> {
   return (shell, args) => declare(shell, name, args);
 }
@@ -100,13 +101,13 @@ function* declare(shell: Shell, name: string, given: readonly (Assignment | stri
     }
     mark(variable, set, unset);
     if (typeof each !== 'string') yield* assignTo(shell, each, variable);
-    // Only now, for it may be given its value here.
+    // Set last, so that this command can still assign the value.
     if (set.has('r')) variable.readonly = true;
   }
   return status;
 }
 
-/** A reference is changed itself, not what it stands for. */
+/** With `-n`, the nameref itself changes, not its target. */
 function variableOf(shell: Shell, name: string, set: ReadonlySet<string>): Variable {
   return set.has('n') ? shell.variables.local(name) : shell.variables.demand(name);
 }

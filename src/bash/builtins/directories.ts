@@ -1,10 +1,10 @@
-// Where the shell is: `cd`, `pwd`, `pushd`.
+// The working directory: `cd`, `pwd`, `pushd`, `popd` and `dirs`.
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { whyNoFolder } from '../files.ts';
 import type { Shell } from '../shell.ts';
 
-function* go(shell: Shell, word: string, name: string): Fiber<boolean> {
+function* changeDirectory(shell: Shell, word: string, name: string): Fiber<boolean> {
   const path = shell.path(word);
   const node = shell.files.find(path);
   if (node?.kind !== 'folder') {
@@ -24,13 +24,13 @@ export function* cd(shell: Shell, args: readonly string[]): Fiber<number> {
     yield* shell.complain('cd: too many arguments');
     return 1;
   }
-  if (word !== '-') return Number(!(yield* go(shell, word || '.', 'cd')));
+  if (word !== '-') return Number(!(yield* changeDirectory(shell, word || '.', 'cd')));
   const before = shell.variables.text('OLDPWD');
   if (before === undefined) {
     yield* shell.complain('cd: OLDPWD not set');
     return 1;
   }
-  if (!(yield* go(shell, before, 'cd'))) return 1;
+  if (!(yield* changeDirectory(shell, before, 'cd'))) return 1;
   yield* shell.write(1, `${shell.cwd}\n`);
   return 0;
 }
@@ -52,7 +52,7 @@ export function* pushd(shell: Shell, [word]: readonly string[]): Fiber<number> {
     return 1;
   }
   const before = shell.cwd;
-  if (!(yield* go(shell, target, 'pushd'))) return 1;
+  if (!(yield* changeDirectory(shell, target, 'pushd'))) return 1;
   if (word === undefined) shell.places.shift();
   shell.places.unshift(before);
   return yield* dirs(shell);
@@ -64,5 +64,5 @@ export function* popd(shell: Shell): Fiber<number> {
     yield* shell.complain('popd: directory stack empty');
     return 1;
   }
-  return (yield* go(shell, target, 'popd')) ? yield* dirs(shell) : 1;
+  return (yield* changeDirectory(shell, target, 'popd')) ? yield* dirs(shell) : 1;
 }

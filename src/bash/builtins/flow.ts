@@ -1,4 +1,5 @@
-// What changes the course of a script: `exit`, `return`, `break`, `eval`, `source`, `trap`, and how commands are found.
+// Control flow (`exit`, `return`, `break`, `eval`, `source`, `trap`) and command lookup (`command`, `type`,
+// `hash`).
 
 import { decodeFile } from '../../base/file-text.ts';
 import type { Fiber } from '../../engine/fiber.ts';
@@ -77,7 +78,7 @@ export function* source(shell: Shell, args: readonly string[]): Fiber<number> {
   }
 }
 
-/** In place of the shell: what it started it ends with. */
+/** Runs a command, then exits the shell with its status. */
 export function* exec(shell: Shell, args: readonly string[]): Fiber<number> {
   const words =
     args[0] === '-a' ? args.slice(2) : args.filter((arg, i) => i > 0 || !/^-[cl]+$|^--$/.test(arg));
@@ -105,7 +106,7 @@ export function* trapSignals(shell: Shell, args: readonly string[]): Fiber<numbe
     }
     return 0;
   }
-  // One word alone is a signal that is to be as it was.
+  // A single argument names a signal to reset.
   const [text, names] = rest.length === 0 ? ['-', [first]] : [first, rest];
   for (const name of names) {
     const signal = signalName(name);
@@ -123,7 +124,7 @@ export function* trapSignals(shell: Shell, args: readonly string[]): Fiber<numbe
   return 0;
 }
 
-/** `INT` for `SIGINT`, `int` and `2`; undefined for what is none. */
+/** Normalises `SIGINT`, `int` and `2` to `INT`; undefined for an unknown signal. */
 export function signalName(text: string): string | undefined {
   const name = text.toUpperCase().replace(/^SIG/, '');
   if (name === '0') return 'EXIT';
@@ -136,7 +137,7 @@ const keywords: ReadonlySet<string> = new Set(
   'if then elif else fi for while until do done case esac select function time { } ! [['.split(' '),
 );
 
-/** What a name is, and where. */
+/** The kind of a command name, and its definition or path. */
 function kindOf(shell: Shell, name: string): { readonly kind: string; readonly text: string } | undefined {
   const alias = shell.aliases.get(name);
   if (alias !== undefined && shell.options.has('expand_aliases')) return { kind: 'alias', text: alias };

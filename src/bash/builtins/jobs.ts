@@ -1,4 +1,4 @@
-// Jobs: what `&` has started, and signals to it.
+// Job control: `wait`, `kill`, `jobs` and `fg`.
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { Killed, type Process, type Signal, signals, turn, until } from '../processes.ts';
@@ -37,7 +37,7 @@ export function* wait(shell: Shell, args: readonly string[]): Fiber<number> {
       continue;
     }
     yield until(() => shell.waiting.length > 0 || proc.status !== undefined);
-    // A signal with a trap ends the waiting.
+    // A trapped signal interrupts the wait.
     const [signal] = shell.waiting;
     if (proc.status === undefined && signal !== undefined) return 128 + signals[signal];
     if (words.length > 0) status = proc.status ?? 0;
@@ -69,7 +69,7 @@ export function* kill(shell: Shell, args: readonly string[]): Fiber<number> {
       status = 1;
     } else if (isSignal(signal)) proc.kill(signal);
   }
-  // It may have been about the shell itself.
+  // The signal may be for this shell itself.
   yield turn;
   return status;
 }
@@ -99,7 +99,7 @@ export function* jobs(shell: Shell, args: readonly string[]): Fiber<number> {
   return 0;
 }
 
-/** Tells somebody who types of the jobs that have ended since. */
+/** Reports the jobs that have ended since the last prompt. */
 export function* showEnded(shell: Shell): Fiber<void> {
   for (const job of shell.jobs.filter(({ proc }) => proc.status !== undefined)) {
     yield* shell.write(2, lineOf(job, shell));

@@ -1,4 +1,4 @@
-// `set`, `shopt`, `shift`, `getopts`, `alias`: what a shell is told of itself.
+// Shell options, positional parameters and aliases: `set`, `shopt`, `shift`, `getopts`, `alias`.
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { setVariable } from '../names.ts';

@@ -53,7 +53,7 @@ function* formatted(
     problems.push(`${word}: invalid number`);
     return BigInt(/^[-+]?\d+/.exec(word)?.[0] ?? 0);
   };
-  // Once more as long as there are arguments left.
+  // The format is reused while arguments remain.
   do {
     const before = rest.length;
     let at = 0;
@@ -156,7 +156,7 @@ function signed(
   return padded(sign + (fills ? digits.padStart((width ?? 0) - sign.length, '0') : digits), flags, width);
 }
 
-/** A negative width is one to the left. */
+/** A negative width aligns to the left. */
 function padded(text: string, flags: string, width = 0): string {
   const fill = ' '.repeat(Math.max(0, Math.abs(width) - [...text].length));
   return flags.includes('-') || width < 0 ? text + fill : fill + text;

@@ -1,4 +1,4 @@
-// `read` and `mapfile`: lines of an input as variables.
+// `read` and `mapfile`.
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { separators } from '../expand.ts';
@@ -12,38 +12,38 @@ export function* readLine(shell: Shell, args: readonly string[]): Fiber<number> 
   const { letters, values, rest: names } = readLetters(args, 'adinNptu', 'ers');
   const input = inputOf(shell, Number(values.get('u') ?? 0));
   const delimiter = values.has('d') ? values.get('d') || '\0' : '\n';
-  const most = values.get('N') ?? values.get('n');
+  const limit = values.get('N') ?? values.get('n');
   const isRaw = letters.has('r');
   let text =
-    most === undefined
+    limit === undefined
       ? yield* input.line(delimiter)
-      : yield* input.characters(Number(most), values.has('N') ? '' : delimiter);
+      : yield* input.characters(Number(limit), values.has('N') ? '' : delimiter);
   // A backslash joins the next line.
-  while (!isRaw && most === undefined && /(?<!\\)(?:\\\\)*\\\n$/.test(text)) {
+  while (!isRaw && limit === undefined && /(?<!\\)(?:\\\\)*\\\n$/.test(text)) {
     text = text.slice(0, -2) + (yield* input.line(delimiter));
   }
-  const isWhole = most === undefined ? text.endsWith(delimiter) : text !== '';
+  const isComplete = limit === undefined ? text.endsWith(delimiter) : text !== '';
   const line = text.endsWith(delimiter) && !values.has('N') ? text.slice(0, -1) : text;
   const list = values.get('a');
   const ifs = separators(shell);
   if (list !== undefined) {
-    shell.variables.demand(list).value = Items.list(divided(line, ifs, Number.POSITIVE_INFINITY, isRaw));
-  } else if (names.length === 0) yield* setVariable(shell, 'REPLY', isRaw ? line : plain(line));
+    shell.variables.demand(list).value = Items.list(splitFields(line, ifs, Number.POSITIVE_INFINITY, isRaw));
+  } else if (names.length === 0) yield* setVariable(shell, 'REPLY', isRaw ? line : unescaped(line));
   else {
-    const fields = values.has('N') ? [line] : divided(line, ifs, names.length, isRaw);
+    const fields = values.has('N') ? [line] : splitFields(line, ifs, names.length, isRaw);
     for (const [i, name] of names.entries()) yield* setVariable(shell, name, fields[i] ?? '');
   }
-  return isWhole ? 0 : 1;
+  return isComplete ? 0 : 1;
 }
 
-/** Without the backslashes that made characters plain. */
-function plain(text: string): string {
+/** Removes backslash escapes. */
+function unescaped(text: string): string {
   return text.replace(/\\([\s\S])/g, '$1');
 }
 
-/** The fields of a line; the last of so many has all that is left. */
-function divided(line: string, ifs: string, most: number, isRaw: boolean): readonly string[] {
-  const clean = (text: string): string => (isRaw ? text : plain(text));
+/** Splits a line into at most `limit` fields. The last field gets the rest of the line. */
+function splitFields(line: string, ifs: string, limit: number, isRaw: boolean): readonly string[] {
+  const clean = (text: string): string => (isRaw ? text : unescaped(text));
   const blanks = [...ifs].filter((letter) => /\s/.test(letter)).join('');
   const others = [...ifs].filter((letter) => !/\s/.test(letter)).join('');
   const set = (letters: string): string => letters.replace(/[\]\\^-]/g, '\\$&');
@@ -53,7 +53,7 @@ function divided(line: string, ifs: string, most: number, isRaw: boolean): reado
   const end = new RegExp(`${blank}+$`);
   let rest = line.replace(new RegExp(`^${blank}+`), '').replace(end, '');
   const fields: string[] = [];
-  while (rest !== '' && fields.length < most - 1) {
+  while (rest !== '' && fields.length < limit - 1) {
     let at = 0;
     while (at < rest.length && !ifs.includes(rest.charAt(at)))
       at += !isRaw && rest.charAt(at) === '\\' ? 2 : 1;
@@ -61,7 +61,7 @@ function divided(line: string, ifs: string, most: number, isRaw: boolean): reado
     rest = rest.slice(at).replace(separator, '');
   }
   if (rest === '') return fields;
-  // A separator after the last field ends it, unless there are more.
+  // A trailing separator is dropped, unless the rest contains other separators.
   const last = new RegExp(`^((?:(?!${other})[^])*)${other}$`).exec(rest)?.[1];
   return [...fields, clean(last ?? rest)];
 }
@@ -71,9 +71,9 @@ export function* mapFile(shell: Shell, args: readonly string[]): Fiber<number> {
   const input = inputOf(shell, Number(values.get('u') ?? 0));
   const delimiter = values.has('d') ? values.get('d') || '\0' : '\n';
   const skipped = Number(values.get('s') ?? 0);
-  const most = Number(values.get('n') || 0) || Number.POSITIVE_INFINITY;
+  const limit = Number(values.get('n') || 0) || Number.POSITIVE_INFINITY;
   const lines: string[] = [];
-  for (let count = 0; lines.length < most; count++) {
+  for (let count = 0; lines.length < limit; count++) {
     const line = yield* input.line(delimiter);
     if (line === '') break;
     if (count >= skipped) lines.push(letters.has('t') && line.endsWith(delimiter) ? line.slice(0, -1) : line);

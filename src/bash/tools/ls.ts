@@ -1,4 +1,4 @@
-// `ls`: names of files, and what is known of them. Everything belongs to root.
+// `ls`. Every file belongs to root.
 
 import type { Node } from '../files.ts';
 import { strftime } from './calendar.ts';
@@ -15,69 +15,67 @@ const table =
 
 export const list = tool('ls', { options: table, errorStatus: 2 }, function* (call) {
   const { output, shell, operands: rest } = call;
-  const letters = new Set(call.options.list.map(({ name }) => name));
+  const flags = new Set(call.options.list.map(({ name }) => name));
   const files: Entry[] = [];
   const folders: Entry[] = [];
   for (const name of rest.length === 0 ? ['.'] : rest) {
-    const node = shell.files.find(shell.path(name), !letters.has('l') && !letters.has('d'));
+    const node = shell.files.find(shell.path(name), !flags.has('l') && !flags.has('d'));
     if (node === undefined) {
       call.report(`cannot access '${name}': No such file or directory`);
-    } else (node.kind === 'folder' && !letters.has('d') ? folders : files).push({ name, node });
+    } else (node.kind === 'folder' && !flags.has('d') ? folders : files).push({ name, node });
   }
-  yield* output.write(shown(sorted(files, letters), letters));
+  yield* output.write(formatEntries(sorted(files, flags), flags));
   let isFirst = files.length === 0;
-  for (const folder of sorted(folders, letters)) {
-    const hasTitle = rest.length > 1 || letters.has('R');
-    for (const { name, entries } of within(folder, letters)) {
+  for (const folder of sorted(folders, flags)) {
+    const hasTitle = rest.length > 1 || flags.has('R');
+    for (const { name, entries } of listingsOf(folder, flags)) {
       const title = hasTitle ? `${isFirst ? '' : '\n'}${name}:\n` : '';
-      const total = letters.has('l') ? `total ${entries.length * 4}\n` : '';
-      yield* output.write(`${title}${total}${shown(entries, letters)}`);
+      const total = flags.has('l') ? `total ${entries.length * 4}\n` : '';
+      yield* output.write(`${title}${total}${formatEntries(entries, flags)}`);
       isFirst = false;
     }
   }
 });
 
-/** The entries of a folder; with -R, of those in it too. */
-function within(
+/** The listing of a folder and, with -R, of its subfolders. */
+function listingsOf(
   { name, node }: Entry,
-  letters: ReadonlySet<string>,
+  flags: ReadonlySet<string>,
 ): readonly { readonly name: string; readonly entries: readonly Entry[] }[] {
   if (node.kind !== 'folder') return [];
-  const isSeen = (each: string): boolean => letters.has('a') || letters.has('A') || !each.startsWith('.');
+  const isVisible = (each: string): boolean => flags.has('a') || flags.has('A') || !each.startsWith('.');
   const own = [...node.entries].flatMap(([each, entry]) =>
-    isSeen(each) ? [{ name: each, node: entry }] : [],
+    isVisible(each) ? [{ name: each, node: entry }] : [],
   );
-  const dots = letters.has('a') ? ['.', '..'].map((each) => ({ name: each, node })) : [];
-  const entries = sorted([...dots, ...own], letters);
-  const inner = letters.has('R')
-    ? sorted(own, letters).flatMap((entry) => within({ ...entry, name: `${name}/${entry.name}` }, letters))
+  const dots = flags.has('a') ? ['.', '..'].map((each) => ({ name: each, node })) : [];
+  const entries = sorted([...dots, ...own], flags);
+  const inner = flags.has('R')
+    ? sorted(own, flags).flatMap((entry) => listingsOf({ ...entry, name: `${name}/${entry.name}` }, flags))
     : [];
   return [{ name, entries }, ...inner];
 }
 
-function sorted(entries: readonly Entry[], letters: ReadonlySet<string>): readonly Entry[] {
+function sorted(entries: readonly Entry[], flags: ReadonlySet<string>): readonly Entry[] {
   const byName = (a: Entry, b: Entry): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
   const order = [...entries].sort((a, b) => {
-    const first = letters.has('t')
+    const first = flags.has('t')
       ? b.node.time - a.node.time
-      : letters.has('S')
+      : flags.has('S')
         ? sizeOf(b.node) - sizeOf(a.node)
         : 0;
     return first || byName(a, b);
   });
-  return letters.has('r') ? order.reverse() : order;
+  return flags.has('r') ? order.reverse() : order;
 }
 
-function shown(entries: readonly Entry[], letters: ReadonlySet<string>): string {
+function formatEntries(entries: readonly Entry[], flags: ReadonlySet<string>): string {
   const label = ({ name, node }: Entry): string => {
     const mark =
       node.kind === 'folder' ? '/' : node.kind === 'link' ? '@' : (node.mode & 0o111) !== 0 ? '*' : '';
-    return `${name}${letters.has('F') || (letters.has('p') && mark === '/') ? mark : ''}`;
+    return `${name}${flags.has('F') || (flags.has('p') && mark === '/') ? mark : ''}`;
   };
-  if (!letters.has('l')) return entries.map((entry) => `${label(entry)}\n`).join('');
-  const sizes = entries.map(({ node }) =>
-    letters.has('h') ? humanSize(sizeOf(node)) : String(sizeOf(node)),
-  );
+  if (!flags.has('l')) return entries.map((entry) => `${label(entry)}\n`).join('');
+  const sizes = entries.map(({ node }) => (flags.has('h') ? humanSize(sizeOf(node)) : String(sizeOf(node))));
   const width = Math.max(0, ...sizes.map(({ length }) => length));
   return entries
     .map((entry, i) => {

@@ -128,7 +128,7 @@ const openssl = instantTool('openssl', {}, ({ args, shell }) => {
   const unknown = words.find((word) => !/^(?:\d+|--?hex|--?base64)$/.test(word));
   if (command === 'rand' && unknown !== undefined) throw unsupported(`option '${unknown}'`);
   if (command !== 'rand' || !(count > 0))
-    throw new ToolFailure('the lab has `openssl rand [-hex|-base64] COUNT` alone');
+    throw new ToolFailure('only `openssl rand [-hex|-base64] COUNT` is supported in swarmlab');
   const bytes = Uint8Array.from({ length: count }, () => shell.system.draw(256));
   if (words.some((word) => word.endsWith('hex')))
     return `${[...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('')}\n`;

@@ -48,7 +48,7 @@ const tools: readonly Tool[] = [
  * within one microsecond, so the digests of runs depend on it.
  */
 export class Tools {
-  /** The tools that have done their work, oldest first. */
+  /** The tools that have finished and are waiting to exit, oldest first. */
   readonly #waiting = new Set<Call>();
   readonly programs: readonly Tool[] = tools.map(([name, program]) => [name, this.#exitingLast(program)]);
 
@@ -66,7 +66,7 @@ export class Tools {
     return this.#waiting.size > 0;
   }
 
-  /** Lets the tool exit that has waited longest. */
+  /** Lets the tool that has waited longest exit. */
   runNext(): void {
     const [oldest] = this.#waiting;
     if (oldest !== undefined) this.#waiting.delete(oldest);

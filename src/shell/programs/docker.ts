@@ -17,7 +17,7 @@ import { curl, curlArguments } from '../curl.ts';
 import { inWorld, type Surroundings } from '../program-context.ts';
 import type { LabSystem } from '../system.ts';
 
-/** What a docker client takes from Enter to its first request: commands of a script follow each other as those of a shell do. */
+/** The client's startup time before its first request. It spaces a script's commands as in a real shell. */
 const clientStart = 50 * millisecond;
 
 export function dockerProgram(surroundings: Surroundings, system: LabSystem): Program {
@@ -42,7 +42,7 @@ export function labProgram(surroundings: Surroundings): Program {
   const { session, skipsLab, withRealFiles = (terminal) => terminal } = surroundings;
   return reporting('lab', surroundings, function* (args, terminal) {
     if (skipsLab?.(args)) return 0;
-    return yield* lab(args, session, withRealFiles(withWholeWords(terminal)));
+    return yield* lab(args, session, withRealFiles(withWordWrap(terminal)));
   });
 }
 
@@ -52,10 +52,10 @@ function reporting(
   surroundings: Surroundings,
   command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
 ): Program {
-  if (surroundings.onFailure === undefined) return atTerminal(surroundings, command);
+  if (surroundings.onFailure === undefined) return terminalProgram(surroundings, command);
   return function* (call) {
     let message = '';
-    const status = yield* atTerminal(surroundings, (args, terminal) => {
+    const status = yield* terminalProgram(surroundings, (args, terminal) => {
       const err = (text: string): void => {
         message += text;
         terminal.err(text);
@@ -68,18 +68,18 @@ function reporting(
 }
 
 export function requestProgram(surroundings: Surroundings): Program {
-  return atTerminal(surroundings, (args, terminal) => curl(args, surroundings.session, terminal));
+  return terminalProgram(surroundings, (args, terminal) => curl(args, surroundings.session, terminal));
 }
 
 /** `wget -qO- URL`: 8 for an error of the server, 4 for one of the network. */
 export function downloadProgram(surroundings: Surroundings): Program {
-  return atTerminal(surroundings, function* (args, terminal) {
+  return terminalProgram(surroundings, function* (args, terminal) {
     const code = yield* curl(curlArguments(args), surroundings.session, terminal);
     return code === 0 ? 0 : code === 22 ? 8 : 4;
   });
 }
 
-/** A service may mount folders of the script, which its machines have to have. */
+/** Registers the folders that a service request bind-mounts with the machines that have them. */
 function withFolders(endpoint: Endpoint, system: LabSystem): Endpoint {
   return {
     request: (request) => {
@@ -94,8 +94,8 @@ function withFolders(endpoint: Endpoint, system: LabSystem): Endpoint {
   };
 }
 
-/** What the lab says are sentences: on a screen they break between words. */
-function withWholeWords(terminal: Terminal): Terminal {
+/** Wraps the output of `lab` between words on a screen. */
+function withWordWrap(terminal: Terminal): Terminal {
   const { screen, out, err } = terminal;
   if (screen === undefined) return terminal;
   const shown = (text: string): string => wrapped(text, screen.columns());
@@ -103,18 +103,18 @@ function withWholeWords(terminal: Terminal): Terminal {
 }
 
 /** Runs a command that acts on the world, with the streams and files of the shell that started it. */
-function atTerminal(
+function terminalProgram(
   { session, interrupt, isShared }: Surroundings,
   command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
 ): Program {
   return function* (call) {
     const input = readsInput(call.args) && !call.input.isTerminal ? yield* call.input.all() : '';
     const { proc } = call.shell;
-    const heard = proc.onSignal;
+    const outerHandler = proc.onSignal;
     let isSignalled = false;
     const interrupted = () => isSignalled || interrupt.isPressed;
     proc.onSignal = (signal) => {
-      if (signal !== 'INT' || interrupted()) return heard?.(signal) ?? false;
+      if (signal !== 'INT' || interrupted()) return outerHandler?.(signal) ?? false;
       isSignalled = true;
       session.fibers.poll();
       return true;
@@ -133,12 +133,14 @@ function atTerminal(
       return 1;
     } finally {
       interrupt.watchers -= 1;
-      proc.onSignal = heard;
+      proc.onSignal = outerHandler;
     }
   };
 }
 
-/** A loop may go on reading what a command has left, so it takes only what it is told to, or asks for. */
+/**
+ * Whether a command asks for standard input. Other commands must leave it to an enclosing `while read` loop.
+ */
 function readsInput(args: readonly string[]): boolean {
   return (
     args.some((arg) => /(?:^|[=@]|^-c)-$|^\/dev\/stdin$|^--password-stdin$|^@\/dev\/stdin$/.test(arg)) ||
@@ -160,9 +162,9 @@ function terminalOf(
     ...((typed.isTerminal || !readsInput(args)) && { ask: () => typed.line() }),
     readFile: (path) => {
       if (path === '/dev/stdin') return input;
-      return inGo(path, (place) => shell.files.read(place), shell);
+      return withGoErrors(path, (place) => shell.files.read(place), shell);
     },
-    writeFile: (path, text) => inGo(path, (place) => shell.files.write(place, text), shell),
+    writeFile: (path, text) => withGoErrors(path, (place) => shell.files.write(place, text), shell),
     env,
     cwd: shell.cwd,
     interrupted,
@@ -170,8 +172,11 @@ function terminalOf(
   };
 }
 
-/** @throws FileError in Go's words */
-function inGo<R>(path: string, act: (place: string) => R, shell: Call['shell']): R {
+/**
+ * Runs a file operation.
+ * @throws FileError worded as in Go
+ */
+function withGoErrors<R>(path: string, act: (place: string) => R, shell: Call['shell']): R {
   try {
     return act(shell.path(path));
   } catch (error) {

@@ -1,4 +1,4 @@
-// What machines say of themselves, and what is done to them: `hostname -I`, `uname`, `nproc`, `systemctl restart docker`, `reboot`.
+// Programs that describe or control a machine: `hostname -I`, `uname`, `nproc`, `systemctl`, `reboot`.
 
 import type { Call, Program } from '../../bash/shell.ts';
 import { readLetters } from '../../bash/short-options.ts';
@@ -7,9 +7,9 @@ import { second } from '../../model/duration.ts';
 import { addressOf, machineNamed } from '../machine.ts';
 import { inWorld, type Surroundings } from '../program-context.ts';
 
-/** From the end of a machine to its engine's start: a small server that boots. */
+/** The time from a reboot to the engine's start, as on a small server. */
 const bootTime = 30 * second;
-/** The same when only the engine is started anew. */
+/** The time that a restart of the engine alone takes. */
 const engineTime = second;
 
 const kernel = '6.1.0-28-amd64';
@@ -19,14 +19,14 @@ export function machinePrograms({
   withoutEngine,
 }: Surroundings): readonly (readonly [string, Program])[] {
   const address = (host: string): string => addressOf(session.swarm, host);
-  const says = (text: (call: Call) => string): Program =>
+  const printing = (text: (call: Call) => string): Program =>
     function* (call) {
       yield* call.output.write(`${text(call)}\n`);
       return 0;
     };
 
-  /** Turns a machine off, and on again after a while. */
-  const turn = (host: string, time: number | undefined): void => {
+  /** Powers a machine off, and on again after `time` microseconds if that is given. */
+  const powerCycle = (host: string, time: number | undefined): void => {
     const { swarm } = session;
     if (swarm.world.isUp(host)) session.lab.crash(host);
     if (time === undefined) return;
@@ -38,12 +38,12 @@ export function machinePrograms({
     );
   };
 
-  const hostname: Program = says(({ args, shell: { host } }) => {
+  const hostname: Program = printing(({ args, shell: { host } }) => {
     if (args.some((arg) => /^-[iI]$|^--(?:all-)?ip-address(?:es)?$/.test(arg))) return address(host);
     return host;
   });
 
-  const uname: Program = says(({ args, shell: { host } }) => {
+  const uname: Program = printing(({ args, shell: { host } }) => {
     const { letters } = readLetters(
       args.map((arg) => (arg === '--all' ? '-a' : arg)),
       '',
@@ -63,13 +63,13 @@ export function machinePrograms({
     return shown.map(([, text]) => text).join(' ');
   });
 
-  const id: Program = says(({ args }) => {
+  const id: Program = printing(({ args }) => {
     const letters = args.filter((arg) => arg.startsWith('-')).join('');
     if (!/[ugG]/.test(letters)) return 'uid=0(root) gid=0(root) groups=0(root)';
     return letters.includes('n') ? 'root' : '0';
   });
 
-  const nproc: Program = says(({ shell: { host } }) => {
+  const nproc: Program = printing(({ shell: { host } }) => {
     const config = session.swarm.world.configOf(host);
     return String(config.role === 'node' ? Math.floor(config.description.resources.nanoCpus / 1e9) : 1);
   });
@@ -91,7 +91,7 @@ export function machinePrograms({
     return 0;
   };
 
-  /** `ip -4 addr show eth0`, `ip route get 1`: scripts look for the address in it. */
+  /** `ip -4 addr show eth0` and `ip route get 1`, which scripts use to find the machine's address. */
   const ip: Program = function* ({ args, output, errors, shell: { host } }) {
     const own = address(host);
     const words = args.filter((arg) => !arg.startsWith('-'));
@@ -113,17 +113,17 @@ export function machinePrograms({
       );
       return 0;
     }
-    errors.print('ip: the lab has `ip addr` and `ip route` alone\n');
+    errors.print('ip: only `ip addr` and `ip route` are supported in swarmlab\n');
     return 1;
   };
 
-  const ends = (startsAgain: (args: readonly string[]) => boolean): Program =>
+  const poweringOff = (reboots: (args: readonly string[]) => boolean): Program =>
     function* ({ args, shell: { host } }) {
       yield* [];
-      turn(host, startsAgain(args) ? bootTime : undefined);
+      powerCycle(host, reboots(args) ? bootTime : undefined);
       return 0;
     };
-  const shutdown = ends((args) => args.some((arg) => /^-r$|^--reboot$/.test(arg)));
+  const shutdown = poweringOff((args) => args.some((arg) => /^-r$|^--reboot$/.test(arg)));
 
   /** `systemctl restart docker`, `service docker restart`. */
   const service = function* (action: string, unit: string, call: Call): Fiber<number> {
@@ -131,12 +131,12 @@ export function machinePrograms({
     const { host } = shell;
     const isUp = session.swarm.world.isUp(host);
     if (!/^(?:docker(?:\.service|\.socket)?)?$/.test(unit)) {
-      errors.print(`Failed to ${action} ${unit}: Unit ${unit} not found: the lab has docker alone.\n`);
+      errors.print(`Failed to ${action} ${unit}: Unit ${unit} not found: swarmlab only simulates docker.\n`);
       return 5;
     }
     switch (action) {
       case 'restart':
-        turn(host, engineTime);
+        powerCycle(host, engineTime);
         withoutEngine.add(host);
         try {
           yield* inWorld(session, sleepUntil(session.swarm.world.now + 2 * engineTime));
@@ -149,7 +149,7 @@ export function machinePrograms({
         withoutEngine.delete(host);
         return 0;
       case 'stop':
-        turn(host, undefined);
+        powerCycle(host, undefined);
         withoutEngine.add(host);
         return 0;
       case 'is-active':
@@ -160,7 +160,7 @@ export function machinePrograms({
         return isUp ? 0 : 3;
       }
       default:
-        // What units are told that concerns no swarm: enable, daemon-reload.
+        // Other actions, such as `enable` and `daemon-reload`, do not affect the swarm.
         return 0;
     }
   };
@@ -169,11 +169,11 @@ export function machinePrograms({
     ['hostname', hostname],
     ['uname', uname],
     ['id', id],
-    ['whoami', says(() => 'root')],
+    ['whoami', printing(() => 'root')],
     ['nproc', nproc],
     ['getent', getent],
     ['ip', ip],
-    ['reboot', ends(() => true)],
+    ['reboot', poweringOff(() => true)],
     ['shutdown', shutdown],
     ['poweroff', shutdown],
     ['systemctl', (call) => service(...actionOf(call.args), call)],

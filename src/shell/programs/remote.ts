@@ -1,4 +1,5 @@
-// Other machines: `ssh`, `scp`, `docker-machine`. Everybody is let in, whatever the user and the key.
+// Programs that reach other machines: `ssh`, `scp`, `docker-machine`, `ping`, `nc`. Any user and key is
+// accepted.
 
 import { absolute, FileProblem } from '../../bash/files.ts';
 import { interact } from '../../bash/interact.ts';
@@ -13,10 +14,10 @@ import { second } from '../../model/duration.ts';
 import { addressOf, machineNamed } from '../machine.ts';
 import { inWorld, type Surroundings } from '../program-context.ts';
 
-/** As ssh says that it is about the connection. */
+/** The exit code of ssh for a connection error. */
 const noConnection = 255;
-const valued = 'bcDeFIiJLlmOopQRSWw';
-const plain = 'AaCfGgKkMNnqsTtVvXxYy46';
+const optionsWithValue = 'bcDeFIiJLlmOopQRSWw';
+const switches = 'AaCfGgKkMNnqsTtVvXxYy46';
 
 export function remotePrograms({
   session,
@@ -25,7 +26,7 @@ export function remotePrograms({
 }: Surroundings): readonly (readonly [string, Program])[] {
   const isOn = (host: string): boolean => session.swarm.world.isUp(host) || withoutEngine.has(host);
 
-  /** The machine that `root@worker1` names; otherwise why nobody gets there. */
+  /** Resolves a target such as `root@worker1` to a machine, or to the error that ssh prints. */
   const reach = (target: string): { readonly host: string } | { readonly problem: string } => {
     const name = target.replace(/^(?:ssh:\/\/)?(?:[^@]*@)?/, '').replace(/:\d+$/, '');
     const host = machineNamed(session, name);
@@ -38,7 +39,7 @@ export function remotePrograms({
     return isOn(host) ? { host } : { problem: `ssh: connect to host ${name} port 22: No route to host` };
   };
 
-  /** A shell at another machine, until `exit`. */
+  /** Runs a login shell on another machine until `exit`. */
   const logIn = function* (host: string, env: Call['env'], shell: Shell): Fiber<number> {
     if (typing === undefined) return noConnection;
     const { keyboard, promptOf } = typing;
@@ -47,7 +48,7 @@ export function remotePrograms({
       name: 'bash',
       host,
       cwd,
-      env: loginOf(env),
+      env: sshEnvironment(env),
       isInteractive: true,
     });
     login.descriptors = shell.descriptors.copy();
@@ -57,10 +58,10 @@ export function remotePrograms({
   };
 
   const ssh: Program = function* ({ args, env, input, errors, shell }) {
-    // Options may stand on both sides of the machine.
-    const before = readLetters(args, valued, plain);
+    // Options may come before or after the destination.
+    const before = readLetters(args, optionsWithValue, switches);
     const [target = '', ...more] = before.rest;
-    const after = readLetters(more, valued, plain);
+    const after = readLetters(more, optionsWithValue, switches);
     const words = after.rest;
     const reached = reach(target);
     if ('problem' in reached) {
@@ -72,10 +73,10 @@ export function remotePrograms({
     if (words.length === 0 && typing !== undefined && input.isTerminal) return yield* logIn(host, env, shell);
     const text = words.length > 0 ? words.join(' ') : isSilent ? '' : yield* input.all();
     if (text === '') {
-      errors.print(`ssh: say what to do at ${target}: ssh ${target} COMMAND\n`);
+      errors.print(`ssh: a command is required here: ssh ${target} COMMAND\n`);
       return noConnection;
     }
-    const start = { name: 'bash', host, env: loginOf(env) };
+    const start = { name: 'bash', host, env: sshEnvironment(env) };
     const run = function* (inner: Shell): Fiber<number> {
       if (words.length === 0 || isSilent) inner.descriptors.set(0, new TextInput(''));
       return yield* runScript(inner, text, start);
@@ -92,8 +93,8 @@ export function remotePrograms({
     }
   };
 
-  /** A file's machine, and its path there. */
-  const placeOf = (word: string, shell: Shell): { readonly host: string; readonly path: string } => {
+  /** Splits an scp operand into its machine and path. */
+  const locationOf = (word: string, shell: Shell): { readonly host: string; readonly path: string } => {
     const [, target, path = ''] = /^([^/:]+):(.*)$/s.exec(word.replace(/^scp:\/\//, '')) ?? [];
     if (target === undefined) return { host: shell.host, path: shell.path(word) };
     const reached = reach(target);
@@ -112,9 +113,9 @@ export function remotePrograms({
     }
     let status = 0;
     try {
-      const to = placeOf(last, shell);
+      const to = locationOf(last, shell);
       for (const source of sources) {
-        const from = placeOf(source, shell);
+        const from = locationOf(source, shell);
         const node = shell.system.filesOf(from.host).find(from.path);
         const problem =
           node === undefined
@@ -158,7 +159,7 @@ export function remotePrograms({
     }
     if (!['ip', 'ssh', 'env', 'scp', 'status', 'active'].includes(command)) {
       errors.print(
-        `docker-machine: the lab has ls, ip, ssh, scp, env and status; machines are made by \`lab cluster\`\n`,
+        `docker-machine: only ls, ip, ssh, scp, env and status are supported; create machines with \`lab cluster\`\n`,
       );
       return 1;
     }
@@ -178,7 +179,7 @@ export function remotePrograms({
       errors.print('Error: No machine name(s) specified and no "default" machine exists\n');
       return 1;
     }
-    // Only these are about several machines.
+    // Only these commands accept several machines.
     const asked = command === 'ip' || command === 'status' ? names : names.slice(0, 1);
     if (command === 'ssh' && machineNamed(session, names[0] ?? '') !== undefined) {
       return yield* ssh({ ...call, args: rest });
@@ -203,7 +204,7 @@ export function remotePrograms({
     return `export DOCKER_HOST="tcp://${address}:2376"\nexport DOCKER_MACHINE_NAME="${host}"\n# Run this command to configure your shell: \n# eval $(docker-machine env ${host})`;
   };
 
-  /** `ping -c 1 worker1`: whether a machine is there. */
+  /** `ping -c 1 worker1`: tests whether a machine is powered on. */
   const ping: Program = function* ({ args, output, errors }) {
     const { values, rest } = readLetters(args, 'cWiwIst', 'q46n');
     const [name = ''] = rest;
@@ -222,8 +223,8 @@ export function remotePrograms({
     return received > 0 ? 0 : 1;
   };
 
-  /** `nc -z worker1 80`: whether somebody listens at a port. */
-  const listens: Program = function* (call) {
+  /** `nc -z worker1 80`: tests whether a port is open. */
+  const netcat: Program = function* (call) {
     const { values, rest } = readLetters(call.args, 'wpsi', 'zvnutlk46');
     const [name = '', port = ''] = rest;
     const host = /^(?:localhost|127\.0\.0\.1)$/.test(name) ? call.shell.host : machineNamed(session, name);
@@ -240,7 +241,7 @@ export function remotePrograms({
   };
 
   return [
-    ['nc', listens],
+    ['nc', netcat],
     ['ssh', ssh],
     ['scp', scp],
     ['docker-machine', machine],
@@ -248,8 +249,8 @@ export function remotePrograms({
   ];
 }
 
-/** What a login sets; nothing of the shell it comes from but the language. */
-function loginOf(env: Call['env']): ReadonlyMap<string, string> {
+/** The environment of an ssh session. Only `LANG` is passed on from the client. */
+function sshEnvironment(env: Call['env']): ReadonlyMap<string, string> {
   const login = new Map([
     ['HOME', '/root'],
     ['USER', 'root'],

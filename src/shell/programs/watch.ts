@@ -1,4 +1,4 @@
-// `watch COMMAND`, as procps has it: the command again and again, in virtual time, each time at the same place of the screen.
+// `watch COMMAND`, as in procps: repeats a command in virtual time and redraws its output.
 
 import type { Screen } from '../../base/screen.ts';
 import { startShell } from '../../bash/lifecycle.ts';
@@ -13,11 +13,11 @@ import { formatInstant } from '../../engine/time.ts';
 import { second } from '../../model/duration.ts';
 import { inWorld, type Surroundings } from '../program-context.ts';
 
-/** What procps has at the least, seconds. */
-const leastInterval = 0.1;
+/** The minimum interval of procps, in seconds. */
+const minInterval = 0.1;
 /** procps' status for a command that failed under `--errexit`. */
 const commandFailed = 8;
-/** As a shell counts Ctrl-C. */
+/** The exit status after Ctrl-C. */
 const interrupted = 130;
 
 const shortNames: ReadonlyMap<string, string> = new Map([
@@ -40,12 +40,10 @@ export function watchProgram({ session, interrupt }: Surroundings): Program {
     const { letters, values, rest, unknown } = readLetters(short, 'n', 'dtgexcbw');
     const given = Number((values.get('n') ?? '2').replace(',', '.'));
     if (rest.length === 0 || unknown !== undefined || !(given >= 0)) {
-      errors.print(
-        'watch: it is like `watch docker service ls`, or `watch -n 10 COMMAND` for every 10 seconds\n',
-      );
+      errors.print('watch: usage: watch [-n SECONDS] [-bcdegtwx] COMMAND\n');
       return 1;
     }
-    const interval = Math.max(given, leastInterval);
+    const interval = Math.max(given, minInterval);
     const command = rest.join(' ');
     const { screen } = output;
     const run = letters.has('x')
@@ -53,7 +51,7 @@ export function watchProgram({ session, interrupt }: Surroundings): Program {
       : (inner: Shell) => runText(inner, command);
     let before: readonly string[] | undefined;
     interrupt.watchers += 1;
-    if (screen !== undefined) output.print(otherScreen);
+    if (screen !== undefined) output.print(enterAlternateScreen);
     try {
       while (!interrupt.isPressed) {
         const capture = new Capture();
@@ -72,7 +70,7 @@ export function watchProgram({ session, interrupt }: Surroundings): Program {
         const title = letters.has('t') ? [] : [titleOf(interval, command, date, screen), ''];
         const lines = capture.text.replace(/\n$/, '').split('\n');
         if (screen === undefined) output.print(`${[...title, ...lines].join('\n')}\n`);
-        else output.print(drawn(title, lines, letters.has('d') ? before : undefined, screen));
+        else output.print(frame(title, lines, letters.has('d') ? before : undefined, screen));
         if (letters.has('g') && before !== undefined && before.join('\n') !== lines.join('\n')) return 0;
         if (letters.has('e') && child.status !== 0) return commandFailed;
         before = lines;
@@ -87,14 +85,14 @@ export function watchProgram({ session, interrupt }: Surroundings): Program {
       return interrupted;
     } finally {
       interrupt.watchers -= 1;
-      if (screen !== undefined) output.print(ownScreen);
+      if (screen !== undefined) output.print(leaveAlternateScreen);
     }
   };
 }
 
-/** Terminals have a second screen for programs that draw on all of it; what was there before comes back at the end. */
-const otherScreen = '\u001b[?1049h\u001b[?25l';
-const ownScreen = '\u001b[?25h\u001b[?1049l';
+/** Escape sequences that switch to the alternate screen and back, which restores the previous content. */
+const enterAlternateScreen = '\u001b[?1049h\u001b[?25l';
+const leaveAlternateScreen = '\u001b[?25h\u001b[?1049l';
 
 function titleOf(interval: number, command: string, date: string, screen: Screen | undefined): string {
   const what = `Every ${interval.toFixed(1)}s: ${command}`;
@@ -106,8 +104,11 @@ function titleOf(interval: number, command: string, date: string, screen: Screen
   );
 }
 
-/** From the top, over what was there: a screen that is emptied first flickers. @param before what differs from it is marked */
-function drawn(
+/**
+ * Draws a frame over the previous one, because clearing the screen first would flicker.
+ * @param before the previous output; characters that differ from it are highlighted
+ */
+function frame(
   title: readonly string[],
   lines: readonly string[],
   before: readonly string[] | undefined,
@@ -116,12 +117,12 @@ function drawn(
   const width = columns();
   const cut = (line: string): readonly string[] => line.match(new RegExp(`.{1,${width}}`, 'gu')) ?? [''];
   const old = before?.flatMap(cut);
-  const body = lines.flatMap(cut).map((row, i) => (old === undefined ? row : marked(row, old[i] ?? '')));
+  const body = lines.flatMap(cut).map((row, i) => (old === undefined ? row : highlighted(row, old[i] ?? '')));
   const all = [...title, ...body].slice(0, rows());
   return `\u001b[H${all.map((row) => `${row}\u001b[K`).join('\r\n')}\u001b[J`;
 }
 
-function marked(row: string, before: string): string {
+function highlighted(row: string, before: string): string {
   return [...row]
     .map((letter, i) => (letter === before[i] ? letter : `\u001b[7m${letter}\u001b[27m`))
     .join('');

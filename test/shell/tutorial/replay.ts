@@ -1,16 +1,16 @@
-// Types the commands of a page into the lab, one after another, and puts what they print below them.
+// Runs the commands of a Markdown page in order, and inserts their output below them.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runScript } from '../../../src/run/script.ts';
 
-/** What is typed stands in blocks for the console, after a dollar sign; the rest of such a block was printed. */
+/** In a console block, commands follow a dollar sign and the other lines are output. */
 const block = /^```console\n([\s\S]*?)^```$/gm;
 /** Between the outputs of two commands. */
 const mark = '\u0001\n';
 
-/** The page with what its commands print now. */
+/** Returns the page with the current output of its commands. */
 export async function replayed(page: string): Promise<string> {
   const typed = [...page.matchAll(block)].map(([, text = '']) => text.match(/^\$ .*$/gm) ?? []);
   const outputs = await outputsOf(typed.flat().map((line) => line.slice(2)));
@@ -31,6 +31,6 @@ async function outputsOf(commands: readonly string[]): Promise<string[]> {
   } finally {
     rmSync(folder, { recursive: true });
   }
-  // Columns end in blanks, which editors take away.
+  // Table rows end in spaces, which editors strip.
   return printed.split(mark).map((output) => output.replace(/ +$/gm, ''));
 }
