@@ -97,7 +97,7 @@ function* expandText(shell: Shell, text: string): Fiber<string> {
  */
 export function* calculateText(shell: Shell, text: string): Fiber<bigint> {
   // The parser inserts a space between the operator characters of `((i>=3))`.
-  return calculate(shell, yield* plain(shell, text.replace(/([<>=!]) (?=[<>=])/g, '$1')));
+  return calculate(shell, yield* expandText(shell, text.replace(/([<>=!]) (?=[<>=])/g, '$1')));
 }
 
 /**

@@ -181,7 +181,7 @@ function below(
   options: ReadonlySet<string>,
 ): readonly string[] {
   if (part === '') return [base];
-  if (part === '**' && options.has('globstar')) return deep(base, cwd, files);
+  if (part === '**' && options.has('globstar')) return descendants(base, cwd, files);
   if (!isPattern(part)) {
     const path = base + unescaped(part);
     return files.find(absolute(path, cwd), false) === undefined ? [] : [path];

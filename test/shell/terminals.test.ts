@@ -143,7 +143,7 @@ test('a loop in which no time passes is stopped', async () => {
     11,
   );
   expect(seen('worker1').join('\n')).toMatch(
-    /no virtual time passed: a loop that waits needs a `sleep`[\s\S]*\non$/,
+    /no virtual time passed; a loop that waits needs a `sleep`[\s\S]*\non$/,
   );
 });
 
