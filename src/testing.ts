@@ -1,8 +1,11 @@
-// `swarmlab/testing`: fast-check generators of swarms and faults, and the predicate that checks properties (docs/testing.md).
+// `swarmlab/testing`: fast-check generators of swarms and faults, and the predicate that checks properties
+// (docs/testing.md).
 
 import { customProperty, type LabProperty } from './campaign/custom-property.ts';
 import { type FailedCommand, failedCommandText, firstUnexplained } from './campaign/failed-commands.ts';
 import { addFaultCounts, type FaultCounts, noFaults } from './campaign/fault-counts.ts';
+import type { FaultKind } from './campaign/fault-rounds.ts';
+import type { FaultOptions } from './campaign/generators.ts';
 import { reportOf } from './campaign/report.ts';
 import { tryPlan } from './campaign/run-plan.ts';
 import { parseProperty } from './session/conditions/parse.ts';
@@ -12,30 +15,42 @@ import { withProperties } from './session/properties/lines.ts';
 
 export type { LabProperty } from './campaign/custom-property.ts';
 export type { FaultCounts } from './campaign/fault-counts.ts';
-export type { TroubleKind } from './campaign/fault-rounds.ts';
-export type { ClusterOptions, PlanOptions, TroubleOptions } from './campaign/generators.ts';
+export type { FaultKind } from './campaign/fault-rounds.ts';
+export type { ClusterOptions, FaultOptions, PlanOptions } from './campaign/generators.ts';
 export { clusters, faults, planOf, plans, services } from './campaign/generators.ts';
 export type { ClusterRequest } from './lab/cluster.ts';
 export type { Lab } from './lab/lab.ts';
 export type { Plan, PlanLine } from './session/plan/plan.ts';
 
-/** The released name of {@link LabProperty}. */
+/** @deprecated Use {@link LabProperty}. */
 export type LabPromise = LabProperty;
 
-/** The predicate for `fc.asyncProperty`. It resolves if every property held, and rejects with a report otherwise. */
+/** @deprecated Use {@link FaultKind}. */
+export type TroubleKind = FaultKind;
+
+/** @deprecated Use {@link FaultOptions}. */
+export type TroubleOptions = FaultOptions;
+
+/**
+ * The predicate for `fc.asyncProperty`. It resolves if every property held, and rejects with a report
+ * otherwise.
+ */
 export interface PlanPredicate {
   (plan: Plan): Promise<void>;
-  /** The faults that were injected in all plans run so far, including those that fast-check ran to shrink a failure. */
+  /**
+   * The faults that were injected in all plans run so far, including those that fast-check ran to shrink a
+   * failure.
+   */
   readonly faults: FaultCounts;
   /** How many plans have run. */
   readonly runs: number;
 }
 
 /**
- * Checks properties, and all invariants of the simulator, while a plan runs. The predicate rejects if a property is violated or not
- * tested, or if a command fails and no injected fault explains it.
- *
- * @param properties strings such as `web.running >= 1 within 30s` or `eventually all converged`, or conditions in TypeScript
+ * Checks properties, and all invariants of the simulator, while a plan runs. The predicate rejects if a
+ * property is violated or not tested, or if a command fails and no injected fault explains it.
+ * @param properties strings such as `web.running >= 1 within 30s` or `eventually all converged`, or
+ * conditions in TypeScript
  * @throws Error at once if a property is malformed
  */
 export function holds(...properties: readonly (string | LabProperty)[]): PlanPredicate {
@@ -48,7 +63,7 @@ export function holds(...properties: readonly (string | LabProperty)[]): PlanPre
     let failed: readonly FailedCommand[] = [];
     const { broken, faults } = await tryPlan(whole, {
       properties: custom,
-      over: (session, _, failedCommands) => {
+      onEnd: (session, _, failedCommands) => {
         linesRun = session.typed?.until(session.swarm.world.now).length ?? 0;
         failed = failedCommands;
       },
@@ -67,5 +82,5 @@ export function holds(...properties: readonly (string | LabProperty)[]): PlanPre
   return predicate;
 }
 
-/** The released name of {@link holds}. */
+/** @deprecated Use {@link holds}. */
 export const keeps = holds;

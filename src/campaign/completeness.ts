@@ -1,5 +1,6 @@
-// Decides whether the outputs of shards make up a whole campaign. Lines of several shards may be concatenated or interleaved in one file, so
-// the evidence is the summary lines: each says which seeds its shard was to run, and into how many shards the campaign is split.
+// Decides whether the outputs of shards make up a whole campaign. Lines of several shards may be concatenated
+// or interleaved in one file, so the evidence is the summary lines: each says which seeds its shard was to
+// run, and into how many shards the campaign is split.
 
 import { damagedText, type Output, type Problem, type SeedOutcome, type SummaryLine } from './outcome.ts';
 import { type RunRecord, type Shard, seedsIn, seedsOfShard, seedsText } from './shard.ts';
@@ -8,7 +9,10 @@ export interface ShardFile extends Output {
   readonly name: string;
 }
 
-/** What is missing from these files, or does not belong to them. A shard that was cut off and then run again is not missing. */
+/**
+ * What is missing from these files, or does not belong to them. A shard that was cut off and then run again
+ * is not missing.
+ */
 export function problemsOf(files: readonly ShardFile[]): readonly Problem[] {
   const present = new Set(files.flatMap(({ outcomes }) => outcomes.map(({ seed }) => seed)));
   const shards = groupBySplit(files.flatMap(({ summaries }) => summaries)).flatMap((summaries) =>
@@ -70,7 +74,8 @@ function shardsOf(summaries: readonly Summary[], present: ReadonlySet<string>): 
     const state = { shard, hasSummary: own.length > 0 };
     if (requested !== undefined)
       return { ...state, seeds: seedsOfShard(requested, shard), isOpenEnded: false };
-    // With `--for` and a queue, the seeds that were still waiting when the time was up leave gaps. So only the number of results counts.
+    // With `--for` and a queue, the seeds that were still waiting when the time was up leave gaps. So only
+    // the number of results counts.
     const seeds = [...present].filter((seed) => (Number(seed) - 1) % of === i);
     const isWhole = own.some((summary) => summary.finished && summary.seeds <= seeds.length);
     return { ...state, seeds, isOpenEnded: !isWhole };
@@ -111,7 +116,8 @@ function fileProblems(
   if (outcomes.length + summaries.length + damaged.length === 0)
     return problem(`${name}: there is no result of \`swarmlab check --json\` in it: run its shard again`);
   const unconfirmed = outcomes.map(({ seed }) => seed).filter((seed) => !confirmed.has(seed));
-  // A damaged line without a seed, such as a summary line, is harmless only next to results that are all confirmed.
+  // A damaged line without a seed, such as a summary line, is harmless only next to results that are all
+  // confirmed.
   const isAccountedFor = outcomes.length > 0 && unconfirmed.length === 0;
   const lost = damaged.find(({ seed }) => (seed === undefined ? !isAccountedFor : !confirmed.has(seed)));
   if (lost !== undefined) return problem(damagedText(name, lost.line));

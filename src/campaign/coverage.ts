@@ -8,7 +8,7 @@ import type { SimEvent } from '../sim/event.ts';
 import type { Watcher } from '../sim/world.ts';
 import type { StoreEvent } from '../store/event.ts';
 
-export const marks = [
+export const coveragePoints = [
   'two managers lead, in different terms',
   'a leader has lost its majority',
   'a snapshot is sent to a manager',
@@ -29,10 +29,10 @@ export const marks = [
   'a world is loaded',
 ] as const;
 
-export type Mark = (typeof marks)[number];
+export type CoveragePoint = (typeof coveragePoints)[number];
 
-/** One seed in fifty comes to these, or fewer. */
-const rarest: ReadonlySet<Mark> = new Set([
+/** At most one seed in fifty reaches these. */
+const rarest: ReadonlySet<CoveragePoint> = new Set([
   'two managers lead, in different terms',
   'a snapshot is sent to a manager',
   'an update goes on under another leader',
@@ -40,9 +40,9 @@ const rarest: ReadonlySet<Mark> = new Set([
   'a rollback is paused',
 ]);
 
-export class Marks implements Watcher<SwarmTypes> {
-  readonly reached = new Set<Mark>();
-  /** When the run first came to one of the rarest, microseconds. */
+export class CoverageTracker implements Watcher<SwarmTypes> {
+  readonly reached = new Set<CoveragePoint>();
+  /** When the run first reached one of the rarest points, in microseconds. */
   rarest: number | undefined;
   #swarm: Swarm;
 
@@ -51,16 +51,16 @@ export class Marks implements Watcher<SwarmTypes> {
     swarm.watch(this);
   }
 
-  /** The run goes on in a world that was loaded. */
+  /** Continues in a world that was loaded. */
   enter(swarm: Swarm): void {
     this.#swarm = swarm;
     swarm.watch(this);
     this.#reach('a world is loaded');
   }
 
-  #reach(mark: Mark): void {
-    this.reached.add(mark);
-    if (rarest.has(mark)) this.rarest ??= this.#swarm.world.now;
+  #reach(point: CoveragePoint): void {
+    this.reached.add(point);
+    if (rarest.has(point)) this.rarest ??= this.#swarm.world.now;
   }
 
   event({ body }: SimEvent<SwarmTypes>): void {
@@ -91,26 +91,26 @@ export class Marks implements Watcher<SwarmTypes> {
   #change(event: StoreEvent): void {
     if (event.kind === 'node' && event.action === 'remove') this.#reach('a node leaves');
     if (event.action !== 'update') return;
-    const mark =
+    const point =
       event.kind === 'task'
-        ? taskMark(event.before, event.after)
+        ? taskPoint(event.before, event.after)
         : event.kind === 'node'
-          ? nodeMark(event.before, event.after)
+          ? nodePoint(event.before, event.after)
           : event.kind === 'service'
-            ? serviceMark(event.before, event.after)
+            ? servicePoint(event.before, event.after)
             : undefined;
-    if (mark !== undefined) this.#reach(mark);
+    if (point !== undefined) this.#reach(point);
   }
 }
 
-function taskMark({ status: before }: Task, { status: { state, err } }: Task): Mark | undefined {
+function taskPoint({ status: before }: Task, { status: { state, err } }: Task): CoveragePoint | undefined {
   if (state === TaskState.Pending && err !== '') return 'a task finds no node';
   if (state === before.state) return undefined;
   if (state === TaskState.Rejected) return 'a task is rejected by its node';
   return state === TaskState.Orphaned ? 'a task is given up with its node' : undefined;
 }
 
-function nodeMark(before: Node, after: Node): Mark | undefined {
+function nodePoint(before: Node, after: Node): CoveragePoint | undefined {
   if (before.role !== after.role)
     return after.role === 'worker' ? 'a manager is demoted' : 'a worker is promoted';
   if (before.status.state === after.status.state) return undefined;
@@ -118,7 +118,10 @@ function nodeMark(before: Node, after: Node): Mark | undefined {
   return before.status.state === 'down' ? 'a node comes back after it was down' : undefined;
 }
 
-function serviceMark({ updateStatus: before }: Service, { updateStatus: after }: Service): Mark | undefined {
+function servicePoint(
+  { updateStatus: before }: Service,
+  { updateStatus: after }: Service,
+): CoveragePoint | undefined {
   if (after === undefined || before?.state === after.state) return undefined;
   if (after.state === 'paused') return 'an update is paused';
   if (after.state === 'rollback_paused') return 'a rollback is paused';

@@ -15,7 +15,9 @@ export interface LabProperty {
   readonly name: string;
   /** `in the end` is an alias of `eventually`. */
   readonly when: 'always' | 'eventually' | 'in the end';
-  /** How long the condition may be false, such as `30s`. Default: `0s` for `always`, `5m` for `eventually`. */
+  /**
+   * How long the condition may be false, such as `30s`. Default: `0s` for `always`, `5m` for `eventually`.
+   */
   readonly within?: string;
   /** The condition. It is called after every event, must be synchronous, and may only read from `lab`. */
   readonly holds: (lab: Lab) => boolean;

@@ -1,5 +1,6 @@
-// Finds the commands of a plan that fail for a reason of their own, such as a wrong flag, a missing file or an unknown machine. A test
-// whose setup failed has tested nothing. A command that an injected fault made fail is part of the test.
+// Finds the commands of a plan that fail for a reason of their own, such as a wrong flag, a missing file or
+// an unknown machine. A test whose setup failed has tested nothing. A command that an injected fault made
+// fail is part of the test.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import type { CommandFailure } from '../bash/shell.ts';
@@ -60,7 +61,10 @@ export class FailedCommands {
   }
 }
 
-/** The first failure that no injected fault explains. If a command failed after a fault, the plan runs again without faults. */
+/**
+ * The first failure that no injected fault explains. If a command failed after a fault, the plan runs again
+ * without faults.
+ */
 export async function firstUnexplained(
   plan: Plan,
   failed: readonly FailedCommand[],
@@ -85,7 +89,10 @@ const faultCommands: ReadonlySet<string | undefined> = new Set([
 ]);
 const checks: ReadonlySet<string | undefined> = new Set(['expect', 'property', 'promise']);
 
-/** The baseline run still has the faults that no `lab` command injects, such as `reboot`. A drain or a killed container refuses no command. */
+/**
+ * The baseline run still has the faults that no `lab` command injects, such as `reboot`. A drain or a killed
+ * container refuses no command.
+ */
 function followsOutage({ faults: { total, byKind } }: FailedCommand): boolean {
   return total > (byKind.drain ?? 0) + (byKind.container ?? 0);
 }
@@ -101,7 +108,10 @@ export interface Baseline {
   readonly session: Session;
 }
 
-/** Runs a plan without invariants. @param skips selects `lab` commands to leave out, by name */
+/**
+ * Runs a plan without invariants.
+ * @param skips selects `lab` commands to leave out, by name
+ */
 export async function runBaseline(
   plan: Plan,
   skips: (name: string | undefined) => boolean = () => false,

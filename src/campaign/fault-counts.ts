@@ -1,5 +1,5 @@
-// Counts the faults that reach the world of a run. A fault that changes nothing, such as the crash of a machine that is off, does not
-// count, and neither does a repair.
+// Counts the faults that reach the world of a run. A fault that changes nothing, such as the crash of a
+// machine that is off, does not count, and neither does a repair.
 
 import { registryHost } from '../cluster/shape.ts';
 import type { Swarm } from '../cluster/swarm.ts';
@@ -24,8 +24,9 @@ const countedKinds = [
 ] as const;
 
 /**
- * `crash` includes the generators' `restart`, which is a crash that is repaired at once. `link` is a slow or lossy link, `port` a closed
- * port, `disk` a slow or wiped disk, `container` a container that is killed, stopped or hung, and `registry` an outage of the registry.
+ * `crash` includes the generators' `restart`, which is a crash that is repaired at once. `link` is a slow or
+ * lossy link, `port` a closed port, `disk` a slow or wiped disk, `container` a container that is killed,
+ * stopped or hung, and `registry` an outage of the registry.
  */
 export type CountedKind = (typeof countedKinds)[number];
 
@@ -62,7 +63,10 @@ const containerFaults: ReadonlySet<string> = new Set(['node.kill', 'node.signal'
 export class FaultCounter implements Watcher<SwarmTypes> {
   #counts = noFaults;
   #swarm: Swarm;
-  /** The link fault of the previous event. `lab link` sets one direction and then the other, which is one fault. */
+  /**
+   * The link fault of the previous event. `lab link` sets one direction and then the other, which is one
+   * fault.
+   */
   #lastLink: LinkFault | undefined;
 
   constructor(swarm: Swarm) {
@@ -156,7 +160,10 @@ export class FaultCounter implements Watcher<SwarmTypes> {
   }
 }
 
-/** The targets of a network fault: all machines outside the largest group, or all machines if no group is the largest. */
+/**
+ * The targets of a network fault: all machines outside the largest group, or all machines if no group is the
+ * largest.
+ */
 function smallerSides(groups: readonly (readonly string[])[]): readonly string[] {
   return groups
     .filter((group) => groups.some((other) => other !== group && other.length >= group.length))

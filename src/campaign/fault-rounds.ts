@@ -1,4 +1,5 @@
-// Rounds of faults as command lines. A round hits some machines, then repairs everything and waits until the services have converged.
+// Rounds of faults as command lines. A round hits some machines, then repairs everything and waits until the
+// services have converged.
 
 import { type ClusterRequest, namesOf } from '../lab/cluster.ts';
 import type { NodeRole } from '../model/state.ts';
@@ -13,12 +14,16 @@ const commands = {
   drain: (machine: string) => `docker node update --availability drain ${machine}`,
 } as const;
 
-export type TroubleKind = keyof typeof commands;
+/**
+ * A kind of fault that can be generated. `restart` is a crash with an immediate restart; `cut` isolates a
+ * machine.
+ */
+export type FaultKind = keyof typeof commands;
 
-export const troubleKinds: readonly TroubleKind[] = ['crash', 'restart', 'cut', 'pause', 'clock', 'drain'];
+export const faultKinds: readonly FaultKind[] = ['crash', 'restart', 'cut', 'pause', 'clock', 'drain'];
 
 export interface PlannedFault {
-  readonly kind: TroubleKind;
+  readonly kind: FaultKind;
   readonly machine: string;
   /** Seconds until the next fault, or until the repair. */
   readonly after: number;
@@ -36,8 +41,9 @@ export interface Targets {
 export const defaultMaxMachines = 5;
 
 /**
- * @param concurrent how many machines a round may hit, whatever their role. Default: a minority of the machines, but at least one, and a
- * minority of the managers, so that the swarm keeps its quorum. One or two managers have no minority: they are hit only if there is no worker.
+ * @param concurrent how many machines a round may hit, whatever their role. Default: a minority of the
+ * machines, but at least one, and a minority of the managers, so that the swarm keeps its quorum. One or two
+ * managers have no minority: they are hit only if there is no worker.
  */
 export function targetsOf(cluster: ClusterRequest, concurrent?: number): Targets {
   const running = namesOf(cluster).filter(({ name }) => cluster.nodes?.[name]?.off !== true);
@@ -59,8 +65,10 @@ function minorityOf(count: number): number {
 }
 
 /**
- * Two lines for each round that has faults: one injects them, the other repairs them. A round hits a machine at most once.
- * @param protectsDrains also waits for a stable leader after faults on a minority of the managers, if a drain has to be made or undone later
+ * Two lines for each round that has faults: one injects them, the other repairs them. A round hits a machine
+ * at most once.
+ * @param protectsDrains also waits for a stable leader after faults on a minority of the managers, if a drain
+ * has to be made or undone later
  */
 export function faultLines(
   cluster: ClusterRequest,
@@ -87,7 +95,8 @@ function repairLine(cluster: ClusterRequest, drains: readonly PlannedFault[], aw
   const availability = (machine: string) => cluster.nodes?.[machine]?.availability ?? 'active';
   return [
     'lab repair',
-    // Managers that return with a higher term first depose the old leader, and docker commands fail until the next election.
+    // Managers that return with a higher term first depose the old leader, and docker commands fail until the
+    // next election.
     ...(awaitsLeader ? ['sleep 5', 'lab wait leader'] : []),
     // The manager that runs this line may have been off.
     ...(drained.length > 0 ? ["lab wait until 'docker node ls'"] : []),

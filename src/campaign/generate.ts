@@ -1,128 +1,145 @@
-// Draws whole swarms and some minutes of what people do to them, as plans. The same seed gives the same plan.
+// Generates plans: a random swarm, and a few minutes of operator commands and faults. The same seed gives the
+// same plan.
 
 import type { ClusterRequest, MachineRequest } from '../lab/cluster.ts';
 import { formatDuration, millisecond, parseDuration, second } from '../model/duration.ts';
 import type { Plan, PlanLine } from '../session/plan/plan.ts';
 import { assert } from '../sim/assert.ts';
 import { type Stream, Streams } from '../sim/random.ts';
-import { beginnings, deeds, formings, type Line, type Piece, services, tables } from './templates.ts';
+import {
+  actions,
+  initCommands,
+  type LineTemplate,
+  services,
+  setupCommands,
+  type Template,
+  tables,
+} from './templates.ts';
 import { diverging } from './workloads/diverging.ts';
-import { managerThemes } from './workloads/managers.ts';
-import { resourceThemes } from './workloads/resources.ts';
-import { serviceThemes } from './workloads/services.ts';
-import type { Theme } from './workloads/workload.ts';
+import { managerWorkloads } from './workloads/managers.ts';
+import { resourceWorkloads } from './workloads/resources.ts';
+import { serviceWorkloads } from './workloads/services.ts';
+import type { Workload } from './workloads/workload.ts';
 
-export const themes: readonly Theme[] = [...managerThemes, ...serviceThemes, ...resourceThemes, diverging];
+export const workloads: readonly Workload[] = [
+  ...managerWorkloads,
+  ...serviceWorkloads,
+  ...resourceWorkloads,
+  diverging,
+];
 
-/** How often a swarm has no theme, and draws from everything. */
-const withoutTheme = 12;
+/** The weight of plans without a workload profile, which pick from all templates. */
+const noWorkloadWeight = 12;
 
-/** Of so many deeds of a theme, one is drawn from everything. */
-const stray = 10;
+/** One in this many actions of a workload is picked from all templates. */
+const strayOdds = 10;
 
-type Tables = ReadonlyMap<string, readonly Piece[]>;
+type Tables = ReadonlyMap<string, readonly Template[]>;
 
-/** Of the first services, in this order. */
+/** The names of the first services, in order. */
 const newNames = ['web', 'db', 'log'];
 
-type Hear = (piece: Line | Piece) => void;
+type OnPick = (template: LineTemplate | Template) => void;
 
-/** Of so many swarms one is made by hand. */
-const byHand = 8;
+/** One in this many swarms without a workload is formed with `docker swarm init` and `docker swarm join`. */
+const manualOdds = 8;
 
-/** @param hear is told of each piece that is drawn */
-export function drawPlan(seed: string, hear: Hear = () => {}): Plan {
+/** @param onPick called with each template that is picked */
+export function drawPlan(seed: string, onPick: OnPick = () => {}): Plan {
   const streams = new Streams(seed, () => {});
   const shape = streams.stream('shape');
-  const theme = themeOf(seed);
-  const cluster = drawCluster(streams, theme);
-  const drawing = new Drawing(streams, cluster, 3 * second, hear);
-  const isByHand = theme === undefined && streams.stream('by-hand').draw(byHand) === 0;
-  if (isByHand) drawing.form(cluster);
-  if (theme === undefined) {
-    drawing.draw(beginnings, shape.draw(5));
-    drawing.draw(services, 1 + shape.draw(3));
-    drawing.draw(deeds, 4 + shape.draw(16));
-  } else drawing.play(theme, 8 + shape.draw(12));
+  const workload = workloadOf(seed);
+  const cluster = randomCluster(streams, workload);
+  const builder = new PlanBuilder(streams, cluster, 3 * second, onPick);
+  const isManual = workload === undefined && streams.stream('by-hand').draw(manualOdds) === 0;
+  if (isManual) builder.form(cluster);
+  if (workload === undefined) {
+    builder.draw(setupCommands, shape.draw(5));
+    builder.draw(services, 1 + shape.draw(3));
+    builder.draw(actions, 4 + shape.draw(16));
+  } else builder.play(workload, 8 + shape.draw(12));
   const plan: Plan = {
     swarmlab: 'plan',
     version: 1,
     seed,
     cluster,
-    ...(isByHand && { fresh: true }),
+    ...(isManual && { fresh: true }),
     lines: [],
   };
-  return drawing.end(plan, shape);
+  return builder.end(plan, shape);
 }
 
-export function themeOf(seed: string): Theme | undefined {
-  const lots = themes.flatMap((theme) => Array.from({ length: theme.often }, () => theme));
-  return lots[new Streams(seed, () => {}).stream('theme').draw(lots.length + withoutTheme)];
+export function workloadOf(seed: string): Workload | undefined {
+  const weighted = workloads.flatMap((workload) => Array.from({ length: workload.weight }, () => workload));
+  return weighted[new Streams(seed, () => {}).stream('theme').draw(weighted.length + noWorkloadWeight)];
 }
 
-/** The same until a moment of the run, and then something else. @param at microseconds */
-export function drawOtherwise(plan: Plan, at: number, seed: string): Plan {
+/**
+ * Keeps the lines of a plan up to a time, and generates a different continuation.
+ * @param at microseconds
+ */
+export function generateVariation(plan: Plan, at: number, seed: string): Plan {
   const streams = new Streams(seed, () => {});
   const shape = streams.stream('shape');
-  const drawing = new Drawing(streams, plan.cluster, at, () => {});
-  drawing.draw(deeds, 2 + shape.draw(8));
+  const builder = new PlanBuilder(streams, plan.cluster, at, () => {});
+  builder.draw(actions, 2 + shape.draw(8));
   const before = plan.lines.filter((line) => parseDuration(line.at) <= at);
-  return drawing.end({ ...plan, lines: before }, shape);
+  return builder.end({ ...plan, lines: before }, shape);
 }
 
-/** Lines one after the other. */
-class Drawing {
+/** Appends generated lines to a plan. */
+class PlanBuilder {
   readonly #streams: Streams;
   readonly #known: Tables;
-  readonly #hear: Hear;
+  readonly #onPick: OnPick;
   readonly #lines: PlanLine[] = [];
   #at: number;
 
-  constructor(streams: Streams, cluster: ClusterRequest, at: number, hear: Hear) {
+  constructor(streams: Streams, cluster: ClusterRequest, at: number, onPick: OnPick) {
     this.#streams = streams;
     this.#known = new Map([...Object.entries(tables), ...machineTables(cluster)]);
-    this.#hear = hear;
+    this.#onPick = onPick;
     this.#at = at;
   }
 
-  draw(table: readonly Line[], count: number): void {
+  draw(table: readonly LineTemplate[], count: number): void {
     for (let i = 0; i < count; i++) {
       const stream = this.#next();
-      if (table === deeds) this.#at += drawGap(stream);
+      if (table === actions) this.#at += randomGap(stream);
       const line = pick(table, stream);
-      this.#hear(line);
+      this.#onPick(line);
       const [, on, text] = line;
-      this.#type(this.#filled(text, stream, newNames[i]), this.#filled(`{${on}}`, stream));
+      this.#type(this.#expand(text, stream, newNames[i]), this.#expand(`{${on}}`, stream));
     }
   }
 
-  play({ stage, staging = 0, deeds: own, pace, tables }: Theme, count: number): void {
+  play({ setup, setupSeconds = 0, actions: own, maxGap, tables }: Workload, count: number): void {
     const known = new Map([...this.#known, ...Object.entries(tables)]);
-    const type = (on: Line[1], text: string, stream: Stream): void =>
-      this.#type(filled(text, known, stream, this.#hear), this.#filled(`{${on}}`, stream));
-    for (const text of stage) type('first', text, this.#next());
-    this.#at += staging * second;
+    const type = (on: LineTemplate[1], text: string, stream: Stream): void =>
+      this.#type(expand(text, known, stream, this.#onPick), this.#expand(`{${on}}`, stream));
+    for (const text of setup) type('first', text, this.#next());
+    this.#at += setupSeconds * second;
     for (let i = 0; i < count; i++) {
       const stream = this.#next();
-      if (stream.draw(stray) === 0) {
-        this.draw(deeds, 1);
+      if (stream.draw(strayOdds) === 0) {
+        this.draw(actions, 1);
         continue;
       }
-      // One in four comes while the one before is still under way.
-      this.#at += stream.draw(stream.draw(4) === 0 ? 1_000 : pace * 1_000) * millisecond;
+      // One action in four starts while the previous one is still in progress.
+      this.#at += stream.draw(stream.draw(4) === 0 ? 1_000 : maxGap * 1_000) * millisecond;
       const line = pick(own, stream);
-      this.#hear(line);
+      this.#onPick(line);
       type(line[1], line[2], stream);
     }
   }
 
-  /** The swarm as its operators make it: the first manager begins it, and the others join. */
+  /** Forms the swarm as an operator does: the first manager initialises it, and the others join. */
   form({ managers, workers = 0 }: ClusterRequest): void {
     const [first = '', ...others] = names('manager', managers);
     const stream = this.#next();
-    const line = pick(formings, stream);
-    this.#hear(line);
-    this.#type(this.#filled(typeof line === 'string' ? line : line[1], stream), first);
+    const line = pick(initCommands, stream);
+    this.#onPick(line);
+    this.#type(this.#expand(typeof line === 'string' ? line : line[1], stream), first);
     const token = (role: string): string => `--token $(ssh ${first} docker swarm join-token -q ${role})`;
     for (const machine of others) this.#type(`docker swarm join ${token('manager')} ${first}:2377`, machine);
     for (const machine of names('worker', workers))
@@ -131,15 +148,15 @@ class Drawing {
   }
 
   end(plan: Plan, shape: Stream): Plan {
-    // A command at a machine that is frozen never ends.
+    // The plan needs an end time, because a command on a paused machine never ends.
     return {
       ...plan,
       lines: [...plan.lines, ...this.#lines],
-      until: formatDuration(this.#at + drawGap(shape)),
+      until: formatDuration(this.#at + randomGap(shape)),
     };
   }
 
-  /** Each line has a stream of its own: a change of the tables changes no line that does not use them. */
+  /** Each line has its own random stream, so a change to a table affects only the lines that use it. */
   #next(): Stream {
     return this.#streams.stream(`line/${this.#lines.length}`);
   }
@@ -148,16 +165,16 @@ class Drawing {
     this.#lines.push({ at: formatDuration(this.#at), on, type });
   }
 
-  #filled(text: string, stream: Stream, newName = ''): string {
-    return filled(text, new Map([...this.#known, ['new', [newName]]]), stream, this.#hear);
+  #expand(text: string, stream: Stream, newName = ''): string {
+    return expand(text, new Map([...this.#known, ['new', [newName]]]), stream, this.#onPick);
   }
 }
 
-function drawCluster(streams: Streams, theme: Theme | undefined): ClusterRequest {
+function randomCluster(streams: Streams, workload: Workload | undefined): ClusterRequest {
   const size = streams.stream('size');
   const oneOf = (sizes: readonly number[]): number => sizes[size.draw(sizes.length)] ?? 1;
-  const managers = oneOf(theme?.managers ?? [1, 3, 3, 3, 5]);
-  const workers = oneOf(theme?.workers ?? [0, 1, 2, 3, 4]);
+  const managers = oneOf(workload?.managers ?? [1, 3, 3, 3, 5]);
+  const workers = oneOf(workload?.workers ?? [0, 1, 2, 3, 4]);
   const nodes: Record<string, MachineRequest> = {};
   for (const name of [...names('manager', managers), ...names('worker', workers)]) {
     const stream = streams.stream(`machine/${name}`);
@@ -169,7 +186,7 @@ function drawCluster(streams: Streams, theme: Theme | undefined): ClusterRequest
   return { managers, workers, ...(Object.keys(nodes).length > 0 && { nodes }) };
 }
 
-function machineTables({ managers, workers = 0 }: ClusterRequest): readonly [string, readonly Piece[]][] {
+function machineTables({ managers, workers = 0 }: ClusterRequest): readonly [string, readonly Template[]][] {
   const manager = names('manager', managers);
   const worker = names('worker', workers);
   const machine = [...manager, ...worker];
@@ -178,7 +195,7 @@ function machineTables({ managers, workers = 0 }: ClusterRequest): readonly [str
     ['worker', worker.length > 0 ? worker : manager],
     ['machine', machine],
     ['first', manager.slice(0, 1)],
-    // Commands that give each link between managers, or between all machines, a quality.
+    // Commands that degrade every link between managers, or between all machines.
     ['managerLinks', [links(manager)]],
     ['links', [links(machine)]],
     // One manager, and all others as a group.
@@ -188,7 +205,7 @@ function machineTables({ managers, workers = 0 }: ClusterRequest): readonly [str
     // Two groups that have no machine in common.
     ['some', machine.filter((_, i) => i % 2 === 0)],
     ['others', machine.length > 1 ? machine.filter((_, i) => i % 2 === 1) : machine],
-    ['anew', manager.map((survivor) => anew(survivor, manager))],
+    ['forceNewCluster', manager.map((survivor) => forceNewCluster(survivor, manager))],
   ];
 }
 
@@ -199,8 +216,8 @@ function links(machines: readonly string[]): string {
     .join('; ');
 }
 
-/** What operators do when most managers are lost: one begins anew with the state, once all others are out of the swarm. */
-function anew(survivor: string, managers: readonly string[]): string {
+/** Disaster recovery: all other managers leave, and the survivor forces a new cluster. */
+function forceNewCluster(survivor: string, managers: readonly string[]): string {
   const leaving = managers
     .filter((manager) => manager !== survivor)
     .map((manager) => `ssh ${manager} docker swarm leave --force && `);
@@ -211,32 +228,32 @@ function names(role: string, count: number): readonly string[] {
   return Array.from({ length: count }, (_, i) => `${role}${i + 1}`);
 }
 
-/** Short gaps hit what is under way, long ones let what was done come to its end. */
-function drawGap(stream: Stream): number {
+/** Short gaps interrupt operations in progress; long ones let them finish. */
+function randomGap(stream: Stream): number {
   const longest = [20 * millisecond, 2 * second, 2 * second, 20 * second][stream.draw(4)] ?? second;
   return Math.floor(stream.draw(longest) / millisecond) * millisecond;
 }
 
-/** A piece with all its tables filled in. */
-function filled(text: string, known: Tables, stream: Stream, hear: (piece: Piece) => void): string {
+/** Expands the placeholders of a template, recursively. */
+function expand(text: string, known: Tables, stream: Stream, onPick: (template: Template) => void): string {
   return text
     .replace(/\{(\w+)\}/g, (_, name: string) => {
       const table = known.get(name);
-      assert(table !== undefined, 'each name in a piece is that of a table');
-      const piece = pick(table, stream);
-      hear(piece);
-      return filled(typeof piece === 'string' ? piece : piece[1], known, stream, hear);
+      assert(table !== undefined, 'every placeholder names a table');
+      const template = pick(table, stream);
+      onPick(template);
+      return expand(typeof template === 'string' ? template : template[1], known, stream, onPick);
     })
     .trimEnd();
 }
 
-function pick<P extends Line | Piece>(table: readonly P[], stream: Stream): P {
-  const weights = table.map((piece) => (typeof piece === 'string' ? 1 : piece[0]));
+function pick<P extends LineTemplate | Template>(table: readonly P[], stream: Stream): P {
+  const weights = table.map((template) => (typeof template === 'string' ? 1 : template[0]));
   let left = stream.draw(weights.reduce((sum, weight) => sum + weight, 0));
-  const piece = table.find((_, i) => {
+  const template = table.find((_, i) => {
     left -= weights[i] ?? 0;
     return left < 0;
   });
-  assert(piece !== undefined, 'a table has pieces');
-  return piece;
+  assert(template !== undefined, 'a table is not empty');
+  return template;
 }

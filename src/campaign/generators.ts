@@ -7,13 +7,14 @@ import { type Check, list, oneOf, options, text } from '../base/validate.ts';
 import { type ClusterRequest, clusterShape } from '../lab/cluster.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import {
+  type FaultKind,
+  faultKinds,
   faultLines,
   type PlannedFault,
   type Targets,
-  type TroubleKind,
   targetsOf,
-  troubleKinds,
 } from './fault-rounds.ts';
+import { optionOrAlias } from './option-alias.ts';
 
 export interface ClusterOptions {
   /** Numbers of managers to pick from. Default: 3 or 5. */
@@ -22,28 +23,31 @@ export interface ClusterOptions {
   readonly workers?: readonly number[];
 }
 
-export interface TroubleOptions {
+export interface FaultOptions {
   /** Fault kinds to inject. Default: all. */
-  readonly kinds?: readonly TroubleKind[];
+  readonly kinds?: readonly FaultKind[];
   /**
-   * The most machines that have a fault at the same time. They may be a majority of the managers. Default: a minority of the machines, from
-   * 1 to 5, and a minority of the managers. One or two managers have no minority: by default they are hit only if there is no worker.
+   * The most machines that have a fault at the same time. They may be a majority of the managers. Default: a
+   * minority of the machines, from 1 to 5, and a minority of the managers. One or two managers have no
+   * minority: by default they are hit only if there is no worker.
    */
   readonly concurrent?: number;
-  /** Another name for `concurrent`. */
+  /** @deprecated Use `concurrent`. */
   readonly atOnce?: number;
-  /** The most rounds of faults. After each round everything is repaired and the services converge. Default: 3. */
+  /**
+   * The most rounds of faults. After each round everything is repaired and the services converge. Default: 3.
+   */
   readonly rounds?: number;
 }
 
 export interface PlanOptions extends ClusterOptions {
   /** Command lines that run before the first fault, one after the other. */
   readonly setup?: readonly string[];
-  /** Another name for `setup`. */
+  /** @deprecated Use `setup`. */
   readonly begin?: readonly string[];
-  readonly faults?: TroubleOptions;
-  /** Another name for `faults`. */
-  readonly trouble?: TroubleOptions;
+  readonly faults?: FaultOptions;
+  /** @deprecated Use `faults`. */
+  readonly trouble?: FaultOptions;
 }
 
 /** Swarms of several sizes. */
@@ -54,7 +58,10 @@ export function clusters(given: ClusterOptions = {}): fc.Arbitrary<ClusterReques
   return fc.record({ managers: fc.constantFrom(...managers), workers: fc.constantFrom(...workers) });
 }
 
-/** Command lines that create a service of this name, with random replicas, health check, update order and published port. */
+/**
+ * Command lines that create a service of this name, with random replicas, health check, update order and
+ * published port.
+ */
 export function services(name: string): fc.Arbitrary<string> {
   text('services: name', name);
   return fc
@@ -75,8 +82,11 @@ export function services(name: string): fc.Arbitrary<string> {
     );
 }
 
-/** Command lines that inject at least one fault into a swarm. Each round is two lines: its faults, then their repair. */
-export function faults(cluster: ClusterRequest, given: TroubleOptions = {}): fc.Arbitrary<readonly string[]> {
+/**
+ * Command lines that inject at least one fault into a swarm. Each round is two lines: its faults, then their
+ * repair.
+ */
+export function faults(cluster: ClusterRequest, given: FaultOptions = {}): fc.Arbitrary<readonly string[]> {
   const { machines } = clusterShape(cluster);
   checkFaultOptions('faults', given);
   if (machines.every(({ name }) => cluster.nodes?.[name]?.off === true))
@@ -87,14 +97,14 @@ export function faults(cluster: ClusterRequest, given: TroubleOptions = {}): fc.
 /** Whole plans: a swarm, its setup, and then at least one fault. */
 export function plans(given: PlanOptions = {}): fc.Arbitrary<Plan> {
   checkPlanOptions('plans', given);
-  const setup = either('plans', given, 'setup', 'begin') ?? [];
+  const setup = optionOrAlias('plans', given, 'setup', 'begin') ?? [];
   const { managers, workers } = sizesOf(given);
   const largest = { managers: Math.max(...managers), workers: Math.max(...workers) };
   return fc
     .record({
       cluster: clusters(given),
       seed: fc.nat(1_000_000),
-      linesFor: faultScripts(largest, either('plans', given, 'faults', 'trouble') ?? {}),
+      linesFor: faultScripts(largest, optionOrAlias('plans', given, 'faults', 'trouble') ?? {}),
     })
     .map(({ cluster, seed, linesFor }) => planOf(cluster, String(seed), [...setup, ...linesFor(cluster)]));
 }
@@ -115,10 +125,10 @@ interface FaultPick extends Omit<PlannedFault, 'machine'> {
 /** Generates faults for any swarm up to the size of `largest`. */
 function faultScripts(
   largest: ClusterRequest,
-  given: TroubleOptions,
+  given: FaultOptions,
 ): fc.Arbitrary<(cluster: ClusterRequest) => readonly string[]> {
-  const { kinds = troubleKinds, rounds = 3 } = given;
-  const concurrent = either('faults', given, 'concurrent', 'atOnce');
+  const { kinds = faultKinds, rounds = 3 } = given;
+  const concurrent = optionOrAlias('faults', given, 'concurrent', 'atOnce');
   const { managers, workers, maxMachines } = targetsOf(largest, concurrent);
   const pick = fc.record<FaultPick>({
     kind: fc.constantFrom(...kinds),
@@ -135,11 +145,15 @@ function faultScripts(
 }
 
 function oneTo<T>(maxLength: number, item: fc.Arbitrary<T>): fc.Arbitrary<readonly T[]> {
-  // Without `size: 'max'` fast-check stays below a dozen items. With `minLength: 1` it could not shrink to the first item alone.
+  // Without `size: 'max'` fast-check stays below a dozen items. With `minLength: 1` it could not shrink to
+  // the first item alone.
   return fc.array(item, { maxLength, size: 'max' }).filter((items) => items.length > 0);
 }
 
-/** Gives each pick a machine of its own, until the round is full. A pick whose machine is taken gets the next one that is free. */
+/**
+ * Gives each pick a machine of its own, until the round is full. A pick whose machine is taken gets the next
+ * one that is free.
+ */
 function assignMachines(picks: readonly FaultPick[], targets: Targets): readonly PlannedFault[] {
   const { managers, workers, maxMachines, maxManagers } = targets;
   const hit = new Set<string>();
@@ -160,13 +174,6 @@ function assignMachines(picks: readonly FaultPick[], targets: Targets): readonly
 
 function sizesOf({ managers = [3, 5], workers = [2, 3, 4, 5, 6] }: ClusterOptions): Required<ClusterOptions> {
   return { managers, workers };
-}
-
-/** The value of an option that has two names. */
-function either<O, K extends keyof O & string>(what: string, given: O, name: K, alias: K): O[K] {
-  if (given[name] !== undefined && given[alias] !== undefined)
-    throw new ScenarioFailure(`${what}: ${name} and ${alias} are the same option, so give only ${name}`);
-  return given[name] ?? given[alias];
 }
 
 /** The most machines of one role in a swarm, and the most rounds. */
@@ -197,8 +204,8 @@ const machineCount: Check = (what, value) => {
   if (value !== Number.POSITIVE_INFINITY) faultCount(what, value);
 };
 
-const checkFaultOptions = options<TroubleOptions>({
-  kinds: choices(oneOf(...troubleKinds)),
+const checkFaultOptions = options<FaultOptions>({
+  kinds: choices(oneOf(...faultKinds)),
   concurrent: machineCount,
   atOnce: machineCount,
   rounds: faultCount,

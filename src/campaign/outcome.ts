@@ -1,4 +1,5 @@
-// The `--json` output of a campaign: a line for each seed, then a summary line. Shards write it, and `swarmlab check merge` reads it.
+// The `--json` output of a campaign: a line for each seed, then a summary line. Shards write it, and
+// `swarmlab check merge` reads it.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { isRecord } from '../base/validate.ts';
@@ -6,7 +7,7 @@ import { suiteText } from '../io/junit.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { checkPlan } from '../session/plan/read.ts';
 import type { PropertyFailure } from '../session/properties/failure.ts';
-import type { Mark } from './coverage.ts';
+import type { CoveragePoint } from './coverage.ts';
 import type { FaultCounts } from './fault-counts.ts';
 import type { Result } from './result.ts';
 import { compareSeeds, isRunRecord, type RunRecord } from './shard.ts';
@@ -18,7 +19,7 @@ export interface SeedOutcome {
   readonly time: number;
   readonly events: number;
   readonly digest: string;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly CoveragePoint[];
   /** Absent in files of the first release that had campaigns. */
   readonly faults?: FaultCounts;
   /** As in `RunRecord`. The command adds it when it prints the line. */
@@ -57,7 +58,10 @@ export interface Output {
   readonly damaged: readonly { readonly line: number; readonly seed: string | undefined }[];
 }
 
-/** When files are concatenated, a result that is cut off shares its line with the first result of the next file. */
+/**
+ * When files are concatenated, a result that is cut off shares its line with the first result of the next
+ * file.
+ */
 const nextResult = /(?=\{"seed":"(?:[^"\\]|\\.)*","passed":|\{"seeds":\d)/;
 
 /** Other text, such as warnings in the same log, is skipped. */

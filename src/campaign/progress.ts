@@ -1,11 +1,11 @@
 // The progress line of a campaign.
 
 import { formatTime } from '../base/time.ts';
-import { type Mark, marks } from './coverage.ts';
+import { type CoveragePoint, coveragePoints } from './coverage.ts';
 import type { SeedOutcome } from './outcome.ts';
 
 export class Tally {
-  readonly #reached = new Set<Mark>();
+  readonly #reached = new Set<CoveragePoint>();
   #seeds = 0;
   #failed = 0;
   #time = 0;
@@ -14,7 +14,7 @@ export class Tally {
     this.#seeds += 1;
     this.#failed += outcome.passed ? 0 : 1;
     this.#time += outcome.time;
-    for (const mark of outcome.marks) this.#reached.add(mark);
+    for (const point of outcome.marks) this.#reached.add(point);
   }
 
   /** @param wall wall-clock time so far, milliseconds */
@@ -24,7 +24,7 @@ export class Tally {
       ...(this.#failed > 0 ? [`${this.#failed} failed`] : []),
       `${((this.#seeds * 1_000) / wall).toFixed(1)} a second`,
       `${formatTime(this.#time).replace(/\..*/, '')} virtual`,
-      `${this.#reached.size} of ${marks.length} coverage points`,
+      `${this.#reached.size} of ${coveragePoints.length} coverage points`,
     ].join(', ');
   }
 }

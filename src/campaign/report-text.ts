@@ -16,7 +16,12 @@ const storyLines = 12;
  * @param plan the plan that ran in this session
  * @param replay the command that reproduces the failure
  */
-export function tell(failure: PropertyFailure, plan: Plan, session: Session, replay: string): string {
+export function failureReport(
+  failure: PropertyFailure,
+  plan: Plan,
+  session: Session,
+  replay: string,
+): string {
   const { promise, verdict = 'violated', at, found, subject } = failure;
   const script = indented(scriptText(plan));
   if (verdict === 'not tested')
@@ -36,7 +41,8 @@ function explained({ swarm }: Session, subject: string): string | undefined {
   try {
     return explanationText(explain(swarm.world, subject));
   } catch (error) {
-    // A world that violated an invariant cannot be replayed to its end, and an unknown subject has no explanation.
+    // A world that violated an invariant cannot be replayed to its end, and an unknown subject has no
+    // explanation.
     if (error instanceof Error) return undefined;
     throw error;
   }

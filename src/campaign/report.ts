@@ -1,4 +1,5 @@
-// Runs a plan that violates a property once more to describe the violation, and saves its script for replay. Part of the rim: files.
+// Runs a plan that violates a property once more to describe the violation, and saves its script to a file
+// for replay.
 
 import { createHash } from 'node:crypto';
 import { lstatSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
@@ -12,10 +13,13 @@ import { scriptText } from '../session/export/script-text.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { isSameFailure, type PropertyFailure } from '../session/properties/failure.ts';
 import type { CustomProperty } from '../session/properties/properties.ts';
-import { tell } from './report-text.ts';
+import { failureReport } from './report-text.ts';
 import { tryPlan } from './run-plan.ts';
 
-/** @param run how the reader of the report calls `swarmlab run` @returns undefined if the plan does not fail in the same way */
+/**
+ * @param run how the reader of the report calls `swarmlab run`
+ * @returns undefined if the plan does not fail in the same way
+ */
 export async function reportOf(
   plan: Plan,
   failure: PropertyFailure,
@@ -26,13 +30,13 @@ export async function reportOf(
   let text: string | undefined;
   await tryPlan(plan, {
     properties,
-    over: (session, broken) => {
+    onEnd: (session, broken) => {
       if (broken === undefined || !isSameFailure(broken, failure)) return;
       const isCustom = properties.some((property) => property.text === promise);
       const note = isCustom
         ? '# This replays the run, but does not check properties written in TypeScript.\n    '
         : '';
-      text = tell(broken, plan, session, note + replayCommand(plan, promise, run));
+      text = failureReport(broken, plan, session, note + replayCommand(plan, promise, run));
     },
   });
   return text;
@@ -60,7 +64,10 @@ function fileName(property: string, script: string): string {
 /** The folder that this process uses in place of one that is not private. */
 const substitutes = new Map<string, string>();
 
-/** A folder that only this user can read or write. Another user may have taken the usual name, or put a symbolic link there. */
+/**
+ * A folder that only this user can read or write. Another user may have taken the usual name, or put a
+ * symbolic link there.
+ */
 function replayFolder(): string {
   const usual = join(tmpdir(), `swarmlab-${process.getuid?.() ?? 'replays'}`);
   if (lstatSync(usual, { throwIfNoEntry: false }) === undefined)

@@ -2,7 +2,7 @@
 
 import type { Plan } from '../session/plan/plan.ts';
 import type { PropertyFailure } from '../session/properties/failure.ts';
-import type { Mark } from './coverage.ts';
+import type { CoveragePoint } from './coverage.ts';
 import type { FaultCounts } from './fault-counts.ts';
 
 export interface Result {
@@ -15,8 +15,8 @@ export interface Result {
   readonly digest: string;
   /** The faults that reached the world. */
   readonly faults: FaultCounts;
-  /** The rare moments that it came to. */
-  readonly marks: readonly Mark[];
-  /** When it first came to one of the rarest, microseconds. */
+  /** The coverage points that the run reached. */
+  readonly marks: readonly CoveragePoint[];
+  /** When it first reached one of the rarest, in microseconds. */
   readonly rarest?: number;
 }

@@ -1,4 +1,4 @@
-// Runs a plan with its promises and all invariants watched. Part of the rim: waits for the terminals.
+// Runs a plan while checking its properties and all invariants.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { BrokenInvariant } from '../invariants/harness/invariant.ts';
@@ -8,29 +8,29 @@ import type { PropertyFailure } from '../session/properties/failure.ts';
 import type { CustomProperty } from '../session/properties/properties.ts';
 import { Session } from '../session/session.ts';
 import { Terminals } from '../shell/terminals.ts';
-import { Marks } from './coverage.ts';
+import { CoverageTracker } from './coverage.ts';
 import { type FailedCommand, FailedCommands } from './failed-commands.ts';
 import { FaultCounter, noFaults } from './fault-counts.ts';
 import type { Result } from './result.ts';
 
-export interface TryOptions {
-  /** Checks after every event what must always hold; default true. */
+export interface RunPlanOptions {
+  /** Checks the invariants after every event. Default: true. */
   readonly invariants?: boolean;
   /** Properties in TypeScript. Those in the condition language are lines of the plan. */
   readonly properties?: readonly CustomProperty[];
-  /** A run that takes more events is stopped, and breaks a promise of its own. */
-  readonly mostEvents?: number;
-  /** Gets the session once the run is over, and what was broken in it. */
-  readonly over?: (
+  /** A run with more events is stopped, and fails with `the run ends`. */
+  readonly maxEvents?: number;
+  /** Called when the run has ended, with its first violation and its failed commands. */
+  readonly onEnd?: (
     session: Session,
     broken: PropertyFailure | undefined,
     failed: readonly FailedCommand[],
   ) => void;
 }
 
-/** Runs a plan until it ends or something is broken. Whatever goes wrong is in the result. */
-export async function tryPlan(plan: Plan, options: TryOptions = {}): Promise<Result> {
-  const { invariants = true, properties = [], mostEvents, over } = options;
+/** Runs a plan until it ends or a violation stops it. Errors during the run are reported in the result. */
+export async function tryPlan(plan: Plan, options: RunPlanOptions = {}): Promise<Result> {
+  const { invariants = true, properties = [], maxEvents, onEnd } = options;
   const { seed, cluster, fresh = false } = plan;
   let session: Session;
   try {
@@ -40,11 +40,11 @@ export async function tryPlan(plan: Plan, options: TryOptions = {}): Promise<Res
     // The swarm has not even formed.
     return { plan, broken: failureOf(error, 0), time: 0, events: 0, digest: '', faults: noFaults, marks: [] };
   }
-  const marks = new Marks(session.swarm);
+  const marks = new CoverageTracker(session.swarm);
   session.onWorld(() => marks.enter(session.swarm));
   const faults = new FaultCounter(session.swarm);
   session.onWorld(() => faults.enter(session.swarm));
-  if (mostEvents !== undefined) stopAfter(session, mostEvents);
+  if (maxEvents !== undefined) stopAfter(session, maxEvents);
   for (const property of properties) session.properties.add(property, true);
   const failed = new FailedCommands(session, faults);
   const terminals = new Terminals({ session, ...failed.hooks });
@@ -55,7 +55,7 @@ export async function tryPlan(plan: Plan, options: TryOptions = {}): Promise<Res
     broken = failureOf(error, session.swarm.world.now);
   }
   broken ??= session.properties.failures[0] ?? failedAssertion(session);
-  over?.(session, broken, failed.list);
+  onEnd?.(session, broken, failed.list);
   const { time, events, digest } = session.properties.endOfRun;
   const { rarest } = marks;
   return {

@@ -5,11 +5,11 @@ import type { Plan } from '../session/plan/plan.ts';
 import { type Stream, Streams } from '../sim/random.ts';
 import {
   defaultMaxMachines,
+  faultKinds,
   faultLines,
   type PlannedFault,
   type Targets,
   targetsOf,
-  troubleKinds,
 } from './fault-rounds.ts';
 
 const maxRounds = 3;
@@ -32,13 +32,16 @@ export function withFaults(setup: Plan, seed: string): Plan {
   return { ...plan, seed, lines: [...plan.lines, ...faults.map((type) => ({ at, type }))] };
 }
 
-/** A pick that the limits do not allow is skipped. A change to the order or range of the draws changes the run of every seed. */
+/**
+ * A pick that the limits do not allow is skipped. A change to the order or range of the draws changes the run
+ * of every seed.
+ */
 function randomRound(targets: Targets, random: Stream): readonly PlannedFault[] {
   const { managers, workers, maxMachines, maxManagers } = targets;
   const machines = [...workers, ...managers];
   const round: PlannedFault[] = [];
   for (let picks = 1 + random.draw(defaultMaxMachines); picks > 0; picks--) {
-    const kind = troubleKinds[random.draw(troubleKinds.length)] ?? 'crash';
+    const kind = faultKinds[random.draw(faultKinds.length)] ?? 'crash';
     const machine = machines[random.draw(Math.max(1_000, machines.length)) % machines.length] ?? '';
     const after = random.draw(maxGap);
     const hit = round.map((fault) => fault.machine);

@@ -1,4 +1,4 @@
-// Processes that run seeds, beside the one that hands them out. Part of the rim: processes.
+// Child processes that run the seeds of a campaign.
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -9,31 +9,33 @@ import type { Plan } from '../session/plan/plan.ts';
 import { assert } from '../sim/assert.ts';
 import type { SeedOutcome } from './outcome.ts';
 
-/** Beside this file in a checkout, and an entry of the package. */
+/** Next to this file in a checkout, and a separate entry point in the package. */
 const program = ['./seed-program.ts', './campaign/seed-program.js']
   .map((path) => fileURLToPath(new URL(path, import.meta.url)))
   .find((path) => existsSync(path));
 
-/** A run allocates many short-lived objects, and takes a fifth less time with a young generation of 64 MiB. */
+/**
+ * A run allocates many short-lived objects, and takes a fifth less time with a young generation of 64 MiB.
+ */
 const youngGeneration = '--max-semi-space-size=64';
 
-/** Runs one seed at a time. It starts with the first. */
+/** Runs one seed at a time. The child process starts with the first seed. */
 export class SeedProcess {
   #child: ChildProcess | undefined;
 
-  /** @throws ScenarioFailure when the process has ended instead; the next seed has a new one */
+  /** @throws ScenarioFailure if the process exits; the next seed starts a new one */
   async run(plan: Plan): Promise<SeedOutcome> {
     this.#child ??= this.#start();
     const child = this.#child;
     return await new Promise((resolve, reject) => {
       const end = (code: number | null, signal: string | null): void =>
-        reject(new ScenarioFailure(`seed ${plan.seed} has ended its process with ${signal ?? code}`));
+        reject(new ScenarioFailure(`the process of seed ${plan.seed} exited with ${signal ?? code}`));
       child.once('exit', end);
       child.once('message', (outcome: SeedOutcome) => {
         child.off('exit', end);
         resolve(outcome);
       });
-      // One that cannot be reached has ended.
+      // A send error means that the process has exited, which `exit` reports.
       child.send(plan, () => {});
     });
   }
@@ -55,35 +57,38 @@ export class SeedProcess {
   }
 }
 
-/** Runs plans in several processes. @throws ScenarioFailure when some of them have no outcome */
+/**
+ * Runs plans in several processes.
+ * @throws ScenarioFailure when some of them have no outcome
+ */
 export async function runInProcesses(
   count: number,
   plans: Iterable<Plan>,
-  hear: (outcome: SeedOutcome) => void,
+  onOutcome: (outcome: SeedOutcome) => void,
   stop: AbortSignal,
 ): Promise<void> {
   const left = plans[Symbol.iterator]();
   const lost: string[] = [];
-  const share = async (): Promise<void> => {
+  const work = async (): Promise<void> => {
     const process = new SeedProcess();
     try {
       while (!stop.aborted) {
         const { value: plan, done } = left.next();
         if (done === true) break;
         try {
-          hear(await process.run(plan));
+          onOutcome(await process.run(plan));
         } catch (error) {
           if (!(error instanceof ScenarioFailure)) throw error;
           lost.push(error.message);
         }
       }
     } finally {
-      // The others have nothing left either, if this one has broken.
+      // After an unexpected error here, the other processes get no more plans either.
       left.return?.();
       process.end();
     }
   };
-  await Promise.all(Array.from({ length: count }, share));
+  await Promise.all(Array.from({ length: count }, work));
   const [first, ...others] = lost;
   if (first !== undefined)
     throw new ScenarioFailure(others.length === 0 ? first : `${first} (and ${others.length} more)`);

@@ -1,4 +1,4 @@
-// The program of a process that runs the seeds it is sent, one after the other. Part of the rim: `seed-process.ts` starts it.
+// The entry point of the child processes of `seed-process.ts`: runs each plan that it is sent.
 
 import process from 'node:process';
 import type { Plan } from '../session/plan/plan.ts';
@@ -10,5 +10,5 @@ process.on('message', async (plan: Plan) => {
   // The parent process may be gone.
   if (process.connected) process.send?.(outcome);
 });
-// Ctrl-C reaches every process of a terminal. The command ends this one, when the seed under way is over.
+// Ctrl-C reaches every process of a terminal. The parent ends this one after the seed in progress.
 process.on('SIGINT', () => {});

@@ -1,4 +1,4 @@
-// Reads the setup that each run of a campaign begins with. Part of the rim: reads a file, and runs it without faults.
+// Reads the file that each run of a campaign begins with, and checks that it passes without faults.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { listOf } from '../explain/explanation.ts';
@@ -15,24 +15,24 @@ import { tryPlan } from './run-plan.ts';
 import { withFaults } from './seed-plan.ts';
 
 /**
- * @param file without one, whole swarms are generated
- * @param say gets a warning about a command of a saved session that fails
- * @returns the plan of each seed
+ * @param file if absent, whole swarms are generated
+ * @param onWarning called if a command of a saved session fails
+ * @returns a function that gives the plan of each seed
  * @throws ScenarioFailure for a file or a property that cannot be read
  */
 export async function plansOf(
   file: string | undefined,
   properties: readonly string[],
-  say: (text: string) => void,
+  onWarning: (text: string) => void,
 ): Promise<(seed: string) => Plan> {
   for (const line of properties) checkProperty('--property', line);
   if (file === undefined) return (seed) => withProperties(drawPlan(seed), [...properties, 'all settled']);
-  const setup = await planOf(file, say);
+  const setup = await planOf(file, onWarning);
   const hasProperty = properties.length > 0 || setup.lines.some(({ type }) => statesProperty(type));
   return (seed) => withProperties(withFaults(setup, seed), hasProperty ? properties : ['all converged']);
 }
 
-async function planOf(file: string, say: (text: string) => void): Promise<Plan> {
+async function planOf(file: string, onWarning: (text: string) => void): Promise<Plan> {
   const { text, hasFailed } = await readWorld(file);
   const { plan, saved } = planIn(file, text);
   // A property that is violated even without faults is a finding. Any other failure is an error in the file.
@@ -53,7 +53,7 @@ async function planOf(file: string, say: (text: string) => void): Promise<Plan> 
   if (failure !== undefined) {
     // A plan or script can be edited. A saved session is a record, typing errors included.
     if (saved === undefined) throw new ScenarioFailure(`${file}: ${failedCommandText(failure)}`);
-    say(`${file}: ${JSON.stringify(failure.line)} fails even without faults: ${failure.message}`);
+    onWarning(`${file}: ${JSON.stringify(failure.line)} fails even without faults: ${failure.message}`);
   }
   return inLastWorld(file, plan, session);
 }
@@ -62,8 +62,9 @@ const newWorld = /\blab\s+(?:cluster\b|seed\s+[^\s;&|)])/;
 const leadingNewWorld = /^\s*lab\s+(?:cluster|seed)\b[^;&|\n]*(?:;|&&|\n|$)\s*/;
 
 /**
- * `lab cluster` or `lab seed` among the lines would replace the world of each run: with the same seed every time, without the properties,
- * and with other machines than the faults name. So the plan begins in the world that the last such command creates.
+ * `lab cluster` or `lab seed` among the lines would replace the world of each run: with the same seed every
+ * time, without the properties, and with other machines than the faults name. So the plan begins in the world
+ * that the last such command creates.
  * @param session has run the plan
  */
 function inLastWorld(file: string, plan: Plan, { beginning }: Session): Plan {
@@ -96,7 +97,10 @@ function servicesIn(session: Session | undefined): readonly string[] {
   );
 }
 
-/** @returns also the session that the plan was taken out of, if it was @throws ScenarioFailure */
+/**
+ * @returns the plan, and the session if the file is a saved session
+ * @throws ScenarioFailure if the file is neither
+ */
 function planIn(file: string, text: string): { readonly plan: Plan; readonly saved?: Session } {
   try {
     if (isPlan(text)) return { plan: readPlan(text) };

@@ -1,15 +1,16 @@
-// Shorter plans that may break the same promise: fewer lines and machines, fewer words, plain times. Whoever shrinks runs them.
+// Shrinking passes. Each yields candidate plans with fewer lines, machines or arguments, or with rounder
+// times. `shrink.ts` runs them.
 
 import { namesOf, resized } from '../lab/cluster.ts';
 import { formatDuration, parseDuration, second } from '../model/duration.ts';
 import type { Plan, PlanLine } from '../session/plan/plan.ts';
 
-/** Plans that are smaller than this one, the boldest first. All keep its promises. */
+/** The candidates of all passes, the largest reductions first. */
 export function* smaller(plan: Plan): Generator<Plan, void, void> {
   for (const pass of passes) yield* pass(plan);
 }
 
-/** Each leaves out one kind of thing. A pass is tried until nothing of its kind can go. */
+/** Each pass removes one kind of thing, and is repeated until it makes no more progress. */
 export const passes: readonly ((plan: Plan) => Generator<Plan, void, void>)[] = [
   fewerLines,
   fewerCommands,
@@ -23,7 +24,10 @@ export const passes: readonly ((plan: Plan) => Generator<Plan, void, void>)[] = 
   plainTimes,
 ];
 
-/** Half of the lines, a quarter, and so on down to each alone; the last first, since a line needs those before it. */
+/**
+ * Removes half of the lines, then a quarter, down to single lines. Later lines go first, because they depend
+ * on earlier ones.
+ */
 function* fewerLines(plan: Plan): Generator<Plan, void, void> {
   const { lines } = plan;
   for (let size = Math.ceil(lines.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
@@ -34,7 +38,7 @@ function* fewerLines(plan: Plan): Generator<Plan, void, void> {
   }
 }
 
-/** Lines of several commands without one of them. */
+/** Removes one command from a line that has several. */
 function* fewerCommands(plan: Plan): Generator<Plan, void, void> {
   for (const [i, line] of plan.lines.entries()) {
     const commands = commandsOf(line.type);
@@ -43,12 +47,12 @@ function* fewerCommands(plan: Plan): Generator<Plan, void, void> {
   }
 }
 
-/** Quotes may hold several words or commands together. */
+/** Does not split a line with quotes or other shell syntax. */
 function commandsOf(line: string): readonly string[] {
   return /['"`$|&\n]/.test(line) ? [line] : line.split('; ');
 }
 
-/** A script needs a login for each other machine where something is typed. */
+/** Moves a line to the first machine, so that the script needs no login to another. */
 function* atFirstMachine(plan: Plan): Generator<Plan, void, void> {
   const [first] = namesOf(plan.cluster);
   for (const [i, { on, ...line }] of plan.lines.entries()) {
@@ -56,7 +60,7 @@ function* atFirstMachine(plan: Plan): Generator<Plan, void, void> {
   }
 }
 
-/** One machine without its labels and its own hardware. */
+/** Removes the labels and hardware settings of one machine. */
 function* plainMachines(plan: Plan): Generator<Plan, void, void> {
   const { nodes = {}, ...cluster } = plan.cluster;
   for (const plain of Object.keys(nodes)) {
@@ -85,7 +89,7 @@ function withCluster({ cluster, ...plan }: Plan, managers: number, workers: numb
   const own = new Set(namesOf(cluster).map(({ name }) => name));
   const fewer = resized(cluster, managers, workers);
   const left = new Set(namesOf(fewer).map(({ name }) => name));
-  const isThere = (name: string): boolean => {
+  const exists = (name: string): boolean => {
     if (own.has(name)) return left.has(name);
     const [, role, number] = /^(manager|worker)(\d+)$/.exec(name) ?? [];
     return role === undefined || Number(number) <= (role === 'manager' ? managers : workers);
@@ -94,28 +98,28 @@ function withCluster({ cluster, ...plan }: Plan, managers: number, workers: numb
     ...plan,
     cluster: fewer,
     lines: plan.lines.flatMap((line) => {
-      if (line.on !== undefined && !isThere(line.on)) return [];
+      if (line.on !== undefined && !exists(line.on)) return [];
       const type = commandsOf(line.type)
-        .flatMap((command) => withoutMissing(command, isThere))
+        .flatMap((command) => withoutMissing(command, exists))
         .join('; ');
       return type === '' ? [] : [{ ...line, type }];
     }),
   };
 }
 
-/** A command without the machines that are gone; none if it was about them alone. */
-function withoutMissing(command: string, isThere: (name: string) => boolean): readonly string[] {
+/** Removes missing machines from a command, or the whole command if it names no other machine. */
+function withoutMissing(command: string, exists: (name: string) => boolean): readonly string[] {
   const names = command.match(/\b(?:manager|worker)\d+\b/g) ?? [];
-  if (names.every(isThere)) return [command];
-  if (!names.some(isThere)) return [];
-  const words = command.split(' ').map((word) => word.split(',').filter(isThere).join());
+  if (names.every(exists)) return [command];
+  if (!names.some(exists)) return [];
+  const words = command.split(' ').map((word) => word.split(',').filter(exists).join());
   return [words.filter((word) => word !== '').join(' ')];
 }
 
-/** Lines without one of their options or arguments. */
+/** Removes one option or argument from a line. */
 function* fewerWords(plan: Plan): Generator<Plan, void, void> {
   for (const [i, line] of plan.lines.entries()) {
-    // Quotes may hold several words together; promises are what is to be broken.
+    // Skip lines with shell syntax. That includes the quoted properties, which must not change.
     if (/['"`$|;&\n]/.test(line.type)) continue;
     const words = line.type.split(' ');
     for (let word = words.length - 1; word >= 2; word--) {
@@ -133,7 +137,7 @@ function* fewerWords(plan: Plan): Generator<Plan, void, void> {
   }
 }
 
-/** Numbers of options: `--replicas 6` becomes `--replicas 1`, then 3, then 5. */
+/** Lowers numbers: `--replicas 6` becomes `--replicas 1`, then 3, then 5. */
 function* smallerNumbers(plan: Plan): Generator<Plan, void, void> {
   for (const [i, line] of plan.lines.entries()) {
     for (const match of line.type.matchAll(/(?<=[ =])\d+(?= |$)/g)) {
@@ -147,7 +151,7 @@ function* smallerNumbers(plan: Plan): Generator<Plan, void, void> {
   }
 }
 
-/** The run ends with its last line, or in half the time after it. */
+/** Ends the run with its last line, or halves the time after it. */
 function* soonerEnd(plan: Plan): Generator<Plan, void, void> {
   const { until, ...open } = plan;
   if (until === undefined) return;
@@ -157,16 +161,18 @@ function* soonerEnd(plan: Plan): Generator<Plan, void, void> {
   if (half >= second) yield { ...plan, until: formatDuration(last + half) };
 }
 
-/** So long a swarm needs to do what a line asks for. What comes sooner is a race, and harder to understand. */
-const calm = 10 * second;
+/**
+ * The time a swarm needs to carry out a command. A shorter gap makes a race, which is harder to understand.
+ */
+const minGap = 10 * second;
 
-/** Everything from a line on comes sooner, as soon as it is calm, or in half the time. */
+/** Moves a line and all later ones earlier: the gap before it is cut to `minGap`, or halved. */
 function* earlier(plan: Plan): Generator<Plan, void, void> {
   const times = plan.lines.map(({ at }) => parseDuration(at));
   for (const [i, at] of times.entries()) {
     const gap = at - (times[i - 1] ?? 0);
-    for (const less of [gap - calm, Math.floor(gap / 2 / second) * second]) {
-      if (less < second || gap - less < calm) continue;
+    for (const less of [gap - minGap, Math.floor(gap / 2 / second) * second]) {
+      if (less < second || gap - less < minGap) continue;
       const moved = (time: string): string => formatDuration(parseDuration(time) - less);
       yield {
         ...plan,
@@ -177,7 +183,7 @@ function* earlier(plan: Plan): Generator<Plan, void, void> {
   }
 }
 
-/** Times in whole seconds, better in tens of them. */
+/** Rounds times up to tens of seconds, or to whole seconds. */
 function* plainTimes(plan: Plan): Generator<Plan, void, void> {
   for (const unit of [10 * second, second]) {
     const rounded = (time: string): string => formatDuration(Math.ceil(parseDuration(time) / unit) * unit);

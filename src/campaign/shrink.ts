@@ -1,42 +1,43 @@
-// Looks for the shortest plan that breaks the same promise. Part of the rim: waits for runs, and for no longer than it may.
+// Shrinks a failing plan to the smallest one that violates the same property.
 
 import { isSameFailure } from '../session/properties/failure.ts';
 import type { Result } from './result.ts';
 import { passes } from './shrink-passes.ts';
 
 /**
- * @param run runs a plan as the broken one was run
- * @param mayGoOn asked before each run; once it is false, the shortest so far is it
+ * @param run runs a candidate in the same way as the failing plan
+ * @param mayContinue called before each run; once it returns false, the smallest plan so far is the result
  */
-export async function shorten(
+export async function shrink(
   found: Result,
-  run: (plan: Result['plan'], limit: { readonly mostEvents: number }) => Promise<Result>,
-  mayGoOn: () => boolean,
+  run: (plan: Result['plan'], limit: { readonly maxEvents: number }) => Promise<Result>,
+  mayContinue: () => boolean,
 ): Promise<Result> {
-  // A plan with fewer words may run far longer: without `-d` and an end, a command waits a day for a service that fails all the time.
-  const limit = { mostEvents: 2 * found.events + 5_000 };
-  // One pass halves a time and another rounds it up again: no plan is tried twice, so that this ends.
+  // A smaller plan may run far longer: without `-d` and an end time, a command waits a day for a failing
+  // service.
+  const limit = { maxEvents: 2 * found.events + 5_000 };
+  // One pass halves a time and another rounds it up again, so skipping known plans is needed to terminate.
   const seen = new Set([JSON.stringify(found.plan)]);
-  let shortest = found;
-  for (let isShorter = true; isShorter; ) {
-    isShorter = false;
+  let smallest = found;
+  for (let hasShrunk = true; hasShrunk; ) {
+    hasShrunk = false;
     for (const pass of passes) {
-      for (let next: Result | undefined = shortest; next !== undefined; ) {
-        shortest = next;
+      for (let next: Result | undefined = smallest; next !== undefined; ) {
+        smallest = next;
         next = undefined;
-        for (const plan of pass(shortest.plan)) {
+        for (const plan of pass(smallest.plan)) {
           const text = JSON.stringify(plan);
           if (seen.has(text)) continue;
           seen.add(text);
-          if (!mayGoOn()) return shortest;
-          const tried = await run(plan, limit);
-          if (found.broken === undefined || !isSameFailure(tried.broken, found.broken)) continue;
-          next = tried;
-          isShorter = true;
+          if (!mayContinue()) return smallest;
+          const result = await run(plan, limit);
+          if (found.broken === undefined || !isSameFailure(result.broken, found.broken)) continue;
+          next = result;
+          hasShrunk = true;
           break;
         }
       }
     }
   }
-  return shortest;
+  return smallest;
 }

@@ -1,5 +1,4 @@
-// The report at the end of a campaign: a shrunk counterexample for each violated property, then a summary. Part of the rim: files, the wall
-// clock.
+// The report at the end of a campaign: a shrunk counterexample for each violated property, then a summary.
 
 import { writeFileSync } from 'node:fs';
 import process from 'node:process';
@@ -7,14 +6,14 @@ import { exitCodes } from '../base/exit-codes.ts';
 import { formatTime } from '../base/time.ts';
 import { complain, Progress, painter, print } from '../io/output.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import { marks } from './coverage.ts';
+import { coveragePoints } from './coverage.ts';
 import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './fault-counts.ts';
 import { findings, junitText, type Problem, type SeedOutcome } from './outcome.ts';
 import { reportOf } from './report.ts';
 import type { Result } from './result.ts';
-import { type TryOptions, tryPlan } from './run-plan.ts';
+import { type RunPlanOptions, tryPlan } from './run-plan.ts';
 import { type RunRecord, seedsText } from './shard.ts';
-import { shorten } from './shrink.ts';
+import { shrink } from './shrink.ts';
 
 export interface ReportFlags {
   readonly json?: boolean;
@@ -25,7 +24,10 @@ export interface CampaignResult {
   readonly outcomes: readonly SeedOutcome[];
   /** Why the campaign is incomplete. */
   readonly problems: readonly Problem[];
-  /** The campaign tests a file of the user's, which proves nothing without a fault. Generated swarms also test commands. */
+  /**
+   * The campaign tests a file of the user's, which proves nothing without a fault. Generated swarms also test
+   * commands.
+   */
   readonly needsFaults: boolean;
   /** Absent for a merge. */
   readonly run?: RunRecord;
@@ -44,7 +46,10 @@ const noFaultProblem: Problem = {
     'not tested: no fault was injected. Check that the file forms a swarm and that all its commands end, or run more seeds',
 };
 
-/** Prints the report, and writes it as JUnit XML if the flags ask for that. @returns the exit code */
+/**
+ * Prints the report, and writes it as JUnit XML if the flags ask for that.
+ * @returns the exit code
+ */
 export async function conclude(result: CampaignResult, { json, junit }: ReportFlags): Promise<number> {
   const { outcomes, run, wall } = result;
   const failed = outcomes.filter(({ passed }) => !passed);
@@ -94,7 +99,7 @@ function printCoverage(outcomes: readonly SeedOutcome[], faults: FaultCounts): v
   ];
   print(`Faults injected: ${injected.join('; ')}`);
   const reached = new Set(outcomes.flatMap((outcome) => outcome.marks));
-  const missed = marks.filter((mark) => !reached.has(mark));
+  const missed = coveragePoints.filter((point) => !reached.has(point));
   if (missed.length > 0) print(`Coverage points that no seed reached: ${missed.join('; ')}`);
 }
 
@@ -122,12 +127,12 @@ async function findingText(
     return share < 1 && !isInterrupted();
   };
   // Shrinking would remove the setup, in which a reader looks for the misspelled name.
-  const shortest =
+  const smallest =
     broken.verdict === 'not tested'
       ? { plan }
-      : await shorten({ faults: noFaults, ...run, plan, broken }, tryShorter, mayContinue);
+      : await shrink({ faults: noFaults, ...run, plan, broken }, runCandidate, mayContinue);
   progress.end();
-  const text = await reportOf(shortest.plan, broken, 'swarmlab run');
+  const text = await reportOf(smallest.plan, broken, 'swarmlab run');
   return `seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}`;
 }
 
@@ -139,7 +144,7 @@ function sum<T>(items: readonly T[], number: (item: T) => number): number {
   return items.reduce((total, item) => total + number(item), 0);
 }
 
-async function tryShorter(plan: Plan, options: TryOptions): Promise<Result> {
+async function runCandidate(plan: Plan, options: RunPlanOptions): Promise<Result> {
   // Lets the event loop deliver Ctrl-C.
   await new Promise(setImmediate);
   return await tryPlan(plan, options);

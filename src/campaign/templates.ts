@@ -1,14 +1,19 @@
-// What can be typed at a swarm, as tables of pieces from which `draw.ts` makes lines. `{service}` in a piece stands for one of the table
-// `service`. No line needs another: docker refuses what cannot be, and a shrinker may leave out any.
+// Command templates, from which `generate.ts` builds plans. A placeholder such as `{service}` is replaced by
+// a random entry of the table `service`. No line depends on another: docker rejects what is impossible, so
+// shrinking may remove any line.
 
-/** A text, alone or after how often it is drawn where others are drawn once. */
-export type Piece = string | readonly [often: number, text: string];
+/** A template with its weight. A plain string has weight 1. */
+export type Template = string | readonly [weight: number, text: string];
 
-/** A line, after how often it is drawn and where it is typed: a table of machines. */
-export type Line = readonly [often: number, on: 'first' | 'manager' | 'worker' | 'machine', text: string];
+/** A command template with its weight, and the table of machines on which it may run. */
+export type LineTemplate = readonly [
+  weight: number,
+  on: 'first' | 'manager' | 'worker' | 'machine',
+  text: string,
+];
 
-/** How the first manager begins a swarm that is made by hand. */
-export const formings: readonly Piece[] = [
+/** The ways in which the first manager initialises a swarm. */
+export const initCommands: readonly Template[] = [
   [3, 'docker swarm init'],
   'docker swarm init --autolock',
   'docker swarm init --availability drain',
@@ -17,8 +22,8 @@ export const formings: readonly Piece[] = [
   'docker swarm init --snapshot-interval 20',
 ];
 
-/** What is there before anything else: nothing of it must be. */
-export const beginnings: readonly Line[] = [
+/** Optional setup before the first service. */
+export const setupCommands: readonly LineTemplate[] = [
   [3, 'manager', 'docker network create -d overlay {net}'],
   [1, 'manager', 'docker network create -d overlay --subnet {subnet} {net}'],
   [2, 'manager', 'echo one | docker secret create {secret} -'],
@@ -29,8 +34,8 @@ export const beginnings: readonly Line[] = [
   [1, 'manager', 'docker node update --label-add zone={zone} {machine}'],
 ];
 
-/** The first services. Later ones may want a name that is taken. */
-export const services: readonly Line[] = [
+/** The first services. Later ones may ask for a name that is taken. */
+export const services: readonly LineTemplate[] = [
   [1, 'manager', 'docker service create -d --name {new} {mode} {image}'],
   [2, 'manager', 'docker service create -d --name {new} {mode} {option} {image}'],
   [2, 'manager', 'docker service create -d --name {new} {mode} {option} {option} {image}'],
@@ -38,8 +43,8 @@ export const services: readonly Line[] = [
   [1, 'manager', 'docker service create -d --name {new} {job} {image}'],
 ];
 
-/** What people do then, and what befalls their machines. */
-export const deeds: readonly Line[] = [
+/** Operator commands and faults. */
+export const actions: readonly LineTemplate[] = [
   [4, 'manager', 'docker service create -d --name {service} {mode} {option} {image}'],
   [6, 'manager', 'docker service update -d {change} {service}'],
   [2, 'manager', 'docker service update -d {change} {change} {service}'],
@@ -66,7 +71,7 @@ export const deeds: readonly Line[] = [
     'docker swarm join --token $(ssh {manager} docker swarm join-token -q {role}) {manager}:2377',
   ],
   [2, 'manager', 'ssh {manager} docker swarm unlock-key -q | docker swarm unlock'],
-  [1, 'machine', '{anew}'],
+  [1, 'machine', '{forceNewCluster}'],
   [2, 'machine', 'lab fork here; lab load-world here'],
   [3, 'machine', 'docker kill $(docker ps -q | head -n 1)'],
   [1, 'machine', 'systemctl restart docker'],
@@ -74,11 +79,11 @@ export const deeds: readonly Line[] = [
   [2, 'machine', 'lab load {machine}:{port} --rate 2 --for 3s {connection}'],
   [3, 'machine', 'lab image {image} {behaviour}'],
   [20, 'machine', 'lab {fault}'],
-  [8, 'machine', 'lab {mend}'],
+  [8, 'machine', 'lab {repair}'],
 ];
 
-/** `draw.ts` makes the tables of machines for each swarm, and `new` for each of the first services. */
-export const tables: { readonly [name: string]: readonly Piece[] } = {
+/** The placeholder tables. `generate.ts` adds those of the machines, and `new` for the first services. */
+export const tables: { readonly [name: string]: readonly Template[] } = {
   // Services.
   service: [[3, 'web'], [2, 'db'], 'log'],
   image: [[3, 'nginx'], 'redis', 'app:1', 'app:2'],
@@ -105,13 +110,13 @@ export const tables: { readonly [name: string]: readonly Piece[] } = {
     '--mount {mount}',
     [2, '--health-cmd true --health-interval 2s --health-retries 1'],
     [2, '--update-order start-first'],
-    '--update-parallelism {lanes}',
+    '--update-parallelism {parallelism}',
     '--update-delay 4s',
     [2, '--update-failure-action {action}'],
     '--update-monitor 1s',
     '--update-max-failure-ratio 0.4',
     '--rollback-order start-first',
-    '--rollback-parallelism {lanes}',
+    '--rollback-parallelism {parallelism}',
     '--rollback-failure-action {stop}',
     '--restart-condition {condition}',
     '--restart-delay {delay}',
@@ -137,7 +142,7 @@ export const tables: { readonly [name: string]: readonly Piece[] } = {
     '--reserve-cpu {few}',
     '--replicas-max-per-node {few}',
     '--update-order {order}',
-    '--update-parallelism {lanes}',
+    '--update-parallelism {parallelism}',
     '--update-failure-action {action}',
     '--endpoint-mode {endpoint}',
     '--rollback',
@@ -156,7 +161,7 @@ export const tables: { readonly [name: string]: readonly Piece[] } = {
     'type=tmpfs,target=/tmp',
   ],
   port: ['8080', '8081'],
-  lanes: ['0', '2'],
+  parallelism: ['0', '2'],
   order: ['start-first', 'stop-first'],
   endpoint: ['vip', 'dnsrr'],
   action: ['continue', [2, 'rollback'], 'pause'],
@@ -164,7 +169,7 @@ export const tables: { readonly [name: string]: readonly Piece[] } = {
   condition: ['none', 'on-failure', 'any'],
   delay: ['0s', '1s', '20s'],
 
-  // What an image does; without a flag it works.
+  // Image behaviours. Without a flag, the image works.
   behaviour: [
     [3, ''],
     [2, '--exit 1 --after 3s'],
@@ -184,7 +189,7 @@ export const tables: { readonly [name: string]: readonly Piece[] } = {
     '--listens-after 5s',
   ],
 
-  // What services use, and what the swarm is asked for.
+  // Objects that services use, and settings of nodes and the swarm.
   net: [[2, 'back'], 'front'],
   subnet: ['10.20.0.0/29', '10.0.1.0/24'],
   secret: ['key'],
@@ -206,7 +211,7 @@ export const tables: { readonly [name: string]: readonly Piece[] } = {
   // Requests.
   connection: ['', '--keep-alive'],
 
-  // What breaks, and what mends it.
+  // Faults and their repairs.
   fault: [
     [5, 'crash {machine}'],
     [2, 'crash {some}'],
@@ -227,7 +232,7 @@ export const tables: { readonly [name: string]: readonly Piece[] } = {
   speed: ['50', '90', '110', '200'],
   jump: ['30s', '-30s', '2h'],
   firewall: ['2377/tcp', '7946', '4789/udp'],
-  mend: [
+  repair: [
     [4, 'restart {machine}'],
     [2, 'resume {machine}'],
     [2, 'heal'],

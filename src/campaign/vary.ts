@@ -1,10 +1,10 @@
-// Runs a plan. If the run reaches a rare coverage point, it is replayed up to there and continued with other commands. The variations depend
-// only on the first run, so every process gets the same result. Part of the rim: waits for the terminals.
+// Runs a plan. If the run reaches a rare coverage point, it is replayed up to there and continued with other
+// commands. The variations depend only on the first run, so every process gets the same result.
 
 import type { Plan } from '../session/plan/plan.ts';
 import { statesProperty, withProperties } from '../session/properties/lines.ts';
 import { addFaultCounts } from './fault-counts.ts';
-import { drawOtherwise } from './generate.ts';
+import { generateVariation } from './generate.ts';
 import type { Result } from './result.ts';
 import { tryPlan } from './run-plan.ts';
 
@@ -14,12 +14,12 @@ const variations = 3;
 /** @returns the first run with a violation, or else the sum of all runs */
 export async function tryAndVary(plan: Plan): Promise<Result> {
   const first = await tryPlan(plan);
-  if (first.rarest === undefined || first.broken !== undefined || !isFree(plan)) return first;
+  if (first.rarest === undefined || first.broken !== undefined || !onlyMustSettle(plan)) return first;
   const [, ...lines] = plan.lines;
   let all = first;
   for (let i = 1; i <= variations; i++) {
-    const otherwise = drawOtherwise({ ...plan, lines }, first.rarest, `${plan.seed}/${i}`);
-    const next = await tryPlan(withProperties(otherwise, ['all settled']));
+    const variation = generateVariation({ ...plan, lines }, first.rarest, `${plan.seed}/${i}`);
+    const next = await tryPlan(withProperties(variation, ['all settled']));
     const marks = [...new Set([...all.marks, ...next.marks])];
     if (next.broken !== undefined) return { ...next, marks };
     const faults = addFaultCounts(all.faults, next.faults);
@@ -29,7 +29,7 @@ export async function tryAndVary(plan: Plan): Promise<Result> {
 }
 
 /** Whether the only property is that the swarm settles, which must hold whatever commands run. */
-function isFree({ lines: [first, ...others] }: Plan): boolean {
+function onlyMustSettle({ lines: [first, ...others] }: Plan): boolean {
   const isSettledOnly = /^lab property (?:--persistent )?'all settled'$/.test(first?.type ?? '');
   return isSettledOnly && !others.some(({ type }) => statesProperty(type));
 }

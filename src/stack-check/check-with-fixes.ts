@@ -1,17 +1,17 @@
-// The check of a stack with mends: each that is proposed has been tried.
+// Checks a stack and proposes a fix for each finding. Every proposed fix is verified by another check.
 
 import { isExternal } from '../docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, numberAt, stringAt, stringsAt } from '../docker/compose/read.ts';
 import { type ClusterRequest, namesOf } from '../lab/cluster.ts';
 import { type CheckSettings, checkStack, checkSwarm } from './check.ts';
-import { changed } from './edit-file.ts';
-import { withMends } from './find-fixes.ts';
-import type { Accepted, MendedResult } from './fixed-result.ts';
-import { type Mend, mendsFor, moreManagers, type Weak } from './fixes.ts';
-import { Natures } from './images.ts';
-import type { StackResult, Weakness } from './result.ts';
-import { takeSwarm } from './running-services.ts';
-import type { Member } from './services.ts';
+import { applyChanges } from './edit-file.ts';
+import { withFixes } from './find-fixes.ts';
+import type { AcceptedFinding, MendedResult } from './fixed-result.ts';
+import { type Fix, type FixTarget, fixesFor, moreManagers } from './fixes.ts';
+import { ImageProfiles } from './images.ts';
+import type { Finding, StackResult } from './result.ts';
+import { importSwarm } from './running-services.ts';
+import type { StackService } from './services.ts';
 import type { Acceptance } from './settings.ts';
 import { type OpenStack, openStack, type StackFile } from './stack-file.ts';
 import { updateLine } from './update-line.ts';
@@ -21,59 +21,66 @@ export async function checkAndMend(file: StackFile, settings: CheckSettings): Pr
   const stack = openStack(file);
   const result = await checkStack(file, settings);
   const machines = settings.cluster ?? result;
-  const textWith = (mends: readonly Mend[]): string =>
-    changed(
+  const textWith = (fixes: readonly Fix[]): string =>
+    applyChanges(
       file.text,
-      mends.flatMap(({ changes }) => changes),
+      fixes.flatMap(({ changes }) => changes),
     );
-  const weaknesses = await withMends(
+  const weaknesses = await withFixes(
     result,
     unaccepted(result, accept),
-    (weakness) =>
-      weakness.name === 'no-majority'
+    (finding) =>
+      finding.name === 'no-majority'
         ? promotions(machines)
-        : mendsFor(weakness, weakIn(stack, weakness, settings)),
-    (mends) => {
-      const cluster = promoted(machines, mends);
+        : fixesFor(finding, targetInFile(stack, finding, settings)),
+    (fixes) => {
+      const cluster = promoted(machines, fixes);
       const { managers, workers = 0 } = cluster;
       const size =
         settings.cluster !== undefined ? { cluster } : cluster === machines ? {} : { managers, workers };
-      return checkStack({ ...file, text: textWith(mends) }, { ...settings, ...size });
+      return checkStack({ ...file, text: textWith(fixes) }, { ...settings, ...size });
     },
   );
   const mended = textWith(weaknesses.flatMap(({ mend }) => mend ?? []));
   return { ...result, weaknesses, accepted: acceptedOf(result, accept), mended };
 }
 
-/** Of what runs in a swarm already: its mends are commands. */
+/** Checks the services of an existing swarm. There is no stack file, so the fixes are docker commands. */
 export async function checkAndMendSwarm(
   cluster: ClusterRequest,
   settings: CheckSettings,
 ): Promise<MendedResult> {
   const { accept = [] } = settings;
   const result = await checkSwarm(cluster, settings);
-  const { members } = await takeSwarm(cluster, '1', new Natures(settings.images ?? new Map()).of, []);
-  /** Where the data is here: its operator has to look where it really is. */
-  const places = new Map<Mend, string>();
-  const proposed = (weakness: Weakness): readonly Mend[] => {
-    if (weakness.name === 'no-majority') return promotions(cluster);
-    const member = members.find(({ name }) => name === weakness.service);
-    if (member === undefined) return [];
-    const weak = weakMember(member);
-    const mends = mendsFor(weakness, weak).flatMap((mend) => typedMend(mend, weak));
-    for (const mend of mends) places.set(mend, member.places[0] ?? '');
-    return mends;
+  const { services } = await importSwarm(
+    cluster,
+    '1',
+    new ImageProfiles(settings.images ?? new Map()).of,
+    [],
+  );
+  /**
+   * The simulated machine that holds the data. It replaces NODE, which the user looks up in the real swarm.
+   */
+  const dataHosts = new Map<Fix, string>();
+  const proposed = (finding: Finding): readonly Fix[] => {
+    if (finding.name === 'no-majority') return promotions(cluster);
+    const service = services.find(({ name }) => name === finding.service);
+    if (service === undefined) return [];
+    const target = targetOfService(service);
+    const fixes = fixesFor(finding, target).flatMap((fix) => asCommand(fix, target));
+    for (const fix of fixes) dataHosts.set(fix, service.hosts[0] ?? '');
+    return fixes;
   };
-  const weaknesses = await withMends(result, unaccepted(result, accept), proposed, (mends) => {
-    const lines = mends.flatMap((mend) =>
-      mend.commands.map((line) => line.replace(/ NODE$/, ` ${places.get(mend) ?? ''}`)),
+  const weaknesses = await withFixes(result, unaccepted(result, accept), proposed, (fixes) => {
+    const lines = fixes.flatMap((fix) =>
+      fix.commands.map((line) => line.replace(/ NODE$/, ` ${dataHosts.get(fix) ?? ''}`)),
     );
-    return checkSwarm(promoted(cluster, mends), settings, lines);
+    return checkSwarm(promoted(cluster, fixes), settings, lines);
   });
   return { ...result, weaknesses, accepted: acceptedOf(result, accept), mended: '' };
 }
 
-function promotions(cluster: ClusterRequest): readonly Mend[] {
+function promotions(cluster: ClusterRequest): readonly Fix[] {
   const workers = namesOf(cluster).filter(
     ({ name, role }) => role === 'worker' && cluster.nodes?.[name]?.off !== true,
   );
@@ -83,9 +90,9 @@ function promotions(cluster: ClusterRequest): readonly Mend[] {
   );
 }
 
-/** The same machines, once the mends have made some of them managers. */
-function promoted(cluster: ClusterRequest, mends: readonly Mend[]): ClusterRequest {
-  const chosen = mends.flatMap(({ promotes = [] }) => promotes);
+/** The same cluster after the fixes have promoted some of its workers. */
+function promoted(cluster: ClusterRequest, fixes: readonly Fix[]): ClusterRequest {
+  const chosen = fixes.flatMap(({ promotes = [] }) => promotes);
   if (chosen.length === 0) return cluster;
   const names = namesOf(cluster).map(({ name }) => name);
   const managers = [...names.slice(0, cluster.managers), ...chosen];
@@ -93,45 +100,49 @@ function promoted(cluster: ClusterRequest, mends: readonly Mend[]): ClusterReque
   return { ...cluster, managers: managers.length, workers: workers.length, names: { managers, workers } };
 }
 
-/** None where docker has no flag for it. */
-function typedMend({ changes, commands, ...mend }: Mend, weak: Weak): readonly Mend[] {
-  const line = updateLine(changes, weak);
-  return line === undefined ? [] : [{ ...mend, changes: [], commands: [...commands, line] }];
+/** Converts a fix to a `docker service update` command. Empty if docker has no flag for a change. */
+function asCommand({ changes, commands, ...fix }: Fix, target: FixTarget): readonly Fix[] {
+  const line = updateLine(changes, target);
+  return line === undefined ? [] : [{ ...fix, changes: [], commands: [...commands, line] }];
 }
 
-function weakMember({ fullName, spec, nature, port }: Member): Weak {
+function targetOfService({ fullName, spec, profile, port }: StackService): FixTarget {
   const { healthCheck, mounts } = spec.task.container;
   return {
     fullName,
-    isChecked: healthCheck !== undefined,
+    hasHealthCheck: healthCheck !== undefined,
     constraints: spec.task.placement.constraints,
     mounts: new Map(
       mounts.map(({ type, source, target }) => [target, type === 'volume' ? source : undefined]),
     ),
     networks: [],
     reservations: spec.task.reservations,
-    nature,
+    profile,
     port: port?.targetPort,
   };
 }
 
-/** The weaknesses that a report numbers. */
-export function unaccepted({ weaknesses }: StackResult, accept: readonly Acceptance[]): readonly Weakness[] {
-  return weaknesses.filter((weakness) => reasonFor(weakness, accept) === undefined);
+/** The findings that the user has not accepted: those that the report numbers. */
+export function unaccepted({ weaknesses }: StackResult, accept: readonly Acceptance[]): readonly Finding[] {
+  return weaknesses.filter((finding) => reasonFor(finding, accept) === undefined);
 }
 
-function acceptedOf({ weaknesses }: StackResult, accept: readonly Acceptance[]): readonly Accepted[] {
-  return weaknesses.flatMap((weakness) => {
-    const reason = reasonFor(weakness, accept);
-    return reason === undefined ? [] : [{ weakness, reason }];
+function acceptedOf({ weaknesses }: StackResult, accept: readonly Acceptance[]): readonly AcceptedFinding[] {
+  return weaknesses.flatMap((finding) => {
+    const reason = reasonFor(finding, accept);
+    return reason === undefined ? [] : [{ weakness: finding, reason }];
   });
 }
 
-function reasonFor({ name, service }: Weakness, accept: readonly Acceptance[]): string | undefined {
-  return accept.find((each) => each.weakness === name && (each.service ?? service) === service)?.reason;
+function reasonFor({ name, service }: Finding, accept: readonly Acceptance[]): string | undefined {
+  return accept.find((each) => each.finding === name && (each.service ?? service) === service)?.reason;
 }
 
-function weakIn({ stack, config }: OpenStack, { service: name }: Weakness, { images }: CheckSettings): Weak {
+function targetInFile(
+  { stack, config }: OpenStack,
+  { service: name }: Finding,
+  { images }: CheckSettings,
+): FixTarget {
   const service = config.services.get(name) ?? new Map();
   const placement = mappingAt(mappingAt(service, 'deploy') ?? new Map(), 'placement') ?? new Map();
   const reserved = ['deploy', 'resources', 'reservations'].reduce(
@@ -148,7 +159,7 @@ function weakIn({ stack, config }: OpenStack, { service: name }: Weakness, { ima
   ]);
   return {
     fullName: `${stack}_${name}`,
-    isChecked: mappingAt(service, 'healthcheck') !== undefined,
+    hasHealthCheck: mappingAt(service, 'healthcheck') !== undefined,
     constraints: stringsAt(placement, 'constraints'),
     mounts: new Map(mounts),
     networks: joined.length === 0 ? ['default'] : joined.filter(isOwn),
@@ -156,7 +167,7 @@ function weakIn({ stack, config }: OpenStack, { service: name }: Weakness, { ima
       nanoCpus: Number(stringAt(reserved, 'cpus')) * 1e9,
       memoryBytes: numberAt(reserved, 'memory') ?? 0,
     },
-    nature: new Natures(images ?? new Map()).of(image),
+    profile: new ImageProfiles(images ?? new Map()).of(image),
     port: port && numberAt(port, 'target'),
   };
 }

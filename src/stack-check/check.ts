@@ -1,167 +1,178 @@
-// The check of a stack: deployed once, then each try in a copy of that world. Part of the rim: waits for the terminals.
+// Checks a stack: deploys it once, then runs each trial in a copy of that world.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
-import { stageFor, stageIn } from './cluster/cluster.ts';
+import { generateSetup, setupInSwarm } from './cluster/cluster.ts';
 import { runningOn } from './containers.ts';
 import { deploy } from './deploy.ts';
 import { imageLine } from './deploy-lines.ts';
-import { type ImageNature, Natures, untagged } from './images.ts';
+import { type ImageProfile, ImageProfiles, untagged } from './images.ts';
 import { judge } from './judge/judge.ts';
 import { neverUp } from './judge/start.ts';
-import type { Tried } from './judge/trial-result.ts';
-import type { Assumed, Fact, StackResult, Weakness } from './result.ts';
-import { type Played, play } from './run-trial.ts';
-import { takeSwarm } from './running-services.ts';
+import type { TrialResult } from './judge/trial-result.ts';
+import type { Assumption, Fact, Finding, StackResult } from './result.ts';
+import { runTrial, type TrialRun } from './run-trial.ts';
+import { importSwarm } from './running-services.ts';
 import { noSettings, type Settings } from './settings.ts';
-import type { Settled } from './settle.ts';
+import type { SettledSwarm } from './settle.ts';
 import { openStack, type StackFile } from './stack-file.ts';
-import { asked as toSurvive } from './survive.ts';
-import { lostAfterwards, rebooted, type Scene, type Try, triesOf } from './trials.ts';
-import { calm, UserProperties } from './user-properties.ts';
+import { survivalTrials } from './survive.ts';
+import { lostAfterwards, rebooted, type Topology, type Trial, trialsOf } from './trials.ts';
+import { baselineTrial, UserProperties } from './user-properties.ts';
 
 export interface CheckSettings extends Partial<Settings> {
   readonly seed?: string;
-  /** The machines of a swarm that is there, with what it has. */
+  /** The nodes and objects of an existing swarm. Default: a swarm generated for the stack. */
   readonly cluster?: ClusterRequest;
-  /** Told of each try before it begins. */
+  /** Called before each trial. `number` starts at 1. */
   readonly told?: (name: string, number: number, of: number) => void;
 }
 
-const usual = { ...noSettings, managers: 3, workers: 3, seed: '1' };
+const defaults = { ...noSettings, managers: 3, workers: 3, seed: '1' };
 
-/** @throws ScenarioFailure in docker's words, when it refuses the file */
+/** @throws ScenarioFailure with docker's message, if docker rejects the file */
 export async function checkStack(file: StackFile, settings: CheckSettings = {}): Promise<StackResult> {
-  const { seed, images, cluster, managers, workers } = { ...usual, ...settings };
+  const { seed, images, cluster, managers, workers } = { ...defaults, ...settings };
   const stack = openStack(file);
   if (stack.config.services.size === 0)
-    throw new ScenarioFailure('it has no services, so there is nothing to try: name a stack file');
-  const known = new Natures(images);
-  const stage =
-    cluster === undefined ? stageFor(stack, { managers, workers }, known.of) : stageIn(stack, cluster);
-  const base = await deploy(stack, stage, seed, known.of);
-  const made = [...madeOf(stack.unset), ...stage.made];
-  return await tryAll(base, { ...usual, ...settings, name: file.stack, made, known });
+    throw new ScenarioFailure('it has no services, so there is nothing to check: name a stack file');
+  const profiles = new ImageProfiles(images);
+  const setup =
+    cluster === undefined
+      ? generateSetup(stack, { managers, workers }, profiles.of)
+      : setupInSwarm(stack, cluster);
+  const base = await deploy(stack, setup, seed, profiles.of);
+  const made = [...unsetVariableNotes(stack.unset), ...setup.made];
+  return await runTrials(base, { ...defaults, ...settings, name: file.stack, made, profiles });
 }
 
-/** Of what runs in a swarm already. @param lines typed before anything is tried @throws ScenarioFailure when nothing does */
+/**
+ * Checks the services of an existing swarm.
+ * @param lines commands to run before the first trial
+ * @throws ScenarioFailure if the swarm has no services
+ */
 export async function checkSwarm(
   cluster: ClusterRequest,
   settings: CheckSettings = {},
   lines: readonly string[] = [],
 ): Promise<StackResult> {
-  const { seed, images } = { ...usual, ...settings };
-  const known = new Natures(images);
-  const base = await takeSwarm(cluster, seed, known.of, lines);
-  return await tryAll(base, { ...usual, ...settings, name: 'the swarm', made: [], known });
+  const { seed, images } = { ...defaults, ...settings };
+  const profiles = new ImageProfiles(images);
+  const base = await importSwarm(cluster, seed, profiles.of, lines);
+  return await runTrials(base, { ...defaults, ...settings, name: 'the swarm', made: [], profiles });
 }
 
-interface Asked extends Settings, Pick<CheckSettings, 'told'> {
-  /** Of what is checked. */
+interface CheckContext extends Settings, Pick<CheckSettings, 'told'> {
+  /** The name of the stack in the report. */
   readonly name: string;
   readonly made: readonly string[];
-  readonly known: Natures;
+  readonly profiles: ImageProfiles;
 }
 
-async function tryAll(base: Settled, asked: Asked): Promise<StackResult> {
-  const { promises, survive, told, name, made, known } = asked;
-  const { session, members, lacking, after } = base;
+async function runTrials(base: SettledSwarm, context: CheckContext): Promise<StackResult> {
+  const { promises, survive, told, name, made, profiles } = context;
+  const { session, services, failedServices, after } = base;
   const { machines } = session.swarm;
-  const scene: Scene = {
+  const topology: Topology = {
     machines: machines.map((machine) => machine.name),
     managers: machines.filter(({ role }) => role === 'manager').map((machine) => machine.name),
     leader: session.swarm.leader() ?? '',
-    members,
+    services,
   };
   const { nodes } = session.beginning.cluster;
-  const tries = [...triesOf(scene), ...survive.flatMap((line) => toSurvive(line, scene, nodes))];
-  const own = new UserProperties(promises, members);
-  if (promises.length > 0) own.checkBaseline(await play(calm, base, own.properties));
-  const tried: Tried[] = [];
-  for (const [i, each] of (members.length === 0 ? [] : tries).entries()) {
-    told?.(each.name, i + 1, tries.length);
-    const played = await play(each, base, own.properties);
-    own.record(each, played);
-    tried.push(triedOf(each, played));
+  const trials = [...trialsOf(topology), ...survive.flatMap((line) => survivalTrials(line, topology, nodes))];
+  const userProperties = new UserProperties(promises, services);
+  if (promises.length > 0)
+    userProperties.checkBaseline(await runTrial(baselineTrial, base, userProperties.properties));
+  const results: TrialResult[] = [];
+  for (const [i, trial] of (services.length === 0 ? [] : trials).entries()) {
+    told?.(trial.name, i + 1, trials.length);
+    const run = await runTrial(trial, base, userProperties.properties);
+    userProperties.record(trial, run);
+    results.push(resultOf(trial, run));
   }
-  tried.push(...(await afterReboots(scene, base)));
-  const { weaknesses, facts, held } = judge(members, tried, scene.managers.length);
-  const smallest: Weakness[] = [];
-  for (const weakness of weaknesses) smallest.push(await smaller(weakness, scene, base));
-  const never = lacking.map((one) => neverUp(one, base));
+  results.push(...(await afterReboots(topology, base)));
+  const { findings, facts, held } = judge(services, results, topology.managers.length);
+  const smallest: Finding[] = [];
+  for (const finding of findings) smallest.push(await minimized(finding, topology, base));
+  const never = failedServices.map((one) => neverUp(one, base));
   const [first] = never;
   return {
     stack: name,
-    managers: scene.managers.length,
-    workers: scene.machines.length - scene.managers.length,
-    tried: tried.length,
+    managers: topology.managers.length,
+    workers: topology.machines.length - topology.managers.length,
+    tried: results.length,
     comesUp: first === undefined ? { after } : { not: `${first.breaks}: ${first.why}`, waited: after },
-    weaknesses: [...never, ...own.findings, ...smallest],
-    facts: scene.machines.length === 1 ? [alone, ...facts] : facts,
+    weaknesses: [...never, ...userProperties.findings, ...smallest],
+    facts: topology.machines.length === 1 ? [singleMachineNote, ...facts] : facts,
     held,
-    assumed: known.assumed.map(([image, nature]) => assumedOf(image, nature, base)),
+    assumed: profiles.assumed.map(([image, profile]) => assumptionOf(image, profile, base)),
     made,
-    untried: lacking.map(({ member }) => ({
-      what: `failures of ${member.name}`,
+    untried: failedServices.map(({ service }) => ({
+      what: `failures of ${service.name}`,
       why: 'it never comes up',
     })),
   };
 }
 
-const alone: Fact = {
+const singleMachineNote: Fact = {
   name: 'one-machine-swarm',
   services: [],
   text: 'everything runs on one machine: while that is off, nothing answers',
 };
 
-/** Its world is not needed any more. */
-function triedOf(tried: Try, { observed, plan }: Played): Tried {
-  return { tried, observed, plan };
+/** Drops the session, so that its world can be garbage collected. */
+function resultOf(trial: Trial, { observed, plan }: TrialRun): TrialResult {
+  return { trial, observed, plan };
 }
 
-/** Copies may have come together on one machine: then the loss of that one is tried too. */
-async function afterReboots(scene: Scene, base: Settled): Promise<readonly Tried[]> {
-  const several = scene.members.filter(
-    ({ spec, places }) => spec.mode.kind === 'replicated' && new Set(places).size > 1,
+/** Rolling reboots may leave all replicas on one machine. If so, this also tests the loss of that machine. */
+async function afterReboots(topology: Topology, base: SettledSwarm): Promise<readonly TrialResult[]> {
+  const several = topology.services.filter(
+    ({ spec, hosts }) => spec.mode.kind === 'replicated' && new Set(hosts).size > 1,
   );
   if (several.length === 0) return [];
-  const { session } = await play(rebooted(scene), base);
+  const { session } = await runTrial(rebooted(topology), base);
   const running = runningOn(session.swarm);
   const together = several.flatMap(({ id }) => {
-    const places = running.filter(({ serviceId }) => serviceId === id).map(({ machine }) => machine);
-    return new Set(places).size === 1 ? places.slice(0, 1) : [];
+    const hosts = running.filter(({ serviceId }) => serviceId === id).map(({ machine }) => machine);
+    return new Set(hosts).size === 1 ? hosts.slice(0, 1) : [];
   });
-  const tried: Tried[] = [];
+  const results: TrialResult[] = [];
   for (const machine of new Set(together)) {
-    const each = lostAfterwards(machine, scene);
-    tried.push(triedOf(each, await play(each, { ...base, session })));
+    const trial = lostAfterwards(machine, topology);
+    results.push(resultOf(trial, await runTrial(trial, { ...base, session })));
   }
-  return tried;
+  return results;
 }
 
-/** Every service is updated in one try. Where one alone shows the same, that is the smaller failure. */
-async function smaller(weakness: Weakness, scene: Scene, base: Settled): Promise<Weakness> {
-  const member = scene.members.find(({ name }) => name === weakness.service);
-  if (member === undefined || scene.members.length === 1) return weakness;
-  const tried = triesOf({ ...scene, members: [member] }).find(({ name }) => name === weakness.try);
-  if (tried === undefined || tried.touched.length > 1 || !tried.group.endsWith('image')) return weakness;
-  const { weaknesses } = judge([member], [triedOf(tried, await play(tried, base))], scene.managers.length);
-  const same = weaknesses.find(({ name }) => name === weakness.name);
-  return same === undefined ? weakness : { ...same, also: weakness.also };
+/** An update trial updates all services. Prefers a trial of one service alone, if it has the same finding. */
+async function minimized(finding: Finding, topology: Topology, base: SettledSwarm): Promise<Finding> {
+  const service = topology.services.find(({ name }) => name === finding.service);
+  if (service === undefined || topology.services.length === 1) return finding;
+  const trial = trialsOf({ ...topology, services: [service] }).find(({ name }) => name === finding.try);
+  if (trial === undefined || trial.touched.length > 1 || !trial.group.endsWith('image')) return finding;
+  const { findings } = judge(
+    [service],
+    [resultOf(trial, await runTrial(trial, base))],
+    topology.managers.length,
+  );
+  const same = findings.find(({ name }) => name === finding.name);
+  return same === undefined ? finding : { ...same, also: finding.also };
 }
 
-function assumedOf(image: string, nature: ImageNature, { members }: Settled): Assumed {
-  const services = members.filter((member) => member.image === image);
+function assumptionOf(image: string, profile: ImageProfile, { services }: SettledSwarm): Assumption {
+  const users = services.filter((service) => service.image === image);
   return {
     image,
-    services: services.map(({ name }) => name),
-    what: `answers after ${nature.answersAfter}`,
-    entry: `${untagged(image)}: { answers_after: ${nature.answersAfter} }`,
-    setting: imageLine(image, nature),
+    services: users.map(({ name }) => name),
+    what: `answers after ${profile.respondsAfter}`,
+    entry: `${untagged(image)}: { responds_after: ${profile.respondsAfter} }`,
+    setting: imageLine(image, profile),
   };
 }
 
-function madeOf(unset: ReadonlyMap<string, string>): readonly string[] {
+function unsetVariableNotes(unset: ReadonlyMap<string, string>): readonly string[] {
   return [...unset].map(([name, value]) =>
     value === ''
       ? `${name} is not set, and docker takes nothing for it`

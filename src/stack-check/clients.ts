@@ -1,55 +1,55 @@
-// Those who ask a service from outside, twice a second, at a machine that lives: what a user of it notices.
+// Simulated clients that send two requests per second to a published port, and count the failures.
 
 import type { Reply } from '../lab/traffic.ts';
 import { second } from '../model/duration.ts';
 import type { Session } from '../session/session.ts';
-import type { Running } from './containers.ts';
-import type { Measured } from './result.ts';
-import type { Member } from './services.ts';
+import type { RunningTask } from './containers.ts';
+import type { RequestStats } from './result.ts';
+import type { StackService } from './services.ts';
 
-/** From one request to the next. */
-export const pace = second / 2;
+/** The time between two requests, in microseconds. */
+export const requestInterval = second / 2;
 
-interface Sent {
+interface PendingRequest {
   readonly at: number;
   readonly replyTo: () => Reply | undefined;
 }
 
-export class Visitors {
+export class Clients {
   readonly #session: Session;
-  readonly #member: Member;
+  readonly #service: StackService;
   readonly #port: number;
   readonly #spared: readonly string[];
-  /** Requests whose end is not known yet, the oldest first. */
-  #waiting: Sent[] = [];
+  /** Requests without a reply yet, oldest first. */
+  #waiting: PendingRequest[] = [];
   #sent = 0;
   #lost = 0;
   #silence = 0;
-  /** When the first request of those was sent that have failed since the last good answer. */
+  /** When the first request after the last success was sent, if it failed. */
   #silentSince: number | undefined;
   #turn = 0;
 
-  /** @param spared machines that nothing is done to; the first of them is asked */
-  constructor(session: Session, member: Member, port: number, spared: readonly string[]) {
+  /** @param spared machines that the trial does not affect; requests go to the first one that is up */
+  constructor(session: Session, service: StackService, port: number, spared: readonly string[]) {
     this.#session = session;
-    this.#member = member;
+    this.#service = service;
     this.#port = port;
     this.#spared = spared;
   }
 
-  /** Sends the next request, and takes the answers to earlier ones. */
-  ask(running: readonly Running[]): void {
+  /** Collects the replies to earlier requests, and sends the next one. */
+  send(running: readonly RunningTask[]): void {
     const { now: at } = this.#session.swarm.world;
-    this.#hear();
+    this.#collectReplies();
     const machine = this.#machine(running);
     this.#sent += 1;
-    const nobody = { task: '', node: '', client: '', error: 'nobody is there', time: 0 };
+    const unreachable = { task: '', node: '', client: '', error: 'nobody is there', time: 0 };
     const replyTo =
-      machine === undefined ? () => nobody : this.#session.outside.send(`${machine}:${this.#port}`, {});
+      machine === undefined ? () => unreachable : this.#session.outside.send(`${machine}:${this.#port}`, {});
     this.#waiting.push({ at, replyTo });
   }
 
-  #hear(): void {
+  #collectReplies(): void {
     for (;;) {
       const [first] = this.#waiting;
       const reply = first?.replyTo();
@@ -66,28 +66,34 @@ export class Visitors {
     }
   }
 
-  /** Any machine that is on answers for a port of the swarm. A port of a machine needs a container there: a load balancer in front knows. */
-  #machine(running: readonly Running[]): string | undefined {
+  /**
+   * Any machine that is up serves an ingress port. A host-mode port needs a local container, so requests
+   * rotate over those machines, as behind an external load balancer.
+   */
+  #machine(running: readonly RunningTask[]): string | undefined {
     const { world } = this.#session.swarm;
-    if (this.#member.port?.publishMode !== 'host') return this.#spared.find((name) => world.isUp(name));
-    const able = running.filter(({ serviceId }) => serviceId === this.#member.id);
+    if (this.#service.port?.publishMode !== 'host') return this.#spared.find((name) => world.isUp(name));
+    const tasks = running.filter(({ serviceId }) => serviceId === this.#service.id);
     this.#turn += 1;
-    return able[this.#turn % Math.max(1, able.length)]?.machine;
+    return tasks[this.#turn % Math.max(1, tasks.length)]?.machine;
   }
 
-  /** Nobody has had a good answer since. Microseconds; undefined while answers come. */
+  /** The start of the current outage, in microseconds; undefined while requests succeed. */
   get silentSince(): number | undefined {
     return this.#silentSince;
   }
 
-  get measured(): Measured {
+  get measured(): RequestStats {
     const { now } = this.#session.swarm.world;
-    // As often as somebody asks.
-    const open = this.#silentSince === undefined ? 0 : Math.floor((now - this.#silentSince) / pace) * pace;
+    // An outage in progress is rounded down to whole request intervals.
+    const open =
+      this.#silentSince === undefined
+        ? 0
+        : Math.floor((now - this.#silentSince) / requestInterval) * requestInterval;
     return {
       sent: this.#sent - this.#waiting.length,
       lost: this.#lost,
-      lostSeconds: (this.#lost * pace) / second,
+      lostSeconds: (this.#lost * requestInterval) / second,
       silence: Math.max(this.#silence, open) / second,
     };
   }

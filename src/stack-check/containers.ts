@@ -1,20 +1,20 @@
-// The containers that run, whatever the managers know of them, and the marks in their volumes: written once as a program writes its data, and
-// looked for wherever the service runs later.
+// Lists the containers that really run, whatever the managers believe, and detects data loss. A marker is
+// written once to each data volume, and looked up wherever the service runs later.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import { taskName } from '../model/task-name.ts';
-import type { Member } from './services.ts';
+import type { StackService } from './services.ts';
 
-export interface Running {
+export interface RunningTask {
   readonly taskId: string;
-  /** `shop_web.1` */
+  /** Such as `shop_web.1`. */
   readonly task: string;
   readonly serviceId: string;
   readonly machine: string;
 }
 
-export function runningOn(swarm: Swarm): readonly Running[] {
-  const found: Running[] = [];
+export function runningOn(swarm: Swarm): readonly RunningTask[] {
+  const found: RunningTask[] = [];
   for (const { name: machine } of swarm.machines) {
     const agent = swarm.world.isPaused(machine) ? undefined : swarm.memoryOf(machine)?.agent;
     for (const { phase, taskId } of agent?.containers.values() ?? []) {
@@ -26,18 +26,18 @@ export function runningOn(swarm: Swarm): readonly Running[] {
   return found;
 }
 
-/** Data that somebody has written. */
-export interface Mark {
+/** A key in a volume that stands for the data of a service. */
+export interface DataMarker {
   readonly service: string;
   readonly volume: string;
   readonly key: string;
   readonly machine: string;
 }
 
-/** Writes a mark into each volume that holds data of a service. */
-export function writeMarks(swarm: Swarm, members: readonly Member[]): readonly Mark[] {
+/** Writes a marker to each data volume of each running task. */
+export function writeMarkers(swarm: Swarm, services: readonly StackService[]): readonly DataMarker[] {
   const running = runningOn(swarm);
-  const marks = members.flatMap(({ id, name, data }) =>
+  const markers = services.flatMap(({ id, name, data }) =>
     running
       .filter(({ serviceId }) => serviceId === id)
       .flatMap(({ task, machine }) =>
@@ -49,26 +49,26 @@ export function writeMarks(swarm: Swarm, members: readonly Member[]): readonly M
         })),
       ),
   );
-  for (const { machine, volume, key } of marks)
+  for (const { machine, volume, key } of markers)
     swarm.postCommand(machine, { kind: 'node.write', volume, key, value: 'kept' });
-  return marks;
+  return markers;
 }
 
-/** Where a service runs now without what it has written; undefined when all is there, or when it does not run. */
-export function missingMark(
+/** Finds a task that runs without its data. Undefined if none does, also if the service is not running. */
+export function missingMarker(
   swarm: Swarm,
-  running: readonly Running[],
-  { id, name }: Member,
-  marks: readonly Mark[],
-): { readonly mark: Mark; readonly machine: string } | undefined {
+  running: readonly RunningTask[],
+  { id, name }: StackService,
+  markers: readonly DataMarker[],
+): { readonly marker: DataMarker; readonly machine: string } | undefined {
   for (const { serviceId, task, machine } of running) {
     if (serviceId !== id) continue;
     const volumes = swarm.memoryOf(machine)?.volumes;
-    const mark = marks.find(
+    const marker = markers.find(
       ({ service, key, volume }) =>
         service === name && key.startsWith(`written by ${task}:`) && volumes?.get(volume)?.has(key) !== true,
     );
-    if (mark !== undefined) return { mark, machine };
+    if (marker !== undefined) return { marker, machine };
   }
   return undefined;
 }

@@ -1,29 +1,29 @@
-// What somebody types until a stack is deployed: with these lines alone everybody can do the same.
+// The commands that prepare and deploy a stack. They are complete, so that a user can replay them.
 
 import { quoted } from '../base/shell-words.ts';
 import { stringAt } from '../docker/compose/read.ts';
 import type { PlanLine } from '../session/plan/plan.ts';
-import type { Stage } from './cluster/cluster.ts';
-import type { ImageNature } from './images.ts';
+import type { ClusterSetup } from './cluster/cluster.ts';
+import type { ImageProfile } from './images.ts';
 import { fileName, folder, type OpenStack } from './stack-file.ts';
 
-/** Paths by the machine that has them. */
+/** Directory paths by machine. */
 export type Directories = ReadonlyMap<string, readonly string[]>;
 
 type Line = Pick<PlanLine, 'on' | 'type'>;
 
 export function setUpLines(
   stack: OpenStack,
-  stage: Stage,
+  setup: ClusterSetup,
   directories: Directories,
-  natureOf: (image: string) => ImageNature,
+  profileOf: (image: string) => ImageProfile,
 ): readonly Line[] {
   const images = new Set([...stack.config.services.values()].map((service) => stringAt(service, 'image')));
   const made = [...directories].filter(([, paths]) => paths.length > 0);
   return [
-    ...[...images].map((image) => ({ type: imageLine(image, natureOf(image)) })),
+    ...[...images].map((image) => ({ type: imageLine(image, profileOf(image)) })),
     ...made.map(([on, paths]) => ({ on, type: `mkdir -p ${paths.map(quoted).join(' ')}` })),
-    ...stage.lines.map((type) => ({ type })),
+    ...setup.lines.map((type) => ({ type })),
     { type: `cd ${folder}` },
     ...[...stack.variables].map(([name, value]) => ({
       type: `export ${name}=${quoted(value)}`,
@@ -37,12 +37,12 @@ export function deployLine({ stack }: OpenStack): string {
   return `docker stack deploy -d -c ${fileName} ${quoted(stack)}`;
 }
 
-/** @param more flags */
-export function imageLine(image: string, { answersAfter, stopsIn }: ImageNature, more = ''): string {
-  return `lab image ${quoted(image)} --listens-after ${answersAfter} --stop ${stopsIn}${more}`;
+/** @param more additional flags, with a leading space */
+export function imageLine(image: string, { respondsAfter, stopsIn }: ImageProfile, more = ''): string {
+  return `lab image ${quoted(image)} --listens-after ${respondsAfter} --stop ${stopsIn}${more}`;
 }
 
-/** What is in it does not matter. */
+/** Creates a file that the stack refers to. Its content does not matter. */
 function fileLine(path: string): string {
   const at = path.lastIndexOf('/');
   const here = path.slice(0, at);
@@ -50,7 +50,7 @@ function fileLine(path: string): string {
   return `${make}echo x > ${quoted(here === folder ? path.slice(at + 1) : path)}`;
 }
 
-/** Machines have IDs of their own here: one that the file names by its ID has that as its name. */
+/** Writes the stack file. Simulated nodes have other IDs, so `node.id` constraints become `node.hostname`. */
 function fileText({ text }: OpenStack): string {
   const named = text.replace(/\bnode\.id(?=\s*[!=]=)/g, 'node.hostname');
   const end = named.includes('EOF') ? 'END_OF_STACK_FILE' : 'EOF';

@@ -1,4 +1,4 @@
-// Deploys a stack, as its operator would, and waits until it is at rest. Part of the rim: waits for the terminals.
+// Deploys a stack with docker commands, and waits until it has settled.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { mappingsAt, stringAt } from '../docker/compose/read.ts';
@@ -6,41 +6,42 @@ import type { Beginning } from '../lab/world-setup.ts';
 import type { PlanLine } from '../session/plan/plan.ts';
 import { Session } from '../session/session.ts';
 import { Terminals } from '../shell/terminals.ts';
-import type { Stage } from './cluster/cluster.ts';
+import type { ClusterSetup } from './cluster/cluster.ts';
 import { runningOn } from './containers.ts';
 import { type Directories, deployLine, setUpLines } from './deploy-lines.ts';
-import type { ImageNature } from './images.ts';
-import { isOwnDirectory, membersOf } from './services.ts';
-import { longest, type Settled, settled } from './settle.ts';
+import type { ImageProfile } from './images.ts';
+import { isOwnDirectory, servicesOf } from './services.ts';
+import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
 import type { OpenStack } from './stack-file.ts';
 
-/** @throws ScenarioFailure in docker's words, when it refuses the stack */
+/** @throws ScenarioFailure with docker's message, if docker rejects the stack */
 export async function deploy(
   stack: OpenStack,
-  stage: Stage,
+  setup: ClusterSetup,
   seed: string,
-  natureOf: (image: string) => ImageNature,
-): Promise<Settled> {
-  const beginning: Beginning = { seed, cluster: stage.cluster, fresh: false };
+  profileOf: (image: string) => ImageProfile,
+): Promise<SettledSwarm> {
+  const beginning: Beginning = { seed, cluster: setup.cluster, fresh: false };
   const session = new Session(beginning);
   const machines = session.swarm.machines.map(({ name }) => name);
   const mounted = mountedBy(stack);
   const paths = [...new Set([...mounted.values()].flat())];
   const everywhere = new Map(machines.map((machine) => [machine, paths] as const));
-  const first = await deployWith(stack, stage, session, everywhere, natureOf);
+  const first = await deployWith(stack, setup, session, everywhere, profileOf);
   if (paths.length === 0) return first;
-  // Somebody has made them where they are needed, and nowhere else.
+  // Deploy again, with each bind-mount directory only on the machines that use it, as an operator would have
+  // it.
   const running = runningOn(first.session.swarm);
   const needed = machines.map((machine) => {
-    const here = first.members.filter(({ id }) =>
+    const here = first.services.filter(({ id }) =>
       running.some((each) => each.serviceId === id && each.machine === machine),
     );
     return [machine, [...new Set(here.flatMap(({ name }) => mounted.get(name) ?? []))]] as const;
   });
-  return await deployWith(stack, stage, new Session(beginning), new Map(needed), natureOf);
+  return await deployWith(stack, setup, new Session(beginning), new Map(needed), profileOf);
 }
 
-/** The directories that each service mounts and no machine has by itself. */
+/** By service, the bind-mount sources that do not exist on a new machine. */
 function mountedBy({ config }: OpenStack): ReadonlyMap<string, readonly string[]> {
   return new Map(
     [...config.services].map(([key, service]) => {
@@ -52,11 +53,11 @@ function mountedBy({ config }: OpenStack): ReadonlyMap<string, readonly string[]
 
 async function deployWith(
   stack: OpenStack,
-  stage: Stage,
+  setup: ClusterSetup,
   session: Session,
   directories: Directories,
-  natureOf: (image: string) => ImageNature,
-): Promise<Settled> {
+  profileOf: (image: string) => ImageProfile,
+): Promise<SettledSwarm> {
   const { world } = session.swarm;
   let printed = '';
   const terminals = new Terminals({
@@ -68,17 +69,17 @@ async function deployWith(
   const first = session.swarm.machines[0]?.name ?? '';
   const type = async (line: Pick<PlanLine, 'on' | 'type'>): Promise<void> => {
     terminals.type(line.on ?? first, line.type);
-    await terminals.advance(world.now + longest, () => terminals.isBusy);
+    await terminals.advance(world.now + startupTimeout, () => terminals.isBusy);
   };
-  for (const line of setUpLines(stack, stage, directories, natureOf)) await type(line);
+  for (const line of setUpLines(stack, setup, directories, profileOf)) await type(line);
   await type({ type: deployLine(stack) });
-  const members = () => membersOf(session.swarm, natureOf, stack);
-  if (members().length < stack.config.services.size) throw new ScenarioFailure(refusalIn(printed));
-  return await settled(session, terminals, members);
+  const services = () => servicesOf(session.swarm, profileOf, stack);
+  if (services().length < stack.config.services.size) throw new ScenarioFailure(errorIn(printed));
+  return await settle(session, terminals, services);
 }
 
-/** What docker says beside its progress. */
-function refusalIn(printed: string): string {
+/** The output of `docker stack deploy` without its progress lines. */
+function errorIn(printed: string): string {
   const lines = printed
     .split('\n')
     .filter((line) => !/^(?:Creating|Updating) |^Since --detach|^In a future/.test(line));

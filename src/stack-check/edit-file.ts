@@ -1,47 +1,47 @@
-// Changes of a stack file. What the file says otherwise stays as somebody wrote it, comments and anchors too.
+// Edits a stack file, and preserves the rest of it, including comments and anchors.
 
 import { type Document, isAlias, isMap, isNode, isSeq, parseDocument, type YAMLMap } from 'yaml';
 import { assert } from '../sim/assert.ts';
 
-/** What a mend writes into a file. */
+/** A YAML value that a fix writes. */
 export type Content = string | number | boolean | readonly Content[] | { readonly [key: string]: Content };
 
 export interface Change {
-  /** The keys that lead to the place, from the top of the file: `services`, `db`, `deploy`, `replicas`. */
+  /** The path of keys from the top of the file, such as `services`, `db`, `deploy`, `replicas`. */
   readonly at: readonly string[];
-  /** What stands there from now on; absent: nothing. */
+  /** The new value. Absent: the key is removed. */
   readonly value?: Content;
-  /** The value is added to the list that may be there already. */
+  /** Appends the value to the list at that path, which is created if needed. */
   readonly adds?: true;
 }
 
-/** @param text a file that docker reads */
-export function changed(text: string, changes: readonly Change[]): string {
+/** @param text a valid stack file */
+export function applyChanges(text: string, changes: readonly Change[]): string {
   const document = parseDocument(text);
-  for (const change of changes) make(document, change);
+  for (const change of changes) applyChange(document, change);
   return document.toString({ lineWidth: 0 });
 }
 
-function make(document: Document, { at, value, adds }: Change): void {
+function applyChange(document: Document, { at, value, adds }: Change): void {
   const last = at.at(-1);
-  assert(last !== undefined, 'a change has a place');
+  assert(last !== undefined, 'a change has a path');
   let map = document.contents;
   for (const key of at.slice(0, -1)) {
-    assert(isMap(map), 'what docker reads has a mapping there');
+    assert(isMap(map), 'a valid stack file has a mapping at this path');
     map = partOf(document, map, key);
   }
-  assert(isMap(map), 'what docker reads has a mapping there');
+  assert(isMap(map), 'a valid stack file has a mapping at this path');
   if (value === undefined) {
     hideMerged(document, map, last);
     map.delete(last);
     return;
   }
-  const there = adds ? ownItem(document, map, last) : undefined;
-  if (isSeq(there)) there.add(document.createNode(value, { flow: true }));
+  const existing = adds ? ownItem(document, map, last) : undefined;
+  if (isSeq(existing)) existing.add(document.createNode(value, { flow: true }));
   else map.set(last, document.createNode(adds ? [value] : value, { flow: adds ?? false }));
 }
 
-/** The mapping at a key, made if it is not there. */
+/** The mapping at a key, created if it is absent. */
 function partOf(document: Document, map: YAMLMap, key: string): YAMLMap {
   const item = ownItem(document, map, key);
   if (isMap(item)) return item;
@@ -50,7 +50,7 @@ function partOf(document: Document, map: YAMLMap, key: string): YAMLMap {
   return made;
 }
 
-/** What is at a key, as a copy of its own where the file has it from an anchor: others may use that as well. */
+/** The value at a key. A value from an alias or a merge is copied first, because other keys may share it. */
 function ownItem(document: Document, map: YAMLMap, key: string): unknown {
   const own = map.get(key, true);
   const item =
@@ -58,16 +58,16 @@ function ownItem(document: Document, map: YAMLMap, key: string): unknown {
     mergedMaps(document, map)
       .find((merged) => merged.has(key))
       ?.get(key, true);
-  const meant = isAlias(item) ? item.resolve(document) : item;
-  if (!isNode(meant) || (own !== undefined && meant === item)) return meant;
-  const copy = meant.clone();
-  // An anchor has one place.
+  const resolved = isAlias(item) ? item.resolve(document) : item;
+  if (!isNode(resolved) || (own !== undefined && resolved === item)) return resolved;
+  const copy = resolved.clone();
+  // An anchor must be defined only once.
   if (isMap(copy) || isSeq(copy)) delete copy.anchor;
   map.set(key, copy);
   return copy;
 }
 
-/** The mappings that `<<` brings in, those that count more first. */
+/** The mappings that `<<` merges in, highest precedence first. */
 function mergedMaps(document: Document, map: YAMLMap): readonly YAMLMap[] {
   const merged = map.get('<<', true);
   const sources = isSeq(merged) ? merged.items : [merged];
@@ -76,7 +76,7 @@ function mergedMaps(document: Document, map: YAMLMap): readonly YAMLMap[] {
     .filter((source) => isMap(source));
 }
 
-/** A key that `<<` brings in can only be left out if all the others are written down. */
+/** Inlines the merged mappings if they have the key: a merged key cannot be removed otherwise. */
 function hideMerged(document: Document, map: YAMLMap, key: string): void {
   const merged = mergedMaps(document, map);
   if (!merged.some((source) => source.has(key))) return;

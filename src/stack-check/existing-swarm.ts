@@ -1,4 +1,5 @@
-// A stack file on the machines of a swarm that is there: what runs of it already gives way to what the file says.
+// Prepares the check of a stack file on an existing swarm: the file replaces the deployed services of its
+// stack.
 
 import { isRecord } from '../base/validate.ts';
 import type { ApiObject, ClusterRequest } from '../lab/cluster.ts';
@@ -16,7 +17,7 @@ export function inSwarm(
   const stacks = [...new Set(services.map(stackOf))].filter((stack) => stack !== undefined);
   const isIts = (stack: string): boolean =>
     keys.some((key) => services.some(({ Name }) => Name === `${stack}_${key}`));
-  // It may have been deployed under another name than that of its file.
+  // The stack may be deployed under a name other than that of its file.
   const stack = stacks.includes(file.stack) ? file.stack : (stacks.find(isIts) ?? file.stack);
   const others = services.filter((service) => stackOf(service) !== stack);
   return { file: { ...file, stack }, cluster: { ...cluster, content: { ...content, services: others } } };

@@ -1,50 +1,53 @@
-// Looks for what helps against each weakness: the mends are put in place, and everything is tried again. One that does not help, or
-// breaks its service in another way, gives way to the next. What else it breaks is its price.
+// Selects a fix for each finding by applying the candidates and running the check again. A candidate that
+// does not help, or breaks its service in another way, is replaced by the next. Effects on other services are
+// reported as its trade-off (`price`).
 
-import type { MendedWeakness } from './fixed-result.ts';
-import type { Mend } from './fixes.ts';
+import type { FindingWithFix } from './fixed-result.ts';
+import type { Fix } from './fixes.ts';
 import { seconds } from './report-text.ts';
-import type { StackResult, TryGroup, Weakness, WeaknessName } from './result.ts';
+import type { Finding, FindingName, StackResult, TrialGroup } from './result.ts';
 
 /**
- * @param weaknesses those of `before` that nobody has accepted
- * @param proposed the mends for a weakness, the best first
- * @param tryAgain checks everything with these in place
+ * @param weaknesses the findings of `before` that the user has not accepted
+ * @param candidatesFor the candidate fixes for a finding, best first
+ * @param recheck runs the whole check with these fixes applied
  */
-export async function withMends(
+export async function withFixes(
   before: StackResult,
-  weaknesses: readonly Weakness[],
-  proposed: (weakness: Weakness) => readonly Mend[],
-  tryAgain: (mends: readonly Mend[]) => Promise<StackResult>,
-): Promise<readonly MendedWeakness[]> {
-  const left = new Map(weaknesses.map((weakness): [Weakness, Mend[]] => [weakness, [...proposed(weakness)]]));
+  weaknesses: readonly Finding[],
+  candidatesFor: (finding: Finding) => readonly Fix[],
+  recheck: (fixes: readonly Fix[]) => Promise<StackResult>,
+): Promise<readonly FindingWithFix[]> {
+  const left = new Map(weaknesses.map((finding): [Finding, Fix[]] => [finding, [...candidatesFor(finding)]]));
   for (;;) {
-    const mended = weaknesses.filter((weakness) => left.get(weakness)?.[0] !== undefined);
-    if (mended.length === 0) return weaknesses;
-    const after = await tryAgain(mended.flatMap((weakness) => left.get(weakness)?.[0] ?? []));
-    const fresh = after.weaknesses.filter(
+    const fixable = weaknesses.filter((finding) => left.get(finding)?.[0] !== undefined);
+    if (fixable.length === 0) return weaknesses;
+    const after = await recheck(fixable.flatMap((finding) => left.get(finding)?.[0] ?? []));
+    const introduced = after.weaknesses.filter(
       (found) => !before.weaknesses.some((known) => isSame(known, found)),
     );
-    const failed = mended.filter(
-      (weakness) =>
-        after.weaknesses.some((found) => isSame(weakness, found)) ||
-        (!hidesOthers(weakness) && fresh.some(({ service }) => service === weakness.service)),
+    const failed = fixable.filter(
+      (finding) =>
+        after.weaknesses.some((found) => isSame(finding, found)) ||
+        (!hidesOthers(finding) && introduced.some(({ service }) => service === finding.service)),
     );
-    for (const weakness of failed) left.get(weakness)?.shift();
+    for (const finding of failed) left.get(finding)?.shift();
     if (failed.length > 0) continue;
-    // What is new at another service may come from any of the mends.
-    const ofAll = fresh.filter(({ service }) => mended.every((weakness) => weakness.service !== service));
-    return weaknesses.map((weakness) => {
-      const [mend] = left.get(weakness) ?? [];
-      if (mend === undefined) return weakness;
-      const shown = [...fresh.filter(({ service }) => service === weakness.service), ...ofAll];
-      return { ...weakness, mend: withPrice(mend, shown), holds: thenText(weakness, mend, after) };
+    // A new finding on a service without a fix may be caused by any of the fixes.
+    const sideEffects = introduced.filter(({ service }) =>
+      fixable.every((finding) => finding.service !== service),
+    );
+    return weaknesses.map((finding) => {
+      const [fix] = left.get(finding) ?? [];
+      if (fix === undefined) return finding;
+      const shown = [...introduced.filter(({ service }) => service === finding.service), ...sideEffects];
+      return { ...finding, mend: withPrice(fix, shown), holds: thenText(finding, fix, after) };
     });
   }
 }
 
-function isSame(one: Weakness, other: Weakness): boolean {
-  // Broken promises all have the same name, and no service.
+function isSame(one: Finding, other: Finding): boolean {
+  // All violated user properties have the same name, and no service.
   return (
     one.name === other.name &&
     one.service === other.service &&
@@ -52,21 +55,21 @@ function isSame(one: Weakness, other: Weakness): boolean {
   );
 }
 
-/** No failure is tried on a service that never comes up, so its mend is not to blame for what they show. */
-function hidesOthers({ name }: Weakness): boolean {
+/** No trial runs on a service that never comes up, so its fix is not the cause of what they find later. */
+function hidesOthers({ name }: Finding): boolean {
   return name === 'never-comes-up' || name === 'network-full';
 }
 
-/** @param shown weaknesses that are there only with the mends */
-function withPrice(mend: Mend, shown: readonly Weakness[]): Mend {
-  if (shown.length === 0) return mend;
+/** @param shown findings that appear only with the fixes applied */
+function withPrice(fix: Fix, shown: readonly Finding[]): Fix {
+  if (shown.length === 0) return fix;
   const more = shown.map(({ breaks, when }) => `${breaks} when ${when}`).join(', and ');
   const price = `with the mends in place ${more}: check again for that`;
-  return { ...mend, price: mend.price === undefined ? price : `${mend.price}; ${price}` };
+  return { ...fix, price: fix.price === undefined ? price : `${fix.price}; ${price}` };
 }
 
-/** The tries that show a weakness of this name. */
-const groupOf: ReadonlyMap<WeaknessName, TryGroup> = new Map([
+/** The trial group that shows each kind of finding. */
+const groupOf: ReadonlyMap<FindingName, TrialGroup> = new Map([
   ['update-loses', 'new image'],
   ['update-stuck', 'new image'],
   ['bad-image-spreads', 'bad image'],
@@ -83,9 +86,9 @@ const endings = {
   'never ended': 'the update does not end',
 };
 
-function thenText(weakness: Weakness, { commands }: Mend, { held, comesUp }: StackResult): string {
-  const { name, service, promise } = weakness;
-  if (hidesOthers(weakness))
+function thenText(finding: Finding, { commands }: Fix, { held, comesUp }: StackResult): string {
+  const { name, service, promise } = finding;
+  if (hidesOthers(finding))
     return 'after' in comesUp ? `it runs after ${Math.round(comesUp.after)} s` : 'it comes up';
   if (name === 'two-writers') return 'the new program starts when the old one has ended';
   if (name === 'members-apart') return 'each copy can be found as soon as it runs';

@@ -1,18 +1,18 @@
-// A mend in the lines of the file: the keys that it changes, whole, to be put in the place of what is there.
+// Renders a fix as YAML: each changed key in full, so that the user can paste it over the old one.
 
 import { isMap, isScalar, parseDocument, stringify } from 'yaml';
-import type { Mend } from './fixes.ts';
+import type { Fix } from './fixes.ts';
 
-/** What changes below one name of a section, such as `db` of `services`. */
+/** The changes under one entry of a section, such as `db` in `services`. */
 export interface ChangedPart {
   readonly name: string;
   readonly lines: readonly string[];
-  /** Keys that go. */
+  /** Keys to remove. */
   readonly dropped: readonly string[];
 }
 
-/** @param mended the file with all mends in it: others may change the same keys */
-export function changedParts(mended: string, { changes }: Mend): readonly ChangedPart[] {
+/** @param mended the file with all fixes applied, because other fixes may change the same keys */
+export function changedParts(mended: string, { changes }: Fix): readonly ChangedPart[] {
   const document = parseDocument(mended);
   const parts = new Map<string, { name: string; lines: string[]; dropped: string[]; keys: Set<string> }>();
   for (const { at } of changes) {

@@ -1,23 +1,24 @@
-// What the check of a stack says in the end: its result, with a mend for each weakness that was tried, and without what its operator accepts.
+// The final result of a stack check: findings with their verified fixes, and accepted findings listed apart.
+// The field names are keys of the `--json` output.
 
-import type { Mend } from './fixes.ts';
-import type { StackResult, Weakness } from './result.ts';
+import type { Fix } from './fixes.ts';
+import type { Finding, StackResult } from './result.ts';
 
-export interface MendedWeakness extends Weakness {
-  /** Undefined: nothing that was tried helps. */
-  readonly mend?: Mend;
-  /** What holds then. */
+export interface FindingWithFix extends Finding {
+  /** The verified fix. Absent if no candidate helps. */
+  readonly mend?: Fix;
+  /** Describes the behaviour with the fix applied. */
   readonly holds?: string;
 }
 
-export interface Accepted {
-  readonly weakness: Weakness;
+export interface AcceptedFinding {
+  readonly weakness: Finding;
   readonly reason: string;
 }
 
 export interface MendedResult extends StackResult {
-  readonly weaknesses: readonly MendedWeakness[];
-  readonly accepted: readonly Accepted[];
-  /** The file with all mends in it. */
+  readonly weaknesses: readonly FindingWithFix[];
+  readonly accepted: readonly AcceptedFinding[];
+  /** The stack file with all fixes applied. */
   readonly mended: string;
 }

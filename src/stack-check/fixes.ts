@@ -1,103 +1,107 @@
-// What can be changed against each weakness, in the file and at the machines. Whether it helps is tried, not believed.
+// Candidate fixes for each kind of finding: changes to the stack file, and docker commands. `find-fixes.ts`
+// verifies them.
 
 import { quoted } from '../base/shell-words.ts';
 import type { Resources } from '../model/spec.ts';
 import type { Change, Content } from './edit-file.ts';
 import { healthTest } from './health-tests.ts';
-import type { ImageNature } from './images.ts';
-import type { Weakness } from './result.ts';
+import type { ImageProfile } from './images.ts';
+import type { Finding } from './result.ts';
 
-export interface Mend {
+export interface Fix {
   readonly changes: readonly Change[];
-  /** Typed at a manager before the file is deployed again. */
+  /** Commands to run on a manager before the stack is deployed again. */
   readonly commands: readonly string[];
-  /** Workers that its commands make managers. */
+  /** The workers that the commands promote. */
   readonly promotes?: readonly string[];
-  /** What it costs, or what has to be so, in a sentence without a full stop. */
+  /** The trade-off or precondition, as a sentence without a full stop. */
   readonly price?: string;
 }
 
-/** What a mend has to know of a service. */
-export interface Weak {
-  /** As the swarm calls it. */
+/** The facts about a service that its fixes depend on. */
+export interface FixTarget {
+  /** The name in the swarm, such as `shop_web`. */
   readonly fullName: string;
-  readonly isChecked: boolean;
+  readonly hasHealthCheck: boolean;
   readonly constraints: readonly string[];
-  /** Names of volumes as the file has them, by their directories in the container; undefined for what is mounted there otherwise. */
+  /** Volume names by mount target; undefined for a mount that is not a named volume. */
   readonly mounts: ReadonlyMap<string, string | undefined>;
-  /** As the file calls them, but for external ones. */
+  /** The names in the stack file, without external networks. */
   readonly networks: readonly string[];
   readonly reservations: Pick<Resources, 'nanoCpus' | 'memoryBytes'>;
-  readonly nature: ImageNature;
-  /** Where its program listens; undefined where nobody asks it. */
+  readonly profile: ImageProfile;
+  /** The container port; undefined if the service publishes none. */
   readonly port: number | undefined;
 }
 
-/** The best first. None where a line of the file changes nothing. */
-export function mendsFor(weakness: Weakness, weak: Weak): readonly Mend[] {
-  const { service: name } = weakness;
+/** The candidates, best first. Empty if no change to the file can help. */
+export function fixesFor(finding: Finding, target: FixTarget): readonly Fix[] {
+  const { service: name } = finding;
   const change = (path: string, value?: Content): Change => ({
     at: ['services', name, ...path.split('.')],
     ...(value !== undefined && { value }),
   });
   const order = (value: 'start-first' | 'stop-first'): Change => change('deploy.update_config.order', value);
-  const copies = change('deploy.replicas', 2);
-  const test = testFor(weak);
+  const replicas = change('deploy.replicas', 2);
+  const test = testFor(target);
   const check: readonly Change[] =
     test === undefined ? [] : [change('healthcheck', { test, interval: '5s', start_period: '60s' })];
   const rollback = [
     change('deploy.update_config.failure_action', 'rollback'),
     change('deploy.update_config.monitor', '15s'),
   ];
-  const mend = (...changes: readonly Change[]): Mend => ({
+  const fix = (...changes: readonly Change[]): Fix => ({
     changes,
     commands: [],
     ...(test !== undefined &&
       changes.some(({ at }) => at.at(-1) === 'healthcheck') && { price: checkPrice(test) }),
   });
-  switch (weakness.name) {
+  switch (finding.name) {
     case 'update-loses':
       return [
-        ...(isSingle(weak)
+        ...(isSingleWriter(target)
           ? []
           : [
-              mend(...check, order('start-first'), ...rollback),
-              mend(...check, copies, order('start-first'), ...rollback),
+              fix(...check, order('start-first'), ...rollback),
+              fix(...check, replicas, order('start-first'), ...rollback),
             ]),
-        mend(...check, copies, ...rollback),
-        mend(...check, ...rollback),
+        fix(...check, replicas, ...rollback),
+        fix(...check, ...rollback),
       ].filter(({ changes }) => changes.length > 0);
     case 'bad-image-spreads':
-      return [mend(...check, order('start-first'), ...rollback), mend(...check, ...rollback)];
+      return [fix(...check, order('start-first'), ...rollback), fix(...check, ...rollback)];
     case 'update-stuck':
     case 'two-writers':
-      return [costing(stopsFirst, mend(order('stop-first')))];
+      return [withTradeOff(stopsFirst, fix(order('stop-first')))];
     case 'data-left-behind':
-      return [pinned(name, weak)];
+      return [pinned(name, target)];
     case 'data-not-in-volume':
-      // Once it is in a volume, it may be left behind.
-      return inVolume(name, weak)
-        .flatMap((changes) => [mend(...changes), pinned(name, weak, changes)])
+      // Data in a volume can be left behind, so the service may also need to be pinned.
+      return inVolume(name, target)
+        .flatMap((changes) => [fix(...changes), pinned(name, target, changes)])
         .map((each) =>
-          costing('it begins empty once: save its data before the change, and restore it afterwards', each),
+          withTradeOff(
+            'it begins empty once: save its data before the change, and restore it afterwards',
+            each,
+          ),
         );
     case 'never-comes-up':
     case 'never-back':
       return [
-        ...(weak.isChecked ? [mend(change('healthcheck.start_period', '5m'))] : []),
-        costing(
+        ...(target.hasHealthCheck ? [fix(change('healthcheck.start_period', '5m'))] : []),
+        withTradeOff(
           'a copy that can never run is started again for ever',
-          mend(change('deploy.restart_policy.max_attempts')),
+          fix(change('deploy.restart_policy.max_attempts')),
         ),
       ];
     case 'no-room':
       return [
-        mend(...halved(weak).map(([key, value]) => change(`deploy.resources.reservations.${key}`, value))),
-        mend(change('deploy.resources.reservations')),
+        fix(...halved(target).map(([key, value]) => change(`deploy.resources.reservations.${key}`, value))),
+        fix(change('deploy.resources.reservations')),
       ]
         .filter(({ changes }) => changes.length > 0)
         .map((each) =>
-          costing(
+          withTradeOff(
             'if it needs all that it has reserved so far, the swarm needs another machine instead',
             each,
           ),
@@ -105,16 +109,19 @@ export function mendsFor(weakness: Weakness, weak: Weak): readonly Mend[] {
     case 'one-machine':
     case 'loss-silences':
       return [
-        ...untied(name, weak),
-        costing(stopsFirst, mend(change('deploy.placement.max_replicas_per_node', 1), order('stop-first'))),
+        ...unpinned(name, target),
+        withTradeOff(
+          stopsFirst,
+          fix(change('deploy.placement.max_replicas_per_node', 1), order('stop-first')),
+        ),
       ];
     case 'machine-tied':
-      return [...untied(name, weak), pinned(name, weak)];
+      return [...unpinned(name, target), pinned(name, target)];
     case 'members-apart':
-      return [costing('a copy that hangs is no longer replaced', mend(change('healthcheck')))];
+      return [withTradeOff('a copy that hangs is no longer replaced', fix(change('healthcheck')))];
     case 'network-full':
-      return weak.networks.map((network) => ({
-        changes: [{ at: ['networks', network, 'ipam', 'config'], value: [{ subnet: wide }] }],
+      return target.networks.map((network) => ({
+        changes: [{ at: ['networks', network, 'ipam', 'config'], value: [{ subnet: largeSubnet }] }],
         commands: [],
         price: 'docker changes no network that exists: remove the stack before it is deployed again',
       }));
@@ -124,8 +131,11 @@ export function mendsFor(weakness: Weakness, weak: Weak): readonly Mend[] {
   }
 }
 
-/** Three managers go on without any one of them. @param workers those that could be promoted */
-export function moreManagers(managers: number, workers: readonly string[]): readonly Mend[] {
+/**
+ * Promotes workers until there are three managers, which tolerate the loss of one.
+ * @param workers the candidates for promotion
+ */
+export function moreManagers(managers: number, workers: readonly string[]): readonly Fix[] {
   const promotes = workers.slice(0, Math.max(0, 3 - managers));
   if (promotes.length === 0 || managers + promotes.length < 3) return [];
   const price = 'each manager holds all secrets of the swarm, and two of the three must be on';
@@ -134,12 +144,14 @@ export function moreManagers(managers: number, workers: readonly string[]): read
 
 const stopsFirst = 'an update stops each old copy before the new one starts';
 
-function costing(price: string, mend: Mend): Mend {
-  return { ...mend, price: mend.price === undefined ? price : `${price}; ${mend.price}` };
+function withTradeOff(price: string, fix: Fix): Fix {
+  return { ...fix, price: fix.price === undefined ? price : `${price}; ${fix.price}` };
 }
 
 /** Half of each reservation, by its key in the file. */
-function halved({ reservations: { nanoCpus, memoryBytes } }: Weak): readonly (readonly [string, string])[] {
+function halved({
+  reservations: { nanoCpus, memoryBytes },
+}: FixTarget): readonly (readonly [string, string])[] {
   const mebibytes = Math.ceil(memoryBytes / 2 / 2 ** 20);
   return [
     ...(nanoCpus > 0 ? [['cpus', String(Math.ceil(nanoCpus / 2e7) / 100)] as const] : []),
@@ -147,22 +159,22 @@ function halved({ reservations: { nanoCpus, memoryBytes } }: Weak): readonly (re
   ];
 }
 
-function isSingle({ nature }: Weak): boolean {
-  return nature.writer === 'single';
+function isSingleWriter({ profile }: FixTarget): boolean {
+  return profile.writer === 'single';
 }
 
-/** What a wrong test costs. */
+/** The risk of adding a health check that may be wrong. */
 function checkPrice(test: string): string {
   return `copies that fail the test are killed: try it first with docker exec CONTAINER sh -c ${quoted(test)}`;
 }
 
-/** For a health check where there is none. */
-function testFor({ isChecked, nature, port }: Weak): string | undefined {
-  return isChecked || port === undefined ? undefined : healthTest(nature.kind, port);
+/** The health check command to add, if the service has a port and no health check. */
+function testFor({ hasHealthCheck, profile, port }: FixTarget): string | undefined {
+  return hasHealthCheck || port === undefined ? undefined : healthTest(profile.kind, port);
 }
 
-/** The service stays where its data is. */
-function pinned(name: string, { fullName }: Weak, others: readonly Change[] = []): Mend {
+/** Pins the service to the machine that has its data. */
+function pinned(name: string, { fullName }: FixTarget, others: readonly Change[] = []): Fix {
   const constraint = `node.labels.${name} == yes`;
   return {
     changes: [
@@ -177,21 +189,21 @@ function pinned(name: string, { fullName }: Weak, others: readonly Change[] = []
   };
 }
 
-/** Without the constraints that allow one machine alone. */
-function untied(name: string, { constraints }: Weak): readonly Mend[] {
+/** Removes the constraints that allow only one machine. */
+function unpinned(name: string, { constraints }: FixTarget): readonly Fix[] {
   const left = constraints.filter((constraint) => !/^node\.(?:hostname|id)\s*==/.test(constraint));
   if (left.length === constraints.length) return [];
   const at = ['services', name, 'deploy', 'placement', 'constraints'];
   return [{ changes: [left.length === 0 ? { at } : { at, value: left }], commands: [] }];
 }
 
-/** Room for some 4,000 tasks; it is none of the ranges that docker takes by itself. */
-const wide = '10.20.0.0/20';
+/** A subnet for about 4,000 tasks, outside the ranges that docker allocates by default. */
+const largeSubnet = '10.20.0.0/20';
 
-/** The volume comes to where the data is, or the data to where it is looked for. */
-function inVolume(name: string, { mounts, nature }: Weak): readonly (readonly Change[])[] {
-  if (nature.kind === 'rabbitmq') return [[{ at: ['services', name, 'hostname'], value: name }]];
-  const [path] = nature.data ?? [];
+/** Mounts a volume at the data directory. RabbitMQ needs a fixed hostname instead, to find its data again. */
+function inVolume(name: string, { mounts, profile }: FixTarget): readonly (readonly Change[])[] {
+  if (profile.kind === 'rabbitmq') return [[{ at: ['services', name, 'hostname'], value: name }]];
+  const [path] = profile.data ?? [];
   if (path === undefined) return [];
   const at = ['services', name, 'volumes'];
   const [only] = mounts.values();

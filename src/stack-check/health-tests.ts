@@ -1,6 +1,6 @@
-// What a health check can ask a well-known image, with what is in that image.
+// Health check commands for well-known images. Each uses only tools that its image contains.
 
-/** By the kind of the image, as images.ts names it. */
+/** By image kind, as in `images.ts`. */
 const tests: ReadonlyMap<string, string> = new Map([
   ['postgres', 'pg_isready'],
   ['mysql', 'mysqladmin ping -h 127.0.0.1'],
@@ -8,7 +8,7 @@ const tests: ReadonlyMap<string, string> = new Map([
   ['mongo', "mongosh --quiet --eval 'db.runCommand({ ping: 1 })'"],
   ['redis', 'redis-cli ping'],
   ['rabbitmq', 'rabbitmq-diagnostics -q ping'],
-  // There is no curl and no wget in these.
+  // These images have neither curl nor wget.
   ['keycloak', "bash -c 'exec 3<>/dev/tcp/localhost/8080'"],
   ['node', 'node -e "fetch(\'http://localhost:{port}/\').then((r) => process.exit(r.ok ? 0 : 1))"'],
   [
@@ -17,7 +17,10 @@ const tests: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
-/** These have no shell that could run a test, or must not have one: their members find each other only while all count as healthy. */
+/**
+ * Images that have no shell for a health check, or whose peers cannot discover each other until they count as
+ * healthy.
+ */
 const untestable: ReadonlySet<string> = new Set([
   'portainer',
   'portainer/agent',
@@ -26,7 +29,11 @@ const untestable: ReadonlySet<string> = new Set([
   'zookeeper',
 ]);
 
-/** @param kind undefined for an image that is not known @param port where its program listens @returns undefined where a check would do harm */
+/**
+ * @param kind undefined for an unknown image
+ * @param port the container port
+ * @returns undefined if a health check would do harm
+ */
 export function healthTest(kind: string | undefined, port: number): string | undefined {
   if (kind !== undefined && untestable.has(kind)) return undefined;
   const test = tests.get(kind ?? '') ?? 'wget -qO- localhost:{port} || curl -fsS localhost:{port}';

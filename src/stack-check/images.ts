@@ -1,68 +1,71 @@
-// How well-known images behave: when they answer, how long they take to stop, where they keep their data and who may write there. Times are
-// the slow third of what was seen of each; an image that is not known is taken for an ordinary program.
+// Behaviour profiles of well-known images: startup and stop times, data directories, and who may write there.
+// Times are from the slowest third of those observed. An unknown image gets the default profile.
 
 import { attempt, ParseFailure } from '../model/failure.ts';
 import { parseImage } from '../model/image.ts';
 
-/** What somebody may say of an image. */
+/** The user's overrides for an image. */
 export interface ImageSettings {
-  /** From the start of its program to the first answer, such as `12s`. */
-  readonly answersAfter?: string;
-  /** From the signal to its end, or `ignores`: it waits for the kill. */
+  /** The time from the start of the program to its first response, such as `12s`. */
+  readonly respondsAfter?: string;
+  /** The time from the stop signal to the exit, or `ignores` if the program has to be killed. */
   readonly stopsIn?: string;
-  /** Where it keeps what must not be lost; none: it keeps nothing. */
+  /** The directories with persistent data. Empty for a stateless image. */
   readonly data?: readonly string[];
-  /** Who may use its data at the same time. */
+  /** How many processes may use the data at the same time. */
   readonly writer?: Writer;
 }
 
 /**
- * `single`: one program at a time, or the files are damaged; `own`: each copy has its own, as members of a cluster do; `any`: as many as there
- * are.
+ * `single`: one process at a time, or the files are corrupted. `own`: each replica has its own data, like the
+ * members of a cluster. `any`: no limit.
  */
 export type Writer = 'single' | 'own' | 'any';
 
-export interface ImageNature {
-  readonly answersAfter: string;
+export interface ImageProfile {
+  readonly respondsAfter: string;
   readonly stopsIn: string;
-  /** Undefined for an image that is not known: whatever volumes it has. */
+  /** The data directories. Undefined if unknown: then every volume counts as data. */
   readonly data: readonly string[] | undefined;
   readonly writer: Writer;
-  /** A database: what it writes is kept nowhere else, so it needs a volume. */
+  /** A database has the only copy of its data, so it needs a volume. */
   readonly isDatabase: boolean;
-  /** The sort of program, such as `postgres`; undefined for an image that is not known. */
+  /** Such as `postgres`; undefined for an unknown image. */
   readonly kind: string | undefined;
 }
 
-interface Known extends ImageSettings {
-  /** The last part of the repository, or all of it, in words that may have a `*`. */
+interface KnownImage extends ImageSettings {
+  /**
+   * Space-separated patterns for the last part of the repository, or for all of it. A leading `*` is a
+   * wildcard.
+   */
   readonly names: string;
   readonly isDatabase?: true;
 }
 
-const ordinary = { answersAfter: '5s', stopsIn: '1s' };
+const defaultProfile = { respondsAfter: '5s', stopsIn: '1s' };
 
-/** The first that fits counts. */
-const known: ReadonlyMap<string, Known> = new Map<string, Known>([
-  // Doors and web servers.
-  ['nginx', { names: 'nginx nginx-unprivileged openresty', answersAfter: '1s', data: [] }],
-  ['httpd', { names: 'httpd apache', answersAfter: '1s', data: [] }],
-  ['traefik', { names: 'traefik', answersAfter: '3s', data: ['/acme', '/letsencrypt'], writer: 'single' }],
-  ['caddy', { names: 'caddy', answersAfter: '1s', data: ['/data'] }],
-  ['haproxy', { names: 'haproxy', answersAfter: '1s', data: [] }],
-  ['whoami', { names: 'whoami hello-world http-echo', answersAfter: '1s', data: [] }],
-  ['wordpress', { names: 'wordpress', answersAfter: '5s', data: ['/var/www/html'] }],
-  ['nextcloud', { names: 'nextcloud', answersAfter: '10s', data: ['/var/www/html'], writer: 'single' }],
-  ['php', { names: 'php php-fpm', answersAfter: '1s', data: [] }],
-  ['tomcat', { names: 'tomcat jetty openjdk eclipse-temurin', answersAfter: '12s', data: [] }],
-  ['node', { names: 'node', answersAfter: '3s', stopsIn: 'ignores' }],
-  ['python', { names: 'python', answersAfter: '3s', stopsIn: 'ignores' }],
+/** The first match wins. */
+const known: ReadonlyMap<string, KnownImage> = new Map<string, KnownImage>([
+  // Proxies and web servers.
+  ['nginx', { names: 'nginx nginx-unprivileged openresty', respondsAfter: '1s', data: [] }],
+  ['httpd', { names: 'httpd apache', respondsAfter: '1s', data: [] }],
+  ['traefik', { names: 'traefik', respondsAfter: '3s', data: ['/acme', '/letsencrypt'], writer: 'single' }],
+  ['caddy', { names: 'caddy', respondsAfter: '1s', data: ['/data'] }],
+  ['haproxy', { names: 'haproxy', respondsAfter: '1s', data: [] }],
+  ['whoami', { names: 'whoami hello-world http-echo', respondsAfter: '1s', data: [] }],
+  ['wordpress', { names: 'wordpress', respondsAfter: '5s', data: ['/var/www/html'] }],
+  ['nextcloud', { names: 'nextcloud', respondsAfter: '10s', data: ['/var/www/html'], writer: 'single' }],
+  ['php', { names: 'php php-fpm', respondsAfter: '1s', data: [] }],
+  ['tomcat', { names: 'tomcat jetty openjdk eclipse-temurin', respondsAfter: '12s', data: [] }],
+  ['node', { names: 'node', respondsAfter: '3s', stopsIn: 'ignores' }],
+  ['python', { names: 'python', respondsAfter: '3s', stopsIn: 'ignores' }],
   // Databases and queues.
   [
     'postgres',
     {
       names: 'postgres postgresql postgis timescaledb pgvector',
-      answersAfter: '3s',
+      respondsAfter: '3s',
       data: ['/var/lib/postgresql/data'],
       writer: 'single',
       isDatabase: true,
@@ -72,7 +75,7 @@ const known: ReadonlyMap<string, Known> = new Map<string, Known>([
     'mysql',
     {
       names: 'mysql mysql-server percona',
-      answersAfter: '8s',
+      respondsAfter: '8s',
       stopsIn: '3s',
       data: ['/var/lib/mysql'],
       writer: 'single',
@@ -83,7 +86,7 @@ const known: ReadonlyMap<string, Known> = new Map<string, Known>([
     'mariadb',
     {
       names: 'mariadb',
-      answersAfter: '5s',
+      respondsAfter: '5s',
       stopsIn: '3s',
       data: ['/var/lib/mysql'],
       writer: 'single',
@@ -92,85 +95,91 @@ const known: ReadonlyMap<string, Known> = new Map<string, Known>([
   ],
   [
     'mongo',
-    { names: 'mongo mongodb', answersAfter: '5s', data: ['/data/db'], writer: 'single', isDatabase: true },
+    { names: 'mongo mongodb', respondsAfter: '5s', data: ['/data/db'], writer: 'single', isDatabase: true },
   ],
   [
     'influxdb',
     {
       names: 'influxdb',
-      answersAfter: '5s',
+      respondsAfter: '5s',
       data: ['/var/lib/influxdb2', '/var/lib/influxdb'],
       writer: 'single',
       isDatabase: true,
     },
   ],
-  ['redis', { names: 'redis valkey keydb dragonfly', answersAfter: '1s', data: ['/data'], writer: 'single' }],
-  ['memcached', { names: 'memcached', answersAfter: '1s', data: [] }],
-  ['rabbitmq', { names: 'rabbitmq', answersAfter: '20s', data: ['/var/lib/rabbitmq'], writer: 'own' }],
-  ['kafka', { names: 'kafka cp-kafka', answersAfter: '12s', stopsIn: '8s', writer: 'own' }],
-  ['zookeeper', { names: 'zookeeper cp-zookeeper', answersAfter: '5s', writer: 'own' }],
-  ['nats', { names: 'nats', answersAfter: '1s', writer: 'own' }],
-  ['mosquitto', { names: 'eclipse-mosquitto mosquitto', answersAfter: '1s', data: ['/mosquitto/data'] }],
-  ['elasticsearch', { names: 'elasticsearch opensearch', answersAfter: '30s', stopsIn: '3s', writer: 'own' }],
-  ['minio', { names: 'minio', answersAfter: '5s', data: ['/data'], writer: 'own' }],
-  // Watching, building, keeping secrets.
-  ['prometheus', { names: 'prometheus', answersAfter: '8s', data: ['/prometheus'], writer: 'own' }],
-  ['alertmanager', { names: 'alertmanager', answersAfter: '1s', data: ['/alertmanager'], writer: 'own' }],
+  [
+    'redis',
+    { names: 'redis valkey keydb dragonfly', respondsAfter: '1s', data: ['/data'], writer: 'single' },
+  ],
+  ['memcached', { names: 'memcached', respondsAfter: '1s', data: [] }],
+  ['rabbitmq', { names: 'rabbitmq', respondsAfter: '20s', data: ['/var/lib/rabbitmq'], writer: 'own' }],
+  ['kafka', { names: 'kafka cp-kafka', respondsAfter: '12s', stopsIn: '8s', writer: 'own' }],
+  ['zookeeper', { names: 'zookeeper cp-zookeeper', respondsAfter: '5s', writer: 'own' }],
+  ['nats', { names: 'nats', respondsAfter: '1s', writer: 'own' }],
+  ['mosquitto', { names: 'eclipse-mosquitto mosquitto', respondsAfter: '1s', data: ['/mosquitto/data'] }],
+  [
+    'elasticsearch',
+    { names: 'elasticsearch opensearch', respondsAfter: '30s', stopsIn: '3s', writer: 'own' },
+  ],
+  ['minio', { names: 'minio', respondsAfter: '5s', data: ['/data'], writer: 'own' }],
+  // Monitoring, CI and secret stores.
+  ['prometheus', { names: 'prometheus', respondsAfter: '8s', data: ['/prometheus'], writer: 'own' }],
+  ['alertmanager', { names: 'alertmanager', respondsAfter: '1s', data: ['/alertmanager'], writer: 'own' }],
   [
     'grafana',
-    { names: 'grafana grafana-oss', answersAfter: '12s', data: ['/var/lib/grafana'], writer: 'single' },
+    { names: 'grafana grafana-oss', respondsAfter: '12s', data: ['/var/lib/grafana'], writer: 'single' },
   ],
-  ['loki', { names: 'loki', answersAfter: '45s', data: ['/loki'], writer: 'own' }],
+  ['loki', { names: 'loki', respondsAfter: '45s', data: ['/loki'], writer: 'own' }],
   [
     'exporter',
-    { names: '*exporter promtail fluentd fluent-bit telegraf alloy', answersAfter: '1s', data: [] },
+    { names: '*exporter promtail fluentd fluent-bit telegraf alloy', respondsAfter: '1s', data: [] },
   ],
-  ['cadvisor', { names: 'cadvisor', answersAfter: '5s', data: [] }],
-  ['portainer/agent', { names: 'portainer/agent', answersAfter: '3s', data: [] }],
+  ['cadvisor', { names: 'cadvisor', respondsAfter: '5s', data: [] }],
+  ['portainer/agent', { names: 'portainer/agent', respondsAfter: '3s', data: [] }],
   [
     'portainer',
-    { names: 'portainer portainer-ce portainer-ee', answersAfter: '3s', data: ['/data'], writer: 'single' },
+    { names: 'portainer portainer-ce portainer-ee', respondsAfter: '3s', data: ['/data'], writer: 'single' },
   ],
-  ['registry', { names: 'registry', answersAfter: '1s', data: ['/var/lib/registry'] }],
-  ['jenkins', { names: 'jenkins', answersAfter: '60s', data: ['/var/jenkins_home'], writer: 'single' }],
-  ['gitea', { names: 'gitea forgejo', answersAfter: '8s', data: ['/data'], writer: 'single' }],
+  ['registry', { names: 'registry', respondsAfter: '1s', data: ['/var/lib/registry'] }],
+  ['jenkins', { names: 'jenkins', respondsAfter: '60s', data: ['/var/jenkins_home'], writer: 'single' }],
+  ['gitea', { names: 'gitea forgejo', respondsAfter: '8s', data: ['/data'], writer: 'single' }],
   [
     'gitlab',
     {
       names: 'gitlab gitlab-ce gitlab-ee',
-      answersAfter: '240s',
+      respondsAfter: '240s',
       data: ['/etc/gitlab', '/var/opt/gitlab'],
       writer: 'single',
     },
   ],
   [
     'sonarqube',
-    { names: 'sonarqube', answersAfter: '120s', data: ['/opt/sonarqube/data'], writer: 'single' },
+    { names: 'sonarqube', respondsAfter: '120s', data: ['/opt/sonarqube/data'], writer: 'single' },
   ],
-  ['keycloak', { names: 'keycloak', answersAfter: '20s', data: [] }],
-  ['vault', { names: 'vault', answersAfter: '2s', data: ['/vault/file'], writer: 'own' }],
-  ['consul', { names: 'consul', answersAfter: '8s', data: ['/consul/data'], writer: 'own' }],
+  ['keycloak', { names: 'keycloak', respondsAfter: '20s', data: [] }],
+  ['vault', { names: 'vault', respondsAfter: '2s', data: ['/vault/file'], writer: 'own' }],
+  ['consul', { names: 'consul', respondsAfter: '8s', data: ['/consul/data'], writer: 'own' }],
 ]);
 
-/** @param settings what somebody has said of it */
-export function natureOf(image: string, settings: ImageSettings = {}): ImageNature {
+/** @param settings the user's overrides */
+export function profileOf(image: string, settings: ImageSettings = {}): ImageProfile {
   const parsed = attempt(ParseFailure, () => parseImage(image));
   const [kind, found] = [...known].find(([, { names }]) => isNamed(parsed?.path ?? image, names)) ?? [];
-  const { answersAfter, stopsIn, data, writer = 'any' } = { ...ordinary, ...found, ...settings };
+  const { respondsAfter, stopsIn, data, writer = 'any' } = { ...defaultProfile, ...found, ...settings };
   return {
-    answersAfter,
+    respondsAfter,
     stopsIn,
     data:
       settings.data ??
-      (found?.isDatabase && !isOfItsMakers(parsed?.path) ? undefined : dataOf(kind, parsed?.tag, data)),
+      (found?.isDatabase && !isOfficial(parsed?.path) ? undefined : dataOf(kind, parsed?.tag, data)),
     writer,
     isDatabase: found?.isDatabase === true,
     kind,
   };
 }
 
-/** Others keep the data where they like. */
-function isOfItsMakers(path = ''): boolean {
+/** Third-party builds of a database may use other data directories. */
+function isOfficial(path = ''): boolean {
   return /^(?:library|postgis|pgvector|timescale|percona)\//.test(path);
 }
 
@@ -190,37 +199,37 @@ function isNamed(path: string, names: string): boolean {
   });
 }
 
-/** From version 18 on a directory of its version lies beside what was there before, so one level above. */
+/** From version 18 on, the data is in a directory per version, so the volume belongs one level higher. */
 function postgresData(tag = 'latest'): readonly string[] {
   const [, version] = /^(\d+)/.exec(tag) ?? [];
   const isNew = version === undefined ? tag === 'latest' || tag === 'alpine' : Number(version) >= 18;
   return isNew ? ['/var/lib/postgresql'] : ['/var/lib/postgresql/data'];
 }
 
-/** What images are like, with what an operator has said of them. */
-export class Natures {
-  readonly #said: ReadonlyMap<string, ImageSettings>;
-  readonly #assumed = new Map<string, ImageNature>();
+/** Looks up image profiles with the user's overrides, and records which startup times were assumed. */
+export class ImageProfiles {
+  readonly #overrides: ReadonlyMap<string, ImageSettings>;
+  readonly #assumed = new Map<string, ImageProfile>();
 
-  /** @param said by the name of an image, without its tag too */
-  constructor(said: ReadonlyMap<string, ImageSettings>) {
-    this.#said = said;
+  /** @param overrides by image name, with or without the tag */
+  constructor(overrides: ReadonlyMap<string, ImageSettings>) {
+    this.#overrides = overrides;
   }
 
-  of = (image: string): ImageNature => {
-    const said = this.#said.get(image) ?? this.#said.get(untagged(image));
-    const nature = natureOf(image, said);
-    if (said?.answersAfter === undefined) this.#assumed.set(image, nature);
-    return nature;
+  of = (image: string): ImageProfile => {
+    const overrides = this.#overrides.get(image) ?? this.#overrides.get(untagged(image));
+    const profile = profileOf(image, overrides);
+    if (overrides?.respondsAfter === undefined) this.#assumed.set(image, profile);
+    return profile;
   };
 
-  /** Those of which nobody has said when they answer. */
-  get assumed(): readonly (readonly [image: string, nature: ImageNature])[] {
+  /** The images whose startup time the user has not set. */
+  get assumed(): readonly (readonly [image: string, profile: ImageProfile])[] {
     return [...this.#assumed];
   }
 }
 
-/** Without its tag and digest. The port of a registry stays. */
+/** Removes the tag and the digest, but not the port of a registry. */
 export function untagged(image: string): string {
   return image.replace(/@.*$/, '').replace(/:[^:/]*$/, '');
 }

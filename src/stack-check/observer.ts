@@ -1,188 +1,187 @@
-// What people noticed while something was tried: whoever asks the services, whoever has written data, and whoever types commands.
+// Observes a trial from the outside: failed requests, lost data, missing replicas and time without a leader.
 
 import { second } from '../model/duration.ts';
 import { TaskState, type UpdateState } from '../model/state.ts';
 import type { Session } from '../session/session.ts';
 import type { Reader } from '../store/reader.ts';
-import { pace, Visitors } from './clients.ts';
-import { type Mark, missingMark, type Running, runningOn } from './containers.ts';
-import type { Measured } from './result.ts';
-import type { Member } from './services.ts';
+import { Clients, requestInterval } from './clients.ts';
+import { type DataMarker, missingMarker, type RunningTask, runningOn } from './containers.ts';
+import type { RequestStats } from './result.ts';
+import type { StackService } from './services.ts';
 
-/** Of one service; times are seconds. */
-export interface Seen {
-  /** Undefined where nobody outside asks it. */
-  readonly requests: Measured | undefined;
-  /** Nobody gets an answer at the end. */
+/** The observations of one service. Times are in seconds. */
+export interface ServiceObservation {
+  /** Undefined if the service publishes no port. */
+  readonly requests: RequestStats | undefined;
+  /** Whether requests still fail at the end. */
   readonly isSilent: boolean;
-  /** When all its copies ran again; undefined while they do not. */
+  /** When all replicas were running again; undefined if they are not. */
   readonly backAfter: number | undefined;
-  /** It runs somewhere without what it has written. */
+  /** Set if a task ran on a machine without its data. */
   readonly lostData: { readonly from: string; readonly to: string } | undefined;
-  /** So long two programs used the same files. */
+  /** For how long two processes used the same files. */
   readonly twoWriters: number;
   readonly update: UpdateState | undefined;
-  /** What it lacked when nothing moved any more; undefined when it came back before anybody helped. */
-  readonly lack: Lack | undefined;
+  /** What was missing when a step ended; undefined if the service had recovered by itself. */
+  readonly shortfall: Shortfall | undefined;
 }
 
-export interface Lack {
-  /** Copies that find no place, and why. */
-  readonly waiting: { readonly copies: number; readonly why: string };
-  /** Copies that their machines did not take, and why. */
-  readonly rejected: { readonly copies: number; readonly why: string };
-  /** Nobody gets an answer. */
+export interface Shortfall {
+  /** Tasks that could not be scheduled, and the first error. */
+  readonly waiting: { readonly replicas: number; readonly why: string };
+  /** Tasks that their nodes rejected, and the first error. */
+  readonly rejected: { readonly replicas: number; readonly why: string };
+  /** Whether requests were failing. */
   readonly isSilent: boolean;
 }
 
-export interface Observed {
-  readonly services: ReadonlyMap<string, Seen>;
-  /** Nobody took commands for so long, seconds; Infinity when nobody did until somebody helped. */
-  readonly refused: number;
-  /** It has come to rest; otherwise time was up, or nothing moved any more. */
-  readonly isAtRest: boolean;
-  /** Seconds it took. */
+export interface Observation {
+  readonly services: ReadonlyMap<string, ServiceObservation>;
+  /** Seconds without a leader; Infinity if a step ended without one. */
+  readonly leaderless: number;
+  /** Whether the swarm settled. False if the trial timed out or stalled. */
+  readonly isSettled: boolean;
+  /** The duration of the trial, in seconds. */
   readonly took: number;
 }
 
-/** What is known of a service while it is looked at. */
-interface Watched {
-  readonly member: Member;
-  readonly visitors: Visitors | undefined;
-  /** It does not have what it asks for since; microseconds. */
+/** The state that the observer keeps for a service. */
+interface ServiceState {
+  readonly service: StackService;
+  readonly clients: Clients | undefined;
+  /** Since when the service has not been converged, in microseconds. */
   lackingSince: number | undefined;
   backAt: number;
-  lostData: Seen['lostData'];
+  lostData: ServiceObservation['lostData'];
   shared: number;
-  lack: Lack | undefined;
+  shortfall: Shortfall | undefined;
 }
 
 export class Observer {
   readonly #session: Session;
-  readonly #marks: readonly Mark[];
-  readonly #watched: readonly Watched[];
+  readonly #markers: readonly DataMarker[];
+  readonly #watched: readonly ServiceState[];
   readonly #began: number;
-  #refused = 0;
-  /** No manager led when nothing moved any more. */
-  #isHeadless = false;
-  /** Since when everything is as it should be. */
-  #restSince: number | undefined;
-  /** The newest change of the swarm, and when it was seen. */
+  #leaderless = 0;
+  /** Whether a step ended without a leader. */
+  #endedLeaderless = false;
+  /** Since when there has been a leader, and every service has been converged and responding. */
+  #settledSince: number | undefined;
+  /** The latest store version, and when it was first seen. */
   #changed = { version: -1, at: 0 };
 
-  /** @param spared machines that nothing is done to */
+  /** @param spared machines that the trial does not affect */
   constructor(
     session: Session,
-    members: readonly Member[],
-    marks: readonly Mark[],
+    services: readonly StackService[],
+    markers: readonly DataMarker[],
     spared: readonly string[],
   ) {
     this.#session = session;
-    this.#marks = marks;
+    this.#markers = markers;
     this.#began = session.swarm.world.now;
-    this.#watched = members.map((member) => ({
-      member,
-      visitors: member.port && new Visitors(session, member, member.port.publishedPort, spared),
+    this.#watched = services.map((service) => ({
+      service,
+      clients: service.port && new Clients(session, service, service.port.publishedPort, spared),
       lackingSince: undefined,
       backAt: this.#began,
       lostData: undefined,
       shared: 0,
-      lack: undefined,
+      shortfall: undefined,
     }));
   }
 
-  /** To be called once every `pace`. */
-  look(): void {
+  /** Call once every `requestInterval`. */
+  sample(): void {
     const { lab, swarm } = this.#session;
     const { now } = swarm.world;
     const running = runningOn(swarm);
-    const isLed = swarm.leader() !== undefined;
-    if (!isLed) this.#refused += pace;
-    let isWell = isLed;
+    const hasLeader = swarm.leader() !== undefined;
+    if (!hasLeader) this.#leaderless += requestInterval;
+    let isHealthy = hasLeader;
     for (const watched of this.#watched) {
-      const { member, visitors } = watched;
-      visitors?.ask(running);
-      watched.lostData ??= this.#lostData(member, running);
-      if (sharesFiles(member, running)) watched.shared += pace;
-      const isWhole = isLed && lab.converged(member.fullName);
-      if (!isWhole) watched.lackingSince ??= now;
+      const { service, clients } = watched;
+      clients?.send(running);
+      watched.lostData ??= this.#lostData(service, running);
+      if (sharesFiles(service, running)) watched.shared += requestInterval;
+      const isConverged = hasLeader && lab.converged(service.fullName);
+      if (!isConverged) watched.lackingSince ??= now;
       else if (watched.lackingSince !== undefined) {
         watched.lackingSince = undefined;
         watched.backAt = now;
       }
-      if (!isWhole || visitors?.silentSince !== undefined) isWell = false;
+      if (!isConverged || clients?.silentSince !== undefined) isHealthy = false;
     }
-    if (isWell) this.#restSince ??= now;
-    else this.#restSince = undefined;
+    if (isHealthy) this.#settledSince ??= now;
+    else this.#settledSince = undefined;
     const version = Math.max(0, ...swarm.managers().map(([, { store }]) => store.version));
     if (version !== this.#changed.version) this.#changed = { version, at: now };
   }
 
-  /** What was done has had its effect, and nobody has helped yet. */
-  conclude(): void {
+  /** Records what is still missing at the end of a step, before the next step can repair it. */
+  endStep(): void {
     const { swarm } = this.#session;
     const state = swarm.state();
-    if (swarm.leader() === undefined) this.#isHeadless = true;
+    if (swarm.leader() === undefined) this.#endedLeaderless = true;
     for (const watched of this.#watched)
-      if (watched.lackingSince !== undefined) watched.lack ??= this.#lackOf(watched, state);
+      if (watched.lackingSince !== undefined) watched.shortfall ??= this.#shortfallOf(watched, state);
   }
 
-  /** How long everything has been as it should be, microseconds. */
-  get rested(): number {
-    return this.#restSince === undefined ? 0 : this.#session.swarm.world.now - this.#restSince;
+  /** For how long the swarm has been settled, in microseconds. */
+  get settledFor(): number {
+    return this.#settledSince === undefined ? 0 : this.#session.swarm.world.now - this.#settledSince;
   }
 
-  /** How long nothing has changed in the swarm, microseconds. */
-  get still(): number {
+  /** For how long the store has not changed, in microseconds. */
+  get unchangedFor(): number {
     return this.#session.swarm.world.now - this.#changed.at;
   }
 
-  /** Every update is over, well or not. */
+  /** Whether every update has ended, successfully or not. */
   get areUpdatesOver(): boolean {
     const { swarm } = this.#session;
     const state = swarm.state();
-    return this.#watched.every(({ member }) => {
-      const update = state?.get('service', member.id)?.updateStatus?.state;
+    return this.#watched.every(({ service }) => {
+      const update = state?.get('service', service.id)?.updateStatus?.state;
       return update !== undefined && update !== 'updating' && update !== 'rollback_started';
     });
   }
 
-  #lostData(member: Member, running: readonly Running[]): Seen['lostData'] {
-    const missing = missingMark(this.#session.swarm, running, member, this.#marks);
-    return missing && { from: missing.mark.machine, to: missing.machine };
+  #lostData(service: StackService, running: readonly RunningTask[]): ServiceObservation['lostData'] {
+    const missing = missingMarker(this.#session.swarm, running, service, this.#markers);
+    return missing && { from: missing.marker.machine, to: missing.machine };
   }
 
-  /** @param isAtRest whether it has come to rest */
-  observed(isAtRest: boolean): Observed {
+  observed(isSettled: boolean): Observation {
     const { swarm } = this.#session;
     const state = swarm.state();
     return {
       services: new Map(
-        this.#watched.map((watched) => [watched.member.name, this.#seen(watched, state)] as const),
+        this.#watched.map((watched) => [watched.service.name, this.#seen(watched, state)] as const),
       ),
-      refused: this.#isHeadless ? Number.POSITIVE_INFINITY : this.#refused / second,
-      isAtRest,
+      leaderless: this.#endedLeaderless ? Number.POSITIVE_INFINITY : this.#leaderless / second,
+      isSettled,
       took: (swarm.world.now - this.#began) / second,
     };
   }
 
   #seen(
-    { member, visitors, lackingSince, backAt, lostData, shared, lack }: Watched,
+    { service, clients, lackingSince, backAt, lostData, shared, shortfall }: ServiceState,
     state: Reader | undefined,
-  ): Seen {
+  ): ServiceObservation {
     return {
-      requests: visitors?.measured,
-      isSilent: visitors?.silentSince !== undefined,
+      requests: clients?.measured,
+      isSilent: clients?.silentSince !== undefined,
       backAfter: lackingSince === undefined ? (backAt - this.#began) / second : undefined,
       lostData,
       twoWriters: shared / second,
-      update: state?.get('service', member.id)?.updateStatus?.state,
-      lack,
+      update: state?.get('service', service.id)?.updateStatus?.state,
+      shortfall,
     };
   }
 
-  #lackOf({ member, visitors }: Watched, state: Reader | undefined): Lack {
-    const tasks = state?.tasksOfService(member.id) ?? [];
+  #shortfallOf({ service, clients }: ServiceState, state: Reader | undefined): Shortfall {
+    const tasks = state?.tasksOfService(service.id) ?? [];
     const waiting = tasks.filter(
       ({ desiredState, status }) => desiredState <= TaskState.Running && status.state <= TaskState.Pending,
     );
@@ -190,16 +189,16 @@ export class Observer {
       ({ meta, status }) => meta.createdAt >= this.#began && status.state === TaskState.Rejected,
     );
     return {
-      waiting: { copies: waiting.length, why: waiting[0]?.status.err ?? '' },
-      rejected: { copies: rejected.length, why: rejected[0]?.status.err ?? '' },
-      isSilent: visitors?.silentSince !== undefined,
+      waiting: { replicas: waiting.length, why: waiting[0]?.status.err ?? '' },
+      rejected: { replicas: rejected.length, why: rejected[0]?.status.err ?? '' },
+      isSilent: clients?.silentSince !== undefined,
     };
   }
 }
 
-/** Whether two programs of a service that allows one run on the same machine with the same data. */
-function sharesFiles({ id, nature, data }: Member, running: readonly Running[]): boolean {
-  if (nature.writer !== 'single' || data.length === 0) return false;
+/** Whether two tasks of a single-writer service share a machine, and thus a volume. */
+function sharesFiles({ id, profile, data }: StackService, running: readonly RunningTask[]): boolean {
+  if (profile.writer !== 'single' || data.length === 0) return false;
   const machines = running.filter(({ serviceId }) => serviceId === id).map(({ machine }) => machine);
   return new Set(machines).size < machines.length;
 }

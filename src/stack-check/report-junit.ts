@@ -1,11 +1,11 @@
-// The report of a check as build servers read it: a case for each weakness, and one for each service that has none.
+// The report of a stack check as JUnit XML: a test case for each finding, and for each service without one.
 
 import { type Case, suiteText } from '../io/junit.ts';
 import type { MendedResult } from './fixed-result.ts';
 
 export function reportJunit({ stack, weaknesses, held }: MendedResult): string {
-  const weak = new Set(weaknesses.map(({ service }) => service));
-  const sound = [...new Set(held.map(({ service }) => service))].filter((service) => !weak.has(service));
+  const failing = new Set(weaknesses.map(({ service }) => service));
+  const passing = [...new Set(held.map(({ service }) => service))].filter((service) => !failing.has(service));
   return suiteText([
     ...weaknesses.map(
       ({ name, service, breaks, when, why }): Case => ({
@@ -13,6 +13,6 @@ export function reportJunit({ stack, weaknesses, held }: MendedResult): string {
         failure: `${breaks} when ${when}: ${why}`,
       }),
     ),
-    ...sound.map((service): Case => ({ name: `${stack}: ${service}` })),
+    ...passing.map((service): Case => ({ name: `${stack}: ${service}` })),
   ]);
 }

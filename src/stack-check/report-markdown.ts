@@ -1,15 +1,15 @@
 // The report of a check as Markdown, for a merge request or a ticket.
 
 import { changedParts } from './fix-text.ts';
-import type { MendedResult, MendedWeakness } from './fixed-result.ts';
-import { headline, heldRows, heldTitle, otherParts } from './report-text.ts';
+import type { FindingWithFix, MendedResult } from './fixed-result.ts';
+import { headline, otherParts, summaryRows, summaryTitle } from './report-text.ts';
 
 export function reportMarkdown(result: MendedResult): string {
-  const [heading, ...rows] = heldRows(result.held);
+  const [heading, ...rows] = summaryRows(result.held);
   return [
     `## ${headline(result).split('\n').map(escaped).join('\n\n')}`,
-    ...result.weaknesses.map((weakness, i) => weaknessText(weakness, i + 1, result.mended)),
-    heading && `${heldTitle}:`,
+    ...result.weaknesses.map((finding, i) => findingText(finding, i + 1, result.mended)),
+    heading && `${summaryTitle}:`,
     heading &&
       [heading, heading.map(() => '---'), ...rows]
         .map((cells) => `| ${cells.map(escaped).join(' | ')} |`)
@@ -22,8 +22,8 @@ export function reportMarkdown(result: MendedResult): string {
     .join('\n\n');
 }
 
-function weaknessText(
-  { name, breaks, when, why, mend, holds }: MendedWeakness,
+function findingText(
+  { name, breaks, when, why, mend, holds }: FindingWithFix,
   number: number,
   mended: string,
 ): string {
@@ -49,7 +49,7 @@ function fenced(language: string, lines: readonly string[]): string {
   return [`\`\`\`${language}`, ...lines, '```'].join('\n');
 }
 
-/** Names and messages are text, whatever is in them. */
+/** Escapes Markdown syntax in names and messages. */
 function escaped(text: string): string {
   return text.replace(/[\\`*_[\]<>|#]/g, '\\$&').replace(/\n/g, ' ');
 }

@@ -1,14 +1,14 @@
-// The report of a check as text: for the operator who typed it, and for the colleague who gets it forwarded.
+// The report of a stack check as plain text.
 
 import type { Paint } from '../base/screen.ts';
 import { alignColumns } from '../docker/table.ts';
 import { count, listOf } from '../explain/explanation.ts';
 import { changedParts } from './fix-text.ts';
-import type { MendedResult, MendedWeakness } from './fixed-result.ts';
-import type { Held, TryGroup } from './result.ts';
+import type { FindingWithFix, MendedResult } from './fixed-result.ts';
+import type { ServiceSummary, TrialGroup } from './result.ts';
 
-/** In a column's few letters. */
-const columns: ReadonlyMap<TryGroup, string> = new Map([
+/** The column headings of the summary table. */
+const columns: ReadonlyMap<TrialGroup, string> = new Map([
   ['new image', 'new image'],
   ['bad image', 'bad image'],
   ['machine drained', 'machine drained'],
@@ -18,16 +18,16 @@ const columns: ReadonlyMap<TryGroup, string> = new Map([
   ['asked for', 'asked for'],
 ]);
 
-/** @param file how the command names the stack file */
+/** @param file the stack file as given on the command line */
 export function reportText(result: MendedResult, file: string, paint: Paint): string {
   const { weaknesses, held } = result;
-  const rows = heldRows(held).map((cells) => cells.join('\t'));
+  const rows = summaryRows(held).map((cells) => cells.join('\t'));
   return [
     headline(result),
-    ...weaknesses.map((weakness, i) => weaknessText(weakness, i + 1, result.mended, paint)),
+    ...weaknesses.map((finding, i) => findingText(finding, i + 1, result.mended, paint)),
     ...(held.length === 0
       ? []
-      : [`${heldTitle}:\n${alignColumns(rows.join('\n'), { minWidth: 0, padding: 2 })}`]),
+      : [`${summaryTitle}:\n${alignColumns(rows.join('\n'), { minWidth: 0, padding: 2 })}`]),
     ...otherParts(result).map(({ title, lines }) =>
       lines.length === 1 && title.length < 20
         ? `${title}: ${lines[0]}`
@@ -41,7 +41,7 @@ export function reportText(result: MendedResult, file: string, paint: Paint): st
   ].join('\n\n');
 }
 
-/** What is no weakness: facts, and what the check stands on. Parts without lines are left out. */
+/** The sections after the findings: notes, assumptions and what was not tested. Empty ones are left out. */
 export function otherParts({
   facts,
   accepted,
@@ -53,7 +53,9 @@ export function otherParts({
     { title: 'Good to know', lines: facts.map(({ text }) => text) },
     {
       title: 'Accepted',
-      lines: accepted.map(({ weakness, reason }) => `${weakness.breaks} when ${weakness.when}: ${reason}`),
+      lines: accepted.map(
+        ({ weakness: finding, reason }) => `${finding.breaks} when ${finding.when}: ${reason}`,
+      ),
     },
     {
       title: 'Assumed (to say otherwise, put such a line below images: in swarmlab.yml)',
@@ -75,8 +77,8 @@ export function headline({ stack, managers, workers, tried, comesUp, weaknesses 
   return `${swarm}\n${count(tried, 'failure')} tried, ${found}`;
 }
 
-function weaknessText(
-  { name, breaks, when, why, also, mend, holds }: MendedWeakness,
+function findingText(
+  { name, breaks, when, why, also, mend, holds }: FindingWithFix,
   number: number,
   mended: string,
   paint: Paint,
@@ -107,11 +109,11 @@ function weaknessText(
   return [title, ...rows.map(([key, text]) => `   ${key.padEnd(6)}${text}`)].join('\n');
 }
 
-export const heldTitle =
+export const summaryTitle =
   'For how long requests failed; where nobody outside asks, after how long all of it ran again';
 
-/** A row for each service, a column for each kind of try. */
-export function heldRows(held: readonly Held[]): readonly (readonly string[])[] {
+/** A row for each service, and a column for each trial group. */
+export function summaryRows(held: readonly ServiceSummary[]): readonly (readonly string[])[] {
   const shown = [...columns].filter(([group]) => held.some((each) => each.group === group));
   const services = [...new Set(held.map(({ service }) => service))];
   const rows = services.map((service) => [
@@ -124,8 +126,8 @@ export function heldRows(held: readonly Held[]): readonly (readonly string[])[] 
   return rows.length === 0 ? [] : [['', ...shown.map(([, column]) => column)], ...rows];
 }
 
-/** What people notice first: what is gone, then how long nobody answered, or how long it was away. */
-function cell({ requests, staysSilent, backAfter, data, update }: Held): string {
+/** The worst thing that happened: lost data, then failed requests, then the time to recover. */
+function cell({ requests, staysSilent, backAfter, data, update }: ServiceSummary): string {
   if (data === 'lost') return 'data lost';
   if (update === 'never ended') return 'update stuck';
   if (staysSilent) return 'not back';

@@ -1,12 +1,16 @@
-// What `swarmlab check stack.yml` has found out, as data. Times are virtual seconds.
+// The result of `swarmlab check STACK.yml`. Field names are keys of the `--json` output. Times are in virtual
+// seconds.
 
 import type { Plan } from '../session/plan/plan.ts';
 
-/** What is promised of every stack: ports answer, changes lose nothing, what was written is there, all copies run again, commands are taken. */
-export type StackPromise = 'answers' | 'change' | 'data' | 'back' | 'commands';
+/**
+ * The built-in properties of every stack: ports respond, updates lose no requests, data survives, all
+ * replicas run again, and the managers have a quorum.
+ */
+export type StackProperty = 'answers' | 'change' | 'data' | 'back' | 'commands';
 
-/** Tries of one kind, such as each machine drained in turn. */
-export type TryGroup =
+/** A kind of trial, such as draining each machine in turn. */
+export type TrialGroup =
   | 'new image'
   | 'bad image'
   | 'machine drained'
@@ -18,11 +22,11 @@ export type TryGroup =
   /** What `--survive` asks for. */
   | 'asked for';
 
-/** Each names one cause. Users write these names into `accept:`, so they stay. */
-export const weaknessNames = [
+/** Each name identifies one cause. Users write them under `accept:`, so they must not change. */
+export const findingNames = [
   /** Data stays on a machine when its service moves. */
   'data-left-behind',
-  /** Data is written beside the volume, or under another name each time. */
+  /** Data is written outside the volume, or under a different name each time. */
   'data-not-in-volume',
   /** Two programs write to the same files during an update. */
   'two-writers',
@@ -30,63 +34,63 @@ export const weaknessNames = [
   'update-loses',
   /** An update never ends. */
   'update-stuck',
-  /** A bad image takes the place of every good copy. */
+  /** A bad image replaces every good replica. */
   'bad-image-spreads',
-  /** It does not run even without a failure. */
+  /** The service does not run even without a failure. */
   'never-comes-up',
-  /** It runs on one machine only, for what it needs is nowhere else. */
+  /** A constraint or a bind mount ties the service to one machine. */
   'machine-tied',
-  /** It does not run again after a failure, though there is a place for it. */
+  /** The service does not run again after a failure, although a node is available. */
   'never-back',
-  /** There is room for all copies only while all machines are on. */
+  /** The replicas fit only while all machines are up. */
   'no-room',
-  /** Several copies, and one machine that is off silences them all. */
+  /** All replicas are on one machine, whose loss is an outage. */
   'one-machine',
-  /** Requests are lost for long though several copies are there. */
+  /** Requests fail for too long after a machine is lost. */
   'loss-silences',
-  /** No manager takes commands while one machine is off. */
+  /** The loss of one machine costs the managers their quorum. */
   'no-majority',
   /** Members of a cluster do not find each other. */
   'members-apart',
   /** A network has no address left for new tasks. */
   'network-full',
-  /** What its operator promised does not hold. */
+  /** A property of the user's is violated. */
   'promise-broken',
 ] as const;
 
-export type WeaknessName = (typeof weaknessNames)[number];
+export type FindingName = (typeof findingNames)[number];
 
-export interface Weakness {
-  readonly name: WeaknessName;
-  /** As the file calls it; empty for what is about the whole swarm. */
+export interface Finding {
+  readonly name: FindingName;
+  /** The name in the stack file; empty for a finding about the whole swarm. */
   readonly service: string;
-  readonly promise: StackPromise;
-  /** `db starts without its data` */
+  readonly promise: StackProperty;
+  /** The symptom, such as `db starts without its data`. */
   readonly breaks: string;
   /** The smallest failure that shows it: `worker3 is drained, as for a reboot`. */
   readonly when: string;
   /** The reason in one sentence, without a full stop. */
   readonly why: string;
-  /** The name of the try that showed it. */
+  /** The name of the trial that showed it. */
   readonly try: string;
-  /** Shows it again. */
+  /** Reproduces the finding. */
   readonly plan: Plan;
-  /** What it costs, where that was measured. */
-  readonly measured?: Measured;
-  /** The names of other tries that show the same. */
+  /** The failed requests, if they were measured. */
+  readonly measured?: RequestStats;
+  /** The names of other trials with the same finding. */
   readonly also: readonly string[];
 }
 
-export interface Measured {
+export interface RequestStats {
   readonly sent: number;
   readonly lost: number;
-  /** Lost requests by the requests of a second: it does not depend on the load. */
+  /** Lost requests divided by the request rate, so that it does not depend on the load. */
   readonly lostSeconds: number;
-  /** The longest time without an answer. */
+  /** The longest time without a successful request. */
   readonly silence: number;
 }
 
-/** What somebody has chosen, as one copy of a service, or what is good to know: never an alarm. */
+/** A note in the report, such as the cost of running a single replica. It does not fail the check. */
 export interface Fact {
   readonly name:
     | 'one-copy'
@@ -95,36 +99,36 @@ export interface Fact {
     | 'few-managers'
     | 'waits-for-room'
     | 'one-machine-swarm';
-  /** Those it is about, as the file calls them. */
+  /** The services it concerns, by their names in the stack file. */
   readonly services: readonly string[];
   readonly text: string;
 }
 
-/** How a service came through the tries of one kind: the worst of them. */
-export interface Held {
+/** The worst result of a service in one trial group. */
+export interface ServiceSummary {
   readonly service: string;
-  readonly group: TryGroup;
-  /** Requests; undefined where nobody outside asks it. */
-  readonly requests?: Measured;
-  /** Nobody got an answer until somebody helped, so the requests tell only how long the check has waited. */
+  readonly group: TrialGroup;
+  /** Absent if the service publishes no port. */
+  readonly requests?: RequestStats;
+  /** The service did not recover by itself, so `requests` only reflects how long the check waited. */
   readonly staysSilent?: true;
-  /** After how long all its copies ran again; undefined if they did not. */
+  /** The time until all replicas ran again; absent if they did not. */
   readonly backAfter?: number;
-  /** Undefined where it keeps none. */
+  /** Absent if the service has no data. */
   readonly data?: 'kept' | 'lost';
   /** How an update ended. */
   readonly update?: 'completed' | 'paused' | 'rolled back' | 'never ended';
 }
 
-/** A setting of an image that nobody has said. */
-export interface Assumed {
+/** The assumed startup time of an image that the user has not configured. */
+export interface Assumption {
   readonly image: string;
   readonly services: readonly string[];
-  /** `answers after 3 s` */
+  /** Such as `answers after 3s`. */
   readonly what: string;
-  /** The entry below `images` in swarmlab.yml that says so. */
+  /** The equivalent entry under `images` in swarmlab.yml. */
   readonly entry: string;
-  /** The line of `lab image` that says so, and is changed to say otherwise. */
+  /** The equivalent `lab image` command. */
   readonly setting: string;
 }
 
@@ -132,18 +136,18 @@ export interface StackResult {
   readonly stack: string;
   readonly managers: number;
   readonly workers: number;
-  /** How many failures were tried. */
+  /** The number of trials. */
   readonly tried: number;
   readonly comesUp:
     | { readonly after: number }
-    /** Why not, and how long was waited. */
+    /** The reason, and how long the check waited. */
     | { readonly not: string; readonly waited: number };
-  /** The worst first. */
-  readonly weaknesses: readonly Weakness[];
+  /** The findings, worst first. */
+  readonly weaknesses: readonly Finding[];
   readonly facts: readonly Fact[];
-  readonly held: readonly Held[];
-  readonly assumed: readonly Assumed[];
-  /** What the file asks for and was made: labels, networks, secrets. In whole sentences. */
+  readonly held: readonly ServiceSummary[];
+  readonly assumed: readonly Assumption[];
+  /** Descriptions of what was created for the stack: labels, networks, secrets. */
   readonly made: readonly string[];
   readonly untried: readonly { readonly what: string; readonly why: string }[];
 }

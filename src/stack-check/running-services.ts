@@ -1,27 +1,30 @@
-// The services that run in a swarm already. Part of the rim: waits for the terminals.
+// Starts a simulated copy of an existing swarm, with its services.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
 import { Session } from '../session/session.ts';
 import { Terminals } from '../shell/terminals.ts';
 import { imageLine } from './deploy-lines.ts';
-import type { ImageNature } from './images.ts';
-import { membersOf } from './services.ts';
-import { type Settled, settled } from './settle.ts';
+import type { ImageProfile } from './images.ts';
+import { servicesOf } from './services.ts';
+import { type SettledSwarm, settle } from './settle.ts';
 
-/** Its containers are new: they learn what their images do at the next one. @param lines typed before anything is tried */
-export async function takeSwarm(
+/**
+ * The image profiles apply to containers that start later, not to the imported ones.
+ * @param lines commands to run before the first trial
+ */
+export async function importSwarm(
   cluster: ClusterRequest,
   seed: string,
-  natureOf: (image: string) => ImageNature,
+  profileOf: (image: string) => ImageProfile,
   lines: readonly string[],
-): Promise<Settled> {
+): Promise<SettledSwarm> {
   const session = new Session({ seed, cluster, fresh: false });
   const terminals = new Terminals({ session, print: () => {} });
-  const members = () => membersOf(session.swarm, natureOf);
-  if (members().length === 0) throw new ScenarioFailure('no service runs in this swarm');
-  const images = new Map(members().map(({ image, nature }) => [image, nature] as const));
-  for (const line of [...[...images].map(([image, nature]) => imageLine(image, nature)), ...lines])
+  const services = () => servicesOf(session.swarm, profileOf);
+  if (services().length === 0) throw new ScenarioFailure('no service runs in this swarm');
+  const images = new Map(services().map(({ image, profile }) => [image, profile] as const));
+  for (const line of [...[...images].map(([image, profile]) => imageLine(image, profile)), ...lines])
     terminals.type(session.swarm.machines[0]?.name ?? '', line);
-  return await settled(session, terminals, members);
+  return await settle(session, terminals, services);
 }

@@ -1,45 +1,45 @@
-// The services of a stack as they stand in the swarm, with what their images are like.
+// The deployed services of a stack, with their image profiles.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import { hasPath } from '../cluster/volumes.ts';
 import type { Mount, PortConfig, ServiceSpec } from '../model/spec.ts';
 import { wantedCount } from '../observe/converged.ts';
 import { runningOn } from './containers.ts';
-import { needsIn } from './dependencies.ts';
-import type { ImageNature } from './images.ts';
+import { dependenciesIn } from './dependencies.ts';
+import type { ImageProfile } from './images.ts';
 import type { OpenStack } from './stack-file.ts';
 
-export interface Member {
-  /** As the file calls it. */
+export interface StackService {
+  /** The name in the stack file. */
   readonly name: string;
-  /** As the swarm calls it: `shop_web`. */
+  /** The name in the swarm, such as `shop_web`. */
   readonly fullName: string;
   readonly id: string;
   readonly spec: ServiceSpec;
-  /** As the file has it. */
+  /** As written in the stack file. */
   readonly image: string;
-  readonly nature: ImageNature;
-  /** How many it has when it is at rest. */
-  readonly copies: number;
-  /** Where somebody outside asks it. */
+  readonly profile: ImageProfile;
+  /** The desired number of tasks. */
+  readonly replicas: number;
+  /** The first published TCP port. */
   readonly port: PortConfig | undefined;
-  /** The volumes that hold what must not be lost, and stay on their machine. */
+  /** The volumes that hold persistent data and are local to a machine. */
   readonly data: readonly Mount[];
-  /** Directories of the machine that it mounts and that not every machine has. */
+  /** Bind-mount sources that do not exist on every machine. */
   readonly directories: readonly string[];
-  /** Databases and queues of the stack that its program needs. */
+  /** The databases and queues of the stack that it depends on. */
   readonly needs: readonly string[];
-  /** The machines of its copies. */
-  readonly places: readonly string[];
+  /** The machine of each running task. */
+  readonly hosts: readonly string[];
 }
 
-/** @param stack without it all services of the swarm, by their full names */
-export function membersOf(
+/** @param stack if absent, all services of the swarm are returned, under their full names */
+export function servicesOf(
   swarm: Swarm,
-  natureOf: (image: string) => ImageNature,
+  profileOf: (image: string) => ImageProfile,
   stack?: OpenStack,
-): readonly Member[] {
-  const needs = stack && needsIn(stack.config, natureOf);
+): readonly StackService[] {
+  const needs = stack && dependenciesIn(stack.config, profileOf);
   const prefix = stack === undefined ? '' : `${stack.stack}_`;
   const state = swarm.state();
   const services = state?.list('service') ?? [];
@@ -51,11 +51,11 @@ export function membersOf(
       labels.find(([key]) => key === 'com.docker.stack.image') ?? [];
     if (state === undefined || !name.startsWith(prefix)) return [];
     const key = name.slice(prefix.length);
-    const nature = natureOf(image);
+    const profile = profileOf(image);
     const port = endpoint?.ports.find(
       ({ protocol, publishedPort }) => protocol === 'tcp' && publishedPort > 0,
     );
-    const copies = wantedCount(state, service);
+    const replicas = wantedCount(state, service);
     const binds = spec.task.container.mounts.filter(({ type }) => type === 'bind');
     return [
       {
@@ -64,30 +64,30 @@ export function membersOf(
         id,
         spec,
         image,
-        nature,
-        copies,
+        profile,
+        replicas,
         port,
-        data: dataOf(spec, nature),
+        data: dataOf(spec, profile),
         directories: binds.map(({ source }) => source).filter(isOwnDirectory),
         needs: needs?.get(key) ?? [],
-        places: running.filter(({ serviceId }) => serviceId === id).map(({ machine }) => machine),
+        hosts: running.filter(({ serviceId }) => serviceId === id).map(({ machine }) => machine),
       },
     ];
   });
 }
 
-/** Somebody has made it: no machine has it by itself. */
+/** Whether the user has to create the directory, because a new machine does not have it. */
 export function isOwnDirectory(path: string): boolean {
   return !hasPath({ volumes: new Map() }, path);
 }
 
-/** Volumes of this name can be filled again. */
+/** Volumes with such names are assumed to be disposable. */
 const scratch = /cache|te?mp|scratch|build|socket|static|logs?$/i;
 
-function dataOf({ mode, task: { container } }: ServiceSpec, nature: ImageNature): readonly Mount[] {
-  // A global service has its own on each machine, and none of it moves.
+function dataOf({ mode, task: { container } }: ServiceSpec, profile: ImageProfile): readonly Mount[] {
+  // A global service has a volume on each machine, and its tasks never move.
   if (mode.kind === 'global' || mode.kind === 'global-job') return [];
-  const paths = dataPaths(container.env, nature);
+  const paths = dataPaths(container.env, profile);
   return container.mounts.filter(
     (mount) =>
       mount.type === 'volume' &&
@@ -98,13 +98,13 @@ function dataOf({ mode, task: { container } }: ServiceSpec, nature: ImageNature)
   );
 }
 
-/** Where a program keeps its data; undefined when nobody knows. */
-export function dataPaths(env: readonly string[], { data }: ImageNature): readonly string[] | undefined {
+/** The data directories of a program; undefined if unknown. */
+export function dataPaths(env: readonly string[], { data }: ImageProfile): readonly string[] | undefined {
   const own = env.find((variable) => variable.startsWith('PGDATA='));
   return own === undefined ? data : [own.slice('PGDATA='.length)];
 }
 
-/** What a plugin or a file server keeps goes along with its task. */
+/** A volume on a plugin or a file server follows its task. */
 function staysOnMachine({ driver, options }: Mount): boolean {
   const [, type = ''] = options.find(([key]) => key === 'type') ?? [];
   return (driver === '' || driver === 'local') && !/nfs|cifs|smb|gluster|ceph/i.test(type);

@@ -1,11 +1,12 @@
-// What an operator says besides the stack file: `swarmlab.yml` beside it.
+// Reads `swarmlab.yml`, the user's settings next to the stack file.
 
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../base/failure.ts';
 import { type Check, list, mapOf, number, oneOf, options, text, time } from '../base/validate.ts';
+import { optionOrAlias } from '../campaign/option-alias.ts';
 import { checkProperty } from '../session/conditions/parse.ts';
 import type { ImageSettings } from './images.ts';
-import { type WeaknessName, weaknessNames } from './result.ts';
+import { type FindingName, findingNames } from './result.ts';
 
 export interface Settings {
   readonly managers?: number;
@@ -18,42 +19,52 @@ export interface Settings {
 }
 
 export interface Acceptance {
-  readonly weakness: WeaknessName;
+  readonly finding: FindingName;
   /** Absent: every service. */
   readonly service?: string;
   readonly reason: string;
 }
 
-interface WrittenImage {
+interface ImageYaml {
+  readonly responds_after?: string;
+  /** The released name of `responds_after`. */
   readonly answers_after?: string;
   readonly stops_in?: string;
   readonly data?: readonly string[];
   readonly writer?: 'single' | 'own' | 'any';
 }
 
-interface Written {
+interface AcceptanceYaml extends Partial<Acceptance> {
+  /** The released name of `finding`. */
+  readonly weakness?: FindingName;
+}
+
+interface SettingsYaml {
   readonly managers?: number;
   readonly workers?: number;
-  readonly images?: Readonly<Record<string, WrittenImage>>;
+  readonly images?: Readonly<Record<string, ImageYaml>>;
   readonly properties?: readonly string[];
   /** The released name of `properties`. */
   readonly promises?: readonly string[];
-  readonly accept?: readonly Acceptance[];
+  readonly accept?: readonly AcceptanceYaml[];
   readonly survive?: readonly string[];
 }
 
 const stops: Check = (what, value) => (value === 'ignores' ? undefined : time(what, value));
+
+const findingName = oneOf(...findingNames);
 
 const property: Check = (place, value) => {
   text(place, value);
   checkProperty(place, String(value));
 };
 
-const check = options<Written>({
+const check = options<SettingsYaml>({
   managers: number,
   workers: number,
   images: mapOf(
-    options<WrittenImage>({
+    options<ImageYaml>({
+      responds_after: time,
       answers_after: time,
       stops_in: stops,
       data: list(text),
@@ -62,39 +73,51 @@ const check = options<Written>({
   ),
   properties: list(property),
   promises: list(property),
-  accept: list(options<Acceptance>({ weakness: oneOf(...weaknessNames), service: text, reason: text })),
+  accept: list(
+    options<AcceptanceYaml>({ finding: findingName, weakness: findingName, service: text, reason: text }),
+  ),
   survive: list(text),
 });
 
 export const noSettings: Settings = { images: new Map(), promises: [], accept: [], survive: [] };
 
-/** @param file its name, for complaints @throws ScenarioFailure in one sentence that names the place */
+/**
+ * @param file the file name, for error messages
+ * @throws ScenarioFailure with the place of the first invalid setting
+ */
 export function readSettings(content: string, file: string): Settings {
   const document = parseDocument(content);
   const [error] = document.errors;
   if (error !== undefined) throw new ScenarioFailure(`${file}: ${error.message.split(/:?\n/)[0]}`);
-  const written: Written = document.toJS() ?? {};
-  check(file, written);
-  for (const [i, { weakness, reason }] of (written.accept ?? []).entries()) {
-    const missing = weakness === undefined ? 'weakness' : reason === undefined ? 'reason' : undefined;
-    if (missing !== undefined)
-      throw new ScenarioFailure(
-        `${file}.accept[${i}] needs a ${missing}, so that whoever reads it later knows why`,
-      );
-  }
-  const { images = {}, properties = [], promises = [], accept = [], survive = [], ...size } = written;
+  const yaml: SettingsYaml = document.toJS() ?? {};
+  check(file, yaml);
+  const { images = {}, properties = [], promises = [], accept = [], survive = [], ...size } = yaml;
   return {
     ...size,
-    images: new Map(Object.entries(images).map(([image, said]) => [image, settingsOf(said)])),
+    images: new Map(
+      Object.entries(images).map(([name, image]) => [name, imageSettingsOf(`${file}.images.${name}`, image)]),
+    ),
     promises: [...properties, ...promises],
-    accept,
+    accept: accept.map((entry, i) => acceptanceOf(`${file}.accept[${i}]`, entry)),
     survive,
   };
 }
 
-function settingsOf({ answers_after, stops_in, data, writer }: WrittenImage): ImageSettings {
+function acceptanceOf(place: string, entry: AcceptanceYaml): Acceptance {
+  const finding = optionOrAlias(place, entry, 'finding', 'weakness');
+  const { service, reason } = entry;
+  if (finding === undefined)
+    throw new ScenarioFailure(`${place} needs a finding: the name in parentheses in the report`);
+  if (reason === undefined)
+    throw new ScenarioFailure(`${place} needs a reason: say why the finding is acceptable`);
+  return { finding, ...(service !== undefined && { service }), reason };
+}
+
+function imageSettingsOf(place: string, image: ImageYaml): ImageSettings {
+  const respondsAfter = optionOrAlias(place, image, 'responds_after', 'answers_after');
+  const { stops_in, data, writer } = image;
   return {
-    ...(answers_after !== undefined && { answersAfter: answers_after }),
+    ...(respondsAfter !== undefined && { respondsAfter }),
     ...(stops_in !== undefined && { stopsIn: stops_in }),
     ...(data !== undefined && { data }),
     ...(writer !== undefined && { writer }),

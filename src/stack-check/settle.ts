@@ -1,86 +1,86 @@
-// Waits until the services of a swarm are at rest, or until it is plain that some never will be. Part of the rim: waits for the terminals.
+// Waits until the services of a swarm have settled, or until it is clear that some never will.
 
 import { parseDuration, second } from '../model/duration.ts';
 import { TaskState } from '../model/state.ts';
 import type { Session } from '../session/session.ts';
 import type { Terminals } from '../shell/terminals.ts';
-import { writeMarks } from './containers.ts';
+import { writeMarkers } from './containers.ts';
 import { Observer } from './observer.ts';
-import { type Base, calm, watching } from './run-trial.ts';
-import type { Member } from './services.ts';
+import { observing, settleTime, type TrialBase } from './run-trial.ts';
+import type { StackService } from './services.ts';
 
-/** A service that does not come up, and what docker says of it; empty when it says nothing. */
-export interface Lacking {
-  readonly member: Member;
+/** A service that does not come up, with its last task error, or an empty string if there is none. */
+export interface FailedService {
+  readonly service: StackService;
   readonly why: string;
 }
 
-export interface Settled extends Base {
-  /** Seconds until everything ran and answered, or until it was plain that it never will. */
+export interface SettledSwarm extends TrialBase {
+  /** Seconds until every service ran and responded, or until the check gave up. */
   readonly after: number;
-  readonly lacking: readonly Lacking[];
+  readonly failedServices: readonly FailedService[];
 }
 
-/** What is not up after so long does not come up. */
-export const longest = 900 * second;
-/** Of a service that starts again and again, so many ends of its tasks tell enough. */
-const enoughEnds = 4;
-/** So long managers take to notice that a machine is gone, and a little more. */
-const notice = 30;
+/** A service that is not up after this time counts as never coming up. */
+export const startupTimeout = 900 * second;
+/** A service with this many ended tasks is in a restart loop. */
+const restartLoopTasks = 4;
+/** The time that managers need to notice a lost machine, plus a margin, in seconds. */
+const detectionTime = 30;
 
-/** @param members the services as they are now: where they run changes until they are at rest */
-export async function settled(
+/** @param services returns the current services, whose placement changes until they have settled */
+export async function settle(
   session: Session,
   terminals: Terminals,
-  members: () => readonly Member[],
-): Promise<Settled> {
+  services: () => readonly StackService[],
+): Promise<SettledSwarm> {
   const { swarm } = session;
   const { world } = swarm;
   const began = world.now;
-  const begun = members();
+  const initial = services();
   const machines = swarm.machines.map(({ name }) => name);
-  const observer = new Observer(session, begun, [], machines);
-  const task = session.fibers.start(watching(observer, session));
-  const patience = patienceFor(begun);
+  const observer = new Observer(session, initial, [], machines);
+  const task = session.fibers.start(observing(observer, session));
+  const stallTimeout = stallTimeoutFor(initial);
   const isHopeless = (): boolean => {
-    const waiting = begun.filter(({ fullName }) => !session.lab.converged(fullName));
+    const waiting = initial.filter(({ fullName }) => !session.lab.converged(fullName));
     return waiting.length > 0 && waiting.every(({ id }) => hasFailed(session, id));
   };
   const isDecided = (): boolean =>
-    observer.rested >= calm || observer.still > patience * second || isHopeless();
-  await terminals.advance(began + longest, () => !isDecided());
+    observer.settledFor >= settleTime || observer.unchangedFor > stallTimeout * second || isHopeless();
+  await terminals.advance(began + startupTimeout, () => !isDecided());
   task.cancel();
   const after = (world.now - began) / second;
-  const all = members();
+  const all = services();
   const up = all.filter(({ fullName }) => session.lab.converged(fullName));
-  const lacking = all.filter((member) => !up.includes(member));
-  const marks = writeMarks(swarm, up);
-  // The disks keep them a few milliseconds later.
+  const failedServices = all.filter((service) => !up.includes(service));
+  const markers = writeMarkers(swarm, up);
+  // The markers reach the disks a few milliseconds later.
   await terminals.advance(world.now + second, () => true);
   return {
     session,
-    members: up,
-    marks,
-    patience,
+    services: up,
+    markers,
+    stallTimeout,
     after,
-    lacking: lacking.map((member) => ({ member, why: whyNot(session, member.id) })),
+    failedServices: failedServices.map((service) => ({ service, why: lastTaskError(session, service.id) })),
   };
 }
 
-/** Its tasks end again and again. */
+/** Whether the service is in a restart loop. */
 function hasFailed({ swarm }: Session, id: string): boolean {
   const tasks = swarm.state()?.tasksOfService(id) ?? [];
-  return tasks.filter(({ status }) => status.state > TaskState.Running).length >= enoughEnds;
+  return tasks.filter(({ status }) => status.state > TaskState.Running).length >= restartLoopTasks;
 }
 
-function whyNot({ swarm }: Session, id: string): string {
+function lastTaskError({ swarm }: Session, id: string): string {
   const tasks = swarm.state()?.tasksOfService(id) ?? [];
   return tasks.findLast(({ status }) => status.err !== '')?.status.err ?? '';
 }
 
-/** For so long nothing may change though something is to come: seconds. */
-function patienceFor(members: readonly Member[]): number {
-  const waits = members.flatMap(({ spec: { task, update }, nature }) => {
+/** The longest time without a change after which these services can still make progress, in seconds. */
+function stallTimeoutFor(services: readonly StackService[]): number {
+  const waits = services.flatMap(({ spec: { task, update }, profile }) => {
     const { healthCheck: check } = task.container;
     return [
       (update?.delay ?? 0) + (update?.monitor ?? 0),
@@ -88,8 +88,8 @@ function patienceFor(members: readonly Member[]): number {
       check === undefined
         ? 0
         : check.startPeriod + (check.interval + check.timeout) * Math.max(3, check.retries),
-      parseDuration(nature.answersAfter),
+      parseDuration(profile.respondsAfter),
     ];
   });
-  return notice + Math.max(0, ...waits) / second;
+  return detectionTime + Math.max(0, ...waits) / second;
 }

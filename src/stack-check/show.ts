@@ -1,4 +1,4 @@
-// Tells how a weakness shows, as a story. Part of the rim: waits for the terminals.
+// `swarmlab check --show`: replays a finding and prints its story.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import type { Paint } from '../base/screen.ts';
@@ -11,25 +11,29 @@ import { Session } from '../session/session.ts';
 import { Terminals } from '../shell/terminals.ts';
 import type { StackResult } from './result.ts';
 
-/** @param number from 1 @throws ScenarioFailure when there are not so many */
+/**
+ * @param number starts at 1
+ * @throws ScenarioFailure if there is no such finding
+ */
 export async function tellStory(
   { stack, weaknesses }: StackResult,
   number: number,
   paint: Paint,
 ): Promise<void> {
-  const weakness = weaknesses[number - 1];
-  if (weakness === undefined) {
-    const there = weaknesses.length === 0 ? 'none is there' : `there are ${weaknesses.length}`;
-    throw new ScenarioFailure(`--show ${number}: no weakness has this number; ${there}`);
+  const finding = weaknesses[number - 1];
+  if (finding === undefined) {
+    const hint =
+      weaknesses.length === 0 ? 'the check has no findings' : `the last one is ${weaknesses.length}`;
+    throw new ScenarioFailure(`--show ${number}: no finding has this number; ${hint}`);
   }
-  const { plan, breaks, when, why, service } = weakness;
+  const { plan, breaks, when, why, service } = finding;
   print(`${paint('bold', breaks)}\nwhen ${when}\n`);
   const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false });
-  // How the stack came up is another story.
+  // Skip the events of the deployment.
   const deployed = plan.lines.findLastIndex(({ type }) => type.startsWith('docker stack deploy'));
   const from = parseDuration(plan.lines[deployed + 1]?.at ?? '0s');
   const tell = teller(paint);
-  // Other services have stories of their own.
+  // Skip the events of other services.
   const isOther = ({ who, text }: StoryLine): boolean => {
     const all = `${who} ${text}`;
     return service !== '' && all.includes(`${stack}_`) && !all.includes(`${stack}_${service}`);

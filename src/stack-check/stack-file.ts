@@ -1,5 +1,6 @@
-// A stack file as docker's client reads it, before there is a swarm. What lies beside it is never read, and variables that only programs see
-// have a word in their place: nothing of it matters here, and no secret gets into a report.
+// Parses a stack file as the docker client does, without a swarm. Files that it refers to are never read, and
+// variables that only containers use get a placeholder. Neither affects the check, and so no secret can reach
+// a report.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import type { Config } from '../docker/compose/config.ts';
@@ -18,85 +19,89 @@ export interface StackFile {
   /** The name of the stack, as `docker stack deploy` gets it. */
   readonly stack: string;
   readonly text: string;
-  /** The environment of whoever deploys it, for the variables that the file names. */
+  /** The user's environment, for variable interpolation. */
   readonly env: ReadonlyMap<string, string>;
 }
 
 export interface OpenStack extends StackFile {
   readonly config: Config;
-  /** What has to be exported before it is deployed. */
+  /** The variables to export before the stack is deployed. */
   readonly variables: ReadonlyMap<string, string>;
-  /** Files that docker's client reads beside it, by their absolute paths. */
+  /** The absolute paths of other files that the docker client reads. */
   readonly files: readonly string[];
-  /** Variables that nobody has set, with what stands for them. */
+  /** Variables that are not set, with the values used in their place. */
   readonly unset: ReadonlyMap<string, string>;
 }
 
-/** Where the file lies, at the first manager. */
+/** The directory of the stack file on the first manager. */
 export const folder = '/root';
 export const fileName = 'stack.yml';
-/** What stands for a text that only programs read. */
-const word = 'x';
-/** What every shell has: that of the lab has its own. */
-const ofShell: ReadonlyMap<string, string> = new Map([
+/** Replaces content that only containers read. */
+const placeholder = 'x';
+/** Variables that every shell has. The simulated shell uses its own values. */
+const shellVariables: ReadonlyMap<string, string> = new Map([
   ['HOME', folder],
   ['PWD', folder],
   ['USER', 'root'],
   ['HOSTNAME', 'manager1'],
 ]);
 
-/** @throws ScenarioFailure in docker's words, when its client refuses the file */
+/** @throws ScenarioFailure with docker's message, if the client rejects the file */
 export function openStack(file: StackFile): OpenStack {
-  const named = new Map([...variablesIn(file.text)].filter(([name]) => !ofShell.has(name)));
-  const unset = [...named].flatMap(([name, { isSeen, hasDefault }]) =>
-    !isSeen || hasDefault || file.env.has(name) ? [] : [name],
+  const named = new Map([...variablesIn(file.text)].filter(([name]) => !shellVariables.has(name)));
+  const unset = [...named].flatMap(([name, { isUsedByDocker, hasDefault }]) =>
+    !isUsedByDocker || hasDefault || file.env.has(name) ? [] : [name],
   );
-  // Docker takes nothing for a variable that is not set. Where that is no tag of an image and no number, something has to stand there.
+  // Docker substitutes an empty string for an unset variable. Where that is invalid, as for an image tag or a
+  // number, use `1`.
   const attempts = ['', '1'].map((value) => {
-    const known = [...named].flatMap(([name, { isSeen, hasDefault }]) => {
-      const own = isSeen ? file.env.get(name) : hasDefault ? undefined : word;
+    const known = [...named].flatMap(([name, { isUsedByDocker, hasDefault }]) => {
+      const own = isUsedByDocker ? file.env.get(name) : hasDefault ? undefined : placeholder;
       if (own !== undefined) return [[name, own] as const];
       return value !== '' && unset.includes(name) ? [[name, value] as const] : [];
     });
     return () => ({
       ...file,
-      ...opened(file, new Map(known)),
+      ...load(file, new Map(known)),
       unset: new Map(unset.map((name) => [name, value])),
     });
   });
-  return first(attempts);
+  return firstSuccess(attempts);
 }
 
-/** What docker says no with. */
-const refusals = [CommandFailure, FileError, ParseFailure, ConstraintError];
+/** The errors with which the docker client rejects a file. */
+const clientErrors = [CommandFailure, FileError, ParseFailure, ConstraintError];
 
-/** What the first attempt comes to that succeeds. @throws what the first of all says */
-function first<R>(attempts: readonly (() => R)[]): R {
-  let refusal: unknown;
+/**
+ * The result of the first attempt that succeeds.
+ * @throws ScenarioFailure with the error of the first attempt, if all fail
+ */
+function firstSuccess<R>(attempts: readonly (() => R)[]): R {
+  let firstError: unknown;
   for (const attempt of attempts) {
     try {
       return attempt();
     } catch (error) {
-      if (!refusals.some((kind) => error instanceof kind)) throw error;
-      refusal ??= error;
+      if (!clientErrors.some((kind) => error instanceof kind)) throw error;
+      firstError ??= error;
     }
   }
   throw new ScenarioFailure(
-    refusal instanceof ForbiddenKeysError
-      ? `Compose file contains unsupported options:\n\n${explainKeys(refusal.reasons)}`
-      : failureText(refusal),
+    firstError instanceof ForbiddenKeysError
+      ? `Compose file contains unsupported options:\n\n${explainKeys(firstError.reasons)}`
+      : failureText(firstError),
   );
 }
 
-function opened(
+function load(
   { stack, text }: StackFile,
   variables: ReadonlyMap<string, string>,
 ): Pick<OpenStack, 'config' | 'variables' | 'files'> {
   const read = new Set<string>();
-  const host = client(new Map([...ofShell, ...variables]), (path) => {
+  const host = client(new Map([...shellVariables, ...variables]), (path) => {
     if (path === fileName) return text;
     read.add(path);
-    return word;
+    return placeholder;
   });
   const config = loadConfig(readComposeFiles([fileName], host), host, false, () => {});
   for (const [key, service] of config.services) {
@@ -115,7 +120,7 @@ function opened(
   return { config, variables, files: [...read] };
 }
 
-/** Docker's client without an engine. */
+/** A docker client without an engine. */
 function client(env: ReadonlyMap<string, string>, readFile: (path: string) => string): DockerHost {
   const nothing = () => {};
   return {
@@ -139,8 +144,8 @@ function client(env: ReadonlyMap<string, string>, readFile: (path: string) => st
   };
 }
 
-/** Keys of a service whose texts only its programs and those who watch it read. */
-const forPrograms: ReadonlySet<string> = new Set([
+/** Service keys whose values are used only by containers and monitoring tools. */
+const containerOnlyKeys: ReadonlySet<string> = new Set([
   'environment',
   'command',
   'entrypoint',
@@ -150,31 +155,32 @@ const forPrograms: ReadonlySet<string> = new Set([
 ]);
 
 interface Variable {
-  /** Docker itself looks at it, not programs alone. */
-  readonly isSeen: boolean;
+  /** Whether docker itself interprets the value, and not only containers. */
+  readonly isUsedByDocker: boolean;
   readonly hasDefault: boolean;
 }
 
-/** The variables that a file names. */
+/** The variables that a file refers to. */
 function variablesIn(text: string): ReadonlyMap<string, Variable> {
   const found = new Map<string, Variable>();
-  const walk = (value: Value, isSeen: boolean): void => {
+  const walk = (value: Value, isUsedByDocker: boolean): void => {
     if (typeof value === 'string') {
       for (const [, name = '', sign] of value.matchAll(/(?<!\$)(?:\$\$)*\$\{?([A-Za-z_]\w*)(:?-)?/g)) {
         const known = found.get(name);
         found.set(name, {
-          isSeen: isSeen || known?.isSeen === true,
+          isUsedByDocker: isUsedByDocker || known?.isUsedByDocker === true,
           hasDefault: sign !== undefined && known?.hasDefault !== false,
         });
       }
-    } else if (isSequence(value)) for (const item of value) walk(item, isSeen);
-    else if (isMapping(value)) for (const [key, item] of value) walk(item, isSeen && !forPrograms.has(key));
+    } else if (isSequence(value)) for (const item of value) walk(item, isUsedByDocker);
+    else if (isMapping(value))
+      for (const [key, item] of value) walk(item, isUsedByDocker && !containerOnlyKeys.has(key));
   };
   walk(contentOf(text), true);
   return found;
 }
 
-/** Nothing when it cannot be read: whoever opens it says why. */
+/** Empty if the file is invalid; `openStack` reports the error. */
 function contentOf(text: string): Mapping {
   try {
     return (

@@ -1,23 +1,27 @@
-// What an operator asks a stack to survive, besides what is always tried: `any 2 workers`, `rack a`, `worker1 and worker2`, `cut worker1`, `registry down`.
+// Parses `--survive` into additional trials: `any 2 workers`, `rack a`, `worker1 and worker2`, `cut worker1`,
+// `registry down`.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { listOf } from '../explain/explanation.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
-import type { Scene, Try } from './trials.ts';
+import type { Topology, Trial } from './trials.ts';
 
-/** More tries than these are surely a mistake, and take minutes. */
-const most = 100;
+/** More trials than this would take minutes, and are probably a mistake. */
+const maxTrials = 100;
 
-/** @param nodes what is known of the machines, by name @throws ScenarioFailure for what cannot be understood */
-export function asked(
+/**
+ * @param nodes the settings of the machines, by name
+ * @throws ScenarioFailure if the line is invalid
+ */
+export function survivalTrials(
   line: string,
-  { machines, managers }: Pick<Scene, 'machines' | 'managers'>,
+  { machines, managers }: Pick<Topology, 'machines' | 'managers'>,
   nodes: NonNullable<ClusterRequest['nodes']> = {},
-): readonly Try[] {
+): readonly Trial[] {
   const words = line.trim().split(/\s+/);
   const [first = '', second = '', third = ''] = words;
   if (first === 'any') return anyOf(Number(second), third, line, { machines, managers });
-  if (first === 'cut') return words.slice(1).map((name) => cut(known(name, line, machines), machines));
+  if (first === 'cut') return words.slice(1).map((name) => cut(checkMachine(name, line, machines), machines));
   if (first === 'registry' && second === 'down')
     return machines.map((machine) =>
       lost([machine], `${machine} is lost while the registry is down`, machines, ['lab registry down']),
@@ -26,15 +30,15 @@ export function asked(
   if (named.every((name) => machines.includes(name)))
     return [lost(named, `${listOf(named)} are lost`, machines)];
   const [label = '', value = second] = first.split('=');
-  const there = machines.filter((name) => nodes[name]?.labels?.[label] === value);
-  if (there.length > 0 && there.length < machines.length)
-    return [lost(there, `all machines with ${label}=${value} are lost`, machines)];
+  const labelled = machines.filter((name) => nodes[name]?.labels?.[label] === value);
+  if (labelled.length > 0 && labelled.length < machines.length)
+    return [lost(labelled, `all machines with ${label}=${value} are lost`, machines)];
   throw new ScenarioFailure(
-    `--survive ${JSON.stringify(line)}: no machine and no label is called so; try 'any 2 workers', 'cut ${machines.at(-1)}', 'registry down', a machine, or a label that some machines have, as in 'rack a'`,
+    `--survive ${JSON.stringify(line)}: no machine or label has this name; try 'any 2 workers', 'cut ${machines.at(-1)}', 'registry down', a machine, or a label that some machines have, as in 'rack a'`,
   );
 }
 
-function known(name: string, line: string, machines: readonly string[]): string {
+function checkMachine(name: string, line: string, machines: readonly string[]): string {
   if (machines.includes(name)) return name;
   throw new ScenarioFailure(
     `--survive ${JSON.stringify(line)}: there is no machine ${name}; there are ${listOf(machines, 20)}`,
@@ -45,8 +49,8 @@ function anyOf(
   count: number,
   kind: string,
   line: string,
-  { machines, managers }: Pick<Scene, 'machines' | 'managers'>,
-): readonly Try[] {
+  { machines, managers }: Pick<Topology, 'machines' | 'managers'>,
+): readonly Trial[] {
   const [, role = ''] = /^(manager|worker|machine)s?$/.exec(kind) ?? [];
   const pool = machines.filter(
     (name) => role === 'machine' || managers.includes(name) === (role === 'manager'),
@@ -57,9 +61,9 @@ function anyOf(
     );
   let ways = 1;
   for (let i = 0; i < count; i++) ways = (ways * (pool.length - i)) / (i + 1);
-  if (ways > most)
+  if (ways > maxTrials)
     throw new ScenarioFailure(
-      `--survive ${JSON.stringify(line)}: there are ${ways} ways to lose so many; ${most} are tried at most`,
+      `--survive ${JSON.stringify(line)}: this needs ${ways} trials, and the limit is ${maxTrials}: lower the number, or name the machines`,
     );
   return combinations(pool, count).map((group) =>
     lost(group, `${listOf(group)} ${group.length === 1 ? 'is' : 'are'} lost`, machines),
@@ -73,8 +77,8 @@ function combinations(pool: readonly string[], count: number): readonly (readonl
   );
 }
 
-/** Somebody types at a machine that nothing happens to. */
-function typist(touched: readonly string[], machines: readonly string[]): { readonly on?: string } {
+/** Commands run on a machine that the trial does not affect. */
+function terminalFor(touched: readonly string[], machines: readonly string[]): { readonly on?: string } {
   const on = machines.find((name) => !touched.includes(name));
   return on === undefined ? {} : { on };
 }
@@ -84,14 +88,14 @@ function lost(
   name: string,
   machines: readonly string[],
   before: readonly string[] = [],
-): Try {
+): Trial {
   const lines = [...before, `lab crash ${touched.join(' ')}`];
-  const on = typist(touched, machines);
+  const on = terminalFor(touched, machines);
   return { name, group: 'asked for', steps: [lines.map((type) => ({ ...on, type }))], touched };
 }
 
-function cut(machine: string, machines: readonly string[]): Try {
-  const on = typist([machine], machines);
+function cut(machine: string, machines: readonly string[]): Trial {
+  const on = terminalFor([machine], machines);
   return {
     name: `${machine} is cut off from the others, and comes back`,
     group: 'asked for',

@@ -1,45 +1,45 @@
-// What happens to swarms, as lines that somebody types: the cheapest and likeliest first.
+// The built-in trials: common failures as command lines, the cheapest and likeliest first.
 
 import { quoted } from '../base/shell-words.ts';
 import type { PlanLine } from '../session/plan/plan.ts';
 import { imageLine } from './deploy-lines.ts';
-import { type ImageNature, untagged } from './images.ts';
-import type { TryGroup } from './result.ts';
-import type { Member } from './services.ts';
+import { type ImageProfile, untagged } from './images.ts';
+import type { TrialGroup } from './result.ts';
+import type { StackService } from './services.ts';
 
-export interface Try {
-  /** `worker3 is drained, as for a reboot`: what people say of it. */
+export interface Trial {
+  /** The description in the report, such as `worker3 is drained, as for a reboot`. */
   readonly name: string;
-  readonly group: TryGroup;
-  /** Each is typed when the swarm has come to rest after the one before. */
-  readonly steps: readonly (readonly TypedLine[])[];
-  /** Machines that something is done to. */
+  readonly group: TrialGroup;
+  /** Each step starts when the swarm has settled after the previous one. */
+  readonly steps: readonly (readonly TrialCommand[])[];
+  /** The machines that the trial affects. */
   readonly touched: readonly string[];
 }
 
-/** A line, so many seconds after its step has begun. */
-export interface TypedLine extends Pick<PlanLine, 'on' | 'type'> {
+/** A command line, which runs `after` seconds from the start of its step. */
+export interface TrialCommand extends Pick<PlanLine, 'on' | 'type'> {
   readonly after?: number;
 }
 
-export interface Scene {
+export interface Topology {
   readonly machines: readonly string[];
-  /** Those of them that are managers. */
+  /** The machines that are managers. */
   readonly managers: readonly string[];
   readonly leader: string;
-  readonly members: readonly Member[];
+  readonly services: readonly StackService[];
 }
 
-export function triesOf(scene: Scene): readonly Try[] {
-  const { machines } = scene;
-  if (machines.length === 1) return [newImage(scene), badImage(scene), powerCut(scene)];
+export function trialsOf(topology: Topology): readonly Trial[] {
+  const { machines } = topology;
+  if (machines.length === 1) return [newImage(topology), badImage(topology), powerCut(topology)];
   return [
-    newImage(scene),
-    badImage(scene),
-    ...machines.map((machine) => drained(machine, scene)),
-    ...machines.map((machine) => lost(machine, scene)),
-    leaderLost(scene),
-    powerCut(scene),
+    newImage(topology),
+    badImage(topology),
+    ...machines.map((machine) => drained(machine, topology)),
+    ...machines.map((machine) => lost(machine, topology)),
+    leaderLost(topology),
+    powerCut(topology),
   ];
 }
 
@@ -48,107 +48,107 @@ export function retagged(image: string, tag: string): string {
   return `${untagged(image)}:${tag}`;
 }
 
-/** The lines of an update to an image that is like the one before, or to one that never answers and ends soon. */
-export function updateLines(members: readonly Member[], tag: 'next' | 'bad'): readonly TypedLine[] {
-  const lineOf = (image: string, nature: ImageNature): string =>
+/** The commands of an update. `next` behaves like the current image; `bad` never responds and exits soon. */
+export function updateLines(services: readonly StackService[], tag: 'next' | 'bad'): readonly TrialCommand[] {
+  const lineOf = (image: string, profile: ImageProfile): string =>
     tag === 'next'
-      ? imageLine(image, nature)
-      : imageLine(image, { ...nature, answersAfter: '1h' }, ` --exit 1 --after ${badLife}`);
-  const images = members.map((member) => ({ member, image: retagged(member.image, tag) }));
+      ? imageLine(image, profile)
+      : imageLine(image, { ...profile, respondsAfter: '1h' }, ` --exit 1 --after ${badImageLifetime}`);
+  const images = services.map((service) => ({ service, image: retagged(service.image, tag) }));
   return [
-    ...new Set(images.map(({ member, image }) => lineOf(image, member.nature))),
+    ...new Set(images.map(({ service, image }) => lineOf(image, service.profile))),
     ...images.map(
-      ({ member, image }) => `docker service update -d --image ${quoted(image)} ${member.fullName}`,
+      ({ service, image }) => `docker service update -d --image ${quoted(image)} ${service.fullName}`,
     ),
   ].map((type) => ({ type }));
 }
 
 /** Jobs are not updated while they run. */
-function updated({ members }: Scene): readonly Member[] {
-  return members.filter(({ spec: { mode } }) => mode.kind === 'replicated' || mode.kind === 'global');
+function updated({ services }: Topology): readonly StackService[] {
+  return services.filter(({ spec: { mode } }) => mode.kind === 'replicated' || mode.kind === 'global');
 }
 
-function newImage(scene: Scene): Try {
+function newImage(topology: Topology): Trial {
   return {
     name: 'it gets a new image',
     group: 'new image',
-    steps: [updateLines(updated(scene), 'next')],
+    steps: [updateLines(updated(topology), 'next')],
     touched: [],
   };
 }
 
-/** How long a bad image lives: long enough to look well at first. */
-export const badLife = '4s';
+/** How long a bad image runs: long enough to look healthy at first. */
+export const badImageLifetime = '4s';
 
-function badImage(scene: Scene): Try {
+function badImage(topology: Topology): Trial {
   return {
-    name: `it gets a bad image, whose program ends after ${badLife}`,
+    name: `it gets a bad image, whose program ends after ${badImageLifetime}`,
     group: 'bad image',
-    steps: [updateLines(updated(scene), 'bad')],
+    steps: [updateLines(updated(topology), 'bad')],
     touched: [],
   };
 }
 
-/** Somebody types at a machine that nothing happens to. */
-function elsewhere(machine: string, { managers }: Scene): Pick<TypedLine, 'on'> {
+/** Commands run on a manager that the trial does not affect. */
+function elsewhere(machine: string, { managers }: Topology): Pick<TrialCommand, 'on'> {
   const on = managers.find((name) => name !== machine);
   return on === undefined ? {} : { on };
 }
 
-function drained(machine: string, scene: Scene): Try {
+function drained(machine: string, topology: Topology): Trial {
   return {
     name: `${machine} is drained, as for a reboot`,
     group: 'machine drained',
-    steps: rebootOf(machine, scene),
+    steps: rebootOf(machine, topology),
     touched: [machine],
   };
 }
 
-function rebootOf(machine: string, scene: Scene): Try['steps'] {
+function rebootOf(machine: string, topology: Topology): Trial['steps'] {
   return ['drain', 'active'].map((availability) => [
     {
-      ...elsewhere(machine, scene),
+      ...elsewhere(machine, topology),
       type: `docker node update --availability ${availability} ${machine}`,
     },
   ]);
 }
 
-/** What operators do every month: nothing moves back by itself. */
-export function rebooted(scene: Scene): Try {
+/** Rolling maintenance. Swarm does not move tasks back afterwards. */
+export function rebooted(topology: Topology): Trial {
   return {
     name: 'every machine is rebooted in turn',
     group: 'rebooted',
-    steps: scene.machines.flatMap((machine) => rebootOf(machine, scene)),
+    steps: topology.machines.flatMap((machine) => rebootOf(machine, topology)),
     touched: [],
   };
 }
 
-export function lostAfterwards(machine: string, scene: Scene): Try {
+export function lostAfterwards(machine: string, topology: Topology): Trial {
   return {
-    ...lost(machine, scene),
+    ...lost(machine, topology),
     name: `every machine has been rebooted in turn, and ${machine} is lost`,
     group: 'rebooted',
   };
 }
 
-function lost(machine: string, scene: Scene): Try {
+function lost(machine: string, topology: Topology): Trial {
   return {
     name: `${machine} is lost`,
     group: 'machine lost',
-    steps: [[{ ...elsewhere(machine, scene), type: `lab crash ${machine}` }]],
+    steps: [[{ ...elsewhere(machine, topology), type: `lab crash ${machine}` }]],
     touched: [machine],
   };
 }
 
-function leaderLost(scene: Scene): Try {
-  const { leader } = scene;
-  const on = elsewhere(leader, scene);
+function leaderLost(topology: Topology): Trial {
+  const { leader } = topology;
+  const on = elsewhere(leader, topology);
   return {
     name: `the leader is lost 5 s after it gets a new image`,
     group: 'leader lost during an update',
     steps: [
       [
-        ...updateLines(updated(scene), 'next').map((line) => ({ ...line, ...on })),
+        ...updateLines(updated(topology), 'next').map((line) => ({ ...line, ...on })),
         { ...on, type: `lab crash ${leader}`, after: 5 },
       ],
     ],
@@ -156,14 +156,14 @@ function leaderLost(scene: Scene): Try {
   };
 }
 
-/** The first machine has booted so long after the power is back, and the last: seconds. */
+/** When the first and the last machine have booted, in seconds after the power cut. */
 const boots = { first: 30, last: 90 };
 
-/** Whoever needs a database may be up before it. */
-function powerCut({ machines, members }: Scene): Try {
-  const needing = members.filter(({ needs }) => needs.length > 0);
-  const needs = needing.map(({ image, nature, needs }) =>
-    imageLine(image, nature, needs.map((name) => ` --needs ${name}`).join('')),
+/** A service may start before the database that it needs. */
+function powerCut({ machines, services }: Topology): Trial {
+  const needing = services.filter(({ needs }) => needs.length > 0);
+  const needs = needing.map(({ image, profile, needs }) =>
+    imageLine(image, profile, needs.map((name) => ` --needs ${name}`).join('')),
   );
   const gap = (boots.last - boots.first) / Math.max(1, machines.length - 1);
   return {

@@ -5,35 +5,35 @@ import { nearestWord } from '../base/validate.ts';
 import { type Property, serviceOf } from '../session/conditions/condition.ts';
 import { parseProperty } from '../session/conditions/parse.ts';
 import { verdictText } from '../session/properties/failure.ts';
-import type { Weakness } from './result.ts';
-import type { Played } from './run-trial.ts';
-import type { Member } from './services.ts';
-import type { Try } from './trials.ts';
+import type { Finding } from './result.ts';
+import type { TrialRun } from './run-trial.ts';
+import type { StackService } from './services.ts';
+import type { Trial } from './trials.ts';
 
 /** The trial without faults. */
-export const calm: Try = { name: 'nothing happens', group: 'asked for', steps: [[]], touched: [] };
+export const baselineTrial: Trial = { name: 'nothing happens', group: 'asked for', steps: [[]], touched: [] };
 
 export class UserProperties {
   /** With the services named as in the swarm: STACK_SERVICE. */
   readonly properties: readonly Property[];
-  readonly #findings = new Map<string, Weakness>();
+  readonly #findings = new Map<string, Finding>();
 
   /** @throws ScenarioFailure for a property about a service that does not run */
-  constructor(lines: readonly string[], members: readonly Member[]) {
-    this.properties = lines.map((line) => withFullName(parseProperty(line), members));
+  constructor(lines: readonly string[], services: readonly StackService[]) {
+    this.properties = lines.map((line) => withFullName(parseProperty(line), services));
   }
 
   /** One for each violated property, from the first trial that shows it. */
-  get findings(): readonly Weakness[] {
+  get findings(): readonly Finding[] {
     return [...this.#findings.values()];
   }
 
   /** @throws ScenarioFailure for a property that does not hold in the trial without faults */
-  checkBaseline({ failures: [failure] }: Played): void {
+  checkBaseline({ failures: [failure] }: TrialRun): void {
     if (failure !== undefined) throw new ScenarioFailure(`even without a fault, ${verdictText(failure)}`);
   }
 
-  record({ name }: Try, { failures, plan }: Played): void {
+  record({ name }: Trial, { failures, plan }: TrialRun): void {
     for (const { promise: text, found } of failures) {
       if (this.#findings.has(text)) continue;
       this.#findings.set(text, {
@@ -51,16 +51,16 @@ export class UserProperties {
   }
 }
 
-function withFullName(property: Property, members: readonly Member[]): Property {
+function withFullName(property: Property, services: readonly StackService[]): Property {
   const { condition, text } = property;
   const service = serviceOf(condition);
   if (service === undefined || !('service' in condition)) return property;
-  const member =
-    members.find(({ name }) => name === service) ?? members.find(({ fullName }) => fullName === service);
-  if (member !== undefined) return { ...property, condition: { ...condition, service: member.fullName } };
-  const names = members.map(({ name }) => name).sort((a, b) => (a < b ? -1 : 1));
-  const meant = nearestWord(service, names);
+  const match =
+    services.find(({ name }) => name === service) ?? services.find(({ fullName }) => fullName === service);
+  if (match !== undefined) return { ...property, condition: { ...condition, service: match.fullName } };
+  const names = services.map(({ name }) => name).sort((a, b) => (a < b ? -1 : 1));
+  const suggestion = nearestWord(service, names);
   throw new ScenarioFailure(
-    `the property "${text}" is about ${service}, and the services that run are: ${names.join(', ') || 'none'}${meant === undefined ? '' : `; did you mean ${meant}?`}`,
+    `the property "${text}" is about ${service}, and the services that run are: ${names.join(', ') || 'none'}${suggestion === undefined ? '' : `; did you mean ${suggestion}?`}`,
   );
 }

@@ -1,38 +1,39 @@
-// Swarms that are drawn: the same seed draws the same, nothing of the tables is left out, and what is drawn comes to rest.
+// Generated plans are deterministic, use every template, and settle.
 
 import { expect, test } from 'vitest';
 import { runBaseline } from '../../src/campaign/failed-commands.ts';
-import { drawPlan, themeOf, themes } from '../../src/campaign/generate.ts';
+import { drawPlan, workloadOf, workloads } from '../../src/campaign/generate.ts';
 import { tryPlan } from '../../src/campaign/run-plan.ts';
-import { beginnings, deeds, formings, services, tables } from '../../src/campaign/templates.ts';
+import { actions, initCommands, services, setupCommands, tables } from '../../src/campaign/templates.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
 
-test('the same seed draws the same plan, and another seed another', () => {
+test('a plan depends only on its seed', () => {
   expect(drawPlan('7')).toEqual(drawPlan('7'));
   expect(drawPlan('7')).not.toEqual(drawPlan('8'));
 });
 
-test('a thousand seeds draw valid plans, and every piece there is', () => {
+test('a thousand seeds generate valid plans, and use every template', () => {
   const drawn = new Set();
-  for (let seed = 1; seed <= 1_000; seed++) checkPlan(drawPlan(String(seed), (piece) => drawn.add(piece)));
+  for (let seed = 1; seed <= 1_000; seed++)
+    checkPlan(drawPlan(String(seed), (template) => drawn.add(template)));
   const pieces = [
-    ...formings,
-    ...beginnings,
+    ...initCommands,
+    ...setupCommands,
     ...services,
-    ...deeds,
+    ...actions,
     ...Object.values(tables).flat(),
-    ...themes.flatMap((theme) => [...theme.deeds, ...Object.values(theme.tables).flat()]),
+    ...workloads.flatMap((workload) => [...workload.actions, ...Object.values(workload.tables).flat()]),
   ];
-  expect(pieces.filter((piece) => !drawn.has(piece))).toEqual([]);
+  expect(pieces.filter((template) => !drawn.has(template))).toEqual([]);
 });
 
-// A line that the lab refuses tries nothing, and no run would fail for it.
-test.each(themes)('the lab takes the stage of the theme $name', async (theme) => {
+// A line that the lab rejects tests nothing, and no run would fail because of it.
+test.each(workloads)('the lab accepts the setup of the workload $name', async (workload) => {
   let seed = 1;
-  while (themeOf(String(seed)) !== theme) seed += 1;
+  while (workloadOf(String(seed)) !== workload) seed += 1;
   const { until: _, ...plan } = drawPlan(String(seed));
-  const { failed } = await runBaseline({ ...plan, lines: plan.lines.slice(0, theme.stage.length) });
+  const { failed } = await runBaseline({ ...plan, lines: plan.lines.slice(0, workload.setup.length) });
   expect(failed).toEqual([]);
 });
 

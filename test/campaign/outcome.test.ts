@@ -1,4 +1,4 @@
-// What shards write, and what is read of it.
+// Writing and reading the output of shards.
 
 import { expect, test } from 'vitest';
 import { findings, junitText, readOutcomes, type SeedOutcome } from '../../src/campaign/outcome.ts';
@@ -13,7 +13,7 @@ const bad: SeedOutcome = {
 };
 const text = `${[good, bad, { ...bad, seed: '3' }].map((each) => JSON.stringify(each)).join('\n')}\n{"seeds":3}\n`;
 
-test('a shard is read as it was written, and each promise is told once', () => {
+test('a shard is read as it was written, and each property is reported once', () => {
   const read = readOutcomes(text, 'shard.json');
   expect(read).toEqual([good, bad, { ...bad, seed: '3' }]);
   expect(findings(read)).toEqual([bad]);
@@ -41,7 +41,7 @@ test('the report does not depend on which seed came back first', () => {
   expect(junitText(outcomes)).toBe(junitText([...outcomes].reverse()));
 });
 
-test('build servers get XML in which texts are texts', () => {
+test('JUnit XML escapes special characters', () => {
   expect(junitText([good, bad])).toBe(`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
   <testsuite name="swarmlab check" tests="2" failures="1">

@@ -1,4 +1,5 @@
-// Plans that once broke an invariant or did not come to rest, each the shortest that did. Their files are named for what was wrong.
+// Regression tests: shrunk plans that once violated an invariant or did not settle. Each file is named after
+// its bug.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// How far a campaign has come, as people see it.
+// The progress line of a campaign.
 
 import { expect, test } from 'vitest';
 import type { SeedOutcome } from '../../src/campaign/outcome.ts';

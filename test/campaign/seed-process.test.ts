@@ -1,4 +1,4 @@
-// Seeds that several processes share.
+// Running seeds in child processes.
 
 import { spawnSync } from 'node:child_process';
 import { expect, test, vi } from 'vitest';
@@ -20,7 +20,7 @@ test('the seed whose process is killed is named, and the others have their outco
     if (heard.length === 1) for (const pid of children()) process.kill(pid, 'SIGKILL');
   };
   const running = runInProcesses(1, plans, hear, new AbortController().signal);
-  await expect(running).rejects.toThrow('seed 2 has ended its process with SIGKILL');
+  await expect(running).rejects.toThrow('the process of seed 2 exited with SIGKILL');
   expect(heard).toEqual(['1', '3']);
   await vi.waitUntil(() => children().length === 0, { timeout: 60_000 });
 });

@@ -1,4 +1,4 @@
-// What a campaign can begin with, and what is said of everything else.
+// The files that a campaign can start from, and the errors for all others.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,7 +24,7 @@ const plan = (...lines: readonly string[]) =>
 async function begin(name: string, text: string) {
   const file = join(folder, name);
   writeFileSync(file, text);
-  // Scripts say themselves what is wrong with them.
+  // Scripts print their own errors.
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const said: string[] = [];
   const say = (sentence: string) => said.push(sentence.replace(`${folder}/`, ''));
@@ -41,7 +41,7 @@ async function begin(name: string, text: string) {
 test.each([
   ['plan.json', plan('docker service create -d --name web nginx', 'docker ps | grep web || true')],
   ['script.sh', 'docker service create -d --name web nginx'],
-])('%s begins each run', async (name, text) => {
+])('%s is the setup of each run', async (name, text) => {
   expect(await begin(name, text)).toMatchObject({
     lines: expect.arrayContaining(['docker service create -d --name web nginx']),
     said: [],
@@ -82,7 +82,7 @@ test.each([
   ['missing.sh', 'docker stack deploy -c none.yml shop; sleep 1', 'open none.yml: no such file'],
   ['unknown.sh', "lab property 'wbe.running <= 1'", 'fails even without faults'],
   ['script.sh', 'dokcer ps', 'script.sh fails even without faults, for the reason above: fix that first'],
-])('%s begins none', async (name, text, sentence) => {
+])('%s is rejected', async (name, text, sentence) => {
   const said = await begin(name, text);
   expect(said).toContain(sentence);
   expect(said).toMatch(/^ScenarioFailure: \w+\.(?:json|sh)\b[^\n]*$/);
@@ -95,9 +95,9 @@ test.each([
   const file = join(folder, 'own-seed.json');
   writeFileSync(file, plan(...lines));
   const planOf = await plansOf(file, ['managers 9'], () => {});
-  const over = vi.fn();
-  const { broken } = await tryPlan(planOf('3'), { over });
-  expect(over.mock.calls[0]?.[0].beginning).toMatchObject({
+  const onEnd = vi.fn();
+  const { broken } = await tryPlan(planOf('3'), { onEnd });
+  expect(onEnd.mock.calls[0]?.[0].beginning).toMatchObject({
     seed: '3',
     cluster: { managers: 1, workers: 2 },
   });
@@ -105,7 +105,7 @@ test.each([
   expect(broken?.promise).toBe('managers 9');
 });
 
-test('a session may hold typing errors, which are told', async () => {
+test('a session may hold typing errors, which are reported', async () => {
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: false });
   const terminals = new Terminals({ session, print: () => {} });
   terminals.type('manager1', 'dokcer ps');

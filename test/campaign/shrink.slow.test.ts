@@ -1,8 +1,8 @@
-// Shorter plans: what may be left out, and what comes out of it.
+// The shrinking passes, and the counterexamples that they produce.
 
 import { expect, test } from 'vitest';
 import { tryPlan } from '../../src/campaign/run-plan.ts';
-import { shorten } from '../../src/campaign/shrink.ts';
+import { shrink } from '../../src/campaign/shrink.ts';
 import { smaller } from '../../src/campaign/shrink-passes.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
 
@@ -29,7 +29,7 @@ const eventful = planOf([
   ['50s', 'docker service scale -d db=5'],
 ]);
 
-test('everything smaller is a plan, and none is the plan itself', () => {
+test('every candidate is a valid plan that differs from the original', () => {
   const all = [...smaller(eventful)];
   expect(all.length).toBeGreaterThan(50);
   for (const plan of all) {
@@ -38,7 +38,7 @@ test('everything smaller is a plan, and none is the plan itself', () => {
   }
 });
 
-test('machines that are gone are in no line any more', () => {
+test('removed machines appear in no line', () => {
   const few = [...smaller(eventful)].filter(({ cluster }) => cluster.workers === 2 && cluster.managers === 3);
   expect(few.map(({ lines, cluster }) => [cluster.nodes, lines.map(({ type }) => type)])).toEqual([
     [
@@ -48,11 +48,11 @@ test('machines that are gone are in no line any more', () => {
   ]);
 });
 
-test('what is left is what breaks the promise, in plain times', async () => {
+test('only the lines that violate the property remain, with round times', async () => {
   const found = await tryPlan(eventful);
   expect(found.broken).toMatchObject({ promise: 'web.running >= 3' });
   let runs = 0;
-  const { plan, broken } = await shorten(found, tryPlan, () => runs++ < 400);
+  const { plan, broken } = await shrink(found, tryPlan, () => runs++ < 400);
   expect(broken).toMatchObject({ promise: 'web.running >= 3' });
   expect(plan.lines.map(({ type }) => type)).toEqual([
     "lab promise 'web.running >= 3'",
@@ -77,7 +77,7 @@ test('a shorter plan that would run for a day is given up early, and the search 
     until: '10s',
   });
   const stopped: number[] = [];
-  await shorten(
+  await shrink(
     found,
     async (plan, limit) => {
       // Each line is needed here, so that the plan is also tried without its end.

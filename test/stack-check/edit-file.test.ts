@@ -1,11 +1,11 @@
-// Changes of a stack file by somebody who did not write it.
+// Editing a stack file preserves the rest of it.
 
 import { expect, test } from 'vitest';
-import { changed } from '../../src/stack-check/edit-file.ts';
+import { applyChanges } from '../../src/stack-check/edit-file.ts';
 
 const at = (...keys: readonly string[]) => ['services', 'db', ...keys];
 
-test('what somebody wrote stays, with its comments', () => {
+test('other content and comments are preserved', () => {
   const text = `# our shop
 services:
   # Ask Ann.
@@ -13,7 +13,7 @@ services:
     image: "postgres:16"   # not 17
     ports: ['5432:5432']
 `;
-  expect(changed(text, [{ at: at('deploy', 'replicas'), value: 2 }])).toBe(`# our shop
+  expect(applyChanges(text, [{ at: at('deploy', 'replicas'), value: 2 }])).toBe(`# our shop
 services:
   # Ask Ann.
   db:
@@ -24,15 +24,15 @@ services:
 `);
 });
 
-test('a list gets one item more, or begins', () => {
+test('an item is appended to a list, which is created if needed', () => {
   const change = {
     at: at('deploy', 'placement', 'constraints'),
     value: 'node.role == worker',
     adds: true,
   } as const;
   const [once, twice] = [
-    changed('services: {db: {image: postgres}}', [change]),
-    changed('services: {db: {image: postgres}}', [change, { ...change, value: 'b == c' }]),
+    applyChanges('services: {db: {image: postgres}}', [change]),
+    applyChanges('services: {db: {image: postgres}}', [change, { ...change, value: 'b == c' }]),
   ];
   expect(once).toContain('constraints: [ node.role == worker ]');
   expect(twice).toContain('constraints: [ node.role == worker, b == c ]');
@@ -59,8 +59,8 @@ function service(name: string, text: string): string {
   return new RegExp(`^  ${name}:\\n((?:    .*\\n)*)`, 'm').exec(text)?.[1] ?? '';
 }
 
-test('what others share stays as it is for them', () => {
-  const text = changed(shared, [
+test('a shared anchor is unchanged for its other users', () => {
+  const text = applyChanges(shared, [
     { at: at('deploy', 'replicas'), value: 5 },
     { at: ['services', 'api', 'deploy', 'replicas'], value: 7 },
   ]);
@@ -79,8 +79,8 @@ test('what others share stays as it is for them', () => {
   expect(text.slice(0, text.indexOf('services:'))).toBe(shared.slice(0, shared.indexOf('services:')));
 });
 
-test('what comes from elsewhere can be left out', () => {
-  const tries = changed(shared, [{ at: at('deploy', 'restart_policy', 'max_attempts') }]);
+test('a merged key can be removed', () => {
+  const tries = applyChanges(shared, [{ at: at('deploy', 'restart_policy', 'max_attempts') }]);
   expect(service('db', tries)).toContain('restart_policy: {}');
-  expect(service('db', changed(shared, [{ at: at('deploy') }]))).toBe('    image: postgres\n');
+  expect(service('db', applyChanges(shared, [{ at: at('deploy') }]))).toBe('    image: postgres\n');
 });

@@ -1,10 +1,10 @@
-// Mends are tried: with all that are proposed, a stack has no weakness left.
+// Fixes are verified: with all proposed fixes applied, a stack has no findings.
 
 import { expect, test } from 'vitest';
 import { unpainted } from '../../src/base/screen.ts';
 import { checkStack } from '../../src/stack-check/check.ts';
 import { checkAndMend } from '../../src/stack-check/check-with-fixes.ts';
-import { changed } from '../../src/stack-check/edit-file.ts';
+import { applyChanges } from '../../src/stack-check/edit-file.ts';
 import { reportText } from '../../src/stack-check/report-text.ts';
 
 const text = `
@@ -23,7 +23,7 @@ volumes:
 `;
 const stack = { stack: 'shop', text, env: new Map() };
 
-test('each weakness has a mend, and with all of them none is left', async () => {
+test('each finding has a fix, and none is left with all fixes applied', async () => {
   const result = await checkAndMend(stack, {});
   expect(result.weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual([
     'data-not-in-volume db',
@@ -31,7 +31,7 @@ test('each weakness has a mend, and with all of them none is left', async () => 
     'machine-tied web',
   ]);
   const changes = result.weaknesses.flatMap(({ mend }) => mend?.changes ?? []);
-  const mended = changed(text, changes);
+  const mended = applyChanges(text, changes);
   expect(mended).toContain('- data:/var/lib/postgresql\n');
   expect(mended).not.toContain('box7');
   expect((await checkStack({ ...stack, text: mended }, {})).weaknesses).toEqual([]);
@@ -40,20 +40,20 @@ test('each weakness has a mend, and with all of them none is left', async () => 
   expect(report).toContain('below web in the file, in the place of the same keys:');
 });
 
-test('what is accepted is no weakness, and mends leave it alone', async () => {
+test('an accepted finding is listed apart, and gets no fix', async () => {
   const reason = 'it can be filled again';
   const { weaknesses, accepted } = await checkAndMend(stack, {
     accept: [
-      { weakness: 'data-not-in-volume', service: 'db', reason },
-      { weakness: 'machine-tied', reason },
-      { weakness: 'update-loses', reason },
+      { finding: 'data-not-in-volume', service: 'db', reason },
+      { finding: 'machine-tied', reason },
+      { finding: 'update-loses', reason },
     ],
   });
   expect(weaknesses).toEqual([]);
   expect(accepted.map((each) => each.weakness.service)).toEqual(['db', 'web', 'web']);
 });
 
-test('a promise of its operator is held in every try', async () => {
+test('a user property is checked in every trial', async () => {
   const { weaknesses } = await checkStack(stack, { promises: ['web answers within 5s'] });
   expect(weaknesses[0]).toMatchObject({ name: 'promise-broken', when: 'it gets a new image' });
   const missing = checkStack(stack, { promises: ['wbe answers'] });

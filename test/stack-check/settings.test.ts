@@ -1,4 +1,4 @@
-// What an operator says besides the stack file.
+// Reading swarmlab.yml.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -6,34 +6,57 @@ import { readSettings } from '../../src/stack-check/settings.ts';
 
 const read = (text: string) => readSettings(text, 'swarmlab.yml');
 
-test('images, and weaknesses that are accepted', () => {
+test('images, and accepted findings', () => {
   const settings = read(`
 workers: 5
 images:
-  shop/api: { answers_after: 12s, stops_in: ignores, writer: single, data: [/data] }
+  shop/api: { responds_after: 12s, stops_in: ignores, writer: single, data: [/data] }
 accept:
-  - { weakness: data-left-behind, service: cache, reason: it fills again }
+  - { finding: data-left-behind, service: cache, reason: it fills again }
 `);
   expect(settings).toEqual({
     workers: 5,
     images: new Map([
-      ['shop/api', { answersAfter: '12s', stopsIn: 'ignores', writer: 'single', data: ['/data'] }],
+      ['shop/api', { respondsAfter: '12s', stopsIn: 'ignores', writer: 'single', data: ['/data'] }],
     ]),
     promises: [],
-    accept: [{ weakness: 'data-left-behind', service: 'cache', reason: 'it fills again' }],
+    accept: [{ finding: 'data-left-behind', service: 'cache', reason: 'it fills again' }],
     survive: [],
   });
 });
 
-test('an empty file, or one with comments alone, says nothing', () => {
+test('the released keys mean the same as the current ones', () => {
+  const released = read(`
+images: { api: { answers_after: 12s } }
+promises: [api responds within 5s]
+accept: [{ weakness: no-room, reason: x }]
+`);
+  const current = read(`
+images: { api: { responds_after: 12s } }
+properties: [api responds within 5s]
+accept: [{ finding: no-room, reason: x }]
+`);
+  expect(released).toEqual(current);
+});
+
+test('an empty file, or one with comments alone, has no settings', () => {
   for (const text of ['', '# later\n']) expect(read(text).images.size).toBe(0);
 });
 
 test.each([
-  ['accept: [{ weakness: data-left-behind }]', 'swarmlab.yml.accept[0] needs a reason'],
-  ['accept: [{ weakness: data-left, reason: x }]', 'did you mean data-left-behind?'],
-  ['images: { shop/api: { answer_after: 12s } }', 'did you mean answers_after?'],
-  ['images: { shop/api: { answers_after: soon } }', 'swarmlab.yml.images.shop/api.answers_after'],
+  ['accept: [{ finding: data-left-behind }]', 'swarmlab.yml.accept[0] needs a reason'],
+  ['accept: [{ finding: data-left, reason: x }]', 'did you mean data-left-behind?'],
+  ['images: { shop/api: { respond_after: 12s } }', 'did you mean responds_after?'],
+  ['images: { shop/api: { responds_after: soon } }', 'swarmlab.yml.images.shop/api.responds_after'],
+  ['accept: [{ reason: x }]', 'swarmlab.yml.accept[0] needs a finding'],
+  [
+    'accept: [{ finding: no-room, weakness: no-room, reason: x }]',
+    'accept[0]: finding and weakness are the same',
+  ],
+  [
+    'images: { api: { responds_after: 1s, answers_after: 2s } }',
+    'images.api: responds_after and answers_after are',
+  ],
   ['images: {', 'swarmlab.yml: '],
   ['- a list', 'swarmlab.yml must be an object'],
 ])('%s is refused', (text, complaint) => {
@@ -46,6 +69,7 @@ test('the example of docs/checking.md can be copied', () => {
   expect(read(example)).toMatchObject({
     workers: 5,
     survive: ['any 2 workers'],
-    accept: [{ service: 'cache' }],
+    promises: ['api responds within 5s'],
+    accept: [{ finding: 'data-left-behind', service: 'cache' }],
   });
 });

@@ -1,4 +1,5 @@
-// Stacks as people write them. Each of `weak/` has a first line with all that is to be found in it; nothing is to be found in those of `sound/`.
+// Realistic stack files. The first line of each file in `weak/` lists its expected findings; those in
+// `sound/` have none.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +22,7 @@ const weaknessesOf = async (text: string) => {
   return weaknesses.map(({ name, service, when, why }) => ({ found: `${name} ${service}`, when, why }));
 };
 
-test.each(filesIn('weak'))('%s is weak in one way, which has a mend', async (_, text) => {
+test.each(filesIn('weak'))('%s has the expected findings, each with a fix', async (_, text) => {
   const [, expected = ''] = /^# (.*)/.exec(text) ?? [];
   const result = await checkAndMend({ stack: 'shop', text, env: new Map() }, {});
   expect(result.weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual(expected.split(', '));
@@ -29,10 +30,10 @@ test.each(filesIn('weak'))('%s is weak in one way, which has a mend', async (_, 
   expect(reportText(result, 'shop.yml', unpainted)).not.toMatch(/undefined|NaN|check again/);
 });
 
-test.each(filesIn('sound'))('%s alarms nobody', async (_, text) => {
+test.each(filesIn('sound'))('%s has no findings', async (_, text) => {
   expect(await weaknessesOf(text)).toEqual([]);
 });
 
-test('a file without services does not pass for a sound stack', async () => {
+test('a file without services is rejected', async () => {
   await expect(weaknessesOf('version: "3"')).rejects.toThrow('it has no services');
 });

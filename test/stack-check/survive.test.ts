@@ -1,13 +1,13 @@
-// What an operator asks a stack to survive.
+// Parsing `--survive` into trials.
 
 import { expect, test } from 'vitest';
-import { asked } from '../../src/stack-check/survive.ts';
+import { survivalTrials } from '../../src/stack-check/survive.ts';
 
 const managers = ['manager1', 'manager2', 'manager3'];
 const machines = [...managers, 'worker1', 'worker2', 'worker3'];
 const swarm = { machines, managers };
 const nodes = { worker1: { labels: { rack: 'a' } }, manager2: { labels: { rack: 'a' } } };
-const touched = (line: string) => asked(line, swarm, nodes).map((each) => each.touched.join(' '));
+const touched = (line: string) => survivalTrials(line, swarm, nodes).map((each) => each.touched.join(' '));
 
 test.each([
   ['any 2 workers', ['worker1 worker2', 'worker1 worker3', 'worker2 worker3']],
@@ -22,22 +22,24 @@ test.each([
   expect(touched(line)).toEqual(expected);
 });
 
-test('lines are typed at a machine that nothing happens to', () => {
-  const [each] = asked('manager1', swarm);
+test('commands run on a machine that is not affected', () => {
+  const [each] = survivalTrials('manager1', swarm);
   expect(each?.steps).toEqual([[{ on: 'manager2', type: 'lab crash manager1' }]]);
 });
 
 test.each([
-  ['rack b', 'no machine and no label is called so'],
+  ['rack b', 'no machine or label has this name'],
   ['any 9 workers', "must be like 'any 2 workers'"],
   ['any workers', "must be like 'any 2 workers'"],
   ['cut worker9', 'there is no machine worker9'],
-  ['', 'no machine and no label is called so'],
+  ['', 'no machine or label has this name'],
 ])('%s is refused', (line, complaint) => {
-  expect(() => asked(line, swarm, nodes)).toThrow(complaint);
+  expect(() => survivalTrials(line, swarm, nodes)).toThrow(complaint);
 });
 
-test('too many ways are refused at once', () => {
+test('too many combinations are rejected at once', () => {
   const many = Array.from({ length: 60 }, (_, i) => `worker${i + 1}`);
-  expect(() => asked('any 20 workers', { machines: many, managers: [] })).toThrow('100 are tried at most');
+  expect(() => survivalTrials('any 20 workers', { machines: many, managers: [] })).toThrow(
+    'the limit is 100',
+  );
 });

@@ -1,4 +1,4 @@
-// Stacks on the machines of a swarm that is there, and what runs there.
+// Checking a stack file on an existing swarm, and the services that already run there.
 
 import { expect, test } from 'vitest';
 import { checkStack, checkSwarm } from '../../src/stack-check/check.ts';
@@ -29,24 +29,24 @@ const swarm = (managers: number) => ({
 const found = ({ weaknesses }: Awaited<ReturnType<typeof checkSwarm>>) =>
   weaknesses.map(({ name, service }) => `${name} ${service}`.trim());
 
-test('what runs in a swarm is tried there', async () => {
+test('the services of an existing swarm are checked on its nodes', async () => {
   const result = await checkSwarm(swarm(3));
   expect(found(result)).toEqual(['update-loses production_web']);
   expect([result.managers, result.workers, result.tried]).toEqual([3, 2, 14]);
 });
 
-test('without a majority it is not the fault of services that nothing is replaced', async () => {
+test('the loss of the quorum is not blamed on the services', async () => {
   expect(found(await checkSwarm(swarm(1)))).toEqual(['update-loses production_web', 'no-majority']);
 });
 
-test('a single manager gets two others, and what is accepted is left alone', async () => {
-  const accept = [{ weakness: 'update-loses', reason: 'it is updated at night' }] as const;
+test('a single manager gets two others, and an accepted finding gets no fix', async () => {
+  const accept = [{ finding: 'update-loses', reason: 'it is updated at night' }] as const;
   const { weaknesses, accepted } = await checkAndMendSwarm(swarm(1), { accept });
   expect(weaknesses.map(({ mend }) => mend?.commands)).toEqual([['docker node promote left right']]);
   expect(accepted).toHaveLength(1);
 });
 
-test('a file takes the place of what runs of it, whatever its stack is called', async () => {
+test('a file replaces its deployed services, whatever their stack is called', async () => {
   const text = `
 services:
   web:
@@ -62,7 +62,7 @@ services:
   expect([found(result), result.made]).toEqual([[], []]);
 });
 
-test('the mends of what runs in a swarm are commands, which have been tried', async () => {
+test('the fixes for an existing swarm are verified commands', async () => {
   const mount = { Type: 'volume', Source: 'data', Target: '/var/lib/postgresql/data' };
   const container = { Image: 'postgres:16', Mounts: [mount] };
   const db = service('db', 'postgres:16', {

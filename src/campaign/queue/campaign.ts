@@ -1,4 +1,4 @@
-// Runs a campaign through a queue, from which `swarmlab worker` takes its shards. Part of the rim: the network, the wall clock.
+// Runs a campaign through a Redis queue, from which `swarmlab worker` takes its shards.
 
 import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
@@ -10,19 +10,24 @@ import type { Plan } from '../../session/plan/plan.ts';
 import { readOutcomes, type SeedOutcome } from '../outcome.ts';
 import { aborted, type Link, type LinkOptions, openLink, queueName, releasesAt } from './link.ts';
 
-/** The most shards on the queue at once: enough for many workers, while other campaigns still get their turn. */
-const mostAhead = 256;
+/**
+ * The most shards on the queue at once: enough for many workers, while other campaigns still get their turn.
+ */
+const maxPending = 256;
 /** The most characters of all plans on the queue, since a user's script may be long. */
-const mostCharacters = 32 * 1024 * 1024;
+const maxCharacters = 32 * 1024 * 1024;
 /** This many shards at the start have one seed each, so that a short campaign is spread over many workers. */
-const small = 100;
-const mostSeeds = 10;
+const singleSeedShards = 100;
+const maxSeedsPerShard = 10;
 /** A shard that crashes its worker is attempted this many times. */
-const mostTries = 3;
+const maxAttempts = 3;
 /** How many events Redis keeps, for all campaigns together. */
-const mostEvents = 1_000;
-/** Events may be trimmed before the campaign has read them, as while its computer sleeps. So shards are added again at this interval, in ms. */
-const doubtEvery = 60_000;
+const maxEvents = 1_000;
+/**
+ * Events may be trimmed before the campaign has read them, as while its computer sleeps. So shards are added
+ * again at this interval, in ms.
+ */
+const resubmitInterval = 60_000;
 
 /** A job on the queue: a few seeds, each with its whole plan. */
 export interface Shard {
@@ -40,21 +45,26 @@ export interface Campaign extends LinkOptions {
   readonly grace?: number;
 }
 
-/** Runs plans on the workers of a queue. @throws ScenarioFailure when some of them have no outcome */
+/**
+ * Runs plans on the workers of a queue.
+ * @throws ScenarioFailure when some of them have no outcome
+ */
 export async function runOnQueue(address: string, campaign: Campaign): Promise<void> {
   const link = await openLink(address, campaign.say, campaign);
   try {
-    await new OnQueue(link, campaign).run();
+    await new QueuedCampaign(link, campaign).run();
   } finally {
     link.close();
   }
 }
 
-async function checkWorkers(link: Link, say: (text: string) => void): Promise<void> {
+async function checkWorkers(link: Link, onMessage: (text: string) => void): Promise<void> {
   const releases = await releasesAt(link);
   if (releases === undefined || releases.has(release)) return;
   if (releases.size === 0) {
-    say(`no worker waits at ${link.place} yet: start some with \`swarmlab worker --queue ${link.place}\``);
+    onMessage(
+      `no worker waits at ${link.place} yet: start some with \`swarmlab worker --queue ${link.place}\``,
+    );
     return;
   }
   throw new ScenarioFailure(
@@ -62,23 +72,23 @@ async function checkWorkers(link: Link, say: (text: string) => void): Promise<vo
   );
 }
 
-class OnQueue {
+class QueuedCampaign {
   readonly #link: Link;
   readonly #campaign: Campaign;
   readonly #queue: Queue<Shard, string>;
   readonly #shards: Iterator<readonly Plan[]>;
   /** The shards that wait or are in progress, by job ID. */
-  readonly #ahead = new Map<string, readonly Plan[]>();
+  readonly #pending = new Map<string, readonly Plan[]>();
   /** Characters of the longest shard. */
   #longest = 0;
   /** Why some seeds have no outcome. */
-  readonly #mishaps: string[] = [];
-  /** Rings when there may be something to do. */
-  readonly #bell = new EventEmitter();
+  readonly #errors: string[] = [];
+  /** Emits `wake` when there may be something to do. */
+  readonly #wakeups = new EventEmitter();
   /** Redis may have lost shards, or their events. */
-  #isDoubtful = false;
-  /** Whether the bell has rung since the queue was last updated. */
-  #hasRung = false;
+  #needsResubmit = false;
+  /** Whether `#wake` was called since the queue was last updated. */
+  #wasWoken = false;
   #isOver = false;
   #events: QueueEvents | undefined;
 
@@ -89,8 +99,8 @@ class OnQueue {
     this.#queue = new link.bullmq.Queue<Shard, string>(queueName, {
       ...link.settings,
       // The events have the outcomes, and a campaign that was killed leaves nothing.
-      defaultJobOptions: { removeOnComplete: true, removeOnFail: true, attempts: mostTries },
-      streams: { events: { maxLen: mostEvents } },
+      defaultJobOptions: { removeOnComplete: true, removeOnFail: true, attempts: maxAttempts },
+      streams: { events: { maxLen: maxEvents } },
     });
     // The link reports outages.
     this.#queue.on('error', () => {});
@@ -100,31 +110,31 @@ class OnQueue {
   async run(): Promise<void> {
     const { redis, gone, outage, place } = this.#link;
     const { stop, grace = 10_000 } = this.#campaign;
-    const doubt = (): void => {
-      this.#isDoubtful = true;
-      this.#ring();
+    const resubmit = (): void => {
+      this.#needsResubmit = true;
+      this.#wake();
     };
-    const reminder = setInterval(doubt, doubtEvery);
-    redis.on('ready', doubt);
-    stop.addEventListener('abort', this.#ring);
+    const reminder = setInterval(resubmit, resubmitInterval);
+    redis.on('ready', resubmit);
+    stop.addEventListener('abort', this.#wake);
     const graceOver = aborted(stop).then(() => setTimeout(grace, undefined, { ref: false }));
     try {
       const message = await Promise.race([this.#start(), graceOver, gone]);
-      if (message !== undefined) this.#mishaps.push(`${message}, and run the seeds that are missing`);
+      if (message !== undefined) this.#errors.push(`${message}, and run the seeds that are missing`);
     } catch (error) {
       if (error instanceof ScenarioFailure) throw error;
       // Redis rejects a command, or an event cannot be read.
-      this.#mishaps.push(`${place}: ${error instanceof Error ? error.message : String(error)}`);
+      this.#errors.push(`${place}: ${error instanceof Error ? error.message : String(error)}`);
     } finally {
       this.#isOver = true;
       clearInterval(reminder);
-      stop.removeEventListener('abort', this.#ring);
-      const cleanUp = Promise.allSettled([this.#takeBack(), this.#events?.close()]);
+      stop.removeEventListener('abort', this.#wake);
+      const cleanUp = Promise.allSettled([this.#removeWaiting(), this.#events?.close()]);
       const isClean = await Promise.race([cleanUp.then(() => true), outage().then(() => false)]);
-      if (!isClean && this.#ahead.size > 0 && this.#mishaps.length === 0)
-        this.#mishaps.push(`${place} does not answer: ${this.#ahead.size} shards may still be on the queue`);
+      if (!isClean && this.#pending.size > 0 && this.#errors.length === 0)
+        this.#errors.push(`${place} does not answer: ${this.#pending.size} shards may still be on the queue`);
     }
-    const [first, ...others] = this.#mishaps;
+    const [first, ...others] = this.#errors;
     if (first === undefined) return;
     throw new ScenarioFailure(others.length === 0 ? first : `${first} (and ${others.length} more)`);
   }
@@ -136,9 +146,9 @@ class OnQueue {
     await Promise.race([this.#work(), this.#events.run()]);
   }
 
-  readonly #ring = (): void => {
-    this.#hasRung = true;
-    this.#bell.emit('ring');
+  readonly #wake = (): void => {
+    this.#wasWoken = true;
+    this.#wakeups.emit('wake');
   };
 
   async #listen(): Promise<QueueEvents> {
@@ -149,60 +159,60 @@ class OnQueue {
     events.on('error', () => {});
     events.on('completed', ({ jobId, returnvalue }) => this.#end(jobId, String(returnvalue)));
     events.on('failed', ({ jobId, failedReason }) => this.#end(jobId, '', failedReason));
-    events.on('removed', ({ jobId }) => this.#campaign.stop.aborted && this.#ahead.delete(jobId));
-    for (const name of ['completed', 'failed', 'removed', 'stalled'] as const) events.on(name, this.#ring);
+    events.on('removed', ({ jobId }) => this.#campaign.stop.aborted && this.#pending.delete(jobId));
+    for (const name of ['completed', 'failed', 'removed', 'stalled'] as const) events.on(name, this.#wake);
     return events;
   }
 
   /** @param text the worker's outcomes, as lines of JSON */
   #end(id: string, text: string, reason = 'the result is damaged'): void {
-    const plans = this.#ahead.get(id);
-    // It may be another campaign's, or be run twice.
+    const plans = this.#pending.get(id);
+    // The job may belong to another campaign, or may have run twice.
     if (plans === undefined) return;
-    this.#ahead.delete(id);
+    this.#pending.delete(id);
     const outcomes = outcomesIn(text);
     const lost = plans.filter(({ seed }) => !outcomes.some((outcome) => outcome.seed === seed));
     outcomes.forEach(this.#campaign.hear);
     if (lost.length === 0) return;
     const seeds = lost.map(({ seed }) => seed).join();
-    this.#mishaps.push(`${this.#link.place}: ${reason}: run again with --seeds ${seeds}`);
+    this.#errors.push(`${this.#link.place}: ${reason}: run again with --seeds ${seeds}`);
   }
 
   get #hasRoom(): boolean {
-    const { size } = this.#ahead;
-    return size === 0 || (size < mostAhead && size * this.#longest < mostCharacters);
+    const { size } = this.#pending;
+    return size === 0 || (size < maxPending && size * this.#longest < maxCharacters);
   }
 
-  /** Ends when no shard is ahead. */
+  /** Ends when no shard is pending. */
   async #work(): Promise<undefined> {
     while (!this.#isOver) {
-      this.#hasRung = false;
-      if (this.#campaign.stop.aborted) await this.#takeBack();
-      else await this.#put();
-      if (this.#ahead.size === 0) return;
-      if (!this.#hasRung) await once(this.#bell, 'ring');
+      this.#wasWoken = false;
+      if (this.#campaign.stop.aborted) await this.#removeWaiting();
+      else await this.#submit();
+      if (this.#pending.size === 0) return;
+      if (!this.#wasWoken) await once(this.#wakeups, 'wake');
     }
   }
 
-  async #put(): Promise<void> {
-    if (this.#isDoubtful) {
-      this.#isDoubtful = false;
+  async #submit(): Promise<void> {
+    if (this.#needsResubmit) {
+      this.#needsResubmit = false;
       // BullMQ ignores a job whose ID it already has.
-      for (const [jobId, plans] of this.#ahead) await this.#queue.add('shard', { plans }, { jobId });
+      for (const [jobId, plans] of this.#pending) await this.#queue.add('shard', { plans }, { jobId });
     }
     while (this.#hasRoom && !this.#isOver && !this.#campaign.stop.aborted) {
       const { value: plans, done } = this.#shards.next();
       if (done === true) return;
       const jobId = randomUUID();
-      this.#ahead.set(jobId, plans);
+      this.#pending.set(jobId, plans);
       this.#longest = Math.max(this.#longest, JSON.stringify(plans).length);
       await this.#queue.add('shard', { plans }, { jobId });
     }
   }
 
   /** Shards that a worker has started stay. An event reports each one that is removed. */
-  async #takeBack(): Promise<void> {
-    await Promise.all(Array.from(this.#ahead.keys(), (id) => this.#queue.remove(id)));
+  async #removeWaiting(): Promise<void> {
+    await Promise.all(Array.from(this.#pending.keys(), (id) => this.#queue.remove(id)));
   }
 }
 
@@ -215,13 +225,13 @@ function outcomesIn(text: string): readonly SeedOutcome[] {
   }
 }
 
-/** Several plans at a time. */
+/** Groups plans into shards. */
 function* shardsOf(plans: Iterable<Plan>): Generator<readonly Plan[]> {
   let shard: Plan[] = [];
   let count = 0;
   for (const plan of plans) {
     shard.push(plan);
-    if (shard.length < (count < small ? 1 : mostSeeds)) continue;
+    if (shard.length < (count < singleSeedShards ? 1 : maxSeedsPerShard)) continue;
     yield shard;
     shard = [];
     count++;

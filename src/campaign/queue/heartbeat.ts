@@ -1,5 +1,5 @@
-// Detects outages of Redis with PING. A frozen server keeps its connections open, so the state of the socket is not enough. Part of the
-// rim: the network, the wall clock.
+// Detects outages of Redis with PING. A frozen server keeps its connections open, so the state of the socket
+// is not enough.
 
 import { EventEmitter } from 'node:events';
 import type { Redis } from 'ioredis';
@@ -8,7 +8,10 @@ import type { Redis } from 'ioredis';
 export interface OutageLimits {
   /** Redis counts as down when a PING has had no reply for this long. Default: 5 seconds. */
   readonly silence: number;
-  /** How long an outage may last, from its first unanswered PING: time for a restart or a failover. Default: 30 seconds. */
+  /**
+   * How long an outage may last, from its first unanswered PING: time for a restart or a failover. Default:
+   * 30 seconds.
+   */
   readonly patience: number;
 }
 
@@ -17,7 +20,10 @@ export class Heartbeat extends EventEmitter<{ down: []; up: []; gone: [] }> {
   readonly #redis: Redis;
   readonly #limits: OutageLimits;
   readonly #timer: NodeJS.Timeout;
-  /** How long the current PING has waited; undefined if none waits. Summed from ticks, so that a suspended process is no outage. */
+  /**
+   * How long the current PING has waited; undefined if none waits. Summed from ticks, so that a suspended
+   * process is no outage.
+   */
   #waited: number | undefined;
   #isDown = false;
 
@@ -43,7 +49,8 @@ export class Heartbeat extends EventEmitter<{ down: []; up: []; gone: [] }> {
   #tick(interval: number): void {
     if (this.#waited === undefined) {
       this.#waited = 0;
-      // While the connection is closed, ioredis keeps the PING and sends it after reconnecting. An error reply is a reply too.
+      // While the connection is closed, ioredis keeps the PING and sends it after reconnecting. An error
+      // reply is a reply too.
       this.#redis.ping().then(this.#answered, this.#answered);
       return;
     }

@@ -1,5 +1,5 @@
-// The connection to the Redis that holds the shards of campaigns. BullMQ is loaded only here, when the user asks for a queue. Part of the
-// rim: the network, the wall clock.
+// The connection to the Redis that holds the shards of campaigns. BullMQ is loaded only here, when the user
+// asks for a queue.
 
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
@@ -8,10 +8,16 @@ import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
 import { Heartbeat, type OutageLimits } from './heartbeat.ts';
 
-/** Between two attempts to reconnect, and the longest wait for Redis to acknowledge a disconnect, milliseconds. */
+/**
+ * Between two attempts to reconnect, and the longest wait for Redis to acknowledge a disconnect,
+ * milliseconds.
+ */
 const retryDelay = 500;
 
-/** Each release has a queue of its own, because another release generates other swarms and simulates them differently. */
+/**
+ * Each release has a queue of its own, because another release generates other swarms and simulates them
+ * differently.
+ */
 export const queueName = release;
 
 const prefix = 'swarmlab';
@@ -25,7 +31,7 @@ export interface Link {
   readonly place: string;
   /** Resolves with a message when an outage has lasted too long. */
   readonly gone: Promise<string>;
-  /** Resolves when Redis does not answer, at once if that is so now. */
+  /** Resolves when Redis stops responding, or at once during an outage. */
   readonly outage: () => Promise<void>;
   /** Closes every connection, including those of BullMQ, without waiting for Redis. */
   readonly close: () => void;
@@ -37,17 +43,17 @@ export interface LinkOptions extends Partial<OutageLimits> {
 }
 
 /**
- * @param say gets a message when Redis stops answering, and when it is back
- * @throws ScenarioFailure when Redis does not answer, or BullMQ is not installed
+ * @param onMessage called when Redis stops responding, and when it is back
+ * @throws ScenarioFailure if Redis does not respond, or BullMQ is not installed
  */
 export async function openLink(
   address: string,
-  say: (text: string) => void,
+  onMessage: (text: string) => void,
   { silence = 5_000, patience = 30_000, stop }: LinkOptions = {},
 ): Promise<Link> {
-  const place = placeOf(address);
+  const place = printableAddress(address);
   const { bullmq, Client } = await load();
-  // A Redis that was never there is not waited for.
+  // The first connection is not retried.
   let reconnects = false;
   let reason: string | undefined;
   const redis = new Client(address, {
@@ -67,16 +73,18 @@ export async function openLink(
     if ((await Promise.race([connected, timeout, cancelled])) === undefined) throw new Error('no reply');
   } catch (error) {
     disconnect();
-    throw new ScenarioFailure(refusal(place, reason ?? (error instanceof Error ? error.message : '')));
+    throw new ScenarioFailure(
+      connectionError(place, reason ?? (error instanceof Error ? error.message : '')),
+    );
   }
   reconnects = true;
   const heartbeat = new Heartbeat(redis, { silence, patience });
   heartbeat.on('down', () =>
-    say(`${place} does not answer: it has ${patience / 1_000} seconds to come back`),
+    onMessage(`${place} does not answer: it has ${patience / 1_000} seconds to come back`),
   );
   heartbeat.on('up', () => {
     reason = undefined;
-    say(`${place} is back`);
+    onMessage(`${place} is back`);
   });
   return {
     bullmq,
@@ -103,7 +111,8 @@ export async function aborted(signal: AbortSignal = new AbortController().signal
 }
 
 /**
- * BullMQ duplicates the connection for its blocking commands, and closes the copies with QUIT, which a frozen Redis never answers.
+ * BullMQ duplicates the connection for its blocking commands, and closes the copies with QUIT, which a frozen
+ * Redis never answers.
  * @returns a function that closes the connection and its copies for good
  */
 function trackDuplicates(redis: Redis): () => void {
@@ -123,7 +132,9 @@ function trackDuplicates(redis: Redis): () => void {
   };
 }
 
-/** The releases of the workers in this database of Redis; undefined if the server does not list its clients. */
+/**
+ * The releases of the workers in this database of Redis; undefined if the server does not list its clients.
+ */
 export async function releasesAt({ redis }: Link): Promise<ReadonlySet<string> | undefined> {
   const clients = await redis.client('LIST').catch(() => undefined);
   if (typeof clients !== 'string') return undefined;
@@ -143,8 +154,11 @@ async function load() {
   }
 }
 
-/** The part of an address that may be printed. @throws ScenarioFailure */
-function placeOf(address: string): string {
+/**
+ * The part of an address that may be printed.
+ * @throws ScenarioFailure
+ */
+function printableAddress(address: string): string {
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (url === undefined || !/^rediss?:$/.test(url.protocol) || url.hostname === '') {
     throw new ScenarioFailure('--queue must be the address of a Redis, such as redis://localhost:6379');
@@ -152,8 +166,8 @@ function placeOf(address: string): string {
   return `${url.protocol}//${url.host}${url.pathname}`;
 }
 
-function refusal(place: string, reason: string): string {
+function connectionError(place: string, reason: string): string {
   return /NOAUTH|WRONGPASS|NOPERM/.test(reason)
-    ? `${place} wants another password: give it in the address, as in redis://:PASSWORD@localhost:6379`
+    ? `${place} rejected the credentials: give the password in the address, as in redis://:PASSWORD@localhost:6379`
     : `${place} does not answer (${reason}): start Redis there, or give another address`;
 }

@@ -1,4 +1,4 @@
-// `swarmlab worker`: takes shards of campaigns from a queue, and runs them. Part of the rim: processes, the network.
+// `swarmlab worker`: takes shards of campaigns from a Redis queue, and runs them in child processes.
 
 import process from 'node:process';
 import { exitCodes } from '../../base/exit-codes.ts';
@@ -47,7 +47,10 @@ export interface WorkerOptions extends LinkOptions {
   readonly onMessage: (text: string) => void;
 }
 
-/** Runs shards until it is stopped. @throws ScenarioFailure when Redis does not answer */
+/**
+ * Runs shards until it is stopped.
+ * @throws ScenarioFailure when Redis does not answer
+ */
 export async function runWorker(address: string, options: WorkerOptions): Promise<void> {
   const link = await openLink(address, options.onMessage, options);
   try {

@@ -1,18 +1,19 @@
-// Logs that diverge: a leader that is cut off writes what the others never get, and comes back after they have gone on.
+// A workload for diverging Raft logs: an isolated leader appends entries that the others never get, and
+// rejoins after they have moved on.
 
-import type { Theme } from './workload.ts';
+import type { Workload } from './workload.ts';
 
 const write = 'docker node update --label-add zone={zone} {machine}';
 
-export const diverging: Theme = {
+export const diverging: Workload = {
   name: 'logs that diverge',
-  often: 2,
+  weight: 2,
   managers: [3, 5],
   workers: [0],
-  pace: 20,
-  staging: 30,
-  stage: ['{managerLinks}', '{before}', `lab isolate manager1; ${write} & sleep 25`],
-  deeds: [
+  maxGap: 20,
+  setupSeconds: 30,
+  setup: ['{managerLinks}', '{before}', `lab isolate manager1; ${write} & sleep 25`],
+  actions: [
     [3, 'manager', 'lab crash {each}; lab heal; lab restart {each}'],
     [1, 'manager', `lab isolate {manager}; ${write} &`],
     [2, 'manager', 'lab heal; lab link {apart} --latency 3s; docker node demote {manager}'],

@@ -1,11 +1,11 @@
-// Themes about managers and their nodes: elections, replication, members, snapshots, sessions.
+// Workloads for managers and nodes: elections, replication, membership, snapshots and dispatcher sessions.
 
-import type { Theme } from './workload.ts';
+import type { Workload } from './workload.ts';
 
 const write = 'docker node update --label-add zone={zone} {machine}';
 const web = 'docker service create -d --name web --replicas 3 nginx';
 
-/** Links on which messages come late, twice, out of order or never. */
+/** Links that delay, duplicate, reorder or drop messages. */
 const badLinks = [
   '--latency 300ms --jitter 300ms --duplicate 60 --reorder 60',
   '--latency 100ms --jitter 100ms --duplicate 50 --reorder 50 --loss 20',
@@ -13,15 +13,15 @@ const badLinks = [
   '--latency 20ms --jitter 400ms --loss 35',
 ];
 
-export const managerThemes: readonly Theme[] = [
+export const managerWorkloads: readonly Workload[] = [
   {
     name: 'elections',
-    often: 6,
+    weight: 6,
     managers: [3, 3, 4, 5, 5],
     workers: [0],
-    pace: 25,
-    stage: ['{managerLinks}'],
-    deeds: [
+    maxGap: 25,
+    setup: ['{managerLinks}'],
+    actions: [
       [4, 'manager', `${write} &`],
       [3, 'manager', `${write} & sleep {moment}; lab isolate {manager}`],
       [2, 'manager', `${write} & sleep {moment}; lab crash {each}; lab repair`],
@@ -39,12 +39,12 @@ export const managerThemes: readonly Theme[] = [
   },
   {
     name: 'members',
-    often: 4,
+    weight: 4,
     managers: [2, 3, 3, 4, 5],
     workers: [1, 2],
-    pace: 12,
-    stage: ['docker swarm update --snapshot-interval {entries}', '{links}'],
-    deeds: [
+    maxGap: 12,
+    setup: ['docker swarm update --snapshot-interval {entries}', '{links}'],
+    actions: [
       [4, 'manager', 'docker node demote {manager} {machine}'],
       [5, 'manager', 'docker node promote {manager} {machine}'],
       [1, 'manager', 'docker node rm --force {manager}'],
@@ -75,12 +75,12 @@ export const managerThemes: readonly Theme[] = [
   {
     // A manager is sent a snapshot only when it is more than 500 entries behind.
     name: 'snapshots',
-    often: 1,
+    weight: 1,
     managers: [3],
     workers: [1],
-    pace: 8,
-    staging: 90,
-    stage: [
+    maxGap: 8,
+    setupSeconds: 90,
+    setup: [
       'docker swarm update --snapshot-interval 20',
       'lab crash manager3',
       'lab image app --exit 1 --after 100ms',
@@ -88,7 +88,7 @@ export const managerThemes: readonly Theme[] = [
       'sleep 90; docker service rm web',
       'lab link manager1 manager3,worker1 {quality}',
     ],
-    deeds: [
+    actions: [
       [3, 'first', 'lab restart manager3; sleep {few}; lab isolate manager3; sleep {long}; lab heal'],
       [1, 'first', 'docker node promote worker1'],
       [1, 'first', write],
@@ -97,12 +97,12 @@ export const managerThemes: readonly Theme[] = [
   },
   {
     name: 'sessions',
-    often: 3,
+    weight: 3,
     managers: [1, 3],
     workers: [1, 2],
-    pace: 20,
-    stage: [web, '{links}'],
-    deeds: [
+    maxGap: 20,
+    setup: [web, '{links}'],
+    actions: [
       [3, 'first', 'docker service update -d --force --update-parallelism 0 web'],
       [2, 'first', 'lab isolate {worker}; sleep {long}; lab heal'],
       [2, 'first', 'for i in 1 2 3 4 5; do lab crash worker1; lab restart worker1; sleep 1; done'],
@@ -113,21 +113,22 @@ export const managerThemes: readonly Theme[] = [
     tables: { quality: ['--latency 1ms', ...badLinks], long: ['7', '10', '25'] },
   },
   {
-    // The tasks of a node are given up when it has been down for a day. No plan is longer than that, so the leader's clock runs fast.
+    // The tasks of a node are orphaned after it has been down for a day. No plan is that long, so the
+    // leader's clock runs fast.
     name: 'a day',
-    often: 1,
+    weight: 1,
     managers: [1],
     workers: [1],
-    pace: 5,
-    staging: 13 * 3_600,
-    stage: [
+    maxGap: 5,
+    setupSeconds: 13 * 3_600,
+    setup: [
       'docker swarm update --dispatcher-heartbeat 10m',
       'docker service create --name web --mode global nginx',
       'docker service update --force web',
       'lab clock manager1 --percent 200; lab crash worker1; lab wait to 13h',
       'docker swarm update --dispatcher-heartbeat 5s; systemctl restart docker',
     ],
-    deeds: [
+    actions: [
       [1, 'first', 'lab restart worker1'],
       [1, 'first', 'docker service update -d --force web'],
     ],

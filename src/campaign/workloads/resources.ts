@@ -1,28 +1,28 @@
-// Themes about what services use and give: addresses and ports, cluster volumes, requests, logs.
+// Workloads for addresses and ports, cluster volumes, requests and logs.
 
-import type { Theme } from './workload.ts';
+import type { Workload } from './workload.ts';
 
 const create = 'docker service create -d --name';
 const update = 'docker service update -d';
 
-export const resourceThemes: readonly Theme[] = [
+export const resourceWorkloads: readonly Workload[] = [
   {
     name: 'addresses',
-    often: 3,
+    weight: 3,
     managers: [1],
     workers: [0, 1, 2],
-    pace: 8,
-    stage: [
+    maxGap: 8,
+    setup: [
       'docker network create -d overlay --subnet 10.20.0.0/29 back',
       'docker network create -d overlay --subnet {subnet} front',
       `${create} web --replicas {few} --network back {option} nginx`,
       `${create} db --publish 81 --publish 8080:80 nginx`,
     ],
-    deeds: [
+    actions: [
       [3, 'first', `docker service rm log; ${create} log --network {net} {option} nginx`],
       [3, 'first', 'docker service scale -d {service}={few}'],
       [2, 'first', `${update} --network-{how} {net} {service}`],
-      // A rollback is not asked whether its ports are still free.
+      // A rollback does not check whether its ports are still free.
       [
         1,
         'first',
@@ -35,16 +35,16 @@ export const resourceThemes: readonly Theme[] = [
   },
   {
     name: 'volumes',
-    often: 4,
+    weight: 4,
     managers: [1],
     workers: [1, 2, 3],
-    pace: 10,
-    stage: [
+    maxGap: 10,
+    setup: [
       'lab image ends --exit 0 --after 2s',
       'docker volume create -d disks --scope {scope} --sharing {sharing} {where} disk',
       `${create} web --replicas {few} --mount {mount} nginx`,
     ],
-    deeds: [
+    actions: [
       [4, 'first', 'docker service scale -d web={few}'],
       [1, 'first', `${create} db --mount {mount} nginx`],
       [2, 'first', `${create} log --mode replicated-job --mount {mount} ends`],
@@ -66,12 +66,12 @@ export const resourceThemes: readonly Theme[] = [
   },
   {
     name: 'requests',
-    often: 2,
+    weight: 2,
     managers: [1],
     workers: [1, 3],
-    pace: 8,
-    stage: ['lab image app --healthy-after 3s', `${create} web --replicas 3 --publish 8080:80 {image}`],
-    deeds: [
+    maxGap: 8,
+    setup: ['lab image app --healthy-after 3s', `${create} web --replicas 3 --publish 8080:80 {image}`],
+    actions: [
       [4, 'first', 'lab load {machine}:8080 --rate 5 --for 2s {connection}'],
       [1, 'first', 'lab load web --from web --for 1s'],
       [1, 'first', `${update} --image {image} web`],
@@ -81,12 +81,12 @@ export const resourceThemes: readonly Theme[] = [
   },
   {
     name: 'logs',
-    often: 2,
+    weight: 2,
     managers: [3],
     workers: [1, 2],
-    pace: 6,
-    stage: ['lab image app --log hello', `${create} web --replicas 2 app`],
-    deeds: [
+    maxGap: 6,
+    setup: ['lab image app --log hello', `${create} web --replicas 2 app`],
+    actions: [
       [2, 'manager', 'docker service logs web'],
       [3, 'manager', 'timeout 15 docker service logs -f web &'],
       [3, 'first', 'docker service scale -d web={few}'],

@@ -1,8 +1,8 @@
-// Themes about services: where their tasks go, and how they are updated, restarted and run to their end.
+// Workloads for services: placement, updates, restarts and jobs.
 
-import type { Theme } from './workload.ts';
+import type { Workload } from './workload.ts';
 
-/** Images that are named for what they do. */
+/** Images that are named after their behaviour. */
 const images = [
   'lab image dies --exit 1 --after 2s',
   'lab image tires --exit 1 --after 8s',
@@ -16,20 +16,20 @@ const update = 'docker service update -d';
 const availability = 'docker node update --availability {availability} {machine}';
 const newLeader = 'systemctl restart docker';
 
-export const serviceThemes: readonly Theme[] = [
+export const serviceWorkloads: readonly Workload[] = [
   {
     name: 'placement',
-    often: 5,
+    weight: 5,
     managers: [1, 3],
     workers: [1, 2, 3],
-    pace: 8,
-    stage: [
+    maxGap: 8,
+    setup: [
       images,
       'docker node update --label-add zone=a {machine}',
       `${create} web --replicas {few} {option} {image}`,
       `${create} db {mode} {option} {option} {image}`,
     ],
-    deeds: [
+    actions: [
       [4, 'first', 'docker service scale -d {service}={few}'],
       [3, 'first', `docker service rm log; ${create} log --replicas {few} {option} {option} {image}`],
       [2, 'first', `${update} --constraint-{how} {constraint} {service}`],
@@ -70,17 +70,17 @@ export const serviceThemes: readonly Theme[] = [
     },
   },
   {
-    // Five failures in five minutes put a node behind the others.
+    // After five failures in five minutes, the scheduler prefers other nodes.
     name: 'a bad machine',
-    often: 2,
+    weight: 2,
     managers: [1],
     workers: [1, 2],
-    pace: 450,
-    stage: [
+    maxGap: 450,
+    setup: [
       'lab image app --start-error broken --on worker1',
       `${create} web --replicas 3 --restart-delay 1s app`,
     ],
-    deeds: [
+    actions: [
       [1, 'first', 'docker service scale -d web={few}'],
       [2, 'first', 'docker kill $(docker ps -q | head -n 1)'],
     ],
@@ -88,12 +88,12 @@ export const serviceThemes: readonly Theme[] = [
   },
   {
     name: 'updates',
-    often: 7,
+    weight: 7,
     managers: [1, 1, 1, 3],
     workers: [1, 2],
-    pace: 40,
-    stage: [images, `${create} web {mode} {option} {option} {option} {good}`],
-    deeds: [
+    maxGap: 40,
+    setup: [images, `${create} web {mode} {option} {option} {option} {good}`],
+    actions: [
       [8, 'first', `${update} --image {image} {option} web`],
       [
         2,
@@ -124,17 +124,17 @@ export const serviceThemes: readonly Theme[] = [
   },
   {
     name: 'restarts',
-    often: 4,
+    weight: 4,
     managers: [1],
     workers: [0, 1, 2],
-    pace: 15,
-    stage: [
+    maxGap: 15,
+    setup: [
       images,
       'docker swarm update --task-history-limit {limit}',
       `${create} web {mode} --restart-max-attempts {attempts} {option} {image}`,
       `${create} db {mode} {option} {image}`,
     ],
-    deeds: [
+    actions: [
       [4, 'first', `${update} --image {image} {option} {service}`],
       [2, 'first', `${update} --force web; sleep 25`],
       [2, 'first', availability],
@@ -152,12 +152,12 @@ export const serviceThemes: readonly Theme[] = [
   },
   {
     name: 'jobs',
-    often: 2,
+    weight: 2,
     managers: [1],
     workers: [1, 2],
-    pace: 10,
-    stage: [images, `${create} web {job} {image}`, `${create} db {job} {image}`],
-    deeds: [
+    maxGap: 10,
+    setup: [images, `${create} web {job} {image}`, `${create} db {job} {image}`],
+    actions: [
       [4, 'first', `${update} --image {image} {service}`],
       [2, 'first', availability],
       [1, 'first', newLeader],

@@ -1,22 +1,23 @@
-// A theme is one subject for a drawn swarm, such as elections or volumes. A run that draws from everything seldom does the five things in a row
-// that bring out a mistake in one of them. So most seeds keep to a theme, with a little of everything else.
+// A workload profile focuses a generated plan on one subject, such as elections or volumes. Picking from all
+// templates rarely produces the five related steps that expose a bug, so most seeds follow a workload, with a
+// few other actions mixed in.
 
-import type { Line, Piece } from '../templates.ts';
+import type { LineTemplate, Template } from '../templates.ts';
 
-export interface Theme {
+export interface Workload {
   readonly name: string;
-  /** How often it is drawn. */
-  readonly often: number;
-  /** The sizes to draw from. */
+  /** The relative probability that a seed uses this workload. */
+  readonly weight: number;
+  /** The numbers of managers and workers to pick from. */
   readonly managers: readonly number[];
   readonly workers: readonly number[];
-  /** All of these are typed at the first manager, one after the other. */
-  readonly stage: readonly string[];
-  /** How long that takes, seconds; default: no time. */
-  readonly staging?: number;
-  readonly deeds: readonly Line[];
-  /** The longest time between two deeds, seconds. */
-  readonly pace: number;
-  /** Its own tables, which take the place of those with the same name. */
-  readonly tables: { readonly [name: string]: readonly Piece[] };
+  /** Commands that run first, in order, on the first manager. */
+  readonly setup: readonly string[];
+  /** The duration of the setup, in seconds. Default: 0. */
+  readonly setupSeconds?: number;
+  readonly actions: readonly LineTemplate[];
+  /** The longest time between two actions, in seconds. */
+  readonly maxGap: number;
+  /** Placeholder tables that override those with the same name. */
+  readonly tables: { readonly [name: string]: readonly Template[] };
 }

@@ -1,4 +1,4 @@
-// Networks, secrets and configs that a stack file expects to be there.
+// Creates the external networks, secrets and configs of a stack file.
 
 import { quoted } from '../../base/shell-words.ts';
 import { objectName } from '../../docker/compose/convert/file-objects.ts';
@@ -7,32 +7,32 @@ import { convertNetworks } from '../../docker/compose/convert/networks.ts';
 import type { SwarmContent } from '../../lab/cluster.ts';
 import type { OpenStack } from '../stack-file.ts';
 
-/** What is managed outside the file, without what the swarm has already. */
-export function outsideOf(
+/** The commands that create the external objects that the swarm does not have yet. */
+export function externalsOf(
   { stack, config }: OpenStack,
-  there: SwarmContent = {},
+  existing: SwarmContent = {},
 ): {
   readonly lines: readonly string[];
   readonly made: readonly string[];
 } {
   const networks = convertNetworks(stack, config).external.filter(
-    (name) => !isPredefined(name) && !there.networks?.some((network) => network.Name === name),
+    (name) => !isPredefined(name) && !existing.networks?.some((network) => network.Name === name),
   );
-  const outside = (['secret', 'config'] as const).flatMap((kind) => {
+  const externals = (['secret', 'config'] as const).flatMap((kind) => {
     const section = kind === 'secret' ? config.secrets : config.configs;
     const keys = [...section].flatMap(([key, object]) => (isExternal(object) ? [key] : []));
-    const known = kind === 'secret' ? there.secrets : there.configs;
+    const known = kind === 'secret' ? existing.secrets : existing.configs;
     const names = keys.map((key) => objectName(kind, stack, key, section));
     return names.filter((name) => !known?.includes(name)).map((name) => ({ kind, name }));
   });
   return {
     lines: [
       ...networks.map((name) => `docker network create --driver overlay --attachable ${quoted(name)}`),
-      ...outside.map(({ kind, name }) => `echo x | docker ${kind} create ${quoted(name)} -`),
+      ...externals.map(({ kind, name }) => `echo x | docker ${kind} create ${quoted(name)} -`),
     ],
     made: [
       ...networks.map((name) => `the network ${name}`),
-      ...outside.map(({ kind, name }) => `the ${kind} ${name}`),
+      ...externals.map(({ kind, name }) => `the ${kind} ${name}`),
     ],
   };
 }

@@ -1,34 +1,34 @@
-// Which machines have the labels that constraints name.
+// Assigns the labels that placement constraints require to machines.
 
 import { listOf } from '../../explain/explanation.ts';
 import type { MachineRequest } from '../../lab/cluster.ts';
 import type { Constraint } from '../../model/constraint.ts';
 import { allowed, type Machine, preferred } from './machines.ts';
 
-/** What placement needs to know of a service. */
-export interface Placed {
+/** The placement requirements of a service. */
+export interface Placement {
   readonly constraints: readonly Constraint[];
-  /** It has data that stays on its machine. */
+  /** Whether it has data that is local to a machine. */
   readonly isBound: boolean;
-  /** Machines that it needs if each is to have one copy. */
-  readonly copies: number;
+  /** The number of machines it needs for one replica on each. */
+  readonly replicas: number;
 }
 
 /**
- * A label that holds data where it is belongs to one machine. Any other is on as many as there are, and different values of one label share
- * them.
+ * A label that pins a service with local data goes on one machine per replica. Any other label goes on all
+ * eligible machines, which are divided among its values.
  */
 export function labelsFor(
-  placed: readonly Placed[],
+  placed: readonly Placement[],
   machines: readonly Machine[],
 ): { readonly nodes: ReadonlyMap<string, MachineRequest>; readonly made: readonly string[] } {
-  interface Wanted {
+  interface RequiredLabel {
     readonly kind: 'labels' | 'engineLabels';
     readonly label: string;
     readonly value: string;
-    readonly users: Placed[];
+    readonly users: Placement[];
   }
-  const wanted: Wanted[] = [];
+  const wanted: RequiredLabel[] = [];
   for (const service of placed) {
     for (const { field, label, operator, value } of service.constraints) {
       if (operator !== '==' || (field !== 'node label' && field !== 'engine label')) continue;
@@ -40,23 +40,23 @@ export function labelsFor(
   }
   const nodes = new Map<string, MachineRequest>();
   const made: string[] = [];
-  // Those with data choose first: one machine each.
-  const isBound = ({ users }: Wanted): boolean => users.some((user) => user.isBound);
+  // Labels that pin data are assigned first.
+  const isBound = ({ users }: RequiredLabel): boolean => users.some((user) => user.isBound);
   for (const each of [...wanted.filter(isBound), ...wanted.filter((other) => !isBound(other))]) {
     const { kind, label, value, users } = each;
     const common = users.reduce<readonly Machine[]>(
       (left, { constraints }) => left.filter((machine) => allowed(constraints, machines).includes(machine)),
       machines,
     );
-    // Some may want managers, and others workers.
+    // No machine suits all services if some require managers and others workers.
     const pool = common.length > 0 ? preferred(common) : machines;
     const free = pool
       .map(({ name }) => name)
       .filter((name) => nodes.get(name)?.[kind]?.[label] === undefined);
     const others = wanted.filter((other) => other.kind === kind && other.label === label && !isBound(other));
     const share = Math.ceil(free.length / Math.max(1, others.length - others.indexOf(each)));
-    const copies = Math.max(...users.map((user) => user.copies));
-    const chosen = isBound(each) && common.length > 0 ? free.slice(-copies) : free.slice(0, share);
+    const replicas = Math.max(...users.map((user) => user.replicas));
+    const chosen = isBound(each) && common.length > 0 ? free.slice(-replicas) : free.slice(0, share);
     for (const name of chosen) {
       const machine = nodes.get(name) ?? {};
       nodes.set(name, { ...machine, [kind]: { ...machine[kind], [label]: value } });

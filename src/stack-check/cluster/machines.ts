@@ -1,4 +1,4 @@
-// The machines that a stack file is tried on, by the names that it gives them, and which of them its constraints allow.
+// Names the machines of a generated swarm, and filters them by placement constraints.
 
 import { isMachineName } from '../../lab/cluster.ts';
 import type { Constraint } from '../../model/constraint.ts';
@@ -14,7 +14,7 @@ export interface Machine {
   readonly role: NodeRole;
 }
 
-/** `manager1`, `worker1` ...; one that the file names has its own name. */
+/** `manager1`, `worker1` and so on, except for machines that a constraint names by hostname or ID. */
 export function machinesFor(
   { managers, workers }: Size,
   constraints: readonly (readonly Constraint[])[],
@@ -37,7 +37,7 @@ export function machinesFor(
   return machines;
 }
 
-/** Those with the role that the constraints ask for. */
+/** The machines whose role satisfies the constraints. */
 export function allowed(
   constraints: readonly Constraint[],
   machines: readonly Machine[],
@@ -48,7 +48,7 @@ export function allowed(
   return machines.filter((machine) => isRight(machine) === (wanted.operator === '=='));
 }
 
-/** Most who have workers leave the managers alone. */
+/** The workers, if there are any: most users keep workloads off their managers. */
 export function preferred(machines: readonly Machine[]): readonly Machine[] {
   const workers = machines.filter(({ role }) => role === 'worker');
   return workers.length > 0 ? workers : machines;

@@ -1,4 +1,4 @@
-// Plugins that a stack file names: no machine has them by itself.
+// Finds the volume, network and log plugins that a stack file needs and that are not built in.
 
 import type { Config } from '../../docker/compose/config.ts';
 import { mappingAt, stringAt } from '../../docker/compose/read.ts';
@@ -9,7 +9,7 @@ const builtIn: ReadonlySet<string> = new Set(
   ),
 );
 
-/** `Volume/rexray`, `Log/loki` */
+/** Such as `Volume/rexray` and `Log/loki`. */
 export function pluginsFor({ services, volumes, networks }: Config): readonly string[] {
   const drivers = [
     ...[...volumes.values()].map((volume) => ['Volume', stringAt(volume, 'driver')] as const),

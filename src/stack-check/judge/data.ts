@@ -1,36 +1,43 @@
-// Whether what was written is there wherever the service runs next.
+// Findings about data: whether a service still has its data wherever it runs next.
 
-import type { Weakness } from '../result.ts';
-import { dataPaths, isIn, type Member } from '../services.ts';
-import { type Case, type Finding, firstWhere, seenIn, weaknessOf } from './trial-result.ts';
+import type { Finding } from '../result.ts';
+import { dataPaths, isIn, type StackService } from '../services.ts';
+import {
+  type FindingDetails,
+  findingOf,
+  firstWhere,
+  observationOf,
+  type ServiceResults,
+  type TrialResult,
+} from './trial-result.ts';
 
-export function judgeData(one: Case): readonly Weakness[] {
-  const { member } = one;
-  const why = beside(member);
+export function judgeData(subject: ServiceResults): readonly Finding[] {
+  const { service } = subject;
+  const why = whyNotPersisted(service);
   if (why !== undefined) {
-    const found: Finding = {
+    const found: FindingDetails = {
       name: 'data-not-in-volume',
       promise: 'data',
-      breaks: `${member.name} starts without its data`,
+      breaks: `${service.name} starts without its data`,
       why,
     };
-    const shown = firstWhere(one, ['new image'], () => found);
-    return shown === undefined ? [] : [weaknessOf(one, shown)];
+    const match = firstWhere(subject, ['new image'], () => found);
+    return match === undefined ? [] : [findingOf(subject, match)];
   }
-  return [leftBehind(one), twoWriters(one)].filter((weakness) => weakness !== undefined);
+  return [leftBehind(subject), twoWriters(subject)].filter((finding) => finding !== undefined);
 }
 
-/** Why a program writes its data where the next container does not find it. */
-function beside({ spec: { mode, task }, nature, data }: Member): string | undefined {
+/** Explains why a new container cannot find the data of the previous one; undefined if it can. */
+function whyNotPersisted({ spec: { mode, task }, profile, data }: StackService): string | undefined {
   const { env, mounts, hostname } = task.container;
   if (mode.kind !== 'replicated' || mode.replicas === 0) return undefined;
-  const paths = dataPaths(env, nature) ?? [];
+  const paths = dataPaths(env, profile) ?? [];
   const [path] = paths;
   const volumes = mounts.filter(({ type }) => type === 'volume');
   const isNamed = hostname !== '' || env.some((variable) => variable.startsWith('RABBITMQ_NODENAME='));
-  if (nature.kind === 'rabbitmq' && data.length > 0 && !isNamed)
+  if (profile.kind === 'rabbitmq' && data.length > 0 && !isNamed)
     return 'it keeps its data under the name of its host, and without a hostname each container has a new one';
-  if (!nature.isDatabase || path === undefined) return undefined;
+  if (!profile.isDatabase || path === undefined) return undefined;
   if (paths.some((each) => mounts.some(({ target }) => isIn(each, target)))) return undefined;
   const near = volumes.find(({ target }) => isIn(target, path));
   if (near !== undefined)
@@ -40,16 +47,16 @@ function beside({ spec: { mode, task }, nature, data }: Member): string | undefi
     : `it keeps its data in ${path}, where no volume is mounted: each new container begins with nothing`;
 }
 
-function leftBehind(one: Case): Weakness | undefined {
-  const { member, others } = one;
-  const { name, nature, data, copies } = member;
-  // Members of a cluster copy from each other what they lack.
-  const isCluster = copies > 1 || others.some((other) => other.nature.kind === nature.kind);
-  if (nature.writer === 'own' && nature.kind !== undefined && isCluster) return undefined;
-  const shown = firstWhere(
-    one,
+function leftBehind(subject: ServiceResults): Finding | undefined {
+  const { service, others } = subject;
+  const { name, profile, data, replicas } = service;
+  // Members of a cluster replicate missing data from each other.
+  const isCluster = replicas > 1 || others.some((other) => other.profile.kind === profile.kind);
+  if (profile.writer === 'own' && profile.kind !== undefined && isCluster) return undefined;
+  const match = firstWhere(
+    subject,
     ['machine drained', 'machine lost', 'new image', 'asked for'],
-    ({ lostData }): Finding | undefined =>
+    ({ lostData }): FindingDetails | undefined =>
       lostData === undefined
         ? undefined
         : {
@@ -59,13 +66,13 @@ function leftBehind(one: Case): Weakness | undefined {
             why: `its volume ${data[0]?.source ?? ''} stays on ${lostData.from}, and ${name} starts on ${lostData.to} with an empty one`,
           },
   );
-  return shown && weaknessOf(one, shown);
+  return match && findingOf(subject, match);
 }
 
-/** A moment counts: the files may be damaged. */
-function twoWriters(one: Case): Weakness | undefined {
-  const { name } = one.member;
-  const shown = firstWhere(one, ['new image'], ({ twoWriters }): Finding | undefined =>
+/** Any overlap is a finding, because it can corrupt the files. */
+function twoWriters(subject: ServiceResults): Finding | undefined {
+  const { name } = subject.service;
+  const match = firstWhere(subject, ['new image'], ({ twoWriters }): FindingDetails | undefined =>
     twoWriters === 0
       ? undefined
       : {
@@ -75,12 +82,12 @@ function twoWriters(one: Case): Weakness | undefined {
           why: `start-first starts the new program ${twoWriters} s before the old one has ended, and both have the same volume`,
         },
   );
-  return shown && weaknessOf(one, shown);
+  return match && findingOf(subject, match);
 }
 
-/** What became of data in a try. */
-export function dataIn(one: Case, tried: Case['all'][number]): 'kept' | 'lost' | undefined {
-  if (beside(one.member) !== undefined) return 'lost';
-  if (one.member.data.length === 0) return undefined;
-  return seenIn(tried, one.member).lostData === undefined ? 'kept' : 'lost';
+/** Whether the data survived a trial; undefined if the service has none. */
+export function dataIn(subject: ServiceResults, result: TrialResult): 'kept' | 'lost' | undefined {
+  if (whyNotPersisted(subject.service) !== undefined) return 'lost';
+  if (subject.service.data.length === 0) return undefined;
+  return observationOf(result, subject.service).lostData === undefined ? 'kept' : 'lost';
 }

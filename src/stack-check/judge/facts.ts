@@ -1,39 +1,42 @@
-// What somebody has chosen, and what it costs: one line for each choice, and never an alarm.
+// Notes on deliberate choices, such as a single replica, and what they cost. They are not findings.
 
 import { listOf } from '../../explain/explanation.ts';
-import type { Fact, TryGroup } from '../result.ts';
-import type { Member } from '../services.ts';
-import { type Case, seenIn } from './trial-result.ts';
+import type { Fact, TrialGroup } from '../result.ts';
+import type { StackService } from '../services.ts';
+import { observationOf, type ServiceResults } from './trial-result.ts';
 
-export function factsOf(cases: readonly Case[], alarmed: ReadonlySet<string>): readonly Fact[] {
-  const bound = pinned(cases);
-  const isFree = ({ name }: Member): boolean =>
-    !alarmed.has(name) && !bound.some(({ services }) => services.includes(name));
+export function factsOf(
+  subjects: readonly ServiceResults[],
+  withFindings: ReadonlySet<string>,
+): readonly Fact[] {
+  const bound = pinned(subjects);
+  const isFree = ({ name }: StackService): boolean =>
+    !withFindings.has(name) && !bound.some(({ services }) => services.includes(name));
   return [
-    oneCopy(cases.filter(({ member }) => isFree(member))),
+    singleReplica(subjects.filter(({ service }) => isFree(service))),
     ...bound,
-    fewerCopies(cases, alarmed),
+    fewerReplicas(subjects, withFindings),
   ].filter((fact) => fact !== undefined);
 }
 
-/** The longest silence in tries of a kind, of all these services. */
-function longest(cases: readonly Case[], group: TryGroup): number {
-  const silences = cases.flatMap((one) =>
-    one.all
-      .filter(({ tried }) => tried.group === group)
-      .map((tried) => seenIn(tried, one.member).requests?.silence ?? 0),
+/** The longest outage of any of these services in a trial group, in seconds. */
+function longestOutage(subjects: readonly ServiceResults[], group: TrialGroup): number {
+  const silences = subjects.flatMap((subject) =>
+    subject.results
+      .filter(({ trial }) => trial.group === group)
+      .map((result) => observationOf(result, subject.service).requests?.silence ?? 0),
   );
   return Math.round(Math.max(0, ...silences));
 }
 
-function oneCopy(cases: readonly Case[]): Fact | undefined {
-  const single = cases.filter(({ member }) => member.copies === 1 && member.port !== undefined);
+function singleReplica(subjects: readonly ServiceResults[]): Fact | undefined {
+  const single = subjects.filter(({ service }) => service.replicas === 1 && service.port !== undefined);
   if (single.length === 0) return undefined;
-  const services = single.map(({ member }) => member.name);
+  const services = single.map(({ service }) => service.name);
   const [update, drain, loss] = [
-    longest(single, 'new image'),
-    longest(single, 'machine drained'),
-    longest(single, 'machine lost'),
+    longestOutage(single, 'new image'),
+    longestOutage(single, 'machine drained'),
+    longestOutage(single, 'machine lost'),
   ];
   return {
     name: 'one-copy',
@@ -42,39 +45,43 @@ function oneCopy(cases: readonly Case[]): Fact | undefined {
   };
 }
 
-/** Data stays where it is, and so does its service. */
-function pinned(cases: readonly Case[]): readonly Fact[] {
-  return cases.flatMap(({ member, all }) => {
-    const [place] = member.places;
-    const isBound = member.data.length > 0 || member.directories.length > 0;
-    const waits = all.find(
-      (tried) =>
-        tried.tried.group === 'machine lost' &&
-        tried.tried.touched[0] === place &&
-        isPinned(member, seenIn(tried, member).lack?.waiting.why ?? ''),
+/** Services that are pinned to the machine that has their data. */
+function pinned(subjects: readonly ServiceResults[]): readonly Fact[] {
+  return subjects.flatMap(({ service, results }) => {
+    const [place] = service.hosts;
+    const isBound = service.data.length > 0 || service.directories.length > 0;
+    const waits = results.find(
+      (result) =>
+        result.trial.group === 'machine lost' &&
+        result.trial.touched[0] === place &&
+        isPinned(service, observationOf(result, service).shortfall?.waiting.why ?? ''),
     );
-    if (!isBound || waits === undefined || member.copies !== 1) return [];
+    if (!isBound || waits === undefined || service.replicas !== 1) return [];
     return [
       {
         name: 'pinned' as const,
-        services: [member.name],
-        text: `${member.name} runs on ${place} only, where its data is: while that is off, there is no ${member.name}`,
+        services: [service.name],
+        text: `${service.name} runs on ${place} only, where its data is: while that is off, there is no ${service.name}`,
       },
     ];
   });
 }
 
-function isPinned({ spec }: Member, why: string): boolean {
+function isPinned({ spec }: StackService, why: string): boolean {
   return spec.task.placement.constraints.length > 0 && /scheduling constraints/.test(why);
 }
 
-function fewerCopies(cases: readonly Case[], alarmed: ReadonlySet<string>): Fact | undefined {
-  const services = cases.flatMap(({ member, all }) => {
-    const isShort = all.some(
-      (tried) =>
-        tried.tried.group === 'machine lost' && (seenIn(tried, member).lack?.waiting.copies ?? 0) > 0,
+function fewerReplicas(
+  subjects: readonly ServiceResults[],
+  withFindings: ReadonlySet<string>,
+): Fact | undefined {
+  const services = subjects.flatMap(({ service, results }) => {
+    const isShort = results.some(
+      (result) =>
+        result.trial.group === 'machine lost' &&
+        (observationOf(result, service).shortfall?.waiting.replicas ?? 0) > 0,
     );
-    return isShort && member.copies > 1 && !alarmed.has(member.name) ? [member.name] : [];
+    return isShort && service.replicas > 1 && !withFindings.has(service.name) ? [service.name] : [];
   });
   if (services.length === 0) return undefined;
   return {

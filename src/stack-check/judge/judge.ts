@@ -1,61 +1,68 @@
-// From what was noticed to what is weak: one cause has one entry, and each is shown by the first try that shows it.
+// Turns trial results into findings: one for each cause, with the first trial that shows it.
 
 import { majority } from '../../raft/quorum.ts';
-import type { Fact, Held, Weakness } from '../result.ts';
-import type { Member } from '../services.ts';
+import type { Fact, Finding, ServiceSummary } from '../result.ts';
+import type { StackService } from '../services.ts';
 import { judgeData } from './data.ts';
 import { factsOf } from './facts.ts';
-import { judgeMembers } from './peers.ts';
-import { judgeBack } from './recovery.ts';
-import { heldBy } from './summary.ts';
-import type { Case, Tried } from './trial-result.ts';
-import { judgeChange } from './update.ts';
+import { judgePeers } from './peers.ts';
+import { judgeRecovery } from './recovery.ts';
+import { summariesOf } from './summary.ts';
+import type { ServiceResults, TrialResult } from './trial-result.ts';
+import { judgeUpdate } from './update.ts';
 
 export interface Judgement {
-  readonly weaknesses: readonly Weakness[];
+  readonly findings: readonly Finding[];
   readonly facts: readonly Fact[];
-  readonly held: readonly Held[];
+  readonly held: readonly ServiceSummary[];
 }
 
-/** Commands are refused for less with one machine off: seconds. */
-const patience = 60;
+/** The longest tolerated time without a leader while one machine is off, in seconds. */
+const maxLeaderless = 60;
 
-/** @param managers how many there are */
-export function judge(members: readonly Member[], tried: readonly Tried[], managers: number): Judgement {
-  const headless = withoutMajority(tried, managers);
-  // What nobody replaces then has no other cause.
-  const all = headless === undefined ? tried : tried.filter(({ observed }) => observed.refused <= patience);
-  const cases = members.map(
-    (member): Case => ({
-      member,
-      all,
-      others: members.filter((other) => other !== member),
+/** @param managers the number of managers */
+export function judge(
+  services: readonly StackService[],
+  results: readonly TrialResult[],
+  managers: number,
+): Judgement {
+  const quorumLoss = quorumLossIn(results, managers);
+  // Without a quorum no task is replaced, so those trials say nothing about the services.
+  const withQuorum =
+    quorumLoss === undefined
+      ? results
+      : results.filter(({ observed }) => observed.leaderless <= maxLeaderless);
+  const subjects = services.map(
+    (service): ServiceResults => ({
+      service,
+      results: withQuorum,
+      others: services.filter((other) => other !== service),
     }),
   );
-  const found = cases.flatMap((one) => [
-    ...judgeData(one),
-    ...judgeChange(one),
-    ...judgeBack(one),
-    ...judgeMembers(one),
+  const found = subjects.flatMap((subject) => [
+    ...judgeData(subject),
+    ...judgeUpdate(subject),
+    ...judgeRecovery(subject),
+    ...judgePeers(subject),
   ]);
-  const weaknesses = [...(headless === undefined ? [] : [headless]), ...found];
+  const findings = [...(quorumLoss === undefined ? [] : [quorumLoss]), ...found];
   return {
-    weaknesses: order.flatMap((promise) => weaknesses.filter((weakness) => weakness.promise === promise)),
-    facts: factsOf(cases, new Set(found.map(({ service }) => service))),
-    held: cases.flatMap(heldBy),
+    findings: order.flatMap((promise) => findings.filter((finding) => finding.promise === promise)),
+    facts: factsOf(subjects, new Set(found.map(({ service }) => service))),
+    held: subjects.flatMap(summariesOf),
   };
 }
 
-/** What cannot be undone comes first. */
+/** The order of findings in the report: irreversible damage first. */
 const order = ['data', 'change', 'back', 'answers', 'commands'] as const;
 
-function withoutMajority(tried: readonly Tried[], managers: number): Weakness | undefined {
-  const shown = tried.filter(
-    ({ tried: { group }, observed }) => group === 'machine lost' && observed.refused > patience,
+function quorumLossIn(results: readonly TrialResult[], managers: number): Finding | undefined {
+  const match = results.filter(
+    ({ trial: { group }, observed }) => group === 'machine lost' && observed.leaderless > maxLeaderless,
   );
-  const [first, ...rest] = shown;
+  const [first, ...rest] = match;
   if (first === undefined) return undefined;
-  const { name } = first.tried;
+  const { name } = first.trial;
   return {
     name: 'no-majority',
     service: '',
@@ -66,6 +73,6 @@ function withoutMajority(tried: readonly Tried[], managers: number): Weakness | 
       managers === 1 ? 'it is the only manager' : `${majority(managers)} of ${managers} managers must be on`,
     try: name,
     plan: first.plan,
-    also: rest.map((each) => each.tried.name),
+    also: rest.map((each) => each.trial.name),
   };
 }

@@ -1,15 +1,21 @@
-// Whether everything runs and answers again after a failure, where there is a place for it.
+// Findings about recovery: whether a service runs and responds again after a failure.
 
-import type { Seen } from '../observer.ts';
-import type { TryGroup, Weakness } from '../result.ts';
-import { type Case, type Finding, firstWhere, type Tried, weaknessOf } from './trial-result.ts';
+import type { ServiceObservation } from '../observer.ts';
+import type { Finding, TrialGroup } from '../result.ts';
+import {
+  type FindingDetails,
+  findingOf,
+  firstWhere,
+  type ServiceResults,
+  type TrialResult,
+} from './trial-result.ts';
 
-/** One copy may be silent for so long: seconds. */
-const patience = 120;
-/** What several copies may lose with one machine, in seconds of requests. */
-const bearable = 10;
+/** The longest tolerated outage of a single replica, in seconds. */
+const maxOutage = 120;
+/** The most that a service with several replicas may lose with one machine, in seconds of requests. */
+const maxLostSeconds = 10;
 
-const failures: readonly TryGroup[] = [
+const failures: readonly TrialGroup[] = [
   'machine drained',
   'machine lost',
   'power cut',
@@ -17,35 +23,39 @@ const failures: readonly TryGroup[] = [
   'asked for',
 ];
 
-export function judgeBack(one: Case): readonly Weakness[] {
-  const shown = firstWhere(
-    one,
+export function judgeRecovery(subject: ServiceResults): readonly Finding[] {
+  const match = firstWhere(
+    subject,
     failures,
-    (seen, tried) => staysAway(one, seen, tried) ?? silenced(one, seen, tried),
+    (seen, result) => notRecovered(subject, seen, result) ?? longOutage(subject, seen, result),
   );
-  return shown === undefined ? [] : [weaknessOf(one, shown)];
+  return match === undefined ? [] : [findingOf(subject, match)];
 }
 
-function staysAway({ member }: Case, { lack }: Seen, { tried }: Tried): Finding | undefined {
-  // Who wants no restart gets none.
-  if (lack === undefined || member.spec.task.restart?.condition === 'none') return undefined;
-  const { name, spec, data, directories } = member;
-  const { rejected, waiting, isSilent } = lack;
+function notRecovered(
+  { service }: ServiceResults,
+  { shortfall }: ServiceObservation,
+  { trial }: TrialResult,
+): FindingDetails | undefined {
+  // Skip services whose restart condition is `none`.
+  if (shortfall === undefined || service.spec.task.restart?.condition === 'none') return undefined;
+  const { name, spec, data, directories } = service;
+  const { rejected, waiting, isSilent } = shortfall;
   const missing = /bind source path does not exist: (\S+)/.exec(rejected.why)?.[1];
   if (missing !== undefined) {
     return {
       name: 'machine-tied',
       promise: 'back',
-      breaks: `${name} is gone until ${tried.touched[0] ?? 'its machine'} is back`,
-      why: `${missing} is a directory of ${tried.touched[0] ?? 'one machine'} alone, and every other machine rejects ${name}`,
+      breaks: `${name} is gone until ${trial.touched[0] ?? 'its machine'} is back`,
+      why: `${missing} is a directory of ${trial.touched[0] ?? 'one machine'} alone, and every other machine rejects ${name}`,
     };
   }
-  // Others answer: fewer copies for a while are a fact.
-  const isServed = member.port === undefined ? waiting.copies < member.copies : !isSilent;
-  if (waiting.copies > 0 && isServed) return undefined;
+  // Fewer replicas are only a note as long as the others serve.
+  const isServed = service.port === undefined ? waiting.replicas < service.replicas : !isSilent;
+  if (waiting.replicas > 0 && isServed) return undefined;
   if (/scheduling constraints/.test(waiting.why)) {
     const pin = spec.task.placement.constraints.find((each) => /node\.(?:hostname|id)\s*==/.test(each));
-    // A pin that guards data is right, and a label may be on more machines than here.
+    // Pinning a service to its data is correct, and the real swarm may have a label on more machines.
     if (data.length > 0 || directories.length > 0 || pin === undefined) return undefined;
     return {
       name: 'machine-tied',
@@ -74,19 +84,23 @@ function staysAway({ member }: Case, { lack }: Seen, { tried }: Tried): Finding 
   };
 }
 
-/** Several copies do not help when they are all on the machine that goes. */
-function silenced({ member }: Case, { requests, lack }: Seen, { tried }: Tried): Finding | undefined {
-  const { name, copies } = member;
-  if (requests === undefined || tried.group === 'power cut') return undefined;
-  // A label may be on more machines than here.
-  if (/scheduling constraints/.test(lack?.waiting.why ?? '')) return undefined;
-  const isLong = copies > 1 ? requests.lostSeconds > bearable : requests.silence > patience;
+/** Finds a long outage, for example because all replicas were on the lost machine. */
+function longOutage(
+  { service }: ServiceResults,
+  { requests, shortfall }: ServiceObservation,
+  { trial }: TrialResult,
+): FindingDetails | undefined {
+  const { name, replicas } = service;
+  if (requests === undefined || trial.group === 'power cut') return undefined;
+  // The real swarm may have the label on more machines.
+  if (/scheduling constraints/.test(shortfall?.waiting.why ?? '')) return undefined;
+  const isLong = replicas > 1 ? requests.lostSeconds > maxLostSeconds : requests.silence > maxOutage;
   if (!isLong) return undefined;
   const breaks = `${name} is silent for ${Math.round(requests.silence)} s`;
-  const [machine = ''] = tried.touched;
-  const isAlone = tried.group === 'rebooted' || member.places.every((place) => place === machine);
-  if (isAlone && copies > 1) {
-    const why = `${copies === 2 ? 'both' : `all ${copies}`} copies run on ${machine}${tried.group === 'rebooted' ? ', and nothing spreads them again' : ''}`;
+  const [machine = ''] = trial.touched;
+  const isAlone = trial.group === 'rebooted' || service.hosts.every((place) => place === machine);
+  if (isAlone && replicas > 1) {
+    const why = `${replicas === 2 ? 'both' : `all ${replicas}`} copies run on ${machine}${trial.group === 'rebooted' ? ', and nothing spreads them again' : ''}`;
     return { name: 'one-machine', promise: 'answers', breaks, why, measured: requests };
   }
   const why = 'what is left of it does not answer for all';

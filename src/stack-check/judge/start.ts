@@ -1,13 +1,13 @@
-// Why a service never comes up, though nothing has failed: said before everything else.
+// Explains why a service does not come up even without a failure. These findings are reported first.
 
 import { formatDuration, parseDuration, second } from '../../model/duration.ts';
-import type { Weakness } from '../result.ts';
-import type { Lacking, Settled } from '../settle.ts';
+import type { Finding } from '../result.ts';
+import type { FailedService, SettledSwarm } from '../settle.ts';
 
-export function neverUp(lacking: Lacking, { session, after }: Settled): Weakness {
-  const { name } = lacking.member;
+export function neverUp(failed: FailedService, { session, after }: SettledSwarm): Finding {
+  const { name } = failed.service;
   return {
-    ...causeOf(lacking),
+    ...causeOf(failed),
     service: name,
     promise: 'back',
     breaks: `${name} never comes up`,
@@ -18,16 +18,16 @@ export function neverUp(lacking: Lacking, { session, after }: Settled): Weakness
   };
 }
 
-function causeOf({ member, why }: Lacking): Pick<Weakness, 'name' | 'why'> {
+function causeOf({ service, why }: FailedService): Pick<Finding, 'name' | 'why'> {
   if (/ip addresses may be exhausted/.test(why))
     return { name: 'network-full', why: 'a network of it has no address left for more copies' };
-  const { spec, nature } = member;
+  const { spec, profile } = service;
   const check = spec.task.container.healthCheck;
-  const patience = check && check.startPeriod + (check.interval || 30 * second) * (check.retries || 3);
-  if (patience !== undefined && patience < parseDuration(nature.answersAfter)) {
+  const healthTimeout = check && check.startPeriod + (check.interval || 30 * second) * (check.retries || 3);
+  if (healthTimeout !== undefined && healthTimeout < parseDuration(profile.respondsAfter)) {
     return {
       name: 'never-comes-up',
-      why: `its health check gives up after ${formatDuration(patience)}, and it answers after ${nature.answersAfter}: it is killed and starts again, for ever`,
+      why: `its health check gives up after ${formatDuration(healthTimeout)}, and it answers after ${profile.respondsAfter}: it is killed and starts again, for ever`,
     };
   }
   return { name: 'never-comes-up', why: why || 'its copies start and end again and again' };

@@ -1,55 +1,58 @@
-// What judges look at: what was tried, and what was noticed meanwhile.
+// The results of trials, and helpers that search them for findings.
 
 import type { Plan } from '../../session/plan/plan.ts';
-import type { Observed, Seen } from '../observer.ts';
-import type { TryGroup, Weakness } from '../result.ts';
-import type { Member } from '../services.ts';
-import type { Try } from '../trials.ts';
+import type { Observation, ServiceObservation } from '../observer.ts';
+import type { Finding, TrialGroup } from '../result.ts';
+import type { StackService } from '../services.ts';
+import type { Trial } from '../trials.ts';
 
-export interface Tried {
-  readonly tried: Try;
-  readonly observed: Observed;
+export interface TrialResult {
+  readonly trial: Trial;
+  readonly observed: Observation;
   readonly plan: Plan;
 }
 
-/** One service in all tries, the likeliest first. */
-export interface Case {
-  readonly member: Member;
-  readonly all: readonly Tried[];
-  readonly others: readonly Member[];
+/** One service with the results of all trials, the likeliest failure first. */
+export interface ServiceResults {
+  readonly service: StackService;
+  readonly results: readonly TrialResult[];
+  readonly others: readonly StackService[];
 }
 
-/** What a weakness is called, and why it is there; the rest is known from the try. */
-export type Finding = Pick<Weakness, 'name' | 'promise' | 'breaks' | 'why'> & Pick<Weakness, 'measured'>;
+/** The part of a finding that does not come from its trial. */
+export type FindingDetails = Pick<Finding, 'name' | 'promise' | 'breaks' | 'why'> & Pick<Finding, 'measured'>;
 
-export function seenIn({ observed }: Tried, { name }: Member): Seen {
+export function observationOf({ observed }: TrialResult, { name }: StackService): ServiceObservation {
   const seen = observed.services.get(name);
-  if (seen === undefined) throw new Error(`${name} was looked at in every try`);
+  if (seen === undefined) throw new Error(`${name} was not observed in a trial`);
   return seen;
 }
 
-/** The first try in which something shows. @param groups kinds of tries, the one to tell of first */
+/**
+ * The first trial for which `detect` returns a value, and the names of the other such trials.
+ * @param groups the trial groups to search, in order of preference
+ */
 export function firstWhere<R>(
-  { member, all }: Case,
-  groups: readonly TryGroup[],
-  look: (seen: Seen, tried: Tried) => R | undefined,
-): { readonly found: R; readonly tried: Tried; readonly also: readonly string[] } | undefined {
-  const shown = groups.flatMap((group) =>
-    all.flatMap((tried) => {
-      const found = tried.tried.group === group ? look(seenIn(tried, member), tried) : undefined;
-      return found === undefined ? [] : [{ found, tried }];
+  { service, results }: ServiceResults,
+  groups: readonly TrialGroup[],
+  detect: (seen: ServiceObservation, result: TrialResult) => R | undefined,
+): { readonly found: R; readonly result: TrialResult; readonly also: readonly string[] } | undefined {
+  const match = groups.flatMap((group) =>
+    results.flatMap((result) => {
+      const found = result.trial.group === group ? detect(observationOf(result, service), result) : undefined;
+      return found === undefined ? [] : [{ found, result }];
     }),
   );
-  const [first, ...rest] = shown;
-  return first && { ...first, also: rest.map(({ tried }) => tried.tried.name) };
+  const [first, ...rest] = match;
+  return first && { ...first, also: rest.map(({ result }) => result.trial.name) };
 }
 
-/** Of a finding and the try that shows it. */
-export function weaknessOf(
-  { member }: Case,
-  shown: { readonly found: Finding; readonly tried: Tried; readonly also: readonly string[] },
-): Weakness {
-  const { found, tried, also } = shown;
-  const { name } = tried.tried;
-  return { ...found, service: member.name, when: name, try: name, plan: tried.plan, also };
+/** Completes a finding with the trial that shows it. */
+export function findingOf(
+  { service }: ServiceResults,
+  match: { readonly found: FindingDetails; readonly result: TrialResult; readonly also: readonly string[] },
+): Finding {
+  const { found, result, also } = match;
+  const { name } = result.trial;
+  return { ...found, service: service.name, when: name, try: name, plan: result.plan, also };
 }

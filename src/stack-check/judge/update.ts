@@ -1,78 +1,78 @@
-// Whether an update ends, and what it costs those who ask the service meanwhile.
+// Findings about updates: whether they finish, and how many requests fail meanwhile.
 
-import type { Weakness } from '../result.ts';
-import { type Case, type Finding, firstWhere, weaknessOf } from './trial-result.ts';
+import type { Finding } from '../result.ts';
+import { type FindingDetails, findingOf, firstWhere, type ServiceResults } from './trial-result.ts';
 
-/** Good stacks lose less at an update, weak ones more: seconds of requests. */
-const bearable = 5;
-/** The same when a leader is lost meanwhile. */
-const bearableLeaderless = 10;
+/** The most that an update may lose, in seconds of requests. */
+const maxLostSeconds = 5;
+/** The same limit if the leader is lost during the update. */
+const maxLostSecondsLeaderless = 10;
 
-export function judgeChange(one: Case): readonly Weakness[] {
-  const stuck = neverEnds(one);
+export function judgeUpdate(subject: ServiceResults): readonly Finding[] {
+  const stuck = neverEnds(subject);
   if (stuck !== undefined) return [stuck];
-  // One copy is a choice, unless somebody has asked for the new one to start first.
-  if (one.member.copies < 2 && !startsFirst(one)) return [];
-  const loses = updateLoses(one);
-  const spreads = badImageSpreads(one);
-  // The same is missing.
+  // Downtime is expected with a single replica, unless the user has asked for start-first.
+  if (subject.service.replicas < 2 && !startsFirst(subject)) return [];
+  const loses = updateLoses(subject);
+  const spreads = badImageSpreads(subject);
+  // Both have the same cause, so they are one finding.
   if (loses !== undefined && spreads !== undefined)
     return [{ ...loses, also: [...loses.also, spreads.when, ...spreads.also] }];
-  return [loses ?? spreads].filter((weakness) => weakness !== undefined);
+  return [loses ?? spreads].filter((finding) => finding !== undefined);
 }
 
-function startsFirst({ member }: Case): boolean {
-  return member.spec.update?.order === 'start-first';
+function startsFirst({ service }: ServiceResults): boolean {
+  return service.spec.update?.order === 'start-first';
 }
 
-function neverEnds(one: Case): Weakness | undefined {
-  const { name } = one.member;
-  const shown = firstWhere(one, ['new image'], ({ update, lack }): Finding | undefined =>
+function neverEnds(subject: ServiceResults): Finding | undefined {
+  const { name } = subject.service;
+  const match = firstWhere(subject, ['new image'], ({ update, shortfall }): FindingDetails | undefined =>
     update !== 'updating'
       ? undefined
       : {
           name: 'update-stuck',
           promise: 'change',
           breaks: `${name} is never updated`,
-          why: startsFirst(one)
-            ? `start-first needs a second place beside the old copy, and there is none: ${lack?.waiting.why ?? ''}`
-            : `its new copy finds no place: ${lack?.waiting.why ?? ''}`,
+          why: startsFirst(subject)
+            ? `start-first needs a second place beside the old copy, and there is none: ${shortfall?.waiting.why ?? ''}`
+            : `its new copy finds no place: ${shortfall?.waiting.why ?? ''}`,
         },
   );
-  return shown && weaknessOf(one, shown);
+  return match && findingOf(subject, match);
 }
 
-function updateLoses(one: Case): Weakness | undefined {
-  const { name, spec, nature } = one.member;
+function updateLoses(subject: ServiceResults): Finding | undefined {
+  const { name, spec, profile } = subject.service;
   const check = spec.task.container.healthCheck;
-  const isChecked = check !== undefined && check.test[0] !== 'NONE';
-  const shown = firstWhere(
-    one,
+  const hasHealthCheck = check !== undefined && check.test[0] !== 'NONE';
+  const match = firstWhere(
+    subject,
     ['new image', 'leader lost during an update'],
-    ({ requests }, { tried }): Finding | undefined => {
-      const limit = tried.group === 'new image' ? bearable : bearableLeaderless;
+    ({ requests }, { trial }): FindingDetails | undefined => {
+      const limit = trial.group === 'new image' ? maxLostSeconds : maxLostSecondsLeaderless;
       if (requests === undefined || requests.lostSeconds <= limit) return undefined;
       return {
         name: 'update-loses',
         promise: 'change',
         breaks: `${name} loses ${requests.lost} of ${requests.sent} requests`,
-        why: isChecked
+        why: hasHealthCheck
           ? 'the old copies are gone before the new ones answer'
-          : `there is no health check: a copy is sent requests at once, but answers after ${nature.answersAfter}`,
+          : `there is no health check: a copy is sent requests at once, but answers after ${profile.respondsAfter}`,
         measured: requests,
       };
     },
   );
-  return shown && weaknessOf(one, shown);
+  return match && findingOf(subject, match);
 }
 
-function badImageSpreads(one: Case): Weakness | undefined {
-  const { name, spec, nature } = one.member;
-  // What everybody runs is seldom bad: that happens to images of one's own.
-  if (nature.kind !== undefined) return undefined;
+function badImageSpreads(subject: ServiceResults): Finding | undefined {
+  const { name, spec, profile } = subject.service;
+  // Well-known images are rarely broken, so only the user's own images are tested.
+  if (profile.kind !== undefined) return undefined;
   const check = spec.task.container.healthCheck;
-  const shown = firstWhere(one, ['bad image'], ({ requests }): Finding | undefined =>
-    requests === undefined || requests.lostSeconds <= bearable
+  const match = firstWhere(subject, ['bad image'], ({ requests }): FindingDetails | undefined =>
+    requests === undefined || requests.lostSeconds <= maxLostSeconds
       ? undefined
       : {
           name: 'bad-image-spreads',
@@ -85,5 +85,5 @@ function badImageSpreads(one: Case): Weakness | undefined {
           measured: requests,
         },
   );
-  return shown && weaknessOf(one, shown);
+  return match && findingOf(subject, match);
 }

@@ -1,4 +1,4 @@
-// Campaigns over a real Redis: what workers find there is what one run finds, whoever is killed on the way.
+// Campaigns on a real Redis have the same results as local ones, even if a worker or Redis is killed.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -19,7 +19,7 @@ import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
 const drawn = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, i) => drawPlan(String(from + i)));
 
-/** A promise that is broken. */
+/** A property that is violated. */
 const broken = withProperties(drawPlan('9'), ['web.running >= 99']);
 
 async function locally(plans: readonly Plan[]): Promise<readonly SeedOutcome[]> {
@@ -42,7 +42,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
     await killAll();
   });
 
-  /** What a campaign hears and is told; `heard` is called with each outcome. */
+  /** Collects the outcomes and messages of a campaign; `heard` is called with each outcome. */
   async function run(plans: readonly Plan[], options: Partial<Campaign> = {}) {
     const outcomes: SeedOutcome[] = [];
     const said: string[] = [];
@@ -117,7 +117,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
     );
   });
 
-  test('a campaign that is ended takes back what nobody has begun', async () => {
+  test('a stopped campaign removes the shards that no worker has started', async () => {
     await startWorker(redis.address);
     const stop = new AbortController();
     const { outcomes, trouble } = await run(drawn(1, 40), { hear: () => stop.abort(), stop: stop.signal });
@@ -142,14 +142,14 @@ describe.skipIf(!hasRedis)('a queue', () => {
     let tries = 0;
     const fail = async () => {
       tries += 1;
-      throw new Error('seed 1 has ended its process with SIGKILL');
+      throw new Error('the process of seed 1 exited with SIGKILL');
     };
     const worker = new Worker(release, fail, { connection: { url: redis.address }, prefix: 'swarmlab' });
     const { trouble } = await run(drawn(1, 1));
     await worker.close();
     expect(tries).toBe(3);
     expect(trouble).toBe(
-      `${redis.address}: seed 1 has ended its process with SIGKILL: run again with --seeds 1`,
+      `${redis.address}: the process of seed 1 exited with SIGKILL: run again with --seeds 1`,
     );
   });
 
@@ -230,7 +230,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
     client.disconnect();
   });
 
-  test('workers of another version are refused in a sentence', async () => {
+  test('workers of another version are rejected with a clear error', async () => {
     const connection = { url: redis.address };
     const worker = new Worker('0.0.1', async () => '', { connection, prefix: 'swarmlab' });
     await worker.waitUntilReady();

@@ -1,4 +1,4 @@
-// What is said of an address where there is no queue. No message shows a password.
+// Errors for an invalid or unreachable queue address. No message shows a password.
 
 import { expect, test } from 'vitest';
 import { openLink } from '../../../src/campaign/queue/link.ts';

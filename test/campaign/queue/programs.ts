@@ -1,4 +1,4 @@
-// A real Redis, and real workers, for the tests of the queue. What they print is waited for, never a time.
+// A real Redis and real workers for the queue tests. The helpers wait for output, never for a fixed time.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -56,7 +56,7 @@ export class TestRedis {
     return redis;
   }
 
-  /** It remembers nothing of what was there before. */
+  /** Starts with an empty database. */
   async start(): Promise<void> {
     const args = ['--port', String(this.#port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no'];
     this.#server = await start('redis-server', args, /Ready to accept connections/);
