@@ -145,7 +145,7 @@ export class WorldLeft extends Error {
   override readonly name = 'WorldLeft';
 
   constructor() {
-    super('the world was exchanged for another');
+    super('the world was replaced');
   }
 }
 
@@ -181,7 +181,7 @@ export function drive<R>(
     const withinLimits = fibers.step(time) && swarm.world.handled < events;
     if (!withinLimits && task.end === undefined) {
       task.cancel();
-      throw new OutOfTime('the command has not ended when time was up');
+      throw new OutOfTime('the command did not finish within the limits of the run');
     }
   }
   if ('error' in task.end) throw task.end.error;

@@ -9,7 +9,7 @@ export function lineWords(line: string): readonly string[] {
   let rest = line;
   while (rest !== '') {
     const [part = ''] = /^(?:\s+|'[^']*'|"(?:[^"\\]|\\.)*"|\\.|[^\s'"\\]+)/s.exec(rest) ?? [];
-    if (part === '') throw new ScenarioFailure(`the command line has a quote that does not end: ${rest}`);
+    if (part === '') throw new ScenarioFailure(`the command line has an unterminated quote: ${rest}`);
     rest = rest.slice(part.length);
     if (part.trim() === '') {
       if (word !== undefined) words.push(word);
@@ -25,7 +25,7 @@ function unquoted(part: string): string {
   return part.startsWith('\\') ? part.slice(1) : part;
 }
 
-/** Quotes a word, if needed, so that a shell or `splitWords` reads it back unchanged. */
+/** Quotes a word, if needed, so that a shell or `splitCommandLine` reads it back unchanged. */
 export function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }

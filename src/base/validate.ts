@@ -52,12 +52,12 @@ export function mapOf(check: Check): Check {
 
 export function list(check: Check): Check {
   return (what, value) => {
-    if (!Array.isArray(value)) throw invalid(what, 'a list in brackets', value);
+    if (!Array.isArray(value)) throw invalid(what, 'an array', value);
     for (const [index, each] of value.entries()) check(`${what}[${index}]`, each);
   };
 }
 
-export const text: Check = kind('string', 'a text');
+export const text: Check = kind('string', 'a string');
 export const number: Check = kind('number', 'a number');
 export const truth: Check = kind('boolean', 'true or false');
 export const callback: Check = kind('function', 'a function');
@@ -73,7 +73,7 @@ export const time: Check = (what, value) => void duration(what, value);
 /** Accepts a string that `parse` accepts, and reports the parser's message otherwise. */
 export function readable(parse: (text: string) => unknown): Check {
   return (what, value) => {
-    if (typeof value !== 'string') throw invalid(what, 'a text', value);
+    if (typeof value !== 'string') throw invalid(what, 'a string', value);
     parsed(what, value, parse);
   };
 }
@@ -119,7 +119,7 @@ function invalid(
 
 function describeValue(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value);
-  if (Array.isArray(value)) return 'a list';
+  if (Array.isArray(value)) return 'an array';
   if (typeof value === 'function') return 'a function';
   return typeof value === 'object' && value !== null ? 'an object' : String(value);
 }

@@ -43,7 +43,7 @@ export function parsePlace(text: string): Labels {
   const segments = text.split(',').map((segment): readonly [string, string] => {
     const at = segment.indexOf('=');
     if (at <= 0)
-      throw new ScenarioFailure(`a place must be like zone=east,rack=1, not ${JSON.stringify(text)}`);
+      throw new ScenarioFailure(`a topology must be like zone=east,rack=1, not ${JSON.stringify(text)}`);
     return [segment.slice(0, at), segment.slice(at + 1)];
   });
   return makeLabels(segments);

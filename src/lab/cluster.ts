@@ -215,6 +215,6 @@ function pluginOf(machine: string, text: string): { readonly type: string; reado
   const [, type, name] = /^(\w+)\/(.+)$/.exec(text) ?? [];
   if (type !== undefined && name !== undefined) return { type, name };
   throw new ScenarioFailure(
-    `cluster.nodes.${machine}.plugins are like Volume/rexray, not ${JSON.stringify(text)}`,
+    `cluster.nodes.${machine}.plugins must be like Volume/rexray, not ${JSON.stringify(text)}`,
   );
 }

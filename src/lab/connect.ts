@@ -22,7 +22,7 @@ export function connect(engines: Engines, address: string): Endpoint | undefined
   const { scheme, name = '', path = '' } = match?.groups ?? {};
   if (scheme === undefined) {
     throw new CommandFailure(
-      `${address} is no address of the lab: an engine is at tcp://127.0.0.1:2375/NODE, tcp://NODE:2375 or ssh://NODE`,
+      `${address} is not the address of a simulated engine: use tcp://127.0.0.1:2375/NODE, tcp://NODE:2375 or ssh://NODE`,
     );
   }
   const here = name === '127.0.0.1' || name === 'localhost';

@@ -89,7 +89,7 @@ export class DockerClients {
     return this.#command(host, textOf(line), input?.stdin, () => {
       const { exitCode, stdout, stderr } = this.#output(host, wordsOf(line), input);
       const errorOutput = trimNewlines(stderr);
-      if (exitCode !== 0) throw new Rejection(errorOutput || `docker has ended with exit code ${exitCode}`);
+      if (exitCode !== 0) throw new Rejection(errorOutput || `docker exited with code ${exitCode}`);
       if (errorOutput !== '') this.#listener.refused(host, errorOutput);
       return trimNewlines(stdout);
     });
@@ -160,7 +160,7 @@ export class DockerClients {
     } catch (error) {
       if (!(error instanceof ReadOnlyViolation)) throw error;
       throw new ScenarioFailure(
-        `at ${formatTime(this.swarm.world.now)}: a condition may only look, and \`${line}\` does more: type it before or after lab.until`,
+        `at ${formatTime(this.swarm.world.now)}: a condition must be read-only, and \`${line}\` is not: run it before or after lab.until`,
       );
     }
   }

@@ -65,7 +65,9 @@ function readSpec(service: ApiObject, index: number): api.ServiceSpec {
     return decode(parseJson(JSON.stringify(service)) ?? null, serviceSpec);
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
-    throw new ScenarioFailure(`cluster.content.services[${index}] is no spec of a service: ${error.message}`);
+    throw new ScenarioFailure(
+      `cluster.content.services[${index}] is not a valid service spec: ${error.message}`,
+    );
   }
 }
 
@@ -98,7 +100,7 @@ function* createContent(
     } catch (error) {
       if (!(error instanceof CommandFailure)) throw error;
       const why = error.message.replace(/^Error response from daemon: /, '');
-      throw new ScenarioFailure(`the ${kind} ${String(body.Name)} of the cluster is refused: ${why}`);
+      throw new ScenarioFailure(`the ${kind} ${String(body.Name)} of the cluster was rejected: ${why}`);
     }
   };
   for (const network of networks) yield* post('network', network);

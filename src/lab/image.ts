@@ -119,7 +119,7 @@ export function imageBehaviour(script: ImageScript): ImageBehaviour {
   const { needs = [], without } = script;
   if (without !== undefined && needs.length === 0) {
     throw new ScenarioFailure(
-      'image.without says what a program does without a service that it needs: name that in needs',
+      'image.without requires image.needs: list the services that the program depends on',
     );
   }
   return {
@@ -196,7 +196,9 @@ const defaultPort = 80;
 function neededService(text: string): { readonly name: string; readonly port: number } {
   const [, name, port = String(defaultPort)] = /^([\w.-]+)(?::(\d{1,5}))?$/.exec(text) ?? [];
   if (name !== undefined && Number(port) >= 1 && Number(port) <= 65_535) return { name, port: Number(port) };
-  throw new ScenarioFailure(`a service that an image needs is like db:5432, not ${JSON.stringify(text)}`);
+  throw new ScenarioFailure(
+    `a service that an image needs must be like db:5432, not ${JSON.stringify(text)}`,
+  );
 }
 
 function responseSize(text: string): number {
@@ -209,13 +211,14 @@ function responseSize(text: string): number {
 
 function scriptedLine(script: LogScript): ScriptedLine {
   const { line: text, to: stream = 'stdout' } = script;
-  if (text.includes('\n')) throw new ScenarioFailure('logs: a line has no line breaks; give several lines');
+  if (text.includes('\n'))
+    throw new ScenarioFailure('logs: a line must not contain line breaks; use one entry per line');
   if ('after' in script) {
     const after = duration('logs.after', script.after);
     if (after < 0) throw new ScenarioFailure(`logs.after must not be negative, not ${script.after}`);
     return { kind: 'once', after, stream, text };
   }
   const every = duration('logs.every', script.every);
-  if (every <= 0) throw new ScenarioFailure(`logs.every must be more than nothing, not ${script.every}`);
+  if (every <= 0) throw new ScenarioFailure(`logs.every must be greater than 0, not ${script.every}`);
   return { kind: 'every', every, stream, text };
 }

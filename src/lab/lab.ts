@@ -264,12 +264,12 @@ export class Lab extends Sight {
     const { world } = this.#swarm;
     if (world.now >= this.#limits.time) {
       throw new ScenarioFailure(
-        `at ${this.time}: stopped, for the scenario has used all its virtual time; if it should run longer, set limits.time`,
+        `at ${this.time}: stopped at the virtual time limit; to run longer, raise limits.time`,
       );
     }
     if (world.handled >= this.#limits.events) {
       throw new ScenarioFailure(
-        `at ${this.time}: stopped, for the scenario has used all its ${this.#limits.events} events; if it should run longer, set limits.events`,
+        `at ${this.time}: stopped at the limit of ${this.#limits.events} events; to run longer, raise limits.events`,
       );
     }
   }
@@ -332,7 +332,7 @@ export class Lab extends Sight {
    */
   random(purpose: string, bound: number): number {
     if (!Number.isSafeInteger(bound) || bound < 1) {
-      throw new ScenarioFailure(`draw needs a whole number from 1 as its bound, not ${bound}`);
+      throw new ScenarioFailure(`the bound of lab.random must be a positive integer, not ${bound}`);
     }
     return this.#random.stream(`lab/${purpose}`).draw(bound);
   }
@@ -365,7 +365,7 @@ export class Lab extends Sight {
   /** Powers machines on after a boot time: `lab.boot('40s', 'worker1')`. Returns without advancing time. */
   boot(time: string, ...hosts: string[]): void {
     const delay = duration('boot', time);
-    if (delay < 0) throw new ScenarioFailure(`a machine needs no less than 0s to boot, not ${time}`);
+    if (delay < 0) throw new ScenarioFailure(`the boot time must be at least 0s, not ${time}`);
     this.check(hosts);
     for (const host of hosts) this.#swarm.faultLater({ kind: 'restart', host }, delay);
   }

@@ -35,11 +35,11 @@ export function linkSettings(given: LinkOptions): Partial<LinkSettings> {
   check('link', given);
   const { latency, jitter, lossPercent, duplicatePercent, reorderPercent, mtu } = given;
   if (mtu !== undefined && !(Number.isSafeInteger(mtu) && mtu >= minMtu)) {
-    throw new ScenarioFailure(`link: the largest packet has ${minMtu} bytes or more, not ${mtu}`);
+    throw new ScenarioFailure(`link.mtu must be an integer of at least ${minMtu}, not ${mtu}`);
   }
   const ratio = (percent: number) => {
     if (percent >= 0 && percent <= 100) return { num: Math.round(percent * 10), den: 1000 };
-    throw new ScenarioFailure(`link: a probability is 0 to 100 per cent, not ${percent}`);
+    throw new ScenarioFailure(`link: a percentage must be from 0 to 100, not ${percent}`);
   };
   return {
     ...(latency !== undefined && { latency: duration('link.latency', latency) }),

@@ -67,7 +67,7 @@ export function balancerConfig(given: LoadBalancerOptions): Omit<LoadBalancerCon
     }
   }
   const checkEvery = duration('loadBalancer.healthEvery', healthEvery);
-  if (checkEvery <= 0) throw new ScenarioFailure('loadBalancer.healthEvery must be more than nothing');
+  if (checkEvery <= 0) throw new ScenarioFailure('loadBalancer.healthEvery must be greater than 0');
   const responseTimeout = duration('loadBalancer.timeout', timeout);
   return {
     port,

@@ -95,7 +95,7 @@ export class RaftHarness {
   /** Fires a node's election timeout: it requests votes for the next term. */
   campaign(name: string): void {
     const raft = this.#running(name);
-    if (raft.role === 'leader') throw new ScenarioFailure(`${name} leads already`);
+    if (raft.role === 'leader') throw new ScenarioFailure(`${name} is already the leader`);
     campaign(raft, environment);
     this.#report(name, `asks for votes in term ${raft.term}`);
     this.#settle(name);
@@ -104,7 +104,8 @@ export class RaftHarness {
   /** Makes the leader send a heartbeat to every other node. */
   heartbeat(name: string): void {
     const raft = this.#running(name);
-    if (raft.role !== 'leader') throw new ScenarioFailure(`${name} does not lead, and sends no heartbeats`);
+    if (raft.role !== 'leader')
+      throw new ScenarioFailure(`${name} is not the leader, so it cannot send heartbeats`);
     tick(raft, environment);
     this.#settle(name);
   }
@@ -112,7 +113,7 @@ export class RaftHarness {
   /** Delivers the oldest message in flight from one node to another. */
   deliver(from: string, to: string): void {
     const message = this.#take(from, to);
-    if (message === undefined) throw new ScenarioFailure(`no message is under way from ${from} to ${to}`);
+    if (message === undefined) throw new ScenarioFailure(`no message is in flight from ${from} to ${to}`);
     this.#receive(message);
   }
 
@@ -147,7 +148,7 @@ export class RaftHarness {
   /** Restarts a crashed node from its durable state. */
   restart(name: string): void {
     const node = this.#node(name);
-    if (node.raft !== undefined) throw new ScenarioFailure(`${name} runs already`);
+    if (node.raft !== undefined) throw new ScenarioFailure(`${name} is already running`);
     this.#boot(node);
     this.#report(name, `restarts in term ${node.hardState.term}, with ${logText(this.log(name))}`);
   }
@@ -272,7 +273,7 @@ function messageText(message: Message<null, null>): string {
     case 'heartbeat':
       return `heartbeat of term ${message.term}; ${message.commit} committed`;
     case 'heartbeat-response':
-      return 'heartbeat heard';
+      return 'heartbeat acknowledged';
     default:
       return message.kind;
   }

@@ -155,7 +155,7 @@ export class Outside {
       return { host, target: { kind: 'container', taskId, to: name, port: Number(port) } };
     }
     throw new ScenarioFailure(
-      `there is no machine ${name}; there are ${hosts.join(', ')}. Names of services resolve in containers alone: say from which (from: 'web.1')`,
+      `there is no machine ${name}; there are ${hosts.join(', ')}. Service names resolve only inside containers: name one as the source (from: 'web.1')`,
     );
   }
 
@@ -361,7 +361,7 @@ function errorText(ending: RequestOutcome, to: string, milliseconds: number): st
 function intervalOf(every: string | undefined, perSecond = defaultPerSecond): number {
   if (every !== undefined) {
     const interval = duration('traffic.every', every);
-    if (interval <= 0) throw new ScenarioFailure(`traffic.every must be more than nothing, not ${every}`);
+    if (interval <= 0) throw new ScenarioFailure(`traffic.every must be greater than 0, not ${every}`);
     return interval;
   }
   if (!Number.isSafeInteger(perSecond) || perSecond < 1 || perSecond > second) {
@@ -372,7 +372,7 @@ function intervalOf(every: string | undefined, perSecond = defaultPerSecond): nu
 
 function timeoutOf(text: string): number {
   const timeout = duration('timeout', text);
-  if (timeout <= 0) throw new ScenarioFailure(`a timeout must be more than nothing, not ${text}`);
+  if (timeout <= 0) throw new ScenarioFailure(`a timeout must be greater than 0, not ${text}`);
   return timeout;
 }
 

@@ -5,7 +5,7 @@ import type { Fault } from '../sim/fault.ts';
 
 /** Capitalizes a fault description, unless it starts with a machine's name. */
 export function beginning(text: string): string {
-  return /^(the|nothing|every) /.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+  return /^(the|nothing) /.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 
 export function faultText(fault: Fault): string {
@@ -19,7 +19,7 @@ export function faultText(fault: Fault): string {
     case 'pause':
       return `${fault.host} freezes`;
     case 'resume':
-      return `${fault.host} goes on`;
+      return `${fault.host} resumes`;
     case 'wipe':
       return `the disk of ${fault.host} is empty`;
     case 'clock': {
@@ -33,11 +33,11 @@ export function faultText(fault: Fault): string {
     case 'cut':
       return `nothing passes from ${fault.from.join(', ')} to ${fault.to.join(', ')}`;
     case 'mend':
-      return `the way from ${fault.from.join(', ')} to ${fault.to.join(', ')} is open again`;
+      return `the link from ${fault.from.join(', ')} to ${fault.to.join(', ')} is restored`;
     case 'partition':
       return `the network splits: ${fault.groups.map((group) => group.join(', ')).join(' | ')}`;
     case 'heal':
-      return 'every cut is mended';
+      return 'the network is healed';
     case 'close':
       return `the firewall of ${fault.host} closes ${fault.port}`;
     case 'open':

@@ -177,7 +177,7 @@ export class Sight {
     queries.now = now;
     if (queries.times < maxQueries) return;
     throw new ScenarioFailure(
-      `at ${formatTime(now)}: the script has looked ${maxQueries} times without virtual time going by: let it pass with lab.until, lab.untilLeader or lab.wait`,
+      `at ${formatTime(now)}: the script has queried the lab ${maxQueries} times without advancing virtual time: wait with lab.until, lab.untilLeader or lab.wait`,
     );
   }
 
@@ -185,7 +185,7 @@ export class Sight {
     this.#countQuery();
     const state = this.#swarm.state();
     if (state === undefined)
-      throw new ScenarioFailure(`at ${this.time}: no manager runs, so there is nothing to look at`);
+      throw new ScenarioFailure(`at ${this.time}: no manager runs, so there is no swarm state to read`);
     return state;
   }
 

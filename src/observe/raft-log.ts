@@ -69,7 +69,7 @@ function changesOf(manager: ManagerState, entry: Entry<EntryData>): readonly str
     const { operations = [], context = null } = entry.change ?? {};
     return operations.map((operation) => describeOperation(manager, operation, context));
   }
-  if (entry.data === null) return ['(the first of its leader)'];
+  if (entry.data === null) return ['(empty entry of a new leader)'];
   return entry.data.kind === 'transaction' ? entry.data.actions.map(describeAction) : [];
 }
 
@@ -83,7 +83,7 @@ function describeOperation(
     case 'add-voter':
       return `raft: ${name} joins`;
     case 'add-learner':
-      return `raft: ${name} learns`;
+      return `raft: ${name} joins as a learner`;
     case 'remove':
       return `raft: ${name} leaves`;
     case 'update':

@@ -32,10 +32,10 @@ export function storyText(line: StoryLine, paint: Paint): string {
 
 /** Descriptions of the leader components that appear as actors. */
 const components: ReadonlyMap<string, string> = new Map([
-  ['orchestrator', 'creates tasks, as many as were asked for, and replaces those that fail'],
+  ['orchestrator', 'creates the desired number of tasks and replaces those that fail'],
   ['scheduler', 'chooses a node for each task'],
-  ['dispatcher', 'gives nodes their tasks, and notices when one is silent'],
-  ['enforcer', 'ends tasks on nodes that may not run them any more'],
+  ['dispatcher', 'sends tasks to nodes and detects missed heartbeats'],
+  ['enforcer', 'rejects tasks on nodes that are no longer eligible'],
 ]);
 
 /**
@@ -47,7 +47,7 @@ export function teller(paint: Paint, introduced = new Set<string>()): (line: Sto
     const component = components.get(line.who);
     if (component === undefined || introduced.has(line.who)) return storyText(line, paint);
     introduced.add(line.who);
-    const note = `(the part of the leader that ${component})`;
+    const note = `(the leader component that ${component})`;
     return `${storyText(line, paint)}\n${textIndent}${paint('dim', note)}`;
   };
 }

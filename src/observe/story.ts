@@ -112,7 +112,7 @@ export class Story implements Watcher<SwarmTypes> {
         return;
       case 'network.gave-up':
         if (this.#now - (this.#lastUnreachable.get(note.node) ?? Number.NEGATIVE_INFINITY) > minute) {
-          this.#line('node', host, `gets no answer from ${note.node}, and sends it no more requests`);
+          this.#line('node', host, `gets no answer from ${note.node}, and stops routing requests to it`);
         }
         this.#lastUnreachable.set(note.node, this.#now);
         return;
@@ -149,7 +149,7 @@ export class Story implements Watcher<SwarmTypes> {
         this.#campaigns.set(host, campaigns);
         if (campaigns > maxReportedCampaigns) {
           if (campaigns === maxReportedCampaigns + 1)
-            this.#line('raft', host, 'goes on asking, again and again');
+            this.#line('raft', host, 'keeps requesting votes (further attempts are not shown)');
           return;
         }
         const heard = this.#lastLeaderContact.get(host);
@@ -170,9 +170,9 @@ export class Story implements Watcher<SwarmTypes> {
         this.#lastLeaderContact.set(host, this.#now);
         const why =
           note.term === this.#terms.get(host)
-            ? 'too few managers answer'
+            ? 'it has lost the quorum'
             : `another manager is in term ${note.term}`;
-        this.#line('raft', host, `leads no longer: ${why}`);
+        this.#line('raft', host, `steps down: ${why}`);
         return;
       }
       case 'raft.member':
@@ -320,7 +320,7 @@ function specChanges(before: Node, after: Node): string[] {
     texts.push(`has availability ${after.spec.availability} (was ${before.spec.availability})`);
   }
   if (before.spec.role !== after.spec.role) {
-    texts.push(`is to be a ${after.spec.role} (was a ${before.spec.role})`);
+    texts.push(`has desired role ${after.spec.role} (was ${before.spec.role})`);
   }
   const labels = (node: Node) => node.spec.labels.map(([key, value]) => `${key}=${value}`).join(', ');
   if (labels(before) !== labels(after)) {

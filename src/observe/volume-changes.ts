@@ -12,11 +12,11 @@ export function volumeChanges(
   if (event.action === 'remove') return ['is removed'];
   const { before, after } = event;
   const texts: string[] = [];
-  if (before.pluginVolumeId !== after.pluginVolumeId) texts.push('is made by its plugin');
+  if (before.pluginVolumeId !== after.pluginVolumeId) texts.push('is provisioned by its plugin');
   if (before.spec.availability !== after.spec.availability) {
     texts.push(`has availability ${after.spec.availability} (was ${before.spec.availability})`);
   }
-  if (before.pendingDelete !== after.pendingDelete) texts.push('is to be deleted');
+  if (before.pendingDelete !== after.pendingDelete) texts.push('is pending deletion');
   const previous = publishStates(before);
   const current = publishStates(after);
   for (const [nodeId, state] of current) {
@@ -34,12 +34,12 @@ function publishStates({ publish }: Volume): ReadonlyMap<string, Volume['publish
 function publishText(state: Volume['publish'][number]['state']): string {
   switch (state) {
     case 'pending-publish':
-      return 'is wanted on %';
+      return 'is pending publish to %';
     case 'published':
       return 'is published to %';
     case 'pending-node-unpublish':
       return 'is no longer used on %';
     case 'pending-unpublish':
-      return 'is let go by %';
+      return 'is unpublished on %';
   }
 }

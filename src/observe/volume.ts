@@ -35,6 +35,6 @@ export class Volume {
     const memory = this.#swarm.memoryOf(this.#host);
     if (memory !== undefined) return memory.volumes;
     const time = formatTime(this.#swarm.world.now);
-    throw new ScenarioFailure(`at ${time}: ${this.#host} is down, and nobody can look at its volumes`);
+    throw new ScenarioFailure(`at ${time}: ${this.#host} is down, so its volumes cannot be accessed`);
   }
 }

@@ -154,7 +154,7 @@ function failureText(failure: unknown, swarm: Swarm | undefined): string {
     const causes = swarm?.world.lastCauses.map((cause) => `\n  ${cause}`).join('') ?? '';
     return `at ${time}: an invariant is broken, which is a defect of swarmlab: ${failure.invariant}: ${failure.details}${causes}`;
   }
-  if (failure instanceof Rejection) return `at ${time}: a command was refused: ${failure.message}`;
+  if (failure instanceof Rejection) return `at ${time}: a command failed: ${failure.message}`;
   if (failure instanceof Error) return `at ${time}: the script threw ${failure.name}: ${failure.message}`;
   return `at ${time}: the script threw ${String(failure)}`;
 }

@@ -12,7 +12,7 @@ test.each([
 });
 
 test('rejects an unterminated quote', () => {
-  expect(() => lineWords("say 'half")).toThrow('a quote that does not end');
+  expect(() => lineWords("say 'half")).toThrow('an unterminated quote');
 });
 
 test('quoted words are read back unchanged', () => {

@@ -63,7 +63,7 @@ test.each<[string, (lab: Lab) => unknown]>([
     call(create, 'web', { ...image, restart: { delay: 5 } }),
   ],
   [
-    'service.create.constraints must be a list in brackets, not "node.role==worker"',
+    'service.create.constraints must be an array, not "node.role==worker"',
     call(create, 'web', { ...image, constraints: 'node.role==worker' }),
   ],
   [
@@ -80,14 +80,14 @@ test.each<[string, (lab: Lab) => unknown]>([
     call((lab) => lab.untilUpdate, 'web', 'complete'),
   ],
   [
-    'a group of machines must be a list in brackets, not "manager1"',
+    'a group of machines must be an array, not "manager1"',
     call((lab) => lab.partition, 'manager1', 'manager2'),
   ],
   [
     'at 00:02.113: a partition has each machine in one group, and manager1 in two',
     call((lab) => lab.partition, ['manager1'], ['manager2', 'manager1']),
   ],
-  ['the name of a machine must be a text, not a list', call((lab) => lab.crash, ['manager1'])],
+  ['the name of a machine must be a string, not an array', call((lab) => lab.crash, ['manager1'])],
   [
     'image has no option exit; did you mean exits?',
     call((lab) => lab.image, 'a:1', { exit: { after: '1s' } }),

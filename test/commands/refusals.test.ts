@@ -110,7 +110,7 @@ describe('what cannot be done ends with 1', () => {
     ['cluster --from swarm.json --workers 2', '--from says which machines there are: leave out --workers'],
     ['image nginx --after 2s', '--exit says with which code'],
     ['image nginx --without waits', '--without says what a program does without a service'],
-    ['image nginx --needs db:x', 'a service that an image needs is like db:5432, not "db:x"'],
+    ['image nginx --needs db:x', 'a service that an image needs must be like db:5432, not "db:x"'],
     [
       'image nginx --healthy-after 5s --unhealthy-after 3s',
       '--unhealthy-after is later than --healthy-after',
@@ -118,7 +118,7 @@ describe('what cannot be done ends with 1', () => {
     ['registry sideways', 'the registry is up or down, not "sideways"'],
     ['volume nosuch data', nosuch],
     ['volume worker1 data', 'worker1 has no volume data'],
-    ['volume worker2 data', 'worker2 is down, and nobody can look at its volumes'],
+    ['volume worker2 data', 'worker2 is down, so its volumes cannot be accessed'],
     ['balancer front worker1', 'a backend must be like worker1:8080, not "worker1"'],
     ['balancer front worker1:99999', 'a port is a number from 1 to 65535'],
     ['balancer front nosuch:80', 'there is no machine nosuch'],

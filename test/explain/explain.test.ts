@@ -370,7 +370,7 @@ test('E8: a partitioned manager returns with a higher term, and the leader steps
     expect(timer).toBeLessThanOrEqual(19);
   }
   expect(sentences(explanation)).toContain('The network cuts off manager5: an injected fault.');
-  expect(sentences(explanation)).toContain('Every cut is mended: an injected fault.');
+  expect(sentences(explanation)).toContain('The network is healed: an injected fault.');
   expect(sentences(explanation)).toContain(
     `manager1 gives up leadership of term 2: a message from manager5 comes with term ${up}.`,
   );

@@ -22,7 +22,7 @@ const failures: readonly (readonly [name: string, text: string, message: string]
   [
     'refused.ts',
     script("lab.service.scale('web', 3);"),
-    ':5:17: at 00:02.055: a command was refused: Error response from daemon: service web not found',
+    ':5:17: at 00:02.055: a command failed: Error response from daemon: service web not found',
   ],
   [
     'waits.ts',
@@ -52,7 +52,7 @@ const failures: readonly (readonly [name: string, text: string, message: string]
   [
     'endless.ts',
     script("for (;;) lab.wait('1m');", "{ managers: 1 }, limits: { time: '1h' }"),
-    ':5:18: at 1:00:00.000: stopped, for the scenario has used all its virtual time; if it should run longer, set limits.time',
+    ':5:18: at 1:00:00.000: stopped at the virtual time limit; to run longer, raise limits.time',
   ],
   [
     'none.ts',

@@ -46,7 +46,7 @@ test('the time limit stops an endless script', () => {
   };
   const outcome = runScenario(endless, { seed: '1' });
   expect(outcome.failure).toBe(
-    'at 10:00.000: stopped, for the scenario has used all its virtual time; if it should run longer, set limits.time',
+    'at 10:00.000: stopped at the virtual time limit; to run longer, raise limits.time',
   );
   expect(outcome.time).toBe(600_000_000);
 });
@@ -63,7 +63,7 @@ test('the event limit stops an endless script in every kind of wait', () => {
       { seed: '1' },
     );
     expect(outcome.failure).toMatch(
-      /^at \d\d:\d\d\.\d{3}: stopped, for the scenario has used all its 3000 events; if it should run longer, set limits\.events$/,
+      /^at \d\d:\d\d\.\d{3}: stopped at the limit of 3000 events; to run longer, raise limits\.events$/,
     );
   }
 });

@@ -167,7 +167,7 @@ test.each([
       return true;
     });
   });
-  expect(failure).toContain(`a condition may only look, and \`docker ${line}\` does more`);
+  expect(failure).toContain(`a condition must be read-only, and \`docker ${line}\` is not`);
 });
 
 test('a condition cannot fetch logs, which takes time', () => {
@@ -175,5 +175,5 @@ test('a condition cannot fetch logs, which takes time', () => {
     lab.service.create('web', { image: 'nginx:1.27' });
     lab.until('it', () => lab.service.logs('web').length > 0);
   });
-  expect(failure).toContain('a condition may only look, and `docker service logs web` does more');
+  expect(failure).toContain('a condition must be read-only, and `docker service logs web` is not');
 });

@@ -376,7 +376,7 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
   [
     'a refused command',
     (lab) => lab.service.scale('web', 3),
-    'at 00:02.055: a command was refused: Error response from daemon: service web not found',
+    'at 00:02.055: a command failed: Error response from daemon: service web not found',
   ],
   [
     'an unknown machine',
@@ -395,7 +395,7 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
       lab.crash('manager1');
       lab.nodes();
     },
-    'at 00:02.005: no manager runs, so there is nothing to look at',
+    'at 00:02.005: no manager runs, so there is no swarm state to read',
   ],
   ['a duration without unit', (lab) => lab.wait('5'), 'wait: time: missing unit in duration "5"'],
   ['time that goes back', (lab) => lab.wait('-5s'), 'at 00:02.005: time does not go backwards'],
@@ -413,7 +413,7 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
   [
     'replicas of a global service',
     (lab) => lab.service.create('web', { image: 'a:1', mode: 'global', replicas: 2 }),
-    /^at 00:02\.055: a command was refused: replicas can only be used with replicated or replicated-job mode$/,
+    /^at 00:02\.055: a command failed: replicas can only be used with replicated or replicated-job mode$/,
   ],
   [
     'a mode that changes',
@@ -423,7 +423,7 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
   [
     'a probability above one',
     (lab) => lab.link(['manager1'], ['registry'], { lossPercent: 150 }),
-    'link: a probability is 0 to 100 per cent, not 150',
+    'link: a percentage must be from 0 to 100, not 150',
   ],
   [
     'a clock that stands still',

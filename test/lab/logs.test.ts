@@ -102,11 +102,9 @@ test('invalid log scripts and options fail the scenario', () => {
   const one = { managers: 1 };
   const image = (logs: NonNullable<Parameters<Lab['image']>[1]['logs']>) => (lab: Lab) =>
     lab.image('a', { logs });
-  expect(failureOf(one, image([{ every: '0s', line: 'x' }]))).toContain(
-    'logs.every must be more than nothing',
-  );
+  expect(failureOf(one, image([{ every: '0s', line: 'x' }]))).toContain('logs.every must be greater than 0');
   expect(failureOf(one, image([{ after: '-1s', line: 'x' }]))).toContain('logs.after must not be negative');
-  expect(failureOf(one, image([{ after: '1s', line: 'x\ny' }]))).toContain('no line breaks');
+  expect(failureOf(one, image([{ after: '1s', line: 'x\ny' }]))).toContain('must not contain line breaks');
   expect(failureOf(one, (lab) => lab.service.logs('web', { tail: -1 }))).toContain('logs.tail');
   expect(failureOf(one, (lab) => lab.service.logs('web', { since: 'long' }))).toContain('logs.since');
 });

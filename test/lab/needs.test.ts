@@ -114,7 +114,7 @@ test('errors propagate along a dependency chain, and a dependency cycle terminat
 test('rejects a malformed dependency', () => {
   const refused = (needs: readonly string[], without?: 'waits') =>
     failureOf(cluster, (lab) => lab.image('app', { needs, ...(without && { without }) }));
-  expect(refused(['db:0'])).toContain('a service that an image needs is like db:5432, not "db:0"');
-  expect(refused(['db:5432/tcp'])).toContain('is like db:5432');
-  expect(refused([], 'waits')).toContain('name that in needs');
+  expect(refused(['db:0'])).toContain('a service that an image needs must be like db:5432, not "db:0"');
+  expect(refused(['db:5432/tcp'])).toContain('must be like db:5432');
+  expect(refused([], 'waits')).toContain('requires image.needs');
 });

@@ -92,7 +92,7 @@ test('a cluster volume is created, mounted, drained and removed', () => {
     lab.until('it is deleted', () => lab.clusterVolume.ls().length === 0);
   });
   const told = [
-    'is made by its plugin',
+    'is provisioned by its plugin',
     'is published to worker2',
     'has availability drain',
     'has left worker2',

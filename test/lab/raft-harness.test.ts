@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { ScenarioFailure } from '../../src/base/failure.ts';
 import { RaftHarness, type RaftNode } from '../../src/lab/raft-harness.ts';
 
-function stage(nodes: readonly RaftNode[], oneByOne = false): { stage: RaftHarness; told: string[] } {
+function setUp(nodes: readonly RaftNode[], oneByOne = false): { harness: RaftHarness; told: string[] } {
   const told: string[] = [];
   const audience = {
     say() {},
@@ -15,14 +15,14 @@ function stage(nodes: readonly RaftNode[], oneByOne = false): { stage: RaftHarne
     requested() {},
     told: (who: string, text: string) => void told.push(`${who} ${text}`),
   };
-  return { stage: new RaftHarness(nodes, { oneByOne }, audience), told };
+  return { harness: new RaftHarness(nodes, { oneByOne }, audience), told };
 }
 
 const three: readonly RaftNode[] = ['A', 'B', 'C'].map((name) => ({ name, log: [1], commit: 1 }));
 
 describe('RaftHarness', () => {
   test('delivers no message by itself', () => {
-    const { stage: nodes, told } = stage(three);
+    const { harness: nodes, told } = setUp(three);
     nodes.campaign('A');
     expect(nodes.term('A')).toBe(2);
     expect(nodes.term('B')).toBe(1);
@@ -43,18 +43,18 @@ describe('RaftHarness', () => {
   });
 
   test('deliverAll delivers every message, and commits are reported', () => {
-    const { stage: nodes } = stage(three);
+    const { harness: nodes } = setUp(three);
     nodes.campaign('A');
     nodes.deliverAll();
     for (const name of ['A', 'B', 'C']) expect(nodes.commit(name)).toBe(2);
   });
 
   test('a crash loses messages in flight, and keeps term, vote and log', () => {
-    const { stage: nodes } = stage(three);
+    const { harness: nodes } = setUp(three);
     nodes.campaign('A');
     nodes.deliver('A', 'B');
     nodes.crash('B');
-    expect(() => nodes.deliver('B', 'A')).toThrow('no message is under way from B to A');
+    expect(() => nodes.deliver('B', 'A')).toThrow('no message is in flight from B to A');
     nodes.restart('B');
     expect(nodes.term('B')).toBe(2);
     // B has given its vote in term 2 to A, and C does not know of that term yet.
@@ -67,7 +67,7 @@ describe('RaftHarness', () => {
   });
 
   test('dropped entries are sent again after a heartbeat', () => {
-    const { stage: nodes } = stage(three);
+    const { harness: nodes } = setUp(three);
     nodes.campaign('A');
     nodes.exchange('A', 'B');
     nodes.drop('A', 'C');
@@ -85,7 +85,7 @@ describe('RaftHarness', () => {
       { name: 'C', log: [1], commit: 1 },
     ];
     const lengths = (oneByOne: boolean): number[] => {
-      const { stage: small } = stage(nodes, oneByOne);
+      const { harness: small } = setUp(nodes, oneByOne);
       small.campaign('A');
       small.exchange('A', 'B');
       small.exchange('A', 'C');
@@ -102,8 +102,8 @@ describe('RaftHarness', () => {
 
   test.each<[string, (nodes: RaftHarness) => void, string]>([
     ['an unknown node', (nodes) => nodes.log('D'), 'there is no Raft node D; there are A, B, C'],
-    ['a heartbeat of a follower', (nodes) => nodes.heartbeat('A'), 'A does not lead'],
-    ['a restart of one that runs', (nodes) => nodes.restart('A'), 'A runs already'],
+    ['a heartbeat of a follower', (nodes) => nodes.heartbeat('A'), 'A is not the leader'],
+    ['a restart of one that runs', (nodes) => nodes.restart('A'), 'A is already running'],
     [
       'a crash of one that has crashed',
       (nodes) => {
@@ -113,9 +113,9 @@ describe('RaftHarness', () => {
       'A has crashed',
     ],
   ])('rejects %s', (_what, act, text) => {
-    const { stage: nodes } = stage(three);
+    const { harness: nodes } = setUp(three);
     expect(() => act(nodes)).toThrow(ScenarioFailure);
-    expect(() => act(stage(three).stage)).toThrow(text);
+    expect(() => act(setUp(three).harness)).toThrow(text);
   });
 
   test.each<[string, readonly RaftNode[], string]>([
@@ -135,6 +135,6 @@ describe('RaftHarness', () => {
       'two Raft nodes A',
     ],
   ])('rejects %s', (_what, nodes, text) => {
-    expect(() => stage(nodes)).toThrow(text);
+    expect(() => setUp(nodes)).toThrow(text);
   });
 });

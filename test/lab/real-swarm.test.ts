@@ -96,7 +96,7 @@ test('networks keep their names and settings if they are in the file, and are in
   const shownNetworks = (session: Session) =>
     type(session, "docker network ls --filter scope=swarm --format '{{.Name}}'").trim().split('\n').sort();
   const whole = readRealSwarm(nodes + services + networks);
-  expect(whole.notes).toEqual(['secrets and configs have a stand-in for their content: key and site']);
+  expect(whole.notes).toEqual(['secrets and configs have placeholder content: key and site']);
   const session = open(nodes + services + networks);
   expect(shownNetworks(session)).toEqual(['back', 'front', 'ingress']);
   expect(type(session, "docker network inspect back --format '{{.Attachable}} {{json .IPAM.Config}}'")).toBe(
@@ -153,7 +153,7 @@ test('duplicate and reserved machine names are made unique', () => {
   const { cluster, notes } = named('ubuntu', 'ubuntu', 'registry', 'client');
   const names = [...(cluster.names?.managers ?? []), ...(cluster.names?.workers ?? [])];
   expect(names).toEqual(expect.arrayContaining(['ubuntu', 'ubuntu-2', 'registry-2', 'client-2']));
-  expect(notes).toContain('the machine client is called client-2 here, for that name is taken');
+  expect(notes).toContain('the machine client is called client-2 here, because that name is taken');
   const twin = nodes.replace('"Hostname": "old"', '"Hostname": "db"');
   expect(readRealSwarm(twin).notes.join()).toMatch(
     /^db is in the swarm twice, and the node that is down is left out/,
@@ -192,9 +192,13 @@ describe('other files are rejected with one sentence', () => {
     [
       'a complaint within',
       () => `${nodes}Error: No such service: x\n`,
-      'it was printed by docker as a complaint: take it out',
+      'this is an error message from docker: remove it',
     ],
-    ['a typing error', () => nodes.replace('"Role": "manager"', '"Role": manager'), 'is no JSON: "manager'],
+    [
+      'a typing error',
+      () => nodes.replace('"Role": "manager"', '"Role": manager'),
+      'is not valid JSON: "manager',
+    ],
     ['a list', () => 'ID    HOSTNAME   STATUS\nabc   web   Ready\n', 'this is a list without details'],
     [
       'a list as JSON',
@@ -205,14 +209,14 @@ describe('other files are rejected with one sentence', () => {
     [
       'a refusal',
       () => 'Error response from daemon: This node is not a swarm manager.',
-      'docker could not tell: Error',
+      'docker reported an error: Error',
     ],
-    ['a stack file', () => 'services:\n  web: {}\n', 'this is not what docker prints of nodes and services'],
+    ['a stack file', () => 'services:\n  web: {}\n', 'this is not the inspect output of nodes or services'],
     ['a plan', () => '{"swarmlab":"plan","lines":[]}', 'this is a plan of swarmlab'],
     [
       'containers',
       () => '[{"Id":"abc","Image":"nginx"}]',
-      'there is no node and no service in it, but other things',
+      'the file contains other objects, but no node or service',
     ],
     [
       'workers alone',

@@ -199,8 +199,8 @@ test.each([
   [(lab: Lab) => lab.request('db', { from: 'api.1' }), 'no machine and no container is called api.1'],
   [(lab: Lab) => lab.request('http://x'), 'requests go to something like worker2:8080 or db'],
   [(lab: Lab) => lab.traffic({ to: 'worker1:80', perSecond: 0 }), 'perSecond must be a whole number from 1'],
-  [(lab: Lab) => lab.traffic({ to: 'worker1:80', every: '0s' }), 'every must be more than nothing'],
-  [(lab: Lab) => lab.request('worker1:80', { timeout: '0s' }), 'a timeout must be more than nothing'],
+  [(lab: Lab) => lab.traffic({ to: 'worker1:80', every: '0s' }), 'every must be greater than 0'],
+  [(lab: Lab) => lab.request('worker1:80', { timeout: '0s' }), 'a timeout must be greater than 0'],
   [(lab: Lab) => lab.closePort('worker1', 'http'), 'a port must be like 4789/udp or 7946'],
   [(lab: Lab) => lab.loadBalancer('lb', { backends: ['worker1'] }), 'a backend must be like worker1:8080'],
   [(lab: Lab) => lab.loadBalancer('lb', { backends: ['worker9:80'] }), 'there is no machine worker9'],
@@ -220,7 +220,7 @@ test('the story reports when a node finds a peer unreachable', () => {
     traffic.stop();
   });
   expect(texts.filter((text) => text.includes('gets no answer'))).toEqual([
-    'worker1 gets no answer from worker2, and sends it no more requests',
+    'worker1 gets no answer from worker2, and stops routing requests to it',
   ]);
 });
 

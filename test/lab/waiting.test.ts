@@ -70,7 +70,7 @@ test.each<[string, (lab: Lab) => void]>([
     },
   ],
 ])('a script that polls without waiting is stopped: %s', (_, script) => {
-  expect(failureOf(script)).toContain('without virtual time going by');
+  expect(failureOf(script)).toContain('without advancing virtual time');
 });
 
 test('lab wait and lab expect know how an update ended, failures, images and managers', () => {

@@ -31,7 +31,7 @@ test('an entry lists its holders and its changes', () => {
 test('membership changes and the empty entry of a new leader are described', () => {
   const joined = lab.log('manager1', 100).flatMap(({ changes }) => changes);
   expect(joined).toEqual(expect.arrayContaining(['raft: manager2 joins', 'raft: manager3 joins']));
-  expect(joined).toContain('(the first of its leader)');
+  expect(joined).toContain('(empty entry of a new leader)');
   stage.docker('node demote manager3');
   stage.lab('wait 30s');
   expect(lab.log('manager1', 100).flatMap(({ changes }) => changes)).toContain('raft: manager3 leaves');

@@ -270,7 +270,7 @@ test('elections and step-downs are reported with their reason', () => {
     lab.untilLeader();
     lab.wait('30s');
   });
-  const end = texts.indexOf('manager1 leads no longer: too few managers answer');
+  const end = texts.indexOf('manager1 steps down: it has lost the quorum');
   expect(end).toBeGreaterThan(0);
   expect(texts.slice(end).find((text) => text.startsWith('manager1 asks'))).toMatch(
     /^manager1 asks for votes in term 3: no leader heard for 1\d\.\d s$/,
@@ -281,7 +281,7 @@ test('elections and step-downs are reported with their reason', () => {
       expect.stringMatching(/^manager[23] wins the election of term \d$/),
       expect.stringMatching(/^manager[23] leads: everything committed before term \d is applied$/),
       'dispatcher marks all 3 nodes unknown: Node moved to "unknown" state due to leadership change in cluster',
-      'fault every cut is mended',
+      'fault the network is healed',
     ]),
   );
 });
@@ -294,7 +294,7 @@ test('a leader that sees a later term reports it', () => {
     lab.until('manager1 to give way', () => lab.term('manager1') > 2);
     lab.wait('1s');
   });
-  expect(texts).toContain('manager1 leads no longer: another manager is in term 3');
+  expect(texts).toContain('manager1 steps down: another manager is in term 3');
 });
 
 test('repeated election attempts are reported up to a limit', () => {
@@ -303,17 +303,17 @@ test('repeated election attempts are reported up to a limit', () => {
       lab.isolate('manager3');
       lab.wait('10m');
     })
-      .filter((text) => /^manager3 (asks|goes)/.test(text))
+      .filter((text) => /^manager3 (asks|keeps)/.test(text))
       .map((text) => text.replace(/ [\d.]+ s$/, ''));
   expect(asks(false)).toEqual([
     ...[3, 4, 5, 6, 7].map((term) => `manager3 asks for votes in term ${term}: no leader heard for`),
-    'manager3 goes on asking, again and again',
+    'manager3 keeps requesting votes (further attempts are not shown)',
   ]);
   // Its term does not change, so it repeats the same request.
   expect(new Set(asks(true))).toEqual(
     new Set([
       'manager3 asks whether it could win term 3: no leader heard for',
-      'manager3 goes on asking, again and again',
+      'manager3 keeps requesting votes (further attempts are not shown)',
     ]),
   );
 });
@@ -362,12 +362,12 @@ test('every fault has a description', () => {
   }).texts;
   expect(faults).toEqual([
     'fault worker1 freezes',
-    'fault worker1 goes on',
+    'fault worker1 resumes',
     'fault worker1 loses power',
     'fault the disk of worker1 is empty',
     'fault worker1 comes up again',
     'fault the network splits: manager1 | worker1',
-    'fault every cut is mended',
+    'fault the network is healed',
     'fault nothing passes from manager1 to worker1, registry',
     'fault the links from manager1 to worker1 change',
     'fault the links from worker1 to manager1 change',
@@ -381,7 +381,7 @@ test('each leader component is described when it first acts', () => {
   const tell = teller(unpainted);
   const line = { at: 0, kind: 'task', who: 'scheduler', text: 'places web.1 on worker1' } as const;
   expect([tell(line), tell(line), tell({ ...line, who: 'worker1' })]).toEqual([
-    `00:00.000  scheduler    places web.1 on worker1\n${' '.repeat(24)}(the part of the leader that chooses a node for each task)`,
+    `00:00.000  scheduler    places web.1 on worker1\n${' '.repeat(24)}(the leader component that chooses a node for each task)`,
     '00:00.000  scheduler    places web.1 on worker1',
     '00:00.000  worker1      places web.1 on worker1',
   ]);

@@ -70,7 +70,7 @@ test('another world ends what is under way in the old one, and the server goes o
   });
   expect(await lab(port, 'seed 2')).toBe(200);
   await Promise.all([waiting, followed.closed]);
-  expect(ended.sort()).toEqual(['events', 'lab: the world was exchanged for another\n']);
+  expect(ended.sort()).toEqual(['events', 'lab: the world was replaced\n']);
   expect(await lab(port, 'expect leader manager1')).toBe(200);
 });
 

@@ -109,7 +109,7 @@ describe('the lab', () => {
       ['crash nowhere', 1, /there is no machine nowhere/],
       ['lab bogus', 2, /bogus is no command of lab/],
       ['wait', 2, /lab wait: it takes at least 1 argument, not 0/],
-      ['say "half', 2, /a quote that does not end/],
+      ['say "half', 2, /an unterminated quote/],
     ] as const) {
       const { status, headers, body } = await lab(line);
       expect([line, status, headers['lab-exit-code']]).toEqual([line, 400, String(code)]);

@@ -73,7 +73,7 @@ test.each([
   ],
   [
     "while (lab.leader() !== 'worker1') {}",
-    '7:16: at 00:03.005: the script has looked 200000 times without virtual time going by: let it pass with lab.until, lab.untilLeader or lab.wait',
+    '7:16: at 00:03.005: the script has queried the lab 200000 times without advancing virtual time: wait with lab.until, lab.untilLeader or lab.wait',
   ],
 ])('a scenario with %s', (loop, complaint) => {
   const text = `interface Any { [name: string]: any }

@@ -45,9 +45,9 @@ function parseClusterRequest(text: string): ClusterRequest | undefined {
   try {
     data = JSON.parse(text);
   } catch {
-    throw new ScenarioFailure('the cluster in the file is no JSON, or its end is missing');
+    throw new ScenarioFailure('the cluster in the file is not valid JSON, or is truncated');
   }
-  if (!isCluster(data)) throw new ScenarioFailure('a cluster is like { "managers": 3, "workers": 3 }');
+  if (!isCluster(data)) throw new ScenarioFailure('a cluster must be like { "managers": 3, "workers": 3 }');
   clusterShape(data);
   return data;
 }
@@ -78,7 +78,7 @@ function machineNames({ nodes }: Inspected, notes: string[]): ReadonlyMap<string
       own.replace(/[^\w.-]/g, '-').replace(/^[^A-Za-z0-9]+/, ''),
       new Set(names.values()),
     );
-    if (name !== own) notes.push(`the machine ${own} is called ${name} here, for that name is taken`);
+    if (name !== own) notes.push(`the machine ${own} is called ${name} here, because that name is taken`);
     names.set(node.ID, name);
   }
   return names;

@@ -48,8 +48,7 @@ export function contentOf(
     );
   }
   const files = [...secrets, ...configs];
-  if (files.length > 0)
-    notes.push(`secrets and configs have a stand-in for their content: ${listOf(files, 5)}`);
+  if (files.length > 0) notes.push(`secrets and configs have placeholder content: ${listOf(files, 5)}`);
   if (networks.requests.length + specs.length === 0) return undefined;
   return {
     ...(networks.requests.length > 0 && { networks: networks.requests }),

@@ -67,7 +67,7 @@ function valuesOf(text: string): readonly Parsed[] {
     if (rest === '')
       throw new ScenarioFailure(`the file is cut short: it ends at line ${line} in the middle of an object`);
     throw new ScenarioFailure(
-      `line ${line} is no JSON: ${JSON.stringify(rest.split('\n', 1)[0]?.trim().slice(0, 60))}${hint(rest)}`,
+      `line ${line} is not valid JSON: ${JSON.stringify(rest.split('\n', 1)[0]?.trim().slice(0, 60))}${hint(rest)}`,
     );
   }
 }
@@ -75,7 +75,7 @@ function valuesOf(text: string): readonly Parsed[] {
 /** Docker's standard error may have been redirected into the file too. */
 function hint(rest: string): string {
   return /^(?:Error|error|"docker|docker:|WARNING|Usage)/.test(rest)
-    ? '; it was printed by docker as a complaint: take it out'
+    ? '; this is an error message from docker: remove it'
     : '';
 }
 
@@ -85,19 +85,19 @@ function notJsonMessage(text: string): string {
     return `this is a list without details, as \`docker node ls\` prints it: ${howToCollect}`;
   if (/^ID:\s/.test(line)) return 'this was printed with --pretty: leave that out';
   if (/^(?:Error response|error during|Cannot connect|"docker)/i.test(line))
-    return `docker could not tell: ${line}`;
-  return `this is not what docker prints of nodes and services: ${howToCollect}`;
+    return `docker reported an error: ${line}`;
+  return `this is not the inspect output of nodes or services: ${howToCollect}`;
 }
 
 function wrongObjectsMessage(objects: readonly Fields[]): string {
   const [first] = objects;
   if (first === undefined) return `there is no node and no service in it: ${howToCollect}`;
   if (has(first, 'swarmlab')) {
-    return `this is a ${String(first.get('swarmlab'))} of swarmlab, and not what docker prints of nodes and services`;
+    return `this is a ${String(first.get('swarmlab'))} of swarmlab, not the inspect output of nodes or services`;
   }
   if (has(first, 'Hostname') || has(first, 'Replicas'))
     return `this is a list without details, as \`docker node ls\` prints it: ${howToCollect}`;
-  return `there is no node and no service in it, but other things: ${howToCollect}`;
+  return `the file contains other objects, but no node or service: ${howToCollect}`;
 }
 
 /** Flattens nested arrays, and objects whose values are all arrays, such as `{ "nodes": [...] }`. */
