@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 
-// The swarmlab command: reads the command line, and nothing else. Part of the rim. Each command imports what it needs when it runs,
-// so that none waits for the modules of another (test/architecture/start.test.ts).
+// The `swarmlab` command: parses the command line and calls a handler in cli/. Handlers are imported on
+// demand, so that no command waits for the modules of another (test/architecture/start.test.ts).
 
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
@@ -28,8 +28,8 @@ interface ShellFlags {
   readonly plan?: string;
 }
 
-/** Most seeds one command runs. */
-const mostSeeds = 1_000_000;
+/** The maximum number of seeds in one command. */
+const maxSeeds = 1_000_000;
 
 /** `1..200`, or a list `3,7,11`. */
 function seedList(text: string): readonly string[] {
@@ -41,7 +41,7 @@ function seedList(text: string): readonly string[] {
   const first = Number(from);
   const count = Number(to) - first + 1;
   if (count < 1) throw new InvalidArgumentError('The last seed is before the first.');
-  if (count > mostSeeds) throw new InvalidArgumentError(`At most ${mostSeeds} seeds.`);
+  if (count > maxSeeds) throw new InvalidArgumentError(`At most ${maxSeeds} seeds.`);
   return Array.from({ length: count }, (_, i) => String(first + i));
 }
 
@@ -60,11 +60,12 @@ function speed(text: string): Speed {
   throw new InvalidArgumentError('Give a number such as 1, 10 or 60, or max.');
 }
 
-function listed(text: string, before: readonly string[]): readonly string[] {
-  return [...before, text];
+/** Collects the values of a repeatable flag. */
+function collect(text: string, previous: readonly string[] = []): readonly string[] {
+  return [...previous, text];
 }
 
-/** Milliseconds. */
+/** Parses `30s`, `10m` or `2h` into milliseconds. */
 function wallTime(text: string): number {
   const [, number, unit] = /^(\d+)(s|m|h)$/.exec(text) ?? [];
   const milliseconds =
@@ -76,17 +77,46 @@ function wallTime(text: string): number {
 function shard(text: string): Shard {
   const [, number, of] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
   if (Number(number) >= 1 && Number(number) <= Number(of)) return { number: Number(number), of: Number(of) };
-  throw new InvalidArgumentError('Give a part such as 3/16.');
+  throw new InvalidArgumentError('Give a shard such as 3/16.');
 }
 
 function seedText(text: string): string {
-  if (text === '') throw new InvalidArgumentError('A seed is any text but the empty one.');
+  if (text === '') throw new InvalidArgumentError('The seed must not be empty.');
   return text;
 }
 
+/** The released name of a renamed flag. It is hidden from the help, and sets the value of the new flag. */
+class FlagAlias extends Option {
+  readonly #attribute: string;
+
+  constructor(flags: string, attribute: string) {
+    super(flags);
+    this.#attribute = attribute;
+    this.hideHelp();
+  }
+
+  override attributeName(): string {
+    return this.#attribute;
+  }
+}
+
+/** The help sections of `swarmlab check`. */
+const checkSections = { stack: 'Stack file options:', campaign: 'Campaign options:' } as const;
+
+/** Warns about each given flag that belongs to the other kind of check. */
+function warnAboutIgnoredFlags(command: Command, kind: keyof typeof checkSections): void {
+  const [section, subject] =
+    kind === 'stack' ? [checkSections.campaign, 'campaigns'] : [checkSections.stack, 'stack files'];
+  for (const option of command.options) {
+    if (option.helpGroupHeading !== section || option.hidden) continue;
+    if (command.getOptionValueSource(option.attributeName()) === 'cli')
+      process.stderr.write(`warning: ${option.long} applies only to ${subject} and is ignored\n`);
+  }
+}
+
 /**
- * Imports modules while `Headers` is hidden. just-bash reads that global as it is loaded, for a `curl` that is not used here, and Node.js then
- * loads its whole HTTP client.
+ * Imports modules while the global `Headers` is hidden. just-bash reads it on load, for a `curl` that is not
+ * used here, and that makes Node.js load its whole HTTP client.
  */
 async function withoutHeaders<M>(load: () => Promise<M>): Promise<M> {
   const headers = Object.getOwnPropertyDescriptor(globalThis, 'Headers');
@@ -99,9 +129,9 @@ async function withoutHeaders<M>(load: () => Promise<M>): Promise<M> {
 }
 
 const program = new Command('swarmlab')
-  .description('A laboratory for Docker Swarm that fits in one process. Without a command it runs the tour.')
+  .description('A deterministic Docker Swarm simulator in one process. Without a command, it runs the tour.')
   .version(release, '--version', 'print the version')
-  .showHelpAfterError('(swarmlab --help tells more)')
+  .showHelpAfterError('(run swarmlab --help for usage)')
   .exitOverride();
 
 let exitCode: number = exitCodes.passed;
@@ -109,22 +139,19 @@ let exitCode: number = exitCodes.passed;
 program
   .command('run')
   .description('run a scenario, a script or a plan')
-  .argument(
-    '<file>',
-    'a .ts or .js module whose default export is a scenario, or several, a .sh script, or a plan',
-  )
-  .option('--seed <seed>', 'the seed that decides every draw', seedText, '1')
+  .argument('<file>', 'a .ts or .js module that exports one or more scenarios, a .sh script, or a .json plan')
+  .option('--seed <seed>', 'seed for all random choices', seedText, '1')
   .addOption(
-    new Option('--seeds <range>', 'run many seeds, as in 1..200 or 3,7,11, and report those that fail')
+    new Option('--seeds <range>', 'run many seeds, such as 1..200 or 3,7,11, and report those that fail')
       .argParser(seedList)
       .conflicts(['seed', 'trace', 'explain', 'plan']),
   )
   .option('--trace <file>', 'write every event as a line of JSON')
-  .option('--plan <file>', 'write what was done as a plan, or as a script if the name ends in .sh')
-  .option('--invariants', 'check after every event what must always hold')
-  .option('--explain <subject>', 'tell at the end why a task, node, service, election ... is as it is')
-  .option('--json', 'print the story and the outcome as lines of JSON')
-  .option('--quiet', 'print the outcome alone')
+  .option('--plan <file>', 'record the run as a plan, or as a script if the name ends in .sh')
+  .option('--invariants', "check the simulator's invariants after every event")
+  .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
+  .option('--json', 'print the event log and the outcome as lines of JSON')
+  .option('--quiet', 'print only the outcome')
   .action(async (file: string, flags: RunFlags, command: Command) => {
     const kind = kindOf(file);
     if (kind === 'script') {
@@ -145,46 +172,49 @@ const check = program
   .description('test a stack file against common failures, or run a scenario under random faults')
   .argument(
     '[file]',
-    'a stack file; or a plan, script, scenario or saved session that each run begins with; without one, whole swarms are generated',
+    'a stack file; or, for a campaign, the plan, script, scenario or saved session that sets up each run (default: a campaign on generated swarms)',
   )
-  .option('--promise <line>', 'a property that must hold, such as "web.running >= 2"; repeatable', listed, [])
+  .optionsGroup('Options:')
+  .option('--property <line>', 'a property that must hold, such as "web.running >= 2"; repeatable', collect)
+  .addOption(new FlagAlias('--promise <line>', 'property').argParser(collect))
+  .option(
+    '--json',
+    'print JSON: the report of a stack file, or one line per seed and a summary, without shrinking',
+  )
+  .option('--junit <file>', 'write a JUnit XML report')
+  .helpOption('-h, --help', 'display help for command')
+  .optionsGroup(checkSections.stack)
+  .option('--survive <failure>', 'another failure to test, such as "any 2 workers"; repeatable', collect)
+  .option(
+    '--swarm <file>',
+    'use a real swarm, described by saved docker output; without a stack file, check the services that run there',
+  )
+  .option('--show <number>', 'replay this finding event by event', wholeNumber(1, 1000))
+  .option('--fixed <file>', 'write the stack file with all fixes applied')
+  .addOption(new FlagAlias('--mended <file>', 'fixed'))
+  .option('--markdown', 'print the report as Markdown')
+  .optionsGroup(checkSections.campaign)
   .addOption(
-    new Option('--seeds <range>', 'the seeds, as in 1..1000 or 3,7,11')
+    new Option('--seeds <range>', 'the seeds to run, such as 1..1000 or 3,7,11')
       .argParser(seedList)
       .default(seedList('1..100'), '1..100'),
   )
   .addOption(
-    new Option('--for <time>', 'run seeds for this long instead, as in 10m')
+    new Option('--for <time>', 'run seeds for this wall-clock time instead, such as 10m')
       .argParser(wallTime)
       .conflicts('seeds'),
   )
-  .option('--workers <number>', 'how many processes share the seeds', wholeNumber(1, 256), 1)
-  .addOption(
-    new Option('--shard <part>', 'run the third of sixteen parts of the seeds: 3/16').argParser(shard),
-  )
+  .option('--workers <number>', 'number of processes that run seeds', wholeNumber(1, 256), 1)
+  .option('--shard <n/total>', 'run one shard of the seeds, such as 3/16', shard)
   .addOption(
     new Option(
       '--queue <address>',
-      'let `swarmlab worker`s run the seeds: the address of their Redis, as in redis://localhost:6379',
+      'distribute the seeds to `swarmlab worker` processes through Redis, such as redis://localhost:6379',
     ).conflicts('workers'),
   )
-  .option('--json', 'print a line of JSON for each seed and a summary line, without shrinking')
-  .option('--junit <file>', 'write a JUnit XML report')
-  .option(
-    '--survive <what>',
-    'of a stack file: what it must survive besides, such as "any 2 workers"; again for more',
-    listed,
-    [],
-  )
-  .option(
-    '--swarm <file>',
-    'check a stack file on your own machines, or without a file what runs there: what docker prints of them',
-  )
-  .option('--show <number>', 'of a stack file: tell how this weakness shows', wholeNumber(1, 1000))
-  .option('--mended <file>', 'of a stack file: write it with all mends in it')
-  .option('--markdown', 'of a stack file: print the report as Markdown')
-  .action(async (file: string | undefined, flags: CheckFlags) => {
-    const { checkCommand } = await withoutHeaders(() => import('./cli/check.ts'));
+  .action(async (file: string | undefined, flags: CheckFlags, command: Command) => {
+    const { checkCommand, isStackCheck } = await withoutHeaders(() => import('./cli/check.ts'));
+    warnAboutIgnoredFlags(command, isStackCheck(file, flags) ? 'stack' : 'campaign');
     // A check whose output is cut off, as by `| head`, has not passed.
     exitCode = exitCodes.failed;
     exitCode = await checkCommand(file, flags);
@@ -193,18 +223,18 @@ const check = program
 check
   .command('merge')
   .description('combine the --json output of shards; fail if a shard is missing or unfinished')
-  .argument('<places...>', 'files, or folders of them')
-  .action(async (places: readonly string[], _: object, merge: Command) => {
+  .argument('<paths...>', 'result files, or folders that contain them')
+  .action(async (paths: readonly string[], _: object, merge: Command) => {
     const { mergeCommand } = await withoutHeaders(() => import('./cli/merge.ts'));
     exitCode = exitCodes.failed;
-    exitCode = await mergeCommand(places, merge.optsWithGlobals<CheckFlags>());
+    exitCode = await mergeCommand(paths, merge.optsWithGlobals<CheckFlags>());
   });
 
 program
   .command('worker')
-  .description('run seeds for every `swarmlab check --queue` at the same Redis')
-  .requiredOption('--queue <address>', 'the address of the Redis, as in redis://localhost:6379')
-  .option('--workers <number>', 'how many processes run seeds', wholeNumber(1, 256), 1)
+  .description('run seeds for any `swarmlab check --queue` that uses the same Redis')
+  .requiredOption('--queue <address>', 'the Redis address, such as redis://localhost:6379')
+  .option('--workers <number>', 'number of processes that run seeds', wholeNumber(1, 256), 1)
   .action(async (flags: WorkerFlags) => {
     const { workerCommand } = await import('./campaign/queue/worker.ts');
     exitCode = await workerCommand(flags);
@@ -212,24 +242,16 @@ program
 
 program
   .command('shell')
-  .description('type docker and lab commands at a swarm')
-  .option('--managers <number>', 'manager1, manager2 ...', wholeNumber(1, 100), 3)
-  .option('--workers <number>', 'worker1, worker2 ...', wholeNumber(0, 10_000), 3)
-  .option('--from <file>', 'the machines and services of a real swarm, from what docker prints of them')
-  .option('--fresh', 'machines that are in no swarm yet')
-  .option('--seed <seed>', 'the seed that decides every draw', seedText, '1')
-  .option(
-    '--speed <rate>',
-    'virtual seconds in a second, while a command waits; max is as fast as it goes',
-    speed,
-    60,
-  )
-  .option('--load <file>', 'go on with a session that was saved')
-  .option('--save <file>', 'save the session when the shell ends')
-  .option(
-    '--plan <file>',
-    'write at the end what was typed as a plan, or as a script if the name ends in .sh',
-  )
+  .description('run docker and lab commands interactively on a simulated swarm')
+  .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
+  .option('--workers <number>', 'number of workers: worker1, worker2 ...', wholeNumber(0, 10_000), 3)
+  .option('--from <file>', 'import the machines and services of a real swarm from saved docker output')
+  .option('--fresh', 'start with machines that have not joined a swarm')
+  .option('--seed <seed>', 'seed for all random choices', seedText, '1')
+  .option('--speed <rate>', 'virtual seconds per real second while a command waits, or max', speed, 60)
+  .option('--load <file>', 'resume a saved session')
+  .option('--save <file>', 'save the session on exit')
+  .option('--plan <file>', 'on exit, write the commands as a plan, or as a script if the name ends in .sh')
   .action(async ({ managers, workers, seed, fresh = false, speed: rate, ...files }: ShellFlags) => {
     const { runShell } = await withoutHeaders(() => import('./cli/shell.ts'));
     const beginning = { seed, cluster: { managers, workers }, fresh };
@@ -241,17 +263,17 @@ program
 
 program
   .command('serve')
-  .description('serve the engines of a swarm to docker clients')
-  .option('--port <port>', 'the port to listen at', wholeNumber(0, 65_535), 2375)
-  .option('--host <address>', 'the address to listen at; loopback unless you say otherwise', '127.0.0.1')
-  .option('--managers <number>', 'manager1, manager2 ...', wholeNumber(1, 100), 3)
-  .option('--workers <number>', 'worker1, worker2 ...', wholeNumber(0, 10_000), 3)
-  .option('--from <file>', 'the machines and services of a real swarm, from what docker prints of them')
-  .option('--fresh', 'machines that are in no swarm yet, for docker swarm init and join')
-  .option('--seed <seed>', 'the seed that decides every draw', seedText, '1')
-  .option('--speed <rate>', 'virtual seconds in a second: 1, 10, 60, or max', speed, 1)
-  .option('--load <file>', 'go on with a session that was saved')
-  .option('--save <file>', 'save the session when it is ended with Ctrl-C')
+  .description('serve the Docker Engine API of a simulated swarm to real clients')
+  .option('--port <port>', 'port to listen on', wholeNumber(0, 65_535), 2375)
+  .option('--host <address>', 'address to listen on', '127.0.0.1')
+  .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
+  .option('--workers <number>', 'number of workers: worker1, worker2 ...', wholeNumber(0, 10_000), 3)
+  .option('--from <file>', 'import the machines and services of a real swarm from saved docker output')
+  .option('--fresh', 'start with machines that have not joined a swarm')
+  .option('--seed <seed>', 'seed for all random choices', seedText, '1')
+  .option('--speed <rate>', 'virtual seconds per real second, such as 1, 10 or 60, or max', speed, 1)
+  .option('--load <file>', 'resume a saved session')
+  .option('--save <file>', 'save the session when Ctrl-C stops the server')
   .action(async (flags: ServeFlags) => {
     const { serveCommand } = await import('./cli/serve.ts');
     exitCode = await serveCommand(flags);
@@ -260,9 +282,9 @@ program
 program
   .command('play')
   .description('open the playground: a swarm in a web page')
-  .argument('[file]', 'a plan, a saved session, a script or a scenario to begin with')
-  .option('--port <port>', 'the port to listen at; 0 for any that is free', wholeNumber(0, 65_535), 8111)
-  .option('--no-open', 'print the address, and open no browser')
+  .argument('[file]', 'a plan, saved session, script or scenario to open')
+  .option('--port <port>', 'port to listen on; 0 picks a free one', wholeNumber(0, 65_535), 8111)
+  .option('--no-open', 'print the address without opening a browser')
   .action(async (file: string | undefined, flags: PlayFlags) => {
     const { playCommand } = await import('./cli/play.ts');
     exitCode = await playCommand(file, flags);
@@ -271,7 +293,7 @@ program
 const tour = fileURLToPath(new URL('../sim-scenarios/tour.ts', import.meta.url));
 const args = process.argv.slice(2);
 
-// Whoever reads may stop reading, as head does.
+// The reader may close the pipe early, as `head` does.
 process.stdout.on('error', () => process.exit(exitCode));
 
 try {
@@ -282,7 +304,7 @@ try {
     process.exitCode = error.exitCode === 0 ? exitCodes.passed : exitCodes.usage;
   } else {
     const message = error instanceof Error ? error.message : String(error);
-    process.stderr.write(`swarmlab broke, which is a defect: ${message}\n`);
+    process.stderr.write(`internal error, which is a defect of swarmlab: ${message}\n`);
     process.exitCode = exitCodes.failed;
   }
 }

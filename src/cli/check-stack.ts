@@ -1,4 +1,4 @@
-// `swarmlab check STACK.yml` for the command line. Part of the rim: reads the file.
+// `swarmlab check` for a stack file or a real swarm: reads the files, runs the check and prints the report.
 
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -23,7 +23,7 @@ import { noSettings, readSettings, type Settings } from '../stack-check/settings
 import { tellStory } from '../stack-check/show.ts';
 import type { StackFile } from '../stack-check/stack-file.ts';
 
-/** By its name, or by what it says: services at its top. Programs and data of other kinds have names that tell them. */
+/** Recognizes a stack file by its extension, or else by a top-level `services` key. */
 export function isStackFile(file: string): boolean {
   if (/\.(?:[cm]?[jt]sx?|json|sh|bash)$/.test(file)) return false;
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
@@ -38,13 +38,14 @@ export function readStackFile(file: string): StackFile {
   return { stack: stackName(file), text: fileText(readFileSync(file)), env: new Map(env) };
 }
 
-/** Names of files that say nothing of what is in them. */
-const common = /^(?:docker-)?(?:compose|stack|swarm|docker)(?:[.-](?:compose|stack|swarm|prod|production))*$/;
+/** File names that do not identify a stack. */
+const genericName =
+  /^(?:docker-)?(?:compose|stack|swarm|docker)(?:[.-](?:compose|stack|swarm|prod|production))*$/;
 
-/** After the file, or after its folder: a name that docker takes. */
+/** A valid stack name, from the name of the file or, if that is generic, of its folder. */
 function stackName(file: string): string {
   const own = basename(file).replace(/\.ya?ml$/, '');
-  const name = common.test(own) ? basename(dirname(resolve(file))) : own;
+  const name = genericName.test(own) ? basename(dirname(resolve(file))) : own;
   return (
     name
       .toLowerCase()
@@ -54,27 +55,32 @@ function stackName(file: string): string {
 }
 
 export interface StackFlags {
-  readonly promise: readonly string[];
-  readonly survive: readonly string[];
-  /** The number of a weakness whose story is told. */
+  readonly property?: readonly string[];
+  readonly survive?: readonly string[];
+  /** The number of the finding to replay. */
   readonly show?: number;
   readonly json?: boolean;
   readonly markdown?: boolean;
-  /** Where the stack file goes with all mends in it. */
-  readonly mended?: string;
+  /** Where to write the stack file with all fixes applied. */
+  readonly fixed?: string;
   readonly junit?: string;
-  /** The file that a real swarm is taken from. */
+  /** The file of docker output that describes a real swarm. */
   readonly swarm?: string;
 }
 
-/** What runs in a swarm already. @param from what docker printed of it @returns the exit code */
+/**
+ * Checks the services that already run in a real swarm.
+ *
+ * @param from the file of docker output that describes it
+ * @returns the exit code
+ */
 export async function swarmCommand(from: string, flags: StackFlags): Promise<number> {
-  return await checked(from, flags, '', () => {
-    if (flags.mended !== undefined)
-      throw new ScenarioFailure('--mended writes a stack file, and none is named: leave it out');
+  return await runCheck(from, flags, '', () => {
+    if (flags.fixed !== undefined)
+      throw new ScenarioFailure('--fixed needs a stack file: name one, or remove the flag');
     const cluster = clusterFromFile(from, '--swarm');
     return {
-      named: `--swarm ${from}`,
+      args: `--swarm ${from}`,
       check: (settings) => checkSwarm(cluster, settings),
       mend: (settings) => checkAndMendSwarm(cluster, settings),
     };
@@ -83,28 +89,32 @@ export async function swarmCommand(from: string, flags: StackFlags): Promise<num
 
 /** @returns the exit code */
 export async function stackCommand(file: string, flags: StackFlags): Promise<number> {
-  return await checked(file, flags, `${file}: `, () => {
+  return await runCheck(file, flags, `${file}: `, () => {
     const own = readStackFile(file);
-    const { file: stack, ...there } =
+    const { file: stack, ...swarmSettings } =
       flags.swarm === undefined ? { file: own } : inSwarm(own, clusterFromFile(flags.swarm, '--swarm'));
     return {
-      named: flags.swarm === undefined ? file : `${file} --swarm ${flags.swarm}`,
-      check: (settings) => checkStack(stack, { ...settings, ...there }),
-      mend: (settings) => checkAndMend(stack, { ...settings, ...there }),
+      args: flags.swarm === undefined ? file : `${file} --swarm ${flags.swarm}`,
+      check: (settings) => checkStack(stack, { ...settings, ...swarmSettings }),
+      mend: (settings) => checkAndMend(stack, { ...settings, ...swarmSettings }),
     };
   });
 }
 
 /** A stack or a swarm. */
 interface Subject {
-  /** As the command line names it. */
-  readonly named: string;
+  /** The arguments that name it on the command line. */
+  readonly args: string;
   check(settings: CheckSettings): Promise<StackResult>;
   mend(settings: CheckSettings): Promise<MendedResult>;
 }
 
-/** @param file the one that the settings are beside @param prefix of complaints @returns the exit code */
-async function checked(
+/**
+ * @param file the file in whose folder `swarmlab.yml` is looked up
+ * @param prefix put before error messages
+ * @returns the exit code
+ */
+async function runCheck(
   file: string,
   flags: StackFlags,
   prefix: string,
@@ -117,8 +127,8 @@ async function checked(
   };
   try {
     if (flags.junit !== undefined) checkSavePlace(flags.junit, '--junit');
-    if (flags.mended !== undefined) checkSavePlace(flags.mended, '--mended');
-    const { named, check, mend } = read();
+    if (flags.fixed !== undefined) checkSavePlace(flags.fixed, '--fixed');
+    const { args, check, mend } = read();
     const settings = { ...settingsFor(file, flags), told };
     if (flags.show !== undefined) {
       const found = await check(settings);
@@ -133,15 +143,16 @@ async function checked(
     const result = await mend(settings);
     progress?.end();
     if (flags.junit !== undefined) writeFileSync(flags.junit, reportJunit(result));
-    if (flags.mended !== undefined) writeFileSync(flags.mended, result.mended);
-    // The numbers of weaknesses depend on what was asked for.
-    const asked = [
-      ...flags.promise.map((line) => `--promise ${quoted(line)}`),
-      ...flags.survive.map((line) => `--survive ${quoted(line)}`),
+    if (flags.fixed !== undefined) writeFileSync(flags.fixed, result.mended);
+    // The numbers of the findings depend on these flags, so printed commands repeat them.
+    const { property = [], survive = [] } = flags;
+    const repeatedFlags = [
+      ...property.map((line) => `--property ${quoted(line)}`),
+      ...survive.map((line) => `--survive ${quoted(line)}`),
     ];
     if (flags.json === true) print(JSON.stringify(result));
     else if (flags.markdown === true) print(reportMarkdown(result));
-    else print(reportText(result, [named, ...asked].join(' '), painter(process.stdout)));
+    else print(reportText(result, [args, ...repeatedFlags].join(' '), painter(process.stdout)));
     return result.weaknesses.length === 0 ? exitCodes.passed : exitCodes.failed;
   } catch (error) {
     progress?.end();
@@ -151,10 +162,10 @@ async function checked(
   }
 }
 
-/** What stands in `swarmlab.yml` beside the file, and on the command line. */
-function settingsFor(file: string, { promise, survive }: StackFlags): Settings {
-  for (const line of promise) checkProperty('--property', line);
-  const beside = join(dirname(file), 'swarmlab.yml');
-  const said = existsSync(beside) ? readSettings(fileText(readFileSync(beside)), beside) : noSettings;
-  return { ...said, promises: [...said.promises, ...promise], survive: [...said.survive, ...survive] };
+/** Merges the flags into the settings of the `swarmlab.yml` next to the file. */
+function settingsFor(file: string, { property = [], survive = [] }: StackFlags): Settings {
+  for (const line of property) checkProperty('--property', line);
+  const path = join(dirname(file), 'swarmlab.yml');
+  const saved = existsSync(path) ? readSettings(fileText(readFileSync(path)), path) : noSettings;
+  return { ...saved, promises: [...saved.promises, ...property], survive: [...saved.survive, ...survive] };
 }

@@ -1,5 +1,5 @@
-// `swarmlab check`: runs one seed after another, and reports each violated property with a shrunk script that violates it. Part of the rim:
-// files, processes, the wall clock.
+// `swarmlab check`: picks the stack check or a campaign by the type of the file, and runs campaigns. A
+// campaign runs one seed after another, and reports each violated property with a shrunk counterexample.
 
 import { createHash } from 'node:crypto';
 import process from 'node:process';
@@ -22,9 +22,8 @@ import { isStackFile, type StackFlags, stackCommand, swarmCommand } from './chec
 export type { Shard } from '../campaign/shard.ts';
 
 export interface CheckFlags extends ReportFlags, StackFlags {
-  /** The address of a Redis whose workers run the seeds. */
+  /** The address of the Redis whose workers run the seeds. */
   readonly queue?: string;
-  readonly promise: readonly string[];
   readonly seeds: readonly string[];
   /** Runs the seeds 1, 2, 3 and so on for this wall-clock time, in milliseconds, instead of `seeds`. */
   readonly for?: number;
@@ -32,18 +31,22 @@ export interface CheckFlags extends ReportFlags, StackFlags {
   readonly shard?: Shard;
 }
 
-/** @param file what each run begins with; without one, whole swarms are generated @returns the exit code */
+/** Whether the command line asks for the check of a stack or swarm, as opposed to a campaign. */
+export function isStackCheck(file: string | undefined, { swarm }: StackFlags): boolean {
+  return file === undefined ? swarm !== undefined : isStackFile(file);
+}
+
+/**
+ * @param file a stack file, or the setup of each run of a campaign; without one, swarms are generated
+ * @returns the exit code
+ */
 export async function checkCommand(file: string | undefined, flags: CheckFlags): Promise<number> {
   if (file === undefined && flags.swarm !== undefined) return await swarmCommand(flags.swarm, flags);
-  if (file !== undefined && isStackFile(file)) {
-    if (flags.queue === undefined) return await stackCommand(file, flags);
-    complain('--queue is for seeds, and the check of a stack has none: leave it out');
-    return exitCodes.failed;
-  }
+  if (file !== undefined && isStackFile(file)) return await stackCommand(file, flags);
   let planOf: (seed: string) => Plan;
   try {
     if (flags.junit !== undefined) checkSavePlace(flags.junit, '--junit');
-    planOf = await plansOf(file, flags.promise, complain);
+    planOf = await plansOf(file, flags.property ?? [], complain);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     complain(error.message);
@@ -81,7 +84,7 @@ async function runCampaign(
     progress.end();
     complain(text);
   };
-  const stop = stopping(time);
+  const stop = createStopControl(time);
   const problems: string[] = [];
   try {
     const plans = plansFor(time === undefined ? seeds : endlessSeeds(shard), planOf);
@@ -147,17 +150,21 @@ function* endlessSeeds({ number, of }: Shard): Generator<string> {
 }
 
 /** The longest timeout that Node.js accepts, milliseconds: 24 days. */
-const longestTimer = 2 ** 31 - 1;
+const maxTimeout = 2 ** 31 - 1;
 
-interface Stopping {
+interface StopControl {
   readonly signal: AbortSignal;
   /** The process signal that interrupted the campaign, if any. */
   readonly received: () => NodeJS.Signals | undefined;
   readonly end: () => void;
 }
 
-/** Ctrl-C, SIGTERM or the end of the time stops a campaign after the seeds in progress. @param time milliseconds */
-function stopping(time?: number): Stopping {
+/**
+ * Stops a campaign after the seeds in progress: on SIGINT, on SIGTERM, or when the time is up.
+ *
+ * @param time wall-clock milliseconds
+ */
+function createStopControl(time?: number): StopControl {
   const stop = new AbortController();
   let received: NodeJS.Signals | undefined;
   const interrupt = (signal: NodeJS.Signals): void => {
@@ -165,7 +172,7 @@ function stopping(time?: number): Stopping {
     stop.abort();
   };
   process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
-  const timer = time === undefined ? undefined : setTimeout(() => stop.abort(), Math.min(time, longestTimer));
+  const timer = time === undefined ? undefined : setTimeout(() => stop.abort(), Math.min(time, maxTimeout));
   return {
     signal: stop.signal,
     received: () => received,

@@ -1,4 +1,4 @@
-// `swarmlab check merge`: reports the results of shards as one campaign. Part of the rim: files.
+// `swarmlab check merge`: reads the results of shards and reports them as one campaign.
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -11,8 +11,11 @@ import { conclude, type ReportFlags } from '../campaign/summary.ts';
 import { complain } from '../io/output.ts';
 import { checkSavePlace, messageOf } from '../io/session-file.ts';
 
-/** @param places files, or folders of them @returns the exit code */
-export async function mergeCommand(places: readonly string[], { junit }: ReportFlags): Promise<number> {
+/**
+ * @param paths result files, or folders that contain them
+ * @returns the exit code
+ */
+export async function mergeCommand(paths: readonly string[], { junit }: ReportFlags): Promise<number> {
   try {
     if (junit !== undefined) checkSavePlace(junit, '--junit');
   } catch (error) {
@@ -22,11 +25,11 @@ export async function mergeCommand(places: readonly string[], { junit }: ReportF
   }
   const files: ShardFile[] = [];
   const unreadable: Problem[] = [];
-  for (const place of places) {
+  for (const source of paths) {
     try {
-      files.push(...filesAt(place));
+      files.push(...filesAt(source));
     } catch (error) {
-      unreadable.push({ subject: place, message: `${place}: ${messageOf(error)}` });
+      unreadable.push({ subject: source, message: `${source}: ${messageOf(error)}` });
     }
   }
   for (const { name, outcomes } of files) {
@@ -53,12 +56,12 @@ function distinct(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
   return [...bySeed.values()];
 }
 
-function filesAt(place: string): readonly ShardFile[] {
-  const stats = statSync(place, { throwIfNoEntry: false });
+function filesAt(source: string): readonly ShardFile[] {
+  const stats = statSync(source, { throwIfNoEntry: false });
   if (stats === undefined) throw new ScenarioFailure('there is no such file or folder');
-  if (!stats.isDirectory()) return [{ name: place, ...readOutput(fileText(readFileSync(place))) }];
-  const files = readdirSync(place, { recursive: true, encoding: 'utf8' })
-    .map((name) => join(place, name))
+  if (!stats.isDirectory()) return [{ name: source, ...readOutput(fileText(readFileSync(source))) }];
+  const files = readdirSync(source, { recursive: true, encoding: 'utf8' })
+    .map((name) => join(source, name))
     .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile() === true)
     .sort((one, other) => (one < other ? -1 : 1))
     .flatMap((name) => {

@@ -1,4 +1,4 @@
-// `swarmlab play`: the playground on the own machine. Part of the rim: sockets, files, the browser.
+// `swarmlab play`: serves the playground on localhost and opens it in a browser.
 
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
@@ -12,14 +12,14 @@ import { checkPage, servePage } from '../serve/page-files.ts';
 
 export interface PlayFlags {
   readonly port: number;
-  /** False: the address is printed, and nothing else happens. */
+  /** Whether to open a browser. The address is printed either way. */
   readonly open: boolean;
 }
 
-/** Where the page finds the file that was named. */
+/** The URL path under which the page fetches the file from the command line. */
 const worldAddress = '/world/';
 
-/** Serves the page until it is interrupted. @returns the exit code */
+/** Serves the page until SIGINT or SIGTERM, and returns the exit code. */
 export async function playCommand(file: string | undefined, { port, open }: PlayFlags): Promise<number> {
   let world: string | undefined;
   try {
@@ -32,10 +32,11 @@ export async function playCommand(file: string | undefined, { port, open }: Play
   }
   const opened = file === undefined ? undefined : `.${worldAddress}${encodeURIComponent(basename(file))}`;
   const server = createServer((request, response) => {
-    const why = refusal(request.headers.host, request.headers.origin);
+    const rejection = refusal(request.headers.host, request.headers.origin);
     const path = (request.url ?? '/').replace(/[?#].*/, '');
     const isRead = request.method === 'GET' || request.method === 'HEAD';
-    if (why !== undefined) response.writeHead(403, { 'content-type': 'text/plain' }).end(`${why}\n`);
+    if (rejection !== undefined)
+      response.writeHead(403, { 'content-type': 'text/plain' }).end(`${rejection}\n`);
     else if (!isRead) response.writeHead(405, { allow: 'GET' }).end();
     else if (world !== undefined && path.startsWith(worldAddress)) {
       response.writeHead(200, { 'content-type': 'text/plain; charset=utf-8' }).end(world);
@@ -49,14 +50,14 @@ export async function playCommand(file: string | undefined, { port, open }: Play
       server.listen(port, '127.0.0.1', resolve);
     });
   } catch (error) {
-    const reason = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
-    complain(reason ? `port ${port} is taken: choose another with --port` : String(error));
+    const isInUse = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
+    complain(isInUse ? `port ${port} is already in use: choose another with --port` : String(error));
     return 1;
   }
   const bound = server.address();
-  const taken = typeof bound === 'object' && bound !== null ? bound.port : port;
-  const address = `http://127.0.0.1:${taken}/`;
-  print(`The playground is at ${address}\nCtrl-C ends it.`);
+  const boundPort = typeof bound === 'object' && bound !== null ? bound.port : port;
+  const address = `http://127.0.0.1:${boundPort}/`;
+  print(`The playground is at ${address}\nPress Ctrl-C to stop.`);
   if (open) showInBrowser(address);
   await new Promise<void>((resolve) => {
     process.once('SIGINT', resolve);
@@ -67,7 +68,7 @@ export async function playCommand(file: string | undefined, { port, open }: Play
   return 0;
 }
 
-/** Opens the page with the program that the system has for it; without one the address that was printed must do. */
+/** Opens the default browser. A failure is ignored, because the address has been printed. */
 function showInBrowser(address: string): void {
   const [program, ...args]: readonly [string, ...string[]] =
     process.platform === 'darwin'

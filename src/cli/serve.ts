@@ -1,4 +1,4 @@
-// `swarmlab serve`: engines for real docker clients. Part of the rim: sockets, files, signals, what is printed.
+// `swarmlab serve`: serves the engines of a simulated swarm to real docker clients.
 
 import type { AddressInfo } from 'node:net';
 import process from 'node:process';
@@ -14,12 +14,12 @@ import { brokenText } from '../session/simulator-error.ts';
 
 export interface ServeFlags {
   readonly port: number;
-  /** The address to listen at; loopback unless told otherwise. */
+  /** The address to listen on. Default: loopback. */
   readonly host: string;
   readonly managers: number;
   readonly workers: number;
   readonly fresh?: boolean;
-  /** What docker prints of a real swarm, in place of the numbers of machines. */
+  /** The file of docker output that describes a real swarm. It replaces `managers` and `workers`. */
   readonly from?: string;
   readonly seed: string;
   readonly speed: Speed;
@@ -27,7 +27,7 @@ export interface ServeFlags {
   readonly save?: string;
 }
 
-/** Serves until it is interrupted. @returns the exit code */
+/** Serves until SIGINT or SIGTERM, and returns the exit code. */
 export async function serveCommand(flags: ServeFlags): Promise<number> {
   const dates = new ShownDates();
   let session: Session;
@@ -60,7 +60,9 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   try {
     await Promise.race([pacer.run(), interrupted]);
   } catch (error) {
-    complain(brokenText(error, session) ?? `swarmlab broke, which is a defect: ${messageOf(error)}`);
+    complain(
+      brokenText(error, session) ?? `internal error, which is a defect of swarmlab: ${messageOf(error)}`,
+    );
     exitCode = 1;
   }
   pacer.stop();
@@ -85,9 +87,9 @@ function openSession(
 
 function listenFailure({ host, port }: ServeFlags, error: unknown): string {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
-  if (code === 'EADDRINUSE') return `port ${port} of ${host} is taken: choose another with --port`;
+  if (code === 'EADDRINUSE') return `port ${port} on ${host} is already in use: choose another with --port`;
   if (code === 'EACCES')
-    return `port ${port} of ${host} is not ours to take: choose one from 1024 on with --port`;
+    return `permission denied for port ${port} on ${host}: choose 1024 or higher with --port`;
   return `${host}:${port}: ${messageOf(error)}`;
 }
 
@@ -99,12 +101,12 @@ function announce({ swarm }: Session, address: string | AddressInfo | null, flag
   print(`${names.length} engines, ${flags.fresh ? 'in no swarm yet' : 'one swarm'}: ${names.join(', ')}`);
   print(`\nTo talk to ${first} with docker:\n`);
   print(`    export DOCKER_HOST=tcp://127.0.0.1:${port}`);
-  print(`\nTo have every machine as a context, as in \`docker --context ${other} ps\`:\n`);
+  print(`\nTo create a context for each machine, as in \`docker --context ${other} ps\`:\n`);
   for (const name of names)
     print(`    docker context create ${name} --docker host=${engineAddress(name, port)}`);
-  print(`\nTo break things: curl -d 'crash ${other}' 127.0.0.1:${port}/lab/command`);
-  print(`To watch:        curl -N 127.0.0.1:${port}/lab/story`);
+  print(`\nTo inject a fault: curl -d 'crash ${other}' 127.0.0.1:${port}/lab/command`);
+  print(`To follow events:  curl -N 127.0.0.1:${port}/lab/story`);
   print(
-    `\nTime: ${flags.speed === 'max' ? 'as fast as it goes' : `${flags.speed} x`}. Ctrl-C ends it${flags.save === undefined ? '' : ` and saves to ${flags.save}`}.`,
+    `\nSpeed: ${flags.speed === 'max' ? 'max' : `${flags.speed}x`}. Press Ctrl-C to stop${flags.save === undefined ? '' : ` and save to ${flags.save}`}.`,
   );
 }

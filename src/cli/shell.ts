@@ -1,4 +1,4 @@
-// `swarmlab shell`: the script language, at a terminal. Part of the rim: the folder it is started in, the files of sessions, signals.
+// `swarmlab shell`: an interactive bash on a simulated swarm, with access to the current folder.
 
 import process from 'node:process';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -18,17 +18,21 @@ import { greeting } from '../shell/greeting.ts';
 import { Shell } from '../shell/shell-loop.ts';
 
 export interface ShellFlags {
-  /** Virtual seconds in a second; Infinity for as fast as it goes. */
+  /** Virtual seconds per real second; Infinity for no limit. */
   readonly rate: number;
-  /** What docker prints of a real swarm: its machines take the place of those that the shell would begin with. */
+  /** The file of docker output that describes a real swarm. Its machines replace the default ones. */
   readonly from?: string;
   readonly load?: string;
   readonly save?: string;
-  /** The file to write a plan of what was typed to. */
+  /** The file to write the commands to, as a plan. */
   readonly plan?: string;
 }
 
-/** Runs the shell until `exit` or the end of its input. @returns the exit code it ended with */
+/**
+ * Runs the shell until `exit` or the end of its input.
+ *
+ * @returns the exit code
+ */
 export async function runShell(
   beginning: Beginning,
   { rate, from, load, save, plan }: ShellFlags,
@@ -59,20 +63,20 @@ export async function runShell(
   if (save !== undefined) saveWhenKilled(session, save);
   const exitCode = await shell.run();
   const isSaved = save === undefined || saveSession(session, save, 'shell');
-  const isWritten = plan === undefined || hasWritten(plan, session);
-  const isPassed = judgeProperties(session, exitCode);
+  const isWritten = plan === undefined || tryWritePlan(plan, session);
+  const isPassed = reportProperties(session, exitCode);
   return isSaved && isWritten && isPassed ? exitCode : exitCode || 1;
 }
 
-/** Prints the properties that did not hold. @returns whether all held */
-function judgeProperties({ properties }: Session, exitCode: number): boolean {
+/** Prints the properties that did not hold, and returns whether all held. */
+function reportProperties({ properties }: Session, exitCode: number): boolean {
   if (exitCode === 0) properties.finish();
   for (const failure of properties.failures) complain(propertyFailureText(failure));
   return !properties.hasFailed;
 }
 
-/** Writes what was typed as a plan, or says why it cannot. */
-function hasWritten(file: string, session: Session): boolean {
+/** Writes the session's commands as a plan. On failure, prints the error and returns false. */
+function tryWritePlan(file: string, session: Session): boolean {
   try {
     writePlan(file, session.plan);
     return true;
@@ -83,7 +87,7 @@ function hasWritten(file: string, session: Session): boolean {
   }
 }
 
-/** The window is closed, or the machine shuts down. */
+/** Saves the session when the terminal is closed or the host shuts down. */
 function saveWhenKilled(session: Session, save: string): void {
   for (const [signal, number] of [
     ['SIGHUP', 1],

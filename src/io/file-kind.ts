@@ -1,12 +1,12 @@
-// What a file that is to be run is. Part of the rim: reads its first bytes.
+// Detects whether a file is a script, a plan or a scenario.
 
 import { closeSync, openSync, readSync } from 'node:fs';
 
-/** By its name, or by what it begins with: `#!` and a shell, or the brace of a plan or of what docker prints. */
+/** Decides by the extension or the first bytes: a shell's shebang, or JSON (a plan, session or docker output). */
 export function kindOf(file: string): 'script' | 'plan' | 'scenario' {
-  const beginning = firstBytes(file);
-  if (/\.(?:sh|bash)$/.test(file) || /^#!.*\b(?:ba|da|k|z)?sh\b/.test(beginning)) return 'script';
-  return /\.json$/.test(file) || /^\s*(?:\[\s*)*\{\s*"/.test(beginning) ? 'plan' : 'scenario';
+  const head = firstBytes(file);
+  if (/\.(?:sh|bash)$/.test(file) || /^#!.*\b(?:ba|da|k|z)?sh\b/.test(head)) return 'script';
+  return /\.json$/.test(file) || /^\s*(?:\[\s*)*\{\s*"/.test(head) ? 'plan' : 'scenario';
 }
 
 function firstBytes(file: string): string {
@@ -21,7 +21,7 @@ function firstBytes(file: string): string {
       .replace(/\0/g, '')
       .replace(/^[\ufeff\ufffd]+/, '');
   } catch {
-    // Whoever reads it says what is wrong.
+    // The runner reports the error.
     return '';
   }
 }

@@ -1,5 +1,5 @@
-// Makes a folder of the disk visible to scripts. Directories are listed and files are read on first use. Writes stay in memory.
-// I/O boundary: reads the disk, and never writes to it.
+// Makes a folder on the disk visible to scripts. Directories are listed and files are read on first use.
+// Writes stay in memory and never reach the disk.
 
 import {
   accessSync,
@@ -25,8 +25,8 @@ import {
 import { place } from '../shell/machine-files.ts';
 
 /**
- * Returns a function that puts the folder's content at `/lab`. Each later call updates what has been listed so far: entries that
- * changed on the disk are replaced, and deleted ones are removed.
+ * Returns a function that puts the folder's content at `/lab`. Each later call updates what has been listed
+ * so far: entries that changed on the disk are replaced, and deleted ones are removed.
  */
 export function mirrorFolder(folder: string): (files: FileTree) => void {
   let mirror: Mirror | undefined;
@@ -50,7 +50,10 @@ class Mirror {
   #versions: ReadonlyMap<string, string> | undefined;
   readonly #children = new Map<string, Mirror>();
 
-  /** @param root the real path of the mirrored folder @param folder an existing folder to fill, or the time of a new, lazy one */
+  /**
+   * @param root the real path of the mirrored folder
+   * @param folder an existing folder to fill, or the timestamp of a new, lazy one
+   */
   constructor(root: string, path: string, folder: Folder | number) {
     this.#root = root;
     this.#path = path;

@@ -1,4 +1,4 @@
-// The history between one shell and the next: a file of lines, the newest last. Part of the rim: reads and writes it.
+// Keeps the shell history between sessions, in a file with one command per line and the newest last.
 
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -6,18 +6,18 @@ import { dirname, isAbsolute, join } from 'node:path';
 import process from 'node:process';
 import { type History, remembered } from '../shell/history.ts';
 
-/** Where programs keep such things, by the XDG Base Directory Specification. */
+/** Follows the XDG Base Directory Specification. */
 function historyPath(): string {
-  const { XDG_STATE_HOME: given = '' } = process.env;
-  const folder = isAbsolute(given) ? given : join(homedir(), '.local', 'state');
+  const { XDG_STATE_HOME: stateHome = '' } = process.env;
+  const folder = isAbsolute(stateHome) ? stateHome : join(homedir(), '.local', 'state');
   return join(folder, 'swarmlab', 'history');
 }
 
-/** Who has no place for the file does without: a shell without history is still one. */
+/** I/O errors are ignored: the shell also works without a history. */
 export class HistoryFile {
   readonly #path = historyPath();
 
-  /** Cuts off what is too old. */
+  /** Also trims the file once it has more than twice the lines that the history keeps. */
   read(): History {
     let text: string;
     try {
@@ -33,7 +33,7 @@ export class HistoryFile {
     return history;
   }
 
-  /** At once, so that shells side by side all leave their lines, however they end. */
+  /** Appends immediately, so that concurrent shells all keep their lines, even if they are killed. */
   add(line: string): void {
     this.#try(() => {
       mkdirSync(dirname(this.#path), { recursive: true, mode: 0o700 });
@@ -41,11 +41,11 @@ export class HistoryFile {
     });
   }
 
-  #try(act: () => void): void {
+  #try(write: () => void): void {
     try {
-      act();
+      write();
     } catch {
-      // It stays as it is.
+      // The file stays as it is.
     }
   }
 }

@@ -1,8 +1,8 @@
-// Results as JUnit XML.
+// Formats results as JUnit XML.
 
 export interface Case {
   readonly name: string;
-  /** Absent: it has passed. */
+  /** Absent if the case passed. */
   readonly failure?: string;
 }
 
@@ -20,10 +20,10 @@ export function suiteText(cases: readonly Case[]): string {
 }
 
 function caseText({ name, failure }: Case): string {
-  const beginning = `    <testcase classname="swarmlab" name="${escaped(name)}"`;
+  const openTag = `    <testcase classname="swarmlab" name="${escaped(name)}"`;
   return failure === undefined
-    ? `${beginning}/>`
-    : `${beginning}>\n      <failure message="${escaped(failure)}"/>\n    </testcase>`;
+    ? `${openTag}/>`
+    : `${openTag}>\n      <failure message="${escaped(failure)}"/>\n    </testcase>`;
 }
 
 const entities: ReadonlyMap<string, string> = new Map([
@@ -35,7 +35,7 @@ const entities: ReadonlyMap<string, string> = new Map([
 ]);
 
 function escaped(text: string): string {
-  // XML has no place for other control characters.
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must go
+  // XML 1.0 does not allow other control characters.
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern removes them
   return text.replace(/[&<>"\n]/g, (char) => entities.get(char) ?? '').replace(/[\0-\x08\x0b-\x1f]/g, ' ');
 }

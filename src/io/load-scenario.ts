@@ -1,4 +1,4 @@
-// Loads the scenarios of a file. Part of the rim: reads the disk.
+// Loads the scenarios that a TypeScript or JavaScript module exports.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
@@ -7,7 +7,7 @@ import { ScenarioFailure } from '../base/failure.ts';
 import type { Scenario } from '../lab/scenario.ts';
 import { placeIn } from './source-location.ts';
 
-/** @throws ScenarioFailure in one sentence: no such file, not a scenario, an error while it was read */
+/** @throws ScenarioFailure if the file is missing, fails to load, or exports no scenario */
 export function loadScenarios(file: string): readonly Scenario[] {
   const path = resolve(file);
   if (!existsSync(path) || !statSync(path).isFile()) {
@@ -22,9 +22,9 @@ export function loadScenarios(file: string): readonly Scenario[] {
   } catch (error) {
     throw new ScenarioFailure(loadFailure(file, path, error));
   }
-  // As a CommonJS module has it, as an ES module has it, and as one has it that was made into the other.
-  const once = defaultOf(module);
-  for (const found of [module, once, defaultOf(once)]) {
+  // The export of a CommonJS module, of an ES module, or of an ES module that was compiled to CommonJS.
+  const defaultExport = defaultOf(module);
+  for (const found of [module, defaultExport, defaultOf(defaultExport)]) {
     if (isScenario(found)) return [found];
     if (isScenarios(found)) return found;
   }
@@ -33,32 +33,33 @@ export function loadScenarios(file: string): readonly Scenario[] {
   );
 }
 
-/** By the mark at its beginning. */
+/** Checks for a byte order mark. */
 function isUtf16(path: string): boolean {
   const mark = readFileSync(path).toString('latin1', 0, 2);
   return mark === '\xff\xfe' || mark === '\xfe\xff';
 }
 
 /**
- * The module at `path`. Node.js itself loads JavaScript. tsx, which takes longer to load than a small scenario takes to run, is for
- * TypeScript, and for JavaScript that only tsx understands: that imports TypeScript, has `import` beside `require`, leaves out extensions.
+ * Loads the module at `path`. JavaScript goes to Node.js first, because tsx takes longer to load than a small
+ * scenario takes to run. tsx handles TypeScript, and JavaScript that Node.js rejects: files that import
+ * TypeScript, mix `import` with `require`, or omit extensions.
  */
 function load(path: string): unknown {
-  if (isUtf16(path)) throw new Error('Node.js reads no UTF-16: save the file as UTF-8');
+  if (isUtf16(path)) throw new Error('Node.js cannot read UTF-16: save the file as UTF-8');
   const requireHere = createRequire(import.meta.url);
   if (path.endsWith('js')) {
     try {
       return path.endsWith('.js') ? loadJavaScript(path, requireHere) : requireHere(path);
     } catch (error) {
-      if (!isOfTheLoader(error)) throw error;
+      if (!isLoaderError(error)) throw error;
     }
   }
   const tsx: typeof import('tsx/cjs/api') = requireHere('tsx/cjs/api');
-  // Not import(): of a file outside of a package of modules, that way tells no lines.
+  // import() would lose the line numbers of a file outside a `"type": "module"` package.
   return tsx.require(path, import.meta.url);
 }
 
-/** A file with `export` is an ES module, also where `npm init` has written `"type": "commonjs"`, by which Node.js would refuse it. */
+/** Treats a file with `export` as an ES module, even if `npm init` has set `"type": "commonjs"`. */
 function loadJavaScript(path: string, requireHere: NodeJS.Require): unknown {
   const text = readFileSync(path, 'utf8');
   const module: Module & { _compile?(text: string, path: string, format: 'module'): void } = new Module(path);
@@ -67,8 +68,8 @@ function loadJavaScript(path: string, requireHere: NodeJS.Require): unknown {
   return module.exports;
 }
 
-/** Whether Node.js could not load a module, as against an error that the module threw when it ran. */
-function isOfTheLoader(error: unknown): boolean {
+/** Whether Node.js failed to load a module, as opposed to the module throwing when it ran. */
+function isLoaderError(error: unknown): boolean {
   return (
     error instanceof SyntaxError ||
     (error instanceof Error &&
@@ -77,13 +78,13 @@ function isOfTheLoader(error: unknown): boolean {
   );
 }
 
-/** One line with the place; loaders add lines that are about themselves. */
+/** A one-line message with the location. Further lines of a loader's message are dropped. */
 function loadFailure(file: string, path: string, error: unknown): string {
   const [first = '', ...others] = (error instanceof Error ? error.message : String(error)).split('\n');
-  // What esbuild says of a syntax error: PATH:LINE:COLUMN: ERROR: TEXT.
-  const [, syntaxPlace, syntax] = /:(\d+:\d+): ERROR: (.*)$/.exec(others[0] ?? '') ?? [];
-  const place = syntaxPlace ?? (error instanceof Error ? placeIn(path, error.stack) : undefined);
-  return `${file}${place === undefined ? '' : `:${place}`}: cannot be loaded: ${syntax ?? first}`;
+  // esbuild reports a syntax error as PATH:LINE:COLUMN: ERROR: TEXT.
+  const [, syntaxLocation, syntax] = /:(\d+:\d+): ERROR: (.*)$/.exec(others[0] ?? '') ?? [];
+  const location = syntaxLocation ?? (error instanceof Error ? placeIn(path, error.stack) : undefined);
+  return `${file}${location === undefined ? '' : `:${location}`}: cannot be loaded: ${syntax ?? first}`;
 }
 
 function defaultOf(value: unknown): unknown {

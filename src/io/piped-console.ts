@@ -1,4 +1,4 @@
-// Standard input that is no terminal: a file or a pipe of lines. Part of the rim: streams.
+// The shell's console when stdin is a file or a pipe.
 
 import process from 'node:process';
 import { createInterface } from 'node:readline';

@@ -1,5 +1,5 @@
-// The folder that the shell was started in, for the worlds that `lab` saves and loads there: they outlive the shell. Part of the rim: reads
-// and writes the disk.
+// Maps the files that `lab` saves and loads under `/lab` to the real folder that the shell was started in,
+// so that they outlive the shell.
 
 import { join } from 'node:path';
 import { absolute } from '../bash/files.ts';
@@ -8,14 +8,14 @@ import type { Terminal } from '../session/terminal.ts';
 import { place } from '../shell/machine-files.ts';
 import { messageOf, readSessionFile, writeSessionFile } from './session-file.ts';
 
-/** Go's words for what the system says. */
-const words: ReadonlyMap<unknown, string> = new Map([
+/** Go's messages for system errors. */
+const goMessages: ReadonlyMap<unknown, string> = new Map([
   ['ENOENT', 'no such file or directory'],
   ['EACCES', 'permission denied'],
   ['EISDIR', 'is a directory'],
 ]);
 
-/** The same terminal, whose files are those of a real folder where the shell has its copy of it. */
+/** Wraps a terminal so that its files under `/lab` are read from and written to `folder`. */
 export function inOwnFolder(terminal: Terminal, folder: string): Terminal {
   const realPath = (path: string): string | undefined => {
     const at = absolute(path, terminal.cwd);
@@ -25,26 +25,26 @@ export function inOwnFolder(terminal: Terminal, folder: string): Terminal {
     ...terminal,
     readFile: (path) => {
       const real = realPath(path);
-      return real === undefined ? terminal.readFile(path) : inGo(path, () => readSessionFile(real));
+      return real === undefined ? terminal.readFile(path) : withGoErrors(path, () => readSessionFile(real));
     },
     writeFile: (path, text) => {
       const real = realPath(path);
       terminal.writeFile(path, text);
-      if (real !== undefined) inGo(path, () => writeSessionFile(real, text));
+      if (real !== undefined) withGoErrors(path, () => writeSessionFile(real, text));
       else
         terminal.err(
-          `${path} is a file of the simulated machine, and gone when the shell ends: a name without a folder is kept in ${folder}\n`,
+          `${path} is on the simulated machine and is lost when the shell exits: use a name without a folder to save it in ${folder}\n`,
         );
     },
   };
 }
 
-/** @throws FileError */
-function inGo<R>(path: string, act: () => R): R {
+/** @throws FileError with the message that Go gives for the system error */
+function withGoErrors<R>(path: string, access: () => R): R {
   try {
-    return act();
+    return access();
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? error.code : undefined;
-    throw new FileError(`open ${path}: ${words.get(code) ?? messageOf(error)}`);
+    throw new FileError(`open ${path}: ${goMessages.get(code) ?? messageOf(error)}`);
   }
 }

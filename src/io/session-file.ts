@@ -1,4 +1,4 @@
-// Files of saved sessions, and what `--save` and `--load` do with them. Part of the rim: reads and writes the disk.
+// Reads and writes saved sessions, for `--save` and `--load`.
 
 import { accessSync, constants, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -8,14 +8,14 @@ import { fileText } from '../base/file-text.ts';
 import type { Session } from '../session/session.ts';
 import { complain, print } from './output.ts';
 
-/** Those that somebody has gzipped, or saved again in an editor, are read as they are. */
+/** Also reads a file that was gzipped, or saved in another encoding by an editor. */
 export function readSessionFile(path: string): string {
   const bytes = readFileSync(path);
   const isGzipped = bytes[0] === 0x1f && bytes[1] === 0x8b;
   return fileText(isGzipped ? gunzipSync(bytes) : bytes);
 }
 
-/** Whatever breaks it off, the file is the new one as a whole or the old one as it was. */
+/** Writes atomically: if the write is interrupted, the old file is unchanged. */
 export function writeSessionFile(path: string, text: string): void {
   const unfinished = `${path}.unfinished`;
   try {
@@ -27,7 +27,12 @@ export function writeSessionFile(path: string, text: string): void {
   }
 }
 
-/** @param flag that names the file @throws ScenarioFailure for one that could not be written: better now than after a long run */
+/**
+ * Checks that a file can be written, so that a long run does not fail at its end.
+ *
+ * @param flag the flag that names the file
+ * @throws ScenarioFailure if it cannot be written
+ */
 export function checkSavePlace(path: string, flag = '--save'): void {
   const folder = dirname(path);
   try {
@@ -39,7 +44,7 @@ export function checkSavePlace(path: string, flag = '--save'): void {
     throw new ScenarioFailure(`${flag} ${path}: that is a folder; name a file`);
 }
 
-/** Goes on in the session of a file. @throws ScenarioFailure when there is none */
+/** @throws ScenarioFailure if the file is missing or is not a saved session */
 export function loadSession(session: Session, path: string): void {
   let text: string;
   try {
@@ -55,7 +60,12 @@ export function loadSession(session: Session, path: string): void {
   }
 }
 
-/** @param command what goes on with the file @returns whether it is saved, which it says */
+/**
+ * Saves the session and prints the result.
+ *
+ * @param command the subcommand to suggest for resuming it
+ * @returns whether it was saved
+ */
 export function saveSession(session: Session, path: string, command: 'serve' | 'shell'): boolean {
   try {
     writeSessionFile(path, session.save());
@@ -63,7 +73,7 @@ export function saveSession(session: Session, path: string, command: 'serve' | '
     complain(`--save ${path}: ${messageOf(error)}`);
     return false;
   }
-  print(`saved to ${path}; go on with swarmlab ${command} --load ${path}`);
+  print(`saved to ${path}; resume with swarmlab ${command} --load ${path}`);
   return true;
 }
 

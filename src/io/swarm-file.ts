@@ -1,4 +1,4 @@
-// The cluster of a real swarm, from a file that the command line names.
+// Imports a real swarm from a file of docker output, for `--from` and `--swarm`.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
@@ -6,7 +6,11 @@ import { readRealSwarm } from '../lab/real-swarm/cluster.ts';
 import { complain } from './output.ts';
 import { messageOf, readSessionFile } from './session-file.ts';
 
-/** Says what had to be guessed. @throws ScenarioFailure that names the file */
+/**
+ * Prints a note for each value that had to be guessed.
+ *
+ * @throws ScenarioFailure if the file cannot be read or parsed
+ */
 export function clusterFromFile(path: string, flag = '--from'): ClusterRequest {
   let text: string;
   try {

@@ -1,5 +1,5 @@
-// The terminal that a shell is typed at: Node.js edits the line; Ctrl-C, Ctrl-D, the history and the search in it are ours, for Node.js has
-// them otherwise or not at all. Part of the rim: streams, keys.
+// The shell's console on a real terminal. Node.js's readline edits the line. Ctrl-C, Ctrl-D, the history and
+// the reverse search are handled here, because readline lacks them or differs from bash.
 
 import process from 'node:process';
 import { createInterface, emitKeypressEvents, type Interface, type Key } from 'node:readline';
@@ -23,14 +23,14 @@ import {
 import type { HistoryFile } from './history-file.ts';
 import { painter } from './output.ts';
 
-interface Asked {
-  /** What is before the line, on the same row. */
+interface PendingPrompt {
+  /** The text before the input on the same row. */
   readonly prompt: string;
   readonly isCommand: boolean;
   readonly answer: (answer: Answer) => void;
 }
 
-/** What Node.js reads from: keys are given to it one by one, and it sets the mode of the terminal. */
+/** The input stream of readline. Keys are forwarded to it one by one, and it sets the terminal's raw mode. */
 class Keys extends PassThrough {
   setRawMode(isRaw: boolean): void {
     process.stdin.setRawMode(isRaw);
@@ -42,15 +42,15 @@ export class TerminalConsole implements Console {
   readonly #output = process.stdout.isTTY ? process.stdout : process.stderr;
   readonly #line: Interface;
   readonly #file: HistoryFile;
-  /** Lines that came before anybody asked for them. */
-  readonly #early: string[] = [];
+  /** Lines that were typed ahead of a prompt. */
+  readonly #typeAhead: string[] = [];
   history: History;
   #recall: Recall | undefined;
   #search: Search | undefined;
-  #asked: Asked | undefined;
+  #pending: PendingPrompt | undefined;
   #isClosed = false;
-  /** What was printed on the row where the cursor is. */
-  #begun = '';
+  /** The text already printed on the cursor's row. */
+  #rowText = '';
   #interrupt: () => void = () => {};
 
   constructor(complete: Completer, file: HistoryFile) {
@@ -72,10 +72,10 @@ export class TerminalConsole implements Console {
         return [[...found], word];
       },
     });
-    this.#line.on('line', (text) => this.#take(text));
+    this.#line.on('line', (text) => this.#onLine(text));
     this.#line.on('close', () => this.#end());
     emitKeypressEvents(process.stdin, this.#line);
-    process.stdin.on('keypress', (text: string | undefined, key: Key) => this.#press(text, key));
+    process.stdin.on('keypress', (text: string | undefined, key: Key) => this.#onKey(text, key));
     // The window was closed.
     process.stdin.on('end', () => this.#end()).on('error', () => this.#end());
     process.stdin.resume();
@@ -96,16 +96,16 @@ export class TerminalConsole implements Console {
 
   ask = (prompt: string): Promise<Answer> => {
     const isCommand = prompt !== '';
-    const text = this.#early.shift();
+    const text = this.#typeAhead.shift();
     if (text !== undefined) {
       if (isCommand) this.#remember(text);
       return Promise.resolve({ kind: 'line', text });
     }
     if (this.#isClosed) return Promise.resolve({ kind: 'end' });
     return new Promise((answer) => {
-      // Node.js draws the whole row, and what was printed on it would be gone.
-      this.#asked = { prompt: `${this.#begun}${prompt}`, isCommand, answer };
-      this.#line.setPrompt(this.#asked.prompt);
+      // readline redraws the whole row, which would erase the text already on it.
+      this.#pending = { prompt: `${this.#rowText}${prompt}`, isCommand, answer };
+      this.#line.setPrompt(this.#pending.prompt);
       this.#line.prompt(true);
     });
   };
@@ -115,21 +115,21 @@ export class TerminalConsole implements Console {
     stream.write(bytesOfText(text));
     if (!stream.isTTY) return;
     const at = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r'));
-    const row = at < 0 ? `${this.#begun}${text}` : text.slice(at + 1);
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: moves of the cursor are control characters
-    this.#begun = row.replace(/\u001b\[[\d;?]*[A-Za-ln-z]/g, '');
+    const row = at < 0 ? `${this.#rowText}${text}` : text.slice(at + 1);
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: cursor movements are escape sequences
+    this.#rowText = row.replace(/\u001b\[[\d;?]*[A-Za-ln-z]/g, '');
   }
 
-  #press(text: string | undefined, key: Key): void {
+  #onKey(text: string | undefined, key: Key): void {
     const { name, ctrl = false } = key;
     const { line } = this.#line;
-    const isCommand = this.#asked?.isCommand === true;
-    if (this.#search !== undefined && this.#pressInSearch(this.#search, text, key)) return;
+    const isCommand = this.#pending?.isCommand === true;
+    if (this.#search !== undefined && this.#onSearchKey(this.#search, text, key)) return;
     const isOlder = name === 'up' || (ctrl && name === 'p');
     const isNewer = name === 'down' || (ctrl && name === 'n');
-    if (ctrl && name === 'c') this.#drop();
-    else if (ctrl && name === 'd' && line === '') this.#leave();
-    else if (isCommand && ctrl && name === 'r') this.#show(beginSearch(line));
+    if (ctrl && name === 'c') this.#discardInput();
+    else if (ctrl && name === 'd' && line === '') this.#sendEndOfInput();
+    else if (isCommand && ctrl && name === 'r') this.#showSearch(beginSearch(line));
     else if (isCommand && (isOlder || isNewer)) {
       const from = this.#recall ?? { draft: line, place: -1 };
       this.#recall = recall(this.history, from, isOlder ? 'older' : 'newer');
@@ -140,62 +140,58 @@ export class TerminalConsole implements Console {
     }
   }
 
-  /** @returns whether the key is done with; any other ends the search and does what it always does */
-  #pressInSearch(
-    search: Search,
-    text: string | undefined,
-    { name, ctrl = false, meta = false }: Key,
-  ): boolean {
-    if (ctrl && name === 'r') this.#show(searchOn(this.history, search));
+  /** @returns whether the key was consumed; any other key ends the search and has its usual effect */
+  #onSearchKey(search: Search, text: string | undefined, { name, ctrl = false, meta = false }: Key): boolean {
+    if (ctrl && name === 'r') this.#showSearch(searchOn(this.history, search));
     else if (name === 'backspace')
-      this.#show(searchFor(this.history, search, [...search.letters].slice(0, -1).join('')));
+      this.#showSearch(searchFor(this.history, search, [...search.letters].slice(0, -1).join('')));
     else if (text !== undefined && !ctrl && !meta && /^[^\p{Cc}]+$/u.test(text))
-      this.#show(searchFor(this.history, search, search.letters + text));
+      this.#showSearch(searchFor(this.history, search, search.letters + text));
     else {
       this.#search = undefined;
-      this.#line.setPrompt(this.#asked?.prompt ?? '');
+      this.#line.setPrompt(this.#pending?.prompt ?? '');
       this.#replace(ctrl && name === 'g' ? search.draft : this.#line.line);
       return name === 'escape' || (ctrl && name === 'g');
     }
     return true;
   }
 
-  #show(search: Search): void {
+  #showSearch(search: Search): void {
     this.#search = search;
     this.#line.setPrompt(searchPrompt(search));
     this.#replace(recalled(this.history, search));
   }
 
-  /** Another text in the line, with the cursor at its end. */
+  /** Replaces the input line, and puts the cursor at its end. */
   #replace(text: string): void {
     this.#line.write(null, { ctrl: true, name: 'e' });
     this.#line.write(null, { ctrl: true, name: 'u' });
     if (text !== '') this.#line.write(text);
   }
 
-  /** Ctrl-C: what was typed is not meant any more. */
-  #drop(): void {
-    this.#early.length = 0;
+  /** Ctrl-C: discards the input line and all type-ahead. */
+  #discardInput(): void {
+    this.#typeAhead.length = 0;
     this.#line.write(null, { ctrl: true, name: 'e' });
     this.out('^C\n');
-    // Node.js draws its prompt anew when a line is emptied.
+    // readline redraws the prompt when the line is cleared.
     this.#line.setPrompt('');
     this.#line.write(null, { ctrl: true, name: 'u' });
-    if (this.#asked === undefined) this.#interrupt();
+    if (this.#pending === undefined) this.#interrupt();
     else this.#answer({ kind: 'dropped' });
   }
 
-  /** Ctrl-D: the end of what somebody types at, a program or the shell. */
-  #leave(): void {
-    if (this.#asked?.isCommand === true) this.out('exit\n');
+  /** Ctrl-D: end of input for the running program, or for the shell. */
+  #sendEndOfInput(): void {
+    if (this.#pending?.isCommand === true) this.out('exit\n');
     this.#answer({ kind: 'end' });
   }
 
-  #take(text: string): void {
-    this.#begun = '';
-    if (this.#asked === undefined) this.#early.push(text);
+  #onLine(text: string): void {
+    this.#rowText = '';
+    if (this.#pending === undefined) this.#typeAhead.push(text);
     else {
-      if (this.#asked.isCommand) this.#remember(text);
+      if (this.#pending.isCommand) this.#remember(text);
       this.#answer({ kind: 'line', text });
     }
   }
@@ -207,15 +203,15 @@ export class TerminalConsole implements Console {
     this.#recall = undefined;
   }
 
-  /** Nothing more is typed, ever. */
+  /** The input has closed for good. */
   #end(): void {
     this.#isClosed = true;
     this.#answer({ kind: 'end' });
   }
 
   #answer(answer: Answer): void {
-    const asked = this.#asked;
-    this.#asked = undefined;
-    asked?.answer(answer);
+    const pending = this.#pending;
+    this.#pending = undefined;
+    pending?.answer(answer);
   }
 }

@@ -1,11 +1,11 @@
-// Writes plans for the command line. Part of the rim: files.
+// Writes the file of `--plan`.
 
 import { writeFileSync } from 'node:fs';
 import { ScenarioFailure } from '../base/failure.ts';
 import { textFor } from '../session/export/plan-file.ts';
 import type { Plan } from '../session/plan/plan.ts';
 
-/** @throws ScenarioFailure when it cannot be written */
+/** @throws ScenarioFailure if the file cannot be written */
 export function writePlan(file: string, plan: Plan): void {
   try {
     writeFileSync(file, textFor(file, plan));

@@ -1,24 +1,27 @@
-// The dates that clients are shown: virtual time, shifted so that now is now, whatever the speed. So ages come out right, and `--since`
-// means what it says. Part of the rim: a real clock.
+// Maps virtual time to the dates that clients see. The virtual present is the real present at any speed, so
+// that ages and `--since` are right.
 
 import { second } from '../model/duration.ts';
 
-/** A shift that is this much off is made anew; a smaller one is kept, so that a date that was shown is shown again. */
+/** The offset is reset only when it drifts by more than this, so that dates are stable between requests. */
 const tolerance = second;
 
 export class ShownDates {
   readonly #now: () => number;
-  #shift = Number.NaN;
+  #offset = Number.NaN;
 
   /** @param now milliseconds since 1970 */
   constructor(now = Date.now) {
     this.#now = now;
   }
 
-  /** Microseconds since 1970 at virtual time 0. @param now virtual time */
+  /**
+   * @param now virtual time
+   * @returns the date of virtual time 0, in microseconds since 1970
+   */
   epoch(now: number): number {
-    const right = this.#now() * 1_000 - now;
-    if (!(Math.abs(right - this.#shift) <= tolerance)) this.#shift = right;
-    return this.#shift;
+    const exact = this.#now() * 1_000 - now;
+    if (!(Math.abs(exact - this.#offset) <= tolerance)) this.#offset = exact;
+    return this.#offset;
   }
 }

@@ -1,14 +1,14 @@
 #!/usr/bin/env node
 
-// The `lab` command outside of the lab: sends its line to a `swarmlab serve`, so that a script runs under a real bash as it does inside.
-// Part of the rim: a socket, the environment.
+// The standalone `lab` command. It sends its arguments to `swarmlab serve`, so that a script runs under a
+// real bash as it does in the simulator.
 
 import { request } from 'node:http';
 import process from 'node:process';
 import { quoted } from '../base/shell-words.ts';
 import { exitCodeHeader } from './lab-routes.ts';
 
-/** The server that docker is told of. */
+/** The server named by DOCKER_HOST. Default: 127.0.0.1:2375. */
 function server(): { readonly host: string; readonly port: number } {
   const [, host = '127.0.0.1', port = '2375'] =
     /^tcp:\/\/(\[[^\]]*\]|[^:/]+)(?::(\d+))?/.exec(process.env.DOCKER_HOST ?? '') ?? [];
@@ -26,7 +26,7 @@ const sent = request({ host, port, method: 'POST', path: '/lab/command' }, (resp
 });
 sent.on('error', () => {
   process.stderr.write(
-    `lab: no swarmlab serves at ${host}:${port}: start it with swarmlab serve, or name it in DOCKER_HOST\n`,
+    `lab: cannot connect to ${host}:${port}: start swarmlab serve, or set DOCKER_HOST to its address\n`,
   );
   process.exitCode = 1;
 });

@@ -1,5 +1,5 @@
-// What the server answers besides the engines: `POST /lab/command` runs a line of the lab command, `GET /lab/story` tells the story, what
-// there was of it and then as it goes on. Part of the rim: sockets.
+// The server's own routes. `POST /lab/command` runs a `lab` command. `GET /lab/story` streams the event log:
+// first the past lines, then each new one.
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -13,13 +13,13 @@ import type { Session } from '../session/session.ts';
 import type { Terminal } from '../session/terminal.ts';
 import type { Clockwork } from './pacer.ts';
 
-/** The exit code of a command, beside its output. */
+/** The response header that carries the exit code of a command. */
 export const exitCodeHeader = 'lab-exit-code';
 
 export class LabRoutes {
   readonly #session: Session;
   readonly #clockwork: Clockwork;
-  /** What commands wrote to files: kept here, since no request may touch the disk. */
+  /** Files that commands wrote. They stay in memory, because no request may touch the disk. */
   readonly #files = new Map<string, string>();
 
   constructor(session: Session, clockwork: Clockwork) {
@@ -52,7 +52,7 @@ export class LabRoutes {
     }
     const command = words[0] === 'lab' ? words.slice(1) : words;
     const { swarm, typed } = this.#session;
-    if (!onlyLooks.has(command[0] ?? '')) {
+    if (!unrecordedCommands.has(command[0] ?? '')) {
       typed?.add(swarm.world.now, swarm.machines[0]?.name ?? '', ['lab', ...command.map(quoted)].join(' '));
     }
     const task = this.#clockwork.start(lab(command, this.#session, this.#terminal(print)), (ended) => {
@@ -71,14 +71,14 @@ export class LabRoutes {
       'content-type': json ? 'application/x-ndjson' : 'text/plain; charset=utf-8',
       'cache-control': 'no-cache',
     });
-    const tell = (line: StoryLine): void => {
-      // Whoever does not read is told no more: nobody keeps a story for them.
-      if (response.writableLength > mostUnread) response.destroy();
+    const send = (line: StoryLine): void => {
+      // Disconnect a client that stops reading, instead of buffering without limit.
+      if (response.writableLength > maxBufferedBytes) response.destroy();
       else response.write(`${json ? JSON.stringify(line) : storyText(line, unpainted)}\n`);
     };
     response.flushHeaders();
-    for (const line of this.#session.story) tell(line);
-    response.on('close', this.#session.listen(tell));
+    for (const line of this.#session.story) send(line);
+    response.on('close', this.#session.listen(send));
   }
 
   #terminal(print: (text: string) => void): Terminal {
@@ -102,8 +102,8 @@ export class LabRoutes {
   }
 }
 
-/** Commands that are no part of a plan. */
-const onlyLooks: ReadonlySet<string> = new Set([
+/** Commands that are not recorded in the plan. */
+const unrecordedCommands: ReadonlySet<string> = new Set([
   'status',
   'story',
   'log',
@@ -118,5 +118,5 @@ const onlyLooks: ReadonlySet<string> = new Set([
   '',
 ]);
 
-/** Bytes that may wait for a reader of the story. */
-const mostUnread = 16 * 1024 * 1024;
+/** The maximum number of bytes buffered for one reader of the event log. */
+const maxBufferedBytes = 16 * 1024 * 1024;

@@ -1,4 +1,4 @@
-// Lets a session's time follow the wall clock, at a speed, and its fibers go on as it passes. Part of the rim: a real clock, real timers.
+// Advances a session's virtual time with the wall clock, at a given speed, and runs its fibers.
 
 import type { End, Task } from '../base/fibers.ts';
 import type { Swarm } from '../cluster/swarm.ts';
@@ -7,32 +7,32 @@ import { hour, second } from '../model/duration.ts';
 import type { Session } from '../session/session.ts';
 import { isBroken } from '../session/simulator-error.ts';
 
-/** Virtual seconds in a second; `max` is as fast as the machine can, and an hour a second at most. */
+/** Virtual seconds per real second. `max` is as fast as possible, up to an hour per second. */
 export type Speed = number | 'max';
 
-/** Of a real second, how long a slice of the simulation may take before whoever waits at a socket has a turn, milliseconds. */
-const slice = 10;
-/** How often time is let pass while nobody asks for anything, milliseconds. */
-const beat = 10;
+/** How long the simulation may run before it yields to the event loop, in wall-clock milliseconds. */
+const timeSlice = 10;
+/** How often time advances while there are no requests, in wall-clock milliseconds. */
+const tickInterval = 10;
 
-/** What lets fibers run, however time passes for them. */
+/** Runs fibers, and decides how virtual time passes for them. */
 export interface Clockwork {
-  /** Starts a fiber, with time as it is now. @param ended told when it has ended */
-  start<R>(fiber: Fiber<R>, ended: (end: End<R>) => void): Task<R>;
+  /** Starts a fiber at the current time. */
+  start<R>(fiber: Fiber<R>, onEnd: (end: End<R>) => void): Task<R>;
 }
 
-/** The wall clock, and what is done later by it. */
+/** The wall clock and its timers. */
 export interface Wall {
-  /** Milliseconds; only differences mean something. */
+  /** Monotonic milliseconds. */
   readonly now: () => number;
-  /** @param delay milliseconds @returns what undoes it */
-  readonly later: (act: () => void, delay: number) => () => void;
+  /** Calls `callback` after `delay` milliseconds. The returned function cancels the call. */
+  readonly later: (callback: () => void, delay: number) => () => void;
 }
 
 const realWall: Wall = {
   now: () => performance.now(),
-  later: (act, delay) => {
-    const timer = setTimeout(act, delay);
+  later: (callback, delay) => {
+    const timer = setTimeout(callback, delay);
     return () => clearTimeout(timer);
   },
 };
@@ -41,15 +41,15 @@ export class Pacer implements Clockwork {
   readonly #session: Session;
   readonly #rate: number;
   readonly #wallClock: Wall;
-  /** The world that time passes in. */
+  /** The swarm at the last tick, to detect that the session has replaced its world. */
   #swarm: Swarm;
-  /** Virtual time and wall time (milliseconds) that belong together. */
+  /** The last point at which virtual time and wall-clock time (milliseconds) were synchronized. */
   #virtual: number;
   #wall: number;
-  #cancelTurn: () => void = () => {};
-  /** Why no time passes any more; undefined while it does. */
+  #cancelTick: () => void = () => {};
+  /** Why time has stopped; undefined while it runs. */
   #end: { readonly error: unknown } | 'stopped' | undefined;
-  #failed: (error: unknown) => void = () => {};
+  #onFailure: (error: unknown) => void = () => {};
 
   constructor(session: Session, speed: Speed, wall = realWall) {
     this.#session = session;
@@ -60,69 +60,69 @@ export class Pacer implements Clockwork {
     this.#wall = wall.now();
   }
 
-  /** Begins. The promise ends when the simulation breaks, which is a defect of ours: no time passes from then on. */
+  /** Starts the clock. The promise rejects if the simulator fails, and time then stops. */
   run(): Promise<never> {
-    this.#cancelTurn = this.#wallClock.later(() => this.#turn(), beat);
+    this.#cancelTick = this.#wallClock.later(() => this.#tick(), tickInterval);
     return new Promise((_, reject) => {
-      this.#failed = reject;
+      this.#onFailure = reject;
       if (typeof this.#end === 'object') reject(this.#end.error);
     });
   }
 
   stop(): void {
     this.#end ??= 'stopped';
-    this.#cancelTurn();
+    this.#cancelTick();
   }
 
-  start<R>(fiber: Fiber<R>, ended: (end: End<R>) => void): Task<R> {
+  start<R>(fiber: Fiber<R>, onEnd: (end: End<R>) => void): Task<R> {
     this.#catchUp();
     const task = this.#session.fibers.start(fiber, (end) => {
-      if ('error' in end && isBroken(end.error)) this.#break(end.error);
-      ended(end);
+      if ('error' in end && isBroken(end.error)) this.#fail(end.error);
+      onEnd(end);
     });
-    // What needs no time is answered at once.
+    // A fiber that needs no virtual time finishes before this call returns.
     this.#catchUp();
     return task;
   }
 
-  #turn(): void {
+  #tick(): void {
     this.#catchUp();
-    if (this.#end === undefined) this.#cancelTurn = this.#wallClock.later(() => this.#turn(), beat);
+    if (this.#end === undefined) this.#cancelTick = this.#wallClock.later(() => this.#tick(), tickInterval);
   }
 
-  /** Lets the world come to the time that the wall clock says, or as near as a slice allows. */
+  /** Advances the world to the time that is due, or as far as one time slice allows. */
   #catchUp(): void {
     if (this.#end !== undefined) return;
     try {
-      this.#goOn();
+      this.#advance();
     } catch (error) {
-      // Nobody who happens to ask something just now is to blame.
-      this.#break(error);
+      // The failure belongs to the simulation, not to the request that happened to advance it.
+      this.#fail(error);
     }
   }
 
-  #goOn(): void {
-    const begun = this.#wallClock.now();
+  #advance(): void {
+    const start = this.#wallClock.now();
     const { swarm } = this.#session;
-    // Another world has another time.
-    if (swarm !== this.#swarm) this.#meet(swarm.world.now, begun);
+    // A new world has its own clock.
+    if (swarm !== this.#swarm) this.#synchronize(swarm.world.now, start);
     this.#swarm = swarm;
-    const due = this.#virtual + Math.floor((begun - this.#wall) * this.#rate * 1_000);
+    const due = this.#virtual + Math.floor((start - this.#wall) * this.#rate * 1_000);
     while (this.#session.fibers.step(due)) {
-      if (this.#wallClock.now() - begun < slice) continue;
-      // Too much to do: time goes slower, instead of piling up.
-      this.#meet(this.#session.swarm.world.now, this.#wallClock.now());
+      if (this.#wallClock.now() - start < timeSlice) continue;
+      // The simulation cannot keep up: slow virtual time down instead of building a backlog.
+      this.#synchronize(this.#session.swarm.world.now, this.#wallClock.now());
       return;
     }
   }
 
-  #break(error: unknown): void {
+  #fail(error: unknown): void {
     this.#end ??= { error };
-    this.#cancelTurn();
-    this.#failed(error);
+    this.#cancelTick();
+    this.#onFailure(error);
   }
 
-  #meet(virtual: number, wall: number): void {
+  #synchronize(virtual: number, wall: number): void {
     this.#virtual = virtual;
     this.#wall = wall;
   }

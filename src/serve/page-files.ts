@@ -1,11 +1,11 @@
-// The files of the playground, as a web host would serve them. Part of the rim: reads the folder that `npm run build` has filled.
+// Serves the playground's static files from the output of `npm run build`.
 
 import { existsSync, readFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../base/failure.ts';
 
-const types: ReadonlyMap<string, string> = new Map([
+const contentTypes: ReadonlyMap<string, string> = new Map([
   ['html', 'text/html; charset=utf-8'],
   ['js', 'text/javascript; charset=utf-8'],
   ['css', 'text/css; charset=utf-8'],
@@ -13,35 +13,35 @@ const types: ReadonlyMap<string, string> = new Map([
   ['md', 'text/plain; charset=utf-8'],
 ]);
 
-/** Beside the program, or where a checkout builds it. */
+/** Next to the bundled program, or in the `dist` folder of a checkout. */
 const folder = ['./web/', '../../dist/web/']
   .map((path) => fileURLToPath(new URL(path, import.meta.url)))
   .find((path) => existsSync(`${path}index.html`));
 
-/** What the page opens first: attributes of its root element. */
+/** What the page opens on load. Passed as attributes of its root element. */
 export interface PageStart {
-  /** The address of a file. */
+  /** The URL of a file. */
   readonly open?: string;
-  /** The address at which the run of this server is followed. */
+  /** The URL of this server's run stream. */
   readonly live?: string;
 }
 
 /** @throws ScenarioFailure when the page was not built */
 export function checkPage(): void {
   if (folder === undefined) {
-    throw new ScenarioFailure('the page is not there yet: build it with `npm run build`');
+    throw new ScenarioFailure('the playground has not been built: run `npm run build`');
   }
 }
 
-/** Answers a request for a file of the page. @returns false when there is no such file */
+/** Responds with a file of the page. Returns false, without responding, if there is no such file. */
 export function servePage(path: string, start: PageStart, response: ServerResponse): boolean {
-  const [, name = '', ending = ''] =
+  const [, name = '', extension = ''] =
     /^\/((?:assets\/)?[\w.-]+\.(\w+))$/.exec(path === '/' ? '/index.html' : path) ?? [];
-  const type = types.get(ending);
+  const type = contentTypes.get(extension);
   if (folder === undefined || type === undefined || !existsSync(folder + name)) return false;
   const content = readFileSync(folder + name);
   response.writeHead(200, { 'content-type': type, 'cache-control': 'no-cache' });
-  response.end(ending === 'html' ? withStart(content.toString('utf8'), start) : content);
+  response.end(extension === 'html' ? withStart(content.toString('utf8'), start) : content);
   return true;
 }
 

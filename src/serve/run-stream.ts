@@ -1,5 +1,5 @@
-// Tells the run of a session to a page, which makes it again for itself: how it began, and then every input as it is given. So the page has the
-// whole past, and the server draws nothing. Part of the rim: a socket and a timer.
+// Streams a session's run to the playground: first its setup, then every input. The page replays the run
+// itself, so it has the whole history and the server renders nothing.
 
 import type { ServerResponse } from 'node:http';
 import type { MachineShape } from '../cluster/shape.ts';
@@ -10,10 +10,10 @@ import type { Session } from '../session/session.ts';
 import { type EncodedGraph, encodeGraph } from '../sim/codec.ts';
 import type { JournalEntry } from '../sim/event.ts';
 
-/** A line of the answer. */
+/** One line of the response. */
 export type RunLine =
   | { readonly kind: 'begins'; readonly beginning: Beginning }
-  /** It began elsewhere, or so long ago that making it again takes too long. */
+  /** Sent instead of `begins` if the world was loaded from a file, or is too old to replay quickly. */
   | { readonly kind: 'continues'; readonly session: string }
   | {
       readonly kind: 'goes on';
@@ -23,34 +23,34 @@ export type RunLine =
       readonly entries: EncodedGraph<readonly JournalEntry<SwarmTypes>[]>;
     };
 
-/** How often news is told, milliseconds. */
-const beat = 100;
-/** Events that a page makes again in about a second. */
-const mostRepeated = 150_000;
-/** Whoever does not read is told no more, bytes. */
-const mostUnread = 64 * 1024 * 1024;
+/** Milliseconds between two updates. */
+const updateInterval = 100;
+/** About the number of events that a page replays in a second. */
+const maxReplayedEvents = 150_000;
+/** A client that falls this many bytes behind is disconnected. */
+const maxBufferedBytes = 64 * 1024 * 1024;
 
 export function tellRun(session: Session, response: ServerResponse): void {
   response.writeHead(200, { 'content-type': 'application/x-ndjson', 'cache-control': 'no-cache' });
-  let told: Swarm | undefined;
+  let streamedSwarm: Swarm | undefined;
   let entries = 0;
-  const tell = (line: RunLine): void => {
-    if (response.writableLength > mostUnread) response.destroy();
+  const send = (line: RunLine): void => {
+    if (response.writableLength > maxBufferedBytes) response.destroy();
     else response.write(`${JSON.stringify(line)}\n`);
   };
-  const news = (): void => {
+  const sendUpdate = (): void => {
     const { world } = session.swarm;
-    if (session.swarm !== told) {
-      told = session.swarm;
-      const isShort = world.origin === undefined && world.handled < mostRepeated;
+    if (session.swarm !== streamedSwarm) {
+      streamedSwarm = session.swarm;
+      const isShort = world.origin === undefined && world.handled < maxReplayedEvents;
       entries = isShort ? 0 : world.journal.length;
-      tell(
+      send(
         isShort
           ? { kind: 'begins', beginning: session.beginning }
           : { kind: 'continues', session: session.save() },
       );
     }
-    tell({
+    send({
       kind: 'goes on',
       now: world.now,
       machines: session.swarm.machines,
@@ -58,7 +58,7 @@ export function tellRun(session: Session, response: ServerResponse): void {
     });
     entries = world.journal.length;
   };
-  news();
-  const timer = setInterval(news, beat);
+  sendUpdate();
+  const timer = setInterval(sendUpdate, updateInterval);
   response.on('close', () => clearInterval(timer));
 }

@@ -1,5 +1,5 @@
-// The engines of all machines on one port: `/worker1/v1.50/services` is the engine of worker1, a path without a machine that of the first one.
-// Part of the rim: sockets.
+// The HTTP server for the engines of all machines, on one port. `/worker1/v1.50/services` goes to the engine
+// of worker1, and a path without a machine name goes to the first machine.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { WorldLeft } from '../base/fibers.ts';
@@ -12,33 +12,33 @@ import type { Clockwork } from './pacer.ts';
 import { servePage } from './page-files.ts';
 import { tellRun } from './run-stream.ts';
 
-/** The largest body: a config of a thousand kilobytes, in base64, and what is around it. */
-const mostBody = 4 * 1024 * 1024;
+/** In bytes. Enough for a config of 1,000 KB in base64, with its JSON envelope. */
+const maxBodyBytes = 4 * 1024 * 1024;
 /** How long a client may take to send a request, milliseconds. */
-const sendLimit = 30_000;
-const mostConnections = 1_000;
+const requestTimeout = 30_000;
+const maxConnections = 1_000;
 
-/** A server for the engines of a session; it does not listen yet. */
+/** Creates the server. The caller makes it listen. */
 export function createEngineServer(session: Session, clockwork: Clockwork): Server {
   const labRoutes = new LabRoutes(session, clockwork);
   const server = createServer({
-    requestTimeout: sendLimit,
-    headersTimeout: sendLimit,
+    requestTimeout,
+    headersTimeout: requestTimeout,
     keepAliveTimeout: 60_000,
-    // Node would refuse without a word.
+    // Node.js would reject the request without a message.
     requireHostHeader: false,
   });
-  server.maxConnections = mostConnections;
+  server.maxConnections = maxConnections;
   server.on('request', (request: IncomingMessage, response: ServerResponse) => {
-    const why = refusal(request.headers.host, request.headers.origin);
-    if (why !== undefined) {
-      refuse(response, 403, why);
+    const rejection = refusal(request.headers.host, request.headers.origin);
+    if (rejection !== undefined) {
+      refuse(response, 403, rejection);
       return;
     }
     readBody(request, (body) => {
       if (body === undefined) {
         response.setHeader('connection', 'close');
-        refuse(response, 413, `request body too large: at most ${mostBody} bytes`);
+        refuse(response, 413, `request body too large: at most ${maxBodyBytes} bytes`);
         return;
       }
       route(session, clockwork, labRoutes, request, body, response);
@@ -91,7 +91,7 @@ function route(
   serveEngine(session, clockwork, machine, { method, target, headers, body }, response);
 }
 
-/** The machine that a path begins with, and the rest of it. */
+/** Splits a URL into the machine name and the path for its engine. */
 function machineOf({ swarm }: Session, url: string): readonly [machine: string, target: string] {
   const [, name = '', rest = ''] = /^\/([^/?]*)(.*)$/s.exec(url) ?? [];
   if (swarm.machines.some((machine) => machine.name === name))
@@ -109,7 +109,7 @@ function serveEngine(
   const task = clockwork.start(recordedEngine(session, machine).request(request), (end) => {
     if (response.destroyed) return;
     if ('error' in end) {
-      // A machine that is off refuses connections; ours has been taken already, so it is dropped.
+      // A machine that is off refuses connections. This one is already accepted, so it is dropped.
       if (end.error instanceof ConnectionLost || end.error instanceof WorldLeft) response.destroy();
       else refuse(response, 500, `a defect of swarmlab: ${messageOf(end.error)}`);
       return;
@@ -122,14 +122,14 @@ function serveEngine(
   response.on('close', () => task.cancel());
 }
 
-/** Hands on a body piece by piece, as fast as its reader reads. */
+/** Streams a response body, with backpressure. */
 function pump(session: Session, clockwork: Clockwork, stream: Stream, response: ServerResponse): void {
   response.flushHeaders();
   const { swarm } = session;
   let open = true;
   const next = (): void => {
     if (!open) return;
-    // A world that was left while a slow reader had its turn: nothing comes from there any more.
+    // The session replaced its world while waiting for a slow reader, so the stream is dead.
     if (session.swarm !== swarm) {
       response.destroy();
       return;
@@ -138,7 +138,7 @@ function pump(session: Session, clockwork: Clockwork, stream: Stream, response: 
       if (!open) return;
       if ('error' in end) response.destroy();
       else if (end.result === undefined) response.end();
-      // What comes after each other at once must not grow the stack.
+      // setImmediate keeps a burst of chunks from growing the stack.
       else if (response.write(end.result)) setImmediate(next);
       else response.once('drain', next);
     });
@@ -153,23 +153,23 @@ function pump(session: Session, clockwork: Clockwork, stream: Stream, response: 
   next();
 }
 
-/** @param then is given undefined for a body that is too large */
-function readBody(request: IncomingMessage, then: (body: string | undefined) => void): void {
-  // What would be too large is not waited for.
-  if (Number(request.headers['content-length']) > mostBody) {
+/** @param onBody receives undefined if the body is too large */
+function readBody(request: IncomingMessage, onBody: (body: string | undefined) => void): void {
+  // Reject a declared size over the limit without waiting for the body.
+  if (Number(request.headers['content-length']) > maxBodyBytes) {
     request.resume();
-    then(undefined);
+    onBody(undefined);
     return;
   }
-  const pieces: Buffer[] = [];
+  const chunks: Buffer[] = [];
   let size = 0;
-  request.on('data', (piece: Buffer) => {
-    size += piece.length;
-    if (size <= mostBody) pieces.push(piece);
-    else if (size - piece.length <= mostBody) then(undefined);
+  request.on('data', (chunk: Buffer) => {
+    size += chunk.length;
+    if (size <= maxBodyBytes) chunks.push(chunk);
+    else if (size - chunk.length <= maxBodyBytes) onBody(undefined);
   });
   request.on('end', () => {
-    if (size <= mostBody) then(Buffer.concat(pieces).toString('utf8'));
+    if (size <= maxBodyBytes) onBody(Buffer.concat(chunks).toString('utf8'));
   });
 }
 

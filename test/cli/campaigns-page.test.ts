@@ -1,4 +1,4 @@
-// The job that docs/campaigns.md shows runs in the lab: it completes, and each of its tasks runs another shard.
+// Runs the replicated job from docs/campaigns.md: it completes, and each task runs a different shard.
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

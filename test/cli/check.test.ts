@@ -1,4 +1,4 @@
-// `swarmlab check` as it is typed.
+// `swarmlab check` as a process.
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -24,14 +24,14 @@ const seedsOf = (out: string) =>
     .filter((line) => line.startsWith('{"seed":'))
     .sort((a, b) => (a < b ? -1 : 1));
 
-test('workers and shards find what one run finds, and merge tells it', () => {
-  const asked = [shop, '--promise', 'web.running >= 3', '--seeds', '1..3', '--json'];
-  const whole = check(...asked);
+test('workers and shards give the results of a single run, and merge reports them', () => {
+  const args = [shop, '--property', 'web.running >= 3', '--seeds', '1..3', '--json'];
+  const whole = check(...args);
   expect(whole.code).toBe(1);
   const seeds = seedsOf(whole.out);
   expect(seeds).toHaveLength(3);
-  expect(seedsOf(check(...asked, '--workers', '2').out)).toEqual(seeds);
-  const part = check(...asked, '--shard', '2/3').out;
+  expect(seedsOf(check(...args, '--workers', '2').out)).toEqual(seeds);
+  const part = check(...args, '--shard', '2/3').out;
   expect(seedsOf(part)).toEqual([seeds[1]]);
   const shards = join(folder, 'shards');
   mkdirSync(shards);
@@ -45,23 +45,72 @@ test('workers and shards find what one run finds, and merge tells it', () => {
   expect(readFileSync(junit, 'utf8')).toContain('tests="3"');
 });
 
-describe('what cannot be checked is said in a sentence', () => {
+describe('bad input gets a one-line error', () => {
   test.each([
     [['nowhere.json'], /^nowhere\.json: ENOENT|no such file/],
-    [[shop, '--promise', 'web'], /^--property: "web" is not a condition/],
-    [[shop, '--shard', '3/2'], /Give a part such as 3\/16\./],
+    [[shop, '--property', 'web'], /^--property: "web" is not a condition/],
+    [[shop, '--shard', '3/2'], /Give a shard such as 3\/16\./],
     [['--for', 'soon'], /Give a time such as 30s, 10m or 2h\./],
     [['sim-scenarios/quorum-loss.ts'], /it has 4 scenarios: use a file that exports only one\n$/],
     [['merge', shop], /there is no result of `swarmlab check --json`/],
-  ] as const)('%j', (args, said) => {
+  ] as const)('%j', (args, message) => {
     const { code, err, out } = check(...args);
     expect([code, out]).toEqual([expect.any(Number), '']);
     expect(code).toBeGreaterThan(0);
-    expect(err).toMatch(said);
+    expect(err).toMatch(message);
   });
 });
 
-test('a stack file whose services are mistyped is refused as docker does', () => {
+test('the help has a section for each kind of check, and hides the old flag names', () => {
+  const sections = check('--help')
+    .out.split('\n\n')
+    .filter((section) => /^.*options:\n/i.test(section))
+    .map((section) =>
+      [section.split('\n')[0], ...(section.match(/(?<=^ {2}(?:-h, )?)--\w+/gm) ?? [])].join(' '),
+    );
+  expect(sections).toEqual([
+    'Options: --property --json --junit --help',
+    'Stack file options: --survive --swarm --show --fixed --markdown',
+    'Campaign options: --seeds --for --workers --shard --queue',
+  ]);
+});
+
+test('a campaign warns about stack flags, and takes --promise mixed with --property', () => {
+  const script = join(folder, 'tiny.sh');
+  writeFileSync(script, 'lab cluster --managers 1 --workers 1\ndocker service create --name web nginx\n');
+  const properties = ['--promise', 'web.running >= 5', '--property', 'web.running >= 0'];
+  const { code, err, out } = check(
+    script,
+    ...properties,
+    '--seeds',
+    '1',
+    '--json',
+    '--markdown',
+    '--show',
+    '1',
+  );
+  expect(err.split('\n').filter((line) => line.startsWith('warning:'))).toEqual([
+    'warning: --show applies only to stack files and is ignored',
+    'warning: --markdown applies only to stack files and is ignored',
+  ]);
+  expect([code, seedsOf(out)]).toEqual([1, [expect.stringContaining('web.running >= 5')]]);
+});
+
+test('a stack check warns about campaign flags, takes the old flag names, and prints the new ones', () => {
+  const stack = join(folder, 'one.yml');
+  const fixed = join(folder, 'fixed.yml');
+  writeFileSync(
+    stack,
+    'services:\n  web:\n    image: nginx\n    deploy: { replicas: 50, resources: { reservations: { memory: 1000G } } }\n',
+  );
+  const properties = ['--promise', 'web.running >= 1', '--property', 'web.running >= 0'];
+  const { err, out } = check(stack, ...properties, '--mended', fixed, '--seeds', '1..2');
+  expect(err).toBe('warning: --seeds applies only to campaigns and is ignored\n');
+  expect(out).toContain("--property 'web.running >= 1' --property 'web.running >= 0'");
+  expect(readFileSync(fixed, 'utf8')).toContain('image: nginx');
+});
+
+test('a stack file with a misspelled key gets the error that docker gives', () => {
   const file = join(folder, 'typo.yml');
   writeFileSync(file, 'servces:\n  web: { image: nginx }\n');
   expect(check(file)).toMatchObject({

@@ -1,4 +1,4 @@
-// What `swarmlab shell` ends with, as docs/scripts.md says it.
+// The exit codes of `swarmlab shell`, as documented in docs/scripts.md.
 
 import { spawnSync } from 'node:child_process';
 import process from 'node:process';

@@ -1,4 +1,5 @@
-// A campaign passes only if it is complete and has injected faults, whether it runs as one command or as shards that are merged.
+// A campaign passes only if it is complete and has injected faults, whether it runs as one command or as
+// merged shards.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -24,9 +25,7 @@ const web = 'docker service create --name web nginx';
 const tiny = file('tiny.sh', `lab cluster --managers 1 --workers 1 --seed 7\n${web}\n`);
 
 const check = (setup: string, flags: Partial<CheckFlags> = {}) =>
-  captured(() =>
-    checkCommand(setup, { promise: [], survive: [], seeds: ['1', '2', '3', '4'], workers: 1, ...flags }),
-  );
+  captured(() => checkCommand(setup, { seeds: ['1', '2', '3', '4'], workers: 1, ...flags }));
 
 const shard = async (number: number, flags: Partial<CheckFlags> = {}) =>
   (await check(tiny, { shard: { number, of: 2 }, json: true, ...flags })).out;

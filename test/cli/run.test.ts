@@ -1,4 +1,4 @@
-// The command as a process: what it prints where, its exit codes, and that no stack is ever shown.
+// `swarmlab run` as a process: its output streams and exit codes. It never prints a stack trace.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ interface Ran {
   readonly err: string;
 }
 
-/** Runs the command, by itself or by another program around it. */
+/** Runs the command, directly or through a wrapper program. */
 function start(program: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<Ran> {
   return new Promise((done) => {
     execFile(
@@ -33,7 +33,7 @@ function start(program: string, args: readonly string[], env: NodeJS.ProcessEnv 
 
 const swarmlab = (...args: readonly string[]) => start(command[0], [...command.slice(1), ...args]);
 
-/** As a shell takes it. */
+/** The command line, quoted for a shell. */
 const commandLine = command.map((word) => `'${word}'`).join(' ');
 
 /** Writes a file and returns its path, which has a space in it. */
@@ -49,7 +49,7 @@ const script = (body: string, cluster = '{ managers: 1 }') =>
 const stack = /^\s+at /m;
 
 describe.concurrent('swarmlab run', () => {
-  test('tells the story of a scenario and how it ended', async () => {
+  test('prints the story of a scenario and its outcome', async () => {
     const file = write('good.ts', script("lab.say('Hello.'); lab.expect('all is well', true);"));
     const { code, out, err } = await swarmlab('run', file);
     expect(code).toBe(0);
@@ -64,7 +64,7 @@ describe.concurrent('swarmlab run', () => {
     expect(out).not.toContain('\u001b');
   });
 
-  test('tells its version', async () => {
+  test('prints its version', async () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
     expect(await swarmlab('--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
   });
@@ -131,7 +131,7 @@ describe.concurrent('swarmlab run', () => {
     expect(err.endsWith(': expected that it is the first\n')).toBe(true);
   });
 
-  test('runs many seeds, and says how to replay those that fail', async () => {
+  test('runs many seeds, and prints a replay command for each failure', async () => {
     const file = write('seeds.ts', script("lab.expect('the time is whole', lab.random('luck', 2) === 0);"));
     const { code, out, err } = await swarmlab('run', file, '--seeds', '1..8');
     expect(code).toBe(1);
@@ -147,7 +147,7 @@ describe.concurrent('swarmlab run', () => {
     expect(json.failed).toHaveLength(Number(failed));
   });
 
-  test('a failure is one message with its place, on the standard error', async () => {
+  test('a failure is one message with its location, on stderr', async () => {
     const file = write('fails.ts', script("lab.wait('1s');\n    lab.expectEqual('one', 1, 2);"));
     const { code, out, err } = await swarmlab('run', file, '--quiet');
     expect(code).toBe(1);
@@ -155,14 +155,14 @@ describe.concurrent('swarmlab run', () => {
     expect(err).toBe(`${file}:6:9: at 00:03.005: one: expected 2, found 1\n`);
   });
 
-  test('runs a script whatever its name, and sums it up on a line of its own', async () => {
+  test('runs a script whatever its name, and prints the outcome on its own line', async () => {
     const file = write('deploy', "#!/usr/bin/env bash\ndocker node ls -q | wc -l; printf 'no line break'\n");
     const { code, out, err } = await swarmlab('run', file);
     expect([code, out]).toEqual([0, '6\nno line break']);
     expect(err).toMatch(/^\ndeploy: passed, 0 checks held \(.*\)\n$/);
   });
 
-  test('a missing file is no scenario', async () => {
+  test('a missing file is an error', async () => {
     const missing = await swarmlab('run', join(folder, 'missing.ts'));
     expect(missing).toEqual({
       code: 1,
@@ -183,9 +183,9 @@ describe.concurrent('swarmlab run', () => {
     ],
     [
       ['run', 'a.ts', '--seed', ''],
-      "error: option '--seed <seed>' argument '' is invalid. A seed is any text but the empty one.",
+      "error: option '--seed <seed>' argument '' is invalid. The seed must not be empty.",
     ],
-  ])('%j is a wrong command line', async (args, message) => {
+  ])('%j is a usage error', async (args, message) => {
     const { code, err, out } = await swarmlab(...args);
     expect(code).toBe(2);
     expect(err.split('\n')[0]).toBe(message);
@@ -193,13 +193,13 @@ describe.concurrent('swarmlab run', () => {
     expect(err).not.toMatch(stack);
   });
 
-  test('a reader that stops reading is no error', async () => {
+  test('a closed pipe is not an error', async () => {
     const { out, err } = await start('bash', ['-c', `${commandLine} run sim-scenarios/tour.ts | head -n 1`]);
     expect(out).toMatch(/^The tour: .*\n$/);
     expect(err).toBe('');
   });
 
-  test('colours are for terminals, and not for those who do not want them', async () => {
+  test('uses color only on a terminal, and respects NO_COLOR', async () => {
     const file = write('colour.ts', script("lab.expect('all is well', true);"));
     // script(1) gives a command a terminal.
     const inside = `${commandLine} run '${file}'`;

@@ -1,4 +1,4 @@
-// The real shell at a real terminal, as somebody types at it.
+// The shell on a real pseudo-terminal, driven by keystrokes.
 
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,7 +13,7 @@ const ctrl = (letter: string): string => String.fromCharCode(letter.charCodeAt(0
 const small = 'shell --managers 1 --workers 1';
 
 describe.skipIf(!hasTerminals)('at a terminal', () => {
-  test('three lines say what this is, and progress is drawn in place', async () => {
+  test('prints a three-line greeting, and redraws progress in place', async () => {
     const terminal = new RealTerminal(small, { columns: 120 });
     await terminal.prompt();
     expect(terminal.rows).toEqual([
@@ -41,7 +41,7 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     expect(states.size, [...states].join()).toBeGreaterThan(1);
   });
 
-  test('Ctrl-C ends a command, drops a line, and leaves the shell', async () => {
+  test('Ctrl-C interrupts a command or discards a line, and the shell continues', async () => {
     const terminal = new RealTerminal(small);
     await terminal.prompt();
     terminal.type('docker events\r');
@@ -81,7 +81,7 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     );
   });
 
-  test('what was typed is found again, in another shell too', async () => {
+  test('the history can be recalled, also in another shell', async () => {
     const env = { XDG_STATE_HOME: join(folder, 'state') };
     const first = new RealTerminal(small, { env });
     await first.run('echo the first');
@@ -100,21 +100,21 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     second.type('\r');
     await second.until(({ rows }) => rows.includes('the first'));
     await second.prompt();
-    // Up, to the one before `read` and `exit`: the password was no command.
+    // Up, to the command before `read` and `exit`: the password is not in the history.
     second.type('\u001b[A'.repeat(4));
     await second.until(({ row }) => row.endsWith('$ echo the second'));
     second.type(`${ctrl('u')}${ctrl('r')}secret`);
     await second.until(({ row }) => row.startsWith("(failed reverse-i-search)`secret':"));
   });
 
-  test('a world that is saved is there after the shell', async () => {
+  test('a saved world outlives the shell', async () => {
     const first = new RealTerminal(`${small} --save left.json`, { cwd: folder });
     await first.run('docker service create -d --name web nginx');
     await first.run('lab save mine.json');
     await first.run('docker service create -d --name db postgres');
     first.type('exit 3\r');
     expect(await first.ended).toBe(3);
-    expect(first.rows.at(-1)).toBe('saved to left.json; go on with swarmlab shell --load left.json');
+    expect(first.rows.at(-1)).toBe('saved to left.json; resume with swarmlab shell --load left.json');
 
     const second = new RealTerminal('shell --load left.json', { cwd: folder });
     const names = 'docker service ls --format "{{.Name}}"';
@@ -128,7 +128,7 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     expect(await second.run('cat notes')).toEqual(['changed meanwhile']);
   });
 
-  test('a window that is closed loses nothing', async () => {
+  test('closing the terminal saves the session', async () => {
     const terminal = new RealTerminal(`${small} --save closed.json`, { cwd: folder });
     await terminal.prompt();
     terminal.hangUp('SIGTERM');
@@ -136,7 +136,7 @@ describe.skipIf(!hasTerminals)('at a terminal', () => {
     expect(existsSync(join(folder, 'closed.json'))).toBe(true);
   });
 
-  test('watch draws on a screen of its own, until Ctrl-C', async () => {
+  test('watch uses the alternate screen until Ctrl-C', async () => {
     const terminal = new RealTerminal(small);
     await terminal.prompt();
     terminal.type('watch -n 10 docker node ls\r');

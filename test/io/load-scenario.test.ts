@@ -1,4 +1,4 @@
-// JavaScript as people have it, in the package that `npm init` makes.
+// Loading JavaScript in its common module styles, in a package created by `npm init`.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -30,7 +30,7 @@ test.each(['module.js', 'module.mjs', 'common.js', 'common.cjs', 'both.js', 'sho
   },
 );
 
-test('an error of the file itself is told with its place, and the file runs once', () => {
+test('an error thrown by the file is reported with its location, and the file runs once', () => {
   const path = join(folder, 'throws.js');
   writeFileSync(
     path,
@@ -47,7 +47,7 @@ test.each(['scenario.js', 'scenario.mjs', 'scenario.ts'])(
     const text = `\ufeff${files['module.js']}`;
     writeFileSync(path, text);
     expect(loadScenarios(path)).toMatchObject([{ title: 'Loaded' }]);
-    const sentence = `${path}: cannot be loaded: Node.js reads no UTF-16: save the file as UTF-8`;
+    const sentence = `${path}: cannot be loaded: Node.js cannot read UTF-16: save the file as UTF-8`;
     for (const bytes of [Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()]) {
       const again = join(folder, `again-${name}`);
       writeFileSync(again, bytes);

@@ -1,4 +1,4 @@
-// Runs each file that is named, quietly, as the command would: many failures for the price of one process.
+// Runs each given file as `swarmlab run --quiet` would, so that many failures need only one process.
 
 import { runCommand } from '../../src/cli/run-scenario.ts';
 

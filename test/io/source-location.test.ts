@@ -1,4 +1,4 @@
-// Files that are no scenarios, and scenarios that fail: one message, with the file and the line that a reader has before them.
+// Invalid and failing scenario files get one message, with the file and the source line.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -92,7 +92,7 @@ const failures: readonly (readonly [name: string, text: string, message: string]
   ['text.md', '# no module\n', ': a scenario is a .ts or .js module'],
 ];
 
-// In a process of its own: vitest has other ideas of where a line of a file is.
+// In a separate process, because vitest rewrites stack traces.
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const files = failures.map(([name, text]) => {
   const file = join(folder, name);

@@ -1,4 +1,4 @@
-// Plans as the command runs them: what is shown, how they end, and the files that people have.
+// The plan runner: its output, how a run ends, and how plan files are recognized.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,7 +32,7 @@ async function run(lines: readonly Line[], more = {}, seed = '1') {
   return { ...outcome, out, err };
 }
 
-test('the terminals are shown one below the other', async () => {
+test('the output of several terminals is interleaved', async () => {
   const { out, err, exitCode } = await run([
     ['5s', 'worker1', 'sleep 3; hostname'],
     ['6s', 'worker2', 'sleep 1; hostname; hostname'],
@@ -52,8 +52,8 @@ test('the terminals are shown one below the other', async () => {
   expect([exitCode, err]).toEqual([0, '']);
 });
 
-describe('the end', () => {
-  test('comes when every line has ended, or when the plan says', async () => {
+describe('the end of a run', () => {
+  test('comes when every line has finished, or at `until`', async () => {
     expect((await run([['5s', 'worker1', 'sleep 3']])).time).toBe(8_000_000);
     const { time, out } = await run(
       [
@@ -65,7 +65,7 @@ describe('the end', () => {
     expect([time, out.split('\n').length]).toEqual([20_000_000, 2]);
   });
 
-  test('tells of a promise that was broken, and the run goes on', async () => {
+  test('reports a failed assertion, after the remaining lines have run', async () => {
     const { out, err, exitCode, promises } = await run([
       ['5s', 'manager1', 'lab expect leader worker1'],
       ['6s', 'manager1', 'lab expect leader manager1'],
@@ -75,7 +75,7 @@ describe('the end', () => {
     expect(out).toContain('00:06.000 manager1:~$');
   });
 
-  test('tells of a line that cannot be typed', async () => {
+  test('reports a line that cannot be run', async () => {
     const { err, exitCode } = await run([
       ['5s', 'manager1', 'lab cluster --workers 1'],
       ['6s', 'worker2', 'hostname'],
@@ -97,7 +97,7 @@ describe('a file', () => {
     ['utf16', Buffer.from(`\ufeff${text}`, 'utf16le'), 'plan'],
     ['a.sh', '{ true; }', 'script'],
     ['a.ts', 'export default {}', 'scenario'],
-  ])('is known by what it holds: %s', (name, content, kind) => {
+  ])('is recognized by its content: %s', (name, content, kind) => {
     writeFileSync(join(folder, name), content);
     expect(kindOf(join(folder, name))).toBe(kind);
   });

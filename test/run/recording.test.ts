@@ -1,5 +1,5 @@
-// Taking out as a plan what somebody has done: at terminals, in the shell, in a script. The plan does the same again, and so does the script
-// that it prints itself as.
+// Recording a plan from terminals, the shell, a script, a scenario or the server. The plan repeats the run,
+// and so does its exported script.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

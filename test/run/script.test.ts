@@ -1,4 +1,4 @@
-// Scripts as users run them: real bash, virtual time, nothing of this machine.
+// The script runner: bash semantics, virtual time, and isolation from the host.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -60,28 +60,28 @@ EOF
     'docker node inspect -f "{{.Description.Hostname}}" $(docker node ls -q -f name=worker1)',
     'docker node inspect -f "{{.Description.Hostname}}" "`docker node ls -q -f name=worker1`"',
     `docker node inspect -f "{{.Description.Hostname}}" \${nothing:-$(docker node ls -q -f name=worker1)}`,
-  ])('what a command prints in the words of another is given to that: %s', async (line) => {
+  ])('the output of a nested command reaches the outer one: %s', async (line) => {
     const { out } = await run(`${line}\n`);
     expect(out).toBe('worker1\n');
     const { out: made } = await run('docker config create c - < <(docker node ls -q)\n');
     expect(made).toMatch(/^[a-z0-9]{25}\n$/);
   });
 
-  test('set -e ends a script with the code of what failed', async () => {
+  test('set -e ends a script with the status of the failed command', async () => {
     const { out, err, exitCode } = await run('set -e\necho before\ndocker node inspect nope\necho after\n');
     expect(out).toBe('before\n[]\n');
     expect(err).toBe('Error response from daemon: node nope not found\n');
     expect(exitCode).toBe(1);
   });
 
-  test('exit gives its code, and a syntax error is one of bash', async () => {
+  test('exit sets the exit code, and a syntax error is reported as bash does', async () => {
     expect((await run('exit 7')).exitCode).toBe(7);
     const { err, exitCode } = await run('echo "never closed\n');
     expect(exitCode).toBe(2);
     expect(err).toContain('unexpected EOF while looking for matching `"\'');
   });
 
-  test('what a command prints comes before what the next does, on both streams', async () => {
+  test('output keeps the order of the commands, across both streams', async () => {
     const said: string[] = [];
     const file = join(folder, 'order.sh');
     writeFileSync(file, 'echo one\ndocker node inspect nope >/dev/null\necho two\n');
@@ -94,7 +94,7 @@ EOF
 });
 
 describe('virtual time', () => {
-  test('sleep lets it pass, date tells it', async () => {
+  test('sleep advances it, and date prints it', async () => {
     const { out, time } = await run(`
       date +%FT%T
       sleep 90
@@ -130,7 +130,7 @@ describe('virtual time', () => {
     expect(err).not.toContain('aborted');
   });
 
-  test('a script that waits for ever is stopped, in one sentence', async () => {
+  test('a script that waits forever is stopped with a one-line message', async () => {
     const { err, exitCode } = await run(
       'lab cluster --managers 1 --workers 0\nwhile true; do sleep 1h; done',
     );
@@ -140,14 +140,14 @@ describe('virtual time', () => {
     );
   });
 
-  test('the same seed gives the same bytes and the same digest, another one another run', async () => {
+  test('the same seed gives the same output and digest, and another seed a different run', async () => {
     const script = 'lab crash manager1\nlab wait leader\nlab status\ndate +%s%N\n';
     const [first, again, other] = [await run(script), await run(script), await run(script, '2')];
     expect(again).toEqual(first);
     expect(other.digest).not.toBe(first.digest);
   });
 
-  test('what a shell draws is drawn by the seed, and its clocks are those of the world', async () => {
+  test('random numbers come from the seed, and clocks from the world', async () => {
     const script =
       'echo $RANDOM $SRANDOM; sleep 5; echo $SECONDS $EPOCHSECONDS; awk "BEGIN { print rand() }"; mktemp\n';
     const [first, again, other] = [await run(script), await run(script), await run(script, '2')];
@@ -158,7 +158,7 @@ describe('virtual time', () => {
 });
 
 describe('machines', () => {
-  test('ssh is a shell there, and refuses where none answers', async () => {
+  test('ssh runs a shell on the machine, and fails if it is unreachable', async () => {
     const { out, err } = await run(`
       ssh worker1 hostname
       ssh root@manager2 'docker info --format "{{.Name}}"; echo $(hostname)'
@@ -171,7 +171,7 @@ describe('machines', () => {
     expect(err).toContain('ssh: Could not resolve hostname nowhere: Name or service not known\n');
   });
 
-  test('ssh without a command does what it is given to read, and says so when that is nothing', async () => {
+  test('ssh without a command runs its stdin, and reports an empty one', async () => {
     const { out, err } = await run('ssh worker2 <<E\nhostname\nE\nssh worker2 || echo "code $?"\n');
     expect(out).toBe('worker2\ncode 255\n');
     expect(err).toContain('ssh: a command is required here: ssh worker2 COMMAND\n');
@@ -189,7 +189,7 @@ describe('machines', () => {
 });
 
 describe('files', () => {
-  test('a script reads its folder, writes to memory alone, and reaches nothing else', async () => {
+  test('a script reads its folder, writes only to memory, and reaches nothing else', async () => {
     writeFileSync(join(folder, 'greeting.txt'), 'hello\n');
     const { out, exitCode } = await run(`
       cat greeting.txt
@@ -203,7 +203,7 @@ describe('files', () => {
     expect(again.out).toBe('hello\n');
   });
 
-  test('a script goes on at the first machine of a real swarm, which has another name', async () => {
+  test('a script continues on the first machine of an imported swarm, whatever its name', async () => {
     const { out } = await run(`
       echo 'a real one' > note
       (docker node inspect $(docker node ls -q) | sed 's/"manager1"/"alpha.example"/') > swarm.json
@@ -214,7 +214,7 @@ describe('files', () => {
     expect(out).toBe('a real one\nalpha.example\nalpha.example Leader\n');
   });
 
-  test('a world is saved, left and entered again', async () => {
+  test('a world can be saved, replaced and loaded again', async () => {
     const { out } = await run(`
       lab fork before
       lab crash worker1
@@ -251,13 +251,13 @@ test.each([
   expect(out).toBe('Grüße 1\nGrüße 2\n');
 });
 
-test('a file that is not there is one sentence', async () => {
+test('a missing file is a one-line error', async () => {
   await expect(
     runScript(join(folder, 'none.sh'), { seed: '1', out: () => {}, err: () => {} }),
   ).rejects.toThrow('none.sh: there is no such file');
 });
 
-test('lab wait until runs any line of the shell, and the moment it succeeds is the moment that goes on', async () => {
+test('lab wait until runs any shell line, and returns at the moment it succeeds', async () => {
   const { out, err, exitCode } = await run(`
     runs() { docker service ls --format '{{.Replicas}}'; }
     docker service create -d --name web --replicas 2 -p 8080:80 nginx > /dev/null
@@ -273,7 +273,7 @@ test('lab wait until runs any line of the shell, and the moment it succeeds is t
   expect(exitCode).toBe(0);
 });
 
-test('why a script was stopped begins on a line of its own', async () => {
+test('the reason for stopping a script starts on its own line', async () => {
   const { all } = await runWith('printf "no line break"\nx=text; while :; do x=$x$x; done\n');
   expect(all).toMatch(/^no line break\n.*script\.sh: line 2: stopped: x grows beyond 64 MiB\n$/);
 });

@@ -1,4 +1,4 @@
-// A clockwork for tests: what is asked for is answered at once, as virtual time goes, and otherwise time stands still.
+// A test clock: virtual time advances only to finish a request, and without waiting.
 
 import type { AddressInfo } from 'node:net';
 import type { End, Task } from '../../src/base/fibers.ts';
@@ -8,7 +8,7 @@ import type { Clockwork } from '../../src/serve/pacer.ts';
 import { createEngineServer } from '../../src/serve/server.ts';
 import { type Beginning, Session } from '../../src/session/session.ts';
 
-/** Nothing that is asked for takes longer, virtual time. */
+/** The longest virtual time that a request may take. */
 const mostTime = 30 * minute;
 
 export function atOnce(session: Session): Clockwork {

@@ -1,4 +1,4 @@
-// The dates that clients are shown, by a clock that the test moves.
+// The dates that clients see, with a fake wall clock.
 
 import { expect, test } from 'vitest';
 import { minute, second } from '../../src/model/duration.ts';
@@ -8,7 +8,7 @@ function dates() {
   let wall = 1_000_000;
   const shown = new ShownDates(() => wall);
   return {
-    /** The date of something that happened, asked for now; virtual times, and milliseconds since 1970. */
+    /** The date of a past event as seen now. Takes virtual times, returns milliseconds since 1970. */
     at: (happened: number, now = happened) => (shown.epoch(now) + happened) / 1_000,
     pass: (milliseconds: number) => {
       wall += milliseconds;
@@ -16,16 +16,16 @@ function dates() {
   };
 }
 
-test('now is now, whatever virtual time it is', () => {
+test('the virtual present maps to the real present', () => {
   expect(dates().at(0)).toBe(1_000_000);
   expect(dates().at(5 * minute)).toBe(1_000_000);
 });
 
-test('at the speed of the wall clock a date that was shown is shown again', () => {
+test('at speed 1 the date of an event is stable', () => {
   const { at, pass } = dates();
   expect(at(0)).toBe(1_000_000);
   pass(60_000);
-  // A little behind: what began then did so at the same date.
+  // A small drift does not change the date.
   expect(at(minute - second / 2)).toBe(1_059_500);
   expect(at(0, minute - second / 2)).toBe(1_000_000);
 });
@@ -39,7 +39,7 @@ test('at another speed dates shift, so that ages are right', () => {
   expect(at(9 * minute, 10 * minute)).toBe(1_000_000);
 });
 
-test('a world that is exchanged for one at its beginning has the date of now', () => {
+test('after a switch to a new world, its start maps to the present', () => {
   const { at } = dates();
   expect(at(10 * minute)).toBe(1_000_000);
   expect(at(0)).toBe(1_000_000);

@@ -1,4 +1,4 @@
-// A client that nobody here wrote: dockerode talks to the served engines as to any other.
+// dockerode, a third-party client, works against the served engines.
 
 import Docker from 'dockerode';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -21,5 +21,5 @@ test.each([
   ['127.0.0.1:2375', 'https://127.0.0.1:2375'],
   ['127.0.0.1:2375', 'null'],
 ])('%s is refused (origin %s)', (host, origin) => {
-  expect(refusal(host, origin)).toMatch(/refused|answers to localhost/);
+  expect(refusal(host, origin)).toMatch(/refused/);
 });

@@ -1,4 +1,4 @@
-// Requests that are under way when something happens to the world they are in.
+// Requests that are in flight when their world is replaced or fails.
 
 import { get, request } from 'node:http';
 import { afterEach, expect, test } from 'vitest';
@@ -9,7 +9,7 @@ import { Session } from '../../src/session/session.ts';
 let close: () => void = () => {};
 afterEach(() => close());
 
-/** A server, and its port. @param clockwork for a session; time stands still unless it says otherwise */
+/** Starts a server and returns its port. By default, virtual time stands still. */
 async function serve(clockwork: (session: Session) => Clockwork): Promise<number> {
   const session = new Session({ seed: '1', cluster: { managers: 1, workers: 1 }, fresh: false });
   const server = createEngineServer(session, clockwork(session));
@@ -39,7 +39,7 @@ function lab(port: number, line: string): Promise<number> {
   });
 }
 
-test('another world ends what is under way in the old one, and the server goes on', async () => {
+test('replacing the world ends the requests in flight, and the server continues', async () => {
   const port = await serve(still);
   const ended: string[] = [];
   const waiting = new Promise<void>((resolve) => {
@@ -74,7 +74,7 @@ test('another world ends what is under way in the old one, and the server goes o
   expect(await lab(port, 'expect leader manager1')).toBe(200);
 });
 
-test('a defect of ours is an answer, and the server goes on', async () => {
+test('an internal error becomes a response, and the server continues', async () => {
   const port = await serve(() => ({
     start: (_fiber, ended) => {
       ended({ error: new TypeError('no such thing') });

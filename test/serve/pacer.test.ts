@@ -1,4 +1,4 @@
-// Virtual time by a wall clock that the test moves.
+// Pacing virtual time, with a fake wall clock.
 
 import { expect, test } from 'vitest';
 import type { End } from '../../src/base/fibers.ts';
@@ -8,11 +8,11 @@ import { Pacer, type Speed, type Wall } from '../../src/serve/pacer.ts';
 import { Session } from '../../src/session/session.ts';
 import { WorldError } from '../../src/sim/world.ts';
 
-/** A wall clock that stands until it is moved, and what it is to do when. */
+/** A wall clock with timers that advances only when the test moves it. */
 class FakeWall implements Wall {
   #time = 0;
   #due: { readonly at: number; readonly act: () => void }[] = [];
-  /** Milliseconds that every look at the clock takes: a machine that is slow. */
+  /** Milliseconds that each read of the clock takes, to simulate a slow host. */
   slowness = 0;
 
   now = (): number => {
@@ -28,7 +28,7 @@ class FakeWall implements Wall {
     };
   };
 
-  /** Something is to be done later. */
+  /** Whether a timer is pending. */
   get isAwaited(): boolean {
     return this.#due.length > 0;
   }
@@ -78,7 +78,7 @@ test.each<[Speed, number]>([
   expect(passed()).toBe(time * 1.5);
 });
 
-test('a request is answered with time as it is when it comes, and those that take time when that has passed', () => {
+test('a request runs at the current time, and one that takes time is answered when that has passed', () => {
   const { session, wall, pacer } = paced(1);
   const ended: End<number>[] = [];
   function* request(time: number): Fiber<number> {
@@ -96,7 +96,7 @@ test('a request is answered with time as it is when it comes, and those that tak
   expect(ended[1]).toEqual({ result: before + 7_000 + second });
 });
 
-test('on a machine that is too slow time goes slower, and is not made up for', () => {
+test('on a slow host virtual time slows down, and does not catch up later', () => {
   const { session, wall, passed } = paced('max');
   wall.slowness = 3;
   wall.pass(1_000);
@@ -109,7 +109,7 @@ test('on a machine that is too slow time goes slower, and is not made up for', (
   expect(session.swarm.world.isUp('manager1')).toBe(true);
 });
 
-test('another world goes on from its own time', () => {
+test('a new world continues from its own time', () => {
   const { session, wall } = paced(1);
   wall.pass(60_000);
   session.begin({ ...session.beginning, seed: '2' });
@@ -127,7 +127,7 @@ test('when it is stopped no time passes', () => {
   expect(passed()).toBe(0);
 });
 
-test('a simulation that breaks ends it, whoever asked something just then', async () => {
+test('a simulator failure stops the pacer, even during a request', async () => {
   const { session, wall, pacer, passed, broken, failure } = paced(1);
   function* breaks(): Fiber<void> {
     yield* sleepUntil(session.swarm.world.now + second);
@@ -143,7 +143,7 @@ test('a simulation that breaks ends it, whoever asked something just then', asyn
   expect(passed()).toBeLessThan(2 * second);
 });
 
-test('a defect that breaks nothing is the answer to one request alone', () => {
+test('an error that leaves the world intact fails only its request', () => {
   const { wall, pacer, passed, failure } = paced(1);
   const ended: End<void>[] = [];
   function* defective(): Fiber<void> {

@@ -1,4 +1,4 @@
-// Docker's library for Python, which Ansible and many scripts of operators use, talks to the served engines as to any other.
+// The Docker SDK for Python, which Ansible uses, works against the served engines.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,4 @@
-// One script, twice: in the lab, and under the bash of this machine with the real docker client against a server. It prints the same.
+// A script prints the same in the simulator as under real bash, with the real docker client and a server.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// A user takes a swarm with the real docker client, by the line that the docs have for it, has it again from the file, and has it checked.
+// Exports a swarm with the real docker client and the documented command, then imports and checks it.
 
 import { exec, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// Saved sessions that somebody has opened in an editor and saved again open wherever a session does.
+// A session file that was saved again by an editor opens everywhere that the original does.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

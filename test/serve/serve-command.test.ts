@@ -1,4 +1,4 @@
-// `swarmlab serve` refuses what it cannot do before it listens, in one sentence.
+// `swarmlab serve` rejects bad flags with a one-line error, before it listens.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -46,7 +46,7 @@ test('a session file may be gzipped, and is never half written', () => {
   const path = join(folder, 'session.json');
   writeSessionFile(path, 'first');
   expect(readSessionFile(path)).toBe('first');
-  // Something is in the way of what is written beside it: the file stays as it was.
+  // The temporary file cannot be written, so the old file is unchanged.
   mkdirSync(`${path}.unfinished`);
   expect(() => writeSessionFile(path, 'second')).toThrow('EISDIR');
   expect(readSessionFile(path)).toBe('first');

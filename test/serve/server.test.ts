@@ -1,4 +1,4 @@
-// The server as clients meet it: well-behaved ones, clumsy ones, hostile ones. All over real sockets.
+// The server over real sockets, with valid, malformed and abusive requests.
 
 import { request } from 'node:http';
 import { connect } from 'node:net';
@@ -39,7 +39,7 @@ function ask(
   });
 }
 
-/** Sends bytes as they are, and gives what came back until the server closed, or said enough. */
+/** Sends raw bytes, and returns the response once the server closes or has sent enough. */
 function sendRaw(bytes: string, { hangUp = false } = {}): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect(served.port, '127.0.0.1', () => {
@@ -59,7 +59,7 @@ async function lab(line: string): Promise<Answer> {
   return await ask('POST', '/lab/command', { body: line });
 }
 
-/** What the swarm has agreed on: a refused request leaves it as it is. */
+/** The replicated state, which a rejected request must not change. */
 function state(): string {
   const { swarm } = served.session;
   const store = swarm.managers()[0]?.[1].store;
@@ -97,14 +97,14 @@ describe('engines', () => {
 });
 
 describe('the lab', () => {
-  test('a line is done, and its output is the answer', async () => {
+  test('a command runs, and its output is the response', async () => {
     const { status, headers, body } = await lab('status');
     expect(status).toBe(200);
     expect(headers['lab-exit-code']).toBe('0');
     expect(body).toMatch(/^time +\d\d:\d\d\.\d{3}\nseed +1\nleader +manager1\n/);
   });
 
-  test('what is wrong is said, with the exit code', async () => {
+  test('an error is reported with the exit code', async () => {
     for (const [line, code, text] of [
       ['crash nowhere', 1, /there is no machine nowhere/],
       ['lab bogus', 2, /bogus is no command of lab/],
@@ -118,7 +118,7 @@ describe('the lab', () => {
     expect((await ask('GET', '/lab/command')).status).toBe(405);
   });
 
-  test('the story is told as it goes on', async () => {
+  test('the story is streamed', async () => {
     const told = await new Promise<string>((resolve, reject) => {
       let text = '';
       const sent = request({ port: served.port, path: '/lab/story', agent: false }, (response) => {
@@ -139,8 +139,8 @@ describe('the lab', () => {
   });
 });
 
-describe('strangers', () => {
-  test('names that are not ours, and web pages, are refused', async () => {
+describe('bad requests', () => {
+  test('foreign host names and origins are rejected', async () => {
     for (const headers of [
       { host: 'evil.example' },
       { host: 'evil.example:2375' },
@@ -149,7 +149,7 @@ describe('strangers', () => {
     ]) {
       const { status, body } = await ask('POST', '/lab/command', { body: 'crash manager1', headers });
       expect(status).toBe(403);
-      expect(JSON.parse(body).message).toMatch(/refused|answers to localhost/);
+      expect(JSON.parse(body).message).toMatch(/refused/);
     }
     for (const host of ['localhost', '127.0.0.1:1', '[::1]:2375']) {
       expect((await ask('GET', '/_ping', { headers: { host } })).status).toBe(200);
@@ -163,19 +163,19 @@ describe('strangers', () => {
     expect((await ask('GET', '/_ping', { headers: { 'x-long': 'x'.repeat(100_000) } })).status).toBe(431);
   });
 
-  test('a body that says that it is too large is not waited for', async () => {
+  test('a Content-Length over the limit is rejected without waiting for the body', async () => {
     const told = await sendRaw(
       'POST /services/create HTTP/1.1\r\nhost: localhost\r\ncontent-length: 99999999999\r\n\r\n{',
     );
     expect(told).toMatch(/^HTTP\/1\.1 413 .*"message":"request body too large/s);
   });
 
-  test('who does not say whom they talk to is told so', async () => {
+  test('a request without a Host header gets an error message', async () => {
     const told = await sendRaw('GET /_ping HTTP/1.1\r\nconnection: close\r\n\r\n');
     expect(told).toMatch(/^HTTP\/1\.1 403 .*"message":"the Host header is/s);
   });
 
-  test('half requests, nonsense and those who hang up harm nobody', async () => {
+  test('partial requests, garbage and disconnects do not affect other clients', async () => {
     const before = state();
     expect(await sendRaw('nonsense\r\n\r\n')).toMatch(/^HTTP\/1\.1 400 /);
     expect(await sendRaw('GET / HTTP/1.1\r\nhost: localhost\r\ncontent-length: x\r\n\r\n')).toMatch(
@@ -190,12 +190,12 @@ describe('strangers', () => {
     expect((await ask('GET', '/_ping')).status).toBe(200);
   });
 
-  test('a hundred at once are all answered', async () => {
+  test('a hundred concurrent requests are all answered', async () => {
     const answers = await Promise.all(Array.from({ length: 100 }, () => ask('GET', '/v1.50/nodes')));
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200]));
   });
 
-  test('whatever is sent, what is refused is refused in words and changes nothing', async () => {
+  test('any rejected request gets a message and changes nothing', async () => {
     const word = fc.constantFrom(
       'services',
       'nodes',
