@@ -91,7 +91,7 @@ describe('merge', () => {
   });
 
   test('fails for shards of different campaigns', async () => {
-    const otherProperty = await merge(one, await shard(2, { promise: ['in the end web.running = 1'] }));
+    const otherProperty = await merge(one, await shard(2, { property: ['in the end web.running = 1'] }));
     expect(otherProperty.code).toBe(1);
     expect(otherProperty.err).toMatch(/different campaigns \(\w+ in 1\.json; \w+ in 2\.json\)/);
     const otherSeeds = await merge(one, await shard(2, { seeds: ['1', '2'] }));
@@ -145,7 +145,7 @@ describe('a campaign', () => {
       JSON.stringify({ swarmlab: 'plan', cluster: { managers: 1 }, lines }),
     );
     // The only fault of this seed is a drain, which needs a swarm.
-    const flags = { seeds: ['11'], promise: ['managers 0'] };
+    const flags = { seeds: ['11'], property: ['managers 0'] };
     const { code, out, err } = await check(setup, flags);
     expect([code, err]).toEqual([1, expect.stringContaining('not tested: no fault was injected')]);
     expect(out).toMatch(/^1 seed: 0 passed, 0 failed, 1 not tested .*Faults injected: none/s);

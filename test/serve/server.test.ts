@@ -172,7 +172,7 @@ describe('bad requests', () => {
 
   test('a request without a Host header gets an error message', async () => {
     const told = await sendRaw('GET /_ping HTTP/1.1\r\nconnection: close\r\n\r\n');
-    expect(told).toMatch(/^HTTP\/1\.1 403 .*"message":"the Host header is/s);
+    expect(told).toMatch(/^HTTP\/1\.1 403 .*"message":"the Host header .* is refused/s);
   });
 
   test('partial requests, garbage and disconnects do not affect other clients', async () => {
