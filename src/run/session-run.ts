@@ -5,13 +5,10 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { explain } from '../explain/explain.ts';
 import { explanationText } from '../explain/text.ts';
 import type { Outcome } from '../lab/scenario.ts';
-import type { Plan } from '../session/plan/plan.ts';
 import type { Session } from '../session/session.ts';
 import type { RunOptions } from './scenario.ts';
 
-export interface ScriptOptions extends Pick<RunOptions, 'seed' | 'invariants' | 'trace'> {
-  /** Receives the recorded plan of the run. */
-  readonly onPlan?: (plan: Plan) => void;
+export interface ScriptOptions extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onPlan'> {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   /** The subject to explain once the run has ended. */

@@ -99,10 +99,7 @@ test('a campaign warns about stack flags, and takes --promise mixed with --prope
 test('a stack check warns about campaign flags, takes the old flag names, and prints the new ones', () => {
   const stack = join(folder, 'one.yml');
   const fixed = join(folder, 'fixed.yml');
-  writeFileSync(
-    stack,
-    'services:\n  web:\n    image: nginx\n    deploy: { replicas: 50, resources: { reservations: { memory: 1000G } } }\n',
-  );
+  writeFileSync(stack, 'services:\n  web: { image: nginx }\n');
   const properties = ['--promise', 'web.running >= 1', '--property', 'web.running >= 0'];
   const { err, out } = check(stack, ...properties, '--mended', fixed, '--seeds', '1..2');
   expect(err).toBe('warning: --seeds applies only to campaigns and is ignored\n');
