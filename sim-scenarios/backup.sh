@@ -36,4 +36,4 @@ for _ in {1..30}; do
 done
 echo "$NODE: $status"
 [ "$status" = 'Ready Reachable' ]
-lab expect tasks web 3 --say 'the service kept running during the backup'
+lab expect tasks web 3 --message 'the service kept running during the backup'

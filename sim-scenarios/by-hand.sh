@@ -37,5 +37,5 @@ lab wait node worker3 down
 docker node ls
 docker node rm worker3
 lab wait converged web
-lab expect tasks web 4 --say 'four tasks of web run'
+lab expect tasks web 4 --message 'four tasks of web run'
 test "$(docker node ls -q | wc -l)" -eq 5

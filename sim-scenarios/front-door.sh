@@ -2,7 +2,7 @@
 # requests fail.
 set -e
 
-lab image web:1 --serves-in 5ms
+lab image web:1 --response-time 5ms
 docker service create -d --name web --replicas 3 -p 8080:80 web:1
 lab wait converged web
 
@@ -11,13 +11,13 @@ lab balancer front worker1:8080 worker2:8080 worker3:8080
 sleep 10
 curl -s front
 
-lab load front:80 --rate 50 --for 10s --most-failed 0
+lab load front:80 --rate 50 --for 10s --max-failed 0
 
 docker node update --availability drain worker1
-lab load front:80 --rate 50 --for 10s --most-failed 0
+lab load front:80 --rate 50 --for 10s --max-failed 0
 
 # The balancer marks a dead machine down after three failed checks. Until then, every third request fails.
 lab crash worker2
 lab load front:80 --rate 50 --for 30s
-lab load front:80 --rate 50 --for 10s --most-failed 0
+lab load front:80 --rate 50 --for 10s --max-failed 0
 lab status

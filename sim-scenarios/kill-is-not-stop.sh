@@ -31,7 +31,7 @@ last web | grep '^Complete'
 test "$(replicas web)" = 1/1
 test "$(replicas polite)" = 0/1
 docker service ps polite --format '{{.CurrentState}}' | head -n 1 | grep '^Complete'
-lab expect tasks polite 0 --say 'with on-failure, a container that was stopped manually is not replaced'
+lab expect tasks polite 0 --message 'with on-failure, a container that was stopped manually is not replaced'
 
 # A forced update starts the service again.
 docker service update -d --force polite
@@ -45,7 +45,7 @@ lab wait converged deaf
 docker stop "$(container deaf)"
 lab wait 10s
 last deaf | grep '^Failed .*non-zero exit (137)'
-lab expect tasks deaf 1 --say 'docker stop on a program that ignores SIGTERM results in a new container'
+lab expect tasks deaf 1 --message 'docker stop on a program that ignores SIGTERM results in a new container'
 
 # docker rm -f removes the container and its logs. The task stays in the history of the service.
 lab image talks:1 --log 'last words'

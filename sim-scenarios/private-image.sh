@@ -12,7 +12,7 @@ echo secret | docker login --username me --password-stdin registry.example.com
 # with "No such image". The registry's denial appears only in the daemon logs.
 docker service create -d --name app --replicas 3 $image
 lab wait 20s
-lab expect tasks app 0 --say 'no machine can pull the image, although the client is logged in'
+lab expect tasks app 0 --message 'no machine can pull the image, although the client is logged in'
 state | grep '^Rejected' | head -n 1
 state | grep -q "No such image: $image"
 
@@ -28,4 +28,4 @@ docker service create -d --name other --replicas 6 --with-registry-auth $other
 lab wait converged other
 docker service ps other --filter node=worker1
 lab expect tasks other 6
-lab expect tasks other 0 worker1 --say 'no task of other runs where its image cannot be pulled'
+lab expect tasks other 0 worker1 --message 'no task of other runs where its image cannot be pulled'

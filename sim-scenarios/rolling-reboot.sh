@@ -32,4 +32,4 @@ for node in $(docker node ls --filter role=worker --format '{{.Hostname}}' | sor
 done
 
 lab wait converged web
-lab expect tasks web 4 --say 'four tasks of web run after every worker was rebooted'
+lab expect tasks web 4 --message 'four tasks of web run after every worker was rebooted'

@@ -35,7 +35,7 @@ lab wait update app completed
 second="$(digest)"
 test "$second" != "$first"
 test "$(running)" = "$second"
-lab expect tasks app 6 --say 'six tasks run the second build after the update with --image'
+lab expect tasks app 6 --message 'six tasks run the second build after the update with --image'
 
 # A rollback restores the first digest, which the registry still has.
 docker service rollback -d app

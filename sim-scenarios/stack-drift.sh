@@ -32,14 +32,14 @@ lab wait converged
 lab expect tasks shop_front 5
 docker stack deploy -c shop.yml shop
 lab wait converged
-lab expect tasks shop_front 2 --say 'redeploying reverts manual scaling'
+lab expect tasks shop_front 2 --message 'redeploying reverts manual scaling'
 
 # A service that is deleted from the file stays in the swarm. Only --prune removes it.
 awk '/^  cache:/ { skip = 1; next } /^  [a-z]/ || /^[a-z]/ { skip = 0 } !skip' shop.yml > less.yml
 if grep -q cache less.yml; then exit 1; fi
 docker stack deploy -c less.yml shop
 lab wait converged
-lab expect tasks shop_cache 1 --say 'a service that was deleted from the file keeps running'
+lab expect tasks shop_cache 1 --message 'a service that was deleted from the file keeps running'
 docker stack deploy --prune -c less.yml shop
 test "$(docker stack services shop --format '{{.Name}}')" = shop_front
 
@@ -63,4 +63,4 @@ before="$(docker service ps shop_front -q | sort)"
 docker stack deploy -c renamed.yml shop
 lab wait 30s
 test "$(docker service ps shop_front -q | sort)" = "$before"
-lab expect converged shop_front --say 'redeploying the same file replaces no task'
+lab expect converged shop_front --message 'redeploying the same file replaces no task'

@@ -20,11 +20,16 @@ ${conditionHelp}`,
   arity: atLeast(1),
   flags: [
     { name: 'not', kind: bool, usage: 'Fail if the condition is true' },
-    { name: 'say', kind: string, usage: 'Describe the assertion in the story with this text' },
+    {
+      name: 'message',
+      aliases: ['say'],
+      kind: string,
+      usage: 'Describe the assertion in the story with this text',
+    },
   ],
   *run(call) {
     const { session, terminal } = call;
-    // Inside `lab wait until`, a failure is only an answer.
+    // Inside `lab wait until`, a failure only means that the wait continues.
     const counts = terminal.onlyLooks === undefined;
     try {
       const description = yield* assertCondition(call);
@@ -36,7 +41,7 @@ ${conditionHelp}`,
   },
 };
 
-/** @returns the assertion in words */
+/** @returns a description of the assertion */
 function* assertCondition({ args, flags, session }: LabCall): Fiber<string> {
   const { world } = session.swarm;
   const probe = commandProbe(args, session);
@@ -45,7 +50,7 @@ function* assertCondition({ args, flags, session }: LabCall): Fiber<string> {
     const until = () => sampler.isCurrent();
     yield* withSampler(probe, session, { until, deadline: Number.POSITIVE_INFINITY });
   }
-  const description = flags.text('say') || `${flags.on('not') ? 'not ' : ''}${args.join(' ')}`;
+  const description = flags.text('message') || `${flags.on('not') ? 'not ' : ''}${args.join(' ')}`;
   const unavailable = probe.unavailable?.();
   if (unavailable === undefined && probe.holds() !== flags.on('not')) return description;
   throw new ScenarioFailure(
@@ -59,7 +64,7 @@ export const property: LabCommand = {
   usage: "'[always | eventually] CONDITION [within DURATION]'",
   short: 'State a property; the run fails unless it holds',
   long: `An \`always\` property is enforced from the first time it is true. It may then be false for up to DURATION at a time.
-An \`eventually\` property is judged after the last command: all faults are repaired, and it must become true within DURATION and stay true.
+An \`eventually\` property is evaluated after the last command: all faults are repaired, and it must become true within DURATION and stay true.
 
 ${conditionHelp}`,
   arity: atLeast(1),

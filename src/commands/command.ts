@@ -1,5 +1,5 @@
-// The lab command's own commands as data: names, arguments and flags, with what each does. The `lab` of scripts, the shell, the server and
-// docs/commands.md are made from the same tables.
+// Command definitions for `lab`: names, arguments, flags and handlers. Scripts, the shell, the server and
+// docs/commands.md all use the same definitions.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { type Arity, type Command, flagsOf } from '../docker/command.ts';
@@ -9,57 +9,71 @@ import type { Fiber } from '../engine/fiber.ts';
 import type { Session } from '../session/session.ts';
 import type { Attempt, Terminal } from '../session/terminal.ts';
 
+export interface LabFlag extends Flag {
+  /** Names from earlier releases. They keep working, and help does not list them. */
+  readonly aliases?: readonly string[];
+}
+
 export interface LabCommand {
   readonly name: string;
   /** Names from earlier releases. They keep working, and help does not list them. */
   readonly aliases?: readonly string[];
-  /** What follows the command's path: `NODE [NODE...]`; empty for a group. */
+  /** The arguments as shown in help, such as `NODE [NODE...]`. Empty for a command group. */
   readonly usage: string;
-  /** One line. */
+  /** One-line summary. */
   readonly short: string;
-  /** More of its help, in whole sentences. */
+  /** Further help text, in full sentences. */
   readonly long?: string;
   readonly arity?: Arity;
-  readonly flags?: readonly Flag[];
+  readonly flags?: readonly LabFlag[];
   readonly commands?: readonly LabCommand[];
-  /** Absent for groups. What takes virtual time is a fiber. @throws ScenarioFailure for what cannot be done */
+  /**
+   * The handler; absent for command groups. It returns a fiber if the command takes virtual time.
+   * @throws ScenarioFailure if the command fails
+   */
   readonly run?: (call: LabCall) => Fiber<void> | void;
 }
 
-/** One command line of the lab, parsed. */
+/** A parsed `lab` command line and its context. */
 export interface LabCall {
   readonly args: readonly string[];
   readonly flags: Flags;
   readonly session: Session;
   readonly terminal: Terminal;
-  /** Runs a command line as a condition, until `deadline` at most. */
+  /** Runs a command line as a condition, stopping at `deadline` (virtual microseconds). */
   readonly attempt: (line: string, deadline: number) => Fiber<Attempt>;
 }
 
-/** The argument at a place that the command's arity promises. */
-export function argument({ args }: LabCall, place: number): string {
-  return args[place] ?? '';
+/** The argument at `index`. The command's arity must guarantee that it exists. */
+export function argument({ args }: LabCall, index: number): string {
+  return args[index] ?? '';
 }
 
-/** The machines of a group such as `worker1,worker2`. @throws ScenarioFailure when there is no such machine, or none at all */
+/**
+ * Parses a comma-separated list of machines, such as `worker1,worker2`.
+ * @throws ScenarioFailure if a name is empty or unknown
+ */
 export function group(text: string, session: Session): readonly string[] {
   const names = [...new Set(text.split(','))];
   if (names.includes('')) {
     throw new ScenarioFailure(
-      `machines are named with commas between them, as worker1,worker2, not ${JSON.stringify(text)}`,
+      `expected a comma-separated list of machines such as worker1,worker2, not ${JSON.stringify(text)}`,
     );
   }
   return names.map((name) => session.host(name));
 }
 
-/** @param text what ends in a port, such as `worker1:8080` or `4789/udp` @throws ScenarioFailure for a port that no machine has */
+/**
+ * @param text a string that ends in a port, such as `worker1:8080` or `4789/udp`
+ * @throws ScenarioFailure if the port is out of range
+ */
 export function checkPort(text: string): void {
   const [, port] = /(?:^|:)(\d+)(?:\/\w+)?$/.exec(text) ?? [];
   if (port !== undefined && (Number(port) < 1 || Number(port) > 65_535))
-    throw new ScenarioFailure(`a port is a number from 1 to 65535, not ${port}`);
+    throw new ScenarioFailure(`a port must be a number from 1 to 65535, not ${port}`);
 }
 
-/** The command as help shows it. */
+/** Converts a command to the form that help and completion use. */
 export function asHelp({ name, usage, short, long, flags, commands }: LabCommand): Command {
   const options = (flags ?? []).length > 0 ? '[OPTIONS] ' : '';
   return {

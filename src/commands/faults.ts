@@ -1,4 +1,4 @@
-// What breaks machines, the network and clocks, and mends them.
+// Commands that inject and clear machine, network and clock faults.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import type { Swarm } from '../cluster/swarm.ts';
@@ -8,99 +8,102 @@ import { mend } from '../lab/repair.ts';
 import { argument, checkPort, group, type LabCall, type LabCommand } from './command.ts';
 import { clockSpeed, percent, shift, time, whole } from './flag-types.ts';
 
-type OnMachines = 'crash' | 'restart' | 'pause' | 'resume' | 'wipe' | 'isolate';
+type MachineAction = 'crash' | 'restart' | 'pause' | 'resume' | 'wipe' | 'isolate';
 
-/** A command that does one thing to each machine named, or to none when one of them cannot have it. */
-function onMachines(name: OnMachines, short: string, { long, refused }: OnMachinesOptions = {}): LabCommand {
+/** A command that applies one action to each named machine. If one is rejected, none is changed. */
+function machineCommand(
+  name: MachineAction,
+  short: string,
+  { long, validate }: MachineCommandOptions = {},
+): LabCommand {
   return {
     name,
     usage: 'NODE [NODE...]',
     short,
     ...(long !== undefined && { long }),
     arity: atLeast(1),
-    run: (call) => call.session.lab[name](...hostsOf(call, refused)),
+    run: (call) => call.session.lab[name](...hostsOf(call, validate)),
   };
 }
 
-/** @throws ScenarioFailure when one of them cannot have done to it what is asked for */
-function hostsOf({ args, session }: LabCall, refused?: OnMachinesOptions['refused']): readonly string[] {
+/** @throws ScenarioFailure if a machine is unknown or in the wrong state for the action */
+function hostsOf({ args, session }: LabCall, validate?: MachineCommandOptions['refused']): readonly string[] {
   const hosts = args.map((host) => session.host(host));
   for (const host of hosts) {
-    const why = refused?.(host, session.swarm);
+    const why = validate?.(host, session.swarm);
     if (why !== undefined) throw new ScenarioFailure(why);
   }
   return hosts;
 }
 
-interface OnMachinesOptions {
+interface MachineCommandOptions {
   readonly long?: string;
-  /** Why a machine cannot have this done to it now. */
-  readonly refused?: (host: string, swarm: Swarm) => string | undefined;
+  /** Returns an error message if the action cannot be applied to the machine in its current state. */
+  readonly validate?: (host: string, swarm: Swarm) => string | undefined;
 }
 
-function whenOff(host: string, { world }: Swarm): string | undefined {
+function rejectIfOff(host: string, { world }: Swarm): string | undefined {
   return world.isUp(host) ? undefined : `${host} is off: \`lab restart ${host}\` turns it on`;
 }
 
-function whenFrozen(host: string, { world }: Swarm): string | undefined {
-  return world.isPaused(host) ? `${host} is frozen: \`lab resume ${host}\` lets it go on` : undefined;
+function rejectIfFrozen(host: string, { world }: Swarm): string | undefined {
+  return world.isPaused(host) ? `${host} is frozen: \`lab resume ${host}\` resumes it` : undefined;
 }
 
-function whenOn(host: string, { world }: Swarm): string | undefined {
+function rejectIfOn(host: string, { world }: Swarm): string | undefined {
   return world.isUp(host) ? `${host} is on: \`lab crash ${host}\` turns it off first` : undefined;
 }
 
 const restart: LabCommand = {
-  ...onMachines('restart', 'Turn machines on'),
-  long: 'The command does not wait for machines that take time to boot.',
-  flags: [
-    { name: 'boot', kind: time, usage: 'How long they boot until their engines run (default not at all)' },
-  ],
+  ...machineCommand('restart', 'Turn machines on'),
+  long: 'The command returns without waiting for the machines to boot.',
+  flags: [{ name: 'boot', kind: time, usage: 'Boot time before the engine starts (default 0s)' }],
   run: (call) => {
     const { flags, session } = call;
-    const hosts = hostsOf(call, whenFrozen);
+    const hosts = hostsOf(call, rejectIfFrozen);
     if (flags.changed('boot')) session.lab.boot(flags.text('boot'), ...hosts);
     else session.lab.restart(...hosts);
   },
 };
 
 export const faults: readonly LabCommand[] = [
-  onMachines('crash', 'Turn machines off: memory and what was not synced to disk are gone', {
-    long: 'Their disks stay: `lab restart` turns them on again, `lab wipe` empties the disks first.',
+  machineCommand('crash', 'Power off machines, losing memory and unsynced disk writes', {
+    long: 'Disks are preserved. Use `lab restart` to turn the machines on again, and `lab wipe` to erase their disks first.',
   }),
   restart,
-  onMachines('pause', 'Freeze machines: alive, but nothing runs', {
-    long: 'Messages wait for `lab resume`; others take a frozen machine for a dead one.',
-    refused: whenOff,
+  machineCommand('pause', 'Freeze machines: they keep their state, but nothing runs', {
+    long: 'Incoming messages are queued until `lab resume`. To other machines, a frozen machine looks dead.',
+    validate: rejectIfOff,
   }),
-  onMachines('resume', 'Let frozen machines go on', { refused: whenOff }),
-  onMachines('wipe', 'Empty the disks of machines that are off', { refused: whenOn }),
-  onMachines('isolate', 'Cut machines off from every other machine'),
+  machineCommand('resume', 'Resume frozen machines', { validate: rejectIfOff }),
+  machineCommand('wipe', 'Erase the disks of machines that are off', { validate: rejectIfOn }),
+  machineCommand('isolate', 'Disconnect machines from all other machines'),
   {
     name: 'partition',
     usage: 'NODE[,NODE...] NODE[,NODE...] [NODE[,NODE...]...]',
-    short: 'Cut the network between groups of machines, in both directions',
-    long: 'Machines that are in no group reach everybody. `lab heal` mends all cuts.',
+    short: 'Partition the network between groups of machines, in both directions',
+    long: 'Machines that are not in any group can still reach all others. `lab heal` removes all partitions.',
     arity: atLeast(2),
     run: ({ args, session }) => {
       const groups = args.map((text) => group(text, session));
       const names = groups.flat();
-      const twice = names.find((name, i) => names.indexOf(name) < i);
-      if (twice !== undefined) throw new ScenarioFailure(`${twice} is in two groups: it can be in one alone`);
+      const duplicate = names.find((name, i) => names.indexOf(name) < i);
+      if (duplicate !== undefined)
+        throw new ScenarioFailure(`${duplicate} is in two groups: list it in only one`);
       session.lab.partition(...groups);
     },
   },
   {
     name: 'cut',
     usage: 'NODE[,NODE...] NODE[,NODE...]',
-    short: 'Cut one direction: nothing from the first machines reaches the others',
+    short: 'Drop all traffic from the first group of machines to the second (one-way)',
     arity: exactly(2),
     run: (call) => call.session.lab.cut(...twoGroups(call)),
   },
   {
     name: 'heal',
     usage: '',
-    short: 'Mend every cut',
+    short: 'Remove all network partitions and cuts',
     arity: noArguments,
     run: ({ session: { lab } }) => lab.heal(),
   },
@@ -109,22 +112,22 @@ export const faults: readonly LabCommand[] = [
     aliases: ['mend'],
     usage: '',
     short: 'Clear all faults: machines, network, clocks, firewalls, registry',
-    long: 'What operators asked for stays as it is, such as a drain; so do disks that were emptied.',
+    long: 'Changes made by an operator, such as draining a node, are not undone. Wiped disks stay empty.',
     arity: noArguments,
     run: ({ session }) => mend(session.swarm),
   },
   {
     name: 'close-port',
     usage: 'NODE PORT[/PROTOCOL]',
-    short: 'Let a firewall at a machine drop what arrives there on a port',
-    long: '2377/tcp is where a manager hears agents, other managers and joins; 4789/udp carries the overlay networks, 7946 what nodes tell each other of containers.',
+    short: 'Drop incoming traffic on a port of a machine, as a firewall would',
+    long: 'Managers accept agents, other managers and joining nodes on 2377/tcp. Overlay networks use 4789/udp, and gossip between nodes uses 7946.',
     arity: exactly(2),
     run: (call) => call.session.lab.closePort(...portOfMachine(call)),
   },
   {
     name: 'open-port',
     usage: 'NODE PORT[/PROTOCOL]',
-    short: 'Open a port again',
+    short: 'Reopen a closed port',
     arity: exactly(2),
     run: (call) => call.session.lab.openPort(...portOfMachine(call)),
   },
@@ -134,44 +137,44 @@ export const faults: readonly LabCommand[] = [
     short: 'Make links slow or lossy, in both directions',
     arity: exactly(2),
     flags: [
-      { name: 'latency', kind: time, usage: 'How long a message takes, such as 50ms' },
-      { name: 'jitter', kind: time, usage: 'How much longer it may take, drawn anew for each' },
-      { name: 'loss', kind: percent, usage: 'Of the messages, so many are lost' },
-      { name: 'duplicate', kind: percent, usage: 'Of the messages, so many arrive twice' },
-      { name: 'reorder', kind: percent, usage: 'Of the messages, so many are overtaken' },
+      { name: 'latency', kind: time, usage: 'One-way delay of each message, such as 50ms' },
+      { name: 'jitter', kind: time, usage: 'Maximum random delay added to each message' },
+      { name: 'loss', kind: percent, usage: 'Percentage of messages that are lost' },
+      { name: 'duplicate', kind: percent, usage: 'Percentage of messages that are delivered twice' },
+      { name: 'reorder', kind: percent, usage: 'Percentage of messages that arrive out of order' },
       {
         name: 'mtu',
         kind: whole(68, 65_535),
-        usage: 'Bytes of the largest packet that passes: 1400 loses large answers',
+        usage: 'Maximum packet size in bytes; with 1400, large responses are lost',
       },
     ],
     run: (call) => {
       const options = linkOptions(call);
       if (Object.keys(options).length === 0) {
         throw new ScenarioFailure(
-          'say what the link is like: --latency, --jitter, --loss, --duplicate, --reorder or --mtu',
+          'specify at least one of --latency, --jitter, --loss, --duplicate, --reorder or --mtu',
         );
       }
       const [between, and] = twoGroups(call);
       const itself = between.find((name) => and.includes(name));
       if (itself !== undefined)
-        throw new ScenarioFailure(`${itself} has no link to itself: name it on one side`);
+        throw new ScenarioFailure(`${itself} has no link to itself: list it in only one group`);
       call.session.lab.link(between, and, options);
     },
   },
   {
     name: 'clock',
     usage: 'NODE',
-    short: 'Let a clock run fast or slow, or make it jump',
+    short: "Change the rate of a machine's clock, or make it jump",
     arity: exactly(1),
     flags: [
       {
         name: 'percent',
         kind: clockSpeed,
-        usage: 'Its speed: 200 is twice as fast as time',
+        usage: 'Clock rate; 200 is twice the normal rate',
         defaultValue: '100',
       },
-      { name: 'offset', kind: shift, usage: 'How far it jumps ahead, once', defaultValue: '0s' },
+      { name: 'offset', kind: shift, usage: 'One-time jump; negative for backwards', defaultValue: '0s' },
     ],
     run: (call) => {
       const { flags, session } = call;

@@ -1,4 +1,4 @@
-// The files that commands of the lab read and write, where they are typed.
+// File access for `lab` commands, through the terminal that runs them.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
@@ -6,12 +6,12 @@ import { FileError } from '../docker/process.ts';
 import { bytesOfText } from '../model/bytes.ts';
 import type { Terminal } from '../session/terminal.ts';
 
-/** @throws ScenarioFailure for a file that cannot be read */
+/** @throws ScenarioFailure if the file cannot be read */
 export function readFrom(name: string, terminal: Terminal): string {
   return fileDo(() => fileText(bytesOfText(terminal.readFile(name))));
 }
 
-/** @throws ScenarioFailure for what goes wrong with a file */
+/** Runs `act`, converting a FileError to a ScenarioFailure. */
 export function fileDo<R>(act: () => R): R {
   try {
     return act();

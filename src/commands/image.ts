@@ -1,4 +1,4 @@
-// `lab image`: what an image does, in place of the program in it.
+// `lab image`: configures the simulated behaviour of an image and of the program in it.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { exactly } from '../docker/command.ts';
@@ -13,70 +13,76 @@ import { percent, stopTime, time, whole, word } from './flag-types.ts';
 export const image: LabCommand = {
   name: 'image',
   usage: 'IMAGE',
-  short: 'Say what an image does, from the next container on',
-  long: 'What is not said simply works: a pull of a moment, a program that starts at once, runs for ever and ends when asked to.',
+  short: 'Configure how an image behaves in containers started from now on',
+  long: 'By default the image pulls quickly, and its program starts immediately, runs forever and stops when asked to.',
   arity: exactly(1),
   flags: [
     {
       name: 'content',
       kind: string,
-      usage: 'What is in it: the tag means another image with another content',
+      usage: 'Content identifier; changing it points the tag to a different image',
     },
-    { name: 'on', kind: string, usage: 'On this machine alone' },
+    { name: 'on', kind: string, usage: 'Apply to this machine only' },
     { name: 'missing', kind: bool, usage: 'The registry has no such tag' },
-    { name: 'denied', kind: bool, usage: 'The registry refuses to say whether there is such a repository' },
-    { name: 'private', kind: bool, usage: 'The registry denies it to who sends no credentials' },
-    { name: 'pull', kind: time, usage: 'How long a pull takes' },
-    { name: 'start', kind: time, usage: 'How long a container takes to start' },
-    { name: 'start-error', kind: string, usage: 'Containers do not start, and say this' },
-    { name: 'exit', kind: whole(0, 255), usage: 'The program ends by itself, with this code' },
-    { name: 'out-of-memory', kind: bool, usage: 'The kernel kills the program for want of memory' },
-    { name: 'after', kind: time, usage: 'When it ends, after its start', defaultValue: '0s' },
-    { name: 'unhealthy', kind: bool, usage: 'It has a health check, which never passes' },
-    { name: 'healthy-after', kind: time, usage: 'It has a health check, which passes from then on' },
-    { name: 'unhealthy-after', kind: time, usage: 'It has a health check, which fails from then on' },
-    { name: 'stop', kind: stopTime, usage: 'How long it takes to stop; `ignores` for until it is killed' },
+    { name: 'denied', kind: bool, usage: 'The registry denies access to the repository' },
+    { name: 'private', kind: bool, usage: 'The registry requires credentials' },
+    { name: 'pull', kind: time, usage: 'Time to pull the image' },
+    { name: 'start', kind: time, usage: 'Time to start a container' },
+    { name: 'start-error', kind: string, usage: 'Containers fail to start with this error message' },
+    { name: 'exit', kind: whole(0, 255), usage: 'The program exits with this code' },
+    { name: 'out-of-memory', kind: bool, usage: 'The program is OOM-killed' },
+    { name: 'after', kind: time, usage: 'Run time before --exit or --out-of-memory', defaultValue: '0s' },
+    { name: 'unhealthy', kind: bool, usage: 'Add a health check that never passes' },
+    { name: 'healthy-after', kind: time, usage: 'Add a health check that passes after this time' },
+    { name: 'unhealthy-after', kind: time, usage: 'Add a health check that fails after this time' },
+    { name: 'stop', kind: stopTime, usage: 'Time to stop, or "ignores" to keep running until killed' },
     {
       name: 'listens-after',
       kind: time,
-      usage: 'How long after its start it begins to answer, requests and the health check of its service',
+      usage: "Startup time before the program responds to requests and to its service's health check",
     },
-    { name: 'serves-in', kind: time, usage: 'How long it takes to answer a request' },
-    { name: 'answer-size', kind: string, usage: 'How large an answer is, such as 100k' },
-    { name: 'error-percent', kind: percent, usage: 'Of the requests, so many are answered with an error' },
+    { name: 'response-time', aliases: ['serves-in'], kind: time, usage: 'Time to respond to a request' },
+    {
+      name: 'response-size',
+      aliases: ['answer-size'],
+      kind: string,
+      usage: 'Size of each response, such as 100k',
+    },
+    { name: 'error-percent', kind: percent, usage: 'Percentage of requests that get an error response' },
     {
       name: 'needs',
       kind: string,
-      usage: 'A service without which it fails, such as db:5432; may be given again',
+      usage: 'Service that the program depends on, such as db:5432 (repeatable)',
     },
     {
-      name: 'without',
+      name: 'if-unavailable',
+      aliases: ['without'],
       kind: word('exits', 'waits'),
-      usage: 'What it does if that is away when it starts',
+      usage: 'What the program does if a dependency is unavailable at startup: exits or waits',
       defaultValue: 'exits',
     },
-    { name: 'log', kind: string, usage: 'A line that it writes when it starts; may be given again' },
+    { name: 'log', kind: string, usage: 'Line that the program logs at startup (repeatable)' },
   ],
   run: (call) => {
     const { flags, session } = call;
     const on = flags.ifGiven('on', flags.text);
     if (on !== undefined) session.machine(on);
-    checkContradictions(flags);
+    checkConflicts(flags);
     const name = argument(call, 0);
     try {
       parseImage(name);
     } catch (error) {
       if (!(error instanceof ParseFailure)) throw error;
       throw new ScenarioFailure(
-        `${JSON.stringify(name)} is no name of an image, such as nginx:1.27: ${error.message}`,
+        `${JSON.stringify(name)} is not a valid image name, such as nginx:1.27: ${error.message}`,
       );
     }
     session.lab.image(name, imageScript(call), on === undefined ? {} : { on });
   },
 };
 
-/** Flags of an image of which one alone can be. */
-const alternatives: readonly (readonly string[])[] = [
+/** Sets of mutually exclusive flags. */
+const exclusiveFlags: readonly (readonly string[])[] = [
   ['missing', 'denied', 'private', 'pull'],
   ['exit', 'out-of-memory'],
   ['start', 'start-error'],
@@ -84,33 +90,31 @@ const alternatives: readonly (readonly string[])[] = [
   ['unhealthy', 'unhealthy-after'],
 ];
 
-/** @throws ScenarioFailure for flags that do not go together */
-function checkContradictions(flags: Flags): void {
-  for (const names of alternatives) {
+/** @throws ScenarioFailure for conflicting or incomplete flags */
+function checkConflicts(flags: Flags): void {
+  for (const names of exclusiveFlags) {
     const [one, other] = names.filter((name) => flags.changed(name));
     if (other !== undefined)
-      throw new ScenarioFailure(`--${one} and --${other} do not go together: give one of them`);
+      throw new ScenarioFailure(`--${one} and --${other} cannot be combined: use only one`);
   }
   if (flags.changed('after') && !flags.changed('exit') && !flags.on('out-of-memory')) {
-    throw new ScenarioFailure(
-      '--after says when a program ends: --exit says with which code, --out-of-memory that it is killed',
-    );
+    throw new ScenarioFailure('--after requires --exit or --out-of-memory');
   }
-  if (flags.changed('without') && !flags.changed('needs')) {
-    throw new ScenarioFailure('--without says what a program does without a service that --needs names');
+  if (flags.changed('if-unavailable') && !flags.changed('needs')) {
+    throw new ScenarioFailure('--if-unavailable requires --needs');
   }
   if (flags.changed('healthy-after') && flags.changed('unhealthy-after')) {
     if (flags.duration('healthy-after') >= flags.duration('unhealthy-after')) {
       throw new ScenarioFailure(
-        '--unhealthy-after is later than --healthy-after, or it would never be healthy',
+        '--unhealthy-after must be later than --healthy-after, or the container would never be healthy',
       );
     }
   }
 }
 
 function imageScript({ flags }: LabCall): ImageScript {
-  const refused = ['missing', 'denied', 'private'].find((name) => flags.on(name));
-  const pull = refused ?? flags.ifGiven('pull', flags.text);
+  const pullError = ['missing', 'denied', 'private'].find((name) => flags.on(name));
+  const pull = pullError ?? flags.ifGiven('pull', flags.text);
   const start = flags.ifGiven('start', flags.text);
   const after = flags.text('after');
   const from = flags.ifGiven('healthy-after', flags.text);
@@ -134,7 +138,7 @@ function imageScript({ flags }: LabCall): ImageScript {
     ...servesScript(flags),
     ...(flags.changed('needs') && {
       needs: flags.list('needs'),
-      without: flags.text('without') === 'waits' ? 'waits' : 'exits',
+      without: flags.text('if-unavailable') === 'waits' ? 'waits' : 'exits',
     }),
     ...(flags.changed('log') && { logs: flags.list('log').map((line) => ({ after: '0s', line })) }),
   };
@@ -142,8 +146,8 @@ function imageScript({ flags }: LabCall): ImageScript {
 
 function servesScript(flags: Flags): Pick<ImageScript, 'serves'> {
   const after = flags.ifGiven('listens-after', flags.text);
-  const time = flags.ifGiven('serves-in', flags.text);
-  const bytes = flags.ifGiven('answer-size', flags.text);
+  const time = flags.ifGiven('response-time', flags.text);
+  const bytes = flags.ifGiven('response-size', flags.text);
   if (![after, time, bytes].some((each) => each !== undefined) && !flags.changed('error-percent')) return {};
   return {
     serves: {

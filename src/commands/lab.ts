@@ -1,16 +1,17 @@
-// The lab command: one line of it, parsed by the tables, run, and what goes wrong told in one sentence.
+// Entry point of the `lab` command: parses a command line, runs it and reports errors.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { lineWords } from '../base/shell-words.ts';
 import type { Command } from '../docker/command.ts';
 import { readFlags } from '../docker/flags.ts';
 import { helpText, usageLine } from '../docker/help.ts';
-import { parseCommandLine } from '../docker/parse.ts';
+import { type ParsedArgs, parseCommandLine } from '../docker/parse.ts';
+import type { DockerHost } from '../docker/process.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import type { Session } from '../session/session.ts';
 import { type Attempt, dockerHost, type Terminal } from '../session/terminal.ts';
 import { expect, property } from './checks.ts';
-import { asHelp, type LabCommand } from './command.ts';
+import { asHelp, type LabCommand, type LabFlag } from './command.ts';
 import { faults } from './faults.ts';
 import { image } from './image.ts';
 import { look } from './inspect.ts';
@@ -20,7 +21,7 @@ import { stage } from './setup.ts';
 import { wait } from './wait.ts';
 import { worlds } from './worlds.ts';
 
-/** All commands, in the order of their names. */
+/** All commands, sorted by name. */
 export const labCommands: readonly LabCommand[] = [
   ...stage,
   image,
@@ -32,12 +33,16 @@ export const labCommands: readonly LabCommand[] = [
   ...worlds,
 ].sort((a, b) => (a.name < b.name ? -1 : 1));
 
-const summary = 'What happens to the machines, and what somebody sees who looks at them from outside';
+const summary = 'Set up the simulated machines, inject faults, advance time and inspect the results';
 
-/** Every command and flag is shown to everybody. */
-const abilities = { version: '1.50', experimental: true, swarm: undefined, osType: undefined };
+/** Engine features for help, chosen so that no command or flag is hidden. */
+const features = { version: '1.50', experimental: true, swarm: undefined, osType: undefined };
 
-/** Runs `lab ...`. @param words what follows the word `lab` @returns its exit code: 0, 1 for what cannot be done, 2 for what is no command, 130 for what Ctrl-C ended */
+/**
+ * Runs `lab ...`.
+ * @param words the arguments after `lab`
+ * @returns the exit code: 0 on success, 1 on failure, 2 for a usage error, 130 after Ctrl-C
+ */
 export function* lab(words: readonly string[], session: Session, terminal: Terminal): Fiber<number> {
   const chain: LabCommand[] = [];
   let rest = words;
@@ -56,35 +61,35 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     const [word = '', ...more] = rest;
     if (word === 'help' && more.length > 0)
       return yield* lab([...words.slice(0, -rest.length), ...more, '--help'], session, terminal);
-    const asked = word === '' || word === '--help' || word === 'help' || word === '-h';
-    if (asked) terminal.out(labHelp(path, command));
-    else terminal.err(`lab: ${word} is no command of ${path}; ${path} --help lists them\n`);
-    return asked ? 0 : usageError;
+    const wantsHelp = word === '' || word === '--help' || word === 'help' || word === '-h';
+    if (wantsHelp) terminal.out(labHelp(path, command));
+    else terminal.err(`lab: unknown command: ${path} ${word}; run '${path} --help' for a list\n`);
+    return wantsHelp ? 0 : usageError;
   }
   const flags = command.flags ?? [];
-  const parsed = parseCommandLine(rest, flags, true, dockerHost(session, terminal));
+  const parsed = parseWithAliases(rest, flags, dockerHost(session, terminal));
   if (parsed.help) {
     terminal.out(labHelp(path, command));
     return 0;
   }
-  const wrong = parsed.failure ?? arityFailure(command, parsed.args.length);
-  if (wrong !== undefined) {
+  const usageProblem = parsed.failure ?? arityFailure(command, parsed.args.length);
+  if (usageProblem !== undefined) {
     // A check that never ran must not let the run pass.
-    if (command === property) session.properties.reject(rest.join(' '), wrong);
-    if (command === expect && !terminal.onlyLooks) session.failedAssertions.push(`${path}: ${wrong}`);
-    terminal.err(`${path}: ${wrong}\nUsage:  ${usageLine(path, asHelp(command))}\n`);
+    if (command === property) session.properties.reject(rest.join(' '), usageProblem);
+    if (command === expect && !terminal.onlyLooks) session.failedAssertions.push(`${path}: ${usageProblem}`);
+    terminal.err(`${path}: ${usageProblem}\nUsage:  ${usageLine(path, asHelp(command))}\n`);
     return usageError;
   }
   try {
     const { args, given } = parsed;
     if (terminal.onlyLooks && !look.includes(command)) {
-      terminal.onlyLooks(`a condition may only look, and \`${path}\` does more`);
+      terminal.onlyLooks(`a condition must be read-only, and \`${path}\` is not`);
       return 1;
     }
-    const attempt = terminal.attempt ?? ((line: string) => attemptPlainly(line, session, terminal));
-    const waits = command.run({ args, flags: readFlags(flags, given), session, terminal, attempt });
-    if (waits === undefined) return 0;
-    yield* waits;
+    const attempt = terminal.attempt ?? ((line: string) => attemptWithoutShell(line, session, terminal));
+    const fiber = command.run({ args, flags: readFlags(flags, given), session, terminal, attempt });
+    if (fiber === undefined) return 0;
+    yield* fiber;
     return terminal.interrupted() ? interrupted : 0;
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
@@ -93,11 +98,23 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   }
 }
 
-/** Runs a command line as a condition where there is no shell: one docker or lab command. */
-function* attemptPlainly(line: string, session: Session, terminal: Terminal): Fiber<Attempt> {
+/** Parses a command line. Values given under a flag's alias are reported under its current name. */
+function parseWithAliases(words: readonly string[], flags: readonly LabFlag[], host: DockerHost): ParsedArgs {
+  const aliasFlags = flags.flatMap((flag) => (flag.aliases ?? []).map((name) => ({ ...flag, name })));
+  const parsed = parseCommandLine(words, [...flags, ...aliasFlags], true, host);
+  const given = new Map<string, readonly string[]>();
+  for (const [written, values] of parsed.given) {
+    const name = flags.find(({ aliases }) => aliases?.includes(written))?.name ?? written;
+    given.set(name, [...(given.get(name) ?? []), ...values]);
+  }
+  return { ...parsed, given };
+}
+
+/** Runs a condition where there is no shell. It must be a single `docker` or `lab` command. */
+function* attemptWithoutShell(line: string, session: Session, terminal: Terminal): Fiber<Attempt> {
   const [program, ...words] = lineWords(line);
   let complaint = '';
-  let refused: string | undefined;
+  let rejection: string | undefined;
   const { attempt: _, ...rest } = terminal;
   const quiet: Terminal = {
     ...rest,
@@ -106,30 +123,30 @@ function* attemptPlainly(line: string, session: Session, terminal: Terminal): Fi
       complaint += text;
     },
     onlyLooks: (why) => {
-      refused = why;
+      rejection = why;
     },
   };
   let status = 1;
   if (program === 'docker') status = yield* dockerLook(words, dockerHost(session, quiet), quiet);
   else if (program === 'lab') status = yield* lab(words, session, quiet);
-  else refused = `outside of the lab's shell a condition is a docker or lab command, not ${program}`;
-  return { status, complaint: refused ?? complaint.trim(), isHopeless: refused !== undefined };
+  else rejection = `outside swarmlab's shell, a condition must be a docker or lab command, not ${program}`;
+  return { status, complaint: rejection ?? complaint.trim(), isHopeless: rejection !== undefined };
 }
 
 const usageError = 2;
-/** As bash counts Ctrl-C. */
+/** Bash's exit code for SIGINT. */
 const interrupted = 130;
 
-/** The help of a command or a group, or of the lab command itself. */
+/** The help text of a command or group, or of `lab` itself if `command` is undefined. */
 export function labHelp(path: string, command: LabCommand | undefined): string {
   const shown: Command =
     command === undefined
       ? { name: 'lab', short: summary, commands: labCommands.map(asHelp) }
       : asHelp(command);
-  // A help of the root, as docker has one, would speak of docker.
+  // `helpText` would print docker's own name and footer for the root command.
   return command === undefined
     ? `Usage:  lab COMMAND\n\n${summary}\n\nCommands:\n${commandList(labCommands)}\nRun 'lab COMMAND --help' for more information on a command.\n`
-    : helpText(path, shown, abilities);
+    : helpText(path, shown, features);
 }
 
 function commandList(commands: readonly LabCommand[]): string {
@@ -139,7 +156,7 @@ function commandList(commands: readonly LabCommand[]): string {
 
 function arityFailure({ arity }: LabCommand, count: number): string | undefined {
   if (arity === undefined || (count >= arity.min && count <= arity.max)) return undefined;
-  const most = count < arity.min ? arity.min : arity.max;
+  const limit = count < arity.min ? arity.min : arity.max;
   const bound = count < arity.min ? 'at least' : 'at most';
-  return `it takes ${arity.min === arity.max ? '' : `${bound} `}${most} ${most === 1 ? 'argument' : 'arguments'}, not ${count}`;
+  return `expected ${arity.min === arity.max ? '' : `${bound} `}${limit} ${limit === 1 ? 'argument' : 'arguments'}, got ${count}`;
 }

@@ -1,4 +1,4 @@
-// `lab load`: requests to a service, so many a second for so long, and what became of them.
+// `lab load`: sends requests to services at a fixed rate and reports the results.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration } from '../base/validate.ts';
@@ -12,24 +12,25 @@ import { someTime, whole } from './flag-types.ts';
 export const load: LabCommand = {
   name: 'load',
   usage: 'TARGET [TARGET...]',
-  short: 'Send requests to services, and count what becomes of them',
-  long: `TARGET is a published port of a machine, worker2:8080; from a container it may be the name of a service, db or tasks.db:5432. Several are asked at the same time, each at the rate given, and reported one by one.`,
+  short: 'Send requests to services and count the results',
+  long: `TARGET is a published port, such as worker2:8080. From a container it can also be a service name, such as db or tasks.db:5432. Multiple targets are loaded concurrently, each at the given rate, and reported separately.`,
   arity: atLeast(1),
   flags: [
-    { name: 'rate', kind: whole(1, 10_000), usage: 'Requests a second', defaultValue: '10' },
-    { name: 'every', kind: someTime, usage: 'From one request to the next, instead of a rate' },
-    { name: 'keep-alive', kind: bool, usage: 'Send all of them over one connection, until it fails' },
-    { name: 'for', kind: someTime, usage: 'For how long', defaultValue: '10s' },
+    { name: 'rate', kind: whole(1, 10_000), usage: 'Requests per second', defaultValue: '10' },
+    { name: 'every', kind: someTime, usage: 'Time between requests, instead of --rate' },
+    { name: 'keep-alive', kind: bool, usage: 'Reuse one connection until it fails' },
+    { name: 'for', kind: someTime, usage: 'How long to send requests', defaultValue: '10s' },
     {
       name: 'from',
       kind: string,
-      usage: 'A machine, a task (web.1) or a service; default: outside the swarm',
+      usage: 'Send from a machine, a task (web.1) or a service (default: from outside the swarm)',
     },
-    { name: 'timeout', kind: someTime, usage: 'How long an answer may take', defaultValue: '1s' },
+    { name: 'timeout', kind: someTime, usage: 'Maximum time to wait for a response', defaultValue: '1s' },
     {
-      name: 'most-failed',
+      name: 'max-failed',
+      aliases: ['most-failed'],
       kind: whole(0, 1_000_000_000),
-      usage: 'Fail when more requests than this have failed',
+      usage: 'Fail if more than this number of requests fail',
     },
   ],
   run: (call) => sendLoad(call),
@@ -57,18 +58,18 @@ function* sendLoad(call: LabCall): Fiber<void> {
   } finally {
     for (const traffic of streams) traffic.halt();
   }
-  // Whoever stops waiting stops counting.
+  // Wait for requests in flight. After Ctrl-C, report the counts so far.
   for (const traffic of streams) yield* untilEnded(traffic, terminal.interrupted);
   const reports = streams.map(report);
   terminal.out(
     args.length === 1 ? reports.join('') : reports.map((each, i) => `${args[i]}\n${each}`).join('\n'),
   );
-  if (!flags.changed('most-failed')) return;
-  const most = flags.number('most-failed');
+  if (!flags.changed('max-failed')) return;
+  const maxFailed = flags.number('max-failed');
   for (const [i, { failed }] of streams.entries()) {
-    if (failed <= most) continue;
+    if (failed <= maxFailed) continue;
     const to = args.length === 1 ? '' : ` to ${args[i]}`;
-    throw new ScenarioFailure(`${failed} requests${to} failed, and at most ${most} may`);
+    throw new ScenarioFailure(`${failed} requests${to} failed, but at most ${maxFailed} may fail`);
   }
 }
 
@@ -78,7 +79,7 @@ function checkTarget(to: string, { flags, session }: LabCall): void {
   if (flags.text('from') !== '' || name === undefined) return;
   if (session.swarm.world.hostNames().includes(name)) return;
   throw new ScenarioFailure(
-    `there is no machine ${name}: names of services are known in containers alone, as with --from web.1`,
+    `there is no machine ${name}: service names resolve only inside containers, so use --from, as in --from web.1`,
   );
 }
 

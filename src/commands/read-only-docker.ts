@@ -1,4 +1,4 @@
-// A docker command in a condition.
+// Runs docker commands inside conditions, where they must be read-only.
 
 import { docker } from '../docker/docker.ts';
 import type { DockerHost } from '../docker/process.ts';
@@ -6,7 +6,7 @@ import type { Fiber } from '../engine/fiber.ts';
 import { ReadOnlyViolation } from '../engine/node.ts';
 import type { Terminal } from '../session/terminal.ts';
 
-/** Runs a docker command, and refuses one that would change something. */
+/** Runs a docker command. One that would change state is rejected with exit code 1. */
 export function* dockerLook(
   words: readonly string[],
   host: DockerHost,
@@ -16,7 +16,7 @@ export function* dockerLook(
     return yield* docker(words, host);
   } catch (error) {
     if (!(error instanceof ReadOnlyViolation)) throw error;
-    onlyLooks?.(`a condition may only look, and \`docker ${words.join(' ')}\` does more`);
+    onlyLooks?.(`a condition must be read-only, and \`docker ${words.join(' ')}\` is not`);
     return 1;
   }
 }

@@ -1,4 +1,4 @@
-// The stage: which machines there are, whether the registry serves, what volumes hold, by which seed all is drawn.
+// Commands that set up the world: machines, the registry, volumes, load balancers and the seed.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { isWhole } from '../base/validate.ts';
@@ -19,32 +19,37 @@ import { seedText, someTime, whole, word } from './flag-types.ts';
 const cluster: LabCommand = {
   name: 'cluster',
   usage: '',
-  short: 'Begin again, with other machines',
-  long: 'Everything that was is gone: the new machines form a swarm, unless --fresh leaves that to you.',
+  short: 'Start over with a new set of machines',
+  long: 'The current world is discarded. The new machines form a swarm, unless --fresh is given.',
   arity: noArguments,
   flags: [
     {
       name: 'from',
       kind: string,
-      usage: 'The machines and services of a real swarm, from a file with what docker prints of them',
+      usage: 'Import the machines and services of a real swarm from a file of docker inspect output',
     },
     {
       name: 'managers',
       kind: whole(1, flagLimits.managers),
-      usage: 'manager1, manager2 ...',
+      usage: 'Number of managers, named manager1, manager2 ...',
       defaultValue: '3',
     },
-    { name: 'workers', kind: whole(0, flagLimits.workers), usage: 'worker1, worker2 ...', defaultValue: '3' },
-    { name: 'fresh', kind: bool, usage: 'Leave the machines outside of any swarm' },
-    { name: 'seed', kind: seedText, usage: 'The seed that decides every draw (default: the seed of now)' },
-    { name: 'pre-vote', kind: bool, usage: 'Managers ask before an election whether they would win it' },
-    { name: 'label', kind: strings, usage: 'A label of a node: worker1:zone=a' },
-    { name: 'engine-label', kind: strings, usage: 'A label of an engine: worker1:disk=ssd' },
-    { name: 'cpus', kind: strings, usage: 'The CPUs of a machine: worker1=8 (default 4)' },
-    { name: 'memory', kind: strings, usage: 'The memory of a machine: worker1=16g (default 8g)' },
-    { name: 'platform', kind: strings, usage: 'The platform of a machine: worker1=linux/arm64' },
-    { name: 'generic', kind: strings, usage: 'What a machine offers besides: worker1=gpu=2' },
-    { name: 'csi', kind: strings, usage: 'Where a CSI plugin sees a machine: worker1=PLUGIN:zone=east' },
+    {
+      name: 'workers',
+      kind: whole(0, flagLimits.workers),
+      usage: 'Number of workers, named worker1, worker2 ...',
+      defaultValue: '3',
+    },
+    { name: 'fresh', kind: bool, usage: 'Do not form a swarm' },
+    { name: 'seed', kind: seedText, usage: 'Seed for all random choices (default: the current seed)' },
+    { name: 'pre-vote', kind: bool, usage: "Enable Raft's pre-vote phase on managers" },
+    { name: 'label', kind: strings, usage: 'Node label: worker1:zone=a' },
+    { name: 'engine-label', kind: strings, usage: 'Engine label: worker1:disk=ssd' },
+    { name: 'cpus', kind: strings, usage: 'CPUs of a machine: worker1=8 (default 4)' },
+    { name: 'memory', kind: strings, usage: 'Memory of a machine: worker1=16g (default 8g)' },
+    { name: 'platform', kind: strings, usage: 'Platform of a machine: worker1=linux/arm64' },
+    { name: 'generic', kind: strings, usage: 'Generic resource of a machine: worker1=gpu=2' },
+    { name: 'csi', kind: strings, usage: 'CSI topology of a machine: worker1=PLUGIN:zone=east' },
   ],
   run: ({ flags, session, terminal }) => {
     const file = flags.ifGiven('from', flags.text);
@@ -59,13 +64,13 @@ const cluster: LabCommand = {
   },
 };
 
-/** Flags that a real swarm leaves open. */
-const besideReal = ['from', 'seed', 'fresh'];
+/** The flags that can be combined with `--from`. */
+const allowedWithFrom = ['from', 'seed', 'fresh'];
 
 function realSwarm(file: string, flags: Flags, terminal: Terminal): RealSwarm {
-  const other = cluster.flags?.find(({ name }) => !besideReal.includes(name) && flags.changed(name));
+  const other = cluster.flags?.find(({ name }) => !allowedWithFrom.includes(name) && flags.changed(name));
   if (other !== undefined) {
-    throw new ScenarioFailure(`--from says which machines there are: leave out --${other.name}`);
+    throw new ScenarioFailure(`--from already defines the machines: remove --${other.name}`);
   }
   const text = readFrom(file, terminal);
   try {
@@ -93,7 +98,7 @@ function clusterOf(flags: Flags): ClusterRequest {
     const [name, cpus] = pair('--cpus', text, 'worker1=8');
     if (!isWhole(cpus) || Number(cpus) < 1 || Number(cpus) > flagLimits.cpus) {
       throw new ScenarioFailure(
-        `--cpus is like worker1=8, at most ${flagLimits.cpus}, not ${JSON.stringify(text)}`,
+        `--cpus must be like worker1=8, at most ${flagLimits.cpus}, not ${JSON.stringify(text)}`,
       );
     }
     change(name, { cpus: Number(cpus) });
@@ -114,7 +119,7 @@ function clusterOf(flags: Flags): ClusterRequest {
   for (const text of flags.slice('csi')) {
     const [name, plugin, place] = /^([^=]+)=([^:=]+):(.+)$/.exec(text)?.slice(1) ?? [];
     if (name === undefined || plugin === undefined || place === undefined) {
-      throw new ScenarioFailure(`--csi is like worker1=PLUGIN:zone=east, not ${JSON.stringify(text)}`);
+      throw new ScenarioFailure(`--csi must be like worker1=PLUGIN:zone=east, not ${JSON.stringify(text)}`);
     }
     change(name, { csi: { ...nodes.get(name)?.csi, [plugin]: place } });
   }
@@ -129,30 +134,30 @@ function clusterOf(flags: Flags): ClusterRequest {
 function labelParts(flag: string, text: string): readonly [machine: string, key: string, value: string] {
   const [, machine, key, value = ''] = /^([^:=]+):([^=]+)(?:=(.*))?$/.exec(text) ?? [];
   if (machine !== undefined && key !== undefined) return [machine, key, value];
-  throw new ScenarioFailure(`${flag} is like worker1:zone=a, not ${JSON.stringify(text)}`);
+  throw new ScenarioFailure(`${flag} must be like worker1:zone=a, not ${JSON.stringify(text)}`);
 }
 
 function pair(flag: string, text: string, example: string): readonly [machine: string, value: string] {
   const [, machine, value] = /^([^=]+)=(.+)$/.exec(text) ?? [];
   if (machine !== undefined && value !== undefined) return [machine, value];
-  throw new ScenarioFailure(`${flag} is like ${example}, not ${JSON.stringify(text)}`);
+  throw new ScenarioFailure(`${flag} must be like ${example}, not ${JSON.stringify(text)}`);
 }
 
 const node: LabCommand = {
   name: 'node',
   usage: '',
-  short: 'Add machines, and take them away',
+  short: 'Add and remove machines',
   commands: [
     {
       name: 'add',
       usage: 'NODE',
-      short: 'Turn on a new machine, and let it join the swarm',
+      short: 'Start a new machine and join it to the swarm',
       arity: exactly(1),
       flags: [
         {
           name: 'role',
           kind: string,
-          usage: 'worker, manager, or none to stay outside',
+          usage: 'Role in the swarm: worker, manager, or none to not join',
           defaultValue: 'worker',
         },
       ],
@@ -161,8 +166,8 @@ const node: LabCommand = {
     {
       name: 'remove',
       usage: 'NODE',
-      short: 'Turn a machine off for good, its disk emptied',
-      long: 'The swarm takes it for a node that is down until `docker node rm` removes it there.',
+      short: 'Power off a machine and erase its disk',
+      long: 'The swarm lists the node as down until you remove it with `docker node rm`.',
       arity: exactly(1),
       run: (call) => {
         const { lab, swarm } = call.session;
@@ -179,17 +184,17 @@ function* addNode(call: LabCall): Fiber<void> {
   const name = argument(call, 0);
   const role = flags.text('role');
   if (role !== 'worker' && role !== 'manager' && role !== 'none') {
-    throw new ScenarioFailure(`--role is worker, manager or none, not ${JSON.stringify(role)}`);
+    throw new ScenarioFailure(`--role must be worker, manager or none, not ${JSON.stringify(role)}`);
   }
   if (session.swarm.machines.some((machine) => machine.name === name)) {
     throw new ScenarioFailure(
-      `there is a machine ${name} already: \`lab restart ${name}\` turns it on if it is off`,
+      `machine ${name} already exists: \`lab restart ${name}\` turns it on if it is off`,
     );
   }
   const manager = session.lab.leader();
   if (role !== 'none' && manager === undefined) {
     throw new ScenarioFailure(
-      `no manager leads and could let ${name} in: \`lab node add --role none ${name}\` adds it all the same`,
+      `${name} cannot join because the swarm has no leader: \`lab node add --role none ${name}\` adds it without joining`,
     );
   }
   session.lab.addMachine(name);
@@ -200,7 +205,7 @@ function* addNode(call: LabCall): Fiber<void> {
 function* join({ session, terminal }: LabCall, name: string, role: NodeRole, manager: string): Fiber<void> {
   const { swarm } = session;
   const tokens = swarm.state()?.list('cluster')[0]?.joinTokens;
-  if (tokens === undefined) throw new Error('a manager that leads has a cluster');
+  if (tokens === undefined) throw new Error('the leader has no cluster object');
   const command = swarm.sendCommand(name, {
     kind: 'node.join',
     manager,
@@ -216,19 +221,19 @@ function* join({ session, terminal }: LabCall, name: string, role: NodeRole, man
     deadline: Number.POSITIVE_INFINITY,
   };
   if (answer !== undefined && 'error' in answer) {
-    throw new ScenarioFailure(`${name} is on, but in no swarm: ${answer.error.message}`);
+    throw new ScenarioFailure(`${name} was started, but did not join the swarm: ${answer.error.message}`);
   }
 }
 
 const registry: LabCommand = {
   name: 'registry',
   usage: 'up | down',
-  short: 'Let the registry serve, or refuse every pull',
+  short: 'Bring the registry up, or take it down so that every pull fails',
   arity: exactly(1),
   run: (call) => {
     const state = argument(call, 0);
     if (state !== 'up' && state !== 'down') {
-      throw new ScenarioFailure(`the registry is up or down, not ${JSON.stringify(state)}`);
+      throw new ScenarioFailure(`the registry state must be up or down, not ${JSON.stringify(state)}`);
     }
     call.session.lab.registry(state);
   },
@@ -237,8 +242,8 @@ const registry: LabCommand = {
 const volume: LabCommand = {
   name: 'volume',
   usage: 'NODE VOLUME [KEY [VALUE]]',
-  short: 'Read a volume of a machine, or write to it as a program would',
-  long: 'VOLUME is a name, or the absolute path of a directory. With a key alone its value is printed; with neither, that the volume exists.',
+  short: "Read from a machine's volume, or write to it as a program would",
+  long: 'VOLUME is a volume name or an absolute directory path. With KEY and VALUE, the value is written. With only KEY, its value is printed. With neither, the name is printed if the volume exists.',
   arity: between(2, 4),
   run: (call) => {
     const [place = '', name = '', key, value] = call.args;
@@ -263,43 +268,54 @@ const volume: LabCommand = {
 const seed: LabCommand = {
   name: 'seed',
   usage: '[SEED]',
-  short: 'Print the seed, or begin again with another: the same machines, other draws',
+  short: 'Print the seed, or start over with the same machines and a new seed',
   arity: atMost(1),
   run: ({ args, session, terminal }) => {
-    const [wanted] = args;
-    if (wanted === undefined) terminal.out(`${session.beginning.seed}\n`);
-    else if (wanted === '') throw new ScenarioFailure('a seed is any text but the empty one');
-    else session.begin({ ...session.beginning, seed: wanted });
+    const [newSeed] = args;
+    if (newSeed === undefined) terminal.out(`${session.beginning.seed}\n`);
+    else if (newSeed === '') throw new ScenarioFailure('the seed must not be empty');
+    else session.begin({ ...session.beginning, seed: newSeed });
   },
 };
 
 const balancer: LabCommand = {
   name: 'balancer',
   usage: 'NAME NODE:PORT [NODE:PORT...]',
-  short: 'Put a load balancer in front of published ports, a machine outside of the swarm',
-  long: 'It checks the health of what is behind it, and answers at NAME:80 unless --port says otherwise.',
+  short: 'Add an external load balancer in front of published ports',
+  long: 'The load balancer runs health checks on its backends. It listens on NAME:80 by default.',
   arity: atLeast(2),
   flags: [
-    { name: 'port', kind: whole(1, 65_535), usage: 'Where it listens', defaultValue: '80' },
-    { name: 'health-every', kind: someTime, usage: 'From one health check to the next', defaultValue: '2s' },
-    { name: 'timeout', kind: someTime, usage: 'How long an answer may take', defaultValue: '1s' },
+    { name: 'port', kind: whole(1, 65_535), usage: 'Port to listen on', defaultValue: '80' },
+    {
+      name: 'health-interval',
+      aliases: ['health-every'],
+      kind: someTime,
+      usage: 'Time between health checks',
+      defaultValue: '2s',
+    },
+    { name: 'timeout', kind: someTime, usage: 'Maximum time to wait for a response', defaultValue: '1s' },
     {
       name: 'connect-timeout',
       kind: someTime,
-      usage: 'How long each try to connect may take (default a quarter of --timeout)',
+      usage: 'Timeout for each connection attempt (default a quarter of --timeout)',
     },
     {
       name: 'rise',
       kind: whole(1, 1_000),
-      usage: 'So many good checks in a row bring a machine back',
+      usage: 'Consecutive successful health checks before a backend is marked up',
       defaultValue: '2',
     },
-    { name: 'fall', kind: whole(1, 1_000), usage: 'So many bad ones take it out', defaultValue: '3' },
+    {
+      name: 'fall',
+      kind: whole(1, 1_000),
+      usage: 'Consecutive failed health checks before a backend is marked down',
+      defaultValue: '3',
+    },
     {
       name: 'retries',
       kind: word(...retryPolicies),
       usage:
-        'Who gets a request that a machine has failed: "same", that machine three times more if it takes no connection, as with HAProxy; "next", the next one, as with nginx; or "none"',
+        'Retry policy: "same" retries a failed connection to the same backend three times, like HAProxy; "next" sends a failed request to the next backend, like nginx; "none" does not retry',
       defaultValue: 'same',
     },
   ],
@@ -310,27 +326,28 @@ const balancer: LabCommand = {
     session.lab.loadBalancer(name, {
       port: flags.number('port'),
       backends,
-      healthEvery: flags.text('health-every'),
+      healthEvery: flags.text('health-interval'),
       timeout: flags.text('timeout'),
       ...(connectTimeout !== undefined && { connectTimeout }),
       rise: flags.number('rise'),
       fall: flags.number('fall'),
-      retries: retryPolicies.find((way) => way === flags.text('retries')) ?? 'same',
+      retries: retryPolicies.find((policy) => policy === flags.text('retries')) ?? 'same',
     });
   },
 };
 
-const draw: LabCommand = {
-  name: 'draw',
+const random: LabCommand = {
+  name: 'random',
+  aliases: ['draw'],
   usage: 'BOUND',
-  short: 'Print a whole number from 0 to BOUND - 1, drawn by the seed',
+  short: 'Print a random integer from 0 to BOUND - 1, determined by the seed',
   arity: exactly(1),
   run: (call) => {
     const text = argument(call, 0);
     const bound = isWhole(text) ? Number(text) : 0;
-    if (bound < 1) throw new ScenarioFailure(`a bound is a whole number from 1, not ${JSON.stringify(text)}`);
+    if (bound < 1) throw new ScenarioFailure(`BOUND must be a positive integer, not ${JSON.stringify(text)}`);
     call.terminal.out(`${call.session.lab.random('script', bound)}\n`);
   },
 };
 
-export const stage: readonly LabCommand[] = [cluster, node, registry, volume, balancer, seed, draw];
+export const stage: readonly LabCommand[] = [cluster, node, registry, volume, balancer, seed, random];

@@ -42,7 +42,7 @@ function* waitFor(call: LabCall): Fiber<void> {
   else yield* untilCondition(call);
 }
 
-/** Ends when everything of that microsecond has happened, as a line of a plan begins. */
+/** Returns after all events of that microsecond have run, which is also when a plan line would start. */
 function* waitTo({ session, terminal }: LabCall, [time = '', ...more]: readonly string[]): Fiber<void> {
   rejectExtra(more, 'to TIME');
   const moment = duration('to TIME, such as 1m30s', time);
@@ -71,8 +71,8 @@ function* untilCondition({ args, flags, session, terminal }: LabCall): Fiber<voi
   throw new WaitFailure(lab.time, `"${args.join(' ')}"`, isHopeless() ? undefined : timeout, reason);
 }
 
-/** Commands that take time are tried again so long after their end: a program may begin to answer without a word to anybody. */
-const pause = second;
+/** The polling interval when nothing in the swarm changes: a program can start responding without any event. */
+const pollInterval = second;
 
 function* untilCommand(
   { attempt, flags, session, terminal }: LabCall,
@@ -91,7 +91,7 @@ function* untilCommand(
     const { status, complaint, isHopeless } = yield* attempt(line, deadline);
     if (status === 0 || terminal.interrupted()) return;
     if (isHopeless) throw new ScenarioFailure(complaint);
-    const next = Math.min(swarm.world.now + pause, deadline);
+    const next = Math.min(swarm.world.now + pollInterval, deadline);
     yield { until: () => swarm.changes !== changes || terminal.interrupted(), deadline: next };
     if (swarm.world.now >= deadline)
       throw new WaitFailure(

@@ -1,4 +1,4 @@
-// Worlds that are kept: saved to a file, read again, or put aside under a name to come back to.
+// Commands that export, save, fork and load worlds.
 
 import { atMost, exactly } from '../docker/command.ts';
 import { bool } from '../docker/flag.ts';
@@ -12,10 +12,10 @@ export const worlds: readonly LabCommand[] = [
   {
     name: 'plan',
     usage: '[FILE]',
-    short: 'Print what was typed in this world as a plan, or write it to a file',
-    long: '`swarmlab run FILE` does the same again. A file whose name ends in .sh gets a script.',
+    short: "Print this world's commands as a plan, or write the plan to a file",
+    long: '`swarmlab run FILE` replays the plan. If FILE ends in .sh, a script is written instead.',
     arity: atMost(1),
-    flags: [{ name: 'script', kind: bool, usage: 'Print it as a script' }],
+    flags: [{ name: 'script', kind: bool, usage: 'Print a script instead of a plan' }],
     run: ({ args: [path], flags, session: { plan }, terminal }) => {
       if (path === undefined) terminal.out(flags.on('script') ? scriptText(plan) : planText(plan));
       else fileDo(() => terminal.writeFile(path, textFor(path, plan)));
@@ -24,7 +24,7 @@ export const worlds: readonly LabCommand[] = [
   {
     name: 'save',
     usage: 'FILE',
-    short: 'Write the whole world to a file',
+    short: 'Save the whole world to a file',
     arity: exactly(1),
     run: (call) => {
       const path = argument(call, 0);
@@ -34,8 +34,8 @@ export const worlds: readonly LabCommand[] = [
   {
     name: 'load-world',
     usage: 'FILE | NAME',
-    short: 'Go on in a world that was saved to a file, or put aside by `lab fork`',
-    long: 'It goes on as if it had never been left. Commands that still wait in the world of now end.',
+    short: 'Load a world from a file, or a copy made by `lab fork`',
+    long: 'The world continues exactly where it was saved. Running commands are cancelled.',
     arity: exactly(1),
     run: (call) => {
       const name = argument(call, 0);
@@ -45,7 +45,7 @@ export const worlds: readonly LabCommand[] = [
   {
     name: 'fork',
     usage: 'NAME',
-    short: 'Put a copy of the world aside, to come back to with `lab load-world NAME`',
+    short: 'Keep a copy of the world in memory, to restore with `lab load-world NAME`',
     arity: exactly(1),
     run: (call) => {
       call.session.forks.set(argument(call, 0), call.session.save());

@@ -1,4 +1,4 @@
-// Looking into data of which nothing is known: each look says what it expects, and names what is missing.
+// Typed accessors for untrusted data. Each throws `MissingPart` if the field is absent or has the wrong type.
 
 export type Fields = Record<string, unknown>;
 
@@ -8,7 +8,6 @@ export function isFields(value: unknown): value is Fields {
 
 export class MissingPart extends Error {}
 
-/** @throws MissingPart when there is no object of that name; so do the others */
 export function fieldsOf(fields: Fields, key: string): Fields {
   const value = fields[key];
   return isFields(value) ? value : missing(key);

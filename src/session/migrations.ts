@@ -1,5 +1,5 @@
-// How sessions of earlier formats become sessions of this one (docs/determinism.md). A migration is given a session of the format before it,
-// with its world as plain data, and changes it in place. It stays as it is from then on, as the files of its format do.
+// Migrations of saved sessions (docs/determinism.md). Each takes a session in the previous format, with its
+// world as plain data, and modifies it in place. A released migration must never change.
 
 import {
   type Fields,
@@ -15,20 +15,21 @@ import {
 
 export type Migration = (session: Fields) => void;
 
-/** The first leads from format 1 to format 2, and so on. */
+/** The first migrates format 1 to format 2, and so on. */
 export const migrations: readonly Migration[] = [
   (session) => {
     splitWorld(session);
-    keepSettings(session);
+    groupSettings(session);
     moveImages(session);
   },
-  // Format 3 only adds: services that an image needs, and what a swarm taken from a real one has.
+  // Format 3 only adds fields: the dependencies of images, and data imported from a real swarm.
   () => {},
 ];
 
 /**
- * Format 2 keeps what lasts of a world apart from what its programs remember, and calls a slow disk `slow-disk`. The programs of a world of
- * format 1 come up anew; what they would have kept for others is taken from their memory.
+ * Format 2 separates a world's durable state from the volatile state of its programs, and renames the `disk`
+ * fault to `slow-disk`. The programs of a format 1 world are restarted, so the state that must survive the
+ * restart is extracted from their volatile state.
  */
 function splitWorld(session: Fields): void {
   const swarm = fieldsOf(session, 'swarm');
@@ -47,7 +48,7 @@ function splitWorld(session: Fields): void {
     handled: numberOf(world, 'handled'),
     seq: numberOf(agenda, 'seq'),
     digest: listOf(world, 'digest'),
-    hosts: rowsOf(world, 'hosts').map(lastingHost),
+    hosts: rowsOf(world, 'hosts').map(durableHost),
     links: rowsOf(world, 'links'),
     streams: listOf(world, 'streams'),
     journal,
@@ -67,7 +68,7 @@ function renameSlowDisk(fault: Fields): void {
   if (fault.kind === 'disk') fault.kind = 'slow-disk';
 }
 
-function lastingHost(host: Fields): Fields {
+function durableHost(host: Fields): Fields {
   const up = flagOf(host, 'up');
   const disk = fieldsOf(host, 'disk');
   return {
@@ -85,11 +86,11 @@ function lastingHost(host: Fields): Fields {
       busyUntil: numberOf(disk, 'busyUntil'),
       syncLatency: numberOf(disk, 'syncLatency'),
     },
-    kept: up ? keptNode(fieldsOf(host, 'state')) : undefined,
+    kept: up ? survivingNodeState(fieldsOf(host, 'state')) : undefined,
   };
 }
 
-function keptNode(memory: Fields): Fields | undefined {
+function survivingNodeState(memory: Fields): Fields | undefined {
   if (memory.role !== 'node') return undefined;
   const agent = memory.agent === undefined ? undefined : fieldsOf(memory, 'agent');
   const containers = agent === undefined ? [] : [...mapOf(agent, 'containers').values()].filter(isFields);
@@ -99,7 +100,7 @@ function keptNode(memory: Fields): Fields | undefined {
     election: manager && ticksToElection(fieldsOf(manager, 'raft')),
     containers: containers
       .filter(({ phase, startError }) => (phase === 'running' || phase === 'exited') && startError === '')
-      .map((container) => Object.fromEntries(keptOfContainer.map((key) => [key, container[key]]))),
+      .map((container) => Object.fromEntries(survivingContainerFields.map((key) => [key, container[key]]))),
   };
 }
 
@@ -108,32 +109,32 @@ function ticksToElection(raft: Fields): number {
   return numberOf(raft, 'randomizedElectionTimeout') - numberOf(raft, 'electionElapsed');
 }
 
-const keptOfContainer = [
+const survivingContainerFields = [
   ...['taskId', 'id', 'behaviour', 'healthCheck', 'files', 'phase', 'pid', 'startedAt', 'exitCode'],
   ...['outOfMemory', 'health', 'written', 'wroteAt'],
 ];
 
 /**
- * Format 2 stores the settings of containers that have no effect here in one field, `settings`, in the form of the API. Empty settings are left
- * out, as the engine does it: otherwise an update after the load would find a difference and replace the tasks.
+ * Format 2 moves the container settings that are not simulated into one field, `settings`, in API form. Empty
+ * settings are omitted, as the engine does. Otherwise the next update would see a change and replace the tasks.
  */
-function keepSettings(session: Fields): void {
+function groupSettings(session: Fields): void {
   for (const spec of objectsIn(session.swarm)) {
     if (!('registryAuth' in spec && 'mounts' in spec)) continue;
     const { dns, privileges, sysctls, ulimits } = spec;
-    const settings = filled({
+    const settings = withoutEmpty({
       Groups: spec.groups,
       Privileges: isFields(privileges) ? privilegesOf(privileges) : undefined,
       Init: spec.init,
       OpenStdin: spec.openStdin,
       ReadOnly: spec.readOnly,
       Hosts: spec.hosts,
-      DNSConfig: isFields(dns) ? filled(inCapitals(dns)) : undefined,
+      DNSConfig: isFields(dns) ? withoutEmpty(capitalizeKeys(dns)) : undefined,
       Isolation: spec.isolation,
       Sysctls: Array.isArray(sysctls) ? Object.fromEntries(sysctls) : undefined,
       CapabilityAdd: spec.capabilityAdd,
       CapabilityDrop: spec.capabilityDrop,
-      Ulimits: Array.isArray(ulimits) ? ulimits.filter(isFields).map(inCapitals) : undefined,
+      Ulimits: Array.isArray(ulimits) ? ulimits.filter(isFields).map(capitalizeKeys) : undefined,
       OomScoreAdj: spec.oomScoreAdj,
     });
     for (const key of looseSettings) Reflect.deleteProperty(spec, key);
@@ -148,31 +149,31 @@ const looseSettings = [
 
 function privilegesOf({ credentialSpec, seLinux, seccomp, appArmor, noNewPrivileges }: Fields): Fields {
   const source = isFields(credentialSpec)
-    ? inCapitals({ [textOf(credentialSpec, 'kind')]: credentialSpec.source })
+    ? capitalizeKeys({ [textOf(credentialSpec, 'kind')]: credentialSpec.source })
     : undefined;
   return {
     CredentialSpec: source === undefined ? null : { Config: '', File: '', Registry: '', ...source },
-    SELinuxContext: isFields(seLinux) ? inCapitals(seLinux) : null,
-    ...(isFields(seccomp) && { Seccomp: filled(inCapitals(seccomp)) }),
-    ...(isFields(appArmor) && { AppArmor: filled(inCapitals(appArmor)) }),
+    SELinuxContext: isFields(seLinux) ? capitalizeKeys(seLinux) : null,
+    ...(isFields(seccomp) && { Seccomp: withoutEmpty(capitalizeKeys(seccomp)) }),
+    ...(isFields(appArmor) && { AppArmor: withoutEmpty(capitalizeKeys(appArmor)) }),
     NoNewPrivileges: noNewPrivileges,
   };
 }
 
 /** `nameservers` becomes `Nameservers`. */
-function inCapitals(fields: Fields): Fields {
+function capitalizeKeys(fields: Fields): Fields {
   return Object.fromEntries(
     Object.entries(fields).map(([key, value]) => [key.charAt(0).toUpperCase() + key.slice(1), value]),
   );
 }
 
-function filled(fields: Fields): Fields {
+function withoutEmpty(fields: Fields): Fields {
   const isFilled = (value: unknown): boolean =>
     value !== undefined && value !== '' && !(Array.isArray(value) && value.length === 0);
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => isFilled(value)));
 }
 
-/** Format 2 keeps an image beside what the agent has, under its digest and with all that it is known by. */
+/** Format 2 stores each image in a file of its own, named by its digest and listing all its references. */
 function moveImages(session: Fields): void {
   const { lasting } = fieldsOf(fieldsOf(session, 'swarm'), 'world');
   for (const host of isFields(lasting) ? rowsOf(lasting, 'hosts') : []) {
@@ -191,7 +192,7 @@ function moveImages(session: Fields): void {
   }
 }
 
-/** @param images those that were moved before, by digest: one image may have had several names */
+/** @param images the images moved so far, by digest; one image may have had several names */
 function movedImage(
   images: Map<string, Fields>,
   [record]: readonly Fields[],
@@ -207,7 +208,7 @@ function movedImage(
   return { file: `image/${digest}`, records: [{ kind: 'image', image }] };
 }
 
-/** All objects that can be reached, each once. */
+/** Yields each object that is reachable from `root` once. */
 function* objectsIn(root: unknown): Generator<Fields> {
   const seen = new Set<unknown>([root]);
   for (const value of seen) {

@@ -1,4 +1,4 @@
-// A session as the text of a file: what it says of itself, how it is checked, and how one of an earlier form is read (docs/determinism.md).
+// The saved-session file format: header, checksum and migration of older formats (docs/determinism.md).
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { release } from '../base/release.ts';
@@ -16,26 +16,26 @@ export interface SessionContent {
   readonly beginning: Beginning;
   readonly story: readonly StoryLine[];
   readonly swarm: SavedSwarm;
-  /** What was typed in this world; absent in sessions of format 1. */
+  /** The commands run in this world; absent in format 1. */
   readonly lines?: readonly PlanLine[];
 }
 
 /** The version of the format. Each migration leads from one to the next. */
 export const formatVersion = migrations.length + 1;
 
-/** The checksum comes last: a file without it is cut short. */
+/** Serializes a session. The checksum comes last, so a file without it is truncated. */
 export function sessionText(content: SessionContent): string {
   const text = JSON.stringify(content);
   const head = JSON.stringify({ swarmlab: 'session', version: formatVersion, release });
   return `${head.slice(0, -1)},"content":${text},"checksum":"${sha256(text)}"}\n`;
 }
 
-/** A session as it goes on. */
+/** A loaded session, ready to run. */
 export interface OpenSession extends Omit<SessionContent, 'swarm'> {
   readonly swarm: Swarm;
 }
 
-/** @throws ScenarioFailure saying what does not fit */
+/** @throws ScenarioFailure if the text is not a session, is damaged or has a newer format */
 export function openSession(text: string): OpenSession {
   const file = parse(text);
   if (!isFields(file) || file.swarmlab !== 'session' || typeof file.version !== 'number') throw notSession();
@@ -45,15 +45,15 @@ export function openSession(text: string): OpenSession {
       `this session was saved by swarmlab ${String(file.release)} in format ${version}; this is swarmlab ${release}, which reads formats up to ${formatVersion}: open it with a newer one`,
     );
   }
-  // The first format had neither content nor checksum.
+  // Format 1 had no `content` wrapper and no checksum.
   const content = version === 1 ? file : file.content;
   if (version > 1 && sha256(JSON.stringify(content) ?? '') !== file.checksum) {
-    throw new ScenarioFailure('this saved session is damaged: its content does not fit its checksum');
+    throw new ScenarioFailure('this saved session is damaged: its content does not match its checksum');
   }
   try {
     const session = migrated(content, version);
-    if (!isContent(session)) throw new MissingPart('its beginning, its story or its swarm is missing');
-    // Whether everything is there that its programs need shows when they run.
+    if (!isContent(session)) throw new MissingPart('its setup, its story or its swarm is missing');
+    // Without a checksum, only a trial run shows whether the state is complete.
     if (version === 1) Swarm.load(session.swarm).advance(30 * second);
     return { ...session, swarm: Swarm.load(session.swarm) };
   } catch (error) {
@@ -64,7 +64,7 @@ export function openSession(text: string): OpenSession {
       throw new ScenarioFailure('this saved session is damaged: parts of its world are missing');
     }
     const why = error instanceof Error ? error.message : String(error);
-    throw new ScenarioFailure(`this session cannot be opened, which is a defect of swarmlab: ${why}`);
+    throw new ScenarioFailure(`this session cannot be opened because of a bug in swarmlab: ${why}`);
   }
 }
 
@@ -83,10 +83,12 @@ function parse(text: string): unknown {
 }
 
 function notSession(): ScenarioFailure {
-  return new ScenarioFailure('this is no saved session: `lab save` and `swarmlab serve --save` write them');
+  return new ScenarioFailure(
+    'this is not a saved session: create one with `lab save` or `swarmlab serve --save`',
+  );
 }
 
-/** The content as this version writes it. */
+/** Migrates the content to the current format. */
 function migrated(content: unknown, version: number): unknown {
   if (version === formatVersion) return content;
   const session = { ...fieldsOf({ content }, 'content') };
@@ -105,14 +107,14 @@ function isGraph(value: unknown): value is EncodedGraph<Fields> {
   return isFields(value) && Array.isArray(value.root) && Array.isArray(value.containers);
 }
 
-/** What a checksum or a migration has vouched for. */
+/** A shallow check: the checksum or the migrations have validated the rest. */
 function isContent(value: unknown): value is SessionContent {
   return (
     isFields(value) && isBeginning(value.beginning) && Array.isArray(value.story) && isFields(value.swarm)
   );
 }
 
-/** A world can be begun again as it says: `lab seed` does that. */
+/** Checks the fields that `lab seed` needs to recreate the world. */
 function isBeginning(value: unknown): value is Beginning {
   return (
     isFields(value) &&

@@ -1,5 +1,5 @@
-// A world somebody works in by commands, line by line: its swarm, what has been told of it, the engines that docker clients reach, and the
-// fibers that wait in it. The world can be exchanged for another, a saved one or a new one; then whatever waited in the old one ends.
+// A session: a world that is driven by commands, with its story, the engines that docker clients connect to,
+// and the fibers running in it. The world can be replaced by a new or saved one, which cancels those fibers.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { endless, Fibers } from '../base/fibers.ts';
@@ -31,11 +31,14 @@ import { openSession, sessionText } from './saved-session.ts';
 export type { Beginning } from '../lab/world-setup.ts';
 
 export interface SessionOptions {
-  /** Microseconds since 1970 at virtual time 0, as clients are to see it at virtual time `now`; default `standardEpoch`. */
+  /**
+   * The date of virtual time 0, in microseconds since 1970, as seen by clients at virtual time `now`.
+   * Default: `standardEpoch`.
+   */
   readonly epoch?: (now: number) => number;
-  /** Checks after every event what must always hold. */
+  /** Checks the invariants after every event. Default: false. */
   readonly invariants?: boolean;
-  /** Told of every line of the trace. */
+  /** Called with each line of the trace. */
   readonly trace?: (line: string) => void;
 }
 
@@ -44,21 +47,21 @@ export class Session {
   readonly #invariants: boolean;
   readonly #trace: ((line: string) => void) | undefined;
   readonly #listeners = new Set<(line: StoryLine) => void>();
-  readonly #entered: (() => void)[] = [];
+  readonly #worldListeners: (() => void)[] = [];
   #beginning: Beginning;
   #swarm: Swarm;
   #lab: Lab;
   #outside: Outside;
   #fibers: Fibers;
   #subjects: Subjects;
-  #story = new Story((line) => this.#hear(line));
-  #told: StoryLine[] = [];
+  #story = new Story((line) => this.#onStoryLine(line));
+  #storyLines: StoryLine[] = [];
   #typed: TypedLines | undefined = new TypedLines();
-  /** The engines of each world's machines. They run from its beginning: what they tell of events begins there. */
+  /** The engines of each world, by machine. They start with the world, so that they record all its events. */
   readonly #engines = new WeakMap<Swarm, Map<string, Endpoint>>();
-  /** Worlds put aside, as text, by name. */
+  /** The worlds saved by `lab fork`, serialized, by name. */
   readonly forks = new Map<string, string>();
-  /** What the docker client keeps in its user's home. */
+  /** The docker client's configuration (`~/.docker`). */
   readonly docker: DockerConfig = emptyConfig();
 
   constructor(
@@ -85,7 +88,7 @@ export class Session {
     return this.#lab;
   }
 
-  /** Those who send requests to services. Nothing of it waits. */
+  /** Sends client requests to services. Its blocking methods must not be used in a session. */
   get outside(): Outside {
     return this.#outside;
   }
@@ -103,29 +106,32 @@ export class Session {
     return this.#beginning;
   }
 
-  /** Microseconds since 1970, now. */
+  /** The current simulated date, in microseconds since 1970. */
   get date(): number {
     return this.#epoch(this.#swarm.world.now) + this.#swarm.world.now;
   }
 
-  /** The engine of a machine. @throws ScenarioFailure when there is no such machine */
+  /**
+   * The engine of a machine.
+   * @throws ScenarioFailure if there is no such machine
+   */
   engine(host: string): Endpoint {
     const engine = this.#engines.get(this.#swarm)?.get(this.machine(host));
     assert(engine !== undefined, 'every machine has an engine');
     return engine;
   }
 
-  /** The engine of a machine for a condition: it answers in the same moment if it can, and is not asked to change anything. */
+  /** A read-only engine for conditions. Where possible, it responds without advancing virtual time. */
   look(host: string): Endpoint {
     const engine = this.engine(host);
     const epoch = () => this.#epoch(this.#swarm.world.now);
-    const look = createReadOnlyEngine(this.#swarm, host, { epoch });
+    const readOnly = createReadOnlyEngine(this.#swarm, host, { epoch });
     return {
       *request(request) {
         try {
-          return yield* look.request(request);
+          return yield* readOnly.request(request);
         } catch (error) {
-          // Some answers take time, as logs do.
+          // Some reads, such as logs, take virtual time and need the normal engine.
           if (error instanceof ReadOnlyViolation && request.method === 'GET')
             return yield* engine.request(request);
           throw error;
@@ -134,28 +140,34 @@ export class Session {
     };
   }
 
-  /** The name of a machine with an engine. @throws ScenarioFailure when there is none of that name */
+  /**
+   * Returns `name` if it is a machine with an engine.
+   * @throws ScenarioFailure otherwise
+   */
   machine(name: string): string {
-    return among(
+    return requireMachine(
       this.#swarm.machines.map((machine) => machine.name),
       name,
     );
   }
 
-  /** The name of anything that faults may hit: a machine, the registry, a load balancer. @throws ScenarioFailure when there is none */
+  /**
+   * Returns `name` if it can be the target of a fault: a machine, the registry or a load balancer.
+   * @throws ScenarioFailure otherwise
+   */
   host(name: string): string {
-    return among(this.#swarm.world.hostNames(), name);
+    return requireMachine(this.#swarm.world.hostNames(), name);
   }
 
-  /** Goes on in another world, from its beginning. */
+  /** Replaces the world with a new one. */
   begin(beginning: Beginning): void {
-    const [told, story] = [this.#told, this.#story];
+    const [storyLines, story] = [this.#storyLines, this.#story];
     let swarm: Swarm;
     try {
       swarm = this.#create(beginning);
     } catch (error) {
-      // There is no such world: this one goes on.
-      [this.#told, this.#story] = [told, story];
+      // The new world could not be created, so keep the current one.
+      [this.#storyLines, this.#story] = [storyLines, story];
       throw error;
     }
     this.#beginning = beginning;
@@ -163,24 +175,27 @@ export class Session {
     this.#enter(swarm);
   }
 
-  /** Is told whenever the session has gone on in another world. */
+  /** Registers a listener that is called after the world is replaced. */
   onWorld(listener: () => void): void {
-    this.#entered.push(listener);
+    this.#worldListeners.push(listener);
   }
 
-  /** The text of a file that `load` reads, in this release and every later one. */
+  /** Serializes the session. `load` can read the result in this and every later release. */
   save(): string {
     return this.saveAt(this.#swarm);
   }
 
-  /** The same of an earlier moment. */
+  /** Like `save`, for an earlier state of the swarm. */
   saveAt(swarm: Swarm): string {
-    const story = this.#told.filter(({ at }) => at <= swarm.world.now);
+    const story = this.#storyLines.filter(({ at }) => at <= swarm.world.now);
     const lines = this.#typed?.until(swarm.world.now);
     return sessionText({ beginning: this.#beginning, story, swarm: swarm.save(), ...(lines && { lines }) });
   }
 
-  /** Goes on in a saved world. @throws ScenarioFailure when it is none of ours; then nothing has changed */
+  /**
+   * Replaces the world with a saved one.
+   * @throws ScenarioFailure if the text is not a valid saved session; the session is then unchanged
+   */
   load(text: string): void {
     const { beginning, story, swarm, lines } = openSession(text);
     this.#beginning = beginning;
@@ -193,7 +208,7 @@ export class Session {
     this.#enter(swarm);
   }
 
-  /** Goes on in a copy of the world that another session is in now. What waits there stays there. */
+  /** Replaces the world with a copy of another session's. Its running fibers are not copied. */
   copy(other: Session): void {
     const swarm = other.swarm.at(other.swarm.world.fork());
     this.#beginning = other.#beginning;
@@ -204,18 +219,21 @@ export class Session {
     this.#enter(swarm);
   }
 
-  // What somebody does.
+  // Command history.
 
-  /** What was typed in this world; undefined for one that was saved without it. */
+  /** The commands run in this world; undefined if it was saved without them. */
   get typed(): TypedLines | undefined {
     return this.#typed;
   }
 
-  /** The plan of all that was typed in this world, up to now. @throws ScenarioFailure when nobody knows that */
+  /**
+   * A plan that replays this world up to now.
+   * @throws ScenarioFailure if the world was saved without its commands
+   */
   get plan(): Plan {
     if (this.#typed !== undefined) return this.#typed.plan(this.#beginning, this.#swarm.world.now);
     throw new ScenarioFailure(
-      'this world was saved by a release that did not keep what was typed: there is no plan of it',
+      'there is no plan for this world: it was saved by a release that did not record commands',
     );
   }
 
@@ -223,7 +241,7 @@ export class Session {
 
   // The story.
 
-  /** Those who act in the story and were introduced to whoever reads it at a screen. */
+  /** The actors that have already been introduced in the story shown on screen. */
   readonly introduced = new Set<string>();
 
   /** How many assertions and properties held, in all worlds of the session. */
@@ -231,27 +249,28 @@ export class Session {
   /** The messages of the `lab expect` commands that failed. */
   readonly failedAssertions: string[] = [];
 
-  /** Everything told so far. */
+  /** The story so far. */
   get story(): readonly StoryLine[] {
-    return this.#told;
+    return this.#storyLines;
   }
 
-  /** Hears every line from now on. Returns what ends that. */
+  /** Subscribes to new story lines. Returns a function that unsubscribes. */
   listen(listener: (line: StoryLine) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** A line of the story that is no event of the world. */
+  /** Adds a story line that does not come from a world event. */
   tell(kind: StoryKind, who: string, text: string): void {
     this.#story.tell(this.#swarm.world.now, kind, who, text);
   }
 
-  #hear(line: StoryLine): void {
-    this.#told.push(line);
+  #onStoryLine(line: StoryLine): void {
+    this.#storyLines.push(line);
     if (line.kind === 'kept') this.heldCount += 1;
-    // Nobody reads further back, and a session may last.
-    if (this.#told.length > mostTold) this.#told = this.#told.slice(-mostTold / 2);
+    // Bound the memory of long sessions by dropping the older half.
+    if (this.#storyLines.length > maxStoryLines)
+      this.#storyLines = this.#storyLines.slice(-maxStoryLines / 2);
     for (const listener of this.#listeners) listener(line);
   }
 
@@ -264,10 +283,13 @@ export class Session {
     return swarm;
   }
 
-  /** Every world has a story of its own. @param told what there is of it */
-  #watchers(told: readonly StoryLine[] = []): readonly Watcher<SwarmTypes>[] {
-    this.#told = [...told];
-    this.#story = new Story((line) => this.#hear(line));
+  /**
+   * Starts a new story, since each world has its own, and returns the watchers for that world.
+   * @param storyLines the story of the world so far
+   */
+  #watchers(storyLines: readonly StoryLine[] = []): readonly Watcher<SwarmTypes>[] {
+    this.#storyLines = [...storyLines];
+    this.#story = new Story((line) => this.#onStoryLine(line));
     return this.#trace === undefined ? [this.#story] : [this.#story, createTrace<SwarmTypes>(this.#trace)];
   }
 
@@ -279,20 +301,20 @@ export class Session {
     this.#fibers = new Fibers(swarm);
     this.#subjects = new Subjects(swarm);
     this.machinesChanged();
-    for (const listener of this.#entered) listener();
+    for (const listener of this.#worldListeners) listener();
   }
 
   #labOf(swarm: Swarm): Lab {
-    return new Lab(swarm, endless, this.#audience());
+    return new Lab(swarm, endless, this.#labListener());
   }
 
   #outsideOf(swarm: Swarm): Outside {
-    return new Outside(swarm, this.#audience(), () => {
-      throw new Error('a session waits in fibers alone');
+    return new Outside(swarm, this.#labListener(), () => {
+      throw new Error('a session must wait in a fiber, not block');
     });
   }
 
-  #audience(): Audience {
+  #labListener(): Audience {
     const tell = (kind: StoryKind) => (who: string, text: string) => this.tell(kind, who, text);
     return {
       say: (text) => this.tell('say', '', text),
@@ -304,7 +326,7 @@ export class Session {
     };
   }
 
-  /** Those of machines that have none yet. */
+  /** Starts an engine for each machine that has none yet. */
   #startEngines(swarm: Swarm): void {
     const engines = this.#engines.get(swarm) ?? new Map<string, Endpoint>();
     this.#engines.set(swarm, engines);
@@ -314,7 +336,7 @@ export class Session {
     }
   }
 
-  /** Every machine has an engine, and is a context of its name, so that `docker --context worker1 ps` asks it. */
+  /** Gives each machine an engine and a docker context of the same name, as in `docker --context worker1 ps`. */
   machinesChanged(): void {
     this.#startEngines(this.#swarm);
     for (const { name } of this.#swarm.machines) {
@@ -323,18 +345,18 @@ export class Session {
   }
 }
 
-function among(names: readonly string[], name: string): string {
+function requireMachine(names: readonly string[], name: string): string {
   if (names.includes(name)) return name;
-  throw new ScenarioFailure(`there is no machine ${name}; there are ${listOf(names, mostNamed)}`);
+  throw new ScenarioFailure(`there is no machine ${name}; there are ${listOf(names, maxListed)}`);
 }
 
-/** Machines that one sentence names. */
-const mostNamed = 20;
+/** The maximum number of machines listed in an error message. */
+const maxListed = 20;
 
-/** Lines of the story that are kept. */
-const mostTold = 100_000;
+/** The maximum number of story lines kept in memory. */
+const maxStoryLines = 100_000;
 
-/** Where a docker client finds the engine of a machine, inside as outside. */
+/** The address of a machine's engine, for docker clients both inside and outside the simulation. */
 export function engineAddress(machine: string, port = 2375): string {
   return `tcp://127.0.0.1:${port}/${machine}`;
 }

@@ -1,22 +1,22 @@
-// What is said when the simulation itself breaks: a defect of ours, and no fault of whoever typed.
+// Messages for internal errors of the simulator. These are bugs in swarmlab, not user errors.
 
 import { formatTime } from '../base/time.ts';
 import { BrokenInvariant } from '../invariants/harness/invariant.ts';
 import { WorldError } from '../sim/world.ts';
 import type { Session } from './session.ts';
 
-/** The world cannot go on after this. */
+/** Whether the error leaves the world unusable. */
 export function isBroken(error: unknown): boolean {
   return error instanceof BrokenInvariant || error instanceof WorldError;
 }
 
-/** One sentence, and for a broken invariant the causes that led there; undefined for an error of another kind. */
+/** The message for a simulator error, with the causal chain for an invariant violation; otherwise undefined. */
 export function brokenText(error: unknown, { swarm: { world } }: Session): string | undefined {
   if (error instanceof BrokenInvariant) {
     const causes = world.lastCauses.map((cause) => `\n  ${cause}`).join('');
-    return `at ${formatTime(world.now)}: an invariant is broken, which is a defect of swarmlab: ${error.invariant}: ${error.details}${causes}`;
+    return `at ${formatTime(world.now)}: an invariant was violated, which is a bug in swarmlab: ${error.invariant}: ${error.details}${causes}`;
   }
   if (error instanceof WorldError)
-    return `the simulation broke, which is a defect of swarmlab: ${error.message}`;
+    return `the simulation crashed, which is a bug in swarmlab: ${error.message}`;
   return undefined;
 }

@@ -1,5 +1,5 @@
-// What a command typed in the lab has besides its words: two streams, a standard input, an environment, files. Whoever runs commands gives
-// it: a script, the shell, a request to the server.
+// The environment of a running command: standard streams, environment variables and files. It is provided by
+// whatever runs the command: a script, the shell or the server.
 
 import type { Screen } from '../base/screen.ts';
 import type { DockerHost } from '../docker/process.ts';
@@ -10,13 +10,13 @@ import type { Session } from './session.ts';
 export interface Terminal {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  /** What shows the output; absent when that is a file, a pipe or a request's answer. */
+  /** The display; absent if output goes to a file, a pipe or an HTTP response. */
   readonly screen?: Screen;
   /** All of standard input, as text. */
   readonly stdin: () => string;
-  /** The next line that somebody types; absent when standard input is no terminal. */
+  /** Reads the next line from the user; absent if standard input is not a terminal. */
   readonly ask?: () => Fiber<string>;
-  /** @throws FileError in Go's words: `open x: no such file or directory` */
+  /** @throws FileError with Go's message: `open x: no such file or directory` */
   readonly readFile: (path: string) => string;
   /** @throws FileError */
   readonly writeFile: (path: string, text: string) => void;
@@ -24,29 +24,35 @@ export interface Terminal {
   readonly cwd: string;
   /** Ctrl-C was pressed since the command began. */
   readonly interrupted: () => boolean;
-  /** Somebody else may type commands in the same world meanwhile. */
+  /** Other users may run commands in the same world concurrently. */
   readonly isShared?: true;
-  /** Set where a condition is looked at: commands tell no story and change nothing. Told why one cannot be run. */
+  /**
+   * Set while a condition is evaluated, when commands must be read-only and add nothing to the story. Called
+   * with the reason if a command is rejected.
+   */
   readonly onlyLooks?: (refused: string) => void;
-  /** Runs a line of a shell as a condition, until `deadline` at most. Absent where there is no shell. */
+  /** Runs a shell command line as a condition, stopping at `deadline`. Absent where there is no shell. */
   readonly attempt?: (line: string, deadline: number) => Fiber<Attempt>;
 }
 
-/** How a command line ended that was run as a condition. */
+/** The result of running a command line as a condition. */
 export interface Attempt {
   readonly status: number;
-  /** What it complained of; empty when it did not. */
+  /** Its standard error, or the reason it was rejected; empty if there is neither. */
   readonly complaint: string;
-  /** It will never succeed, whatever changes. */
+  /** Retrying cannot succeed. */
   readonly isHopeless: boolean;
 }
 
-/** The machine a terminal is at: `HOSTNAME`, as a login there would set it. */
+/** The machine that a terminal is logged in to, from `HOSTNAME`. Default: the first machine. */
 export function machineAt({ env }: Pick<Terminal, 'env'>, session: Session): string {
   return env.get('HOSTNAME') ?? session.swarm.machines[0]?.name ?? '';
 }
 
-/** A docker process at a terminal of the lab. @throws ScenarioFailure when it is at no machine */
+/**
+ * The environment of a docker client run at a terminal.
+ * @throws ScenarioFailure if the terminal's machine does not exist
+ */
 export function dockerHost(session: Session, terminal: Terminal): DockerHost {
   const { out, err, screen, stdin, readFile, env, cwd, interrupted, onlyLooks } = terminal;
   const { swarm } = session;

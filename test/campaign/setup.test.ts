@@ -63,7 +63,7 @@ lab property 'has quorum'`;
 });
 
 test.each([
-  ['cut.json', plan('docker ps').slice(0, -9), 'cut.json: the plan is no JSON: at line 1, '],
+  ['cut.json', plan('docker ps').slice(0, -9), 'cut.json: the plan is not valid JSON: at line 1, '],
   [
     'service.json',
     plan('docker ps', 'docker service scale web=3'),

@@ -1,4 +1,4 @@
-// What each command of the lab does to the world, or tells of it.
+// The effect and the output of each `lab` command.
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import { Stage } from './stage.ts';
@@ -6,7 +6,7 @@ import { Stage } from './stage.ts';
 let stage: Stage;
 const fine = { exitCode: 0, out: '', err: '' };
 
-/** Runs lines that all go well and say nothing. */
+/** Runs commands that must succeed without output. */
 function quietly(...lines: readonly string[]): void {
   for (const line of lines) expect(stage.lab(line), line).toEqual(fine);
 }
@@ -45,7 +45,7 @@ describe('machines', () => {
       'restart --boot 1m manager3',
     );
     expect(time()).toBe(begun);
-    // Nothing is in vain that is still to boot.
+    // A wait must not give up on a machine that is still booting.
     quietly('wait leader');
     expect(time() - begun).toBeGreaterThan(40_000_000);
     expect([world().isUp('worker1'), world().isUp('manager3'), world().isUp('worker2')]).toEqual([
@@ -80,7 +80,7 @@ describe('machines', () => {
       'expect node worker1 ready',
     );
     quietly('heal', 'wait node worker2 ready');
-    // What it sends is lost, though all reaches it.
+    // Its outgoing messages are lost, although it still receives.
     quietly(
       'cut worker1 manager1,manager2,manager3',
       'wait node worker1 down',
@@ -94,7 +94,7 @@ describe('machines', () => {
     quietly('close-port worker1 8080/tcp');
     expect(stage.lab('load worker1:8080 --for 1s').out).toContain('answered  0\n');
     quietly('open-port worker1 8080');
-    expect(stage.lab('load worker1:8080 --for 1s --most-failed 0').exitCode).toBe(0);
+    expect(stage.lab('load worker1:8080 --for 1s --max-failed 0').exitCode).toBe(0);
   });
 
   test('link', () => {
@@ -110,7 +110,7 @@ describe('machines', () => {
   });
 
   test('clock', () => {
-    // Half as fast, its heartbeats come too late.
+    // At half speed, its heartbeats arrive too late.
     quietly(
       'clock worker1 --percent 10',
       'wait node worker1 down',
@@ -138,7 +138,7 @@ describe('machines', () => {
     expect(stage.docker('--context worker3 info --format {{.Swarm.LocalNodeState}}').out).toBe('inactive\n');
   });
 
-  test('a machine that is added later runs images as they are said to run', () => {
+  test('image settings also apply to machines that are added later', () => {
     quietly('image sick --exit 7 --after 1s', 'node add worker3', 'wait node worker3 ready');
     stage.docker(
       'service create -d --name web --constraint node.hostname==worker3 --restart-condition none sick',
@@ -148,7 +148,7 @@ describe('machines', () => {
   });
 });
 
-describe('the stage', () => {
+describe('setup', () => {
   beforeEach(() => {
     stage = new Stage(1, 2);
   });
@@ -178,8 +178,8 @@ describe('the stage', () => {
     expect(stage.digest).toBe(begun);
   });
 
-  test('draw', () => {
-    const drawn = Array.from({ length: 50 }, () => stage.lab('draw 3').out);
+  test('random', () => {
+    const drawn = Array.from({ length: 50 }, () => stage.lab('random 3').out);
     expect([...new Set(drawn)].sort()).toEqual(['0\n', '1\n', '2\n']);
   });
 
@@ -201,7 +201,7 @@ describe('the stage', () => {
       expect(error('app')).toMatch(/^Rejected .* "No such image: app:2"/);
     });
 
-    test('private, for those who are logged in and send that along', () => {
+    test('a private image needs a login and forwarded credentials', () => {
       quietly('image registry.example.com/app:1 --private');
       const { exitCode } = stage.docker('login -u me -p secret registry.example.com');
       expect(exitCode).toBe(0);
@@ -212,7 +212,7 @@ describe('the stage', () => {
       quietly('wait converged app');
     });
 
-    test('another content is another image under the same tag', () => {
+    test('different content is a different image under the same tag', () => {
       const digest = () =>
         stage.docker("service inspect app --format '{{.Spec.TaskTemplate.ContainerSpec.Image}}'").out;
       create('app:1');
@@ -253,14 +253,14 @@ describe('the stage', () => {
       expect(time()).toBeGreaterThan(30_000_000);
     });
 
-    test('on one machine alone', () => {
+    test('on one machine only', () => {
       quietly('image app:1 --missing --on worker1');
       stage.docker('service create -d --name app --mode global app:1');
       quietly('wait 20s', 'expect tasks app 0 worker1', 'expect tasks app 1 worker2');
     });
 
-    test('how it answers, and what it writes', () => {
-      quietly('image app:1 --error-percent 100 --serves-in 10ms --log hello --log world');
+    test('responses and logs', () => {
+      quietly('image app:1 --error-percent 100 --response-time 10ms --log hello --log world');
       stage.docker('service create -d --name app -p 80:80 app:1');
       quietly('wait converged app');
       expect(stage.lab('load worker1:80 --for 1s').out).toContain('HTTP errors: 11');
@@ -284,12 +284,12 @@ describe('the stage', () => {
 
   test('load', () => {
     webOnPort8080();
-    expect(stage.lab('load worker1:8080 --rate 30 --for 2s --most-failed 0').out).toMatch(
+    expect(stage.lab('load worker1:8080 --rate 30 --for 2s --max-failed 0').out).toMatch(
       /^sent {6}61\nanswered {2}61\nfailed {4}0\n {2}by web.1: \d+\n {2}by web.2: \d+\n {2}by web.3: \d+\n$/,
     );
-    const { exitCode, out, err } = stage.lab('load worker1:9999 --for 1s --most-failed 10');
+    const { exitCode, out, err } = stage.lab('load worker1:9999 --for 1s --max-failed 10');
     expect(out).toContain('sent      11\nanswered  0\nfailed    11\n  refused: 11\n');
-    expect([exitCode, err]).toEqual([1, 'lab load: 11 requests failed, and at most 10 may\n']);
+    expect([exitCode, err]).toEqual([1, 'lab load: 11 requests failed, but at most 10 may fail\n']);
   });
 
   test('load on several ports at once', () => {
@@ -306,8 +306,8 @@ describe('the stage', () => {
       ['worker1:7070', 'sent      11', 'answered  0', 'failed    11'],
     ]);
     expect(time() - begun).toBeLessThan(6_000_000);
-    expect(stage.lab(`${two} --most-failed 3`).err).toBe(
-      'lab load: 11 requests to worker1:7070 failed, and at most 3 may\n',
+    expect(stage.lab(`${two} --max-failed 3`).err).toBe(
+      'lab load: 11 requests to worker1:7070 failed, but at most 3 may fail\n',
     );
     expect(stage.lab('load manager1:8080 nosuch:80').err).toContain('there is no machine nosuch');
   });
@@ -317,30 +317,30 @@ describe('the stage', () => {
     stage.docker('service create -d --name db --network inside postgres');
     stage.docker('service create -d --name web --network inside nginx');
     quietly('wait converged');
-    expect(stage.lab('load db --from web.1 --for 1s --most-failed 0').out).toContain('by db.1: 11\n');
+    expect(stage.lab('load db --from web.1 --for 1s --max-failed 0').out).toContain('by db.1: 11\n');
   });
 
   test('balancer', () => {
     webOnPort8080();
     quietly(
-      'balancer front worker1:8080 worker2:8080 --health-every 500ms',
+      'balancer front worker1:8080 worker2:8080 --health-interval 500ms',
       'wait 5s',
       'crash worker1',
       // Until then worker2 sends requests to tasks that were on worker1.
       'wait node worker1 down',
       'wait converged web',
     );
-    expect(stage.lab('load front --for 2s --most-failed 0').exitCode).toBe(0);
+    expect(stage.lab('load front --for 2s --max-failed 0').exitCode).toBe(0);
   });
 
-  test('balancer, which gives a failed request to another machine if it is told to', () => {
+  test('balancer with --retries next sends a failed request to another backend', () => {
     webOnPort8080();
     quietly(
-      'balancer front worker1:9 worker2:8080 --health-every 1h',
-      'balancer mild worker1:9 worker2:8080 --health-every 1h --retries next',
+      'balancer front worker1:9 worker2:8080 --health-interval 1h',
+      'balancer mild worker1:9 worker2:8080 --health-interval 1h --retries next',
     );
-    expect(stage.lab('load mild --for 2s --most-failed 0').exitCode).toBe(0);
-    expect(stage.lab('load front --for 2s --most-failed 0').exitCode).toBe(1);
+    expect(stage.lab('load mild --for 2s --max-failed 0').exitCode).toBe(0);
+    expect(stage.lab('load front --for 2s --max-failed 0').exitCode).toBe(1);
   });
 });
 
@@ -349,13 +349,13 @@ describe('time', () => {
     stage = new Stage(3, 1);
   });
 
-  test('wait for so long', () => {
+  test('wait for a duration', () => {
     const begun = time();
     quietly('wait 1m30s');
     expect(time() - begun).toBe(90_000_000);
   });
 
-  test('wait ends as soon as it is so', () => {
+  test('wait returns as soon as the condition is true', () => {
     quietly('crash manager1', 'wait leader');
     expect(stage.session.lab.leader()).toMatch(/^manager[23]$/);
     const begun = time();
@@ -389,7 +389,7 @@ describe('time', () => {
   );
 });
 
-describe('looking', () => {
+describe('inspection', () => {
   beforeEach(() => {
     stage = new Stage(1, 1);
     webOnPort8080(2);
@@ -414,7 +414,7 @@ describe('looking', () => {
       ['node worker1 down', 'expected node worker1 down, but worker1 is ready'],
       ['tasks web 3', 'expected tasks web 3, but the managers count 2 running tasks'],
       [
-        "tasks web 3 --say 'there are three'",
+        "tasks web 3 --message 'there are three'",
         'expected there are three, but the managers count 2 running tasks',
       ],
       ['update web completed', 'expected update web completed, but web has no update'],
@@ -501,11 +501,11 @@ describe('worlds', () => {
     expect(stage.digest).toBe(without);
   });
 
-  test('a file that is no world', () => {
+  test('a file that is not a saved world', () => {
     stage.files.set('notes', 'hello');
     const { digest } = stage;
     expect(stage.lab('load-world notes').err).toBe(
-      'lab load-world: this is no saved session: `lab save` and `swarmlab serve --save` write them\n',
+      'lab load-world: this is not a saved session: create one with `lab save` or `swarmlab serve --save`\n',
     );
     expect(stage.digest).toBe(digest);
   });

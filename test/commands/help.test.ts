@@ -1,4 +1,4 @@
-// Every command is there, and tells of itself.
+// The list of `lab` commands, and the help of each.
 
 import { describe, expect, test } from 'vitest';
 import type { LabCommand } from '../../src/commands/command.ts';
@@ -14,7 +14,7 @@ function paths(commands: readonly LabCommand[], before = ''): readonly (readonly
   });
 }
 
-test('all commands are there', () => {
+test('lists all commands', () => {
   expect(paths(labCommands).map(([path]) => path)).toEqual([
     ...[
       'balancer',
@@ -23,7 +23,6 @@ test('all commands are there', () => {
       'cluster',
       'crash',
       'cut',
-      'draw',
       'expect',
       'explain',
       'fork',
@@ -46,6 +45,7 @@ test('all commands are there', () => {
       'property',
     ],
     ...[
+      'random',
       'registry',
       'repair',
       'restart',
@@ -63,7 +63,7 @@ test('all commands are there', () => {
 });
 
 describe.each(paths(labCommands))('%s', (path, { short, flags = [], run }) => {
-  test('tells of itself and of its flags, and does nothing', () => {
+  test('prints its help and flags without changing the world', () => {
     const { digest } = stage;
     const asked = stage.lab(`${path} --help`);
     expect([asked.exitCode, asked.err]).toEqual([0, '']);
@@ -75,7 +75,7 @@ describe.each(paths(labCommands))('%s', (path, { short, flags = [], run }) => {
     expect(stage.digest).toBe(digest);
   });
 
-  test('knows no flag that it does not tell of', () => {
+  test('rejects an unknown flag', () => {
     if (run === undefined) return;
     const { exitCode, err } = stage.lab(`${path} --nonsense`);
     expect(exitCode).toBe(2);

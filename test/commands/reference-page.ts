@@ -1,18 +1,18 @@
-// docs/commands.md, made from the tables: what every command of the lab says of itself.
+// Generates docs/commands.md from the help text of every `lab` command.
 
 import type { LabCommand } from '../../src/commands/command.ts';
 import { labCommands, labHelp } from '../../src/commands/lab.ts';
 
 const head = `# The lab command
 
-What happens to the machines, and what somebody sees who looks at them from outside. \`lab\` is there in scripts (\`swarmlab run FILE.sh\`), in the
-shell (\`swarmlab shell\`), as \`POST /lab/command\` of \`swarmlab serve\`, and as a program beside \`swarmlab\` that talks to such a server. Everything
-else is \`docker\`: \`docker --help\` lists it.
+\`lab\` sets up the simulated machines, injects faults, advances time and inspects the results. It is available in
+scripts (\`swarmlab run FILE.sh\`), in the shell (\`swarmlab shell\`), as \`POST /lab/command\` of \`swarmlab serve\`, and as
+a separate \`lab\` executable that connects to that server. Use \`docker\` for everything else; see \`docker --help\`.
 
-This page is made by \`npm run docs\` from the tables that the command itself reads.
+This page is generated from the command definitions by \`npm run docs\`.
 `;
 
-/** The page, whole. */
+/** The content of docs/commands.md. */
 export function commandsPage(): string {
   return `${head}\n${labCommands.flatMap((command) => sections('lab', command)).join('\n')}`;
 }

@@ -1,4 +1,4 @@
-// A session and lines typed at it, with what each printed, how it ended, and whether the world has changed by it.
+// Test harness that runs `lab` and `docker` commands in a session and captures their output and exit code.
 
 import { lineWords } from '../../src/base/shell-words.ts';
 import { lab } from '../../src/commands/lab.ts';
@@ -20,14 +20,14 @@ export class Stage {
   readonly files = new Map<string, string>();
   /** Ctrl-C has been pressed. */
   interrupted = false;
-  /** When it is, virtual time. */
+  /** The virtual time at which Ctrl-C is pressed, in microseconds. */
   interruptAt = Number.POSITIVE_INFINITY;
 
   constructor(managers = 3, workers = 2) {
     this.session = new Session({ seed: '7', cluster: { managers, workers }, fresh: false });
   }
 
-  /** Types a line of the lab command, without the word `lab`, and waits for its end. */
+  /** Runs a `lab` command line, given without the word `lab`, to completion. */
   lab(line: string): Ended {
     return this.#run((terminal) => lab(lineWords(line), this.session, terminal));
   }
@@ -36,7 +36,7 @@ export class Stage {
     return this.#run((terminal) => docker(lineWords(line), dockerHost(this.session, terminal)));
   }
 
-  /** What tells worlds apart. */
+  /** The world's digest, which changes with every event. */
   get digest(): string {
     return this.session.swarm.world.digest;
   }

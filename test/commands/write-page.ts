@@ -1,4 +1,4 @@
-// Writes docs/commands.md, and what the commands of docs/first-evening.md print: `npm run docs`.
+// `npm run docs`: writes docs/commands.md and the command output in docs/first-evening.md.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { replayed } from '../shell/tutorial/replay.ts';

@@ -160,9 +160,9 @@ test('lab wait until takes any docker or lab command, and reports why one can ne
   expect(now).toBe(told);
   const { digest } = stage;
   for (const [line, why] of [
-    ['docker service scale web=3', 'a condition may only look, and `docker service scale web=3` does more'],
-    ['lab crash worker1', 'a condition may only look, and `lab crash` does more'],
-    ['grep x', "outside of the lab's shell a condition is a docker or lab command, not grep"],
+    ['docker service scale web=3', 'a condition must be read-only, and `docker service scale web=3` is not'],
+    ['lab crash worker1', 'a condition must be read-only, and `lab crash` is not'],
+    ['grep x', "outside swarmlab's shell, a condition must be a docker or lab command, not grep"],
   ]) {
     expect(stage.lab(`wait until '${line}'`)).toEqual({ exitCode: 1, out: '', err: `lab wait: ${why}\n` });
   }

@@ -22,7 +22,8 @@ const mistaken = new Set([
   'same-tag-other-bytes.sh',
   'works-on-one-node.ts',
 ]);
-const worse = /defect of swarmlab|threw \w*Error|command not found|unknown (?:command|flag|option)/;
+const worse =
+  /(?:defect of|bug in) swarmlab|threw \w*Error|command not found|unknown (?:command|flag|option)/;
 
 test('there are programs', () => {
   expect(files.length).toBe(61);

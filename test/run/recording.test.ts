@@ -226,7 +226,7 @@ test('a scenario: its docker commands, and what it did to machines, links and im
   expect(outcome.failure).toBeUndefined();
   const [plan] = plans;
   expect(plan?.lines.map(({ type }) => type)).toEqual([
-    "lab image web:2 --pull 3s --exit 1 --after 1s --without waits --needs db:5432 --needs cache --log 'it'\\''s up'",
+    "lab image web:2 --pull 3s --exit 1 --after 1s --if-unavailable waits --needs db:5432 --needs cache --log 'it'\\''s up'",
     "printf %s 'listen 80;' | docker config create site -",
     'docker service create --detach --name web --replicas 2 web',
     'lab link worker1 worker2 --latency 50ms --loss 2.5',
@@ -234,7 +234,7 @@ test('a scenario: its docker commands, and what it did to machines, links and im
     'lab heal',
     'lab registry down',
     'lab crash worker1',
-    'lab balancer front worker2:80 --port 80 --health-every 2s --timeout 1s --connect-timeout 250ms --rise 2 --fall 3 --retries same',
+    'lab balancer front worker2:80 --port 80 --health-interval 2s --timeout 1s --connect-timeout 250ms --rise 2 --fall 3 --retries same',
     'lab node add --role none spare',
   ]);
 });

@@ -1,4 +1,4 @@
-// The shipped scripts keep their promises, for one seed as for another, and the same seed gives the same run.
+// The shipped scripts pass with several seeds, and the same seed gives the same run.
 
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -18,14 +18,14 @@ async function run(name: string, seed: string, invariants = false) {
 }
 
 describe.each(scripts)('%s', (name) => {
-  test('ends well, whoever watches', async () => {
+  test('passes, with or without observers', async () => {
     const first = await run(name, '1');
     expect(first.exitCode, first.said.slice(-500)).toBe(0);
     const watched = await run(name, '1', true);
     expect(watched).toEqual(first);
   });
 
-  test.each(['2', '3'])('ends well with seed %s', async (seed) => {
+  test.each(['2', '3'])('passes with seed %s', async (seed) => {
     const { exitCode, said } = await run(name, seed);
     expect(exitCode, said.slice(-500)).toBe(0);
   });

@@ -1,4 +1,4 @@
-// Every scenario that is shipped keeps its promises, for any seed, and is the same run every time, watched or not.
+// The shipped scenarios pass with several seeds and are deterministic, with or without observers.
 
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -13,7 +13,7 @@ const scenarios = readdirSync(folder)
   .sort((a, b) => (a < b ? -1 : 1))
   .flatMap((name) => loadScenarios(folder + name).map((scenario) => [name, scenario] as const));
 
-/** A long one, which is run under many seeds elsewhere. */
+/** A long scenario, which runs under many seeds elsewhere. */
 const long = 'random-faults.ts';
 
 test('there are scenarios', () => {
@@ -22,7 +22,7 @@ test('there are scenarios', () => {
 
 describe.each(scenarios)('%s', (name, scenario) => {
   const outcomes = new Map<string, Outcome>();
-  /** The outcome of a run that nobody watches. The tests share one run per seed. */
+  /** The outcome of a run without observers. The tests share one run per seed. */
   const alone = (seed: string): Outcome => {
     const outcome = outcomes.get(seed) ?? runScenario(scenario, { seed });
     outcomes.set(seed, outcome);
@@ -36,7 +36,7 @@ describe.each(scenarios)('%s', (name, scenario) => {
     expect(outcome.promises).toBeGreaterThan(0);
   });
 
-  test('is the same run for the same seed, watched or not, and another for another', () => {
+  test('gives the same run for the same seed, observed or not, and a different run for another seed', () => {
     const lines: string[] = [];
     let told = 0;
     const watched = runScenario(scenario, {

@@ -24,7 +24,7 @@ const ordinary: ServeFlags = { port: 0, host: '127.0.0.1', managers: 1, workers:
 test.each<[Partial<ServeFlags>, RegExp]>([
   [{ load: join(folder, 'nosuch') }, /^--load .*nosuch: ENOENT.*\n$/],
   [{ load: folder }, /^--load .*: EISDIR.*\n$/],
-  [{ load: join(folder, 'notes') }, /^--load .*notes: this is no saved session: .*\n$/],
+  [{ load: join(folder, 'notes') }, /^--load .*notes: this is not a saved session: .*\n$/],
   [{ load: join(folder, 'other.json') }, /^--load .*other.json: this saved session is damaged: .*\n$/],
   [
     { save: join(folder, 'nosuch', 'world.json') },

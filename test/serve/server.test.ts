@@ -107,8 +107,8 @@ describe('the lab', () => {
   test('an error is reported with the exit code', async () => {
     for (const [line, code, text] of [
       ['crash nowhere', 1, /there is no machine nowhere/],
-      ['lab bogus', 2, /bogus is no command of lab/],
-      ['wait', 2, /lab wait: it takes at least 1 argument, not 0/],
+      ['lab bogus', 2, /unknown command: lab bogus/],
+      ['wait', 2, /lab wait: expected at least 1 argument, got 0/],
       ['say "half', 2, /an unterminated quote/],
     ] as const) {
       const { status, headers, body } = await lab(line);

@@ -1,4 +1,4 @@
-// A session is saved, left and gone on with, to the last byte; and what is no session is refused in one sentence.
+// Saving and loading sessions: a loaded session continues identically, and invalid files are rejected.
 
 import { describe, expect, test } from 'vitest';
 import { ScenarioFailure } from '../../src/base/failure.ts';
@@ -41,7 +41,7 @@ function goOn(session: Session): string {
   return `${said.join('')}${session.swarm.world.digest}`;
 }
 
-test('a saved session goes on as if it had never been left', () => {
+test('a loaded session continues exactly like the original', () => {
   const session = new Session(beginning);
   type(session, 'service create -d --name web --replicas 3 nginx');
   const steps = session.swarm.world.now + 3 * second;
@@ -51,15 +51,15 @@ test('a saved session goes on as if it had never been left', () => {
   other.load(saved);
   expect(other.save()).toBe(saved);
   expect(goOn(other)).toBe(goOn(session));
-  // When a leader was last heard is not saved, and not told then.
+  // The time of the last contact with the leader is not saved, so the story omits it after a load.
   const told = ({ story }: Session) =>
     story.map((line) => ({ ...line, text: line.text.replace(/: no leader heard .*/, '') }));
   expect(told(other)).toEqual(told(session));
 });
 
-describe('a file that does not fit is refused, and says why', () => {
+describe('an invalid file is rejected with the reason', () => {
   const good = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true }).save();
-  const notSession = 'this is no saved session';
+  const notSession = 'this is not a saved session';
 
   test.each([
     ['an empty file', '', notSession],
@@ -69,8 +69,8 @@ describe('a file that does not fit is refused, and says why', () => {
     ['the beginning of a session', good.slice(0, good.length / 2), 'cut short: its end is missing'],
     ['a session without its last character', good.trim().slice(0, -1), 'cut short: its end is missing'],
     ['a session with a hole', good.slice(0, 500) + good.slice(900), 'damaged'],
-    ['a changed number', good.replace('"managers":1', '"managers":2'), 'does not fit its checksum'],
-    ['no checksum', good.replace(/,"checksum".*/, '}'), 'does not fit its checksum'],
+    ['a changed number', good.replace('"managers":1', '"managers":2'), 'does not match its checksum'],
+    ['no checksum', good.replace(/,"checksum".*/, '}'), 'does not match its checksum'],
     [
       'a later format',
       good.replace(/"version":\d+,"release":"[^"]*"/, '"version":900,"release":"7.8.9"'),
@@ -86,7 +86,7 @@ describe('a file that does not fit is refused, and says why', () => {
   });
 });
 
-test('a saved session may be laid out anew', () => {
+test('a saved session still loads after its JSON is reformatted', () => {
   const session = new Session(beginning);
   const text = session.save();
   const other = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
@@ -94,7 +94,7 @@ test('a saved session may be laid out anew', () => {
   expect(other.save()).toBe(text);
 });
 
-test('whoever waits in a world that is left is told so', () => {
+test('fibers are cancelled when their world is replaced', () => {
   const session = new Session(beginning);
   const ended: unknown[] = [];
   session.fibers.start(lab(['wait', '1h'], session, quietTerminal()), (end) => ended.push(end));

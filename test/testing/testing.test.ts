@@ -90,7 +90,7 @@ describe('a command that fails for a reason of its own fails the test', () => {
     ['false', 'exit status 1'],
     ['exit 3', 'exit status 3'],
     ['lab crash worker9', 'there is no machine worker9'],
-    ['lab crahs worker1', 'crahs is no command of lab'],
+    ['lab crahs worker1', 'unknown command: lab crahs'],
   ])('%s', async (line, message) => {
     for (const before of [[], ['lab clock worker1 --offset 1s']]) {
       const failure = await failureOf(plan(...before, line), 'leader');

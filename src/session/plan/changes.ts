@@ -1,8 +1,8 @@
-// Which inputs of a world change it, as against those that only ask.
+// Distinguishes commands that change a world from read-only ones.
 
 import type { SwarmTypes } from '../../cluster/types.ts';
 
-/** A command at a machine that does more than ask. */
+/** Whether a command sent to a machine can change state. */
 export function isDeed(body: SwarmTypes['body']): boolean {
   switch (body.kind) {
     case 'node.call':

@@ -25,7 +25,11 @@ export function withInput(command: string, text: string): string {
   return withHeredoc(command, text, 'END');
 }
 
-/** @param text ends with a newline @param word the delimiter, which is extended until it is no line of the text @param after the rest of the first line */
+/**
+ * @param text ends with a newline
+ * @param word the delimiter; it is extended until it differs from every line of the text
+ * @param after the rest of the first line
+ */
 export function withHeredoc(command: string, text: string, word: string, after = ''): string {
   const lines = new Set(text.split('\n'));
   let delimiter = word;

@@ -1,4 +1,4 @@
-// What a scenario does to machines and images, as the lines of the lab command that do the same.
+// Converts faults and image settings to the equivalent `lab` command lines.
 
 import type { SwarmTypes } from '../../cluster/types.ts';
 import type { ImageScript } from '../../lab/image.ts';
@@ -7,7 +7,10 @@ import type { Intervention } from '../../sim/event.ts';
 import type { LinkSettings, Ratio } from '../../sim/fault.ts';
 import { quotedForTerminal } from './input.ts';
 
-/** @param isKnown whether a machine is there in a plan @returns undefined for what no line of the lab does by itself */
+/**
+ * @param isKnown whether a machine exists in the plan
+ * @returns undefined if the fault has no `lab` command of its own
+ */
 export function lineOfFault(
   fault: Intervention<SwarmTypes>,
   isKnown: (host: string) => boolean,
@@ -67,7 +70,7 @@ function lineOfMachine(name: string, config: SwarmTypes['config']): string | und
   } = config;
   const given = flags({
     port: String(port),
-    'health-every': formatDuration(checkEvery),
+    'health-interval': formatDuration(checkEvery),
     timeout: formatDuration(timeout),
     'connect-timeout': formatDuration(connectTimeout),
     rise: String(rise),
@@ -77,17 +80,17 @@ function lineOfMachine(name: string, config: SwarmTypes['config']): string | und
   return `lab balancer ${name} ${backends.map((backend) => `${backend.host}:${backend.port}`).join(' ')}${given}`;
 }
 
-/** The platforms of an image are left out, and so is what it writes later than at its start. */
+/** Omits the image's platforms, and log lines that are written later than at startup. */
 export function lineOfImage(name: string, script: ImageScript, on: string | undefined): string {
   const { content, pull, start, startError, exits, health, stop, serves = {}, logs = [] } = script;
   const { needs = [], without } = script;
-  const refusals = ['missing', 'denied', 'private'];
-  const isRefused = pull !== undefined && refusals.includes(pull);
+  const pullErrors = ['missing', 'denied', 'private'];
+  const pullFails = pull !== undefined && pullErrors.includes(pull);
   const healthy = health === 'never' ? undefined : health;
   return `lab image ${quotedForTerminal(name)}${flags({
     on,
     content,
-    ...(isRefused ? { [pull]: true } : { pull }),
+    ...(pullFails ? { [pull]: true } : { pull }),
     start,
     'start-error': startError,
     ...(exits && 'code' in exits ? { exit: String(exits.code) } : { 'out-of-memory': exits !== undefined }),
@@ -97,17 +100,17 @@ export function lineOfImage(name: string, script: ImageScript, on: string | unde
     'unhealthy-after': healthy?.until,
     stop,
     'listens-after': serves.after,
-    'serves-in': serves.in,
-    'answer-size': serves.bytes,
+    'response-time': serves.in,
+    'response-size': serves.bytes,
     'error-percent': serves.errorPercent?.toString(),
-    without,
+    'if-unavailable': without,
   })}${needs.map((service) => ` --needs ${quotedForTerminal(service)}`).join('')}${logs
     .filter((each) => 'after' in each && each.after === '0s')
     .map(({ line }) => ` --log ${quotedForTerminal(line)}`)
     .join('')}`;
 }
 
-/** Those that are given, each with a space before it. */
+/** Formats the flags that are set, each with a leading space. */
 function flags(values: Readonly<Record<string, string | boolean | undefined>>): string {
   return Object.entries(values)
     .map(([name, value]) => {

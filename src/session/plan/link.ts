@@ -1,40 +1,40 @@
-// A plan as a short text, for the part of an address after `#`, which no server sees. Part of the rim: browsers and Node.js compress in
-// streams.
+// Encodes a plan as a URL fragment, which browsers never send to a server. The functions are asynchronous
+// because browsers and Node.js both compress through streams.
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import type { Plan } from './plan.ts';
 
-/** What a link holds. It may come from anybody: `checkPlan` looks at the plan before it is played. */
+/** The content of a link. It is untrusted: validate the plan with `checkPlan` before running it. */
 export interface PlanLink {
   readonly plan: Plan;
-  /** The digest at the end of the run; another one here means that this release plays the plan differently. */
+  /** The digest at the end of the run. A mismatch means that this release runs the plan differently. */
   readonly digest: string;
   /** The version of swarmlab that made the link. */
   readonly release: string;
 }
 
-/** A link that was made in a form that this release does not know. */
+/** The link uses a newer format than this release can read. */
 export class NewerLink extends ScenarioFailure {
   readonly release: string;
 
   constructor(release: string) {
     super(
-      `the link was made by swarmlab ${release} and in a newer form: open it with that release or a later one`,
+      `the link was made by swarmlab ${release} in a newer format: open it with that release or a later one`,
     );
     this.release = release;
   }
 }
 
-/** The version of the form: `1~RELEASE~DATA`. */
+/** The version of the link format, `1~RELEASE~DATA`. */
 const version = 1;
-/** Characters of a link: programs that show or send addresses cut longer ones short. */
-const mostCharacters = 32_000;
-/** Characters of what is in it, which may be a thousand times as large as the link. */
-const mostContent = 4 * 1024 * 1024;
+/** The maximum length of a link. Programs that display or send URLs truncate longer ones. */
+const maxLinkLength = 32_000;
+/** The maximum size of the content in bytes. Decompression can expand a link a thousandfold. */
+const maxContentBytes = 4 * 1024 * 1024;
 
 /** @throws ScenarioFailure for a plan that is too large for a link */
 export async function linkText({ plan, digest, release }: PlanLink): Promise<string> {
-  const bytes = await through(
+  const bytes = await pipeThrough(
     new TextEncoder().encode(JSON.stringify({ digest, plan })),
     new CompressionStream('deflate'),
   );
@@ -42,33 +42,37 @@ export async function linkText({ plan, digest, release }: PlanLink): Promise<str
   for (const byte of bytes) binary += String.fromCharCode(byte);
   const data = btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
   const text = `${version}~${release}~${data}`;
-  if (text.length <= mostCharacters) return text;
+  if (text.length <= maxLinkLength) return text;
   throw new ScenarioFailure(
-    `the plan is too large for a link: it would have ${text.length} characters, and ${mostCharacters} pass everywhere; send it as a file`,
+    `the plan is too large for a link: it needs ${text.length} characters and the limit is ${maxLinkLength}; send it as a file`,
   );
 }
 
-/** @param text with or without the `#` before it @throws ScenarioFailure in one sentence, a `NewerLink` for a form that came later */
+/**
+ * @param text the fragment, with or without the leading `#`
+ * @throws NewerLink if the link has a newer format
+ * @throws ScenarioFailure if it is damaged or too large
+ */
 export async function readLink(text: string): Promise<PlanLink> {
-  if (text.length > 2 * mostCharacters)
-    throw new ScenarioFailure('the link is too large: no plan makes such a link');
-  // Programs write ~ in their own way, and take the end of a sentence for a part of the address.
+  if (text.length > 2 * maxLinkLength)
+    throw new ScenarioFailure('the link is too large: swarmlab never creates links this long');
+  // Some programs percent-encode `~`, or include trailing punctuation in the URL.
   const plain = text
     .replace(/^#/, '')
     .replace(/%7e/gi, '~')
     .replace(/[^\w-]+$/, '');
-  const [, form, by = '', data = ''] = /^(\d{1,4})~([\w.+-]{1,40})~([\w-]+)$/.exec(plain) ?? [];
-  if (form === undefined) throw damaged();
-  if (Number(form) > version) throw new NewerLink(by);
+  const [, format, madeBy = '', data = ''] = /^(\d{1,4})~([\w.+-]{1,40})~([\w-]+)$/.exec(plain) ?? [];
+  if (format === undefined) throw damaged();
+  if (Number(format) > version) throw new NewerLink(madeBy);
   const { digest, plan } = await contentOf(data);
-  return { plan, digest, release: by };
+  return { plan, digest, release: madeBy };
 }
 
 async function contentOf(data: string): Promise<Omit<PlanLink, 'release'>> {
   try {
     const binary = atob(data.replaceAll('-', '+').replaceAll('_', '/'));
     const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
-    const unpacked = await through(bytes, new DecompressionStream('deflate'));
+    const unpacked = await pipeThrough(bytes, new DecompressionStream('deflate'));
     return JSON.parse(new TextDecoder().decode(unpacked));
   } catch (error) {
     if (error instanceof ScenarioFailure) throw error;
@@ -77,39 +81,42 @@ async function contentOf(data: string): Promise<Omit<PlanLink, 'release'>> {
 }
 
 function damaged(): ScenarioFailure {
-  return new ScenarioFailure('the link is damaged or cut short: copy the whole of it again');
+  return new ScenarioFailure('the link is damaged or truncated: copy the whole link again');
 }
 
-/** All that comes out of a stream that bytes are put into. @throws ScenarioFailure when it is too much */
-async function through(
+/**
+ * Pipes bytes through a stream and collects the output.
+ * @throws ScenarioFailure if the output exceeds `maxContentBytes`
+ */
+async function pipeThrough(
   bytes: Uint8Array<ArrayBuffer>,
   { readable, writable }: CompressionStream | DecompressionStream,
 ): Promise<Uint8Array> {
   const writer = writable.getWriter();
-  // What is wrong with it, the reader is told.
+  // Write errors also surface at the reader.
   const written = writer
     .write(bytes)
     .then(() => writer.close())
     .catch(() => {});
   const reader = readable.getReader();
-  const pieces: Uint8Array[] = [];
+  const chunks: Uint8Array[] = [];
   let length = 0;
   for (;;) {
     const { done, value } = await reader.read();
     if (done) break;
-    pieces.push(value);
+    chunks.push(value);
     length += value.length;
-    if (length > mostContent) {
+    if (length > maxContentBytes) {
       await reader.cancel();
-      throw new ScenarioFailure('the link is too large: what is in it is no plan');
+      throw new ScenarioFailure('the link is too large: its content exceeds 4 MiB');
     }
   }
   await written;
   const all = new Uint8Array(length);
   let at = 0;
-  for (const piece of pieces) {
-    all.set(piece, at);
-    at += piece.length;
+  for (const chunk of chunks) {
+    all.set(chunk, at);
+    at += chunk.length;
   }
   return all;
 }

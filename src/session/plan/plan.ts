@@ -1,14 +1,14 @@
-// A plan: a swarm's shape, its seed, and lines that somebody types at its machines, each at its time. It is plain data, which people read and
-// edit. The same plan gives the same run.
+// A plan: a cluster, a seed, and timed command lines to run on its machines. It is plain data that users can
+// read and edit. The same plan always gives the same run.
 
 import type { ClusterRequest } from '../../lab/cluster.ts';
 
 export interface PlanLine {
-  /** Virtual time, such as `26.45s` or `1m30s`. The line is typed when everything of that microsecond has happened. */
+  /** Virtual time, such as `26.45s` or `1m30s`. The line is entered after all events of that microsecond. */
   readonly at: string;
-  /** The machine at whose terminal it is typed; default: the first one. */
+  /** The machine whose terminal runs the line. Default: the first machine. */
   readonly on?: string;
-  /** The line, as somebody types it; `^C` for Ctrl-C, `^D` for Ctrl-D. If a command still runs there, it waits for its turn. */
+  /** The command line; `^C` for Ctrl-C, `^D` for Ctrl-D. It is queued if the terminal is still busy. */
   readonly type: string;
 }
 
@@ -17,9 +17,9 @@ export interface Plan {
   readonly version: 1;
   readonly seed: string;
   readonly cluster: ClusterRequest;
-  /** The machines are in no swarm yet; default false. */
+  /** Start without forming a swarm. Default: false. */
   readonly fresh?: boolean;
   readonly lines: readonly PlanLine[];
-  /** How long the run goes on; default: until every line has ended. */
+  /** The virtual time at which the run ends. Default: when every line has finished. */
   readonly until?: string;
 }

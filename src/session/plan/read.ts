@@ -1,4 +1,4 @@
-// Plans as the text of a file: read and checked, and written.
+// Parses, validates and formats plan files.
 
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../base/failure.ts';
@@ -12,68 +12,71 @@ import type { Plan, PlanLine } from './plan.ts';
 
 /** The version of the format that this release writes. */
 const version = 1;
-/** Characters of a plan, and its lines: more are surely a mistake. */
+/** Size limits of a plan. Anything larger is almost certainly an error. */
 export const mostCharacters = 16 * 1024 * 1024;
-const mostLines = 100_000;
-/** Characters of a plan that somebody has written by hand. */
-const mostByHand = 1024 * 1024;
-/** The last moment of a plan: a run may take so much virtual time. */
+const maxLines = 100_000;
+/** The maximum length for the lenient parser, which is meant for hand-written plans. */
+const maxLenientLength = 1024 * 1024;
+/** The latest virtual time that a plan may use, in microseconds. */
 export const lastMoment = 24 * 60 * minute;
 
-/** What a script begins with too. */
-const ordinary: ClusterRequest = { managers: 3, workers: 3 };
+/** The same default as for scripts. */
+const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
 
-/** What people may leave out, or write as a number. */
-type Written = { readonly [K in keyof Plan]?: unknown };
+/** A plan before validation: fields may be omitted, and the seed may be a number. */
+type RawPlan = { readonly [K in keyof Plan]?: unknown };
 
-const given = () => {};
-const shape: Shape<Written> = {
-  swarmlab: given,
-  version: given,
+const acceptAny = () => {};
+const shape: Shape<RawPlan> = {
+  swarmlab: acceptAny,
+  version: acceptAny,
   seed: (what, value) => (typeof value === 'number' ? undefined : text(what, value)),
-  // `clusterShape` looks at it.
-  cluster: given,
+  // Validated by `clusterShape`.
+  cluster: acceptAny,
   fresh: truth,
   lines: list(options<PlanLine>({ at: time, on: text, type: text })),
   until: time,
 };
-const check = options<Written>(shape);
+const check = options<RawPlan>(shape);
 
-/** Whether a text says of itself that it is a plan, whole or not. */
+/** Whether a text starts like a plan. The rest may be invalid or truncated. */
 export function isPlan(text: string): boolean {
   return /^\s*\{[^{}[\]]*"swarmlab"\s*:\s*"plan"/.test(text.slice(0, 4_096));
 }
 
-/** @throws ScenarioFailure in one sentence that names the place and what to do */
+/** @throws ScenarioFailure with the location of the error and a remedy */
 export function readPlan(text: string): Plan {
   if (text.length > mostCharacters) {
-    throw new ScenarioFailure(`the plan is too large: it may have ${mostCharacters / 1024 / 1024} MiB`);
+    throw new ScenarioFailure(`the plan is too large: the limit is ${mostCharacters / 1024 / 1024} MiB`);
   }
   if (isInspected(text)) {
     throw new ScenarioFailure(
-      'this is what docker prints of a swarm, and no plan: `swarmlab shell --from FILE` and `swarmlab play FILE` open it',
+      'this is docker inspect output, not a plan: open it with `swarmlab shell --from FILE` or `swarmlab play FILE`',
     );
   }
   return checkPlan(parse(text));
 }
 
-/** A plan from whatever was read. @throws ScenarioFailure */
+/**
+ * Validates parsed data as a plan and fills in the defaults.
+ * @throws ScenarioFailure if it is invalid
+ */
 export function checkPlan(data: unknown): Plan {
   if (!isRecord(data) || data.swarmlab !== 'plan') {
-    throw new ScenarioFailure('this is no plan: a plan is an object that begins with "swarmlab": "plan"');
+    throw new ScenarioFailure('this is not a plan: a plan is an object that begins with "swarmlab": "plan"');
   }
-  const wanted = data.version ?? version;
-  if (typeof wanted === 'number' && wanted > version) {
+  const planVersion = data.version ?? version;
+  if (typeof planVersion === 'number' && planVersion > version) {
     throw new ScenarioFailure(
-      `the plan has version ${wanted}, and this is swarmlab ${release}, which reads version ${version}: run it with a newer one`,
+      `the plan has version ${planVersion}, and this is swarmlab ${release}, which reads version ${version}: run it with a newer one`,
     );
   }
-  if (wanted !== version) {
-    throw new ScenarioFailure(`plan.version must be ${version}, not ${JSON.stringify(wanted)}`);
+  if (planVersion !== version) {
+    throw new ScenarioFailure(`plan.version must be ${version}, not ${JSON.stringify(planVersion)}`);
   }
   check('plan', data);
-  const { seed = '1', cluster = ordinary, fresh, until } = data;
-  if (seed === '') throw new ScenarioFailure('plan.seed is any text but the empty one');
+  const { seed = '1', cluster = defaultCluster, fresh, until } = data;
+  if (seed === '') throw new ScenarioFailure('plan.seed must not be empty');
   checkMoment('plan.until', until);
   const lines = linesOf(data.lines);
   if (!isCluster(cluster))
@@ -94,7 +97,7 @@ export function checkPlan(data: unknown): Plan {
   };
 }
 
-/** As people and tools write it: a line of the plan in a line of the file. */
+/** Formats a plan as JSON, with one plan line per line of the file. */
 export function planText(plan: Plan): string {
   const { lines, until, ...head } = plan;
   const rows = lines.map((line) => `    ${spaced(line)}`).join(',\n');
@@ -106,7 +109,7 @@ export function planText(plan: Plan): string {
   return `{\n${parts.join(',\n')}\n}\n`;
 }
 
-/** JSON in one line, with spaces where people put them. */
+/** Single-line JSON with spaces after commas and colons. */
 function spaced(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(spaced).join(', ')}]`;
   if (!isRecord(value)) return JSON.stringify(value);
@@ -116,32 +119,36 @@ function spaced(value: unknown): string {
     : `{ ${fields.map(([key, each]) => `${JSON.stringify(key)}: ${spaced(each)}`).join(', ')} }`;
 }
 
-/** A line with its moment in microseconds, and its machine. */
+/** A plan line with its time in microseconds and its machine resolved. */
 export interface TimedLine {
   readonly at: number;
   readonly on: string;
   readonly type: string;
 }
 
-/** The lines in the order in which they are typed: by their times, and equal ones as they stand. @param first the machine of those that name none */
+/**
+ * The lines sorted by time. Lines with equal times keep their order.
+ * @param first the machine of lines that have no `on`
+ */
 export function timedLines({ lines }: Pick<Plan, 'lines'>, first: string): readonly TimedLine[] {
   return lines
     .map(({ at, on = first, type }) => ({ at: parseDuration(at), on, type }))
     .sort((a, b) => a.at - b.at);
 }
 
-/** JSON, with what people write by hand: a comma too many, a comment after `#`, words without quotes. */
+/** Parses JSON, falling back to YAML to accept trailing commas, `#` comments and unquoted strings. */
 function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    if (text.length > mostByHand) throw new ScenarioFailure('the plan is no JSON, or its end is missing');
+    if (text.length > maxLenientLength)
+      throw new ScenarioFailure('the plan is not valid JSON, or is truncated');
     const document = parseDocument(text, { logLevel: 'silent' });
-    const [mistake] = document.errors;
-    if (mistake === undefined) return document.toJS({ maxAliasCount: 0 });
-    const { line = 1, col = 1 } = mistake.linePos?.[0] ?? {};
+    const [error] = document.errors;
+    if (error === undefined) return document.toJS({ maxAliasCount: 0 });
+    const { line = 1, col = 1 } = error.linePos?.[0] ?? {};
     throw new ScenarioFailure(
-      `the plan is no JSON: at line ${line}, column ${col}, or before it, a comma, a quote or a bracket is missing`,
+      `the plan is not valid JSON: at line ${line}, column ${col}, or before it, a comma, a quote or a bracket is missing`,
     );
   }
 }
@@ -156,11 +163,11 @@ function checkMoment(what: string, value: unknown): void {
 function linesOf(data: unknown): readonly PlanLine[] {
   if (!Array.isArray(data)) {
     throw new ScenarioFailure(
-      'plan.lines is missing: it is a list like [{ "at": "10s", "type": "docker node ls" }]',
+      'plan.lines is missing: it must be a list like [{ "at": "10s", "type": "docker node ls" }]',
     );
   }
-  if (data.length > mostLines) {
-    throw new ScenarioFailure(`plan.lines has ${data.length} lines, and may have ${mostLines}`);
+  if (data.length > maxLines) {
+    throw new ScenarioFailure(`plan.lines has ${data.length} lines, but the limit is ${maxLines}`);
   }
   return data.map((line: unknown, i) => {
     const what = `plan.lines[${i}]`;
@@ -178,7 +185,7 @@ function isCluster(data: unknown): data is ClusterRequest {
   return isRecord(data) && typeof data.managers === 'number';
 }
 
-/** After one of these there may be other machines. */
+/** Commands that can change the set of machines. */
 const changesMachines = /\b(?:node\s+add|cluster|load-world)\b/;
 
 function checkMachines(lines: readonly PlanLine[], names: readonly string[]): void {

@@ -1,10 +1,10 @@
-// What real docker clients ask of an engine, as the lines of a plan: the requests that change something, as curl sends them.
+// Records the mutating API requests of real docker clients as plan lines that replay them with curl.
 
 import type { Endpoint, Request } from '../../engine/http.ts';
 import type { Session } from '../session.ts';
 import { quotedForTerminal } from './input.ts';
 
-/** The engine of a machine, which keeps for plans what it is asked to do. */
+/** Wraps a machine's engine so that successful mutating requests are added to the session's history. */
 export function recordedEngine(session: Session, machine: string): Endpoint {
   const engine = session.engine(machine);
   return {
@@ -19,12 +19,12 @@ export function recordedEngine(session: Session, machine: string): Endpoint {
   };
 }
 
-/** Requests that change nothing, whatever their method. */
-const looks = /\/(?:auth|session|wait|attach|resize|_ping)(?:\?|$)/;
+/** Endpoints that change nothing, regardless of the method. */
+const readOnlyPaths = /\/(?:auth|session|wait|attach|resize|_ping)(?:\?|$)/;
 
-/** A plan has other versions of objects, so the line asks for the one of then, by the object's name. */
+/** IDs and versions can differ in a replay, so the line names the object and looks up its current version. */
 function lineOf({ method, target, body }: Request, session: Session): string | undefined {
-  if (method === 'GET' || method === 'HEAD' || looks.test(target)) return undefined;
+  if (method === 'GET' || method === 'HEAD' || readOnlyPaths.test(target)) return undefined;
   const path = target.replace(/^\/v\d+\.\d+/, '');
   const [, kind = '', id = '', rest = ''] =
     /^\/(service|node|secret|config)s\/([^/?]+)(.*)$/.exec(path) ?? [];

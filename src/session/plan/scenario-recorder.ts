@@ -1,4 +1,4 @@
-// What a scenario does, as the lines of a plan: its docker commands as it typed them, and what it did to machines, links and images.
+// Records a scenario as plan lines: its docker commands, and its changes to machines, links and images.
 
 import { quoted } from '../../base/shell-words.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
@@ -10,7 +10,7 @@ import { withInput } from './input.ts';
 import { lineOfFault, lineOfImage } from './lab-lines.ts';
 import { TypedLines } from './typed-lines.ts';
 
-interface Asked {
+interface PendingCommand {
   readonly at: number;
   readonly host: string;
   readonly line: string;
@@ -19,13 +19,13 @@ interface Asked {
 export class ScenarioRecorder implements Watcher<SwarmTypes> {
   readonly typed = new TypedLines();
   readonly #world: World<SwarmTypes>;
-  /** A docker command that has changed nothing yet. */
-  #asked: Asked | undefined;
+  /** The latest docker command. It is recorded only once it changes something. */
+  #pending: PendingCommand | undefined;
   #isRegistryDown = false;
-  /** The way back of a link has the same settings: one line says both. */
-  #wayBack = '';
+  /** The reverse direction of the last link fault. One `lab link` line covers both, so it is skipped. */
+  #reverseLink = '';
 
-  /** @param world whose machines are there already */
+  /** @param world a world whose machines have already been added */
   constructor(world: World<SwarmTypes>) {
     this.#world = world;
     world.watch(this);
@@ -33,7 +33,7 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
 
   docker(host: string, command: string, stdin: string): void {
     const line = stdin === '' ? command : withInput(command, stdin);
-    this.#asked = { at: this.#world.now, host, line };
+    this.#pending = { at: this.#world.now, host, line };
   }
 
   image(name: string, script: ImageScript, on: string | undefined): void {
@@ -44,9 +44,9 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     if (kind === 'command') this.#command(to, body);
     if (kind !== 'fault') return;
     if (body.kind === 'configure') this.#configured(body.config);
-    else if (body.kind === 'link' && this.#wayBack === `${body.from}/${body.to}`) this.#wayBack = '';
+    else if (body.kind === 'link' && this.#reverseLink === `${body.from}/${body.to}`) this.#reverseLink = '';
     else {
-      this.#wayBack = body.kind === 'link' ? `${body.to}/${body.from}` : '';
+      this.#reverseLink = body.kind === 'link' ? `${body.to}/${body.from}` : '';
       this.#lab(lineOfFault(body, (host) => this.#world.configOf(host).role !== 'client'));
     }
   }
@@ -54,9 +54,9 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   #command(host: string, body: SwarmTypes['body']): void {
     if (body.kind === 'node.write') {
       this.#lab(['lab volume', host, ...[body.volume, body.key, body.value].map(quoted)].join(' '));
-    } else if (this.#asked !== undefined && isDeed(body)) {
-      const { at, host: where, line } = this.#asked;
-      this.#asked = undefined;
+    } else if (this.#pending !== undefined && isDeed(body)) {
+      const { at, host: where, line } = this.#pending;
+      this.#pending = undefined;
       this.typed.add(at, where, line);
     }
   }

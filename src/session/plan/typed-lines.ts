@@ -1,4 +1,4 @@
-// What somebody has typed in a world, as the lines of a plan that does the same.
+// The history of commands run in a world, stored as plan lines.
 
 import { unfinishedPrompt } from '../../base/screen.ts';
 import { namesOf } from '../../lab/cluster.ts';
@@ -6,15 +6,15 @@ import type { Beginning } from '../../lab/world-setup.ts';
 import { formatDuration, parseDuration } from '../../model/duration.ts';
 import type { Plan, PlanLine } from './plan.ts';
 
-/** A line that does nothing but begin another world, or take a plan out. */
-const onlyBegins = /^\s*lab\s+(?:cluster|seed)\b[^;&|\n]*$/;
-const onlyTells = /^\s*lab\s+plan\b[^;&|\n]*$/;
+/** Lines that only start a new world, or only export the plan. Plans omit them. */
+const onlyStartsWorld = /^\s*lab\s+(?:cluster|seed)\b[^;&|\n]*$/;
+const onlyExportsPlan = /^\s*lab\s+plan\b[^;&|\n]*$/;
 
 /** Ctrl-C and Ctrl-D, as lines. */
 export const interruptLine = '^C';
 export const endLine = '^D';
 
-/** The machine at which lines are typed that name none. */
+/** The machine of lines that have no `on`. */
 const firstMachine = 'manager1';
 
 export class TypedLines {
@@ -24,7 +24,7 @@ export class TypedLines {
     this.#lines = [...lines];
   }
 
-  /** Those that were typed up to a moment, microseconds. */
+  /** The lines entered up to and including `moment`, in microseconds. */
   until(moment: number): readonly PlanLine[] {
     return this.#lines.filter(({ at }) => parseDuration(at) <= moment);
   }
@@ -34,11 +34,11 @@ export class TypedLines {
     this.#lines.push({ at: formatDuration(at), ...(machine !== firstMachine && { on: machine }), type });
   }
 
-  /** What somebody typed at a prompt. A command of several lines becomes one: it runs when its last line is typed. */
+  /** Records input at a prompt. A multi-line command becomes one plan line, at the time of its last line. */
   answer(at: number, machine: string, prompt: string, type: string): void {
     if (prompt === unfinishedPrompt) {
-      const begun = this.#takeLast(machine)?.type ?? '';
-      if (type !== interruptLine) this.add(at, machine, `${begun}\n${type}`);
+      const previous = this.#takeLast(machine)?.type ?? '';
+      if (type !== interruptLine) this.add(at, machine, `${previous}\n${type}`);
     } else if (prompt === '' || type !== interruptLine) this.add(at, machine, type);
   }
 
@@ -47,13 +47,15 @@ export class TypedLines {
     return last < 0 ? undefined : this.#lines.splice(last, 1)[0];
   }
 
-  /** What of it leads to the world that one of the lines has begun: that line itself, if it went on there. */
+  /** The history after `lab cluster` or `lab seed`: empty, unless that line also ran other commands. */
   inNewWorld(): TypedLines {
-    const begun = this.#lines.findLast(({ type }) => /\blab\s+(?:cluster|seed)\b/.test(type));
-    return new TypedLines(begun === undefined || onlyBegins.test(begun.type) ? [] : [{ ...begun, at: '0s' }]);
+    const previous = this.#lines.findLast(({ type }) => /\blab\s+(?:cluster|seed)\b/.test(type));
+    return new TypedLines(
+      previous === undefined || onlyStartsWorld.test(previous.type) ? [] : [{ ...previous, at: '0s' }],
+    );
   }
 
-  /** @param now to which the plan goes, microseconds */
+  /** @param now the end of the plan, in microseconds */
   plan({ seed, cluster, fresh }: Beginning, now: number): Plan {
     // A line without `on` goes to the first machine, which need not be manager1 even if there is one.
     const isExplicit = namesOf(cluster).findIndex(({ name }) => name === firstMachine) > 0;
@@ -63,9 +65,9 @@ export class TypedLines {
       seed,
       cluster,
       ...(fresh && { fresh }),
-      // A command of a script is known when it has ended.
+      // A script's commands are recorded when they end, so they need sorting by start time.
       lines: this.#lines
-        .filter(({ type }) => !onlyTells.test(type))
+        .filter(({ type }) => !onlyExportsPlan.test(type))
         .map((line) => (isExplicit ? { at: line.at, on: line.on ?? firstMachine, type: line.type } : line))
         .sort((a, b) => parseDuration(a.at) - parseDuration(b.at)),
       until: formatDuration(now),

@@ -1,4 +1,4 @@
-// Plans in addresses: back again as they were, and refused with the reason.
+// Plan links: round trips, and rejection of invalid links.
 
 import { describe, expect, test } from 'vitest';
 import { release } from '../../../src/base/release.ts';
@@ -17,7 +17,7 @@ const plan = readPlan(
 );
 const digest = '069fe76fcc048fa3';
 
-test('a link is short, has only what addresses may have, and leads back to the plan', async () => {
+test('a link is short, URL-safe, and decodes to the same plan', async () => {
   const text = await linkText({ plan, digest, release });
   expect(text).toMatch(/^[\w~.-]+$/);
   expect(text.length).toBeLessThan(400);
@@ -26,7 +26,7 @@ test('a link is short, has only what addresses may have, and leads back to the p
   }
 });
 
-describe('a link is refused', () => {
+describe('a link is rejected', () => {
   const refusalOf = async (text: string): Promise<unknown> => {
     try {
       return await readLink(text);
@@ -35,7 +35,7 @@ describe('a link is refused', () => {
     }
   };
 
-  test('when it is damaged or cut short, wherever', async () => {
+  test('when it is damaged or truncated at any position', async () => {
     const text = await linkText({ plan, digest, release });
     const dice = new Streams('link', () => {}).stream('damage');
     const begin = text.lastIndexOf('~') + 1;
@@ -43,20 +43,20 @@ describe('a link is refused', () => {
       const at = begin + dice.draw(text.length - begin - 1);
       const other = text[at] === 'x' ? 'y' : 'x';
       expect(await refusalOf(`${text.slice(0, at)}${other}${text.slice(at + 1)}`)).toMatch(
-        /damaged or cut short/,
+        /damaged or truncated/,
       );
-      expect(await refusalOf(text.slice(0, at))).toMatch(/damaged or cut short/);
+      expect(await refusalOf(text.slice(0, at))).toMatch(/damaged or truncated/);
     }
     expect(await refusalOf('')).toMatch(/damaged/);
   });
 
-  test('when a later release made it in another form', async () => {
+  test('when it has a newer format', async () => {
     const newer = readLink('2~9.1.0~abc');
-    await expect(newer).rejects.toThrow('the link was made by swarmlab 9.1.0 and in a newer form');
+    await expect(newer).rejects.toThrow('the link was made by swarmlab 9.1.0 in a newer format');
     await expect(newer).rejects.toBeInstanceOf(NewerLink);
   });
 
-  test('when it is too large, or what is in it', async () => {
+  test('when it or its content is too large', async () => {
     expect(await refusalOf('x'.repeat(100_000))).toMatch(/too large/);
     const dice = new Streams('link', () => {}).stream('text');
     const noise = Array.from({ length: 40_000 }, () => String.fromCharCode(33 + dice.draw(90))).join('');

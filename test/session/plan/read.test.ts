@@ -1,11 +1,11 @@
-// Plans as people write them, and what is said of their mistakes.
+// Parsing of hand-written plans, and the errors for invalid ones.
 
 import { describe, expect, test } from 'vitest';
 import { planText, readPlan, timedLines } from '../../../src/session/plan/read.ts';
 
 const read = (lines: string, more = '') => readPlan(`{ "swarmlab": "plan", ${more} "lines": ${lines} }`);
 
-test('what is left out is ordinary', () => {
+test('omitted fields get defaults', () => {
   expect(read('[{ "at": "10s", "type": "docker node ls" }]', '"seed": 7,')).toEqual({
     swarmlab: 'plan',
     version: 1,
@@ -15,11 +15,11 @@ test('what is left out is ordinary', () => {
   });
 });
 
-test('a comma too many and a comment do no harm', () => {
+test('trailing commas and comments are accepted', () => {
   expect(read('[{ "at": "10s", "type": "ls" }, # twice\n],').lines).toHaveLength(1);
 });
 
-test('a plan is written as it is read, a line in a line', () => {
+test('a plan round-trips, with one plan line per file line', () => {
   const plan = read(
     '[{ "at": "1m30s", "on": "worker1", "type": "echo \\"a\\" | cat" }, { "at": "0", "type": "^C" }]',
     '"fresh": true, "until": "2m", "cluster": { "managers": 1, "workers": 1, "nodes": { "worker1": { "labels": { "a": "b" } } } },',
@@ -30,7 +30,7 @@ test('a plan is written as it is read, a line in a line', () => {
   expect(readPlan(planText({ ...plan, lines: [] })).lines).toEqual([]);
 });
 
-test('lines are typed in the order of their times, and equal ones as they stand', () => {
+test('lines are sorted by time, and equal times keep their order', () => {
   const plan = read(
     '[{ "at": "10s", "type": "c" }, { "at": "9.5s", "type": "a" }, { "at": "9500ms", "on": "worker1", "type": "b" }]',
   );
@@ -41,21 +41,21 @@ test('lines are typed in the order of their times, and equal ones as they stand'
   ]);
 });
 
-describe('a mistake', () => {
+describe('an invalid plan', () => {
   const line = '{ "at": "10s", "type": "ls" }';
   const mistakes: readonly (readonly [text: string, message: string])[] = [
-    ['{ "swarmlab": "session" }', 'this is no plan'],
-    ['[]', 'this is no plan'],
+    ['{ "swarmlab": "session" }', 'this is not a plan'],
+    ['[]', 'this is not a plan'],
     [
       `{ "swarmlab": "plan",\n  "lines": [${line} ${line}] }`,
-      'the plan is no JSON: at line 2, column 43, or',
+      'the plan is not valid JSON: at line 2, column 43, or',
     ],
-    ['{ "swarmlab": "plan", "lines": [', 'the plan is no JSON: at line 1, column 33, or before'],
+    ['{ "swarmlab": "plan", "lines": [', 'the plan is not valid JSON: at line 1, column 33, or before'],
     ['{ "swarmlab": "plan", "version": 2 }', 'the plan has version 2, and this is swarmlab'],
     ['{ "swarmlab": "plan", "version": "1" }', 'plan.version must be 1, not "1"'],
-    ['{ "swarmlab": "plan" }', 'plan.lines is missing: it is a list like'],
+    ['{ "swarmlab": "plan" }', 'plan.lines is missing: it must be a list like'],
     [`{ "swarmlab": "plan", "sead": "1", "lines": [] }`, 'plan has no option sead; did you mean seed?'],
-    [`{ "swarmlab": "plan", "seed": "", "lines": [] }`, 'plan.seed is any text but the empty one'],
+    [`{ "swarmlab": "plan", "seed": "", "lines": [] }`, 'plan.seed must not be empty'],
     [`{ "swarmlab": "plan", "until": "25h", "lines": [] }`, 'plan.until must be from 0s to 24h0m0s, not 25h'],
     [`{ "swarmlab": "plan", "cluster": { "managers": 0 }, "lines": [] }`, 'cluster.managers is 0'],
     [`{ "swarmlab": "plan", "cluster": {}, "lines": [] }`, 'plan.cluster must be like'],
@@ -92,7 +92,7 @@ describe('a mistake', () => {
     expect(() => readPlan(text)).toThrow(message);
   });
 
-  test('is not that a machine is added later', () => {
+  test('does not include one that uses a machine added later', () => {
     const lines =
       '[{ "at": "1s", "type": "lab node add worker9" }, { "at": "9s", "on": "worker9", "type": "docker ps" }]';
     expect(read(lines).lines).toHaveLength(2);

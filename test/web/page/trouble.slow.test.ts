@@ -10,8 +10,12 @@ describePage('when something is wrong', 'vite.web.config.ts', (open) => {
   const said = (page: Page, text: string) => page.getByRole('alert').getByText(text).waitFor();
 
   test.each([
-    ['damaged', '1~0.1.0~notalink', 'the link is damaged or cut short: copy the whole of it again'],
-    ['too large', `1~0.1.0~${'a'.repeat(70_000)}`, 'the link is too large: no plan makes such a link'],
+    ['damaged', '1~0.1.0~notalink', 'the link is damaged or truncated: copy the whole link again'],
+    [
+      'too large',
+      `1~0.1.0~${'a'.repeat(70_000)}`,
+      'the link is too large: swarmlab never creates links this long',
+    ],
     ['of a newer version', '9~99.0.0~abc', 'This comes from swarmlab 99.0.0, which is newer.'],
   ])('a link that is %s leaves the visitor a swarm, at the start and later', async (_, link, words) => {
     const page = await open(`#${link}`);
