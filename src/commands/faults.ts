@@ -27,7 +27,10 @@ function machineCommand(
 }
 
 /** @throws ScenarioFailure if a machine is unknown or in the wrong state for the action */
-function hostsOf({ args, session }: LabCall, validate?: MachineCommandOptions['refused']): readonly string[] {
+function hostsOf(
+  { args, session }: LabCall,
+  validate?: MachineCommandOptions['validate'],
+): readonly string[] {
   const hosts = args.map((host) => session.host(host));
   for (const host of hosts) {
     const why = validate?.(host, session.swarm);

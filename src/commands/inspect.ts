@@ -1,4 +1,4 @@
-// What somebody sees who looks at the world from outside: how things stand, what has happened, why, and whether it is as expected.
+// Read-only commands that inspect the world. These are the only `lab` commands allowed in conditions.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { between, noArguments } from '../docker/command.ts';
@@ -18,7 +18,7 @@ const status: LabCommand = {
   arity: noArguments,
   run: ({ session, terminal }) => {
     const { lab, swarm } = session;
-    const leader = lab.leader() ?? '(none) What the swarm says of nodes and services is as last recorded.';
+    const leader = lab.leader() ?? '(none) Nodes and services are shown as last recorded.';
     terminal.out(`time    ${lab.time}\nseed    ${session.beginning.seed}\nleader  ${leader}\n\n`);
     const machines = swarm.machines.map(({ name }) => {
       const { world } = swarm;
@@ -59,11 +59,17 @@ function nodeCells(
 const story: LabCommand = {
   name: 'story',
   usage: '',
-  short: 'Tell what has happened, the last 20 lines of it',
+  short: 'Show the story: a timeline of what has happened',
   arity: noArguments,
   flags: [
-    { name: 'last', shorthand: 'n', kind: whole(0, 1_000_000), usage: 'How many lines', defaultValue: '20' },
-    { name: 'all', kind: bool, usage: 'All of it' },
+    {
+      name: 'last',
+      shorthand: 'n',
+      kind: whole(0, 1_000_000),
+      usage: 'Number of lines to show',
+      defaultValue: '20',
+    },
+    { name: 'all', kind: bool, usage: 'Show all lines' },
   ],
   run: ({ flags, session, terminal }) => {
     const last = flags.number('last');
@@ -80,15 +86,15 @@ const story: LabCommand = {
 const log: LabCommand = {
   name: 'log',
   usage: '[MANAGER]',
-  short: 'Show the Raft log of a manager, the last 20 entries of it',
-  long: 'What each entry changes, and which managers have it, those that are off on their disks. One that is not committed may be lost. Without a manager it is that of the leader.',
+  short: 'Show the Raft log of a manager',
+  long: 'Lists the changes in each entry and the managers that store it, including those that are off. Uncommitted entries may still be lost. MANAGER defaults to the leader.',
   arity: between(0, 1),
   flags: [
     {
       name: 'last',
       shorthand: 'n',
       kind: whole(0, 1_000_000),
-      usage: 'How many entries',
+      usage: 'Number of entries to show',
       defaultValue: '20',
     },
   ],
@@ -96,18 +102,18 @@ const log: LabCommand = {
     const { lab, swarm } = session;
     const manager = name === undefined ? lab.leader() : session.machine(name);
     if (manager === undefined)
-      throw new ScenarioFailure('there is no leader: say whose log, as in `lab log manager1`');
+      throw new ScenarioFailure('there is no leader: specify a manager, as in `lab log manager1`');
     const last = flags.number('last');
     const entries = lab.log(manager, last);
     if (entries.length === 0 && last > 0 && swarm.managerOf(manager) === undefined)
-      throw new ScenarioFailure(`${manager} is no manager that runs: it has no log to show`);
+      throw new ScenarioFailure(`${manager} is not a running manager, so it has no log to show`);
     const names = new Map(
       (swarm.state()?.list('node') ?? []).map((node) => [node.id, node.description?.hostname]),
     );
     const named = (text: string) => text.replace(/\b[a-z0-9]{25}\b/g, (id) => names.get(id) ?? id);
     const rows = entries.flatMap(({ index, term, state, holders, onDisk, changes: all }) => {
       const changes = all.map(named);
-      const shown = changes.length <= mostChanges ? changes : changes.slice(0, mostChanges - 1);
+      const shown = changes.length <= maxChangeLines ? changes : changes.slice(0, maxChangeLines - 1);
       const more = changes.length - shown.length;
       const [first = '', ...others] = more === 0 ? shown : [...shown, `... and ${more} more`];
       const held = [...holders, ...onDisk.map((host) => `${host} (off)`)].join(', ');
@@ -118,7 +124,7 @@ const log: LabCommand = {
   },
 };
 
-/** Of one entry no more lines than this: a transaction can have hundreds of changes. */
-const mostChanges = 6;
+/** The maximum number of lines per entry. A transaction can have hundreds of changes. */
+const maxChangeLines = 6;
 
 export const look: readonly LabCommand[] = [status, story, log, explainCommand, whyNot, expect];

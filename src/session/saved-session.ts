@@ -52,7 +52,7 @@ export function openSession(text: string): OpenSession {
   }
   try {
     const session = migrated(content, version);
-    if (!isContent(session)) throw new MissingPart('its setup, its story or its swarm is missing');
+    if (!isContent(session)) throw new MissingPart('its beginning, its story or its swarm is missing');
     // Without a checksum, only a trial run shows whether the state is complete.
     if (version === 1) Swarm.load(session.swarm).advance(30 * second);
     return { ...session, swarm: Swarm.load(session.swarm) };

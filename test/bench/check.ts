@@ -1,4 +1,4 @@
-// The check of a stack of five services on six machines, as its operator waits for it: the weak one of them with its mends.
+// Stack check benchmark: wall-clock time for five services on six machines, with findings and their fixes.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -29,10 +29,11 @@ export async function benchCheck(): Promise<BenchRow[]> {
   });
   const seconds = (performance.now() - begun) / 1000;
   rmSync(folder, { recursive: true });
-  if (!stdout.includes('data-left-behind')) throw new Error(`the check has found nothing: ${stdout}`);
+  if (!stdout.includes('data-left-behind'))
+    throw new Error(`the check missed the expected finding: ${stdout}`);
   return [
     {
-      name: 'check: a stack of five services on six machines, with mends',
+      name: 'check: a stack of five services on six machines, with fixes',
       figure: `${seconds.toFixed(1)} s`,
       ratio: '',
       budget: `at most ${budget} s`,

@@ -1,14 +1,14 @@
-// The yardstick: a bare binary heap of event objects, popped and pushed in a loop. Everything that
-// a simulation adds to that is its own cost.
+// The baseline for the benchmarks: a bare binary heap of event objects, popped and pushed in a loop. Any
+// time beyond that is the simulation's own overhead.
 
 /** One measured figure of a benchmark. */
 export interface BenchRow {
   readonly name: string;
-  /** What was measured, with its unit, for people. */
+  /** The measurement with its unit, formatted for display. */
   readonly figure: string;
-  /** The figure against the reference of the same run. */
+  /** The measurement relative to the reference from the same run. */
   readonly ratio: string;
-  /** What `ratio` must be to do. */
+  /** The limit that `ratio` must meet. */
   readonly budget: string;
   readonly met: boolean;
 }

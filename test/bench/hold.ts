@@ -1,5 +1,5 @@
-// The reference of the benchmarks: the hold model on a bare heap. Of 1,000 pending events the least is popped
-// and one is pushed at a random later time; one such pair is one heap operation.
+// The reference workload: the hold model on a bare heap. The earliest of 1,000 pending events is popped and
+// one is pushed at a random later time. One such pair is one heap operation.
 
 import { BareHeap } from './heap.ts';
 

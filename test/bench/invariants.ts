@@ -1,5 +1,6 @@
-// What it costs to check all invariants, and how many seeds a second that leaves: of `random-faults`, and of the swarms that `swarmlab check` draws.
-// Runs with and without alternate, so that a busy machine slows both.
+// Invariant benchmark: the overhead of checking all invariants, and the resulting seeds per second, for
+// `random-faults` and for the swarms that `swarmlab check` generates. Runs with and without invariants
+// alternate, so that machine load affects both equally.
 
 import randomFaults from '../../sim-scenarios/random-faults.ts';
 import { drawPlan } from '../../src/campaign/generate.ts';
@@ -8,10 +9,10 @@ import { runScenario } from '../../src/index.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
 import type { BenchRow } from './heap.ts';
 
-/** Times as long as without. */
+/** The maximum slowdown from invariants, as a factor. */
 const budget = 1.3;
 
-/** A campaign runs hundreds of seeds in one process: measured is what a seed costs once the code is compiled. */
+/** A campaign runs hundreds of seeds in one process, so seeds are measured after JIT warm-up. */
 const warmUp = 40;
 const seeds = 60;
 

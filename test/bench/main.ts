@@ -1,5 +1,5 @@
-// npm run bench [-- SUITE ... --strict]: compiled as users get it, runs the named suites, or all, and prints what they measured. Machines
-// differ and are busy, so a missed budget fails the run only with --strict.
+// `npm run bench [-- SUITE ... --strict]`: runs the named suites, or all, on the compiled code and prints the
+// results. Machines differ in speed and load, so a missed budget fails the run only with --strict.
 
 import { fork } from 'node:child_process';
 import { benchCheck } from './check.ts';
@@ -44,14 +44,14 @@ if (unknown.length > 0) {
 const rows: BenchRow[] = [];
 for (const [name, run] of suites) {
   if (chosen.length === 0 || chosen.includes(name))
-    rows.push(...(await (process.send ? run() : apart(name))));
+    rows.push(...(await (process.send ? run() : runInProcess(name))));
 }
 if (process.send) process.send(rows);
 else process.stdout.write(table(rows));
 if (strict && rows.some((row) => !row.met)) process.exitCode = 1;
 
-/** Runs a suite in a process of its own, so that neither the memory nor the compiled code of another one counts. */
-function apart(name: string): Promise<BenchRow[]> {
+/** Runs a suite in its own process, so that the heap and JIT state of other suites cannot affect it. */
+function runInProcess(name: string): Promise<BenchRow[]> {
   return new Promise((resolve, reject) => {
     fork(new URL(import.meta.url), [name])
       .on('message', (measured: BenchRow[]) => resolve(measured))

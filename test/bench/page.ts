@@ -1,4 +1,4 @@
-// The playground as a visitor has it: the built page in Chromium, from a server on this machine.
+// Playground benchmark: the built page in Chromium, served from this machine.
 
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import type { BenchRow } from './heap.ts';
 
 const page = 'dist/web';
 const rounds = 5;
-/** To so many moments time is dragged. */
+/** The number of positions that the timeline is dragged to. */
 const moments = 60;
 
 interface Shape {
@@ -19,7 +19,7 @@ interface Shape {
   readonly workers: number;
 }
 
-/** A swarm that has run ten minutes, with so many tasks. */
+/** A plan that runs the given number of tasks until `until`. */
 function planOf(cluster: Shape, tasks: number, until = '10m'): string {
   const services = Array.from({ length: 5 }, (_, i) => ({
     at: `${40 + i}s`,
@@ -32,7 +32,7 @@ function planOf(cluster: Shape, tasks: number, until = '10m'): string {
 export async function benchPage(): Promise<BenchRow[]> {
   const executablePath = findChromium();
   if (executablePath === undefined) {
-    process.stderr.write('SKIPPED: the page. Install chromium, or name it in CHROMIUM.\n');
+    process.stderr.write('SKIPPED: the page benchmark. Install chromium, or set CHROMIUM to its path.\n');
     return [];
   }
   const browser = await chromium.launch({ executablePath });
@@ -47,7 +47,7 @@ export async function benchPage(): Promise<BenchRow[]> {
     const large = world('large.json', planOf({ managers: 7, workers: 50 }, 500));
     const thousands = world('thousands.json', planOf({ managers: 5, workers: 4_995 }, 10_000, '2m'));
     return [
-      ...(await firstPicture(browser)),
+      ...(await firstRender(browser)),
       await drags(browser, small, '8 machines', 50),
       await drags(browser, large, '57 machines', 100),
       await frames(browser, large, '7 + 50 machines, 500 tasks, at 60 times real time', 60, 60),
@@ -59,11 +59,11 @@ export async function benchPage(): Promise<BenchRow[]> {
   }
 }
 
-/** Runs `swarmlab play` while a page is looked at. */
+/** Runs `swarmlab play` and calls `use` with a new browser page and the server's URL. */
 async function play<R>(
   browser: Browser,
   file: string | undefined,
-  look: (page: Page, address: string) => Promise<R>,
+  use: (page: Page, address: string) => Promise<R>,
 ): Promise<R> {
   const args = ['--max-semi-space-size=64', 'dist/cli.js', 'play', '--no-open', '--port', '0'];
   const server = spawn(process.execPath, file === undefined ? args : [...args, file]);
@@ -77,7 +77,7 @@ async function play<R>(
     });
     const opened = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     try {
-      return await look(opened, address);
+      return await use(opened, address);
     } finally {
       await opened.close();
     }
@@ -86,27 +86,29 @@ async function play<R>(
   }
 }
 
-/** Kilobytes of files of the page, as a web host sends them. */
+/** The gzipped size of files of the page, in kilobytes. */
 function kilobytes(names: Iterable<string>): number {
   let bytes = 0;
   for (const name of new Set(names)) bytes += gzipSync(readFileSync(join(page, name))).length;
   return Math.round(bytes / 1000);
 }
 
-async function firstPicture(browser: Browser): Promise<BenchRow[]> {
+async function firstRender(browser: Browser): Promise<BenchRow[]> {
   const times: number[] = [];
   let early = 0;
   for (let round = 0; round < rounds; round++) {
     await play(browser, undefined, async (opened, address) => {
-      const asked: string[] = [];
+      const requested: string[] = [];
       opened.on('response', (response) => {
         const path = new URL(response.url()).pathname.slice(1);
-        asked.push(path === '' ? 'index.html' : path);
+        requested.push(path === '' ? 'index.html' : path);
       });
       await opened.goto(address, { waitUntil: 'commit' });
       await opened.waitForFunction(() => document.querySelector('.node') !== null);
       times.push(await opened.evaluate(() => performance.now()));
-      early = kilobytes(asked.filter((name) => !name.includes('playground-') && !name.includes('screen-')));
+      early = kilobytes(
+        requested.filter((name) => !name.includes('playground-') && !name.includes('screen-')),
+      );
     });
   }
   const all = kilobytes([
@@ -117,9 +119,9 @@ async function firstPicture(browser: Browser): Promise<BenchRow[]> {
   ]);
   const time = median(times);
   return [
-    row('page: the first picture', `${time.toFixed(0)} ms`, 'at most 1000 ms', time <= 1_000),
-    row('page: until the first picture', `${early} kB`, 'at most 200 kB', early <= 200),
-    row('page: all of it', `${all} kB`, 'at most 1000 kB', all <= 1_000),
+    row('page: first render', `${time.toFixed(0)} ms`, 'at most 1000 ms', time <= 1_000),
+    row('page: download before the first render', `${early} kB`, 'at most 200 kB', early <= 200),
+    row('page: total download', `${all} kB`, 'at most 1000 kB', all <= 1_000),
   ];
 }
 
@@ -127,18 +129,18 @@ function row(name: string, figure: string, budget: string, met: boolean): BenchR
   return { name, figure, ratio: '', budget, met };
 }
 
-/** Waits until the world that was named has been made. */
-async function whole(opened: Page, address: string): Promise<void> {
+/** Opens the page and waits until the plan has been loaded. */
+async function openAndLoad(opened: Page, address: string): Promise<void> {
   await opened.goto(address);
   await opened.waitForFunction(() => document.querySelector('.track .term') !== null, undefined, {
     timeout: 300_000,
   });
 }
 
-/** How long it takes from a drag on the time line until the moment is drawn. */
-async function drags(browser: Browser, file: string, what: string, most: number): Promise<BenchRow> {
+/** Measures the time from a drag on the timeline until that moment is rendered. */
+async function drags(browser: Browser, file: string, what: string, budget: number): Promise<BenchRow> {
   const times = await play(browser, file, async (opened, address) => {
-    // Every frame has another moment, but not always another text: so the worker's own frames are waited for.
+    // The page's text does not change with every moment, so wait for the worker's frame messages instead.
     await opened.addInitScript(() => {
       const { Worker: Plain } = window;
       window.Worker = class extends Plain {
@@ -150,7 +152,7 @@ async function drags(browser: Browser, file: string, what: string, most: number)
         }
       };
     });
-    await whole(opened, address);
+    await openAndLoad(opened, address);
     await opened.getByRole('button', { name: 'Pause' }).click();
     return opened.evaluate(async (count) => {
       const slider = document.querySelector('[role="slider"]');
@@ -161,14 +163,14 @@ async function drags(browser: Browser, file: string, what: string, most: number)
       const drawn = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       const taken: number[] = [];
       for (let i = 1; i <= count; i++) {
-        const begun = performance.now();
+        const start = performance.now();
         const frame = new Promise((resolve) => addEventListener('frame', resolve, { once: true }));
-        // All over the run, and never where the drag before was.
+        // Golden-ratio steps cover the whole run and never repeat a position.
         const clientX = left + end * ((i * 0.618_034) % 1);
         slider.dispatchEvent(new PointerEvent('pointermove', { clientX, buttons: 1, bubbles: true }));
         await frame;
         await drawn();
-        taken.push(performance.now() - begun);
+        taken.push(performance.now() - start);
       }
       return taken;
     }, moments);
@@ -177,36 +179,41 @@ async function drags(browser: Browser, file: string, what: string, most: number)
   return row(
     `page: dragging to a moment of ten minutes, ${what}`,
     `${time.toFixed(0)} ms`,
-    `at most ${most} ms`,
-    time <= most,
+    `at most ${budget} ms`,
+    time <= budget,
   );
 }
 
-/** How often the page draws while time runs. */
+/** Measures the frame rate while the simulation plays. */
 async function frames(
   browser: Browser,
   file: string,
   what: string,
   speed: number,
-  least: number,
+  minRate: number,
 ): Promise<BenchRow> {
   const rate = await play(browser, file, async (opened, address) => {
-    await whole(opened, address);
+    await openAndLoad(opened, address);
     await opened.locator('h1').first().click();
     while ((await opened.locator('.speed').textContent())?.startsWith(`${speed}`) !== true)
       await opened.keyboard.press('+');
     return opened.evaluate(async () => {
       let drawn = 0;
-      const begun = performance.now();
-      while (performance.now() - begun < 3_000) {
+      const start = performance.now();
+      while (performance.now() - start < 3_000) {
         await new Promise((resolve) => requestAnimationFrame(resolve));
         drawn += 1;
       }
-      return (drawn * 1_000) / (performance.now() - begun);
+      return (drawn * 1_000) / (performance.now() - start);
     });
   });
-  // A screen that is drawn 60 times a second is told so by a clock that is a little off.
-  return row(`page: ${what}`, `${rate.toFixed(0)} frames a second`, `at least ${least}`, rate >= least - 1);
+  // Allow one frame less, since a 60 Hz display measures slightly below 60.
+  return row(
+    `page: ${what}`,
+    `${rate.toFixed(0)} frames a second`,
+    `at least ${minRate}`,
+    rate >= minRate - 1,
+  );
 }
 
 function median(values: readonly number[]): number {

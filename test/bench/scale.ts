@@ -13,13 +13,13 @@ const managers = 3;
 const workers = 997;
 const services = 10;
 const replicas = 1_000;
-/** Tasks of a service that are replaced at a time. */
+/** The update parallelism of each service. */
 const parallelism = 100;
 
-/** Seconds of wall time for all of it, and mebibytes of memory at the most. */
+/** Budgets: total wall-clock time in seconds, and peak memory in MiB. */
 const timeBudget = 60;
 const memoryBudget = 1_024;
-/** How long a swarm may take, in virtual time, to have every task running. */
+/** The virtual time allowed for all tasks to be running. */
 const limit = 10 * minute;
 
 export async function benchScale(): Promise<BenchRow[]> {

@@ -1,6 +1,6 @@
-// The scheduler alone: from N pending tasks on M ready nodes in the store to all of them assigned, with the transactions in between, and
-// the choice of nodes by itself. Beside each figure stands that of the real SwarmKit's scheduler for the same load, brought to this
-// machine by the bare heap.
+// Scheduler benchmark: the time to assign N pending tasks to M ready nodes, both including the store
+// transactions and for node selection alone. Each figure is compared with SwarmKit's scheduler on the same
+// load, scaled to this machine by the heap reference.
 
 import type { ReactorContext } from '../../src/manager/reactor.ts';
 import { decide } from '../../src/manager/scheduler/pass.ts';
@@ -22,7 +22,7 @@ import { heapReference, OPERATIONS } from './hold.ts';
 /** How the tasks are grouped. Picky ones reserve CPU and memory, fit on half of the nodes and spread over ten zones. */
 type Load = 'one service' | 'services of 100' | 'services of 10' | 'one-off tasks' | 'services of 100, picky';
 
-/** SwarmKit's figures for one load in milliseconds: median from store to all assigned, and for the choice alone where it can be told. */
+/** SwarmKit's median times for one load in milliseconds: in total, and for node selection where measurable. */
 interface Cell {
   readonly nodes: number;
   readonly tasks: number;
@@ -62,7 +62,7 @@ const cells: readonly Cell[] = [
 
 /** Microseconds that one heap operation of the hold model takes where SwarmKit was measured. */
 const heapThere = 0.25;
-/** The largest shares of SwarmKit's time. */
+/** The budgets, as fractions of SwarmKit's time. */
 const totalBudget = 0.1;
 const choiceBudget = 0.5;
 
@@ -71,13 +71,13 @@ const gibibyte = 1024 ** 3;
 
 /** Measures every load in every size, the small ones more often. */
 export async function benchScheduler(): Promise<BenchRow[]> {
-  // SwarmKit was compiled before it ran; ours is measured once it has run for a while.
+  // SwarmKit is compiled ahead of time, so warm up the JIT before measuring.
   for (const cell of cells) if (cell.tasks <= 1_000) for (let i = 0; i < 300; i++) measure(cell);
   return cells.map((cell) => {
     const runs = Array.from({ length: cell.tasks <= 1_000 ? 100 : cell.tasks <= 10_000 ? 7 : 3 }, () =>
       measure(cell),
     );
-    // Of each what the rest of the machine has disturbed least.
+    // Use the best run of each, which has the least interference from other processes.
     const speed = heapThere / Math.min(...runs.map((run) => run.heap));
     const total = Math.min(...runs.map((run) => run.total));
     const choice = Math.min(...runs.map((run) => run.choice));
@@ -95,7 +95,7 @@ export async function benchScheduler(): Promise<BenchRow[]> {
 
 const heapOperations = heapReference();
 
-/** Microseconds a heap operation takes here and now: how fast a busy machine is changes from moment to moment. */
+/** The current time of a heap operation in microseconds. The speed of a busy machine changes constantly. */
 function heapTime(): number {
   const rounds = 25;
   const time = timed(() => {
@@ -105,8 +105,9 @@ function heapTime(): number {
 }
 
 /**
- * Milliseconds that something takes. SwarmKit's were read off the wall; on a busy machine that counts what others took of it, and the time
- * that the threads of this process have run does not. Asking for the latter takes longer than the smallest loads, so the lesser counts.
+ * Measures a call in milliseconds, as the lesser of wall-clock and CPU time. SwarmKit was measured by wall
+ * clock, which on a busy machine includes other processes. CPU time does not, but reading it takes longer than
+ * the smallest loads.
  */
 function timed(act: () => void): number {
   const before = processorTime();
@@ -116,7 +117,7 @@ function timed(act: () => void): number {
   return Math.min(wall, processorTime() - before);
 }
 
-/** Milliseconds that all threads of this process have run. */
+/** The CPU time of all threads of this process, in milliseconds. */
 function processorTime(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000;
@@ -128,16 +129,16 @@ interface Run {
   readonly total: number;
   /** Milliseconds for choosing nodes for all of them on an equal state. */
   readonly choice: number;
-  /** Microseconds of a heap operation in the same moment. */
+  /** Microseconds per heap operation, measured at the same time. */
   readonly heap: number;
 }
 
 function measure(cell: Cell): Run {
   const heap = heapTime();
-  // A store of its own: what has been read of a spec once is known.
+  // Use a separate store, because parsed specs are cached.
   const choice = measureChoice(fill(cell), cell.tasks);
   const store = fill(cell);
-  // SwarmKit's indexes are made while tasks and nodes are written.
+  // SwarmKit builds its indexes when tasks and nodes are written, outside the measured time.
   for (const kind of kinds) reader(store).list(kind);
   let assigned = 0;
   const total = timed(() => {
@@ -153,11 +154,14 @@ function measureChoice(store: Store, tasks: number): number {
   const choice = timed(() => {
     decided = decide(state, { kind: 'tick' }, reader(store), 0).length;
   });
-  if (decided !== tasks) throw new Error('every task is decided');
+  if (decided !== tasks) throw new Error('not every task got a decision');
   return choice;
 }
 
-/** Runs the scheduler until it has nothing more to write. @returns how many tasks were seen to become assigned */
+/**
+ * Runs the scheduler until it has nothing more to write.
+ * @returns the number of tasks that were assigned
+ */
 function schedule(store: Store): number {
   const jobs: SchedulerJob[] = [];
   const leader: ReactorContext<SchedulerTimer, SchedulerJob> = {
@@ -218,7 +222,7 @@ function addNode(tx: Transaction, i: number): void {
     ['zone', `zone${i % zones}`],
     ['disk', Math.floor(i / zones) % 2 === 0 ? 'ssd' : 'hdd'],
   ]);
-  // Room for every task there is.
+  // Enough resources for all tasks.
   const resources = { nanoCpus: 1e15, memoryBytes: 1_000_000 * gibibyte };
   tx.create('node', makeNode({ id: name('node', i), labels, resources }));
 }

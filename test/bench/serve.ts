@@ -1,4 +1,5 @@
-// The faces: engines behind sockets, beside a bare server that sends the same bytes, and a script of docker commands in the lab.
+// Benchmarks of `swarmlab serve` against a bare server that sends the same bytes, and of a script of docker
+// commands.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent, createServer, request, type Server } from 'node:http';
@@ -15,10 +16,10 @@ import type { BenchRow } from './heap.ts';
 
 const services = 1_000;
 const connections = 50;
-/** How long requests are sent, milliseconds. */
+/** How long to send requests, in milliseconds. */
 const sendTime = 3_000;
 const commands = 100;
-/** Milliseconds a script of so many commands may take. */
+/** The budget for the script, in milliseconds. */
 const scriptBudget = 2_000;
 
 export async function benchServe(): Promise<BenchRow[]> {
@@ -111,7 +112,7 @@ function get(port: number, path: string, agent?: Agent): Promise<string> {
   });
 }
 
-/** The median of twenty requests, one after the other, milliseconds. */
+/** The median latency of twenty sequential requests, in milliseconds. */
 async function typicalTime(port: number, path: string): Promise<number> {
   const agent = new Agent({ keepAlive: true });
   const times: number[] = [];

@@ -1,4 +1,4 @@
-// What a user waits before anything happens: the package from the start of its process to the end, beside `node -e 0`.
+// Startup benchmark: total process time of the built package, relative to `node -e 0`.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -35,7 +35,7 @@ export async function benchStart(): Promise<BenchRow[]> {
   const empty = ['-e', '0'];
   const ratios = starts.map((): number[] => []);
   const times = starts.map((): number[] => []);
-  // In turn, so that a machine that slows down does so for all.
+  // Interleave the runs, so that a slowdown of the machine affects all equally.
   for (let round = 0; round < rounds; round++) {
     const reference = timeOf(empty);
     for (const [i, { args }] of starts.entries()) {

@@ -1,4 +1,4 @@
-// A whole swarm: how much faster than real time an idle one passes, and how long the tour takes on the wall.
+// Swarm benchmark: the speed of an idle swarm relative to real time, and the wall-clock time of the tour.
 
 import { Bench } from 'tinybench';
 import tour from '../../sim-scenarios/tour.ts';
@@ -11,9 +11,9 @@ import { ordinaryCluster } from '../cluster/shape.ts';
 import { serviceSpec } from '../model/specs.ts';
 import type { BenchRow } from './heap.ts';
 
-/** Times real time an idle swarm must reach. */
+/** The minimum speed of an idle swarm, as a multiple of real time. */
 const idleBudget = 20_000;
-/** Milliseconds the tour may take besides start-up. */
+/** The budget for the tour in milliseconds, excluding startup. */
 const tourBudget = 1_000;
 
 /** 3 managers, 5 workers, 10 services of 3 replicas, all running. */
@@ -29,7 +29,7 @@ function idleSwarm(): Swarm {
 }
 
 export async function benchSwarm(): Promise<BenchRow[]> {
-  // The tour first: cold, as a user meets it.
+  // Run the tour first, before JIT warm-up, as a user would.
   const begun = performance.now();
   const outcome = runScenario(tour, { seed: '1', onLine: () => {} });
   const tourTime = performance.now() - begun;

@@ -1,14 +1,14 @@
-// What a request costs, as heap operations, by the ways that requests take. The budget is what it cost in swarmlab 0.1, and a quarter more.
+// Traffic benchmark: heap operations per request for each route. The budget is swarmlab 0.1's cost plus 25%.
 
 import { runScenario } from '../../src/run/scenario.ts';
 import type { BenchRow } from './heap.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 
-/** Heap operations for a request in swarmlab 0.1, measured in one run with this one. */
+/** `before` is the heap operations per request in swarmlab 0.1, measured side by side with this benchmark. */
 const ways = [
   { name: 'a published port', requests: { to: 'worker1:8080' }, before: 117 },
   { name: 'a virtual IP', requests: { to: 'web', from: 'web.1' }, before: 132 },
-  { name: 'a load balancer before the swarm', requests: { to: 'lb' }, before: 156 },
+  { name: 'a load balancer in front of the swarm', requests: { to: 'lb' }, before: 156 },
 ] as const;
 
 const perSecond = 1_000;
@@ -61,7 +61,7 @@ export function benchTraffic(): Promise<BenchRow[]> {
   return Promise.resolve(rows);
 }
 
-/** Microseconds of processor time for one of what `act` counts, in its best round. */
+/** CPU microseconds per item that `act` counts, in the best round. */
 function best(act: () => number): number {
   let least = Number.POSITIVE_INFINITY;
   for (let round = 0; round < rounds; round += 1) {

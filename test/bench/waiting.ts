@@ -1,5 +1,5 @@
-// Waiting: what it costs until many tasks run, beside few of them, and a docker command that waits for what never comes, beside a swarm in
-// which nobody waits.
+// Waiting benchmark: the cost of waiting for many tasks compared with few, and of a docker command that never
+// finishes compared with an idle swarm.
 
 import type { Lab } from '../../src/lab/lab.ts';
 import { runScenario } from '../../src/run/scenario.ts';
@@ -9,13 +9,13 @@ const few = 1_000;
 const many = 10_000;
 const services = 100;
 const manyWorkers = 300;
-/** Many tasks cost at most so many times what few cost. */
+/** The maximum cost ratio of many tasks to few. */
 const growthBudget = 11;
-/** What waits in vain costs at most so many times what an idle swarm costs. */
-const vainBudget = 1.5;
+/** The maximum cost ratio of a stuck wait to an idle swarm. */
+const stuckBudget = 1.5;
 const warmUp = 2;
 const rounds = 9;
-/** Whoever waits longer than this is stopped. */
+/** Waits are stopped after this time. */
 const hours = '2h';
 
 export async function benchWaiting(): Promise<BenchRow[]> {
@@ -25,7 +25,7 @@ export async function benchWaiting(): Promise<BenchRow[]> {
       begin();
       lab.untilConverged('web', '1h');
     });
-  // As many tasks on both sides: one short run may fall between two collections of garbage, which a long one cannot.
+  // Use the same total number of tasks on both sides: a single short run could avoid garbage collection.
   const repeats = many / few;
   const growth = compare(
     () => deploy(many),
@@ -33,7 +33,7 @@ export async function benchWaiting(): Promise<BenchRow[]> {
   );
 
   const create = 'service create --name web --constraint node.labels.ssd==yes';
-  const vain = compare(
+  const stuck = compare(
     () =>
       timed(3, (lab, begin) => {
         begin();
@@ -67,10 +67,10 @@ export async function benchWaiting(): Promise<BenchRow[]> {
     row(
       `waiting: for ${services} services on ${manyWorkers} workers, beside letting the time pass`,
       looking,
-      vainBudget,
+      stuckBudget,
     ),
-    row(`waiting: until ${many} tasks run, beside ${few}`, growth, growthBudget),
-    row('waiting: a docker command for two hours in vain, beside an idle swarm', vain, vainBudget),
+    row(`waiting: until ${many} tasks run, compared with ${few}`, growth, growthBudget),
+    row('waiting: a docker command stuck for two hours, compared with an idle swarm', stuck, stuckBudget),
   ];
 }
 
@@ -79,13 +79,13 @@ function row(name: string, ratio: number, budget: number): BenchRow {
   return { name, figure: '-', ratio: `${text} times`, budget: `at most ${budget}`, met: ratio <= budget };
 }
 
-/** The median of the ratios of two times. They are taken in turn, so that a busy machine slows both. */
+/** The median ratio of two timings. They alternate, so that machine load affects both equally. */
 function compare(measured: () => number, reference: () => number): number {
   const ratios = Array.from({ length: warmUp + rounds }, () => measured() / reference()).slice(warmUp);
   return ratios.sort((a, b) => a - b)[(rounds - 1) / 2] ?? Number.NaN;
 }
 
-/** The processor time of a run, from where the script says that it begins. */
+/** The CPU time of a run, from the point where the script starts the measurement. */
 function timed(managers: number, script: (lab: Lab, begin: () => void) => void, workers = 20): number {
   let begun = process.cpuUsage();
   const begin = () => {

@@ -1,5 +1,5 @@
-// What a world adds to the bare heap: digest, causes, streams of hosts and contexts, per event. A thousand timers, each of which sets
-// itself again, against the hold model on the heap in the same run.
+// Event loop benchmark: the per-event overhead of a world (digest, causes, random streams and contexts). A
+// thousand self-rearming timers are compared with the hold model on a bare heap in the same run.
 
 import { Bench } from 'tinybench';
 import type { Program } from '../../src/sim/context.ts';
@@ -7,7 +7,7 @@ import { World } from '../../src/sim/world.ts';
 import type { BenchRow } from './heap.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 
-/** The least share of the heap's events per second. */
+/** The minimum event rate, as a fraction of the heap's. */
 const budget = 0.4;
 
 const pending = 1_000;
@@ -31,7 +31,7 @@ const ticking: Program<Ticking> = {
   },
 };
 
-/** As the heap reference chooses its times. */
+/** Chooses delays the same way as the heap reference. */
 function delay(state: Ticking['state']): number {
   state.random = (Math.imul(state.random, 1_103_515_245) + 12_345) & 0x7fffffff;
   return 1 + ((state.random >> 8) % 100_000);
@@ -59,7 +59,7 @@ export async function benchWorld(): Promise<BenchRow[]> {
     if (result === undefined || !('latency' in result)) throw new Error(`${name} was not measured`);
     return (OPERATIONS * 1_000) / result.latency.p50;
   });
-  if (heap === undefined || world === undefined) throw new Error('both are measured');
+  if (heap === undefined || world === undefined) throw new Error('a measurement is missing');
   const ratio = world / heap;
   return [
     {

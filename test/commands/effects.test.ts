@@ -454,14 +454,14 @@ describe('inspection', () => {
     expect(entries.join('\n')).toMatch(/^\d+ +\d+ +applied +manager1 +service web: created$/m);
     expect(log('-n 0').length).toBe(1);
     expect(stage.lab('log worker1').err).toBe(
-      'lab log: worker1 is no manager that runs: it has no log to show\n',
+      'lab log: worker1 is not a running manager, so it has no log to show\n',
     );
     stage.docker('service create -d --name many --replicas 40 nginx');
     quietly('wait 10s');
     expect(log('-n 1000').join('\n')).toMatch(/ task many\.\d+: created\n +\.\.\. and 35 more$/m);
     quietly('crash manager1');
     expect(stage.lab('log').err).toBe(
-      'lab log: there is no leader: say whose log, as in `lab log manager1`\n',
+      'lab log: there is no leader: specify a manager, as in `lab log manager1`\n',
     );
   });
 

@@ -1,5 +1,5 @@
-// npm run conformance -- [SUITE [PART...]]...: holds the project against what others recorded and wrote down. Without a suite, all of them;
-// without a part, all of the suite's.
+// `npm run conformance -- [SUITE [PART...]]...`: compares swarmlab with recordings of the real software and
+// with the documented rules. By default it runs all suites, and all parts of a suite.
 
 import { dockerParts, runDocker } from './docker/run.ts';
 import { runOrchestration } from './orchestration/run.ts';
@@ -9,7 +9,7 @@ import { pageNames } from './rules/pages.ts';
 import { runRules } from './rules/run.ts';
 
 interface Suite {
-  /** What the suite can be asked for by name. */
+  /** The parts that can be selected by name. */
   readonly parts: readonly string[];
   /** Runs the parts, prints the result line by line, and returns whether it passed. */
   run(print: (line: string) => void, parts: readonly string[]): boolean | Promise<boolean>;
@@ -27,7 +27,7 @@ const print = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
 
-/** The suites that the words of the command line name, each with its parts; undefined when a word is neither. */
+/** The suites and parts selected by the arguments; undefined if an argument is neither. */
 function choose(words: readonly string[]): (readonly [suite: Suite, parts: string[]])[] | undefined {
   const chosen: [Suite, string[]][] = [];
   for (const word of words) {

@@ -1,4 +1,4 @@
-// The suites that hold recordings of SwarmKit pass, and would notice a difference.
+// The suites that replay SwarmKit recordings pass, and detect differences.
 
 import { describe, expect, it } from 'vitest';
 import { type CaseResult, compare, readOracle, report } from './oracle.ts';
@@ -11,7 +11,7 @@ import { closed, listOf, number, oneOf, open, text } from './schema.ts';
 const placement = readOracle('PLACEMENT_ORACLE', 'placement.json');
 const orchestration = readOracle('ORCHESTRATION_ORACLE', 'orchestration.json');
 
-/** The first of the recorded values that contains `from`, with `to` in its place. */
+/** The first recorded value that contains `from`, with `from` replaced by `to`. */
 function planted(recorded: readonly unknown[], from: string, to: string): unknown {
   const text = recorded.map((value) => JSON.stringify(value)).find((each) => each.includes(from));
   expect(text, from).toBeDefined();
@@ -25,7 +25,7 @@ function failures(results: readonly CaseResult[]): string[] {
 describe('placement as recorded', () => {
   const { cases, constraints } = readPlacement(placement, 'the file');
 
-  it('is ours', () => {
+  it('matches the simulation', () => {
     expect(failures(replayPlacement(placement))).toEqual([]);
   });
 
@@ -68,7 +68,7 @@ describe('a placement', () => {
     expect(differences(input, [placed], feasible)).toEqual([]);
   });
 
-  it.each(['rmTasks', 'failTasks'])('%s also takes a task that has been told to stop', (op) => {
+  it.each(['rmTasks', 'failTasks'])('%s also applies to a task that is stopping', (op) => {
     const input = {
       nodes: [{ id: 'n1', cpu: 1 }],
       services: [
@@ -89,7 +89,7 @@ describe('a placement', () => {
 describe('orchestration as recorded', () => {
   const cases = readOrchestration(orchestration, 'the file');
 
-  it('is ours', () => {
+  it('matches the simulation', () => {
     expect(failures(replayOrchestration(orchestration))).toEqual([]);
   });
 
@@ -119,7 +119,7 @@ describe('a script', () => {
   const look = { running: 1, wanted: 1, stored: 1, runningByImage: { v1: 1 }, runningByNode: { n1: 1 } };
   const one = { ...look, runningSlots: '1', storedPerSlot: '1 each' };
 
-  it('may create a service of a name that was removed', () => {
+  it('may reuse the name of a removed service', () => {
     const { differences } = result(
       [
         { at: 0, op: 'create', spec },
@@ -139,7 +139,7 @@ describe('a script', () => {
     expect(differences).toEqual([]);
   });
 
-  it('keeps what the control API refuses, as its client sees it', () => {
+  it('records control API errors as the client sees them', () => {
     const { differences } = result(
       [
         { at: 0, op: 'create', spec },
@@ -170,7 +170,7 @@ describe('the report', () => {
     return { passed, lines };
   };
 
-  it('says of a failed case what was compared, expected and found', () => {
+  it('shows the fact, the expected value and the actual value of a failed case', () => {
     const differences = compare('phase 0: perNode', new Map([['n1', 2]]), new Map([['n2', 2]]));
     expect(
       printed([
@@ -193,7 +193,7 @@ describe('the report', () => {
     expect(printed([]).passed).toBe(false);
   });
 
-  it('fails a case that cannot be read, and only that', () => {
+  it('fails an unreadable case without affecting the others', () => {
     const strange = [{ name: 'strange', input: { actions: [{ at: 0, op: 'dance' }] } }];
     const [result, ...others] = replayOrchestration(strange);
     expect(others).toEqual([]);
@@ -208,7 +208,7 @@ describe('a recorded value', () => {
     size: fields.or('size', number, 1),
   }));
 
-  it('has its type, its defaults, and no field that is unknown', () => {
+  it('is type-checked, gets defaults, and must not have unknown fields', () => {
     expect(readThing({ name: 'a' }, 'thing')).toEqual({ name: 'a', size: 1 });
     expect(readThing({ name: 'a', size: null }, 'thing')).toEqual({ name: 'a', size: 1 });
     expect(() => readThing({ size: 2 }, 'thing')).toThrow('thing.name: a text expected, found undefined');
@@ -216,11 +216,11 @@ describe('a recorded value', () => {
     expect(() => readThing({ name: 'a', colour: 'red' }, 'thing')).toThrow('thing.colour: no such field');
   });
 
-  it('may have more fields where nobody compares them', () => {
+  it('may have extra fields where they are not compared', () => {
     expect(open((fields) => fields.get('name', text))({ name: 'a', colour: 'red' }, 'thing')).toBe('a');
   });
 
-  it('is a list also when it is null, and says which item is wrong', () => {
+  it('reads null as an empty list, and reports which item is invalid', () => {
     expect(listOf(text)(null, 'list')).toEqual([]);
     expect(() => listOf(text)(['a', 1], 'list')).toThrow('list[1]: a text expected, found 1');
     expect(() => oneOf('a', 'b')('c', 'word')).toThrow('word: one of a, b expected, found "c"');

@@ -1,11 +1,10 @@
-// What the suites that hold recordings of SwarmKit have in common: where the file is, how what was found is compared with what was
-// recorded, and how the result is printed.
+// Shared code of the suites that replay SwarmKit recordings: loading, comparing and reporting.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 
-/** A fact that is not as recorded. */
+/** A fact that differs from the recording. */
 export interface Difference {
   readonly what: string;
   readonly expected: unknown;
@@ -17,25 +16,25 @@ export interface CaseResult {
   readonly differences: readonly Difference[];
 }
 
-/** The content of the file that `variable` names in the environment, else of our copy of `file`. */
+/** Reads the file named by the environment variable `variable`, or else the committed copy of `file`. */
 export function readOracle(variable: string, file: string): unknown {
   const path = process.env[variable] ?? fileURLToPath(new URL(`recordings/oracle/${file}`, import.meta.url));
   return JSON.parse(readFileSync(path, 'utf8'));
 }
 
-/** Nothing when both are equal, or when nothing was recorded. Maps and objects are equal in any order. */
+/** Finds no difference if both are equal or nothing was recorded. Key order is ignored. */
 export function compare(what: string, expected: unknown, found: unknown): Difference[] {
   return expected === undefined || isDeepStrictEqual(expected, found) ? [] : [{ what, expected, found }];
 }
 
-/** What a case is called, also one that cannot be read. */
+/** The name of a case, even an unreadable one. */
 export function nameOf(recorded: unknown, otherwise: string): string {
   const named =
     typeof recorded === 'object' && recorded !== null && 'name' in recorded ? recorded.name : undefined;
   return typeof named === 'string' ? named : otherwise;
 }
 
-/** A case that cannot be read or replayed has failed, with the error as what was found. */
+/** A case that cannot be read or replayed fails, with the error as its actual value. */
 export function attempt(name: string, replay: () => readonly Difference[]): CaseResult {
   try {
     return { name, differences: replay() };
@@ -45,7 +44,7 @@ export function attempt(name: string, replay: () => readonly Difference[]): Case
   }
 }
 
-/** Prints every failed case and the sum; true when there are cases and all have passed. */
+/** Prints every failed case and a summary. Returns true if there are cases and all passed. */
 export function report(
   print: (line: string) => void,
   suite: string,

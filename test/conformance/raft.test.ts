@@ -1,4 +1,4 @@
-// Replays the Raft traces, and checks that the replayer would notice a node that behaves otherwise.
+// Replays the Raft traces, and checks that the replayer detects a node that behaves differently.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -25,7 +25,7 @@ describe('the replayer', () => {
   const source = readFileSync(new URL(`recordings/raft/${file}`, import.meta.url), 'utf8');
   const message = '1->2 MsgApp Term:1';
 
-  test('reports the line, the command and the difference of a planted change', () => {
+  test('reports the line, the command and the difference of an injected change', () => {
     const lines = source.split('\n');
     const planted = lines.findIndex((line) => line.includes(message));
     const changed = lines.with(planted, (lines[planted] ?? '').replace('Term:1', 'Term:7')).join('\n');
@@ -37,14 +37,14 @@ describe('the replayer', () => {
     if (difference) expect(explain(file, difference)).toContain(`${file}:${difference.line}: `);
   });
 
-  test('notices a line that is missing, and one too many', () => {
+  test('detects a missing line and an extra line', () => {
     const lines = source.split('\n');
     const planted = lines.findIndex((line) => line.includes(message));
     expect(replay(lines.toSpliced(planted, 1).join('\n'))).not.toBeNull();
     expect(replay(lines.toSpliced(planted, 0, '  5->6 MsgApp Term:1 Log:0/0').join('\n'))).not.toBeNull();
   });
 
-  test('notices a command that it does not know', () => {
+  test('reports an unknown command', () => {
     const difference = replay('make-coffee 1\n----\nok\n');
     expect(difference?.actual).toEqual(['threw: unknown command make-coffee']);
   });
@@ -53,7 +53,7 @@ describe('the replayer', () => {
 describe('the trace language', () => {
   const ok = (source: string): void => expect(replay(source)).toBeNull();
 
-  test('refuses a stored snapshot below index 2', () => {
+  test('rejects a stored snapshot below index 2', () => {
     ok('add-nodes 1 voters=(1) index=1\n----\nindex must be specified as > 1 due to bootstrap\n');
   });
 
@@ -62,7 +62,7 @@ describe('the trace language', () => {
     ok(`add-nodes 1\n----\n----\nINFO anything\n\nDEBUG more\n----\n----\n\n${log}`);
   });
 
-  test('says of a compacted index that it is unavailable, also when silent', () => {
+  test('reports a compacted index as unavailable, even when output is silenced', () => {
     const error = 'requested index is unavailable due to compaction';
     ok(
       `log-level none\n----\nok\n\nadd-nodes 1 voters=(1) index=5\n----\nok\n\ncompact 1 5\n----\n${error}\n`,

@@ -1,4 +1,4 @@
-// The `rules` suite has teeth: a rule that nothing holds, and a citation of a rule that does not exist, are found.
+// The `rules` suite detects rules that nothing cites, and citations of rules that do not exist.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -26,19 +26,19 @@ describe('the rules suite', () => {
   const source = { path: 'src/raft/tick.ts', text: '// R-R1\n// R-R1, R-R2\n' };
   const test = { path: 'test/raft/tick.test.ts', text: "\nit('E-1: nothing', () => {});" };
 
-  it('passes when everything is held, and says where', () => {
+  it('passes when every rule is cited, and shows where', () => {
     expect(check(rules, [source, test])).toEqual({
       passed: true,
       lines: [
         'R-R1    src/raft/tick.ts:1, src/raft/tick.ts:2',
         'R-R2    src/raft/tick.ts:2',
         'E-1     test/raft/tick.test.ts:2',
-        'plan: 3 held, 0 missing, 0 unknown',
+        'plan: 3 cited, 0 missing, 0 unknown',
       ],
     });
   });
 
-  it('fails when a rule is held nowhere', () => {
+  it('fails when a rule is never cited', () => {
     const { passed, lines } = check([...rules, ['R-R3', 'the planted rule']], [source, test]);
     expect(passed).toBe(false);
     expect(lines).toContain('R-R3    NOWHERE: the planted rule');
@@ -62,11 +62,11 @@ describe('the rules suite', () => {
 });
 
 describe('a citation', () => {
-  it('is one number, not the beginning of another', () => {
+  it('matches a whole number, not a prefix of another', () => {
     expect(cited('src/a.ts', '// R-R11, XR-R2, E-3a, R-R4.')).toEqual(['R-R11', 'R-R4']);
   });
 
-  it('says of which page its edge case is', () => {
+  it('identifies the page of an edge case', () => {
     expect(cited('src/a.ts', '// E-3, S-E4, S-E64b, O-E5, D-E6, S-E6a, O-E7b, XS-E8, E9')).toEqual([
       'E-3',
       'S-E4',
@@ -82,11 +82,11 @@ describe('a citation', () => {
     expect(cited('docs/fidelity.md', '| Joins | absent | E-1 to E-2 |')).toEqual(['E-1', 'E-2']);
   });
 
-  it('is not a range in a source, also not one across lines', () => {
+  it('cannot be a range in source files, even across lines', () => {
     expect(cited('src/a.ts', '// R-R1, R-R8 to\n// R-R10, R-R12')).toEqual(['R-R1', 'R-R12']);
   });
 
-  it('counts on the fidelity page in rows that admit a difference, neither in others nor in its prose', () => {
+  it('counts on the fidelity page only in rows that describe a difference', () => {
     const rows = ['R-R1 is hard.', '| Ticks | simplified | R-R2 |', '| Joins | real | R-R3 |'];
     expect(cited('docs/fidelity.md', rows.join('\n'))).toEqual(['R-R2']);
   });
@@ -97,10 +97,10 @@ const everything = pages.flatMap(({ entries }) => entries);
 
 /** Links of an entry to others: `[R-S5](#r-s5)`, `[R-O1](orchestration.md#r-o1)`. */
 const link = /\[([^\]]+)\]\(([a-z]+\.md)?#([^)]+)\)/g;
-/** A place in the real sources, which the end of the page links: `[raft/raft.go]`. */
+/** A reference to the real source code, linked at the end of the page: `[raft/raft.go]`. */
 const place = /\[([^\]]+\.[a-z]+)\](?!\()/g;
 
-it('an entry is an item of a list with an address, over several lines', () => {
+it('an entry is a list item with an anchor, and may span several lines', () => {
   const page =
     '# Page\n\n- <a id="r-s1"></a>**R-S1** One\n  fact.<br>\n  [a.go] `f`\n- <a id="r-s2"></a>**R-S2** Two.\n\nText.\n';
   expect(entriesOf(page)).toEqual([
@@ -109,7 +109,7 @@ it('an entry is an item of a list with an address, over several lines', () => {
   ]);
 });
 
-it('every number stands on one page, once', () => {
+it('every number appears exactly once across the pages', () => {
   const ids = everything.map(({ id }) => id);
   expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
 });
@@ -117,7 +117,7 @@ it('every number stands on one page, once', () => {
 describe.each(pages)('the page $name', ({ name, entries }) => {
   const text = readFileSync(`docs/rules/${name}.md`, 'utf8');
 
-  it('has an address for every number, by which links find it', () => {
+  it('has a link anchor for every number', () => {
     expect(entries.length).toBe([...text.matchAll(/^- /gm)].length);
     for (const { id, address } of entries) expect(address).toBe(id.toLowerCase());
     for (const [whole, id = '', page = `${name}.md`, address = ''] of text.matchAll(link)) {
@@ -127,14 +127,14 @@ describe.each(pages)('the page $name', ({ name, entries }) => {
     }
   });
 
-  it('is where explanations send those who want to know more', () => {
+  it('is the page that explanations refer to', () => {
     const rules = entries.filter(({ id }) => id.startsWith('R-'));
     expect(rules.map(({ id }) => pageOf(id))).toEqual(
       rules.map(({ address }) => `docs/rules/${name}.md#${address}`),
     );
   });
 
-  it('says of every rule where the real sources have it, and of every edge case which rule it follows', () => {
+  it('gives the real source of every rule, and the underlying rule of every edge case', () => {
     for (const entry of entries) {
       const places = [...entry.text.matchAll(place)].map(([, path = '']) => path);
       for (const path of places) expect(text).toContain(`\n[${path}]: https://`);
@@ -142,7 +142,7 @@ describe.each(pages)('the page $name', ({ name, entries }) => {
     }
   });
 
-  it('is held everywhere', () => {
+  it('has a citation for every entry', () => {
     const lines: string[] = [];
     const passed = runRules((line) => lines.push(line), [name]);
     if (!passed) expect.fail(lines.filter((line) => /NOWHERE|UNKNOWN/.test(line)).join('\n'));

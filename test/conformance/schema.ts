@@ -1,9 +1,9 @@
-// Reads recorded JSON: every value is checked as it enters, and has a type from then on. An error says where in the file it is.
+// Validates recorded JSON and gives it a type. Errors include the location in the file.
 
-/** Checks one value and gives it its type. Throws a `SchemaError` when it is something else. */
+/** Validates one value and returns it typed. Throws a `SchemaError` if it is invalid. */
 export type Read<Value> = (value: unknown, at: string) => Value;
 
-/** What a reader gives. */
+/** The result type of a reader. */
 export type Of<Reader> = Reader extends Read<infer Value> ? Value : never;
 
 export class SchemaError extends Error {
@@ -28,7 +28,7 @@ export const flag: Read<boolean> = (value, at) => {
   return value;
 };
 
-/** One of some words. */
+/** One of the given strings. */
 export function oneOf<const Word extends string>(...words: readonly Word[]): Read<Word> {
   return (value, at) => {
     const found = words.find((word) => word === value);
@@ -62,12 +62,12 @@ export interface Fields {
   maybe<Value>(name: string, read: Read<Value>): Value | undefined;
 }
 
-/** An object all of whose fields must be known: what is not understood cannot be replayed. */
+/** An object with no unknown fields: a case that is not fully understood cannot be replayed. */
 export function closed<Value>(read: (fields: Fields) => Value): Read<Value> {
   return recordOf(read, true);
 }
 
-/** An object that may have fields which nobody compares. */
+/** An object that may have extra fields, which are ignored. */
 export function open<Value>(read: (fields: Fields) => Value): Read<Value> {
   return recordOf(read, false);
 }

@@ -1,5 +1,5 @@
-// What `swarmlab check` alone finds of the planted bugs: it draws swarm after swarm, and its invariants and promises judge. Each mutant has a build of
-// its own, run as a user would run it.
+// Measures which mutants `swarmlab check` finds on its own, using generated swarms, invariants and properties.
+// Each mutant gets its own build of the CLI, which is run as a user would run it.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
@@ -10,51 +10,51 @@ import { readOutcomes } from '../../src/campaign/outcome.ts';
 import { type Mutant, plant } from './mutant.ts';
 import { root } from './tests.ts';
 
-/** The first seed in which something was wrong. */
+/** The first seed that failed. */
 export interface Broken {
   readonly seed: string;
   readonly promise: string;
   readonly found: string;
 }
 
-/** What became of one mutant. */
+/** The result for one mutant. */
 export interface Checked {
   readonly mutant: Mutant;
   /** Undefined when all seeds have passed. */
   readonly broken: Broken | undefined;
-  /** How many lines are typed in the shortest script that the command has found. */
+  /** The number of commands in the shrunk counterexample. */
   readonly lines: number;
 }
 
-/** A seed takes seconds at most, and its shortest script a minute: only a run without an end takes this long, milliseconds. */
-const longestSeed = 120_000;
+/** The timeout per seed, in milliseconds. A seed takes seconds and shrinking up to a minute, unless it hangs. */
+const seedTimeout = 120_000;
 
 /**
- * Draws swarms with each mutant until one breaks something, and lets the command shorten that run.
- * @param known by mutant, a seed that has found it before: that one is tried first
- * @throws Error when a mutant cannot run, or when the seed would have failed without it
+ * For each mutant, runs seeds until one fails, then shrinks that run.
+ * @param known for each mutant ID, a seed that found it before; it is tried first
+ * @throws Error if a mutant cannot run, or if the seed also fails without it
  */
 export async function check(
   mutants: readonly Mutant[],
   seeds: number,
   known: ReadonlyMap<string, string>,
-  tell: (checked: Checked) => void,
+  onResult: (checked: Checked) => void,
 ): Promise<Checked[]> {
   const results: Checked[] = [];
   try {
     for (const mutant of mutants) {
       await buildWith(mutant);
       const first = known.get(mutant.id);
-      const broken = (first && (await firstBroken(first))) || (await firstBroken(`1..${seeds}`));
+      const broken = (first && (await firstFailure(first))) || (await firstFailure(`1..${seeds}`));
       if (broken !== undefined && / is not defined$/.test(broken.found))
         throw new Error(`${mutant.id} cannot run: ${broken.found}`);
-      const checked = { mutant, broken, lines: broken === undefined ? 0 : shortest(broken.seed) };
-      tell(checked);
+      const checked = { mutant, broken, lines: broken === undefined ? 0 : shrunkLength(broken.seed) };
+      onResult(checked);
       results.push(checked);
     }
     const used = new Set(results.flatMap(({ broken }) => broken?.seed ?? []));
     await buildWith(undefined);
-    const before = used.size > 0 && (await firstBroken([...used].join()));
+    const before = used.size > 0 && (await firstFailure([...used].join()));
     if (before)
       throw new Error(`seed ${before.seed} fails without a mutant: ${before.promise}: ${before.found}`);
     return results;
@@ -63,15 +63,15 @@ export async function check(
   }
 }
 
-/** Below the root its packages are found. */
+/** The build goes below the project root so that it can resolve its packages. */
 const folder = join(root, 'build', 'mutants', String(process.pid));
 
-/** What a script has besides the lines of its plan: the cluster, their times, and logins at other machines. */
-const frame = /^(?:#|lab cluster |lab wait to \S+$|ssh \S+ <<|cd \/lab$|LINES$|wait$|$)/;
+/** Script lines that do not count as commands: cluster setup, waits, and logins to other machines. */
+const boilerplate = /^(?:#|lab cluster |lab wait to \S+$|ssh \S+ <<|cd \/lab$|LINES$|wait$|$)/;
 
 const command = ['--max-semi-space-size=64', join(folder, 'cli.js'), 'check', '--seeds'];
 
-/** Builds the `swarmlab` command as users get it, with a bug or without. */
+/** Builds the `swarmlab` command as it is shipped, with or without a mutant. */
 async function buildWith(mutant: Mutant | undefined): Promise<void> {
   await build({
     root,
@@ -90,36 +90,36 @@ async function buildWith(mutant: Mutant | undefined): Promise<void> {
   });
 }
 
-/** @returns how many lines are typed in the script that the command prints; none where the swarm does not even form */
-function shortest(seed: string): number {
+/** @returns the number of commands in the shrunk script; 0 if the swarm fails to form */
+function shrunkLength(seed: string): number {
   const { stdout } = spawnSync(process.execPath, [...command, seed], {
     encoding: 'utf8',
-    timeout: longestSeed,
+    timeout: seedTimeout,
     killSignal: 'SIGKILL',
   });
   if (!stdout.includes(`seed ${seed}: `)) return Number.POSITIVE_INFINITY;
-  const [, script = ''] = /This script reproduces it:\n(.*?)\nWhat happened last:/s.exec(stdout) ?? [];
-  return script.split('\n').filter((line) => !frame.test(line.trim())).length;
+  const [, script = ''] = /This script reproduces it:\n((?: .*\n|\n)*)/.exec(stdout) ?? [];
+  return script.split('\n').filter((line) => !boilerplate.test(line.trim())).length;
 }
 
-async function firstBroken(seeds: string): Promise<Broken | undefined> {
+async function firstFailure(seeds: string): Promise<Broken | undefined> {
   const child = spawn(process.execPath, [...command, seeds, '--json'], { stdio: ['ignore', 'pipe', 'pipe'] });
   const ended = new Promise<number | null>((resolve) => child.once('close', resolve));
-  let complaints = '';
+  let stderr = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    complaints += text;
+    stderr += text;
   });
   let seed = Number.parseInt(seeds, 10) - 1;
-  let isEndless = false;
+  let timedOut = false;
   const stop = (): void => {
-    isEndless = true;
+    timedOut = true;
     child.kill('SIGKILL');
   };
-  let timer = setTimeout(stop, longestSeed);
+  let timer = setTimeout(stop, seedTimeout);
   try {
     for await (const line of createInterface({ input: child.stdout })) {
       clearTimeout(timer);
-      timer = setTimeout(stop, longestSeed);
+      timer = setTimeout(stop, seedTimeout);
       const [outcome] = readOutcomes(line, 'swarmlab check');
       if (outcome === undefined) continue;
       seed = Number(outcome.seed);
@@ -129,9 +129,9 @@ async function firstBroken(seeds: string): Promise<Broken | undefined> {
     }
     const code = await ended;
     const next = String(seed + 1);
-    if (isEndless) return { seed: next, promise: 'every run ends', found: 'it does not' };
+    if (timedOut) return { seed: next, promise: 'every run ends', found: 'it does not' };
     if (code === 0) return undefined;
-    return { seed: next, promise: 'the command ends by itself', found: complaints.trim() };
+    return { seed: next, promise: 'the command ends by itself', found: stderr.trim() };
   } finally {
     clearTimeout(timer);
     child.kill('SIGKILL');

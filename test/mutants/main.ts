@@ -1,6 +1,6 @@
-// npm run mutants -- raft|services [--check] [--sample N --by TEXT] [--only M-6,M-7] [--write]: plants the bugs of a catalogue one at a time and sees
-// each of them caught, by tests or by `swarmlab check` alone. Ends with status 1 when one survives, when an anchor is not in its file exactly
-// once, or when what catches it fails without a mutant.
+// `npm run mutants`: injects the bugs of a catalogue one at a time and verifies that each is caught, by the
+// tests or (with --check) by `swarmlab check` alone. Exits with 1 if a mutant survives, if an anchor does not
+// occur exactly once, or if the test that caught a mutant also fails without it.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -19,11 +19,11 @@ const catalogues: ReadonlyMap<string, readonly Mutant[]> = new Map([
 const page = new URL('../../docs/mutants.md', import.meta.url);
 const usage = 'npm run mutants -- raft|services [--check] [--sample N --by TEXT] [--only M-6,M-7] [--write]';
 
-/** Of `swarmlab check`, for each mutant. */
+/** Limits for `swarmlab check`, per mutant: seeds to try, and commands in the shrunk counterexample. */
 const seeds = 200;
-const mostLines = 12;
+const maxLines = 12;
 
-/** The mutants that it has found before, each with its seed. */
+/** The mutants that `swarmlab check` has found before, with their seeds. */
 const known = seedsIn(readFileSync(page, 'utf8'));
 
 const print = (line: string): void => {
@@ -34,14 +34,14 @@ interface Options {
   /** The name of the catalogue. */
   readonly name: string;
   readonly catalogue: readonly Mutant[];
-  /** Those of it that are to be planted. */
+  /** The mutants selected for this run. */
   readonly mutants: readonly Mutant[];
-  /** `swarmlab check` judges, not the tests. */
+  /** Use `swarmlab check` instead of the tests. */
   readonly check: boolean;
   readonly write: boolean;
 }
 
-/** @throws Error on what is not in the usage */
+/** @throws Error for invalid arguments */
 function readOptions(words: readonly string[]): Options {
   const { values, positionals } = parseArgs({
     args: [...words],
@@ -59,14 +59,14 @@ function readOptions(words: readonly string[]): Options {
   if (catalogue === undefined) throw new Error(`the catalogues are ${[...catalogues.keys()].join(' and ')}`);
   const { only, by, check, write } = values;
   if ((values.sample === undefined) !== (by === undefined))
-    throw new Error('--sample and --by belong together');
+    throw new Error('--sample and --by must be used together');
   const options = { name, catalogue, check, write };
   if (only !== undefined) {
     return { ...options, mutants: only.split(',').map((id) => withId(catalogue, id)) };
   }
   if (by === undefined) return { ...options, mutants: catalogue };
   const count = Number(values.sample);
-  if (!Number.isInteger(count) || count < 1) throw new Error('a sample is a number of mutants');
+  if (!Number.isInteger(count) || count < 1) throw new Error('--sample must be a positive integer');
   return {
     ...options,
     mutants: sample(
@@ -83,44 +83,44 @@ function withId(catalogue: readonly Mutant[], id: string): Mutant {
   return found;
 }
 
-function tell({ id, title }: Mutant, caught: string | undefined): void {
+function printMutant({ id, title }: Mutant, caught: string | undefined): void {
   print(`${id.padEnd(5)} ${title}\n      ${caught ?? 'SURVIVED'}`);
 }
 
-function tellResult({ mutant, finding }: Result): void {
-  tell(mutant, finding && `${finding.file}: ${finding.test}`);
+function printResult({ mutant, finding }: Result): void {
+  printMutant(mutant, finding && `${finding.file}: ${finding.test}`);
 }
 
-function tellChecked({ mutant, broken, lines }: Checked): void {
-  tell(mutant, broken && `seed ${broken.seed}, ${lines} lines: ${broken.promise}: ${broken.found}`);
+function printCheckResult({ mutant, broken, lines }: Checked): void {
+  printMutant(mutant, broken && `seed ${broken.seed}, ${lines} lines: ${broken.promise}: ${broken.found}`);
 }
 
 function writePage({ name, catalogue }: Options, column: Column, cells: Cells): void {
   const text = readFileSync(page, 'utf8');
-  writeFileSync(page, withCells(text, `## The mutants of ${name}`, catalogue, column, cells));
+  writeFileSync(page, withCells(text, `## The \`${name}\` catalogue`, catalogue, column, cells));
 }
 
-/** @returns whether all were caught that must be */
+/** @returns whether every mutant that must be caught was caught */
 async function run(options: Options): Promise<boolean> {
   const { catalogue, mutants, write } = options;
   checkAnchors(catalogue);
   let survived: number;
-  let isWell: boolean;
+  let passed: boolean;
   if (options.check) {
-    const results = await check(mutants, seeds, known, tellChecked);
-    isWell = results.every(({ mutant, broken, lines }) =>
-      broken === undefined ? !known.has(mutant.id) : lines <= mostLines,
+    const results = await check(mutants, seeds, known, printCheckResult);
+    passed = results.every(({ mutant, broken, lines }) =>
+      broken === undefined ? !known.has(mutant.id) : lines <= maxLines,
     );
     survived = results.filter(({ broken }) => broken === undefined).length;
     if (write) writePage(options, '`swarmlab check`', checkedCells(results));
   } else {
-    const results = await judge(mutants, tellResult);
+    const results = await judge(mutants, printResult);
     survived = results.filter(({ finding }) => finding === undefined).length;
-    isWell = survived === 0;
+    passed = survived === 0;
     if (write) writePage(options, 'caught by', caughtCells(results));
   }
   print(`${mutants.length - survived} caught, ${survived} survived`);
-  return isWell;
+  return passed;
 }
 
 try {

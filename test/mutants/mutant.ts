@@ -1,16 +1,20 @@
-// A mutant: one planted bug, as an exact edit of one source file. The edit is made while the file is loaded; the file stays as it is.
+// A mutant: one injected bug, defined as an exact edit of one source file. The edit is applied when the file
+// is loaded, and never written to disk.
 
 export interface Mutant {
   /** The name in the catalogue, such as `M-6`. */
   readonly id: string;
-  /** What it gets wrong, in a few words. */
+  /** A short description of the bug. */
   readonly title: string;
-  /** The source file, from the root of the project. */
+  /** The source file, relative to the project root. */
   readonly file: string;
-  /** Text that is in the file exactly once, so that a mutant cannot rot unnoticed. */
+  /** The text to replace. It must occur exactly once, so that an outdated mutant is noticed. */
   readonly anchor: string;
   readonly replacement: string;
-  /** The test that must catch it. Without one, those in the folder of its file: others are named where only a whole swarm shows the bug, or to save time. */
+  /**
+   * The test file that must catch it. Default: the tests in the folder that mirrors `file`. Set it if only a
+   * whole swarm shows the bug, or to save time.
+   */
   readonly caughtIn?: string;
 }
 
@@ -19,7 +23,7 @@ export function plant(mutant: Mutant, source: string): string {
   const parts = source.split(mutant.anchor);
   if (parts.length !== 2) {
     throw new Error(
-      `${mutant.id}: its anchor is ${parts.length - 1} times in ${mutant.file}, and must be there once`,
+      `${mutant.id}: its anchor occurs ${parts.length - 1} times in ${mutant.file}, expected once`,
     );
   }
   return parts.join(mutant.replacement);

@@ -1,6 +1,7 @@
-// That the suite of mutants can be trusted: its anchors hold, it catches what it should, and finds nothing where nothing is.
+// Tests of the mutation suite itself: anchors match, real bugs are caught, and a no-op edit is not.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Mutant } from './mutant.ts';
 import { plant } from './mutant.ts';
@@ -8,7 +9,7 @@ import { seedsIn, withCells } from './page.ts';
 import { raftMutants } from './raft.ts';
 import { serviceMutants } from './services.ts';
 import { checkAnchors, judge, sample } from './suite.ts';
-import { testsOf } from './tests.ts';
+import { root, testsOf } from './tests.ts';
 
 const allMutants = [...raftMutants, ...serviceMutants];
 
@@ -22,15 +23,16 @@ test('every anchor is in its file exactly once, and ids are unique', () => {
   expect(raftMutants.length).toBeGreaterThanOrEqual(45);
 });
 
-test('every mutant has tests', () => {
+test('every mutant has tests, and their files exist', () => {
   expect(allMutants.filter((mutant) => testsOf(mutant).length === 0)).toEqual([]);
+  expect(allMutants.flatMap(testsOf).filter((file) => !existsSync(join(root, file)))).toEqual([]);
 });
 
-test('an anchor that is missing or there twice is an error', () => {
+test('a missing or duplicate anchor is an error', () => {
   const [mutant] = mutants('M-10');
   if (mutant === undefined) throw new Error('no mutant');
-  expect(() => plant(mutant, 'nothing')).toThrow('M-10: its anchor is 0 times');
-  expect(() => plant(mutant, mutant.anchor.repeat(2))).toThrow('M-10: its anchor is 2 times');
+  expect(() => plant(mutant, 'nothing')).toThrow('M-10: its anchor occurs 0 times');
+  expect(() => plant(mutant, mutant.anchor.repeat(2))).toThrow('M-10: its anchor occurs 2 times');
   expect(plant(mutant, `(${mutant.anchor})`)).toBe(`(${mutant.replacement})`);
 });
 
@@ -52,19 +54,19 @@ test('a mutant that cannot run is an error, not a catch', async () => {
   );
 });
 
-test('the page has a seed of `swarmlab check` for nine mutants of ten', () => {
+test('the page lists a `swarmlab check` seed for at least 90% of the mutants', () => {
   const seeds = seedsIn(readFileSync(new URL('../../docs/mutants.md', import.meta.url), 'utf8'));
   const found = allMutants.filter(({ id }) => Number(seeds.get(id)) <= 200);
   expect(found.length / allMutants.length).toBeGreaterThanOrEqual(0.9);
 });
 
-test('a sample is decided by its text alone', () => {
+test('a sample depends only on its text', () => {
   expect(sample(raftMutants, 10, 'one')).toHaveLength(10);
   expect(sample(raftMutants, 10, 'one')).toEqual(sample([...raftMutants].reverse(), 10, 'one').reverse());
   expect(sample(raftMutants, 10, 'one')).not.toEqual(sample(raftMutants, 10, 'two'));
 });
 
-test('a measurement fills its column, and leaves all else', () => {
+test('a run updates its own column and keeps everything else', () => {
   const catalogue = mutants('M-1', 'M-2');
   const table =
     '| mutant | old |\n| --- | --- |\n| M-1 | votes | a \\| b | seed 3: x |\n| M-0 | gone | c | no |\n';
@@ -72,7 +74,7 @@ test('a measurement fills its column, and leaves all else', () => {
   const written = withCells(page, '## One', catalogue, '`swarmlab check`', new Map([['M-2', 'seed 5: y']]));
   expect(written.split('\n')).toEqual([
     ...['# Page', '', '## One', ''],
-    '| mutant | what it gets wrong | caught by | `swarmlab check` |',
+    '| mutant | injected bug | caught by | `swarmlab check` |',
     '| --- | --- | --- | --- |',
     `| M-1 | ${catalogue[0]?.title} | a \\| b | seed 3: x |`,
     `| M-2 | ${catalogue[1]?.title} |  | seed 5: y |`,

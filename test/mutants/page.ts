@@ -1,4 +1,4 @@
-// `docs/mutants.md`: a table for each catalogue, with a row for each mutant. Each measurement fills a column of it.
+// Generates the tables of `docs/mutants.md`: one per catalogue, one row per mutant. Each run fills one column.
 
 import type { Checked } from './checked.ts';
 import type { Mutant } from './mutant.ts';
@@ -9,7 +9,7 @@ export const columns = ['caught by', '`swarmlab check`'] as const;
 
 export type Column = (typeof columns)[number];
 
-/** By the mutant's ID. */
+/** Cell texts by mutant ID. */
 export type Cells = ReadonlyMap<string, string>;
 
 export function caughtCells(results: readonly Result[]): Cells {
@@ -32,7 +32,7 @@ export function checkedCells(results: readonly Checked[]): Cells {
   );
 }
 
-/** By mutant, the seed by which the page says that `swarmlab check` finds it. */
+/** For each mutant ID, the seed with which `swarmlab check` finds it, according to the page. */
 export function seedsIn(page: string): ReadonlyMap<string, string> {
   return new Map(
     [...page.matchAll(/^\| (\S+) \|.* \| seed (\d+), /gm)].map(([, id = '', seed = '']) => [id, seed]),
@@ -40,8 +40,8 @@ export function seedsIn(page: string): ReadonlyMap<string, string> {
 }
 
 /**
- * The page with the first table below a heading written anew: a row for each mutant, with the new cells of one column and the old ones of all else.
- * @throws Error when the heading is not there exactly once, or no table follows
+ * Regenerates the first table below a heading. `cells` updates one column, and all other cells are kept.
+ * @throws Error unless the heading occurs exactly once and a table follows it
  */
 export function withCells(
   page: string,
@@ -61,7 +61,7 @@ export function withCells(
     );
     return rowOf([id, title, ...measured]);
   });
-  const head = ['mutant', 'what it gets wrong', ...columns];
+  const head = ['mutant', 'injected bug', ...columns];
   const table = [rowOf(head), rowOf(head.map(() => '---')), ...rows].join('\n');
   const after = section.slice(found.index + found[0].length);
   return `${before}${heading}\n${section.slice(0, found.index)}${table}\n${after}`;

@@ -1,5 +1,5 @@
-// Runs tests on sources with a bug planted. Vitest loads the sources, and a plugin edits the one file on its way. All else that was loaded for one
-// mutant serves the next.
+// Runs tests against a mutant. Vitest loads the sources, and a plugin edits the mutated file as it is loaded.
+// All other transformed modules are reused between mutants.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,19 +9,19 @@ import { root } from './tests.ts';
 
 /** The first failure of a test file. */
 export interface Finding {
-  /** The test file, from the root of the project. */
+  /** The test file, relative to the project root. */
   readonly file: string;
   /** The name of the test; empty when the file could not be loaded. */
   readonly test: string;
-  /** The name of the error, and what it says. */
+  /** The error's name and message. */
   readonly error: string;
   readonly message: string;
 }
 
-/** Only a test without an end takes this long, milliseconds. */
-const longestRun = 600_000;
+/** The timeout for one test file, in milliseconds. Only a hung test reaches it. */
+const fileTimeout = 600_000;
 
-/** Close it when done. */
+/** A vitest instance that can inject mutants. Call `close` when done. */
 export class Planting {
   readonly #vitest: Vitest;
   readonly #planted: { mutant: Mutant | undefined };
@@ -37,14 +37,14 @@ export class Planting {
       'test',
       {
         root,
-        // With the config of the tests Node.js would load the sources, past the plugin.
+        // With the normal test config, Node.js would load the sources itself and bypass the plugin.
         config: false,
         testTimeout: 120_000,
         execArgv: ['--max-semi-space-size=64'],
         setupFiles: ['test/setup.ts', 'test/mutants/setup.ts'],
         watch: false,
         isolate: true,
-        // Results are read from the run; nobody else is to be told.
+        // Results are read from the run, so no reporter is needed.
         reporters: [{}],
         bail: 1,
       },
@@ -66,9 +66,9 @@ export class Planting {
   }
 
   /**
-   * Runs one test file after the other until a test fails.
-   * @param mutant what is planted; undefined: the sources as they are
-   * @throws Error when a test has no end
+   * Runs test files in order until a test fails.
+   * @param mutant the mutant to inject; undefined for the unmodified sources
+   * @throws Error if a test file times out
    */
   async run(files: readonly string[], mutant: Mutant | undefined): Promise<Finding | undefined> {
     for (const changed of [this.#planted.mutant, mutant]) {
@@ -87,8 +87,8 @@ export class Planting {
     const run = this.#vitest.runTestSpecifications([this.#vitest.getRootProject().createSpecification(path)]);
     let timer: NodeJS.Timeout | undefined;
     const end = new Promise<never>((_, reject) => {
-      const message = `${file} has not ended after ${longestRun / 60_000} minutes`;
-      timer = setTimeout(() => reject(new Error(message)), longestRun);
+      const message = `${file} timed out after ${fileTimeout / 60_000} minutes`;
+      timer = setTimeout(() => reject(new Error(message)), fileTimeout);
     });
     const { testModules } = await Promise.race([run, end]).finally(() => clearTimeout(timer));
     const found = testModules.find(({ moduleId }) => moduleId === path);
@@ -102,8 +102,9 @@ export class Planting {
 }
 
 function findingOf(file: string, module: TestModule): Finding | undefined {
-  const [broken] = module.errors();
-  if (broken !== undefined) return { file, test: '', error: broken.name ?? 'Error', message: broken.message };
+  const [loadError] = module.errors();
+  if (loadError !== undefined)
+    return { file, test: '', error: loadError.name ?? 'Error', message: loadError.message };
   for (const test of module.children.allTests('failed')) {
     const [error] = test.result().errors ?? [];
     return { file, test: test.fullName, error: error?.name ?? 'Error', message: error?.message ?? '' };

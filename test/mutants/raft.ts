@@ -1,4 +1,4 @@
-// The catalogue of planted bugs of Raft and the managers, dispatcher, agents and store that stand on it.
+// The `raft` catalogue: mutants of Raft and of the managers, dispatcher, agents and store built on it.
 
 import { elections } from './catalogue/elections.ts';
 import { managers } from './catalogue/managers.ts';
@@ -7,7 +7,7 @@ import { nodes } from './catalogue/nodes.ts';
 import { replication } from './catalogue/replication.ts';
 import type { Mutant } from './mutant.ts';
 
-/** In the order of the catalogue. */
+/** Sorted by number. */
 export const raftMutants: readonly Mutant[] = [
   ...elections,
   ...replication,

@@ -1,5 +1,5 @@
-// The catalogue of planted bugs of what becomes of services: scheduler, allocator, orchestrators, updates, restarts, reaper, dispatcher and
-// agents.
+// The `services` catalogue: mutants of the scheduler, allocator, orchestrators, updates, restarts, reaper,
+// dispatcher and agents.
 
 import { agents } from './catalogue/agents.ts';
 import { allocator } from './catalogue/allocator.ts';

@@ -1,4 +1,4 @@
-// That a property fails is enough here. To look for its smallest failure would take longer than all the rest.
+// Disables shrinking: it is enough that a property fails, and shrinking would dominate the run time.
 
 import fc from 'fast-check';
 

@@ -1,4 +1,4 @@
-// The suite: which mutants are planted, and which tests catch them.
+// Selects mutants and runs the tests against each.
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { type Mutant, plant } from './mutant.ts';
 import { type Finding, Planting } from './planting.ts';
 import { root, testsOf } from './tests.ts';
 
-/** What became of one mutant. */
+/** The result for one mutant. */
 export interface Result {
   readonly mutant: Mutant;
   /** Undefined when it survived. */
@@ -19,7 +19,7 @@ export function checkAnchors(mutants: readonly Mutant[]): void {
   for (const mutant of mutants) plant(mutant, readFileSync(resolve(root, mutant.file), 'utf8'));
 }
 
-/** `count` of the mutants, drawn by `text`: the same ones for the same text, others for another. */
+/** A pseudo-random sample of `count` mutants, seeded by `text`. */
 export function sample(mutants: readonly Mutant[], count: number, text: string): Mutant[] {
   const digest = ({ id }: Mutant): string => createHash('sha256').update(`${text} ${id}`).digest('hex');
   const chosen = new Set([...mutants].sort((a, b) => (digest(a) < digest(b) ? -1 : 1)).slice(0, count));
@@ -27,24 +27,27 @@ export function sample(mutants: readonly Mutant[], count: number, text: string):
 }
 
 /**
- * Plants the mutants one after the other.
- * @throws Error when a mutant cannot run, or when the test that fails would fail without it
+ * Runs the tests against each mutant in turn.
+ * @throws Error if a mutant cannot run, or if the failing test also fails without it
  */
-export async function judge(mutants: readonly Mutant[], tell: (result: Result) => void): Promise<Result[]> {
+export async function judge(
+  mutants: readonly Mutant[],
+  onResult: (result: Result) => void,
+): Promise<Result[]> {
   const planting = await Planting.open();
-  /** Tests that pass on the sources as they are. */
-  const sound = new Set<string>();
+  /** Test files known to pass on the unmodified sources. */
+  const passing = new Set<string>();
   try {
     const results: Result[] = [];
     for (const mutant of mutants) {
       const finding = await planting.run(testsOf(mutant), mutant);
       if (finding !== undefined) {
         checkFinding(mutant, finding);
-        if (!sound.has(finding.file)) await checkTest(planting, finding.file);
-        sound.add(finding.file);
+        if (!passing.has(finding.file)) await checkTest(planting, finding.file);
+        passing.add(finding.file);
       }
       const result = { mutant, finding };
-      tell(result);
+      onResult(result);
       results.push(result);
     }
     return results;
@@ -53,7 +56,7 @@ export async function judge(mutants: readonly Mutant[], tell: (result: Result) =
   }
 }
 
-/** A mutant that names what does not exist is caught by any test, and proves nothing. */
+/** A mutant that does not compile or uses an undefined name fails every test, which proves nothing. */
 function checkFinding({ id }: Mutant, { test, error, message }: Finding): void {
   if (test === '' || error === 'ReferenceError' || error === 'SyntaxError') {
     throw new Error(`${id} cannot run: ${error}: ${message}`);

@@ -1,4 +1,4 @@
-// Which tests judge a mutant, and in which order: they stop at the first failure, so the likeliest come first.
+// Selects and orders the tests for a mutant. The run stops at the first failure, so the likeliest come first.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -6,7 +6,7 @@ import type { Mutant } from './mutant.ts';
 
 export const root = join(import.meta.dirname, '../..');
 
-/** By mutant, the test file that caught it when `docs/mutants.md` was last written. */
+/** For each mutant ID, the test file that caught it when `docs/mutants.md` was last written. */
 const caughtBefore = new Map(
   [
     ...readFileSync(join(root, 'docs/mutants.md'), 'utf8').matchAll(/^\| (\S+) \|.*? \| `(test\/\S+)`: /gm),
@@ -14,8 +14,9 @@ const caughtBefore = new Map(
 );
 
 /**
- * From the root of the project: the test that the mutant names, else those in the folder of its file. The test that caught it before comes first,
- * then the file's own test. Random runs come last, because they take longest.
+ * The test files for a mutant, relative to the project root: its `caughtIn`, or else those in the test folder
+ * that mirrors its source file. The test that caught it before comes first, then the source file's own test.
+ * Randomized and slow tests come last.
  */
 export function testsOf({ id, file, caughtIn }: Mutant): readonly string[] {
   if (caughtIn !== undefined) return [caughtIn];

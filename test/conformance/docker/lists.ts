@@ -1,5 +1,6 @@
-// Lists of command lines, one a line: `docker ...` is compared, `lab ...` happens to both worlds, `@worker1 docker ...` talks to the engine of
-// another machine, `<<< TEXT` at the end is standard input, and `$(docker ...)` is what that printed. Lines that begin with # are comments.
+// Parses command lists, which have one command per line. `docker ...` is compared, `lab ...` runs in both
+// worlds, and `@worker1 docker ...` uses the engine of another machine. A trailing `<<< TEXT` is standard
+// input, `$(docker ...)` is replaced by that command's output, and lines that begin with # are comments.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +14,7 @@ export interface Line {
 
 export interface List {
   readonly name: string;
-  /** Where it lies, with the files it speaks of. */
+  /** The folder of the list and of the files that it refers to. */
   readonly folder: string;
   readonly lines: readonly Line[];
 }
@@ -27,7 +28,7 @@ export function readLists(folder: string): readonly List[] {
     .map((name) => ({ name, folder, lines: linesOf(name, readFileSync(join(folder, name), 'utf8')) }));
 }
 
-/** Files that commands of the lists read lie beside them. */
+/** Files next to the lists that are not lists themselves, but input for their commands. */
 const notLists = /^\.|\.(?:ya?ml|json|env|conf|md|pem|crt|key)$/i;
 
 function linesOf(name: string, text: string): readonly Line[] {
@@ -51,7 +52,7 @@ export function inner(text: string): readonly string[] {
   return [...text.matchAll(/\$\(([^()]*)\)/g)].map(([, command = '']) => command);
 }
 
-/** @param outputs what the command lines of `$(...)` printed, in their order */
+/** @param outputs the outputs of the `$(...)` commands, in order */
 export function parseLine(text: string, outputs: readonly string[]): Step {
   let next = 0;
   const whole = text.replace(/\$\(([^()]*)\)/g, () => {

@@ -1,4 +1,5 @@
-// The real docker client against `serve`, and ours against the same state: equal bytes, equal exit codes.
+// The `docker` suite: runs the real docker client against `serve` and the built-in client against the same
+// state. Output and exit codes must be identical.
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -10,10 +11,10 @@ import { type Place, type Printed, Twins } from './twins.ts';
 
 const ownLists = fileURLToPath(new URL('lists', import.meta.url));
 const ownFiles = fileURLToPath(new URL('files', import.meta.url));
-/** Stacks as people deploy them. */
+/** Realistic stack files. */
 const stackFiles = fileURLToPath(new URL('../../stacks/files', import.meta.url));
 const program = 'docker';
-/** The client whose words ours are; another one says some things otherwise. */
+/** The client version that swarmlab imitates. Other versions word some messages differently. */
 const version = '28.2.2';
 const beginning = { seed: '1', cluster: { managers: 3, workers: 3 }, fresh: false };
 
@@ -44,7 +45,7 @@ export async function runDocker(print: (line: string) => void, parts: readonly s
   if (!`${found.stdout}`.includes(`version ${version},`)) {
     const what = found.error === undefined ? `another: ${found.stdout.trim()}` : 'none';
     print(`docker: SKIPPED: this needs the docker client ${version} on the path, and there is ${what}`);
-    // A gate that passes because it looked at nothing is no gate.
+    // CI must not pass without having compared anything.
     return process.env.CI === undefined;
   }
   const lists = folders()
@@ -78,7 +79,7 @@ async function runList({ name, folder, lines }: List, print: (line: string) => v
   return tally;
 }
 
-/** A folder with the files that lists speak of: ours, and those that lie beside a list. */
+/** A folder with the files that lists refer to: the shared ones, and those next to a list. */
 function makePlace(home: string, beside: string): Place {
   const folder = join(home, 'files');
   const config = join(home, 'config');
@@ -103,7 +104,7 @@ async function runLine(twins: Twins, line: Line, tally: Tally, print: (line: str
   await runText(twins, line, outputs, tally, print);
 }
 
-/** @returns what ours printed */
+/** @returns the output of the built-in client */
 async function runText(
   twins: Twins,
   { place, text }: Line,
@@ -141,8 +142,8 @@ async function runText(
 }
 
 /**
- * The real client goes through some things in the order of a Go map, which is another every time: what a stack has (D-E51), variables that are
- * changed (D-E30), several files of a service, ranges of ports. Ours goes by name.
+ * The real client processes some things in Go's random map order: the objects of a stack (D-E51), changed
+ * variables (D-E30), multiple files of a service, and port ranges. The built-in client sorts them by name.
  */
 function isUnordered([group, command = '', ...words]: readonly string[]): boolean {
   if (group === 'stack') return ['deploy', 'up', 'rm', 'remove', 'down'].includes(command);
@@ -150,7 +151,7 @@ function isUnordered([group, command = '', ...words]: readonly string[]): boolea
   return group === 'service' && words.some((word) => chance.test(word));
 }
 
-/** The real client goes through the names of one image in the order of a Go map too. Nothing is made here, so the worlds stay alike. */
+/** The real client also lists an image's names in map order. This creates nothing, so the worlds stay equal. */
 function listsImages([group, command = '']: readonly string[]): boolean {
   return group === 'images' || (group === 'image' && ['ls', 'list'].includes(command));
 }
@@ -161,19 +162,19 @@ function sorted(printed: Printed): Printed {
 }
 
 /**
- * How often a client says that it waits, between two seconds, is a matter of its own clock, which no world has a part in: said twice in a row
- * is said once. What it says of the service comes from the engine, and is compared line by line.
+ * How often a client repeats a waiting message within one second depends on its own clock, so consecutive
+ * duplicates count as one. Messages about the service come from the engine and are compared line by line.
  */
 function steady(text: string): string {
   return text.replace(/^(verify: Waiting \d+ seconds .*\n)\1+/gm, '$1');
 }
 
-/** Warnings of the real client carry the time of its own clock, by the second. */
+/** The real client's warnings carry a wall-clock timestamp, in seconds. */
 function undated(text: string): string {
   return text.replace(/^time="[^"]*"/gm, 'time=""');
 }
 
-/** Where two outputs part, in a few lines. */
+/** A short excerpt at the first difference between two outputs. */
 function difference(theirs: Printed, ours: Printed): string {
   const told: string[] = [];
   for (const stream of ['stdout', 'stderr'] as const) {

@@ -1,8 +1,8 @@
-// Two worlds that are the same: in one the real docker client types, in the other ours. Virtual time stands still in both but for what a
-// command takes, so that the same command finds the same state, to the last ID.
+// Two identical worlds, one for the real docker client and one for the built-in client. Virtual time advances
+// only while a command runs, so the same command sees the same state, including IDs.
 //
-// A client that waits for a service asks for it again and again, every 200 ms. The real one sleeps by a clock that virtual time does not
-// know: its world is let go on by 200 ms when it asks again.
+// A client that waits for a service polls every 200 ms. The real client sleeps in wall-clock time, so its
+// world is advanced by 200 ms on each poll.
 
 import { spawn } from 'node:child_process';
 import type { IncomingMessage, Server } from 'node:http';
@@ -16,16 +16,16 @@ import { type Beginning, Session } from '../../../src/session/session.ts';
 import { dockerHost, type Terminal } from '../../../src/session/terminal.ts';
 import { atOnce } from '../../serve/at-once.ts';
 
-/** What a command printed, and how it ended. */
+/** A command's output and exit code. */
 export interface Printed {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
 }
 
-/** How long a client that waits for a service lets pass between two looks. */
+/** The polling interval of a client that waits for a service. */
 const pollPause = 200 * millisecond;
-/** Nothing that is compared takes longer, virtual time. */
+/** The virtual time limit for one command. */
 const commandLimit = 30 * minute;
 
 export interface Place {
@@ -37,7 +37,7 @@ export interface Place {
   readonly config: string;
 }
 
-/** Both worlds, and a clock that shows the same in them. */
+/** Both worlds and their shared clock. */
 export class Twins {
   readonly #theirs: Session;
   readonly #ours: Session;
@@ -46,15 +46,15 @@ export class Twins {
   readonly #docker: string;
   readonly #config: DockerConfig = emptyConfig();
   /**
-   * Microseconds since 1970 at virtual time 0, for one command. The real client reads the machine's clock, and the engine gives the dates: so it is
-   * decided when the engine is first asked for one, however long the client took to start.
+   * The date of virtual time 0 for one command, in microseconds since 1970. The real client compares the
+   * engine's dates with the system clock, so this is set at the first use, however slowly the client starts.
    */
   #epoch: number | undefined;
-  /** The real client is between two looks at a service. */
+  /** The real client is between two polls of a service. */
   #machine = '';
   #polling: 'no' | 'tasks' | 'again' = 'no';
 
-  /** @param docker the real client's program */
+  /** @param docker the path of the real client */
   constructor(beginning: Beginning, place: Place, docker: string) {
     const epoch = (now: number): number => {
       this.#epoch ??= Date.now() * 1_000 - now;
@@ -82,7 +82,10 @@ export class Twins {
     this.#server.close();
   }
 
-  /** A line of the lab command, in both worlds. @throws when it fails */
+  /**
+   * Runs a `lab` command in both worlds.
+   * @throws Error if it fails
+   */
   lab(words: readonly string[]): void {
     for (const session of [this.#theirs, this.#ours]) {
       let said = '';
@@ -95,7 +98,10 @@ export class Twins {
     this.#meet();
   }
 
-  /** One docker command in both worlds. @param options what it finds on its standard input, and the machine whose engine it talks to */
+  /**
+   * Runs a docker command in both worlds.
+   * @param options its standard input, and the machine whose engine it uses
+   */
   async compare(
     args: readonly string[],
     { stdin = '', machine = '' }: { readonly stdin?: string; readonly machine?: string } = {},
@@ -111,18 +117,18 @@ export class Twins {
   }
 
   /**
-   * What services there are in each world, with everything that was asked of them: IDs differ where things were made in another order.
-   * Afterwards both go on in the world of the real client.
+   * Returns the service specs of each world, whose IDs differ if objects were created in a different order.
+   * Then both worlds continue from the state of the real client's.
    */
   reunite(): { readonly theirs: string; readonly ours: string } {
     const [theirs, ours] = [servicesOf(this.#theirs), servicesOf(this.#ours)];
     const saved = this.#theirs.save();
-    // Both are loaded: what an engine remembers besides its world, as its events, is forgotten in both.
+    // Reload both, so that both engines lose the state that is not part of the world, such as their events.
     for (const session of [this.#theirs, this.#ours]) session.load(saved);
     return { theirs, ours };
   }
 
-  /** Neither world is ahead of the other. */
+  /** Brings both worlds to the same virtual time. */
   #meet(): void {
     const latest = Math.max(this.#theirs.swarm.world.now, this.#ours.swarm.world.now);
     const next = (Math.floor(latest / second) + 1) * second;
@@ -196,7 +202,7 @@ export class Twins {
     });
   }
 
-  /** Told of every request of the real client, before it is answered. */
+  /** Called before each request of the real client is handled. */
   #noteRequest(method: string, target: string): void {
     if (method === 'HEAD') this.#polling = 'no';
     else if (/\/tasks\?.*_up-to-date/.test(target)) this.#polling = 'tasks';
@@ -210,20 +216,20 @@ export class Twins {
   }
 }
 
-/** Lists of a spec in the order of a map of the real client's. */
+/** Spec fields that the real client fills in Go map order. */
 const unordered: ReadonlySet<string> = new Set(['env', 'secrets', 'configs', 'ports']);
 
 function byText(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-/** The specs of all services by name, with names in the place of IDs. */
+/** The specs of all services by name, with IDs replaced by names. */
 function servicesOf({ swarm }: Session): string {
   const state = swarm.state();
   if (state === undefined) return '';
   const networks = new Map(state.list('network').map(({ id, spec }) => [id, spec.name]));
   const named = (key: string, value: unknown): unknown => {
-    // Files are known by name beside their IDs.
+    // File references have names as well as IDs.
     if (key === 'id') return '';
     if (unordered.has(key) && Array.isArray(value))
       return value.map((each) => JSON.stringify(each, named)).sort(byText);
@@ -241,7 +247,7 @@ function finish<R>(session: Session, fiber: Fiber<R>): R {
   const task = session.fibers.start(fiber);
   const limit = session.swarm.world.now + commandLimit;
   while (task.end === undefined) {
-    if (!session.fibers.step(limit)) throw new Error('the command does not end');
+    if (!session.fibers.step(limit)) throw new Error('the command timed out');
   }
   if ('error' in task.end) throw task.end.error;
   return task.end.result;

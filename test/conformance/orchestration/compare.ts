@@ -1,15 +1,16 @@
-// Compares a replayed case with the recorded facts (recordings/oracle/README.md, 2.3). Of histories it compares what does not depend on
-// the order of simultaneous events or on how ties between nodes are broken: observed states, desired states and texts.
+// Compares a replayed case with the recorded facts (recordings/oracle/README.md, 2.3). Task histories are
+// compared only on what does not depend on the order of simultaneous events or on tie-breaking between
+// nodes: observed states, desired states and messages.
 
 import { compare, count, type Difference } from '../oracle.ts';
 import { type Change, type Check, type Life, type Observation, observe } from './observe.ts';
 import type { CheckFacts, Facts, OrchestrationCase, TaskFacts } from './schema.ts';
 
-/** Changes less than this apart are one. Milliseconds. */
+/** Changes closer together than this count as simultaneous. Milliseconds. */
 const simultaneous = 20;
-/** How much a time may differ. Milliseconds. */
+/** The tolerance for times. Milliseconds. */
 const tolerance = 50;
-/** When recorded times are further apart than this, their mean says little. Milliseconds. */
+/** If recorded times spread more than this, their mean is unreliable. Milliseconds. */
 const readableSpread = 60;
 
 /** Replays a case, and compares every fact that it has and that was stable. */
@@ -118,7 +119,7 @@ function compareRunning(facts: Facts, found: Observation): Difference[] {
   );
 }
 
-/** Takes simultaneous changes together, and leaves out those that change nothing. */
+/** Merges simultaneous changes, and drops those that have no effect. */
 function merged(changes: readonly Change<number>[]): Change<number>[] {
   const together: Change<number>[] = [];
   for (const [at, value] of changes) {
@@ -132,7 +133,7 @@ function merged(changes: readonly Change<number>[]): Change<number>[] {
 function compareCheck(expected: CheckFacts, found: Check, stable: (fact: string) => boolean): Difference[] {
   const one = (fact: string, wanted: unknown, seen: unknown) =>
     stable(fact) ? compare(`${expected.when}: ${fact}`, wanted, seen) : [];
-  // A count without any entry was not written down.
+  // Empty counts were not recorded.
   const entries = (wanted: ReadonlyMap<string, unknown> | undefined) => wanted ?? new Map();
   const { storedPerSlot } = expected;
   const each = new Map([...found.storedPerSlot.keys()].map((slot) => [slot, 1]));
@@ -148,7 +149,7 @@ function compareCheck(expected: CheckFacts, found: Check, stable: (fact: string)
   ];
 }
 
-/** The least and the most that ran since the check before. */
+/** The minimum and maximum number of running tasks since the previous check. */
 function compareUp(
   expected: CheckFacts,
   { checks, up }: Observation,
@@ -165,7 +166,7 @@ function compareUp(
   ];
 }
 
-/** Whether some tasks came up while others, at the same moment, went: which was first is chance. */
+/** Whether some tasks started while others stopped at the same moment, so that their order is random. */
 function isMixed(changes: readonly Change<number>[]): boolean {
   const steps = changes.flatMap(([at, value], index) => {
     const before = changes[index - 1]?.[1] ?? value;

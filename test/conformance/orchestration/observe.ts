@@ -1,4 +1,4 @@
-// The facts of a replayed case, in the recordings' terms, drawn from the store and from all that was committed.
+// Derives the facts of a replayed case, in the format of the recordings, from the store and its commits.
 
 import { millisecond } from '../../../src/model/duration.ts';
 import { isJob } from '../../../src/model/job.ts';
@@ -9,13 +9,13 @@ import { count } from '../oracle.ts';
 import type { Input } from './schema.ts';
 import { act, createWorld, type World } from './world.ts';
 
-/** The store at one moment, and how many tasks ran since the moment before. */
+/** A snapshot of the store, and the number of running tasks since the previous snapshot. */
 export type Check = ReturnType<typeof checkOf> & {
-  /** How many there have been before. */
+  /** The number of commits so far. */
   readonly commits: number;
 };
 
-/** One task, from its creation on. */
+/** The history of one task. */
 export interface Life {
   readonly slot: string;
   readonly image: string;
@@ -28,7 +28,7 @@ export interface Life {
   last: Task;
 }
 
-/** A value from a time on, in milliseconds. */
+/** A value and the time at which it took effect, in milliseconds. */
 export type Change<Value> = readonly [at: number, value: Value];
 
 export interface Observation {
@@ -37,7 +37,7 @@ export interface Observation {
   readonly updateStatus: ReadonlyMap<string, readonly Change<string>[]>;
   /** In order of creation. */
   readonly lives: readonly Life[];
-  /** How many tasks are running: each change. */
+  /** The number of running tasks, at each change. */
   readonly running: readonly Change<number>[];
   /** The same after every commit. */
   readonly up: readonly Change<number>[];
@@ -47,7 +47,7 @@ export interface Observation {
 
 export type ObservedService = ReturnType<typeof serviceOf>;
 
-/** Runs the script, and looks before each action but the first, and at the end. */
+/** Runs the script, taking a snapshot before each action except the first, and at the end. */
 export function observe(input: Input): Observation {
   const world = createWorld(input);
   const { stage, apiErrors } = world;
@@ -91,7 +91,7 @@ function checkOf(store: Reader, modes: Modes, when: string) {
   };
 }
 
-/** `2`, or the node of a global task; of another service than `s` with its name, as in `t/2`. */
+/** The slot (`2`), or the node of a global task. Services other than `s` add their name, as in `t/2`. */
 function slotOf({ serviceAnnotations: { name }, slot, nodeId }: Task, modes: Modes): string {
   const kind = modes.get(name)?.kind;
   const place = kind === 'global' || kind === 'global-job' ? nodeId : `${slot}`;
@@ -136,7 +136,7 @@ const letters: Readonly<Record<TaskState, string>> = {
   [TaskState.Orphaned]: 'O',
 };
 
-/** Everything that was committed, told by task, by service and by the number of running tasks. */
+/** The commit history, organized by task, by service and by the number of running tasks. */
 function historyOf(
   { stage, versions }: World,
   modes: Modes,

@@ -1,11 +1,11 @@
-// The `orchestration` suite of `npm run conformance`: orchestrators, updater, restart supervisor, reaper and enforcer do what SwarmKit's did
-// in every recorded script.
+// The `orchestration` suite of `npm run conformance`: the orchestrators, updater, restart supervisor, reaper
+// and enforcer must match SwarmKit's in every recorded script.
 
 import { attempt, type CaseResult, nameOf, readOracle, report } from '../oracle.ts';
 import { replayCase } from './compare.ts';
 import { readCase, readFile } from './schema.ts';
 
-/** Replays the file that ORCHESTRATION_ORACLE names, else our copy. */
+/** Replays the file named by ORCHESTRATION_ORACLE, or else the committed copy. */
 export function runOrchestration(print: (line: string) => void): boolean {
   const content = readOracle('ORCHESTRATION_ORACLE', 'orchestration.json');
   return report(print, 'orchestration', replayOrchestration(content));

@@ -1,4 +1,4 @@
-// The schema of orchestration.json, as recordings/oracle/README.md has it, with its defaults filled in. Times are milliseconds.
+// The schema of orchestration.json (recordings/oracle/README.md), with defaults. Times are in milliseconds.
 
 import {
   closed,
@@ -123,7 +123,7 @@ const readInput = closed((fields) => ({
   note: fields.maybe('note', text),
 }));
 
-/** An image, the replicas if the service has any, and the action that brought the spec. */
+/** An image, the replica count if the service has one, and the action that set the spec. */
 const readSpecFacts = open((fields) => ({
   image: fields.get('image', text),
   replicas: fields.maybe('replicas', number),
@@ -149,7 +149,7 @@ const readTask = open((fields) => ({
   ...courseOf(fields.maybe('path', text), fields.maybe('obs', text), fields.maybe('des', text)),
 }));
 
-/** Observed and desired states, each in order of time: as they were recorded, or out of a path that has both. */
+/** Observed and desired states in time order, recorded either separately or as one combined path. */
 function courseOf(
   path: string | undefined,
   obs: string | undefined,
@@ -223,7 +223,7 @@ export const readCase = open((fields) => ({
   unstable: fields.or('unstable', texts, []),
 }));
 
-/** Cases are read one by one, so that each fails alone. */
+/** Cases are parsed separately, so that an invalid one does not fail the others. */
 export const readFile = listOf((value: unknown): unknown => value);
 
 export type OrchestrationCase = Of<typeof readCase>;

@@ -1,4 +1,4 @@
-// Service specs from what was recorded.
+// Builds service specs from recordings.
 
 import { millisecond } from '../../../src/model/duration.ts';
 import { makeLabels } from '../../../src/model/labels.ts';
@@ -70,7 +70,7 @@ function modeOf({ mode, replicas = 0, maxConcurrent = 0, totalCompletions = 0 }:
   }
 }
 
-/** All fields are given but the monitor: absent, that means five seconds (R-O74). */
+/** Every field is given except the monitor period, which defaults to five seconds (R-O74). */
 function configOf({ monitor, delay, ...config }: NonNullable<RecordedSpec['update']>): Partial<UpdateConfig> {
   return {
     ...config,

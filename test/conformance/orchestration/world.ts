@@ -1,5 +1,6 @@
-// Replays the script of a case: orchestrators, reaper and enforcer of manager/ on a stage, with the stand-in for scheduler, dispatcher and
-// containers that recordings/oracle/README.md describes. Services and nodes are changed by the control API.
+// Replays the script of a case. The real orchestrators, reaper and enforcer run in a test harness, with the
+// fake scheduler, dispatcher and containers that recordings/oracle/README.md describes. Services and nodes
+// are changed through the control API.
 
 import { castDraft } from 'immer';
 import { removeNode } from '../../../src/manager/control/node.ts';
@@ -23,11 +24,11 @@ import { mergeSpec, specOf } from './spec.ts';
 
 const gibibyte = 1024 ** 3;
 
-/** What the script has done to a store, for facts to be drawn from. */
+/** The state of a replay, from which facts are derived. */
 export interface World {
   readonly stage: ReactorHarness;
   readonly swarm: Swarm;
-  /** The services by the name the script has for them: it may create one of that name again. */
+  /** The services by their name in the script, which may reuse a name. */
   readonly services: Map<string, string>;
   /** The spec and the action (`index:name`) behind each spec version, by `service ID/version`. */
   readonly versions: Map<string, { readonly by: string; readonly spec: RecordedSpec }>;
@@ -64,7 +65,7 @@ function nodeRecord({ id, labels, mem = 8 * gibibyte }: RecordedNode): NewRecord
   return makeNode({ id, labels: makeLabels([...labels]), resources: { memoryBytes: mem } });
 }
 
-/** What becomes of a container: the first rule that fits decides. */
+/** The behaviour of a container. The first matching rule applies. */
 function fateBy(
   rules: readonly Rule[],
 ): (task: Task, at: ContainerOutcome['at']) => ContainerOutcome | undefined {
@@ -89,7 +90,7 @@ function fateBy(
   };
 }
 
-/** Takes one action of the script, the `index`th. */
+/** Runs the action at `index` of the script. */
 export function act(world: World, action: Action, index: number): void {
   const { stage, swarm } = world;
   switch (action.op) {
@@ -164,7 +165,7 @@ function create(world: World, action: Action, by: string): void {
   const { stage, services, versions } = world;
   const { svc, spec } = action;
   assert(spec !== undefined, 'create has a spec');
-  // Known beforehand: its first tasks are there as soon as the call is done.
+  // Choose the ID first: its first tasks exist as soon as the call returns.
   const id = stage.newId();
   versions.set(`${id}/0`, { by, spec });
   services.set(svc, id);
@@ -199,7 +200,7 @@ function serviceOf({ stage, services }: World, { svc }: Action): Service {
   return service;
 }
 
-/** A call of the control API. What that refuses is kept as the client sees it, with the service's name for its ID. */
+/** Calls the control API. Errors are recorded as the client sees them, with the service's name for its ID. */
 function call(world: World, by: string, { svc }: Action, edit: (tx: Transaction) => unknown): void {
   const { stage, services, apiErrors } = world;
   try {

@@ -30,7 +30,7 @@ export function replayCase(recorded: PlacementCase): Difference[] {
   return [...differences, ...compare('phases', 1 + input.steps.length, phases.length)];
 }
 
-/** The names the recordings have for the filters. */
+/** The filter names used in the recordings. */
 const filters = {
   ready: 'Ready',
   resources: 'Resource',
@@ -74,7 +74,7 @@ export function constraintError(constraints: readonly string[]): string {
   }
 }
 
-/** The IDs of the nodes that meet the expression, separated by blanks; none when it is invalid. */
+/** The space-separated IDs of the nodes that match the expression; empty if it is invalid. */
 export function meeting(expression: string, nodes: readonly RecordedNode[]): string {
   if (constraintError([expression]) !== '') return '';
   const constraints = parseConstraints([expression]);
@@ -92,7 +92,7 @@ function comparePhase(recorded: PlacementCase, world: World, id: string, expecte
   const errors = waiting.map(({ nodeId, status }) =>
     nodeId === '' ? status.err : `${nodeId}: ${status.err}`,
   );
-  // Where it was not determined how many wait, it may be that none does, and says nothing.
+  // If the number of pending tasks is not deterministic, there may be none, and then there is no message.
   const tells = expected.pending !== undefined || waiting.length > 0;
   return [
     ...compare('assigned', expected.assigned, placed.length),
@@ -125,7 +125,7 @@ function withoutZeros(
   return counts && new Map([...counts].filter(([, number]) => number > 0));
 }
 
-/** Placed tasks per value of the first preferences, as many as `depth`; those that name no label are no level. */
+/** Placed tasks per value of the first `depth` preferences. Preferences without a label are skipped. */
 function perBranch(
   { input }: PlacementCase,
   world: World,

@@ -1,4 +1,4 @@
-// Store records from what was recorded.
+// Builds store records from recordings.
 
 import { makeLabels } from '../../../src/model/labels.ts';
 import type { Meta, Service } from '../../../src/model/objects.ts';
@@ -7,7 +7,7 @@ import { makeService, type NewRecord } from '../../manager/fixtures.ts';
 import { portConfig, serviceSpec } from '../../model/specs.ts';
 import type { RecordedNode, RecordedService } from './schema.ts';
 
-/** The store's part of a record that never was in a store. */
+/** Store metadata for a record that has never been stored. */
 export const unstored: Meta = { version: 0, createdAt: 0, updatedAt: 0 };
 
 export function nodeRecord(node: RecordedNode): NewRecord<'node'> {
@@ -82,7 +82,7 @@ export function serviceRecord(service: RecordedService): NewRecord<'service'> {
   });
 }
 
-/** What the allocator makes of the ports of a task. */
+/** A task's ports as the allocator would assign them. */
 export function endpointOf({ spec }: Pick<Service, 'spec'>): Pick<NewRecord<'task'>, 'endpoint'> {
   if (spec.endpoint === undefined) return {};
   return { endpoint: { spec: spec.endpoint, ports: spec.endpoint.ports, virtualIps: [] } };
@@ -90,7 +90,7 @@ export function endpointOf({ spec }: Pick<Service, 'spec'>): Pick<NewRecord<'tas
 
 function protocolOf(text: string): 'tcp' | 'udp' | 'sctp' {
   if (text === 'tcp' || text === 'udp' || text === 'sctp') return text;
-  throw new Error(`${text} is no protocol`);
+  throw new Error(`${text} is not a protocol`);
 }
 
 /** `type/name`, cut at the first slash. */

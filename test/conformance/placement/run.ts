@@ -1,11 +1,11 @@
-// The `placement` suite of `npm run conformance`: the scheduler does what SwarmKit's did, in every recorded case, and reads every
-// constraint expression as it did.
+// The `placement` suite of `npm run conformance`: the scheduler must match SwarmKit's in every recorded case,
+// and must parse every constraint expression the same way.
 
 import { attempt, type CaseResult, compare, nameOf, readOracle, report } from '../oracle.ts';
 import { constraintError, meeting, replayCase } from './compare.ts';
 import { type RecordedNode, readCase, readFile, readRow } from './schema.ts';
 
-/** Replays the file that PLACEMENT_ORACLE names, else our copy. */
+/** Replays the file named by PLACEMENT_ORACLE, or else the committed copy. */
 export function runPlacement(print: (line: string) => void): boolean {
   return report(print, 'placement', replayPlacement(readOracle('PLACEMENT_ORACLE', 'placement.json')));
 }

@@ -1,4 +1,4 @@
-// The schema of placement.json, as recordings/oracle/README.md has it, with its defaults filled in.
+// The schema of placement.json (recordings/oracle/README.md), with defaults.
 
 import { TaskState, taskStateName } from '../../../src/model/state.ts';
 import {
@@ -144,7 +144,7 @@ export const readRow = open((fields) => ({
 
 const unread = (value: unknown): unknown => value;
 
-/** Cases and rows are read one by one, so that each fails alone. */
+/** Cases and rows are parsed separately, so that an invalid one does not fail the others. */
 export const readFile = open((fields) => ({
   cases: fields.get('cases', listOf(unread)),
   constraints: fields.get(

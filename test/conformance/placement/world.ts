@@ -1,4 +1,4 @@
-// Replays the input of a case: the scheduler of manager/ on a stage, between a store that the script changes and a clock.
+// Replays the input of a case. The real scheduler runs in a test harness, on a store that the script changes.
 
 import { castDraft } from 'immer';
 import { isUnusable, meetsConstraints } from '../../../src/manager/orchestrator/placement.ts';
@@ -20,20 +20,20 @@ import { createReactorHarness, type ReactorHarness } from '../../manager/harness
 import { endpointOf, nodeRecord, serviceRecord, unstored } from './records.ts';
 import type { PlacementCase, Step } from './schema.ts';
 
-/** Longer than any debounce of the scheduler, and far shorter than its memory of failures. */
+/** Longer than any scheduler debounce, and much shorter than the window in which it counts failures. */
 const rest = 5 * second;
 
 export interface World {
   readonly stage: ReactorHarness;
-  /** What the scheduler says of each node for a task of this service. Before anything is placed. */
+  /** The scheduler's verdict on each node for a task of this service, before anything is placed. */
   judge(serviceId: string): readonly NodeVerdict[];
-  /** The pending tasks appear, and the scheduler runs until nothing changes. */
+  /** Creates the pending tasks and runs the scheduler until nothing changes. */
   place(): void;
-  /** One step of the script, and the scheduler runs until nothing changes. */
+  /** Applies one step of the script and runs the scheduler until nothing changes. */
   take(step: Step): void;
-  /** The tasks of a service that were not there beforehand and hold a node. */
+  /** The new tasks of a service that are assigned to a node. */
   placed(serviceId: string): readonly Task[];
-  /** The tasks of a service that wait. */
+  /** The pending tasks of a service. */
   waiting(serviceId: string): readonly Task[];
 }
 
@@ -87,8 +87,8 @@ export function createWorld({ input }: PlacementCase): World {
   }
 
   /**
-   * The step's tasks: as many as it says of those that are on a node, first those that were there beforehand. A task that has been told to stop
-   * can still be deleted or fail; it is not completed, and not told again.
+   * Selects the step's number of assigned tasks, preexisting ones first. A task that is stopping can still be
+   * deleted or fail, but is not completed or stopped again.
    */
   function chosen(tx: Transaction, { op, svc, node, n }: Step): readonly Task[] {
     const takes = op === 'rmTasks' || op === 'failTasks' ? isOnNode : holdsNode;
@@ -190,7 +190,7 @@ function isOnNode({ status }: Task): boolean {
   return status.state >= TaskState.Assigned && status.state <= TaskState.Running;
 }
 
-/** It is on a node, and may stay there. */
+/** Whether a task is assigned to a node and not being stopped. */
 function holdsNode(task: Task): boolean {
   return isOnNode(task) && task.desiredState <= TaskState.Complete;
 }
@@ -206,7 +206,7 @@ function change(
   });
 }
 
-/** The scheduler, and a look at what it knows. */
+/** The scheduler, with access to its internal state. */
 function observed(): {
   readonly reactor: Reactor<SchedulerState, SchedulerTimer, SchedulerJob>;
   state(): SchedulerState;

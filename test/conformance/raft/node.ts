@@ -20,7 +20,7 @@ import {
 } from '../../../src/raft/index.ts';
 
 /**
- * Payloads are text, counted in bytes of UTF-8. Timeouts take the longest draw; traces set those that matter.
+ * Payloads are strings, measured in UTF-8 bytes. Random timeouts use the maximum; traces set those that matter.
  */
 export const ENVIRONMENT: Environment<string> = {
   random: (bound) => bound - 1,
@@ -72,7 +72,7 @@ export function processReady(node: TraceNode): Ready<string, string> | null {
   save(node, ready);
   for (const entry of ready.committedEntries) apply(node, entry);
   advance(raft, ENVIRONMENT);
-  // A snapshot that was received is not one that is sent on.
+  // A received snapshot is not used as the snapshot to send to others.
   if (ready.snapshot !== null) keepSnapshot(raft, newestSnapshot(node));
   return ready;
 }

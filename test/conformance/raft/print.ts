@@ -37,7 +37,7 @@ export function roleName(role: Role): string {
   return ROLE_NAMES[role];
 }
 
-/** The name of a message's type on etcd's wire. */
+/** The message type's name in etcd's protocol. */
 export function typeName(message: Message<string, string>): string {
   switch (message.kind) {
     case 'vote':
@@ -143,7 +143,7 @@ export function printSnapshot(snapshot: Snapshot<string>): string {
   );
 }
 
-/** A round; one that holds only what the node says to itself looks empty. */
+/** Formats a round. One that has only messages from the node to itself is printed as empty. */
 export function printReady(ready: Ready<string, string>): string[] {
   const { softState, hardState, readStates, entries, snapshot, committedEntries, messages } = ready;
   const lines: string[] = [];

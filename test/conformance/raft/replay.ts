@@ -34,7 +34,7 @@ import {
 import { printEntry, printMessage, printProgress, printReady, roleName, typeName } from './print.ts';
 import { type Argument, parseScript, type Stanza } from './script.ts';
 
-/** Where a trace and our nodes part. */
+/** A difference between a trace and the replay. */
 export interface Difference {
   readonly line: number;
   readonly command: string;
@@ -57,7 +57,7 @@ export function replay(source: string): Difference | null {
 
 interface World {
   readonly nodes: TraceNode[];
-  /** Messages on their way, one queue for all nodes. */
+  /** Messages in flight, in one queue for all nodes. */
   queue: Message<string, string>[];
   /** `log-level none`: nothing is printed but errors. */
   silent: boolean;
@@ -80,7 +80,7 @@ function execute(world: World, stanza: Stanza): string[] {
   try {
     result = run(world, stanza);
   } catch (error) {
-    // A broken invariant of the library is a difference like any other.
+    // A failed assertion in the library is reported like any other difference.
     return [`threw: ${error instanceof Error ? error.message : String(error)}`];
   }
   const error = result.error === null ? [] : [result.error];

@@ -2,7 +2,7 @@
 
 import { etcdTraces, explain, recordings, replayFolder } from './suites.ts';
 
-/** Replays both folders. A folder that is absent is skipped, loudly; an empty one fails. */
+/** Replays both folders. A missing folder is skipped with a notice, and an empty one fails. */
 export function runRaft(print: (line: string) => void): boolean {
   let passed = true;
   for (const folder of [etcdTraces(), recordings()]) {

@@ -19,13 +19,13 @@ export interface Folder {
 
 const PROJECT = fileURLToPath(new URL('../../../', import.meta.url));
 
-/** etcd's traces: the folder that ETCD_RAFT_TRACES names, else one beside the project. */
+/** etcd's traces: the folder named by ETCD_RAFT_TRACES, or else one next to the project. */
 export function etcdTraces(): Folder {
   const path = process.env.ETCD_RAFT_TRACES ?? `${PROJECT}../shared/etcd-raft-traces`;
   return { name: 'etcd-raft-traces', path };
 }
 
-/** Recordings of the library: the folder that RAFT_RECORDINGS names, else our copy. */
+/** Recordings of etcd's library: the folder named by RAFT_RECORDINGS, or else the committed copy. */
 export function recordings(): Folder {
   const path = process.env.RAFT_RECORDINGS ?? `${PROJECT}test/conformance/recordings/raft`;
   return { name: 'raft-recordings', path };
@@ -41,7 +41,7 @@ export function replayFolder(folder: Folder): FileResult[] | null {
   });
 }
 
-/** A difference for people: where, what, and the first line that is not the same. */
+/** Formats a difference: its location, the command, and the first line that differs. */
 export function explain(file: string, difference: Difference): string {
   const { line, command, expected, actual } = difference;
   const at = expected.findIndex((text, position) => text !== actual[position]);

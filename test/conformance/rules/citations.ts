@@ -1,27 +1,28 @@
-// Where rules and edge cases are cited. In sources one by one; tests, and rows of the fidelity page that say what is simplified or absent,
-// may also cite a range of them, `R-R119 to R-R123`, because there somebody answers for each.
+// Finds citations of rules and edge cases. Source files must cite them one by one. Tests, and rows of the
+// fidelity page that describe a simplification or omission, may also cite a range, `R-R119 to R-R123`,
+// because they vouch for every rule in it.
 
 import { readFileSync } from 'node:fs';
 import { lineOf, readSources, type Source } from '../../architecture/source.ts';
 
-/** A place that cites. */
+/** One citation and its location. */
 export interface Citation {
   /** For instance `R-R76`, or of edge cases `E-21` (managers), `S-E64b` (scheduler), `O-E21` (orchestration), `D-E21` (docker). */
   readonly id: string;
   readonly path: string;
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
 }
 
 const fidelity = 'docs/fidelity.md';
-/** This suite and its test speak of citations without making any. */
+/** This suite and its test contain example citations, which do not count. */
 const ownPath = 'test/conformance/rules';
 
 /** A range may break across the lines of a comment. */
 const range = /\b(R-[A-Z]|[SOD]-E|E-)(\d+)\s+(?:(?:\/\/|\*)\s*)?to\s+(?:(?:\/\/|\*)\s*)?\1(\d+)\b/g;
 const single = /\b(?:(?:R-[A-Z]|[OD]-E|E-)\d+|S-E\d+b?)\b/g;
 
-/** On the fidelity page, all but rows that admit a difference: what a row calls real must be held by a line or a test. */
+/** On the fidelity page, only rows that describe a difference count. Faithful behaviour needs code or a test. */
 const otherThanRow = /^(?!\|[^|]*\| (?:simplified|absent) \|).*$/gm;
 
 /** All files that may cite. Paths are relative to the project's root, where this must run. */

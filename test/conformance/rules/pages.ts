@@ -1,4 +1,4 @@
-// The pages of docs/rules/: what is numbered on them, with its text and the address that links lead to.
+// Parses the pages of docs/rules/ into numbered entries, each with its text and link anchor.
 
 import { readFileSync } from 'node:fs';
 
@@ -6,9 +6,9 @@ import { readFileSync } from 'node:fs';
 export interface Entry {
   /** For instance `R-O43`. */
   readonly id: string;
-  /** What stands behind `#` in links to it, such as `r-o43`. */
+  /** The link anchor, such as `r-o43`. */
   readonly address: string;
-  /** In Markdown: the fact, then the place in the real sources, or the rules that it follows from. */
+  /** Markdown: the fact, then its location in the real source code or the rules that it follows from. */
   readonly text: string;
 }
 
@@ -26,7 +26,7 @@ export function readPage(name: string): Page {
   return { name, entries: entriesOf(readFileSync(`docs/rules/${name}.md`, 'utf8')) };
 }
 
-/** An item of a list that begins with its address and its number. Further lines of it are indented. */
+/** A list item that begins with its anchor and its number. Continuation lines are indented. */
 const item = /^- <a id="([^"]*)"><\/a>\*\*([^*]+)\*\* (.*(?:\n {2}.*)*)/gm;
 
 export function entriesOf(markdown: string): Entry[] {

@@ -1,11 +1,11 @@
-// The `rules` suite of `npm run conformance`: everything on the pages of docs/rules/ is held somewhere. By a line that exists because of it,
-// by a test, or by a row of docs/fidelity.md that says how far we go. And every number that is cited stands on a page.
+// The `rules` suite of `npm run conformance`. Every entry in docs/rules/ must be cited by the code that
+// implements it, by a test, or by a row of docs/fidelity.md that states a limit. Every cited number must exist.
 
 import type { Source } from '../../architecture/source.ts';
 import { type Citation, citationsOf, readCiting } from './citations.ts';
 import { type Page, readPage } from './pages.ts';
 
-/** How many places are printed for each. */
+/** The maximum number of citations printed per entry. */
 const shownPlaces = 3;
 
 /** Checks the pages of these names against the files of the project. */
@@ -15,7 +15,7 @@ export function runRules(print: (line: string) => void, names: readonly string[]
   return passed.every((each) => each);
 }
 
-/** Prints where everything of a page is held; false when something is held nowhere, or a number is cited that the page does not have. */
+/** Prints the citations of each entry. Returns false if an entry is never cited or a cited number is unknown. */
 export function checkPage(
   print: (line: string) => void,
   { name, entries }: Page,
@@ -36,7 +36,7 @@ export function checkPage(
     print(`${id.padEnd(7)} ${citations.length === 0 ? `NOWHERE: ${text}` : placesOf(citations)}`);
   }
   for (const { id, path, line } of unknown) print(`${id.padEnd(7)} UNKNOWN: cited at ${path}:${line}`);
-  print(`${name}: ${entries.length - missing} held, ${missing} missing, ${unknown.length} unknown`);
+  print(`${name}: ${entries.length - missing} cited, ${missing} missing, ${unknown.length} unknown`);
   return missing === 0 && unknown.length === 0 && entries.length > 0;
 }
 

@@ -5,7 +5,7 @@ import type { Mutant } from '../mutant.ts';
 export const agents: readonly Mutant[] = [
   {
     id: 'S-89',
-    title: 'an agent starts a program that failed again by itself',
+    title: 'an agent restarts a failed program on its own',
     file: 'src/agent/task.ts',
     anchor: `if (container.exitCode !== 0) return fail(context, state, local, exitError(container));
   return move(`,
@@ -18,42 +18,42 @@ export const agents: readonly Mutant[] = [
   },
   {
     id: 'S-90',
-    title: 'a program that ends well has failed',
+    title: 'a program that exits with 0 is reported as failed',
     file: 'src/agent/task.ts',
     anchor: "return move(context, state, local, TaskState.Complete, 'finished');",
     replacement: 'return fail(context, state, local, exitError(container));',
   },
   {
     id: 'S-91',
-    title: 'an agent takes back what was desired of a task',
+    title: 'an agent lowers the desired state of a task',
     file: 'src/agent/task.ts',
     anchor: 'if (assigned.desiredState < local.task.desiredState || equalAssignments(',
     replacement: 'if (equalAssignments(',
   },
   {
     id: 'S-92',
-    title: 'an agent starts a task that is only to be ready',
+    title: 'an agent starts a task whose desired state is ready',
     file: 'src/agent/task.ts',
     anchor: "if (at >= desiredState) return 'parked';",
     replacement: '',
   },
   {
     id: 'S-93',
-    title: 'a task is shut down before its program has ended',
+    title: 'a task is reported as shut down before its program has exited',
     file: 'src/agent/task.ts',
     anchor: "if (container.phase === 'starting' || container.phase === 'running') return 'busy';",
     replacement: '',
   },
   {
     id: 'S-94',
-    title: 'a task runs before it has been found healthy',
+    title: 'a task is reported as running before it is healthy',
     file: 'src/agent/task.ts',
     anchor: "if (container.health.status === 'starting') return 'busy';",
     replacement: '',
   },
   {
     id: 'S-95',
-    title: 'a task that could not be prepared has failed and is not rejected',
+    title: 'a task that cannot be prepared is failed instead of rejected',
     file: 'src/agent/task.ts',
     anchor: 'status.state < TaskState.Starting ? TaskState.Rejected : TaskState.Failed;',
     replacement: 'TaskState.Failed;',

@@ -1,4 +1,4 @@
-// Mutants of the dispatcher, for what it means to nodes and their tasks. Those of sessions across leaders are in nodes.ts.
+// Mutants of the dispatcher that affect nodes and their tasks. For sessions across leaders, see nodes.ts.
 
 import type { Mutant } from '../mutant.ts';
 
@@ -12,7 +12,7 @@ export const dispatcherServices: readonly Mutant[] = [
   },
   {
     id: 'S-83',
-    title: 'a heartbeat does not start the grace anew',
+    title: 'a heartbeat does not reset the grace period',
     file: 'src/manager/dispatcher/sessions.ts',
     anchor: 'const period = restartGrace(context, found.known, nodeId, state.period, graceNormal);',
     replacement: 'const { period } = state;',
@@ -33,21 +33,21 @@ export const dispatcherServices: readonly Mutant[] = [
   },
   {
     id: 'S-86',
-    title: 'tasks that have ended are orphaned, too',
+    title: 'finished tasks are orphaned too',
     file: 'src/manager/dispatcher/sessions.ts',
     anchor: 'if (status.state < TaskState.Assigned || status.state > TaskState.Running) continue;',
     replacement: 'if (status.state < TaskState.Assigned) continue;',
   },
   {
     id: 'S-87',
-    title: 'a node may register without limit',
+    title: 'node registration is not rate-limited',
     file: 'src/manager/dispatcher/nodes.ts',
     anchor: 'known.registrations += 1;',
     replacement: '',
   },
   {
     id: 'S-88',
-    title: 'a node may report of the tasks of others',
+    title: 'a node may report the status of tasks on other nodes',
     file: 'src/manager/dispatcher/dispatcher.ts',
     anchor: "if (known.some(({ taskId }) => context.store.get('task', taskId)?.nodeId !== nodeId)) {",
     replacement: "if (known.some(({ taskId }) => context.store.get('task', taskId)?.nodeId === undefined)) {",

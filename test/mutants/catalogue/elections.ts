@@ -33,7 +33,7 @@ export const elections: readonly Mutant[] = [
   },
   {
     id: 'M-9',
-    title: 'compares a candidate with what is committed, not with the log',
+    title: "compares a candidate's log with the commit index instead of the last entry",
     file: 'src/raft/log.ts',
     anchor: `const ownTerm = lastTerm(log);
   return term > ownTerm || (term === ownTerm && index >= lastIndex(log));`,
@@ -42,7 +42,7 @@ export const elections: readonly Mutant[] = [
   },
   {
     id: 'M-10',
-    title: 'votes though the leader of the term is known',
+    title: 'votes although the leader of the term is known',
     file: 'src/raft/election.ts',
     anchor: '(raft.vote === NONE && raft.leader === NONE)',
     replacement: 'raft.vote === NONE',
@@ -56,7 +56,7 @@ export const elections: readonly Mutant[] = [
   },
   {
     id: 'M-12',
-    title: 'counts answers instead of voters',
+    title: 'counts vote responses instead of voters',
     file: 'src/raft/election.ts',
     anchor: `if (raft.votes.every((vote) => vote.from !== response.from)) {
     raft.votes.push({ from: response.from, granted: response.granted });
@@ -92,14 +92,14 @@ export const elections: readonly Mutant[] = [
   },
   {
     id: 'M-28',
-    title: 'the election timeout is drawn once',
+    title: 'the election timeout is randomized only once',
     file: 'src/raft/role.ts',
     anchor: 'raft.randomizedElectionTimeout = drawElectionTimeout(raft, env);',
     replacement: 'raft.randomizedElectionTimeout ||= drawElectionTimeout(raft, env);',
   },
   {
     id: 'M-29',
-    title: 'a candidate keeps the leader it stands against',
+    title: 'a candidate still remembers the previous leader',
     file: 'src/raft/role.ts',
     anchor: `raft.leader = NONE;
   raft.electionElapsed = 0;`,
@@ -107,42 +107,42 @@ export const elections: readonly Mutant[] = [
   },
   {
     id: 'M-30',
-    title: 'no lease protects a leader',
+    title: 'the leader lease is ignored',
     file: 'src/raft/step.ts',
     anchor: "if (isUnderLease(raft, message)) return 'ok';",
     replacement: '',
   },
   {
     id: 'M-31',
-    title: 'the lease holds up a transfer',
+    title: 'the leader lease blocks a leadership transfer',
     file: 'src/raft/step.ts',
     anchor: '!message.transfer &&',
     replacement: '',
   },
   {
     id: 'M-32',
-    title: 'the quorum check does not start anew',
+    title: 'the quorum check is never reset',
     file: 'src/raft/election.ts',
     anchor: 'for (const member of raft.progress) if (member.id !== raft.id) member.recentlyActive = false;',
     replacement: '',
   },
   {
     id: 'M-33',
-    title: 'the quorum check leaves the leader out',
+    title: 'the quorum check does not count the leader',
     file: 'src/raft/election.ts',
     anchor: '(id) => findProgress(raft.progress, id)?.recentlyActive',
     replacement: '(id) => id !== raft.id && findProgress(raft.progress, id)?.recentlyActive',
   },
   {
     id: 'M-34',
-    title: 'a heartbeat of a lower term gets no answer',
+    title: 'a heartbeat from a lower term gets no response',
     file: 'src/raft/step.ts',
     anchor: "if (message.kind === 'append' || message.kind === 'heartbeat') {",
     replacement: "if (message.kind === 'append') {",
   },
   {
     id: 'M-35',
-    title: 'a snapshot of a lower term gets an answer',
+    title: 'a snapshot from a lower term gets a response',
     file: 'src/raft/step.ts',
     anchor: "if (message.kind === 'append' || message.kind === 'heartbeat') {",
     replacement:

@@ -42,14 +42,14 @@ export const jobs: readonly Mutant[] = [
   },
   {
     id: 'S-102',
-    title: 'tasks of an older iteration of a job run on',
+    title: 'tasks from an older iteration of a job keep running',
     file,
     anchor: 'if (!isTerminal(task.status.state)) state.operations.push(desire(task, TaskState.Remove));',
     replacement: '',
   },
   {
     id: 'S-103',
-    title: 'what older iterations of a job have completed counts',
+    title: 'completions from older iterations of a job are counted',
     file,
     anchor: '(task.jobIteration === iterationOf(jobStatus) ? current : older).push(task);',
     replacement:

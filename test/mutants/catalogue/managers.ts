@@ -35,7 +35,7 @@ export const managers: readonly Mutant[] = [
   },
   {
     id: 'M-47',
-    title: 'a snapshot says less than it holds',
+    title: "a snapshot's index is lower than its content",
     file: 'src/manager/round.ts',
     anchor: 'index: applied,',
     replacement: 'index: applied - 1,',
@@ -43,7 +43,7 @@ export const managers: readonly Mutant[] = [
   },
   {
     id: 'M-48',
-    title: 'a snapshot is said to be of the commit index',
+    title: 'a snapshot is labelled with the commit index',
     file: 'src/manager/round.ts',
     anchor: 'const { applied } = raft.log;',
     replacement: 'const applied = raft.log.committed;',
@@ -51,7 +51,7 @@ export const managers: readonly Mutant[] = [
   },
   {
     id: 'M-50',
-    title: 'a leader acts before it has applied what it inherited',
+    title: 'a leader acts before applying inherited entries',
     file: 'src/manager/round.ts',
     anchor: 'if (raft.log.applied >= lastIndex(raft.log)) startLeadership(context, manager);',
     replacement: 'startLeadership(context, manager);',
@@ -59,7 +59,7 @@ export const managers: readonly Mutant[] = [
   },
   {
     id: 'M-51',
-    title: 'writes that wait are not ended with the leadership',
+    title: 'pending writes are not cancelled when leadership is lost',
     file: 'src/manager/leadership.ts',
     anchor: "finishJob(context, manager, leadership, leadership.inFlight.job, 'lost');",
     replacement: '',
@@ -67,7 +67,7 @@ export const managers: readonly Mutant[] = [
   },
   {
     id: 'M-52',
-    title: 'a write that was answered with an error is not applied when it commits',
+    title: 'a write that returned an error is not applied when it commits',
     file: 'src/manager/round.ts',
     anchor: 'const events = apply(manager.store, data.actions, { version: entry.index });',
     replacement: `if (data.by === manager.self.raftId && manager.leadership?.inFlight?.request !== data.request) {
@@ -102,7 +102,7 @@ export const managers: readonly Mutant[] = [
   },
   {
     id: 'M-57',
-    title: 'a demotion may cost the quorum',
+    title: 'a demotion may lose the quorum',
     file: 'src/manager/membership/quorum.ts',
     anchor: 'return reached >= Math.floor(others.length / 2) + 1;',
     replacement: 'return reached >= Math.floor(others.length / 2);',
@@ -125,7 +125,7 @@ export const managers: readonly Mutant[] = [
   },
   {
     id: 'M-60',
-    title: 'a manager that joins again gets the Raft ID it had',
+    title: 'a manager that rejoins reuses its Raft ID',
     file: 'src/manager/membership/join.ts',
     anchor: 'known?.raftId ??',
     replacement: 'known?.raftId ?? [...manager.removed][0] ??',

@@ -1,4 +1,4 @@
-// Mutants of changes of the members inside Raft.
+// Mutants of Raft membership changes.
 
 import type { Mutant } from '../mutant.ts';
 
@@ -19,21 +19,21 @@ export const members: readonly Mutant[] = [
   },
   {
     id: 'M-37',
-    title: 'a second change of the members may be pending',
+    title: 'a second configuration change may be pending',
     file: 'src/raft/proposal.ts',
     anchor: 'if (raft.pendingChangeIndex > raft.log.applied) return false;',
     replacement: '',
   },
   {
     id: 'M-38',
-    title: 'a new leader forgets the change that may be pending in its log',
+    title: 'a new leader ignores a pending configuration change in its log',
     file: 'src/raft/role.ts',
     anchor: 'raft.pendingChangeIndex = lastIndex(raft.log);',
     replacement: '',
   },
   {
     id: 'M-39',
-    title: 'stands for election before a committed change is applied',
+    title: 'starts an election before a committed configuration change is applied',
     file: 'src/raft/election.ts',
     anchor: '&& !hasUnappliedChange(raft.log)',
     replacement: '',
@@ -64,7 +64,7 @@ export const members: readonly Mutant[] = [
   },
   {
     id: 'M-42',
-    title: 'a new member counts as silent',
+    title: 'a new member counts as inactive',
     file: 'src/raft/progress.ts',
     anchor: 'recentlyActive: true,',
     replacement: 'recentlyActive: false,',

@@ -5,7 +5,7 @@ import type { Mutant } from '../mutant.ts';
 export const nodes: readonly Mutant[] = [
   {
     id: 'M-54',
-    title: 'an update need not know the newest version',
+    title: 'an update with a stale version is accepted',
     file: 'src/manager/control/version.ts',
     anchor: 'if (record.meta.version !== version)',
     replacement: 'if (record.meta.version < version)',
@@ -13,7 +13,7 @@ export const nodes: readonly Mutant[] = [
   },
   {
     id: 'M-55',
-    title: 'the clock gives a record its version',
+    title: 'record versions come from the clock',
     file: 'src/store/running.ts',
     anchor: `freeze({ version, createdAt: before.meta.createdAt, updatedAt: now });
       const record = completeRecord[kind](edited, meta);`,
@@ -22,14 +22,14 @@ export const nodes: readonly Mutant[] = [
   },
   {
     id: 'M-63',
-    title: 'a new leader expects nothing of the nodes it inherits',
+    title: 'a new leader sets no heartbeat timeout for inherited nodes',
     file: 'src/manager/dispatcher/dispatcher.ts',
     anchor: "for (const node of context.store.list('node')) awaitNode(context, state, node);",
     replacement: '',
   },
   {
     id: 'M-64',
-    title: 'a new leader waits no longer for the nodes it inherits',
+    title: 'a new leader does not extend the grace period of inherited nodes',
     file: 'src/manager/dispatcher/nodes.ts',
     anchor: 'export const graceUnknown = 6;',
     replacement: 'export const graceUnknown = graceNormal;',
@@ -44,21 +44,21 @@ export const nodes: readonly Mutant[] = [
   },
   {
     id: 'M-66',
-    title: 'a session that breaks with its leader takes the node down',
+    title: 'a node is marked down when its session ends with the leader',
     file: 'src/manager/dispatcher/sessions.ts',
     anchor: "writeNode(tx, nodeId, { state: 'unknown', message });",
     replacement: "writeNode(tx, nodeId, { state: 'down', message });",
   },
   {
     id: 'M-67',
-    title: 'an old session is still good after a new registration',
+    title: 'an old session stays valid after a new registration',
     file: 'src/manager/dispatcher/nodes.ts',
     anchor: 'if (session === undefined || session.id !== sessionId) {',
     replacement: 'if (session === undefined) {',
   },
   {
     id: 'M-68',
-    title: 'a report may take the state of a task back',
+    title: "a status report may move a task's state backwards",
     file: 'src/manager/dispatcher/batch.ts',
     anchor: 'if (task === undefined || task.status.state > status.state) return;',
     replacement: 'if (task === undefined) return;',
@@ -74,21 +74,21 @@ export const nodes: readonly Mutant[] = [
   },
   {
     id: 'M-70',
-    title: 'an incremental message is taken for the whole truth',
+    title: 'an incremental assignment is treated as complete',
     file: 'src/agent/assignments.ts',
     anchor: "const complete = message.type === 'complete';",
     replacement: 'const complete = true;',
   },
   {
     id: 'M-71',
-    title: 'an agent is first told of no task at all',
+    title: "an agent's first assignment is empty",
     file: 'src/manager/dispatcher/assignments.ts',
     anchor: 'for (const task of store.tasksOfNode(nodeId)) addTask(set, task);',
     replacement: '',
   },
   {
     id: 'M-72',
-    title: 'the orphan timer of a node goes on when it returns',
+    title: 'the orphan timer keeps running after a node returns',
     file: 'src/manager/dispatcher/sessions.ts',
     anchor: `unlistDown(context, state, nodeId);
   const { queued } = state.batch;`,
@@ -96,7 +96,7 @@ export const nodes: readonly Mutant[] = [
   },
   {
     id: 'M-73',
-    title: 'a live session that is opened again counts as a registration',
+    title: 'reopening a live session counts as a registration',
     file: 'src/manager/dispatcher/sessions.ts',
     anchor: "if (resumes === '') {",
     replacement: "if (resumes === '' || known !== undefined) {",

@@ -12,7 +12,7 @@ export const orchestrators: readonly Mutant[] = [
   },
   {
     id: 'S-38',
-    title: 'slot numbers that have become free are not used again',
+    title: 'free slot numbers are not reused',
     file: 'src/manager/orchestrator/replicated.ts',
     anchor: 'for (let number = 1; occupied.size + added.length',
     replacement: 'for (let number = Math.max(0, ...occupied.keys()) + 1; occupied.size + added.length',
@@ -33,7 +33,7 @@ export const orchestrators: readonly Mutant[] = [
   },
   {
     id: 'S-41',
-    title: 'a global service does not come to a node that has become ready',
+    title: 'a global service is not started on a node that becomes ready',
     file: 'src/manager/orchestrator/global.ts',
     anchor: 'if (clean === undefined) add(state, service, node);',
     replacement: '',
@@ -47,7 +47,7 @@ export const orchestrators: readonly Mutant[] = [
   },
   {
     id: 'S-43',
-    title: 'the enforcer leaves tasks where a label has gone',
+    title: 'the enforcer keeps tasks on a node that lost a required label',
     file: 'src/manager/orchestrator/enforcer.ts',
     anchor: '!isAllowed(reader, task, node) ||',
     replacement: '',
@@ -61,7 +61,7 @@ export const orchestrators: readonly Mutant[] = [
   },
   {
     id: 'S-45',
-    title: 'the enforcer evicts tasks by constraints that are no longer asked for',
+    title: 'the enforcer evicts tasks by outdated constraints',
     file: 'src/manager/orchestrator/enforcer.ts',
     anchor: "reader.get('service', task.serviceId)?.spec.task ?? task.spec",
     replacement: 'task.spec',

@@ -26,14 +26,14 @@ export const reaper: readonly Mutant[] = [
   },
   {
     id: 'S-79',
-    title: 'the reaper does not keep the tasks by which attempts are counted',
+    title: 'the reaper deletes tasks that are needed to count restart attempts',
     file: 'src/manager/orchestrator/reaper.ts',
     anchor: 'const limit = attempts > 0 ? attempts + 1 : historyLimit;',
     replacement: 'const limit = historyLimit;',
   },
   {
     id: 'S-80',
-    title: 'the reaper does not look again where a task was still stopping',
+    title: 'the reaper does not revisit a slot whose task was still stopping',
     file: 'src/manager/orchestrator/reaper.ts',
     anchor: 'if (!unfinished) state.marked.delete(key);',
     replacement: 'state.marked.delete(key);',

@@ -20,14 +20,14 @@ export const replication: readonly Mutant[] = [
   },
   {
     id: 'M-14',
-    title: 'a quorum is a majority of those who answer',
+    title: 'a quorum is a majority of the members that respond',
     file: 'src/raft/quorum.ts',
     anchor: 'for (const member of members) if (votesIn(member, outgoing)) voters += 1;',
     replacement: `for (const member of members) if (votesIn(member, outgoing) && member.recentlyActive) voters += 1;`,
   },
   {
     id: 'M-15',
-    title: 'a follower cuts its log behind every append',
+    title: 'a follower truncates its log after every append',
     file: 'src/raft/follower.ts',
     anchor: 'merge(log, entries);',
     replacement: `merge(log, entries);
@@ -50,7 +50,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     id: 'M-18',
-    title: "a heartbeat carries the leader's commit index as it is",
+    title: "a heartbeat carries the leader's commit index without capping it",
     file: 'src/raft/heartbeat.ts',
     anchor: 'Math.min(member.match, raft.log.committed)',
     replacement: 'raft.log.committed',
@@ -71,7 +71,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     id: 'M-21',
-    title: 'a rejection leads back behind what matches',
+    title: 'a rejection moves the next index below the match index',
     file: 'src/raft/progress.ts',
     anchor: 'Math.max(Math.min(rejectedIndex, hint + 1), member.match + 1)',
     replacement: 'Math.min(rejectedIndex, hint + 1)',
@@ -85,7 +85,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     id: 'M-23',
-    title: 'the conflict hint is taken one too far',
+    title: 'the conflict hint is off by one',
     file: 'src/raft/progress.ts',
     anchor: 'Math.min(rejectedIndex, hint + 1)',
     replacement: 'hint + 2',
@@ -99,7 +99,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     id: 'M-25',
-    title: "a heartbeat's answer does not wake a paused member",
+    title: 'a heartbeat response does not resume a paused follower',
     file: 'src/raft/replication.ts',
     anchor: `member.recentlyActive = true;
   member.paused = false;`,
@@ -107,7 +107,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     id: 'M-43',
-    title: 'a snapshot of what is committed already is installed',
+    title: 'a snapshot older than the commit index is installed',
     file: 'src/raft/follower.ts',
     anchor: 'if (index > log.committed && concernsMe) {',
     replacement: 'if (concernsMe) {',
@@ -125,7 +125,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     id: 'M-45',
-    title: 'a failed snapshot counts as arrived',
+    title: 'a failed snapshot counts as delivered',
     file: 'src/raft/replication.ts',
     anchor: 'if (!arrived) member.pendingSnapshot = 0;',
     replacement: '',

@@ -5,14 +5,14 @@ import type { Mutant } from '../mutant.ts';
 export const restarts: readonly Mutant[] = [
   {
     id: 'S-65',
-    title: 'a task is restarted at once',
+    title: 'the restart delay is ignored',
     file: 'src/manager/orchestrator/restart.ts',
     anchor: 'return task.spec.restart?.delay ?? defaultRestartDelay;',
     replacement: 'return 0;',
   },
   {
     id: 'S-66',
-    title: 'restarts know no maximum of attempts',
+    title: 'the maximum number of restart attempts is ignored',
     file: 'src/manager/orchestrator/history.ts',
     anchor: 'if (!hasWindow(policy)) return record.total < policy.maxAttempts;',
     replacement: 'if (!hasWindow(policy)) return true;',
@@ -20,7 +20,7 @@ export const restarts: readonly Mutant[] = [
   },
   {
     id: 'S-67',
-    title: 'there is one restart more than attempts are allowed',
+    title: 'one restart more than the maximum is allowed',
     file: 'src/manager/orchestrator/history.ts',
     anchor: 'return record.total < policy.maxAttempts;',
     replacement: 'return record.total <= policy.maxAttempts;',
@@ -28,7 +28,7 @@ export const restarts: readonly Mutant[] = [
   },
   {
     id: 'S-68',
-    title: 'a new leader forgets the restarts there have been',
+    title: 'a new leader forgets earlier restarts',
     file: 'src/manager/orchestrator/history.ts',
     anchor: 'for (const task of restarts) recordRestart(history, task);',
     replacement: '',
@@ -36,7 +36,7 @@ export const restarts: readonly Mutant[] = [
   },
   {
     id: 'S-69',
-    title: 'a new leader takes the first task of a slot for a restart',
+    title: 'a new leader counts the first task of a slot as a restart',
     file: 'src/manager/orchestrator/history.ts',
     anchor: 'const [, ...restarts] = current.sort(',
     replacement: 'const restarts = current.sort(',
@@ -44,7 +44,7 @@ export const restarts: readonly Mutant[] = [
   },
   {
     id: 'S-70',
-    title: 'restarts count though they have left the window',
+    title: 'restarts outside the window are counted',
     file: 'src/manager/orchestrator/history.ts',
     anchor: 'record.created = record.created.filter((created) => created > end - window);',
     replacement: '',
@@ -52,7 +52,7 @@ export const restarts: readonly Mutant[] = [
   },
   {
     id: 'S-71',
-    title: 'attempts are not counted anew for a new version',
+    title: 'restart attempts are not reset for a new version',
     file: 'src/manager/orchestrator/history.ts',
     anchor: 'if (record === undefined || task.specVersion !== record.specVersion) return true;',
     replacement: 'if (record === undefined) return true;',
@@ -68,7 +68,7 @@ export const restarts: readonly Mutant[] = [
   },
   {
     id: 'S-73',
-    title: 'condition on-failure restarts what has ended well',
+    title: 'condition on-failure restarts a task that succeeded',
     file: 'src/manager/orchestrator/history.ts',
     anchor:
       "if (policy?.condition === 'on-failure' && task.status.state === TaskState.Complete) return false;",

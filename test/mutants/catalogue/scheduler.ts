@@ -5,14 +5,14 @@ import type { Mutant } from '../mutant.ts';
 export const scheduler: readonly Mutant[] = [
   {
     id: 'S-1',
-    title: 'reservations are looked at for the first task of a batch alone',
+    title: 'reservations are checked only for the first task of a batch',
     file: 'src/manager/scheduler/spread.ts',
     anchor: 'if (passes(deal, contender.info)) return false;',
     replacement: 'if (deal.demand.hostPorts.length + deal.demand.maxReplicas === 0) return false;',
   },
   {
     id: 'S-2',
-    title: 'tasks that are to stop count for balance',
+    title: 'stopping tasks count when balancing nodes',
     file: 'src/manager/scheduler/nodes.ts',
     anchor: 'const active = task.desiredState <= TaskState.Complete;',
     replacement: 'const active = true;',
@@ -33,7 +33,7 @@ export const scheduler: readonly Mutant[] = [
   },
   {
     id: 'S-5',
-    title: 'four failures put a node behind the others',
+    title: 'a node is deprioritized after only four failures',
     file: 'src/manager/scheduler/nodes.ts',
     anchor: 'export const failuresThatDownRank = 5;',
     replacement: 'export const failuresThatDownRank = 4;',
@@ -54,7 +54,7 @@ export const scheduler: readonly Mutant[] = [
   },
   {
     id: 'S-8',
-    title: 'an explanation takes two filters for each other',
+    title: 'an explanation swaps two filters',
     file: 'src/manager/scheduler/filter.ts',
     anchor: "'resources',\n  'plugins',",
     replacement: "'plugins',\n  'resources',",
@@ -75,7 +75,7 @@ export const scheduler: readonly Mutant[] = [
   },
   {
     id: 'S-11',
-    title: 'a host port is not free again when its task has ended',
+    title: 'a host port is not released when its task ends',
     file: 'src/manager/scheduler/nodes.ts',
     anchor: 'for (const port of known.hostPorts) info.hostPorts.delete(port);',
     replacement: '',
@@ -110,14 +110,14 @@ export const scheduler: readonly Mutant[] = [
   },
   {
     id: 'S-16',
-    title: 'a change of a node makes it forget what is reserved there',
+    title: 'a node update resets its reservations',
     file: 'src/manager/scheduler/nodes.ts',
     anchor: 'known.memoryBytes -= reservations.memoryBytes;',
     replacement: '',
   },
   {
     id: 'S-17',
-    title: 'a task that came with a node goes where there is most room',
+    title: 'a preassigned task is scheduled like any other',
     file: 'src/manager/scheduler/state.ts',
     anchor: 'state.preassigned.set(task.id, task);',
     replacement: 'state.queue.set(task.id, task);\n    state.tickWanted = true;',
@@ -131,28 +131,28 @@ export const scheduler: readonly Mutant[] = [
   },
   {
     id: 'S-19',
-    title: 'a stream of commits without a gap puts a pass off for ever',
+    title: 'a continuous stream of commits delays scheduling forever',
     file: 'src/manager/scheduler/scheduler.ts',
     anchor: 'if (now - debounce.since > longestBurst) {',
     replacement: 'if (now < debounce.since) {',
   },
   {
     id: 'S-20',
-    title: 'a decision is written over a change it did not know',
+    title: 'a decision overwrites a concurrent change',
     file: 'src/manager/scheduler/pass.ts',
     anchor: 'const unchanged = nodeIsFresh && stored.meta.version === task.meta.version;',
     replacement: 'const unchanged = nodeIsFresh;',
   },
   {
     id: 'S-21',
-    title: 'a task that is not placed after all still takes room',
+    title: 'a task whose placement failed still holds its resources',
     file: 'src/manager/scheduler/pass.ts',
     anchor: 'if (info !== undefined) untrackTask(info, task.id);',
     replacement: '',
   },
   {
     id: 'S-22',
-    title: 'the value of a constraint is compared with regard to case',
+    title: 'constraint values are compared case-sensitively',
     file: 'src/model/constraint.ts',
     anchor:
       'const equal = actual === value || (actual.length === value.length && fold(actual) === fold(value));',
@@ -160,14 +160,14 @@ export const scheduler: readonly Mutant[] = [
   },
   {
     id: 'S-23',
-    title: 'a label that a node lacks has any value',
+    title: 'a missing label matches any value',
     file: 'src/model/constraint.ts',
     anchor: "compare(constraint, lookupLabel(node.spec.labels, constraint.label) ?? '')",
     replacement: 'compare(constraint, lookupLabel(node.spec.labels, constraint.label) ?? constraint.value)',
   },
   {
     id: 'S-24',
-    title: 'a label that a node lacks is not even different from a value',
+    title: 'a missing label does not satisfy !=',
     file: 'src/model/constraint.ts',
     anchor: "return compare(constraint, lookupLabel(node.spec.labels, constraint.label) ?? '');",
     replacement: `return (

@@ -7,7 +7,7 @@ const network = 'src/agent/network';
 export const traffic: readonly Mutant[] = [
   {
     id: 'S-141',
-    title: 'a task is sent requests until its program is told to stop',
+    title: 'a stopping task still receives requests',
     file: `${network}/endpoints.ts`,
     anchor: '  return stopping !== undefined;\n',
     replacement: '  return false;\n',
@@ -23,7 +23,7 @@ export const traffic: readonly Mutant[] = [
   },
   {
     id: 'S-143',
-    title: 'the round robin stays where it is',
+    title: 'round robin never advances',
     file: `${network}/balancers.ts`,
     anchor: 'if (taskId === balancer.turn) next = newest;',
     replacement: 'if (taskId === balancer.turn) next = taskId;',
@@ -31,7 +31,7 @@ export const traffic: readonly Mutant[] = [
   },
   {
     id: 'S-144',
-    title: 'the routing mesh keeps the address of the client',
+    title: "the routing mesh preserves the client's address",
     file: `${network}/forward.ts`,
     anchor: 'network.addresses.get(networkId) ?? client',
     replacement: 'client',
@@ -39,7 +39,7 @@ export const traffic: readonly Mutant[] = [
   },
   {
     id: 'S-145',
-    title: 'a node that does not answer is never given up',
+    title: 'an unresponsive node is never declared dead',
     file: `${network}/members.ts`,
     anchor: "  storeRecord(context, state, { ...known, state: 'failed' });\n",
     replacement: '',
@@ -47,7 +47,7 @@ export const traffic: readonly Mutant[] = [
   },
   {
     id: 'S-146',
-    title: 'nobody confirms a suspicion',
+    title: 'suspicions are never confirmed',
     file: `${network}/members.ts`,
     anchor: '    old.by.add(from);\n',
     replacement: '',
@@ -55,7 +55,7 @@ export const traffic: readonly Mutant[] = [
   },
   {
     id: 'S-147',
-    title: 'a node that is silent once is given up at once',
+    title: 'a node is declared dead after one missed probe',
     file: `${network}/members.ts`,
     anchor: 'suspected.since + wait - context.now()',
     replacement: 'suspected.since - context.now()',
@@ -63,7 +63,7 @@ export const traffic: readonly Mutant[] = [
   },
   {
     id: 'S-148',
-    title: 'a node that is suspected does not say that it is alive',
+    title: 'a suspected node does not refute the suspicion',
     file: `${network}/gossip.ts`,
     anchor: '  if (version < (own?.version ?? 0)) return;\n',
     replacement: '  return;\n',
@@ -71,7 +71,7 @@ export const traffic: readonly Mutant[] = [
   },
   {
     id: 'S-149',
-    title: 'a node that has heard of no other serves requests at once',
+    title: 'a node serves requests before it has heard from any peer',
     file: `${network}/outgoing.ts`,
     anchor: '    if (alone) {\n',
     replacement: '    if (alone && false) {\n',
@@ -79,7 +79,7 @@ export const traffic: readonly Mutant[] = [
   },
   {
     id: 'S-150',
-    title: 'services find each other on the ingress network',
+    title: 'service discovery works on the ingress network',
     file: `${network}/names.ts`,
     anchor: 'task.networks.filter(({ networkId }) => networkId !== ingress)',
     replacement: '[...task.networks]',

@@ -5,7 +5,7 @@ import type { Mutant } from '../mutant.ts';
 export const updates: readonly Mutant[] = [
   {
     id: 'S-46',
-    title: 'the delay between slots is not served',
+    title: 'the update delay between slots is skipped',
     file: 'src/manager/orchestrator/update.ts',
     anchor: 'if (update.config.delay === 0) {',
     replacement: 'if (update.config.delay >= 0) {',
@@ -26,14 +26,14 @@ export const updates: readonly Mutant[] = [
   },
   {
     id: 'S-49',
-    title: 'a task counts as failed for ever',
+    title: 'a task failure counts even after the monitor period',
     file: 'src/manager/orchestrator/update.ts',
     anchor: 'return upAt === undefined || now - upAt <= update.window;',
     replacement: 'return true;',
   },
   {
     id: 'S-50',
-    title: 'a task that is rejected is no failure',
+    title: 'a rejected task does not count as a failure',
     file: 'src/manager/orchestrator/update.ts',
     anchor:
       "if (isTerminal(status.state) && update.config.failureAction !== 'continue') update.ended.push(id);",
@@ -42,14 +42,14 @@ export const updates: readonly Mutant[] = [
   },
   {
     id: 'S-51',
-    title: 'as many failures as are tolerated are too many',
+    title: 'reaching the maximum failure ratio counts as exceeding it',
     file: 'src/manager/orchestrator/update.ts',
     anchor: 'if (ratio > Math.fround(',
     replacement: 'if (ratio >= Math.fround(',
   },
   {
     id: 'S-52',
-    title: 'the end of old tasks counts as failure of the new',
+    title: 'old tasks that end count as failures of the update',
     file: 'src/manager/orchestrator/update.ts',
     anchor: 'if (update === undefined || made === undefined) return;',
     replacement: `if (update !== undefined && made === undefined && isTerminal(status.state)) {
@@ -74,7 +74,7 @@ export const updates: readonly Mutant[] = [
   },
   {
     id: 'S-55',
-    title: 'a rollback goes on by the options of an update',
+    title: 'a rollback uses the update options',
     file: 'src/manager/orchestrator/update.ts',
     anchor: '(rollingBack ? service.spec.rollback : service.spec.update)',
     replacement: 'service.spec.update',
@@ -102,35 +102,35 @@ export const updates: readonly Mutant[] = [
   },
   {
     id: 'S-59',
-    title: 'a new task waits without end for an old one that does not stop',
+    title: 'a new task waits forever for an old one that does not stop',
     file: 'src/manager/orchestrator/delay.ts',
     anchor: "if (timer.kind === 'old task timeout') {\n    handleOldTaskGone(context, starts, timer.taskId);",
     replacement: "if (timer.kind === 'old task timeout') {",
   },
   {
     id: 'S-60',
-    title: 'a paused update hands out another slot',
+    title: 'a paused update starts another slot',
     file: 'src/manager/orchestrator/update.ts',
     anchor: "update.stopped = true;\n    context.request({ kind: 'pause'",
     replacement: "update.phase = 'feeding';\n    context.request({ kind: 'pause'",
   },
   {
     id: 'S-61',
-    title: 'an update is completed without the watch',
+    title: 'an update completes without the monitor period',
     file: 'src/manager/orchestrator/update.ts',
     anchor: 'update.watchTimer = context.later(update.window, {',
     replacement: 'update.watchTimer = context.later(0, {',
   },
   {
     id: 'S-62',
-    title: 'an update is not watched for longer than its delay',
+    title: 'the monitor period is not extended to cover the update delay',
     file: 'src/manager/orchestrator/update.ts',
     anchor: 'if (delay >= update.window) update.window = delay + second;',
     replacement: '',
   },
   {
     id: 'S-63',
-    title: 'an update that is superseded goes on',
+    title: 'a superseded update continues',
     file: 'src/manager/orchestrator/update.ts',
     anchor: 'cancelUpdate(context, updates, active);',
     replacement: 'return;',

@@ -14,7 +14,7 @@ export const volumes: readonly Mutant[] = [
   },
   {
     id: 'S-112',
-    title: 'tasks of one batch do not see who took a volume before them',
+    title: "tasks in one batch ignore each other's volume reservations",
     file: scheduler,
     anchor: 'reserveVolumes(demand.volumes, { ...task, nodeId: node.id, volumes: chosen.attachments });',
     replacement: '',
@@ -35,14 +35,14 @@ export const volumes: readonly Mutant[] = [
   },
   {
     id: 'S-115',
-    title: 'a volume stays taken when its task has ended',
+    title: 'a volume stays reserved after its task ends',
     file: 'src/manager/scheduler/state.ts',
     anchor: 'releaseVolumes(state.volumes, taskId);',
     replacement: '',
   },
   {
     id: 'S-116',
-    title: 'a decision is committed whatever has become of its volumes',
+    title: 'a decision is committed without rechecking its volumes',
     file: scheduler,
     anchor:
       "if (attachments.some(({ volumeId }) => tx.get('volume', volumeId)?.spec.availability !== 'active')) {",
@@ -50,7 +50,7 @@ export const volumes: readonly Mutant[] = [
   },
   {
     id: 'S-117',
-    title: 'a volume is taken from all nodes because one has let it go',
+    title: 'a volume is unpublished from all nodes when one releases it',
     file: scheduler,
     anchor:
       "if (status.state === 'published' && !used.has(status.nodeId)) status.state = 'pending-node-unpublish';",
@@ -65,7 +65,7 @@ export const volumes: readonly Mutant[] = [
   },
   {
     id: 'S-119',
-    title: 'a node does not say that it has let a volume go',
+    title: 'a node does not report that it released a volume',
     file: 'src/agent/volumes.ts',
     anchor: 'state.volumes.delete(volumeId);\n  state.unpublished.add(volumeId);',
     replacement: 'state.volumes.delete(volumeId);',
@@ -87,7 +87,7 @@ export const volumes: readonly Mutant[] = [
   },
   {
     id: 'S-122',
-    title: 'a drained volume takes finished tasks along',
+    title: 'draining a volume also affects finished tasks',
     file: 'src/manager/volumes/enforcer.ts',
     anchor: 'if (desiredState > TaskState.Complete || status.state >= TaskState.Complete) continue;',
     replacement: 'if (desiredState > TaskState.Complete) continue;',

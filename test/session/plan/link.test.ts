@@ -65,6 +65,6 @@ describe('a link is rejected', () => {
       /too large for a link: .* send it as a file/,
     );
     const bomb = await linkText({ plan: lines('x'.repeat(5 * 1024 * 1024)), digest, release });
-    expect(await refusalOf(bomb)).toMatch(/too large: what is in it/);
+    expect(await refusalOf(bomb)).toMatch(/too large: its content exceeds/);
   });
 });
