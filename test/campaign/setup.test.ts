@@ -71,7 +71,7 @@ test.each([
   ],
   ['machine.json', plan('lab crash worker9'), 'lab crash: there is no machine worker9; there are'],
   ['promise.json', plan('lab promise web'), '"web" is not a condition'],
-  ['old.json', releasedSession(1, 'quiet'), 'old.json: this world was saved by a release that did not keep'],
+  ['old.json', releasedSession(1, 'quiet'), 'old.json: there is no plan for this world'],
   [
     'served.json',
     releasedSession(3, 'quiet'),
