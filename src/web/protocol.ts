@@ -88,6 +88,8 @@ export type ToPage =
   | { readonly kind: 'output'; readonly machine: string; readonly text: string; readonly all: boolean }
   /** A terminal waits for a line; undefined: a command runs there. */
   | { readonly kind: 'prompt'; readonly machine: string; readonly prompt: string | undefined }
+  /** The files in the folder that all machines share. */
+  | { readonly kind: 'files'; readonly files: readonly UserFile[] }
   /** At which machine a line was typed, if it is another one than was asked for. */
   | { readonly kind: 'typed'; readonly machine: string }
   | { readonly kind: 'branches'; readonly branches: readonly Branch[]; readonly shown: number }
@@ -99,6 +101,27 @@ export type ToPage =
   /** How much of another future has been played, from 0 to 1. */
   | { readonly kind: 'imagined'; readonly part: number }
   | { readonly kind: 'notice'; readonly notice: Notice };
+
+export interface UserFile {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Characters. Larger files are not offered for editing. */
+export const maxFileLength = 256_000;
+
+/** The name of the worker that checks one stack file. It receives a `CheckRequest` and sends `CheckProgress`. */
+export const checkerName = 'checker';
+
+export interface CheckRequest extends UserFile {
+  readonly stack: string;
+}
+
+export type CheckProgress =
+  | { readonly kind: 'trial'; readonly trial: string }
+  /** `fixed` is the file with all suggested fixes applied. */
+  | { readonly kind: 'report'; readonly report: string; readonly fixed: string }
+  | { readonly kind: 'failed'; readonly reason: string };
 
 /** An escape sequence that terminals do not show. */
 export const clickMark = '\u001b]7700;click\u0007';

@@ -18,7 +18,7 @@ import { followChoices, terminal } from './state/preferences.ts';
 import { followSeeks } from './state/seek.ts';
 import { takeOutput, takePrompt } from './state/terminals.ts';
 import { answered, connect, type Post } from './state/worker-link.ts';
-import { branches, shown, takeFrame } from './state/world.ts';
+import { branches, files, shown, takeFrame } from './state/world.ts';
 import { loadTexts, texts } from './texts/texts.ts';
 
 export function start(root: HTMLElement, worker: Post): void {
@@ -63,6 +63,9 @@ export function take(message: ToPage): void {
       break;
     case 'prompt':
       takePrompt(message);
+      break;
+    case 'files':
+      files.value = message.files;
       break;
     case 'typed':
       terminal.value = message.machine;

@@ -2,6 +2,7 @@
 // calls `turn` again and again.
 
 import { ScenarioFailure } from '../../base/failure.ts';
+import { formatTime } from '../../base/time.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
 import { hour } from '../../model/duration.ts';
@@ -10,15 +11,19 @@ import type { Picture } from '../../observe/view-model.ts';
 import { complete } from '../../shell/completion.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Answers, Branch, Frame, Question, ToPage, ToWorker, WorldSource } from '../protocol.ts';
+import { clickMark } from '../protocol.ts';
+import { nameAfterFirstChange } from './branch-name.ts';
 import { defectText } from './bug-text.ts';
 import { compare } from './compare.ts';
 import { Beside } from './comparison-branch.ts';
 import { linksOf } from './links.ts';
 import { goOn } from './past.ts';
 import { type Look, lookAt } from './past-view.ts';
+import { query } from './query.ts';
 import { Run } from './run.ts';
 import { Told } from './sent-state.ts';
 import { follow } from './server-run.ts';
+import { TerminalFeed } from './terminal-feed.ts';
 import { beginOtherwise, type OtherRun, sameUntil } from './what-if.ts';
 import { type Why, whyHere } from './why.ts';
 import { openWorld, type PageBranch, saveWorld } from './worlds.ts';
@@ -31,6 +36,8 @@ const longest = hour;
 const leastPause = 12;
 /** At which speed an election is watched. */
 const slowMotion = 0.001;
+/** Below this speed, a read-only command is answered without waiting for virtual time. */
+const querySpeed = 0.1;
 /** So long an election is watched in slow motion at most, milliseconds of the visitor's time. */
 const mostSlowMotion = 15_000;
 
@@ -79,11 +86,15 @@ export class Playground {
   #nextFrame = 0;
   #camera = new Photographer();
   readonly #told = new Told();
+  readonly #terminals: TerminalFeed;
+  /** The last replay up to a moment in the past. Queries and a new branch at that moment share it. */
+  #replay: { readonly of: Run; readonly run: Run } | undefined;
 
   constructor(post: (message: ToPage) => void, clock: () => number, why: Why = whyHere, most = mostThings) {
     this.#post = post;
     this.#clock = clock;
     this.#why = why;
+    this.#terminals = new TerminalFeed(post);
     this.#most = most;
     this.#last = clock();
   }
@@ -106,6 +117,12 @@ export class Playground {
   /** At that moment. */
   get #swarm(): Swarm {
     return this.#past?.swarm ?? this.#run.swarm;
+  }
+
+  /** The chosen speed, or less during an election. */
+  get #actualSpeed(): number {
+    const isSlow = this.#past === undefined && this.#clock() < this.#slowUntil;
+    return isSlow ? Math.min(slowMotion, this.#speed) : this.#speed;
   }
 
   async take(message: ToWorker): Promise<void> {
@@ -143,7 +160,7 @@ export class Playground {
         break;
       case 'rename': {
         const branch = this.#branches[message.branch];
-        if (branch !== undefined) branch.name = message.name;
+        if (branch !== undefined) Object.assign(branch, { name: message.name, unchangedUntil: undefined });
         this.#tellBranches();
         break;
       }
@@ -183,8 +200,7 @@ export class Playground {
     } else if (waits) {
       this.#behind = this.#speed > 0;
     } else if (this.#speed > 0) {
-      const speed = begun < this.#slowUntil ? Math.min(slowMotion, this.#speed) : this.#speed;
-      this.#owed += elapsed * 1_000 * speed;
+      this.#owed += elapsed * 1_000 * this.#actualSpeed;
       const due = Math.floor(this.#owed);
       this.#owed -= due;
       if (this.#past !== undefined) this.#playPast(this.#now + due);
@@ -217,7 +233,7 @@ export class Playground {
   /** Shows the run of a server as it goes on there. */
   #follow(address: string): void {
     const heard = follow(address, (news) => {
-      const run = new Run(news.base, this.#print);
+      const run = new Run(news.base);
       run.heard = news;
       this.#stopImagining();
       this.#branches = [{ name: 'live', run }];
@@ -231,7 +247,7 @@ export class Playground {
   }
 
   async #begin(source: Exclude<WorldSource, { kind: 'live' }>): Promise<void> {
-    const { notice, branches, shown = 0 } = await openWorld(source, this.#print);
+    const { notice, branches, shown = 0 } = await openWorld(source);
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
     // What was there stays when nothing comes instead.
     if (branches === undefined) return;
@@ -242,43 +258,57 @@ export class Playground {
     this.#frame();
   }
 
-  async #type({ machine: asked, text, clicked, others = [] }: Line): Promise<void> {
-    if (this.#past !== undefined || this.#run.heard !== undefined) await this.#part(text);
-    const { terminals } = this.#run;
-    const machine = [asked, ...others].find((name) => terminals.promptOf(name) !== undefined) ?? asked;
-    if (machine !== asked) this.#post({ kind: 'typed', machine });
-    this.#run.type(machine, text, clicked);
-    await this.#run.advance(this.#run.now);
-    this.#tellPrompts();
+  async #type({ machine: requested, text, clicked, others = [] }: Line): Promise<void> {
+    const isPresent = this.#past === undefined && this.#run.heard === undefined;
+    const run = isPresent ? this.#run : await this.#replayToNow();
+    const machine =
+      [requested, ...others].find((name) => run.terminals.promptOf(name) !== undefined) ?? requested;
+    if (machine !== requested) this.#post({ kind: 'typed', machine });
+    const prompt = run.terminals.promptOf(machine);
+    const mayQuery = !isPresent || (this.#actualSpeed < querySpeed && prompt?.endsWith('$ ') === true);
+    const output = mayQuery ? query(run, machine, text) : undefined;
+    if (output === undefined) {
+      if (!isPresent) this.#startBranch(run, text);
+      run.type(machine, text, clicked);
+      await run.advance(run.now);
+      return;
+    }
+    const echo = `${clicked ? clickMark : ''}${formatTime(run.now)} ${prompt ?? `${machine}:~$ `}${text}\n`;
+    if (isPresent) run.print(machine, echo + output);
+    else this.#terminals.showQuery(machine, echo + output);
   }
 
-  /** From the past that is shown on, time goes another way. */
-  async #part(line: string): Promise<void> {
-    const from = this.#shown;
-    const at = this.#now;
-    const run = await sameUntil(this.#run, at, this.#swarm, this.#print);
-    this.#branches.push({ name: line, run, parted: { from, at }, line });
-    this.#past = undefined;
+  /** A run of its own that ends at the moment that is shown, with the shells and files of that moment. */
+  async #replayToNow(): Promise<Run> {
+    const of = this.#run;
+    if (this.#replay?.of !== of || this.#replay.run.now !== this.#now) {
+      this.#replay = { of, run: await sameUntil(of, this.#now, this.#swarm) };
+    }
+    return this.#replay.run;
+  }
+
+  #startBranch(run: Run, text: string): void {
+    const [line = ''] = text.split('\n');
+    const parted = { from: this.#shown, at: run.now };
+    this.#branches.push({ name: line, run, parted, line, unchangedUntil: run.swarm.world.journal.length });
     this.#show(this.#branches.length - 1);
   }
 
   #show(branch: number): void {
     if (this.#branches[branch] === undefined) return;
     this.#shown = branch;
+    this.#replay = undefined;
     this.#past = undefined;
     this.#owed = 0;
     this.#campaigns = this.#run.chronicle.campaigns;
     this.#camera = new Photographer();
     this.#told.forget();
     this.#tellBranches();
-    for (const { name } of this.#run.swarm.machines) {
-      this.#post({ kind: 'output', machine: name, text: this.#run.screens.get(name) ?? '', all: true });
-    }
-    this.#tellPrompts();
   }
 
   #seek(to: number): void {
     const run = this.#run;
+    this.#terminals.dropQueries();
     if (to >= run.now) this.#past = undefined;
     else this.#past = lookAt(run, Math.max(0, to));
   }
@@ -368,7 +398,7 @@ export class Playground {
         case 'what-if': {
           this.#stopImagining();
           const until = this.#now;
-          const other = beginOtherwise(run, until, this.#swarm, question.otherwise, this.#print);
+          const other = beginOtherwise(run, until, this.#swarm, question.otherwise);
           const pieces = other.run.play(other.lines, until, () => this.#clock() < this.#pieceEnds);
           return await new Promise((answer) => {
             this.#imagined = { name: question.name, from: this.#shown, other, until, pieces, answer };
@@ -394,18 +424,6 @@ export class Playground {
     this.#post({ kind: 'notice', notice: { what: 'broken', text: defectText(error) } });
   };
 
-  readonly #print = (run: Run, machine: string, text: string): void => {
-    if (run === this.#branches[this.#shown]?.run) this.#post({ kind: 'output', machine, text, all: false });
-  };
-
-  #tellPrompts(): void {
-    const { terminals, swarm } = this.#run;
-    for (const { name } of swarm.machines) {
-      const prompt = terminals.promptOf(name);
-      if (this.#told.isPrompt(name, prompt)) this.#post({ kind: 'prompt', machine: name, prompt });
-    }
-  }
-
   #tellBranches(): void {
     const branches = this.#branches.map(
       ({ name, run, parted, line }, id): Branch => ({
@@ -423,7 +441,8 @@ export class Playground {
     const begun = this.#clock();
     const run = this.#run;
     const swarm = this.#swarm;
-    this.#tellPrompts();
+    if (nameAfterFirstChange(this.#branch)) this.#tellBranches();
+    this.#terminals.update(run, this.#now);
     const { machines, ...picture } = this.#camera.take(swarm);
     if (this.#past === undefined && this.#speed > 0 && thingsIn(machines, picture) > this.#most) {
       this.#speed = 0;
@@ -431,11 +450,10 @@ export class Playground {
     }
     const { flights, requests } = this.#past ?? run;
     const legs = requests.take();
-    const isSlow = this.#past === undefined && this.#clock() < this.#slowUntil;
     const frame: Frame = {
       now: swarm.world.now,
       end: run.now,
-      speed: isSlow ? Math.min(slowMotion, this.#speed) : this.#speed,
+      speed: this.#actualSpeed,
       behind: this.#behind,
       ...this.#told.news(swarm.world, picture, machines, run.chronicle.marks, linksOf(swarm)),
       machineCount: machines.length,

@@ -1,17 +1,21 @@
 // One branch of time: a session, the terminals at its machines, what was typed there, and its past.
 
 import type { Screen } from '../../base/screen.ts';
+import { quoted } from '../../base/shell-words.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { Beginning } from '../../lab/world-setup.ts';
+import { withInput } from '../../session/plan/input.ts';
 import { Session } from '../../session/session.ts';
+import { place } from '../../shell/machine-files.ts';
 import { Terminals } from '../../shell/terminals.ts';
-import { clickMark } from '../protocol.ts';
+import { clickMark, maxFileLength, type UserFile } from '../protocol.ts';
 import { Flights } from './messages.ts';
 import { Past } from './past.ts';
 import { Tally } from './request-counts.ts';
 import { Requests } from './requests.ts';
 import type { Heard } from './server-run.ts';
 import { Chronicle } from './timeline.ts';
+import { Transcript } from './transcript.ts';
 
 /** What a run begins with. */
 export type Base =
@@ -27,21 +31,18 @@ export interface TypedLine {
   readonly clicked: boolean;
 }
 
-/** What a terminal keeps of what it has printed. */
-const mostText = 200_000;
-
+const runsScript = /^\s*(?:(?:bash|sh|source|\.)\s+\S|\.\/)/;
 /** With what follows in the same line. */
 const loadsWorld = /\blab\s+load-world\s+\S+\s*(?:;|&&)(.*)$/s;
 
 /** The same on every page, whatever its width: a run gives the same texts everywhere. */
-const screen: Screen = { columns: () => 120, rows: () => 24, paint: (_colour, text) => text };
+export const screen: Screen = { columns: () => 120, rows: () => 24, paint: (_colour, text) => text };
 
 export class Run {
   readonly session: Session;
   readonly terminals: Terminals;
-  readonly #print: (run: Run, machine: string, text: string) => void;
-  /** What the terminals show, by machine. */
-  readonly screens = new Map<string, string>();
+  /** By machine. */
+  readonly transcripts = new Map<string, Transcript>();
   readonly flights = new Flights();
   base: Base;
   lines: TypedLine[] = [];
@@ -54,15 +55,14 @@ export class Run {
   tally: Tally;
   past: Past;
 
-  constructor(base: Base, print: (run: Run, machine: string, text: string) => void) {
+  constructor(base: Base) {
     this.base = base;
-    this.#print = print;
     const first: Beginning = { seed: '1', cluster: { managers: 1 }, fresh: true };
     this.session = new Session(base.kind === 'cluster' ? base.beginning : first);
     if (base.kind === 'session') this.session.load(base.text);
     this.terminals = new Terminals({
       session: this.session,
-      print: (machine, text) => this.#take(machine, text),
+      print: (machine, text) => this.print(machine, text),
       screen,
     });
     [this.chronicle, this.requests, this.tally, this.past] = this.#begin();
@@ -73,7 +73,8 @@ export class Run {
         session.swarm.world.origin === undefined
           ? { kind: 'cluster', beginning: session.beginning }
           : { kind: 'session', text: session.save() };
-      this.lines = this.#restOfLine();
+      this.lines = [...this.#linesThatWriteFiles(), ...this.#restOfLine()];
+      for (const transcript of this.transcripts.values()) transcript.restartClock();
       [this.chronicle, this.requests, this.tally, this.past] = this.#begin();
     });
   }
@@ -86,12 +87,38 @@ export class Run {
     const { now } = this;
     if (this.base.kind === 'cluster') {
       const begun = this.session.typed?.until(now) ?? [];
-      const first = this.swarm.machines[0]?.name ?? '';
-      return begun.map(({ on = first, type }) => ({ at: now, machine: on, text: type, clicked: false }));
+      const machine = this.#firstMachine;
+      const last = this.lines.at(-1);
+      // A script has started the world, so the script is run again.
+      if (last !== undefined && runsScript.test(last.text)) return [{ ...last, at: now, machine }];
+      return begun.map(({ on = machine, type }) => ({ at: now, machine: on, text: type, clicked: false }));
     }
     const line = this.lines.findLast(({ text }) => loadsWorld.test(text));
     const rest = line && loadsWorld.exec(line.text)?.[1]?.trim();
     return line === undefined || !rest ? [] : [{ ...line, at: now, text: rest }];
+  }
+
+  /** Files outlive their world, so a replay of the new world has to write them first. */
+  #linesThatWriteFiles(): TypedLine[] {
+    return this.files.map(({ name, text }) => ({
+      at: this.now,
+      machine: this.#firstMachine,
+      text: withInput(`cat > ${quoted(name)}`, text),
+      clicked: false,
+    }));
+  }
+
+  get #firstMachine(): string {
+    return this.swarm.machines[0]?.name ?? '';
+  }
+
+  /** The files at the top of the folder that all machines share. */
+  get files(): readonly UserFile[] {
+    const folder = this.terminals.filesOf(this.#firstMachine).find(place);
+    if (folder?.kind !== 'folder') return [];
+    return [...folder.entries].flatMap(([name, node]) =>
+      node.kind === 'file' && node.text.length <= maxFileLength ? [{ name, text: node.text }] : [],
+    );
   }
 
   get swarm(): Swarm {
@@ -105,7 +132,7 @@ export class Run {
   type(machine: string, text: string, clicked: boolean): void {
     this.lines.push({ at: this.now, machine, text, clicked });
     this.chronicle.typed(machine, text, clicked);
-    if (clicked && this.terminals.promptOf(machine) !== undefined) this.#take(machine, clickMark);
+    if (clicked && this.terminals.promptOf(machine) !== undefined) this.print(machine, clickMark);
     this.terminals.type(machine, text);
   }
 
@@ -161,9 +188,10 @@ export class Run {
     return [...watchers, new Past(swarm.world)];
   }
 
-  #take(machine: string, text: string): void {
-    const all = (this.screens.get(machine) ?? '') + text;
-    this.screens.set(machine, all.length > 2 * mostText ? all.slice(-mostText) : all);
-    this.#print(this, machine, text);
+  /** Adds text to a machine's transcript. */
+  print(machine: string, text: string): void {
+    const transcript = this.transcripts.get(machine) ?? new Transcript();
+    this.transcripts.set(machine, transcript);
+    transcript.append(this.now, text);
   }
 }

@@ -11,7 +11,6 @@ export class Told {
   #marks: Marks | undefined;
   #links = '';
   #frame = '';
-  readonly #prompts = new Map<string, string | undefined>();
 
   /** Everything is told again. */
   forget(): void {
@@ -19,13 +18,6 @@ export class Told {
     this.#machines = [];
     this.#marks = undefined;
     this.#links = '?';
-    this.#prompts.clear();
-  }
-
-  isPrompt(machine: string, prompt: string | undefined): boolean {
-    if (this.#prompts.has(machine) && this.#prompts.get(machine) === prompt) return false;
-    this.#prompts.set(machine, prompt);
-    return true;
   }
 
   /** The parts of a frame that are new. */

@@ -6,19 +6,17 @@ import { resized } from '../../lab/cluster.ts';
 import type { Otherwise } from '../protocol.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 
-type Print = (run: Run, machine: string, text: string) => void;
-
 /** A run that was the same up to a moment. @param swarm as it was then, of a run that is only followed: what others did there cannot be typed again */
-export async function sameUntil(run: Run, at: number, swarm: Swarm, print: Print): Promise<Run> {
-  const same = beginSame(run, at, swarm, print);
+export async function sameUntil(run: Run, at: number, swarm: Swarm): Promise<Run> {
+  const same = beginSame(run, at, swarm);
   await same.repeat(run.lines, at);
   return same;
 }
 
-function beginSame(run: Run, at: number, swarm: Swarm, print: Print): Run {
+function beginSame(run: Run, at: number, swarm: Swarm): Run {
   const base: Base =
     run.heard === undefined ? run.base : { kind: 'session', text: run.session.saveAt(swarm) };
-  const same = new Run(base, print);
+  const same = new Run(base);
   if (run.heard !== undefined) same.chronicle.recall(run.chronicle.marks, at);
   return same;
 }
@@ -35,24 +33,18 @@ export interface OtherRun {
 }
 
 /** Begins a run that is to be played up to `now` with something different in it. @throws ScenarioFailure when nobody knows how it began */
-export function beginOtherwise(
-  run: Run,
-  now: number,
-  swarm: Swarm,
-  otherwise: Otherwise,
-  print: Print,
-): OtherRun {
+export function beginOtherwise(run: Run, now: number, swarm: Swarm, otherwise: Otherwise): OtherRun {
   if (otherwise.kind === 'line') {
     const { machine, text } = otherwise;
     const lines = run.lines.filter(({ at }) => at <= now);
     const own = { at: now, machine, text, clicked: true };
-    return { run: beginSame(run, now, swarm, print), lines: [...lines, own], at: now, line: text };
+    return { run: beginSame(run, now, swarm), lines: [...lines, own], at: now, line: text };
   }
   if (run.heard !== undefined || (otherwise.kind === 'managers' && run.base.kind === 'session')) {
     throw new ScenarioFailure('this swarm did not begin in this page, so its past can only be looked at');
   }
   if (otherwise.kind === 'managers') {
-    return { run: new Run(withManagers(run.base, otherwise.managers), print), lines: [...run.lines], at: 0 };
+    return { run: new Run(withManagers(run.base, otherwise.managers)), lines: [...run.lines], at: 0 };
   }
   const { at, machine, line, text } = otherwise;
   const isIt = (typed: TypedLine): boolean =>
@@ -61,7 +53,7 @@ export function beginOtherwise(
     if (!isIt(typed)) return [typed];
     return text === undefined ? [] : [{ ...typed, text }];
   });
-  return { run: new Run(run.base, print), lines, at };
+  return { run: new Run(run.base), lines, at };
 }
 
 function withManagers(base: Base, managers: number): Base {

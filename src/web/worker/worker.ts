@@ -1,6 +1,12 @@
 // The world of a page, in a thread of its own: takes what the page says, and lets time pass by the visitor's clock.
 
-import type { ToPage, ToWorker } from '../protocol.ts';
+import {
+  type CheckProgress,
+  type CheckRequest,
+  checkerName,
+  type ToPage,
+  type ToWorker,
+} from '../protocol.ts';
 import { defectText } from './bug-text.ts';
 import { firstFrame } from './first-frame.ts';
 import type { Playground } from './playground.ts';
@@ -42,6 +48,16 @@ async function explain(): Promise<void> {
   questions.forEach(answer);
 }
 
+async function runCheck({ data }: MessageEvent<CheckRequest>): Promise<void> {
+  const report = (progress: CheckProgress): void => self.postMessage(progress);
+  try {
+    const { check } = await import('./check.ts');
+    await check(data, report);
+  } catch (error) {
+    report({ kind: 'failed', reason: defectText(error) });
+  }
+}
+
 function play(): void {
   self.addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
     waiting.push(data);
@@ -50,6 +66,7 @@ function play(): void {
 }
 
 if (self.name === explainerName) void explain();
+else if (self.name === checkerName) self.addEventListener('message', runCheck, { once: true });
 else play();
 
 async function run(): Promise<void> {

@@ -18,7 +18,9 @@ export interface PageBranch {
   name: string;
   readonly run: Run;
   readonly parted?: { readonly from: number; readonly at: number };
-  readonly line?: string;
+  line?: string;
+  /** The journal length up to which the branch has changed nothing. Absent once it has its final name. */
+  unchangedUntil?: number | undefined;
 }
 
 /** All branches of a page, as text. */
@@ -39,24 +41,19 @@ export interface Opened {
   readonly notice?: Notice;
 }
 
-type Print = (run: Run, machine: string, text: string) => void;
-
-export async function openWorld(
-  source: Exclude<WorldSource, { kind: 'live' }>,
-  print: Print,
-): Promise<Opened> {
+export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>): Promise<Opened> {
   try {
     switch (source.kind) {
       case 'plan':
-        return await openPlan(checkPlan(source.plan), print);
+        return await openPlan(checkPlan(source.plan));
       case 'link': {
         const { plan, digest, release: by } = await readLink(source.text);
-        const opened = await openPlan(checkPlan(plan), print);
+        const opened = await openPlan(checkPlan(plan));
         const isSame = opened.branches?.[0]?.run.swarm.world.digest === digest;
         return isSame ? opened : { ...opened, notice: { what: 'differs', release: by } };
       }
       case 'file':
-        return await openFile(source.text, print);
+        return await openFile(source.text);
     }
   } catch (error) {
     if (error instanceof NewerLink) return { notice: { what: 'newer', release: error.release } };
@@ -67,20 +64,20 @@ export async function openWorld(
   }
 }
 
-async function openFile(text: string, print: Print): Promise<Opened> {
-  if (isPlan(text)) return await openPlan(readPlan(text), print);
+async function openFile(text: string): Promise<Opened> {
+  if (isPlan(text)) return await openPlan(readPlan(text));
   const page = pageIn(text);
-  if (page !== undefined) return await openPage(page, print);
+  if (page !== undefined) return await openPage(page);
   if (isInspected(text)) {
     const { cluster } = readRealSwarm(text);
-    return await openPlan({ swarmlab: 'plan', version: 1, seed: '1', cluster, lines: [] }, print);
+    return await openPlan({ swarmlab: 'plan', version: 1, seed: '1', cluster, lines: [] });
   }
-  return { branches: [{ name: 'main', run: new Run({ kind: 'session', text }, print) }] };
+  return { branches: [{ name: 'main', run: new Run({ kind: 'session', text }) }] };
 }
 
-async function openPlan(plan: Plan, print: Print): Promise<Opened> {
+async function openPlan(plan: Plan): Promise<Opened> {
   const { seed, cluster, fresh = false, until } = plan;
-  const run = new Run({ kind: 'cluster', beginning: { seed, cluster, fresh } }, print);
+  const run = new Run({ kind: 'cluster', beginning: { seed, cluster, fresh } });
   const first = run.swarm.machines[0]?.name ?? '';
   const lines = timedLines(plan, first).map(({ at, on, type }) => ({
     at: Math.max(at, run.now),
@@ -93,11 +90,11 @@ async function openPlan(plan: Plan, print: Print): Promise<Opened> {
   return { branches: [{ name: 'main', run }] };
 }
 
-async function openPage({ branches, shown }: SavedPage, print: Print): Promise<Opened> {
+async function openPage({ branches, shown }: SavedPage): Promise<Opened> {
   if (branches[shown] === undefined) throw new ScenarioFailure('the stored world has no branch to show.');
   const opened: PageBranch[] = [];
   for (const { base, lines, end, ...branch } of branches) {
-    const run = new Run(base, print);
+    const run = new Run(base);
     await run.repeat(lines, end);
     opened.push({ ...branch, run });
   }

@@ -5,6 +5,7 @@ import { release } from '../../../src/base/release.ts';
 import { second } from '../../../src/model/duration.ts';
 import type { RequestLeg } from '../../../src/observe/view-model.ts';
 import { linkText } from '../../../src/session/plan/link.ts';
+import { firstWorld } from '../../../src/web/page/state/first-world.ts';
 import type { Answers, Comparison, Frame, Otherwise, ToPage, ToWorker } from '../../../src/web/protocol.ts';
 import { Playground } from '../../../src/web/worker/playground.ts';
 
@@ -364,3 +365,105 @@ test('a reload brings back all branches', async () => {
   expect(named(other.branches)).toEqual(named(visitor.branches));
   expect((await other.ask({ about: 'file', as: 'page' })).digest).toBe(digest);
 });
+
+async function outputOf(visitor: Visitor, line: string, machine = 'manager1'): Promise<string> {
+  const before = visitor.screens.get(machine) ?? '';
+  await visitor.type(line, machine);
+  return (visitor.screens.get(machine) ?? '').slice(before.length);
+}
+
+test('while time is paused, read-only commands answer at once and leave the plan and the digest unchanged', async () => {
+  const visitor = await visit();
+  await visitor.type('NAME=web; echo hello > note');
+  await visitor.tell({ kind: 'speed', speed: 0 });
+  const before = await visitor.ask({ about: 'file', as: 'plan' });
+  for (const [line, expected] of [
+    ['docker service ls', /web +replicated +4\/4/],
+    ['docker service ps $NAME | grep -c Running', /\n4\n$/],
+    ['docker --context worker1 info --format "{{.Name}}"', /\nworker1\n$/],
+    ['docker inspect --format "{{.State.Status}}" $(docker ps -q)', /\nrunning\n$/],
+    ['docker service logs nothing', /no such task or service/],
+    ['lab status', /worker2/],
+    ['cat note', /\nhello\n$/],
+    ['head -c 8 /dev/urandom | wc -c', /\n8\n$/],
+    ['help', /docker node ls/],
+    ['dokcer ps', /command not found/],
+  ] as const) {
+    expect(await outputOf(visitor, line)).toMatch(expected);
+  }
+  expect(await visitor.ask({ about: 'file', as: 'plan' })).toEqual(before);
+});
+
+test.each([
+  'docker service scale -d web=2',
+  'docker service rm $(docker service ls -q)',
+  'docker context use worker1',
+  'docker service logs -f web',
+  'lab crash worker1',
+  'docker service ls > list',
+  'docker service ls &',
+  'echo $(touch file)',
+  'X=1',
+  'cd /tmp',
+  'cat',
+  'cat > file <<EOF',
+])('a line that is not read-only is recorded while time is paused: %s', async (line) => {
+  const visitor = await visit();
+  await visitor.tell({ kind: 'speed', speed: 0 });
+  await visitor.type(line);
+  const { text } = await visitor.ask({ about: 'file', as: 'plan' });
+  expect(JSON.parse(text).lines.at(-1).type).toBe(line);
+});
+
+test('in the past, a read-only command answers for that moment, and a branch is named after its first change', async () => {
+  const visitor = await visit();
+  await visitor.type('lab crash worker1');
+  await visitor.wait(25);
+  await visitor.tell({ kind: 'speed', speed: 0 });
+  expect(await outputOf(visitor, 'docker node ls')).toMatch(/worker1 +Down/);
+  await visitor.tell({ kind: 'seek', to: 9 * second });
+  expect(visitor.screens.get('manager1')).not.toMatch(/crash|Down/);
+  expect(await outputOf(visitor, 'docker node ls')).toMatch(/worker1 +Ready/);
+  expect(visitor.branches.branches).toHaveLength(1);
+  await visitor.tell({ kind: 'seek', to: 8 * second });
+  expect(visitor.screens.get('manager1')).toMatch(/service create .*\n\w{25}\n$/);
+  await visitor.type('cd /tmp');
+  await visitor.type('lab crash worker2');
+  await visitor.type('lab restart worker2');
+  expect(visitor.branches.branches.map(({ name }) => name)).toEqual(['main', 'lab crash worker2']);
+});
+
+test('files and a script that starts a new world are replayed from a link', async () => {
+  const visitor = await visit();
+  const script = 'lab cluster --managers 1 --workers 1\ndocker service create -d --name late nginx\n';
+  await visitor.type(`cat > new.sh <<'END'\n${script}END`);
+  await visitor.type('bash new.sh');
+  await visitor.wait(8);
+  expect(visitor.tasks()).toEqual([expect.stringMatching(/^late.1 running/)]);
+  const other = new Visitor();
+  const { text } = await visitor.ask({ about: 'file', as: 'link' });
+  await other.tell({ kind: 'begin', world: { kind: 'link', text } });
+  expect(other.notices).toEqual([]);
+  expect(await outputOf(other, 'cat new.sh')).toContain(script);
+});
+
+// In a few seeds a healthy worker also misses its heartbeat deadline. A first visit should show the usual outcome.
+test.each([7, 14, 23])(
+  'with the default seed, a leader crash after %i s marks only the leader down',
+  async (seconds) => {
+    assert(firstWorld.kind === 'plan');
+    const lines = [
+      { at: '3s', type: 'docker service create --name web --replicas 5 --publish 80:80 nginx:1.28' },
+      { at: `${seconds}s`, on: 'manager2', type: 'lab crash manager1' },
+    ];
+    const visitor = new Visitor();
+    await visitor.tell({
+      kind: 'begin',
+      world: { kind: 'plan', plan: { ...firstWorld.plan, lines, until: '100s' } },
+    });
+    const down = visitor.frame.marks?.happenings.flatMap((each) =>
+      each.what === 'believed' && each.belief === 'down' ? [each.machine] : [],
+    );
+    expect(down).toEqual(['manager1']);
+  },
+);

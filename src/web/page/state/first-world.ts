@@ -7,7 +7,7 @@ export const firstWorld: WorldSource = {
   plan: {
     swarmlab: 'plan',
     version: 1,
-    seed: 'playground',
+    seed: 'swarm',
     cluster: { managers: 3, workers: 3 },
     lines: [],
   },

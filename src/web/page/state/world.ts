@@ -2,7 +2,7 @@
 
 import { batch, signal } from '@preact/signals';
 import type { MachinePicture, Picture } from '../../../observe/view-model.ts';
-import type { Branch, Frame, LinkPicture, Marks } from '../../protocol.ts';
+import type { Branch, Frame, LinkPicture, Marks, UserFile } from '../../protocol.ts';
 
 export type SwarmPicture = Omit<Picture, 'machines'>;
 
@@ -22,6 +22,7 @@ export const beside = signal<Frame['beside']>(undefined);
 export const branches = signal<readonly Branch[]>([]);
 /** The branch that is shown. */
 export const shown = signal(0);
+export const files = signal<readonly UserFile[]>([]);
 
 export function takeFrame(frame: Frame): void {
   batch(() => {
