@@ -304,7 +304,7 @@ try {
     process.exitCode = error.exitCode === 0 ? exitCodes.passed : exitCodes.usage;
   } else {
     const message = error instanceof Error ? error.message : String(error);
-    process.stderr.write(`internal error, which is a defect of swarmlab: ${message}\n`);
+    process.stderr.write(`internal error, which is a bug in swarmlab: ${message}\n`);
     process.exitCode = exitCodes.failed;
   }
 }

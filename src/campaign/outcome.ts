@@ -89,7 +89,7 @@ export function readOutcomes(text: string, file: string): readonly SeedOutcome[]
 }
 
 export function damagedText(file: string, line: number): string {
-  return `${file}: line ${line} is no result of \`swarmlab check --json\`: its end may be missing; run its shard again`;
+  return `${file}: line ${line} is not a complete result of \`swarmlab check --json\`: run its shard again`;
 }
 
 function resultIn(text: string): SeedOutcome | SummaryLine | undefined {

@@ -61,7 +61,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
     await Promise.race([pacer.run(), interrupted]);
   } catch (error) {
     complain(
-      brokenText(error, session) ?? `internal error, which is a defect of swarmlab: ${messageOf(error)}`,
+      brokenText(error, session) ?? `internal error, which is a bug in swarmlab: ${messageOf(error)}`,
     );
     exitCode = 1;
   }

@@ -147,12 +147,12 @@ function isSimulatorBug(failure: Error): boolean {
 function failureText(failure: unknown, swarm: Swarm | undefined): string {
   if (failure instanceof ScenarioFailure) return failure.message;
   if (failure instanceof WorldError) {
-    return `the simulation broke, which is a defect of swarmlab: ${failure.message}`;
+    return `the simulation broke, which is a bug in swarmlab: ${failure.message}`;
   }
   const time = formatTime(swarm?.world.now ?? 0);
   if (failure instanceof BrokenInvariant) {
     const causes = swarm?.world.lastCauses.map((cause) => `\n  ${cause}`).join('') ?? '';
-    return `at ${time}: an invariant is broken, which is a defect of swarmlab: ${failure.invariant}: ${failure.details}${causes}`;
+    return `at ${time}: an invariant is violated, which is a bug in swarmlab: ${failure.invariant}: ${failure.details}${causes}`;
   }
   if (failure instanceof Rejection) return `at ${time}: a command failed: ${failure.message}`;
   if (failure instanceof Error) return `at ${time}: the script threw ${failure.name}: ${failure.message}`;

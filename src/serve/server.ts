@@ -111,7 +111,7 @@ function serveEngine(
     if ('error' in end) {
       // A machine that is off refuses connections. This one is already accepted, so it is dropped.
       if (end.error instanceof ConnectionLost || end.error instanceof WorldLeft) response.destroy();
-      else refuse(response, 500, `a defect of swarmlab: ${messageOf(end.error)}`);
+      else refuse(response, 500, `a bug in swarmlab: ${messageOf(end.error)}`);
       return;
     }
     const { status, headers, body } = end.result;

@@ -21,7 +21,7 @@ test('a shard is read as it was written, and each property is reported once', ()
 
 test('a line that is cut off is named', () => {
   expect(() => readOutcomes(text.slice(0, 150), 'shard.json')).toThrow(
-    'shard.json: line 2 is no result of `swarmlab check --json`: its end may be missing; run its shard again',
+    'shard.json: line 2 is not a complete result of `swarmlab check --json`: run its shard again',
   );
 });
 
@@ -32,7 +32,7 @@ test.each([
   JSON.stringify({ ...bad, plan: { ...bad.plan, lines: 3 } }),
   JSON.stringify({ ...bad, broken: undefined }),
 ])('damaged: %s', (line) => {
-  expect(() => readOutcomes(line, 'shard.json')).toThrow('shard.json: line 1 is no result of');
+  expect(() => readOutcomes(line, 'shard.json')).toThrow('shard.json: line 1 is not a complete result of');
 });
 
 test('the report does not depend on which seed came back first', () => {

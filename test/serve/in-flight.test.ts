@@ -91,6 +91,6 @@ test('an internal error becomes a response, and the server continues', async () 
         response.on('end', () => resolve([response.statusCode ?? 0, text]));
       });
     });
-    expect(answer).toEqual([500, '{"message":"a defect of swarmlab: no such thing"}\n']);
+    expect(answer).toEqual([500, '{"message":"a bug in swarmlab: no such thing"}\n']);
   }
 });

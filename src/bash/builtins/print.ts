@@ -7,33 +7,35 @@ import type { Shell } from '../shell.ts';
 import { captured } from '../substitute.ts';
 
 export function* echo(shell: Shell, args: readonly string[]): Fiber<number> {
-  let [breaks, escapes] = [true, shell.options.has('xpg_echo')];
+  let [addsNewline, escapes] = [true, shell.options.has('xpg_echo')];
   let first = 0;
   for (; /^-[neE]+$/.test(args[first] ?? ''); first++) {
     for (const letter of args[first] ?? '') {
-      if (letter === 'n') breaks = false;
+      if (letter === 'n') addsNewline = false;
       if (letter === 'e') escapes = true;
       if (letter === 'E') escapes = false;
     }
   }
   const text = args.slice(first).join(' ');
   const read = escapes ? readEscapes(text, '\\0') : { text, isEnd: false };
-  yield* shell.write(1, `${read.text}${breaks && !read.isEnd ? '\n' : ''}`);
+  yield* shell.write(1, `${read.text}${addsNewline && !read.isEnd ? '\n' : ''}`);
   return 0;
 }
 
 const directive = /%(?:(%)|([-+ #0]*)(\*|\d+)?(?:\.(\*|-?\d+)?)?(?:\(([^)]*)\))?([a-zA-Z]))/g;
 
 export function* printf(shell: Shell, given: readonly string[]): Fiber<number> {
-  const into = given[0] === '-v' ? given[1] : undefined;
-  const [format, ...args] = (into === undefined ? given : given.slice(2)).slice(given[0] === '--' ? 1 : 0);
+  const variable = given[0] === '-v' ? given[1] : undefined;
+  const [format, ...args] = (variable === undefined ? given : given.slice(2)).slice(
+    given[0] === '--' ? 1 : 0,
+  );
   if (format === undefined) {
     yield* shell.complain('printf: usage: printf [-v var] format [arguments]');
     return 2;
   }
   const { text, problems } = yield* formatted(shell, format, args);
-  if (into === undefined) yield* shell.write(1, text);
-  else yield* setVariable(shell, into, text);
+  if (variable === undefined) yield* shell.write(1, text);
+  else yield* setVariable(shell, variable, text);
   for (const problem of problems) yield* shell.complain(`printf: ${problem}`);
   return problems.length === 0 ? 0 : 1;
 }
@@ -64,21 +66,21 @@ function* formatted(
         text += '%';
         continue;
       }
-      const [, , flags = '', wide, exact, dateFormat, verb = ''] = match;
+      const [, , flags = '', widthText, precisionText, dateFormat, conversion = ''] = match;
       const count = (word: string | undefined): number | undefined =>
         word === undefined ? undefined : Number(word === '*' ? number(rest.shift() ?? '') : word);
-      const width = count(wide);
-      const precision = count(exact) ?? (/\.$/.test(match[0].slice(0, -1)) ? 0 : undefined);
+      const width = count(widthText);
+      const precision = count(precisionText) ?? (/\.$/.test(match[0].slice(0, -1)) ? 0 : undefined);
       const word = rest.shift() ?? '';
-      if (verb === 'b') {
+      if (conversion === 'b') {
         const read = readEscapes(word, '\\0');
         text += padded(read.text, flags, width);
         isEnd = read.isEnd;
         if (isEnd) return { text, problems };
-      } else if (verb === 'T' && dateFormat !== undefined) {
+      } else if (conversion === 'T' && dateFormat !== undefined) {
         const moment = word === '' || word === '-1' ? 'now' : `@${word}`;
         text += yield* captured(shell, ['date', '-d', moment, `+${dateFormat || '%X'}`]);
-      } else text += directiveText(verb, flags, width, precision, word, number, problems);
+      } else text += formatArgument(conversion, flags, width, precision, word, number, problems);
     }
     text += readEscapes(format.slice(at), '\\').text;
     if (rest.length === before) break;
@@ -86,8 +88,8 @@ function* formatted(
   return { text, problems };
 }
 
-function directiveText(
-  verb: string,
+function formatArgument(
+  conversion: string,
   flags: string,
   width: number | undefined,
   precision: number | undefined,
@@ -95,7 +97,7 @@ function directiveText(
   number: (word: string) => bigint,
   problems: string[],
 ): string {
-  switch (verb) {
+  switch (conversion) {
     case 's':
       return padded(precision === undefined ? word : [...word].slice(0, precision).join(''), flags, width);
     case 'q':
@@ -106,16 +108,16 @@ function directiveText(
     case 'i':
     case 'u': {
       const value = number(word);
-      return signed(verb === 'u' ? BigInt.asUintN(64, value) : value, flags, width, precision);
+      return signed(conversion === 'u' ? BigInt.asUintN(64, value) : value, flags, width, precision);
     }
     case 'x':
     case 'X':
     case 'o': {
       const value = BigInt.asUintN(64, number(word));
-      const digits = value.toString(verb === 'o' ? 8 : 16).padStart(precision ?? 0, '0');
-      const prefix = flags.includes('#') && value !== 0n ? (verb === 'o' ? '0' : '0x') : '';
+      const digits = value.toString(conversion === 'o' ? 8 : 16).padStart(precision ?? 0, '0');
+      const prefix = flags.includes('#') && value !== 0n ? (conversion === 'o' ? '0' : '0x') : '';
       const whole = flags.includes('0') && width ? digits.padStart(width - prefix.length, '0') : digits;
-      return padded(verb === 'X' ? (prefix + whole).toUpperCase() : prefix + whole, flags, width);
+      return padded(conversion === 'X' ? (prefix + whole).toUpperCase() : prefix + whole, flags, width);
     }
     case 'f':
     case 'F':
@@ -125,21 +127,26 @@ function directiveText(
     case 'G': {
       const value = Number(word || 0);
       if (Number.isNaN(value)) problems.push(`${word}: invalid number`);
-      return signed(decimal(Number.isNaN(value) ? 0 : value, verb, precision ?? 6), flags, width, undefined);
+      return signed(
+        decimal(Number.isNaN(value) ? 0 : value, conversion, precision ?? 6),
+        flags,
+        width,
+        undefined,
+      );
     }
     default:
-      problems.push(`\`${verb}': invalid format character`);
+      problems.push(`\`${conversion}': invalid format character`);
       return '';
   }
 }
 
-function decimal(value: number, verb: string, precision: number): string {
+function decimal(value: number, conversion: string, precision: number): string {
   const digits = Math.min(precision, 100);
-  if (/f/i.test(verb)) return value.toFixed(digits);
+  if (/f/i.test(conversion)) return value.toFixed(digits);
   const exponential = (places: number): string =>
     value.toExponential(places).replace(/e([-+])(\d)$/, 'e$10$2');
-  const text = /e/i.test(verb) ? exponential(digits) : String(Number(value.toPrecision(digits || 1)));
-  return /[EG]/.test(verb) ? text.toUpperCase() : text;
+  const text = /e/i.test(conversion) ? exponential(digits) : String(Number(value.toPrecision(digits || 1)));
+  return /[EG]/.test(conversion) ? text.toUpperCase() : text;
 }
 
 function signed(

@@ -1,5 +1,5 @@
-// Whether a swarm has come to rest: once everything is mended, it becomes what its operators asked for, as far as that is possible. It judges
-// by the rules of docs/rules, from outside, in everything that runs.
+// The condition `all settled`: a swarm without faults has reached the desired state, as far as Swarm's rules
+// (docs/rules) allow. The check is independent of the components that do the work.
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import { findUnconverged, isNodeGone, isQuorumLostForever } from '../../invariants/harness/convergence.ts';
@@ -18,23 +18,23 @@ import { TaskState, taskStateName } from '../../model/state.ts';
 import { seatsOf, shouldRun } from '../../observe/converged.ts';
 import type { Reader } from '../../store/reader.ts';
 
-/** The first thing that is not as it should be in a swarm without faults; undefined when it is at rest. */
+/** The first difference from the desired state; undefined if the swarm has settled. */
 export function whyNotSettled(swarm: Swarm): string | undefined {
-  if (isQuorumLostForever(swarm) || areSeveral(swarm)) return undefined;
+  if (isQuorumLostForever(swarm) || isSplit(swarm)) return undefined;
   return (
     findUnconverged(swarm) ??
-    nodesWrong(swarm) ??
-    servicesWrong(swarm) ??
-    volumesWrong(swarm) ??
-    containersWrong(swarm)
+    checkNodes(swarm) ??
+    checkServices(swarm) ??
+    checkVolumes(swarm) ??
+    checkContainers(swarm)
   );
 }
 
-/** Somebody has begun a second swarm on these machines, and the promise does not say which one it is about. */
-function areSeveral(swarm: Swarm): boolean {
+/** Whether the machines form two swarms. The condition does not say which of them it is about. */
+function isSplit(swarm: Swarm): boolean {
   const managers = swarm.managers().map(([, manager]) => manager);
   if (new Set(managers.flatMap(({ store }) => [...store.tables.cluster.keys()])).size > 1) return true;
-  // A cluster that is begun by force removes only the members that it knows. One that had just joined stays in the old cluster (R-R150).
+  // --force-new-cluster removes only the members that it knows. One that has just joined stays in the old cluster (R-R150).
   const leader = managers.find(({ leadership }) => leadership !== undefined);
   return (
     leader !== undefined &&
@@ -46,14 +46,14 @@ function areSeveral(swarm: Swarm): boolean {
   );
 }
 
-/** What the leader knows: `convergence` has found one. */
+/** Only called after the convergence check, which has found a leader. */
 function stateOf(swarm: Swarm): Reader {
   const state = swarm.state();
   if (state === undefined) throw new Error('no manager runs');
   return state;
 }
 
-function nodesWrong(swarm: Swarm): string | undefined {
+function checkNodes(swarm: Swarm): string | undefined {
   const bad = stateOf(swarm)
     .list('node')
     .find((node) => node.status.state !== 'ready' && !isNodeGone(swarm, node) && !isStranded(swarm, node));
@@ -67,23 +67,23 @@ function isStranded(swarm: Swarm, { description }: Node): boolean {
   return [...memory.agent.remotes.keys()].every((host) => swarm.managerOf(host) === undefined);
 }
 
-function servicesWrong(swarm: Swarm): string | undefined {
+function checkServices(swarm: Swarm): string | undefined {
   const state = stateOf(swarm);
   for (const service of state.list('service')) {
     const { mode, task } = service.spec;
     if (!isRunnable(swarm, state, task) || (mode.kind !== 'replicated' && mayLoseVolume(task))) continue;
-    const wrong = serviceWrong(swarm, state, service);
-    if (wrong !== undefined) return `service ${service.spec.name}: ${wrong}`;
+    const problem = checkService(swarm, state, service);
+    if (problem !== undefined) return `service ${service.spec.name}: ${problem}`;
   }
   return undefined;
 }
 
-function serviceWrong(swarm: Swarm, state: Reader, service: Service): string | undefined {
+function checkService(swarm: Swarm, state: Reader, service: Service): string | undefined {
   const tasks = state.tasksOfService(service.id).filter(shouldRun);
   if (tasks.some((task) => lacksVolume(state, task))) return undefined;
   const waiting = tasks.filter(({ status }) => status.state <= TaskState.Pending);
   for (const task of waiting) {
-    const why = waitsInVain(swarm, state, service, task);
+    const why = checkPendingTask(swarm, state, service, task);
     if (why !== undefined) return why;
   }
   const idle = tasks.find(
@@ -93,22 +93,22 @@ function serviceWrong(swarm: Swarm, state: Reader, service: Service): string | u
       !lacksAddress(state, task),
   );
   if (idle !== undefined) return `task ${idle.id} is ${taskStateName(idle.status.state)}`;
-  // Jobs end, and start nothing anew by themselves.
+  // A job's tasks end, and are not replaced.
   if (service.jobStatus !== undefined) return undefined;
-  return placesWrong(state, service, tasks) ?? updateWrong(swarm, state, service);
+  return checkSlots(state, service, tasks) ?? checkUpdate(swarm, state, service);
 }
 
-/** A task that no node can take waits without end. The allocator says what it cannot give. */
-function waitsInVain(swarm: Swarm, state: Reader, service: Service, task: Task): string | undefined {
+/** A task may stay pending if no node can take it, or if the allocator has parked it. */
+function checkPendingTask(swarm: Swarm, state: Reader, service: Service, task: Task): string | undefined {
   if (task.status.state < TaskState.Pending) {
     const allocator = swarm.leadership()?.reactors?.allocator;
     return allocator?.parkedTasks.has(task.id) ? undefined : `task ${task.id} is new`;
   }
-  // The scheduler gives up tasks that wait and are older than the spec of their service, until the next leader (R-S38): also when a rollback
-  // then makes their spec the service's again.
+  // The scheduler drops a pending task that is older than its service's spec, until the next leader (R-S38). That
+  // also applies if a rollback then restores the task's spec.
   const isRolledBack = service.updateStatus?.state.startsWith('rollback') === true;
   if (task.nodeId === '' && (isRolledBack || task.specVersion !== service.specVersion)) return undefined;
-  // It goes by the availability that a volume had when it first saw it (R-S41).
+  // The scheduler uses the availability that a volume had when it first saw it (R-S41).
   const known = swarm.leadership()?.reactors?.scheduler.volumes.values() ?? [];
   if (mayLoseVolume(task.spec) && [...known].some(({ volume }) => volume.spec.availability !== 'active'))
     return undefined;
@@ -118,11 +118,11 @@ function waitsInVain(swarm: Swarm, state: Reader, service: Service, task: Task):
   return free && `task ${task.id} waits, and node ${free.nodeId} could take it`;
 }
 
-/** A service has as many places as it asks for, each with one task, unless its restart policy has given one up (R-O111). */
-function placesWrong(state: Reader, service: Service, tasks: readonly Task[]): string | undefined {
+/** A service has one task in each of its slots, unless its restart policy has given up on a slot (R-O111). */
+function checkSlots(state: Reader, service: Service, tasks: readonly Task[]): string | undefined {
   const { mode } = service.spec;
   const isReplicated = mode.kind === 'replicated';
-  const places = new Set(tasks.map(({ slot, nodeId }) => (isReplicated ? slot : nodeId)));
+  const slots = new Set(tasks.map(({ slot, nodeId }) => (isReplicated ? slot : nodeId)));
   const wanted = isReplicated ? mode.replicas : seatsOf(state, service).length;
   const isGivenUp = state
     .tasksOfService(service.id)
@@ -130,7 +130,7 @@ function placesWrong(state: Reader, service: Service, tasks: readonly Task[]): s
       ({ spec: { restart } }) =>
         restart !== undefined && (restart.condition !== 'any' || restart.maxAttempts > 0),
     );
-  // The reaper may delete a task that has failed before its restart, and the global orchestrator does not look when tasks are deleted.
+  // The reaper may delete a failed task before its restart, and the global orchestrator ignores deletions.
   const isForgotten = !isReplicated && state.list('cluster').some(({ spec }) => spec.taskHistoryLimit === 0);
   const mayLack = isGivenUp || isForgotten;
   // A paused node gets no task of a global service, and keeps those it has (R-O49).
@@ -141,23 +141,23 @@ function placesWrong(state: Reader, service: Service, tasks: readonly Task[]): s
   const isPaused = ({ nodeId }: Task): boolean =>
     !isReplicated && state.get('node', nodeId)?.spec.availability === 'pause';
   const kept = new Set(tasks.filter(isPaused).map(({ nodeId }) => nodeId)).size;
-  if (places.size - kept > wanted - paused || (places.size < wanted - paused && !mayLack))
-    return `it has tasks in ${places.size} of ${wanted} places`;
-  // Where a start-first update has stopped half-way the old task stays beside the new one, until somebody updates again (O-E67, O-E97).
-  // So it does where the same update was sent twice: the second resets the status, and the end of the first is never written (R-O93, R-O105).
+  if (slots.size - kept > wanted - paused || (slots.size < wanted - paused && !mayLack))
+    return `it has tasks in ${slots.size} of ${wanted} slots`;
+  // If a start-first update stops half-way, the old task runs beside the new one until the next update (O-E67, O-E97).
+  // The same happens if an update is sent twice: the second resets the status, and the first never ends (R-O93, R-O105).
   const { updateStatus, spec, previousSpec } = service;
   const isHalfway =
     updateStatus === undefined ? equalData(spec, previousSpec) : !updateStatus.state.endsWith('completed');
-  return tasks.length > places.size && !isHalfway
-    ? `it has ${tasks.length} tasks in ${places.size} places`
+  return tasks.length > slots.size && !isHalfway
+    ? `it has ${tasks.length} tasks in ${slots.size} slots`
     : undefined;
 }
 
-/** An update waits without end for a task that finds no node (R-O80), and never begins where there is nothing to update (R-O56). */
-function updateWrong(swarm: Swarm, state: Reader, service: Service): string | undefined {
+/** An update waits forever for a task that fits on no node (R-O80), and never starts if there is nothing to update (R-O56). */
+function checkUpdate(swarm: Swarm, state: Reader, service: Service): string | undefined {
   const update = service.updateStatus?.state;
   if (update !== 'updating' && update !== 'rollback_started') return undefined;
-  // Nodes that come later get the tasks of a global service without the updater, and its rollback stays as it is (O-E66).
+  // Nodes that join later get a global service's tasks without the updater, so its rollback status stays (O-E66).
   const { active } = swarm.leadership()?.reactors?.global.updates ?? {};
   const neverBegan =
     update === 'rollback_started' && service.spec.mode.kind === 'global' && active?.has(service.id) === false;
@@ -169,8 +169,8 @@ function updateWrong(swarm: Swarm, state: Reader, service: Service): string | un
   return `its update is ${update}`;
 }
 
-/** A node lets go of the cluster volumes that it no longer needs, unless their plugin fails at that (R-S30). */
-function volumesWrong(swarm: Swarm): string | undefined {
+/** A node releases the cluster volumes that it no longer needs, unless their plugin fails to (R-S30). */
+function checkVolumes(swarm: Swarm): string | undefined {
   const state = stateOf(swarm);
   for (const { spec, publish } of state.list('volume')) {
     const kept = publish.find(
@@ -182,8 +182,8 @@ function volumesWrong(swarm: Swarm): string | undefined {
   return undefined;
 }
 
-/** On every node exactly the containers run whose tasks run there. */
-function containersWrong(swarm: Swarm): string | undefined {
+/** On every node, the running containers are exactly those of its running tasks. */
+function checkContainers(swarm: Swarm): string | undefined {
   const state = stateOf(swarm);
   for (const { name } of swarm.machines) {
     const memory = swarm.memoryOf(name);
