@@ -1,4 +1,4 @@
-// What an entry of the managers' log changes, in two or three words: the longer texts of `lab log` do not fit into a picture.
+// Summarizes a Raft log entry in two or three words. The descriptions of `lab log` are too long for the diagram.
 
 import type { EntryData } from '../manager/peer.ts';
 import type { Task } from '../model/objects.ts';
@@ -6,9 +6,10 @@ import { taskStateName } from '../model/state.ts';
 import { taskName } from '../model/task-name.ts';
 import type { Entry } from '../raft/index.ts';
 import type { StoreEvent } from '../store/event.ts';
+import { stackOf } from './service-view.ts';
 
 /** @param hostOf the machine of a node, by its ID */
-export function entryWords(entry: Entry<EntryData>, hostOf: (id: string) => string): string {
+export function summarizeEntry(entry: Entry<EntryData>, hostOf: (id: string) => string): string {
   if (entry.kind === 'configuration') {
     const member = entry.change?.context;
     return member?.kind === 'member' ? `${member.member.host}: member` : 'members';
@@ -16,16 +17,16 @@ export function entryWords(entry: Entry<EntryData>, hostOf: (id: string) => stri
   const { data } = entry;
   if (data === null) return 'new leader';
   const [action] = data.kind === 'transaction' ? data.actions : [];
-  return action === undefined ? 'nothing' : actionWords(action, hostOf);
+  return action === undefined ? 'nothing' : summarizeAction(action, hostOf);
 }
 
-function actionWords(action: StoreEvent, hostOf: (id: string) => string): string {
+function summarizeAction(action: StoreEvent, hostOf: (id: string) => string): string {
   const verb = `${action.action}d`;
   switch (action.kind) {
     case 'task': {
       const task = action.action === 'remove' ? action.before : action.after;
-      const name = taskName(task, hostOf(task.nodeId));
-      return `task ${name}: ${action.action === 'update' ? taskWords(action.before, action.after) : verb}`;
+      const name = withoutStack(taskName(task, hostOf(task.nodeId)), task.serviceAnnotations);
+      return `task ${name}: ${action.action === 'update' ? summarizeTaskUpdate(action.before, action.after) : verb}`;
     }
     case 'node': {
       const node = action.action === 'remove' ? action.before : action.after;
@@ -38,13 +39,18 @@ function actionWords(action: StoreEvent, hostOf: (id: string) => string): string
     }
     default: {
       const record = action.action === 'remove' ? action.before : action.after;
-      return `${record.spec.name}: ${verb}`;
+      return `${withoutStack(record.spec.name, record.spec)}: ${verb}`;
     }
   }
 }
 
-function taskWords(before: Task, after: Task): string {
+function summarizeTaskUpdate(before: Task, after: Task): string {
   if (before.nodeId !== after.nodeId) return 'placed';
   if (before.status.state !== after.status.state) return taskStateName(after.status.state);
   return before.desiredState === after.desiredState ? 'updated' : 'stopping';
+}
+
+function withoutStack(name: string, annotations: Task['serviceAnnotations']): string {
+  const stack = stackOf(annotations);
+  return stack === undefined ? name : name.slice(stack.length + 1);
 }

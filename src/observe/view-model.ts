@@ -1,86 +1,139 @@
-// What a picture of a swarm shows: facts for whoever draws it, no words of a language. take-picture.ts makes it.
+// The view model of the playground: facts to draw, in no language. Built by build-view-model.ts.
+// All times are virtual, in microseconds.
 
-/** All times are virtual, in microseconds. */
-export interface Picture {
+/** The whole world. The inherited fields describe the swarm with the most machines, and are empty if there is none. */
+export interface Picture extends SwarmView {
   readonly now: number;
-  /** Events that were handled up to now. */
+  /** The number of events handled so far. */
   readonly events: number;
-  /** The machine of the leader; undefined while nobody leads. */
+  readonly otherSwarms: readonly SwarmView[];
+  /** All machines, in a swarm or not. */
+  readonly machines: readonly MachinePicture[];
+}
+
+/** One Raft group and the cluster state that it stores. */
+export interface SwarmView {
+  /** The leader's machine; undefined while there is no leader. */
   readonly leader: string | undefined;
   readonly managers: readonly ManagerPicture[];
-  /** The newest entries of the managers' log, oldest first. */
+  /** The most managers that run and can reach one of them, and how many make a quorum. */
+  readonly quorum: { readonly reachable: number; readonly needed: number };
+  /** The newest entries of the Raft log, oldest first. */
   readonly log: readonly LogEntryPicture[];
-  readonly machines: readonly MachinePicture[];
   readonly services: readonly ServicePicture[];
-  /** Tasks that have no machine. */
+  /** Tasks that are on no machine: not scheduled yet, or assigned to a node that has left. See `ServicePicture.unlisted`. */
   readonly waiting: readonly TaskPicture[];
+  /** The arguments of `docker swarm join`; absent without a leader. */
+  readonly join?: { readonly address: string; readonly worker: string; readonly manager: string };
+}
+
+/** All swarms, largest first. `MachinePicture.swarm` is an index into this list. */
+export function swarmsOf(picture: Omit<Picture, 'machines'> | undefined): readonly SwarmView[] {
+  return picture === undefined || picture.managers.length === 0 ? [] : [picture, ...picture.otherSwarms];
+}
+
+/** The running and wanted tasks of all swarms. Jobs are left out, because their tasks are meant to end. */
+export function totalTasks(picture: Omit<Picture, 'machines'>): { running: number; wanted: number } {
+  const services = swarmsOf(picture).flatMap((swarm) =>
+    swarm.services.filter(({ completed }) => completed === undefined),
+  );
+  return {
+    running: services.reduce((sum, { running, wanted }) => sum + Math.min(running, wanted), 0),
+    wanted: services.reduce((sum, { wanted }) => sum + wanted, 0),
+  };
+}
+
+export function hasQuorum({ quorum }: Pick<SwarmView, 'quorum'>): boolean {
+  return quorum.reachable >= quorum.needed;
 }
 
 export type ManagerState =
-  /** Leads. */
   | 'leads'
   /** Follows a leader, or has just voted. */
   | 'follows'
-  /** Asks for votes. */
+  /** A candidate. */
   | 'asks'
   /** Has no power. */
   | 'off'
   /** Its disk is locked (autolock). */
-  | 'locked';
+  | 'locked'
+  /** Has left the swarm without being demoted, so it still counts towards the quorum. */
+  | 'left';
 
 export interface ManagerPicture {
   readonly name: string;
   readonly state: ManagerState;
   readonly term: number;
-  /** What is left of the time after which a follower asks for votes, and what it was. */
+  /** The remaining and the full election timeout. */
   readonly clock?: { readonly left: number; readonly of: number };
-  /** Of a candidate: votes for it and against it, and how many it needs. The rest has not answered. */
+  /** A candidate's granted and rejected votes, and how many it needs. */
   readonly votes?: { readonly got: number; readonly refused: number; readonly needed: number };
-  /** Since when it has been without power. */
+  /** When it lost power. */
   readonly since?: number;
-  /** For each entry of `log`, in that order, what this manager has of it. */
+  /** This manager's copy of each entry of `log`, in that order. */
   readonly copies: readonly LogCopy[];
 }
 
-/** `disk`: on the disk of a machine without power. */
+/** `disk`: on the disk of a manager that does not run. */
 export type LogCopy = 'agreed' | 'written' | 'absent' | 'disk';
 
 export interface LogEntryPicture {
   readonly index: number;
-  /** What it changes, in few words, such as `task web.1: running`. */
+  /** A summary such as `task web.1: running`. */
   readonly text: string;
 }
 
 export interface MachinePicture {
   readonly name: string;
+  /** The index of its swarm in `swarmsOf`; undefined if no manager knows it. */
+  readonly swarm: number | undefined;
   /** `none`: it is in no swarm. */
   readonly role: 'manager' | 'worker' | 'none';
   readonly leads: boolean;
-  /** What is true of it. `cut`: nobody hears it. */
+  /** Its real state. `cut`: it cannot reach any other manager of its swarm. */
   readonly truth: 'on' | 'off' | 'frozen' | 'cut';
-  /** What the managers believe; undefined while it is in no swarm. */
+  /** The node status that the managers have stored; undefined if no manager knows it. */
   readonly belief: 'ready' | 'down' | 'unknown' | 'disconnected' | undefined;
   readonly availability: 'active' | 'pause' | 'drain';
-  /** In the order in which they came. Tasks that ended long ago are left out. */
+  /** Node labels as `key=value`; absent if there are none. */
+  readonly labels?: readonly string[];
+  /** What its tasks reserve; absent if they reserve nothing. */
+  readonly reserved?: { readonly nanoCpus: Share; readonly memoryBytes: Share };
+  /** The named volumes on its disk; absent if there are none. */
+  readonly volumes?: readonly VolumePicture[];
+  /** Oldest first. Tasks that ended long ago are left out. */
   readonly tasks: readonly TaskPicture[];
+}
+
+export type Share = readonly [used: number, total: number];
+
+export interface VolumePicture {
+  readonly name: string;
+  /** Whether a container that runs here mounts it. */
+  readonly inUse: boolean;
+  /** Whether anything was written to it. */
+  readonly hasData: boolean;
 }
 
 export interface TaskPicture {
   readonly id: string;
-  /** `web.1`, or for a global service `web`. */
+  /** `web.1`, or `web` for a global service. */
   readonly name: string;
   /** The ID of its service. */
   readonly service: string;
-  /** What the swarm wants of it. */
+  /** Its desired state. */
   readonly wanted: 'run' | 'stop';
-  /** What was reported last, in docker's words, such as `running`; `silent` if its machine is not heard and it ran. */
+  /**
+   * Its real state, in Docker's terms. It is `running` or `stopping` exactly if its container runs, and `silent` if it was
+   * last reported as running and does not run.
+   */
   readonly state: TaskStateWord;
-  /** Since when. */
+  /** When its status last changed. */
   readonly since: number;
   readonly image: string;
-  /** Why it failed or waits, in docker's words. */
+  /** Docker's error for a task that has failed or is pending. */
   readonly error?: string;
-  /** When it starts, if it waits for its restart delay. */
+  /** When its restart delay ends. */
   readonly startsAt?: number;
 }
 
@@ -105,12 +158,18 @@ export type TaskStateWord =
 export interface ServicePicture {
   readonly id: string;
   readonly name: string;
+  /** The stack that it was deployed with. */
+  readonly stack?: string;
   readonly mode: 'replicated' | 'global' | 'replicated-job' | 'global-job';
-  /** As `docker service ls` counts them. */
+  /** Tasks that should run and whose containers really do. */
   readonly running: number;
   readonly wanted: number;
+  /** The replicas that `docker service ls` prints; absent if they are `running` and `wanted`. */
+  readonly believed?: Share;
+  /** A job's completed and total tasks. */
+  readonly completed?: Share;
   readonly image: string;
-  /** The image that an update replaces, while it is under way or paused. */
+  /** The image that an update replaces, while it is in progress or paused. */
   readonly formerImage?: string;
   /** Published ports, such as `8080`. */
   readonly ports: readonly number[];
@@ -121,9 +180,27 @@ export interface ServicePicture {
     | 'rollback_started'
     | 'rollback_paused'
     | 'rollback_completed';
+  /** While an update or rollback is in progress or paused: how many of `running` have the new spec. */
+  readonly updated?: number;
+  /** The number of its unscheduled tasks that `waiting` leaves out, because there can be thousands. */
+  readonly unlisted?: number;
+  /** Tasks for which the scheduler finds no node. */
+  readonly pending?: { readonly count: number; readonly reason: string; readonly remedy?: Remedy };
+  /** Slots whose last task has ended by itself: a replacement is `restarting`, or the restart policy allows none. */
+  readonly ended?: 'restarting' | 'for good';
 }
 
-/** A message on its way between two machines. */
+/** A change that gives a pending task a node. */
+export type Remedy =
+  /** Bring back a node that is down, drained or paused. */
+  | { readonly kind: 'node'; readonly node: string }
+  | { readonly kind: 'labels'; readonly node: string; readonly labels: readonly string[] }
+  | { readonly kind: 'constraints'; readonly remove: readonly string[] }
+  | { readonly kind: 'reservations' }
+  /** Ask for no more replicas than have a node. */
+  | { readonly kind: 'scale'; readonly replicas: number };
+
+/** A message in flight between two machines. */
 export interface Flight {
   readonly id: number;
   /** The event during which it was sent. */
@@ -139,7 +216,7 @@ export interface Flight {
 export type FlightKind =
   | 'heartbeat'
   | 'heartbeat-answer'
-  /** Brings entries of the log. */
+  /** Carries log entries. */
   | 'entries'
   | 'entries-taken'
   | 'entries-refused'
@@ -152,17 +229,17 @@ export type FlightKind =
   | 'report'
   | 'other';
 
-/** A part of the way of a request to a service: to a machine, on to the task that the machine has chosen, and back. */
+/** One hop of a request to a service: to a machine, on to the task that the machine has chosen, or back. */
 export interface RequestLeg {
-  /** The same for all parts of one request. */
+  /** The same for all hops of one request. */
   readonly request: string;
   readonly kind:
     | 'request'
-    /** A good answer. */
+    /** A successful response. */
     | 'answer'
     /** Refused, cut off, or answered with an error. */
     | 'failure'
-    /** Nothing has come in time: its client gives it up, wherever it is. */
+    /** The client timed out, wherever the request is. */
     | 'silence';
   readonly from: Stop;
   readonly to: Stop;
@@ -176,6 +253,6 @@ export interface Stop {
   readonly machine: string;
   /** The ID of a task there. */
   readonly task?: string;
-  /** Outside: the published port that is asked. */
+  /** Outside: the published port that the client connects to. */
   readonly port?: number;
 }

@@ -188,7 +188,47 @@ export interface Span {
 /** Something that the time line marks and the story tells, as facts: the page has the words. */
 export type Happening = { readonly at: number } & (
   | { readonly what: 'line'; readonly machine: string; readonly line: string; readonly clicked: boolean }
-  | { readonly what: 'created' | 'removed'; readonly service: string; readonly wanted: number }
+  | {
+      readonly what: 'created' | 'removed';
+      readonly service: string;
+      readonly wanted: number;
+      readonly stack?: string;
+    }
+  /** Several services of a stack that were created or removed at once. Only the page combines them. */
+  | {
+      readonly what: 'stack';
+      readonly stack: string;
+      readonly change: 'created' | 'removed';
+      readonly services: number;
+    }
+  /** A change of a service other than its image or its replicas. */
+  | { readonly what: 'reconfigured'; readonly service: string }
+  /** The scheduler finds no node for a task of the service. */
+  | { readonly what: 'pending'; readonly service: string }
+  /** Tasks that ran on a machine when it lost power. */
+  | { readonly what: 'tasks-lost'; readonly machine: string; readonly tasks: readonly string[] }
+  /** Tasks of a node that is down or drained run again on other machines. */
+  | {
+      readonly what: 'moved';
+      readonly from: string;
+      readonly to: readonly string[];
+      readonly tasks: readonly string[];
+    }
+  | { readonly what: 'initialized' | 'joined' | 'left' | 'node-removed'; readonly machine: string }
+  | {
+      readonly what: 'availability';
+      readonly machine: string;
+      readonly availability: MachinePicture['availability'];
+    }
+  | { readonly what: 'role'; readonly machine: string; readonly role: 'manager' | 'worker' }
+  | { readonly what: 'labels'; readonly machine: string; readonly labels: readonly string[] }
+  | {
+      readonly what: 'object';
+      readonly action: 'create' | 'remove';
+      readonly kind: 'network' | 'secret' | 'config' | 'volume';
+      readonly name: string;
+    }
+  | { readonly what: 'quorum-lost' | 'quorum-back' }
   | { readonly what: 'scaled'; readonly service: string; readonly from: number; readonly to: number }
   | { readonly what: 'updated'; readonly service: string; readonly image: string }
   /** All tasks of a service run. */

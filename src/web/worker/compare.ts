@@ -2,7 +2,7 @@
 
 import type { SwarmWorld } from '../../cluster/types.ts';
 import { Photographer } from '../../observe/build-view-model.ts';
-import type { Picture } from '../../observe/view-model.ts';
+import { type Picture, totalTasks } from '../../observe/view-model.ts';
 import type { Comparison, ComparisonRow, Happening, Led, Noticed } from '../protocol.ts';
 import type { Run, TypedLine } from './run.ts';
 
@@ -11,7 +11,7 @@ interface Side {
   readonly run: Run;
   readonly world: SwarmWorld;
   readonly picture: Picture;
-  /** Where each task that runs is, when they part and now. */
+  /** The machine of each running task, where the branches diverge and now. */
   readonly before: ReadonlyMap<string, string>;
   readonly places: ReadonlyMap<string, string>;
 }
@@ -85,12 +85,9 @@ function rowsOf(a: Side, b: Side, parted: number, at: number): readonly Comparis
   ];
 }
 
-/** Tasks that run on machines that run, and how many are wanted. */
-function tasksOf({ picture: { machines, services } }: Side): readonly [running: number, wanted: number] {
-  const running = machines.flatMap(({ tasks }) =>
-    tasks.filter(({ state, wanted }) => state === 'running' && wanted === 'run'),
-  );
-  return [running.length, services.reduce((sum, { wanted }) => sum + wanted, 0)];
+function tasksOf({ picture }: Side): readonly [running: number, wanted: number] {
+  const { running, wanted } = totalTasks(picture);
+  return [running, wanted];
 }
 
 function leaderOf({ picture: { leader, managers } }: Side): Led | undefined {
@@ -98,8 +95,8 @@ function leaderOf({ picture: { leader, managers } }: Side): Led | undefined {
   return manager && { machine: manager.name, term: manager.term };
 }
 
-function managersOf({ picture: { managers } }: Side): readonly [up: number, all: number] {
-  return [managers.filter(({ state }) => state !== 'off' && state !== 'locked').length, managers.length];
+function managersOf({ picture: { managers, quorum } }: Side): readonly [up: number, all: number] {
+  return [quorum.reachable, managers.length];
 }
 
 function movedOf({ before, places }: Side): readonly string[] {
@@ -108,7 +105,7 @@ function movedOf({ before, places }: Side): readonly string[] {
     .map(([task]) => task);
 }
 
-/** How long nobody led, between two moments. */
+/** The time without a leader between two moments. */
 function leaderless({ chronicle }: Run, from: number, to: number): number {
   const led = chronicle.marks.terms.map((term) =>
     Math.max(0, Math.min(to, term.to ?? to) - Math.max(from, term.from)),

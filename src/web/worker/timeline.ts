@@ -1,45 +1,64 @@
-// Writes down what the time line and the story show of a run, as facts: lines, faults, elections, what became of services.
+// Records what the timeline and the story show of a run, as facts: commands, faults, elections, and changes of
+// services and nodes.
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
 import { shortImage } from '../../docker/tasks.ts';
+import { isUnusable } from '../../manager/orchestrator/placement.ts';
 import { second } from '../../model/duration.ts';
+import { equalData } from '../../model/equal.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import { countTasks } from '../../model/service-counts.ts';
 import { TaskState } from '../../model/state.ts';
 import { beginning, faultText } from '../../observe/fault-text.ts';
+import { majorityOf, quorumOf, raftGroups, reachableFrom } from '../../observe/raft-groups.ts';
 import { runsOn } from '../../observe/running.ts';
+import { isUnschedulable, stackOf } from '../../observe/service-view.ts';
+import { cardName } from '../../observe/task-view.ts';
+import { hasQuorum } from '../../observe/view-model.ts';
 import type { SimEvent } from '../../sim/event.ts';
 import type { Fault } from '../../sim/fault.ts';
 import type { Watcher } from '../../sim/world.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
-import type { Happening, Marks, Span } from '../protocol.ts';
+import { reader } from '../../store/store.ts';
+import type { Happening, Marks } from '../protocol.ts';
+import { Spans } from './spans.ts';
+import { nodeChanges, objectChanges, type Untimed } from './store-events.ts';
 
-type News = Happening extends infer H ? (H extends Happening ? Omit<H, 'at'> : never) : never;
-
-interface Reign {
+interface Term {
   readonly from: number;
   to?: number;
   readonly term: number;
   readonly leader: string;
 }
 
-/** A failing service is news again after this time. */
-const failureNews = 20 * second;
+/** A failing service gets another entry after this time. */
+const failureInterval = 20 * second;
+/** Tasks that move from one machine within this time share an entry. */
+const moveWindow = 3 * second;
 
 export class Chronicle implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #happenings: Happening[] = [];
-  readonly #terms: Reign[] = [];
+  readonly #terms: Term[] = [];
   readonly #busy = new Spans();
   readonly #missing = new Spans();
-  /** Services that have changed since they were last looked at. */
+  /** Services that have changed since they were last checked. */
   readonly #touched = new Set<string>();
-  /** Services that were whole once since they were created or asked for more, by ID. */
-  readonly #whole = new Set<string>();
+  /** The IDs of services that have run all their tasks since they were created or scaled up. */
+  readonly #complete = new Set<string>();
   readonly #failures = new Map<string, number>();
-  /** How often a manager has asked for votes. */
+  /** The IDs of services with tasks for which no node fits. */
+  readonly #pending = new Set<string>();
+  /** The IDs of `docker swarm init` commands in progress. */
+  readonly #inits = new Set<number>();
+  #isQuorumLost = false;
+  /** Whether a fault or a change of membership may have changed the quorum. */
+  #checksQuorum = true;
+  /** Whether a campaign that cannot win was recorded since the quorum last changed. */
+  #sawHopelessCampaign = false;
+  /** The campaigns worth watching. Of those that cannot win, only the first counts. */
   campaigns = 0;
   #now = 0;
   #marks: Marks | undefined;
@@ -51,15 +70,15 @@ export class Chronicle implements Watcher<SwarmTypes> {
     const term = leader === undefined ? 0 : (swarm.managerOf(leader)?.raft.term ?? 0);
     if (leader !== undefined) this.#terms.push({ from: this.#now, term, leader });
     this.#touchAll();
-    this.#look();
-    // What was there already is no news.
+    this.handled();
+    // The initial state gets no entries.
     this.#happenings.length = 0;
   }
 
-  /** Takes over what happened up to `until`, where this run has parted from another. */
+  /** Takes over the entries up to `until`, where this run has branched from another. */
   recall({ terms, happenings, busy, missing }: Marks, until: number): void {
     const isEarlier = ({ from }: { readonly from: number }): boolean => from < until;
-    const before = terms.filter(isEarlier).map((reign) => ({ ...reign }));
+    const before = terms.filter(isEarlier).map((term) => ({ ...term }));
     const last = before.at(-1);
     const [now] = this.#terms;
     if (last !== undefined && now?.term === last.term) this.#terms.splice(0, 1, { ...last });
@@ -74,7 +93,7 @@ export class Chronicle implements Watcher<SwarmTypes> {
   /** The same object while nothing has changed. */
   get marks(): Marks {
     this.#marks ??= {
-      terms: this.#terms.map((reign) => ({ ...reign })),
+      terms: this.#terms.map((term) => ({ ...term })),
       happenings: [...this.#happenings],
       busy: this.#busy.list(),
       missing: this.#missing.list(),
@@ -82,84 +101,148 @@ export class Chronicle implements Watcher<SwarmTypes> {
     return this.#marks;
   }
 
-  /** How many things have happened. */
+  /** The number of entries. */
   get happened(): number {
     return this.#happenings.length;
   }
 
   get isLed(): boolean {
-    const reign = this.#terms.at(-1);
-    return reign !== undefined && reign.to === undefined;
+    const current = this.#terms.at(-1);
+    return current !== undefined && current.to === undefined;
   }
 
   typed(machine: string, line: string, clicked: boolean): void {
     this.#now = this.#swarm.world.now;
-    this.#tell({ what: 'line', machine, line, clicked });
+    this.#record({ what: 'line', machine, line, clicked });
   }
 
   event(event: SimEvent<SwarmTypes>): void {
     this.#now = event.at;
+    if (event.kind === 'command' && event.body.kind === 'node.init') this.#inits.add(event.body.command);
     if (event.kind !== 'fault') return;
     const { body } = event;
     if (body.kind === 'add' || body.kind === 'configure') return;
-    if (body.kind === 'crash') this.#tell({ what: 'power-lost', machine: body.host });
-    else if (body.kind === 'restart') this.#tell({ what: 'power-back', machine: body.host });
-    else if (body.kind === 'heal') this.#tell({ what: 'mended' });
-    else this.#tell(cutOff(body) ?? { what: 'fault', text: beginning(faultText(body)) });
+    if (body.kind === 'crash') this.#crash(body.host);
+    else if (body.kind === 'restart') this.#record({ what: 'power-back', machine: body.host });
+    else if (body.kind === 'heal') this.#record({ what: 'mended' });
+    else this.#record(cutOff(body) ?? { what: 'fault', text: beginning(faultText(body)) });
+    this.#checksQuorum = true;
     this.#touchAll();
   }
 
   handled(): void {
-    const reign = this.#terms.at(-1);
-    if (reign !== undefined && reign.to === undefined && !this.#swarm.world.isUp(reign.leader))
+    const current = this.#terms.at(-1);
+    if (
+      current !== undefined &&
+      current.to === undefined &&
+      this.#swarm.managerOf(current.leader) === undefined
+    )
       this.#depose();
-    if (this.#touched.size > 0) this.#look();
+    if (this.#checksQuorum) this.#checkQuorum();
+    if (this.#touched.size > 0) this.#checkServices();
   }
 
   note(host: string, note: SwarmTypes['note']): void {
     switch (note.kind) {
       case 'raft.campaign':
-        this.campaigns += 1;
-        this.#tell({ what: 'asks', machine: host, term: note.term });
+        this.#campaign(host, note.term);
         return;
       case 'raft.announced':
-        this.#depose();
-        this.#terms.push({ from: this.#now, term: note.term, leader: host });
-        this.#tell({ what: 'leads', machine: host, term: note.term });
+        this.#announce(host, note.term);
+        return;
+      case 'answer':
+        if ('joined' in note)
+          this.#record({ what: this.#inits.delete(note.command) ? 'initialized' : 'joined', machine: host });
+        else if ('done' in note && note.done === 'left') this.#record({ what: 'left', machine: host });
+        else return;
+        this.#checksQuorum = true;
+        this.#touchAll();
         return;
       case 'raft.deposed':
         if (this.#terms.at(-1)?.leader === host) this.#depose();
         return;
       case 'store.changed':
-        for (const event of note.events) this.#change(event);
+        for (const event of note.events) this.#change(host, event);
         return;
       default:
     }
   }
 
-  #depose(): void {
-    const reign = this.#terms.at(-1);
-    if (reign === undefined || reign.to !== undefined) return;
-    reign.to = this.#now;
-    this.#tell({ what: 'no-leader' });
+  #crash(machine: string): void {
+    this.#record({ what: 'power-lost', machine });
+    const tasks = this.#states().flatMap((state) => {
+      const node = state
+        .list('node')
+        .findLast(({ description, status }) => description?.hostname === machine && status.state !== 'down');
+      return node === undefined ? [] : state.tasksOfNode(node.id).filter(isReported).map(cardName);
+    });
+    if (tasks.length > 0) this.#record({ what: 'tasks-lost', machine, tasks: tasks.sort() });
   }
 
-  #tell(news: News): void {
-    this.#happenings.push({ at: this.#now, ...news });
+  #campaign(host: string, term: number): void {
+    const manager = this.#swarm.managerOf(host);
+    if (manager !== undefined && reachableFrom(this.#swarm, host, manager) < majorityOf(manager)) {
+      if (this.#sawHopelessCampaign) return;
+      this.#sawHopelessCampaign = true;
+    }
+    // A manager that is alone in its swarm holds no election worth watching.
+    if (manager !== undefined && manager.members.size <= 1) return;
+    this.campaigns += 1;
+    this.#record({ what: 'asks', machine: host, term });
+  }
+
+  #announce(host: string, term: number): void {
+    this.#checksQuorum = true;
+    const sizeAt = (machine: string) => this.#swarm.managerOf(machine)?.store.tables.node.size ?? 0;
+    const current = this.isLed ? this.#terms.at(-1)?.leader : undefined;
+    const isElsewhere = raftGroups(this.#swarm).some(({ leader }) => leader === current && leader !== host);
+    // Of several swarms, the timeline shows the terms of the largest.
+    if (current === undefined || !isElsewhere || sizeAt(host) > sizeAt(current)) {
+      if (isElsewhere) this.#endTerm();
+      else this.#depose();
+      this.#terms.push({ from: this.#now, term, leader: host });
+    }
+    this.#record({ what: 'leads', machine: host, term });
+  }
+
+  #checkQuorum(): void {
+    this.#checksQuorum = false;
+    const groups = raftGroups(this.#swarm);
+    const isLost =
+      groups.length === 0
+        ? this.#terms.some(({ leader }) => !this.#swarm.world.isUp(leader))
+        : groups.some((group) => !hasQuorum({ quorum: quorumOf(this.#swarm, group) }));
+    if (isLost === this.#isQuorumLost) return;
+    this.#isQuorumLost = isLost;
+    this.#sawHopelessCampaign = false;
+    this.#record({ what: isLost ? 'quorum-lost' : 'quorum-back' });
+  }
+
+  #states(): readonly Reader[] {
+    return raftGroups(this.#swarm).map(({ state }) => state);
+  }
+
+  #depose(): void {
+    if (!this.isLed) return;
+    this.#endTerm();
+    this.#record({ what: 'no-leader' });
+  }
+
+  #endTerm(): void {
+    const current = this.#terms.at(-1);
+    if (current !== undefined) current.to ??= this.#now;
+  }
+
+  #record(entry: Untimed): void {
+    this.#happenings.push({ at: this.#now, ...entry });
     this.#marks = undefined;
   }
 
-  #change(event: StoreEvent): void {
+  #change(host: string, event: StoreEvent): void {
     if (event.kind === 'service') this.#changeOfService(event);
-    else if (event.kind === 'task') this.#changeOfTask(event);
-    else if (event.kind === 'node' && event.action === 'update') {
-      const { before, after } = event;
-      const { state } = after.status;
-      const machine = after.description?.hostname ?? after.id;
-      // After every election all nodes are unknown for some seconds.
-      const isNews = state === 'down' || (state === 'ready' && before.status.state === 'down');
-      if (before.status.state !== state && isNews) this.#tell({ what: 'believed', machine, belief: state });
-    }
+    else if (event.kind === 'task') this.#changeOfTask(host, event);
+    else if (event.kind === 'node') for (const change of nodeChanges(event)) this.#record(change);
+    else if (event.kind !== 'cluster') for (const change of objectChanges(event)) this.#record(change);
   }
 
   #changeOfService(event: StoreEvent<'service'>): void {
@@ -167,75 +250,105 @@ export class Chronicle implements Watcher<SwarmTypes> {
     const service = record.spec.name;
     if (event.action !== 'update') {
       const what = event.action === 'create' ? 'created' : 'removed';
-      this.#tell({ what, service, wanted: wantedOf(record) });
-      if (event.action === 'remove') this.#whole.delete(record.id);
+      const stack = stackOf(record.spec);
+      this.#record({ what, service, wanted: wantedOf(record), ...(stack !== undefined && { stack }) });
+      if (event.action === 'remove') this.#complete.delete(record.id);
       this.#touched.add(record.id);
       return;
     }
     const { before, after } = event;
     this.#touched.add(after.id);
     const [from, to] = [wantedOf(before), wantedOf(after)];
-    if (from !== to) this.#tell({ what: 'scaled', service, from, to });
-    if (from < to) this.#whole.delete(after.id);
+    if (from !== to) this.#record({ what: 'scaled', service, from, to });
+    if (from < to) this.#complete.delete(after.id);
     const image = shortImage(after.spec.task.container.image);
     if (image !== shortImage(before.spec.task.container.image))
-      this.#tell({ what: 'updated', service, image });
+      this.#record({ what: 'updated', service, image });
+    else if (from === to && !equalData(before.spec, after.spec))
+      this.#record({ what: 'reconfigured', service });
     const how = after.updateStatus?.state;
     if (how === undefined || how === before.updateStatus?.state) return;
-    if (how !== 'updating' && how !== 'rollback_started') this.#tell({ what: 'update-ended', service, how });
+    if (how !== 'updating' && how !== 'rollback_started')
+      this.#record({ what: 'update-ended', service, how });
   }
 
-  #changeOfTask(event: StoreEvent<'task'>): void {
+  #changeOfTask(host: string, event: StoreEvent<'task'>): void {
     const task = event.action === 'remove' ? event.before : event.after;
     this.#touched.add(task.serviceId);
     const { state, err } = task.status;
-    if (event.action !== 'update' || event.before.status.state === state) return;
+    const manager = this.#swarm.managerOf(host);
+    if (event.action !== 'update' || event.before.status.state === state || manager === undefined) return;
+    const store = reader(manager.store);
+    if (state === TaskState.Running) this.#started(store, task);
     if (state !== TaskState.Failed && state !== TaskState.Rejected) return;
-    if (this.#now - (this.#failures.get(task.serviceId) ?? Number.NEGATIVE_INFINITY) < failureNews) return;
+    if (this.#now - (this.#failures.get(task.serviceId) ?? Number.NEGATIVE_INFINITY) < failureInterval)
+      return;
     this.#failures.set(task.serviceId, this.#now);
-    const name = `${task.serviceAnnotations.name}${task.slot === 0 ? '' : `.${task.slot}`}`;
-    this.#tell({ what: 'task-failed', task: name, machine: this.#hostOf(task) ?? '', error: err });
+    this.#record({ what: 'task-failed', task: cardName(task), machine: hostOf(store, task), error: err });
   }
 
-  #hostOf({ nodeId }: Task): string | undefined {
-    return this.#swarm.state()?.get('node', nodeId)?.description?.hostname;
+  /** Records a task that replaces one on a node that is down or drained. */
+  #started(state: Reader, task: Task): void {
+    if (task.slot === 0) return;
+    const [previous] = state
+      .tasksOfSlot(task.serviceId, task.slot)
+      .filter(({ id }) => id !== task.id)
+      .sort((a, b) => b.meta.createdAt - a.meta.createdAt);
+    if (previous === undefined || previous.nodeId === '' || !isUnusable(state.get('node', previous.nodeId)))
+      return;
+    const [from, to, name] = [hostOf(state, previous), hostOf(state, task), cardName(task)];
+    for (let i = this.#happenings.length - 1; i >= 0; i -= 1) {
+      const entry = this.#happenings[i];
+      if (entry === undefined || this.#now - entry.at > moveWindow) break;
+      if (entry.what !== 'moved' || entry.from !== from) continue;
+      this.#happenings[i] = { ...entry, tasks: [...entry.tasks, name], to: [...new Set([...entry.to, to])] };
+      this.#marks = undefined;
+      return;
+    }
+    this.#record({ what: 'moved', from, to: [to], tasks: [name] });
   }
 
   #touchAll(): void {
-    for (const { id } of this.#swarm.state()?.list('service') ?? []) this.#touched.add(id);
+    for (const { id } of this.#states().flatMap((state) => state.list('service'))) this.#touched.add(id);
   }
 
-  /** Looks at the services that have changed. */
-  #look(): void {
-    const state = this.#swarm.state();
-    if (state === undefined) return;
+  /** Checks the services that have changed. */
+  #checkServices(): void {
+    const states = this.#states();
+    if (states.length === 0) return;
     for (const id of this.#touched) {
-      const service = state.get('service', id);
-      if (service === undefined) {
+      const state = states.find((each) => each.get('service', id) !== undefined);
+      const service = state?.get('service', id);
+      if (state === undefined || service === undefined) {
         this.#mark(id, false, false);
         continue;
       }
       const tasks = state.tasksOfService(id);
       const wanted = countTasks(service, tasks).desired;
+      if (!tasks.some(isUnschedulable)) this.#pending.delete(id);
+      else if (!this.#pending.has(id)) {
+        this.#pending.add(id);
+        this.#record({ what: 'pending', service: service.spec.name });
+      }
       const reported = tasks.filter(isReported);
-      // Of thousands of tasks that start one by one it is enough to know that some are missing.
+      // While thousands of tasks start one by one, it is enough to know that some are missing.
       const running =
         reported.length < wanted
           ? reported.length
           : reported.filter((task) => this.#runs(state, task)).length;
       const update = service.updateStatus?.state;
       const isUpdating = update === 'updating' || update === 'rollback_started';
-      const isWhole = running >= wanted;
-      const was = this.#whole.has(id);
-      if (isWhole && !isUpdating) {
-        this.#whole.add(id);
+      const isComplete = running >= wanted;
+      const was = this.#complete.has(id);
+      if (isComplete && !isUpdating) {
+        this.#complete.add(id);
         if (!was && wanted > 0) {
-          this.#tell({ what: 'whole', service: service.spec.name, running, wanted });
+          this.#record({ what: 'whole', service: service.spec.name, running, wanted });
         }
       }
-      // Until it is whole after a change it starts; when tasks fail afterwards they are missing.
-      const starts = !was && !isWhole;
-      this.#mark(id, isUpdating || starts, !(isWhole || isUpdating || starts));
+      // A service is starting until all its tasks have run once. After that, tasks that do not run are missing.
+      const starts = !was && !isComplete && !this.#pending.has(id);
+      this.#mark(id, isUpdating || starts, !(isComplete || isUpdating || starts));
     }
     this.#touched.clear();
   }
@@ -252,12 +365,16 @@ export class Chronicle implements Watcher<SwarmTypes> {
   }
 }
 
+function hostOf(state: Reader, { nodeId }: Task): string {
+  return state.get('node', nodeId)?.description?.hostname ?? nodeId;
+}
+
 function isReported({ status, desiredState }: Task): boolean {
   return status.state === TaskState.Running && desiredState <= TaskState.Running;
 }
 
-/** One machine on its own, and all others together. */
-function cutOff(fault: Fault): News | undefined {
+/** A partition that isolates one machine. */
+function cutOff(fault: Fault): Untimed | undefined {
   if (fault.kind !== 'partition' || fault.groups.length !== 2) return undefined;
   const alone = fault.groups.find(({ length }) => length === 1)?.[0];
   return alone === undefined ? undefined : { what: 'cut-off', machine: alone };
@@ -266,36 +383,4 @@ function cutOff(fault: Fault): News | undefined {
 function wantedOf({ spec: { mode } }: Service): number {
   if (mode.kind === 'replicated') return mode.replicas;
   return mode.kind === 'replicated-job' ? mode.totalCompletions : 0;
-}
-
-/** Times during which something holds of at least one service. */
-class Spans {
-  readonly #services = new Set<string>();
-  readonly #spans: { readonly from: number; to?: number }[] = [];
-
-  has(service: string): boolean {
-    return this.#services.has(service);
-  }
-
-  /** @returns whether a span has begun or ended */
-  set(service: string, holds: boolean, now: number): boolean {
-    const held = this.#services.size > 0;
-    if (holds) this.#services.add(service);
-    else this.#services.delete(service);
-    const isHeld = this.#services.size > 0;
-    if (held === isHeld) return false;
-    const last = this.#spans.at(-1);
-    if (isHeld) this.#spans.push({ from: now });
-    else if (last !== undefined) last.to = now;
-    return true;
-  }
-
-  /** Spans before those that are known; one that goes on ends where they begin. */
-  recall(spans: readonly Span[], until: number): void {
-    this.#spans.unshift(...spans.map(({ from, to = until }) => ({ from, to: Math.min(to, until) })));
-  }
-
-  list(): readonly Span[] {
-    return this.#spans.map((span) => ({ ...span }));
-  }
 }

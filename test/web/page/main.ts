@@ -1,4 +1,5 @@
 // The page with one of the scenes in place of a worker: `?scene=election`. For whoever works on the page, and for tests of how it looks.
+// With `?scene=none` a test plays the worker: it reads `said` and calls `take`.
 
 import { start, take } from '../../../src/web/page/start.tsx';
 import { compareWith } from '../../../src/web/page/state/comparison.ts';
@@ -32,7 +33,8 @@ function answer(message: Extract<ToWorker, { kind: 'ask' }>) {
 }
 
 const root = document.getElementById('page');
-if (root !== null) {
+if (root !== null && name === 'none') start(root, { postMessage: (message) => void said.push(message) });
+else if (root !== null) {
   start(root, {
     postMessage(message) {
       said.push(message);

@@ -6,6 +6,7 @@ import type {
   LogCopy,
   MachinePicture,
   ManagerPicture,
+  Picture,
   RequestLeg,
   ServicePicture,
   Stop,
@@ -65,6 +66,7 @@ function machine(
 ): MachinePicture {
   return {
     name,
+    swarm: 0,
     role: name.startsWith('manager') ? 'manager' : 'worker',
     leads: false,
     truth: 'on',
@@ -153,6 +155,13 @@ const logWords = [
   'task api.3: running',
 ];
 
+/** A view model of one swarm. */
+function view<V extends Omit<Picture, 'machines' | 'quorum' | 'otherSwarms'>>(picture: V) {
+  const { managers } = picture;
+  const reachable = managers.filter(({ state }) => state !== 'off').length;
+  return { ...picture, quorum: { reachable, needed: Math.floor(managers.length / 2) + 1 }, otherSwarms: [] };
+}
+
 function frame(now: number, machines: readonly MachinePicture[], more: Partial<Frame>): Frame {
   return {
     now,
@@ -177,7 +186,7 @@ const restMarks: Marks = {
 export const rest: Scene = {
   frame: frame(26.4 * s, six(), {
     speed: 1,
-    picture: {
+    picture: view({
       now: 26.4 * s,
       events: 2_000,
       leader: 'manager1',
@@ -189,7 +198,7 @@ export const rest: Scene = {
       log: entries(38, logWords),
       services: Object.values(services),
       waiting: [],
-    },
+    }),
     marks: restMarks,
   }),
   terminal: `00:12 manager1 $ docker service ls
@@ -268,7 +277,7 @@ export const election: Scene = {
     ),
     {
       speed: 0.001,
-      picture: {
+      picture: view({
         now: electionNow,
         events: 2_900,
         leader: undefined,
@@ -292,7 +301,7 @@ export const election: Scene = {
         log: entries(38, logWords),
         services: Object.values(services),
         waiting: [],
-      },
+      }),
       flights: [
         flight(1, 'manager3', 'manager1', 'vote?', electionNow - 300),
         flight(2, 'manager2', 'manager3', 'yes', electionNow - 120, electionNow + 200),
@@ -324,6 +333,7 @@ const paused: ServicePicture = {
   formerImage: 'shop/api:4.1',
   ports: [],
   update: 'paused',
+  updated: 1,
 };
 
 const failed = (name: string) =>
@@ -342,7 +352,7 @@ export const update: Scene = {
       machine('worker3', [task('web.2')]),
     ],
     {
-      picture: {
+      picture: view({
         now: 43.1 * s,
         events: 4_000,
         leader: 'manager1',
@@ -361,7 +371,7 @@ export const update: Scene = {
         ]),
         services: [services.web, paused].filter((each) => each !== undefined),
         waiting: [],
-      },
+      }),
       marks: {
         terms: [{ from: 0, term: 2, leader: 'manager1' }],
         happenings: [
@@ -456,7 +466,7 @@ export const cut: Scene = {
       machine('worker3', [task('web.2')]),
     ],
     {
-      picture: {
+      picture: view({
         now: 71.4 * s,
         events: 6_000,
         leader: 'manager1',
@@ -481,7 +491,7 @@ export const cut: Scene = {
         ]),
         services: Object.values(services),
         waiting: [],
-      },
+      }),
       links: cutLinks,
       marks: {
         terms: [{ from: 0, term: 2, leader: 'manager1' }],
@@ -517,7 +527,7 @@ const crashed = [
 export const compare: Scene = {
   branches,
   frame: frame(66 * s, crashed, {
-    picture: {
+    picture: view({
       now: 66 * s,
       events: 6_000,
       leader: 'manager3',
@@ -527,9 +537,11 @@ export const compare: Scene = {
         { name: 'manager3', state: 'leads', term: 3, copies: agreed(6) },
       ],
       log: entries(50, logWords),
-      services: Object.values(services),
+      services: Object.values(services).map((each) =>
+        each.name === 'web' ? { ...each, running: 4, believed: [5, 5] as const } : each,
+      ),
       waiting: [],
-    },
+    }),
     marks: {
       terms: [
         { from: 0, to: 26.45 * s, term: 2, leader: 'manager1' },
@@ -540,7 +552,7 @@ export const compare: Scene = {
       missing: [{ from: 26.45 * s }],
     },
     beside: {
-      picture: {
+      picture: view({
         now: 66 * s,
         events: 6_000,
         leader: 'manager1',
@@ -567,7 +579,7 @@ export const compare: Scene = {
           ),
           machine('worker3', [task('web.2')]),
         ],
-      },
+      }),
       marks: {
         terms: [{ from: 0, term: 2, leader: 'manager1' }],
         happenings: [...twoLines, { at: 26.45 * s, what: 'power-lost', machine: 'worker2' }],
@@ -633,7 +645,7 @@ function crowd(managers: number, workers: number, down: (i: number) => boolean):
   return {
     frame: frame(494 * s, machines, {
       speed: 60,
-      picture: {
+      picture: view({
         now: 494 * s,
         events: 60_000,
         leader: 'manager5',
@@ -654,7 +666,7 @@ function crowd(managers: number, workers: number, down: (i: number) => boolean):
         ]),
         services: all,
         waiting: [],
-      },
+      }),
       marks: {
         terms: [
           { from: 0, to: 200 * s, term: 3, leader: 'manager1' },

@@ -59,7 +59,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
       await visitor.turnTo(page, 'story');
       const votes = page.getByRole('heading', { level: 1, name: /manager[23]/ });
       await Promise.all([votes.waitFor(), visitor.press(button(t.deeds.crashLeader))]);
-      await machine('manager1').getByText(t.wasRunning).waitFor();
+      await machine('manager1').getByText(t.taskStates.silent).waitFor();
       await look('3 votes');
       await headline(whole(['manager1']));
       await look('4 replaced');

@@ -144,6 +144,7 @@ test('a service that is typed comes up, and its machine that loses power is show
     'whole',
     'line',
     'power-lost',
+    'tasks-lost',
     'no-leader',
     'asks',
     'leads',

@@ -1,28 +1,29 @@
-// The picture: the headline, the managers, the services and the machines.
+// The diagram: the headline, the managers, the services and the machines.
 
 import { effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
+import type { SwarmView } from '../../../observe/view-model.ts';
 import { CompareHeadline, Futures } from '../panels/compare.tsx';
 import { OneToTry } from '../panels/phone.tsx';
 import { phone } from '../state/preferences.ts';
 import { restartFresh } from '../state/storage.ts';
 import { beside, machines, speed, swarm } from '../state/world.ts';
-import { Said } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
 import { headline } from './headline-text.ts';
 import { Heat } from './heat-map.tsx';
-import { Log, LogNote, Quorum } from './log.tsx';
 import { Cards } from './machines.tsx';
+import { Managers } from './managers.tsx';
+import { Pending } from './pending.tsx';
 import { Requests } from './requests.tsx';
-import { Ring } from './ring.tsx';
 import { Services } from './services.tsx';
+import { swarms } from './swarms.ts';
 import { Plates } from './tiles.tsx';
 
-/** The headline as it is said: while time runs it changes at most once in 2 s, or nobody could listen. */
-const said = signal<readonly [string, string]>(['', '']);
+/** The displayed headline. While time runs it changes at most once in 2 s, so that screen readers can follow. */
+const displayed = signal<readonly [string, string]>(['', '']);
 const pause = 2_000;
-/** Slow motion is there to be seen: what happens in it is said at once. */
+/** Below this speed the headline changes at once. */
 const slow = 0.1;
 
 function follow(): () => void {
@@ -31,13 +32,13 @@ function follow(): () => void {
   const stop = effect(() => {
     const next = headline.value;
     clearTimeout(timer);
-    const wait = speed.peek() < slow || said.peek()[0] === '' ? 0 : last + pause - performance.now();
-    const tell = () => {
+    const wait = speed.peek() < slow || displayed.peek()[0] === '' ? 0 : last + pause - performance.now();
+    const show = () => {
       last = performance.now();
-      said.value = next;
+      displayed.value = next;
     };
-    if (wait <= 0 || next[0] === said.peek()[0]) tell();
-    else timer = window.setTimeout(tell, wait);
+    if (wait <= 0 || next[0] === displayed.peek()[0]) show();
+    else timer = window.setTimeout(show, wait);
   });
   return () => {
     clearTimeout(timer);
@@ -47,7 +48,7 @@ function follow(): () => void {
 
 export function Headline(): JSX.Element {
   useEffect(follow, []);
-  const [head, more] = said.value;
+  const [head, more] = displayed.value;
   return (
     <div class="headline" role="status">
       {swarm.value === undefined ? <h1 class="unseen">swarmlab</h1> : <h1>{head}</h1>}
@@ -56,15 +57,15 @@ export function Headline(): JSX.Element {
   );
 }
 
-/** More machines than these have small plates; more than the second number are a map. */
-const mostCards = 12;
-const mostPlates = 300;
+/** Up to this many machines are cards, then tiles, and beyond that a heat map. */
+const maxCards = 12;
+const maxPlates = 300;
 
 export function Stage(): JSX.Element {
   const count = machines.value.length;
-  // On a phone the terminal and the story are as much the main thing.
+  // On a phone, `main` also holds the terminal and the story.
   const Root = phone.value ? 'div' : 'main';
-  if (beside.value !== undefined && count <= mostCards) {
+  if (beside.value !== undefined && count <= maxCards) {
     return (
       <Root class="stage" id="stage">
         <CompareHeadline />
@@ -76,12 +77,13 @@ export function Stage(): JSX.Element {
     <Root class="stage" id="stage">
       <Headline />
       {swarm.value === undefined && <Opening />}
-      {count <= mostPlates && <Managers small={count > mostCards} />}
-      {count > mostCards && <Where />}
-      {count <= mostCards && <Services />}
-      {count <= mostCards ? <Cards /> : count <= mostPlates ? <Plates machines={machines.value} /> : <Heat />}
+      {(swarms.value.length === 0 ? [undefined] : swarms.value).map((view, index) => (
+        <SwarmSection key={index} view={view} index={index} />
+      ))}
+      {count <= maxCards && swarms.value.length > 0 && <Outside />}
+      {count > maxCards && (count <= maxPlates ? <Plates machines={machines.value} /> : <Heat />)}
       {phone.value && <OneToTry />}
-      {count <= mostPlates && <Requests />}
+      {count <= maxPlates && <Requests />}
     </Root>
   );
 }
@@ -99,50 +101,39 @@ function Opening(): JSX.Element {
   );
 }
 
-function Managers({ small }: { readonly small: boolean }): JSX.Element | null {
-  const picture = swarm.value;
-  if (picture === undefined || picture.managers.length === 0) return null;
-  if (phone.value) return <Ring />;
-  const asks = picture.leader === undefined && picture.managers.some(({ state }) => state === 'asks');
+/** One swarm: its managers, services, pending tasks and, if there are few, its machines. @param view undefined if there is no swarm */
+function SwarmSection({
+  view,
+  index,
+}: {
+  readonly view: SwarmView | undefined;
+  readonly index: number;
+}): JSX.Element | null {
+  const t = texts.value;
+  const all = machines.value;
+  const hasCards = all.length <= maxCards;
+  if (view === undefined)
+    return hasCards && all.length > 0 ? <Cards title={t.machines} machines={all} /> : null;
+  const title = swarms.value.length > 1 ? t.swarmNumber(index + 1) : undefined;
   return (
-    <section
-      class={`managers ${asks && picture.managers.length <= 5 ? 'large' : ''}`}
-      aria-label={texts.value.managers}
-    >
-      <Ring />
-      <div>
-        <Log small={small} />
-        {!small && (
-          <>
-            <p class="log-foot">
-              <Quorum />
-            </p>
-            <LogNote />
-          </>
-        )}
-      </div>
+    <section class="swarm" aria-label={title}>
+      <Managers
+        swarm={view}
+        title={title}
+        showsRing={all.length <= maxPlates}
+        showsReady={!hasCards && index === 0}
+      />
+      {hasCards && <Services services={view.services} />}
+      <Pending swarm={view} />
+      {hasCards && (
+        <Cards title={t.machinesOf(title)} machines={all.filter((machine) => machine.swarm === index)} />
+      )}
     </section>
   );
 }
 
-/** The managers and machines in one line, where there are many. */
-function Where(): JSX.Element {
-  const t = texts.value;
-  const { leader, managers } = swarm.value ?? { leader: undefined, managers: [] };
-  const led = managers.find(({ name }) => name === leader);
-  const ready = machines.value.filter(({ truth }) => truth === 'on').length;
-  return (
-    <div class="where">
-      <span>
-        <i class={led === undefined ? '' : 'lead'} />
-        {led === undefined ? (
-          <b class="alarm">{t.nobodyLeads}</b>
-        ) : (
-          <Said sentence={t.leadsIn(led.name, led.term)} />
-        )}
-      </span>
-      <Quorum />
-      <span class="ready">{t.machinesReady(ready, machines.value.length)}</span>
-    </div>
-  );
+/** Machines that no manager knows. */
+function Outside(): JSX.Element | null {
+  const outside = machines.value.filter((machine) => machine.swarm === undefined);
+  return outside.length === 0 ? null : <Cards title={texts.value.outside} machines={outside} showsTitle />;
 }

@@ -1,92 +1,156 @@
-// What the headline says: the first of these facts that is so. The order is fixed, so that the same trouble always stands there.
+// The headline: the first of these facts that is true. The order is fixed, with the most serious first.
 
-import type { MachinePicture } from '../../../observe/view-model.ts';
+import {
+  hasQuorum,
+  type MachinePicture,
+  type Picture,
+  type ServicePicture,
+  swarmsOf,
+  totalTasks,
+} from '../../../observe/view-model.ts';
 import type { Marks } from '../../protocol.ts';
-import type { SwarmPicture } from '../state/world.ts';
+
+/** Why tasks do not run. */
+export type Shortage =
+  /** The scheduler finds no node for them. */
+  | { readonly why: 'pending'; readonly tasks: number }
+  /** They are assigned to machines that are off, frozen or cut off. */
+  | { readonly why: 'lost'; readonly machines: readonly string[] }
+  | { readonly why: 'restarting' | 'not restarted' | 'starting' };
+
+interface Count {
+  readonly running: number;
+  readonly wanted: number;
+}
 
 export type Headline =
   | { readonly what: 'no swarm'; readonly machines: number }
+  /** Machines are still in a swarm, but all its managers have left or are locked. */
+  | { readonly what: 'no manager' }
+  /** The number of machines in each swarm. */
+  | { readonly what: 'swarms'; readonly sizes: readonly number[]; readonly withoutQuorum: number }
+  | ({ readonly what: 'no quorum'; readonly reachable: number; readonly needed: number } & Count)
   | { readonly what: 'asks'; readonly machine: string; readonly silent: number | undefined }
   | { readonly what: 'no leader'; readonly silent: number | undefined }
-  | { readonly what: 'paused'; readonly service: string; readonly running: number; readonly wanted: number }
+  | ({ readonly what: 'paused'; readonly service: string; readonly isRollback: boolean } & Count)
+  /** Services without any running container. The shortage is that of the first. */
+  | ({ readonly what: 'down'; readonly services: readonly string[]; readonly shortage: Shortage } & Count)
   | { readonly what: 'twice'; readonly tasks: readonly string[]; readonly machine: string }
-  | {
-      readonly what: 'missing';
-      readonly running: number;
-      readonly wanted: number;
-      /** Machines that are off, cut off or frozen. */
-      readonly lost: readonly string[];
-      /** Tasks that have no machine. */
-      readonly waiting: number;
-    }
+  | ({
+      readonly what: 'updating';
+      readonly service: string;
+      readonly isRollback: boolean;
+      readonly updated: number;
+    } & Count)
+  | ({ readonly what: 'missing'; readonly shortage: Shortage } & Count)
   | {
       readonly what: 'well';
       readonly tasks: number;
       readonly managers: number;
+      /** Machines of the swarm that are up. */
       readonly machines: number;
+      /** Machines of the swarm that are off, frozen or cut off. */
       readonly lost: readonly string[];
     }
+  | { readonly what: 'outside'; readonly members: number; readonly outside: number }
   | { readonly what: 'empty'; readonly managers: number; readonly machines: number };
 
 export function headlineOf(
-  swarm: SwarmPicture,
+  picture: Omit<Picture, 'machines'>,
   machines: readonly MachinePicture[],
-  marks: Marks,
+  marks: Pick<Marks, 'terms'>,
   now: number,
 ): Headline {
-  const managers = swarm.managers.filter(({ state }) => state !== 'off').length;
-  if (swarm.managers.length === 0) return { what: 'no swarm', machines: machines.length };
-  if (swarm.leader === undefined) {
-    const silent = silence(marks, now);
+  const swarms = swarmsOf(picture);
+  if (swarms.length === 0) {
+    return machines.some(({ role }) => role !== 'none')
+      ? { what: 'no manager' }
+      : { what: 'no swarm', machines: machines.length };
+  }
+  if (swarms.length > 1) {
+    const sizes = swarms.map((_, i) => machines.filter(({ swarm }) => swarm === i).length);
+    return { what: 'swarms', sizes, withoutQuorum: swarms.filter((each) => !hasQuorum(each)).length };
+  }
+  const count = totalTasks(picture);
+  if (!hasQuorum(picture)) return { what: 'no quorum', ...picture.quorum, ...count };
+  if (picture.leader === undefined) {
+    const silent = timeWithoutLeader(marks, now);
     const cut = new Set(machines.filter(({ truth }) => truth === 'cut').map(({ name }) => name));
-    const asking = swarm.managers.filter(({ state }) => state === 'asks');
-    const candidate = asking.find(({ name }) => !cut.has(name)) ?? asking[0];
+    const candidate = picture.managers.find(({ name, state }) => state === 'asks' && !cut.has(name));
     return candidate === undefined
       ? { what: 'no leader', silent }
       : { what: 'asks', machine: candidate.name, silent };
   }
-  const paused = swarm.services.find(({ update }) => update === 'paused' || update === 'rollback_paused');
-  if (paused !== undefined) {
-    return { what: 'paused', service: paused.name, running: paused.running, wanted: paused.wanted };
-  }
-  const lost = machines.filter(({ truth }) => truth !== 'on').map(({ name }) => name);
-  const copies = doubled(machines);
-  if (copies !== undefined) return { what: 'twice', ...copies };
-  const { running, wanted } = countOf(swarm, machines);
-  if (running < wanted) return { what: 'missing', running, wanted, lost, waiting: swarm.waiting.length };
-  if (wanted === 0) return { what: 'empty', managers, machines: machines.length - lost.length };
-  return { what: 'well', tasks: wanted, managers, machines: machines.length - lost.length, lost };
+  const members = machines.filter(({ swarm }) => swarm !== undefined);
+  const trouble = serviceHeadline(picture, members, count);
+  if (trouble !== undefined) return trouble;
+  const lost = members.filter(({ truth }) => truth !== 'on').map(({ name }) => name);
+  const up = { managers: picture.quorum.reachable, machines: members.length - lost.length };
+  if (count.wanted > 0) return { what: 'well', tasks: count.wanted, ...up, lost };
+  const outside = machines.filter(({ role }) => role === 'none').length;
+  return outside > 0 ? { what: 'outside', members: members.length, outside } : { what: 'empty', ...up };
 }
 
-/**
- * Tasks that run and that are wanted, jobs left out: they end. What docker counts has also tasks that nobody wants any more, and tasks of
- * machines that are not heard.
- */
-export function countOf(
-  { services }: Pick<SwarmPicture, 'services'>,
+function serviceHeadline(
+  picture: Omit<Picture, 'machines'>,
   machines: readonly MachinePicture[],
-): { readonly running: number; readonly wanted: number } {
-  const running = new Map<string, number>();
-  for (const { tasks } of machines) {
-    for (const { service, wanted, state } of tasks) {
-      if (wanted === 'run' && state === 'running') running.set(service, (running.get(service) ?? 0) + 1);
-    }
+  count: Count,
+): Headline | undefined {
+  const services = picture.services.filter(({ completed }) => completed === undefined);
+  const about = ({ name, update, running, wanted }: ServicePicture) => ({
+    service: name,
+    isRollback: update?.startsWith('rollback') === true,
+    running,
+    wanted,
+  });
+  const paused = services.find(({ update }) => update === 'paused' || update === 'rollback_paused');
+  if (paused !== undefined) return { what: 'paused', ...about(paused) };
+  const short = services.filter(({ running, wanted }) => running < wanted);
+  const down = short
+    .filter(
+      ({ id, running }) =>
+        running === 0 &&
+        !machines.some(({ tasks }) => tasks.some((task) => task.service === id && isRunning(task))),
+    )
+    .map((service) => ({ name: service.name, shortage: shortageOf([service], machines) }))
+    .filter(({ shortage }) => shortage.why !== 'starting');
+  if (down[0] !== undefined)
+    return { what: 'down', services: down.map(({ name }) => name), shortage: down[0].shortage, ...count };
+  const duplicates = duplicatesOf(machines);
+  if (duplicates !== undefined) return { what: 'twice', ...duplicates };
+  const shortage = short.length === 0 ? undefined : shortageOf(short, machines);
+  const updating = services.find(({ updated }) => updated !== undefined);
+  if (updating !== undefined && (shortage === undefined || shortage.why === 'starting')) {
+    return { what: 'updating', ...about(updating), updated: updating.updated ?? 0 };
   }
-  const kept = services.filter(({ mode }) => mode === 'replicated' || mode === 'global');
-  return {
-    running: kept.reduce((sum, { id, wanted }) => sum + Math.min(wanted, running.get(id) ?? 0), 0),
-    wanted: kept.reduce((sum, { wanted }) => sum + wanted, 0),
-  };
+  return shortage && { what: 'missing', shortage, ...count };
 }
 
-/** Since when nobody leads. */
-function silence({ terms }: Marks, now: number): number | undefined {
+function isRunning({ state }: MachinePicture['tasks'][number]): boolean {
+  return state === 'running' || state === 'stopping';
+}
+
+function shortageOf(services: readonly ServicePicture[], machines: readonly MachinePicture[]): Shortage {
+  const tasks = services.reduce((sum, { pending }) => sum + (pending?.count ?? 0), 0);
+  if (tasks > 0) return { why: 'pending', tasks };
+  const ids = new Set(services.map(({ id }) => id));
+  const lost = machines.filter(
+    (machine) =>
+      machine.truth !== 'on' &&
+      machine.tasks.some((task) => ids.has(task.service) && task.wanted === 'run' && !isRunning(task)),
+  );
+  if (lost.length > 0) return { why: 'lost', machines: lost.map(({ name }) => name) };
+  if (services.some(({ ended }) => ended === 'for good')) return { why: 'not restarted' };
+  return { why: services.some(({ ended }) => ended === 'restarting') ? 'restarting' : 'starting' };
+}
+
+function timeWithoutLeader({ terms }: Pick<Marks, 'terms'>, now: number): number | undefined {
   const last = terms.findLast(({ from }) => from <= now);
   return last?.to === undefined || last.to > now ? undefined : now - last.to;
 }
 
-/** Tasks that run at a machine that cannot be told to stop them, while others run in their place. */
-function doubled(
+/** Tasks that still run on a machine that cannot be told to stop them, while their replacements run elsewhere. */
+function duplicatesOf(
   machines: readonly MachinePicture[],
 ): { readonly tasks: readonly string[]; readonly machine: string } | undefined {
   const cut = machines.filter(({ truth }) => truth === 'cut');
@@ -97,14 +161,15 @@ function doubled(
       .flatMap(({ tasks }) => tasks.filter(({ state }) => state === 'running').map(({ name }) => name)),
   );
   for (const { name, tasks } of cut) {
+    // The tasks of a global service have no slot number, and are not replaced on other machines.
     const twice = tasks.filter(
-      (task) => task.state === 'running' && task.wanted === 'stop' && elsewhere.has(task.name),
+      (task) =>
+        task.state === 'running' &&
+        task.wanted === 'stop' &&
+        /\.\d+$/.test(task.name) &&
+        elsewhere.has(task.name),
     );
-    if (twice.length > 0) return { tasks: twice.map((task) => task.name).sort(byText), machine: name };
+    if (twice.length > 0) return { tasks: twice.map((task) => task.name).sort(), machine: name };
   }
   return undefined;
-}
-
-function byText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -1,11 +1,14 @@
-// The managers' log: what each entry says, which manager has it, and how many managers are needed.
+// The Raft log of one swarm, and its quorum.
 
 import type { JSX } from 'preact';
-import type { LogCopy, ManagerPicture } from '../../../observe/view-model.ts';
-import { majority } from '../../../raft/quorum.ts';
-import { phone } from '../state/preferences.ts';
-import { machines, swarm } from '../state/world.ts';
+import type { LogCopy, SwarmView } from '../../../observe/view-model.ts';
+import { Term } from '../panels/term.tsx';
+import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+
+interface SwarmProps {
+  readonly swarm: SwarmView;
+}
 
 const copyClasses: Readonly<Record<LogCopy, string>> = {
   agreed: '',
@@ -14,17 +17,15 @@ const copyClasses: Readonly<Record<LogCopy, string>> = {
   disk: '',
 };
 
-export function Log({ small }: { readonly small: boolean }): JSX.Element | null {
-  const picture = swarm.value;
-  if (picture === undefined || picture.managers.length === 0 || phone.value) return null;
+export function Log({ swarm, columns }: SwarmProps & { readonly columns: number }): JSX.Element {
   const t = texts.value;
-  const wide = picture.leader === undefined && picture.managers.some(({ state }) => state === 'asks');
-  const columns = small ? 5 : wide ? 3 : 6;
-  const from = Math.max(0, picture.log.length - columns);
-  const entries = picture.log.slice(from);
+  const from = Math.max(0, swarm.log.length - columns);
+  const entries = swarm.log.slice(from);
   return (
     <table class="log">
-      <caption class={small ? 'unseen' : 'label'}>{t.oneLog}</caption>
+      <caption class="label">
+        <Term of="log">{t.oneLog}</Term>
+      </caption>
       <thead>
         <tr>
           <th scope="col">
@@ -33,14 +34,18 @@ export function Log({ small }: { readonly small: boolean }): JSX.Element | null 
           {entries.map(({ index, text }) => (
             <th key={index} scope="col" title={text}>
               <b>{index}</b>
-              <span class="entry">{inShort(text)}</span>
+              {summaryLines(text).map((line) => (
+                <span key={line} class="entry">
+                  {line}
+                </span>
+              ))}
             </th>
           ))}
         </tr>
       </thead>
       <tbody>
-        {picture.managers.map(({ name, state, copies }) => (
-          <tr key={name} class={state === 'off' ? 'off' : ''}>
+        {swarm.managers.map(({ name, state, copies }) => (
+          <tr key={name} class={state === 'off' || state === 'left' ? 'off' : ''}>
             <th scope="row">{name}</th>
             {entries.map(({ index }, i) => (
               <td key={index}>
@@ -54,24 +59,18 @@ export function Log({ small }: { readonly small: boolean }): JSX.Element | null 
   );
 }
 
-/** `task web.1: running` as `web.1 running`, in the page's language. */
-function inShort(text: string): string {
+/** `task web.1: running` as `web.1` and `running`, in the page's language. */
+function summaryLines(text: string): readonly string[] {
   const { logWords, taskStates } = texts.value;
   const [, name, word = ''] = /^(?:task )?(.+): (\S+)$/.exec(text) ?? [];
   const states: Readonly<Record<string, string>> = taskStates;
-  return name === undefined ? (logWords[text] ?? text) : `${name} ${logWords[word] ?? states[word] ?? word}`;
+  return name === undefined ? [logWords[text] ?? text] : [name, logWords[word] ?? states[word] ?? word];
 }
 
-/** A box for each manager, and a line after as many as are needed. */
-export function Quorum(): JSX.Element | null {
-  const managers = swarm.value?.managers ?? [];
-  if (managers.length === 0) return null;
+/** A box for each manager, and a line after as many as make a quorum. */
+export function Quorum({ swarm: { managers, quorum } }: SwarmProps): JSX.Element {
   const t = texts.value;
-  const cut = new Set(machines.value.filter(({ truth }) => truth === 'cut').map(({ name }) => name));
-  const isUp = ({ name, state }: ManagerPicture) => state !== 'off' && state !== 'locked' && !cut.has(name);
-  const up = managers.filter(isUp).length;
-  const needed = majority(managers.length);
-  const lost = managers.some(({ name }) => cut.has(name));
+  const { reachable: up, needed } = quorum;
   return (
     <span class="quorum">
       <span class="pips" aria-hidden="true">
@@ -80,11 +79,9 @@ export function Quorum(): JSX.Element | null {
         ))}
       </span>
       <span>
-        <b class={up < needed ? 'alarm' : ''}>
-          {lost ? t.hearEachOther(up, managers.length) : t.up(up, managers.length)}
-        </b>
-        {`${t.comma}${t.needed(needed)}`}
-        {up < needed && `${t.stop}${t.nothingCanChange}`}
+        <b class={up < needed ? 'alarm' : ''}>{t.up(up, managers.length)}</b>
+        {t.comma}
+        <Term of="quorum">{t.needed(needed)}</Term>
         {up === needed && up < managers.length && `${t.stop}${t.noOtherMayFail}`}
       </span>
     </span>
@@ -92,15 +89,14 @@ export function Quorum(): JSX.Element | null {
 }
 
 /** One sentence about what is worth seeing here now. */
-export function LogNote(): JSX.Element | null {
-  const picture = swarm.value;
+export function LogNote({ swarm: { managers, log } }: SwarmProps): JSX.Element {
   const t = texts.value;
-  if (picture === undefined) return null;
-  const { managers, log } = picture;
-  const cut = machines.value.find(({ truth, role }) => truth === 'cut' && role === 'manager');
+  const cut = machines.value.find(
+    ({ name, truth }) => truth === 'cut' && managers.some((each) => each.name === name),
+  );
   const off = managers.find(({ state }) => state === 'off');
   const last = log.at(-1);
-  const lags = managers.find(({ copies, state }) => copies.at(-1) === 'absent' && state !== 'off');
+  const lags = managers.find(({ copies, state }) => copies.at(-1) === 'absent' && state === 'follows');
   const have = managers.filter(({ copies }) => copies.at(-1) !== 'absent').length;
   const note =
     managers.length === 1

@@ -1,23 +1,35 @@
-// The machines, and what runs on them: cards while there are few, small plates for some hundred, a map for thousands.
+// Machines as cards, with their tasks, labels, reservations and volumes.
 
 import type { JSX } from 'preact';
-import type { MachinePicture, ServicePicture, TaskPicture } from '../../../observe/view-model.ts';
+import { useState } from 'preact/hooks';
+import type { MachinePicture, ServicePicture, Share, TaskPicture } from '../../../observe/view-model.ts';
 import { openMachine } from '../panels/machine-menu.ts';
-import { machines, now, swarm } from '../state/world.ts';
+import { Term } from '../panels/term.tsx';
+import { now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { changedTasks } from './changed-tasks.ts';
 import { Name } from './name.tsx';
-import { TaskCard } from './task-card.tsx';
+import { servicesById } from './swarms.ts';
+import { reportedOf, TaskCard } from './task-card.tsx';
 
-export function Cards(): JSX.Element {
-  const services = new Map(swarm.value?.services.map((service) => [service.id, service]));
+interface CardsProps {
+  readonly title: string;
+  readonly machines: readonly MachinePicture[];
+  readonly showsTitle?: boolean;
+}
+
+export function Cards({ title, machines, showsTitle = false }: CardsProps): JSX.Element {
   return (
-    <section class="nodes" aria-label={texts.value.machines}>
-      <h2 class="unseen">{texts.value.machines}</h2>
-      {machines.value.map((machine) => (
-        <Machine key={machine.name} machine={machine} services={services} fresh={changedTasks.value} />
+    <section class="nodes" aria-label={title}>
+      <h2 class={showsTitle ? 'label' : 'unseen'}>{title}</h2>
+      {machines.map((machine) => (
+        <Machine
+          key={machine.name}
+          machine={machine}
+          services={servicesById.value}
+          fresh={changedTasks.value}
+        />
       ))}
-      <Waiting services={services} />
     </section>
   );
 }
@@ -25,6 +37,7 @@ export function Cards(): JSX.Element {
 interface MachineProps {
   readonly machine: MachinePicture;
   readonly services: ReadonlyMap<string, ServicePicture>;
+  /** The IDs of the tasks to highlight. */
   readonly fresh: ReadonlySet<string>;
   /** In a comparison: it is the same in both branches. */
   readonly same?: boolean;
@@ -33,16 +46,36 @@ interface MachineProps {
 export function Machine({ machine, services, fresh, same = false }: MachineProps): JSX.Element {
   const t = texts.value;
   const { name, truth, belief, availability, role, leads, tasks } = machine;
-  const unsure = truth === 'on' && belief !== undefined && belief !== 'ready';
-  const look = truth !== 'on' ? truth : unsure ? 'unsure' : availability === 'drain' ? 'drain' : '';
-  const word =
+  const [showsEnded, setShowsEnded] = useState(false);
+  const isDoubted = belief !== undefined && belief !== 'ready';
+  const look =
     truth !== 'on'
-      ? t.truths[truth]
-      : unsure
-        ? t.beliefs[belief]
-        : availability === 'active'
-          ? undefined
-          : t.availabilities[availability];
+      ? truth
+      : isDoubted
+        ? 'unsure'
+        : availability === 'drain'
+          ? 'drain'
+          : role === 'none'
+            ? 'outside'
+            : '';
+  const hasEnded = ({ state }: TaskPicture) =>
+    reportedOf(state) === 'failed' || reportedOf(state) === 'ended';
+  const ended = tasks.filter(hasEnded).reverse();
+  const failed = ended.filter(({ state }) => reportedOf(state) === 'failed').length;
+  const isFolded = ended.length > 1 || ended.length > failed;
+  const living = tasks
+    .filter((task) => !hasEnded(task))
+    .sort((a, b) => Number(a.wanted === 'stop') - Number(b.wanted === 'stop'));
+  const card = (task: TaskPicture) => (
+    <li key={task.id}>
+      <TaskCard
+        task={task}
+        service={services.get(task.service)}
+        now={task.startsAt === undefined ? 0 : now.value}
+        fresh={fresh.has(task.id)}
+      />
+    </li>
+  );
   return (
     <article class={`node ${look} ${same ? 'same' : ''}`} aria-label={name} data-machine={name}>
       <header>
@@ -56,66 +89,108 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
             <Name text={name} />
           </button>
         </h3>
-        {word !== undefined ? (
-          <span>{word}</span>
-        ) : leads ? (
-          <span class="role">
-            <i class="lead" />
-            {t.leader}
-          </span>
-        ) : (
-          <span class="role">{t.roles[role]}</span>
+        <p class="status">
+          {truth !== 'on' ? (
+            <b>{t.truths[truth]}</b>
+          ) : role === 'none' ? (
+            t.roles.none
+          ) : (
+            <span>
+              {leads && <i class="lead" />}
+              <Term of={leads ? 'leader' : role}>{leads ? t.leader : t.roles[role]}</Term>
+            </span>
+          )}
+          {availability !== 'active' && (
+            <b class="availability">
+              <Term of="availability">{t.availabilities[availability]}</Term>
+            </b>
+          )}
+        </p>
+        {belief !== undefined && (truth !== 'on' || isDoubted) && (
+          <p class="belief">{t.swarmSays(t.beliefs[belief])}</p>
         )}
+        {belief === undefined && role !== 'none' && <p class="belief">{t.unknownToManagers}</p>}
       </header>
-      <ul class="stack tight">
-        {tasks.map((task) => (
-          <li key={task.id}>
-            <TaskCard
-              task={task}
-              service={services.get(task.service)}
-              now={waits(task) ? now.value : 0}
-              fresh={fresh.has(task.id)}
-            />
-          </li>
-        ))}
-      </ul>
-      {truth !== 'on' && belief !== undefined ? (
-        <p class="past">{t.swarmSays(t.beliefs[belief])}</p>
-      ) : availability === 'pause' ? (
-        <p class="past">{t.takesNoTasks}</p>
-      ) : (
-        tasks.length === 0 && <p class="none-yet">{t.noTasks}</p>
+      {machine.labels !== undefined && (
+        <ul class="labels" aria-label={t.labels}>
+          {machine.labels.map((label) => (
+            <li key={label} title={label}>
+              {label}
+            </li>
+          ))}
+        </ul>
       )}
+      {tasks.length === 0 ? (
+        role !== 'none' && <p class="none-yet">{t.noTasks}</p>
+      ) : (
+        <ul class="tasks">
+          {living.map(card)}
+          {isFolded && (
+            <li>
+              <button
+                type="button"
+                class={`fold ${failed > 0 ? 'alarm' : ''}`}
+                aria-expanded={showsEnded}
+                onClick={() => setShowsEnded(!showsEnded)}
+              >
+                {t.endedTasks(failed, ended.length - failed)}
+              </button>
+            </li>
+          )}
+          {(showsEnded || !isFolded) && ended.map(card)}
+        </ul>
+      )}
+      <Resources machine={machine} />
     </article>
   );
 }
 
-function waits({ startsAt }: TaskPicture): boolean {
-  return startsAt !== undefined;
-}
-
-/** Tasks that have no machine. */
-function Waiting({
-  services,
+function Resources({
+  machine: { reserved, volumes },
 }: {
-  readonly services: ReadonlyMap<string, ServicePicture>;
+  readonly machine: MachinePicture;
 }): JSX.Element | null {
   const t = texts.value;
-  const waiting = swarm.value?.waiting ?? [];
-  if (waiting.length === 0) return null;
+  if (reserved === undefined && volumes === undefined) return null;
   return (
-    <article class="node waiting" aria-label={t.withoutMachine}>
-      <header>
-        <h3>{t.withoutMachine}</h3>
-      </header>
-      <ul class="stack tight">
-        {waiting.slice(0, 12).map((task) => (
-          <li key={task.id}>
-            <TaskCard task={task} service={services.get(task.service)} now={0} fresh={false} />
-          </li>
-        ))}
-      </ul>
-      {waiting.length > 12 && <p class="past">+ {waiting.length - 12}</p>}
-    </article>
+    <dl class="resources">
+      {reserved !== undefined && (
+        <>
+          <dt>
+            <Term of="reservation">{t.reserved}</Term>
+          </dt>
+          <Reserved share={reserved.nanoCpus} scale={1e9} unit="CPU" />
+          <Reserved share={reserved.memoryBytes} scale={2 ** 30} unit="GiB" />
+        </>
+      )}
+      {volumes !== undefined && (
+        <dt>
+          <Term of="volume">{t.volumes}</Term>
+        </dt>
+      )}
+      {volumes?.map(({ name, inUse, hasData }) => (
+        <dd key={name} class={`volume ${inUse ? '' : 'unused'}`}>
+          <b>{name}</b> {t.volumeState(inUse, hasData)}
+        </dd>
+      ))}
+    </dl>
+  );
+}
+
+function Reserved({
+  share: [used, total],
+  scale,
+  unit,
+}: {
+  readonly share: Share;
+  readonly scale: number;
+  readonly unit: string;
+}): JSX.Element | null {
+  const amount = (value: number) => Number((value / scale).toPrecision(2));
+  return used === 0 ? null : (
+    <dd class="share">
+      {`${amount(used)}/${amount(total)} ${unit}`}
+      <i class="meter" style={{ '--done': Math.min(1, used / total) }} />
+    </dd>
   );
 }

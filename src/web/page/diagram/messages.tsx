@@ -1,13 +1,12 @@
-// Messages on their way between managers. Slower than life a message is where the swarm has it. At 1x it would be gone before anybody saw
-// it, so it takes its time; above 10x a wire has a count.
+// Messages in flight between managers. In slow motion a message is drawn at its real position. At 1x it would be
+// too fast to see, so its flight is stretched. Above 10x each link shows a count.
 
 import { effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { Flight, FlightKind } from '../../../observe/view-model.ts';
+import type { Flight, FlightKind, ManagerPicture } from '../../../observe/view-model.ts';
 import type { Frame } from '../../protocol.ts';
 import { explainFlight } from '../state/explanation.ts';
 import { calm } from '../state/preferences.ts';
-import { swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { drawn, type Instant, useMotion } from './motion.ts';
 import { between, type Place, type RingShape } from './ring-layout.ts';
@@ -106,16 +105,18 @@ const answers: ReadonlySet<FlightKind> = new Set([
 
 export function Messages({
   shape,
-  names,
+  managers,
 }: {
   readonly shape: RingShape;
-  readonly names: readonly string[];
+  readonly managers: readonly ManagerPicture[];
 }): JSX.Element {
   const flights = seen.value;
   useMotion(flights.length > 0 && !calm.value);
-  // What a machine without power is sent nobody takes.
-  const dead = new Set(swarm.value?.managers.filter(({ state }) => state === 'off').map(({ name }) => name));
-  const placeOf = (name: string) => shape.places[names.indexOf(name)];
+  // Messages to a manager that does not run are lost.
+  const dead = new Set(
+    managers.filter(({ state }) => state === 'off' || state === 'left').map(({ name }) => name),
+  );
+  const placeOf = (name: string) => shape.places[managers.findIndex((manager) => manager.name === name)];
   const middle = shape.places.reduce((sum, { x }) => sum + x, 0) / shape.places.length;
   if (calm.value || flights.length === 0)
     return <Counted placeOf={placeOf} flights={flights} radius={shape.radius} />;

@@ -1,30 +1,28 @@
-// The managers: who leads, whose clock runs out when, who votes for whom, and what they send each other.
+// The managers of one swarm as a ring: the leader, election timeouts, votes and messages.
 
 import type { JSX } from 'preact';
-import type { ManagerPicture } from '../../../observe/view-model.ts';
+import { hasQuorum, type ManagerPicture, type SwarmView } from '../../../observe/view-model.ts';
 import type { LinkPicture } from '../../protocol.ts';
 import { openMachine } from '../panels/machine-menu.ts';
 import { phone } from '../state/preferences.ts';
-import { links, machines, swarm } from '../state/world.ts';
+import { links, machines, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import { Messages } from './messages.tsx';
 import { type Place, type RingShape, ringOf } from './ring-layout.ts';
 
-export function Ring(): JSX.Element | null {
-  const picture = swarm.value;
-  if (picture === undefined || picture.managers.length === 0) return null;
-  const { managers, leader } = picture;
-  const large =
-    managers.length <= 5 && managers.some(({ state }) => state === 'asks') && leader === undefined;
+/** @param large leaves room for the labels of vote messages */
+export function Ring({ swarm, large }: { readonly swarm: SwarmView; readonly large: boolean }): JSX.Element {
+  const { managers, leader } = swarm;
   const shape = ringOf(managers.length, phone.value ? 'phone' : large ? 'large' : 'normal');
   const situation: Situation = {
-    now: picture.now,
+    now: now.peek(),
+    canElect: hasQuorum(swarm),
     led: leader !== undefined,
     cut: new Set(machines.value.filter(({ truth }) => truth === 'cut').map(({ name }) => name)),
     asked: managers.find(({ state }) => state === 'asks')?.term,
     all: managers.length,
-    off: managers.filter(({ state }) => state === 'off').length,
+    off: managers.filter(({ state }) => state === 'off' || state === 'left').length,
   };
   const placed = managers.flatMap((manager, i) => {
     const place = shape.places[i];
@@ -45,7 +43,7 @@ export function Ring(): JSX.Element | null {
             situation={situation}
           />
         ))}
-        <Messages shape={shape} names={managers.map(({ name }) => name)} />
+        <Messages shape={shape} managers={managers} />
       </svg>
       {placed.map(({ manager, place }) => (
         <button
@@ -62,21 +60,22 @@ export function Ring(): JSX.Element | null {
   );
 }
 
-/** What matters to the words beside each manager. */
+/** What the label of each manager depends on. */
 interface Situation {
   readonly now: number;
-  /** Somebody leads. */
+  readonly canElect: boolean;
+  /** There is a leader. */
   readonly led: boolean;
   readonly cut: ReadonlySet<string>;
-  /** The term in which somebody asks for votes. */
+  /** The term of the current candidate. */
   readonly asked: number | undefined;
   readonly all: number;
-  /** How many have no power: their votes never come. */
+  /** The number of managers that cannot vote. */
   readonly off: number;
 }
 
 /** What a manager does now, in a few words. */
-function roleOf(manager: ManagerPicture, { now, led, cut, asked }: Situation): string {
+function roleOf(manager: ManagerPicture, { now, canElect, led, cut, asked }: Situation): string {
   const t = texts.value;
   switch (manager.state) {
     case 'leads':
@@ -88,11 +87,13 @@ function roleOf(manager: ManagerPicture, { now, led, cut, asked }: Situation): s
           ? t.hasVoted(manager.term)
           : t.hearsNobody;
     case 'asks':
-      return cut.has(manager.name) ? t.alone : t.asksForVotes(manager.term);
+      return cut.has(manager.name) || !canElect ? t.alone : t.asksForVotes(manager.term);
     case 'off':
       return manager.since === undefined ? t.noPower : t.noPowerFor(now - manager.since);
     case 'locked':
       return t.diskLocked;
+    case 'left':
+      return t.hasLeft;
   }
 }
 
@@ -107,7 +108,7 @@ function Wires({ places, managers, leader, links: states }: WiresProps): JSX.Ele
   const wires = managers.flatMap((from, i) =>
     managers.slice(i + 1).flatMap((to, j) => {
       const [a, b] = [places[i], places[i + 1 + j]];
-      // Of more than five managers only the ways that are in use are drawn: those of the leader.
+      // With more than five managers, only the links of the leader and of candidates are drawn.
       const used =
         managers.length <= 5 || [from, to].some(({ name, state }) => name === leader || state === 'asks');
       if (a === undefined || b === undefined || !used) return [];
@@ -136,7 +137,14 @@ interface ManagerProps {
   readonly situation: Situation;
 }
 
-const classes = { leads: 'leader', follows: 'follower', asks: 'candidate', off: 'off', locked: 'off' };
+const classes = {
+  leads: 'leader',
+  follows: 'follower',
+  asks: 'candidate',
+  off: 'off',
+  locked: 'off',
+  left: 'off',
+};
 
 function Manager(props: ManagerProps): JSX.Element {
   const { manager, place, shape, situation } = props;
@@ -153,7 +161,7 @@ function Manager(props: ManagerProps): JSX.Element {
   return (
     <g class={classes[manager.state]}>
       {manager.state === 'asks' && !alone && <circle class="glow" cx={x} cy={y} r={r + 5} />}
-      {manager.state === 'off' && <circle cx={x} cy={y} r={r} class="ground" />}
+      {classes[manager.state] === 'off' && <circle cx={x} cy={y} r={r} class="ground" />}
       <circle class="face" cx={x} cy={y} r={r} />
       {manager.clock !== undefined && (
         <circle
@@ -192,7 +200,7 @@ function Manager(props: ManagerProps): JSX.Element {
   );
 }
 
-/** What stands in a manager's circle. */
+/** The content of a manager's circle. */
 function Inside({ manager, place: { x, y }, shape, number, situation }: ManagerProps): JSX.Element {
   const { all, off, cut } = situation;
   const t = texts.value;
@@ -202,7 +210,7 @@ function Inside({ manager, place: { x, y }, shape, number, situation }: ManagerP
       {text}
     </text>
   );
-  if (manager.state === 'off') {
+  if (manager.state === 'off' || manager.state === 'left') {
     const c = r * 0.34;
     return <path class="cross" d={`M${x - c} ${y - c}l${2 * c} ${2 * c}m0 ${-2 * c}l${-2 * c} ${2 * c}`} />;
   }

@@ -1,9 +1,10 @@
-// Which colour and letter a service has. They hold as long as the service is there, whoever looks at it and whenever: the story decides.
+// The colour and letter of each service. They follow the order of creation, so they are stable while the service exists.
 
 import { computed } from '@preact/signals';
 import type { ServicePicture } from '../../../observe/view-model.ts';
 import type { Happening } from '../../protocol.ts';
 import { beside, marks, swarm } from '../state/world.ts';
+import { servicesOf } from './swarms.ts';
 
 export interface ServiceMark {
   /** From 1 to 8. */
@@ -48,22 +49,22 @@ function letterOf(name: string, taken: ReadonlySet<string>, two: boolean): strin
   const upper = own.map((char) => char.toUpperCase());
   const first = upper[0] ?? '?';
   const pairs = own.slice(1).map((char) => first + char);
-  const wishes = two ? pairs : [...upper, ...pairs];
-  return wishes.find((wish) => !taken.has(wish)) ?? first;
+  const candidates = two ? pairs : [...upper, ...pairs];
+  return candidates.find((candidate) => !taken.has(candidate)) ?? first;
 }
 
-/** The services by name alone: what else changes of them changes no mark. */
+/** Only the names of the services, so that other changes do not recompute the marks. */
 const named = computed(() =>
   JSON.stringify(
-    [swarm.value, beside.value?.picture].map((each) => each?.services.map(({ id, name }) => [id, name])),
+    [swarm.value, beside.value?.picture].map((each) => servicesOf(each).map(({ id, name }) => [id, name])),
   ),
 );
 
-/** Of the services that are shown. One of the same name in the branch beside has the same mark, whatever its ID. */
+/** By service ID. A service of the same name in the comparison branch has the same mark. */
 export const serviceMarks = computed((): ReadonlyMap<string, ServiceMark> => {
   named.value;
-  const here = swarm.peek()?.services ?? [];
-  const there = beside.peek()?.picture.services ?? [];
+  const here = servicesOf(swarm.peek());
+  const there = servicesOf(beside.peek()?.picture);
   const others = there.filter(({ name }) => !here.some((service) => service.name === name));
   const result = new Map(marksOf([...here, ...others], marks.value.happenings));
   for (const { id, name } of there) {

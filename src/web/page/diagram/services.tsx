@@ -1,25 +1,17 @@
-// The services: what is wanted.
+// The services: how many tasks really run, what Docker reports where it differs, and the progress of updates.
 
 import type { JSX } from 'preact';
 import type { ServicePicture } from '../../../observe/view-model.ts';
-import { deedsOfService } from '../panels/actions.ts';
+import { serviceActions } from '../panels/actions.ts';
 import { openMenu } from '../panels/menu.tsx';
+import { Term } from '../panels/term.tsx';
 import { phone } from '../state/preferences.ts';
-import { machines, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { Name } from './name.tsx';
+import { Name, withoutStack } from './name.tsx';
 import { colourOf, serviceMarks } from './service-colours.ts';
+import { services as allServices } from './swarms.ts';
 
-function silentOf(id: string): number {
-  return machines.value.reduce(
-    (sum, { tasks }) =>
-      sum +
-      tasks.filter((task) => task.service === id && task.state === 'silent' && task.wanted === 'run').length,
-    0,
-  );
-}
-
-/** `shop/api:4.1 → 4.2` while an update is under way. */
+/** `shop/api:4.1 → 4.2` while an update is in progress. */
 function imagesOf({ image, formerImage }: ServicePicture): string {
   const short = (text: string) => text.replace(/@sha256:.*/, '');
   if (formerImage === undefined || short(formerImage) === short(image)) return short(image);
@@ -29,37 +21,53 @@ function imagesOf({ image, formerImage }: ServicePicture): string {
   return `${short(formerImage)} → ${after}`;
 }
 
-export function Services(): JSX.Element | null {
+/** With more services than this, or with many machines, they are a table in the side panel. */
+export const maxInline = 8;
+/** With more services than this, an image is shown only while it is being replaced. */
+const maxWithImages = 3;
+
+export function Services({ services }: { readonly services: readonly ServicePicture[] }): JSX.Element | null {
   const t = texts.value;
-  const services = swarm.value?.services ?? [];
-  if (services.length === 0 || (services.length > mostInLine && !phone.value)) return null;
+  if (services.length === 0 || (allServices.value.length > maxInline && !phone.value)) return null;
+  const sorted = services.toSorted(
+    (a, b) => (a.stack ?? '').localeCompare(b.stack ?? '') || a.name.localeCompare(b.name),
+  );
   return (
     <ul class="services" aria-label={t.services}>
-      {services.map((service) => {
+      {sorted.map((service, i) => {
         const mark = serviceMarks.value.get(service.id);
-        const state = service.update === undefined ? '' : t.updateStates[service.update];
+        const { stack } = service;
+        const showsImage =
+          !phone.value && (services.length <= maxWithImages || service.formerImage !== undefined);
         return (
           <li key={service.id}>
+            {(i === 0 || stack !== sorted[i - 1]?.stack) && (
+              <span class="group">
+                {stack === undefined ? (
+                  <Term of="service">{t.services}</Term>
+                ) : (
+                  <Term of="stack">{t.stackNamed(stack)}</Term>
+                )}
+              </span>
+            )}
             <button
               type="button"
               class={`svc ${colourOf(mark)}`}
+              title={`${service.name}, ${imagesOf(service)}`}
               aria-haspopup="menu"
-              onClick={(event) => openMenu(event.currentTarget, service.name, deedsOfService(service))}
+              onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
             >
               <b class={`tile ${mark?.hatched === true ? 'hatched' : ''}`} aria-hidden="true">
                 {mark?.letter}
               </b>
-              <b class="cut-middle">{service.name}</b>{' '}
-              <span>{t.count(service.running, service.wanted, silentOf(service.id))}</span>{' '}
-              {!phone.value && <span class="image">{imagesOf(service)}</span>}
+              <b>{withoutStack(service.name, service)}</b> <Count service={service} />{' '}
+              {showsImage && <span class="image">{imagesOf(service)}</span>}
               {service.ports.map((port) => (
                 <span key={port} class="port" data-port={port}>
                   :{port}
                 </span>
-              ))}
-              {state !== '' && (
-                <span class={service.update?.includes('paused') === true ? 'alarm' : ''}>{state}</span>
-              )}
+              ))}{' '}
+              <Update service={service} />
             </button>
           </li>
         );
@@ -68,8 +76,35 @@ export function Services(): JSX.Element | null {
   );
 }
 
-/** More services than these are a table at the right. */
-export const mostInLine = 4;
+function Count({ service }: { readonly service: ServicePicture }): JSX.Element {
+  const t = texts.value;
+  const { running, wanted, believed, completed } = service;
+  if (completed !== undefined) return <span>{t.completed(...completed)}</span>;
+  return (
+    <>
+      <span class={running === 0 && wanted > 0 ? 'alarm' : ''}>{t.count(running, wanted)}</span>{' '}
+      {believed !== undefined && <span class="belief">{t.managersBelieve(...believed)}</span>}
+    </>
+  );
+}
+
+function Update({
+  service: { update, updated, wanted },
+}: {
+  readonly service: ServicePicture;
+}): JSX.Element | null {
+  const t = texts.value;
+  if (update === undefined || update === 'completed') return null;
+  return (
+    <span class={`update ${update.endsWith('paused') ? 'alarm' : ''}`}>
+      {updated !== undefined && (
+        <i class="meter" style={{ '--done': Math.min(1, updated / Math.max(1, wanted)) }} />
+      )}
+      {t.updateStates[update]}
+      {updated !== undefined && `${t.comma}${t.updatedCount(updated, wanted)}`}
+    </span>
+  );
+}
 
 export function ServiceTable(): JSX.Element {
   const t = texts.value;
@@ -77,9 +112,9 @@ export function ServiceTable(): JSX.Element {
     <table class="counts">
       <caption class="label">{t.services}</caption>
       <tbody>
-        {(swarm.value?.services ?? []).map((service) => {
+        {allServices.value.map((service) => {
           const mark = serviceMarks.value.get(service.id);
-          const state = service.update === undefined ? '' : t.updateStates[service.update];
+          const isUpdating = service.update !== undefined && service.update !== 'completed';
           return (
             <tr key={service.id}>
               <td>
@@ -92,14 +127,16 @@ export function ServiceTable(): JSX.Element {
                   type="button"
                   class="of-machine"
                   aria-haspopup="menu"
-                  onClick={(event) => openMenu(event.currentTarget, service.name, deedsOfService(service))}
+                  onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
                 >
                   <Name text={service.name} />
                 </button>
               </td>
-              <td>{t.count(service.running, service.wanted, 0)}</td>
-              <td class={service.update?.includes('paused') === true ? 'alarm' : ''}>
-                <span class="image">{state === '' ? imagesOf(service) : state}</span>
+              <td>
+                <Count service={service} />
+              </td>
+              <td>
+                <span class="image">{isUpdating ? <Update service={service} /> : imagesOf(service)}</span>
               </td>
             </tr>
           );

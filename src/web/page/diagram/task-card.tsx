@@ -1,4 +1,4 @@
-// A task's card: the frame is what the swarm wants, the tile is what was reported.
+// A task's card. The frame shows its desired state, and the tile its real state.
 
 import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -6,12 +6,12 @@ import type { ServicePicture, TaskPicture, TaskStateWord } from '../../../observ
 import { BranchBeside, chosen, explain } from '../state/explanation.ts';
 import { phone, tab } from '../state/preferences.ts';
 import { texts } from '../texts/texts.ts';
-import { Name } from './name.tsx';
+import { Name, withoutStack } from './name.tsx';
 import { colourOf, serviceMarks } from './service-colours.ts';
 
 type Reported = 'early' | 'running' | 'silent' | 'failed' | 'ended';
 
-/** How the tile shows a state; for an early one also how far it has come. */
+/** How the tile shows each state, with the progress of a task that is starting. */
 const reports: Readonly<Record<TaskStateWord, readonly [reported: Reported, stage?: number]>> = {
   new: ['early', 0.06],
   pending: ['early', 0.12],
@@ -49,13 +49,14 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
   const branch = useContext(BranchBeside);
   const mark = serviceMarks.value.get(task.service);
   const [reported, stage] = reports[task.state];
-  const more = secondLine(task, service, now);
-  const word =
-    task.wanted === 'stop' && task.state === 'running' ? t.taskStates.running : t.taskStates[task.state];
+  const detail = detailOf(task, service, now);
+  // A running task needs no word, which leaves the room to its name.
+  const isPlain = task.state === 'running' && task.wanted === 'run';
   return (
     <button
       type="button"
       class={`task ${colourOf(mark)} ${chosen.value?.task === task.id && chosen.value.branch === branch && (tab.value === 'why' || phone.value) ? 'is-chosen' : ''} ${fresh ? 'is-new' : ''}`}
+      title={task.error === undefined ? task.name : `${task.name}: ${task.error}`}
       data-task={task.id}
       data-wanted={task.wanted}
       data-reported={reported}
@@ -68,28 +69,25 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
         {mark?.letter}
       </b>
       <span class="name">
-        <span class="id" title={task.name}>
-          <Name text={task.name} />
-        </span>{' '}
-        <span class="state">{word}</span>
-      </span>
-      {more !== undefined && <span class="more">{more}</span>}
+        <Name text={withoutStack(task.name, service)} />
+      </span>{' '}
+      <span class={isPlain ? 'unseen' : 'state'}>{t.taskStates[task.state]}</span>{' '}
+      {detail !== undefined && <span class="more">{detail}</span>}
     </button>
   );
 }
 
-/** What a card says where wanted and reported differ, or something is in the way. */
-function secondLine(task: TaskPicture, service: ServicePicture | undefined, now: number): string | undefined {
+/** The line below the state: a restart delay, an error, or the new image during an update. */
+function detailOf(task: TaskPicture, service: ServicePicture | undefined, now: number): string | undefined {
   const t = texts.value;
   const { state, wanted, error, startsAt, image } = task;
   if (state === 'running' && wanted === 'stop') return t.wantedStop;
-  if (state === 'silent') return wanted === 'stop' ? t.wantedStop : t.wasRunning;
   if (startsAt !== undefined && startsAt > now) return t.startsIn(startsAt - now);
-  if (error !== undefined && error !== '') {
+  // The reason of a pending task is shown once for its service.
+  if (error !== undefined && state !== 'pending') {
     const code = /non-zero exit \((\d+)\)/.exec(error)?.[1];
     return code === undefined ? error : t.exit(code);
   }
-  const renewed =
-    service?.formerImage !== undefined && image === service.image && service.formerImage !== image;
-  return state === 'running' && renewed ? image.replace(/@sha256:.*/, '') : undefined;
+  const isUpdated = service?.formerImage !== undefined && image === service.image;
+  return state === 'running' && isUpdated ? image.replace(/@sha256:.*/, '').replace(/.*\//, '') : undefined;
 }

@@ -1,68 +1,119 @@
-// What can be done to a thing in the picture: words for people, and the line that does it.
+// The actions in the menus of machines, services and tasks, each with the command that performs it.
 
-import { computed } from '@preact/signals';
-import type { MachinePicture, ServicePicture } from '../../../observe/view-model.ts';
-import { machines, swarm } from '../state/world.ts';
+import type { MachinePicture, ServicePicture, SwarmView } from '../../../observe/view-model.ts';
+import { servicesById, swarms } from '../diagram/swarms.ts';
+import { explain } from '../state/explanation.ts';
+import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import type { Choice } from './menu.tsx';
 
 export interface Deed {
   readonly what: string;
   readonly line: string;
-  /** The machine at which it must be typed; default: any that can do it. */
+  /** The machine to type it on. Default: any that can run it. */
   readonly at?: string;
-  /** It breaks something. */
+  /** Whether it is destructive. */
   readonly breaks?: boolean;
 }
 
-export function deedsOf(name: string): readonly Deed[] {
-  const machine = machines.value.find((each) => each.name === name);
-  return machine === undefined ? [] : deedsOfMachine(machine);
+/** With several swarms, a docker command must go to a manager of the right one. */
+export function inSwarm(swarm: SwarmView | undefined, deed: Deed): Deed {
+  const at =
+    swarm?.leader ?? swarm?.managers.find(({ state }) => state === 'follows' || state === 'asks')?.name;
+  return swarms.value.length > 1 && at !== undefined && deed.line.includes('docker ')
+    ? { ...deed, at }
+    : deed;
 }
 
-function deedsOfMachine({ name, truth, role, availability }: MachinePicture): readonly Deed[] {
+export function swarmOfService(service: ServicePicture): SwarmView | undefined {
+  return swarms.value.find(({ services }) => services.includes(service));
+}
+
+function whyChoice(name: string): Choice {
+  return { what: texts.value.deeds.why(name), choose: () => void explain({ name }) };
+}
+
+export function machineActions(name: string): readonly (Deed | Choice)[] {
   const { deeds } = texts.value;
-  const why: Deed = { what: deeds.why(name), line: `lab explain ${name}` };
-  if (truth === 'off') return [{ what: deeds.restart(name), line: `lab restart ${name}` }, why];
-  if (truth === 'frozen') return [{ what: deeds.resume(name), line: `lab resume ${name}` }, why];
+  const machine = machines.value.find((each) => each.name === name);
+  if (machine === undefined) return [];
+  const { truth, role, availability } = machine;
+  if (truth === 'off' || truth === 'frozen') return [...recoveryAction(machine), whyChoice(name)];
+  const swarm = swarms.value[machine.swarm ?? -1];
   return [
+    ...(role === 'none'
+      ? [...joinActions(machine), { what: deeds.initSwarm, line: 'docker swarm init', at: name }]
+      : []),
     { what: deeds.crash, line: `lab crash ${name}`, breaks: true },
-    truth === 'cut'
-      ? { what: deeds.heal, line: 'lab heal' }
-      : { what: deeds.isolate, line: `lab isolate ${name}`, breaks: true },
+    ...(truth === 'cut'
+      ? recoveryAction(machine)
+      : [{ what: deeds.isolate, line: `lab isolate ${name}`, breaks: true }]),
     { what: deeds.freeze, line: `lab pause ${name}`, breaks: true },
-    ...(role === 'none' ? [] : [availabilityDeed(name, availability)]),
-    why,
+    ...(swarm === undefined ? [] : [inSwarm(swarm, availabilityAction(name, availability))]),
+    whyChoice(name),
   ];
 }
 
-/** What can be done to a task, by its ID. */
+/** What ends the fault of a machine; empty if it has none. */
+export function recoveryAction(machine: MachinePicture | undefined): readonly Deed[] {
+  const { deeds } = texts.value;
+  switch (machine?.truth) {
+    case 'off':
+      return [{ what: deeds.restart(machine.name), line: `lab restart ${machine.name}` }];
+    case 'frozen':
+      return [{ what: deeds.resume(machine.name), line: `lab resume ${machine.name}` }];
+    case 'cut':
+      return [{ what: deeds.heal, line: 'lab heal' }];
+    default:
+      return [];
+  }
+}
+
+/** Joining the largest swarm in either role, first in the one that the machine's name suggests. */
+export function joinActions({ name }: MachinePicture): readonly Deed[] {
+  const join = swarms.value[0]?.join;
+  if (join === undefined) return [];
+  const roles = name.startsWith('manager')
+    ? (['manager', 'worker'] as const)
+    : (['worker', 'manager'] as const);
+  return roles.map((role) => ({
+    what: texts.value.deeds.join(name, role),
+    line: `docker swarm join --token ${join[role]} ${join.address}`,
+    at: name,
+  }));
+}
+
+/** @param id the ID of a task */
 export function deedsOfTask(id: string): readonly Deed[] {
   const { deeds } = texts.value;
-  for (const { name: at, tasks, truth } of machines.value) {
+  for (const { name: at, swarm, tasks, truth } of machines.value) {
     const task = tasks.find((each) => each.id === id);
     if (task === undefined) continue;
     return [
       ...(task.state === 'running' && truth === 'on'
         ? [{ what: deeds.kill, line: `docker kill $(docker ps -q -f name=${task.name})`, at, breaks: true }]
         : []),
-      { what: deeds.logs, line: `docker service logs ${task.name.replace(/\.\d+$/, '')}` },
+      inSwarm(swarms.value[swarm ?? -1], {
+        what: deeds.logs,
+        line: `docker service logs ${servicesById.value.get(task.service)?.name ?? task.service}`,
+      }),
     ];
   }
   return [];
 }
 
-function availabilityDeed(name: string, availability: MachinePicture['availability']): Deed {
+function availabilityAction(name: string, availability: MachinePicture['availability']): Deed {
   const { deeds } = texts.value;
   return availability === 'active'
     ? { what: deeds.drain, line: `docker node update --availability drain ${name}` }
     : { what: deeds.activate(name), line: `docker node update --availability active ${name}` };
 }
 
-export function deedsOfService(service: ServicePicture): readonly Deed[] {
+export function serviceActions(service: ServicePicture): readonly (Deed | Choice)[] {
   const { deeds } = texts.value;
   const { name, mode, wanted, image, update } = service;
   const more = wanted < 5 ? wanted + 2 : wanted + 5;
-  return [
+  const commands = [
     ...(mode === 'replicated'
       ? [
           { what: deeds.scale(name, more), line: `docker service scale ${name}=${more}` },
@@ -74,92 +125,34 @@ export function deedsOfService(service: ServicePicture): readonly Deed[] {
     update === undefined
       ? { what: deeds.update, line: `docker service update --image ${nextImage(image)} ${name}` }
       : { what: deeds.rollback(name), line: `docker service rollback ${name}` },
-    ...loadOf(service),
+    ...loadActions(service),
     { what: deeds.tasks, line: `docker service ps ${name}` },
     { what: deeds.logs, line: `docker service logs ${name}` },
-    { what: deeds.why(name), line: `lab explain ${name}` },
     { what: deeds.remove(name), line: `docker service rm ${name}`, breaks: true },
   ];
+  return [whyChoice(name), ...commands.map((deed) => inSwarm(swarmOfService(service), deed))];
 }
 
-/** Requests from outside. Every machine takes them, and it is best seen at one that has no task of the service. */
-function loadOf({ id, name, ports: [port] }: ServicePicture): readonly Deed[] {
-  const able = machines.value.filter(({ truth, role }) => truth === 'on' && role !== 'none');
-  const machine = able.find(({ tasks }) => !tasks.some(({ service }) => service === id)) ?? able.at(-1);
+/** Requests from outside. Every node accepts them, which shows best on one that has no task of the service. */
+export function loadActions(service: ServicePicture): readonly Deed[] {
+  const {
+    id,
+    name,
+    ports: [port],
+  } = service;
+  const able = machines.value.filter(
+    ({ truth, swarm }) => truth === 'on' && swarms.value[swarm ?? -1] === swarmOfService(service),
+  );
+  const machine = able.find(({ tasks }) => !tasks.some((task) => task.service === id)) ?? able.at(-1);
   if (port === undefined || machine === undefined) return [];
   const line = `lab load ${machine.name}:${port} --rate 5 --for 1m`;
   return [{ what: texts.value.deeds.load(name), line }];
 }
 
 /** An image with the tag after this one: `nginx:1.28` is followed by `nginx:1.29`. */
-function nextImage(image: string): string {
+export function nextImage(image: string): string {
   const tag = /^(.*:)(.*?)(\d+)(\D*)$/.exec(image.replace(/@.*/, ''));
   if (tag === null || tag[1]?.includes('/') === undefined) return `${image.replace(/[@:][^/]*$/, '')}:2`;
   const [, name = '', before = '', number = '0', after = ''] = tag;
   return `${name}${before}${Number(number) + 1}${after}`;
-}
-
-let triedLast: readonly Deed[] = [];
-
-/** What is worth trying now; the same object while it is the same. */
-export const tries = computed(() => {
-  const next = thingsToTry();
-  if (JSON.stringify(next) !== JSON.stringify(triedLast)) triedLast = next;
-  return triedLast;
-});
-
-/** The way out of trouble first. */
-function thingsToTry(): readonly Deed[] {
-  const { deeds } = texts.value;
-  const picture = swarm.value;
-  const all = machines.value;
-  const first = all[0];
-  if (picture === undefined || first === undefined) return [];
-  if (picture.managers.length === 0) return [{ what: deeds.initSwarm, line: 'docker swarm init' }];
-  const off = all.find(({ truth }) => truth === 'off');
-  const cut = all.some(({ truth }) => truth === 'cut');
-  const drained = all.find(({ availability }) => availability !== 'active');
-  const paused = picture.services.find(({ update }) => update === 'paused');
-  const service = picture.services.find(({ mode }) => mode === 'replicated');
-  const worker = all.findLast(
-    ({ role, truth, availability }) => role === 'worker' && truth === 'on' && availability === 'active',
-  );
-  const can: (Deed | undefined)[] = [
-    paused && { what: deeds.rollback(paused.name), line: `docker service rollback ${paused.name}` },
-    off && { what: deeds.restart(off.name), line: `lab restart ${off.name}` },
-    cut ? { what: deeds.heal, line: 'lab heal' } : undefined,
-    service === undefined
-      ? {
-          what: deeds.createWeb,
-          line: 'docker service create --name web --replicas 5 --publish 80:80 nginx:1.28',
-        }
-      : {
-          what: deeds.scale(service.name, service.wanted + 5),
-          line: `docker service scale ${service.name}=${service.wanted + 5}`,
-        },
-    service && loadOf(service)[0],
-    picture.leader === undefined
-      ? undefined
-      : { what: deeds.crashLeader, line: `lab crash ${picture.leader}`, breaks: true },
-    service === undefined || paused !== undefined ? undefined : badUpdate(service),
-    drained && {
-      what: deeds.activate(drained.name),
-      line: `docker node update --availability active ${drained.name}`,
-    },
-    service === undefined || worker === undefined || drained !== undefined
-      ? undefined
-      : { what: deeds.drainMachine, line: `docker node update --availability drain ${worker.name}` },
-    service === undefined && worker !== undefined
-      ? { what: deeds.crashMachine(worker.name), line: `lab crash ${worker.name}`, breaks: true }
-      : undefined,
-  ];
-  return can.filter((deed) => deed !== undefined).slice(0, 5);
-}
-
-function badUpdate({ name, image }: ServicePicture): Deed {
-  const next = nextImage(image);
-  return {
-    what: texts.value.deeds.badImage,
-    line: `lab image ${next} --exit 1 --after 2s && docker service update --image ${next} ${name}`,
-  };
 }

@@ -1,9 +1,8 @@
-// Two branches at the same moment, side by side. What is the same steps back; what differs stands on white.
+// Two branches at the same moment, side by side. Machines that differ are highlighted.
 
 import type { JSX } from 'preact';
-import type { MachinePicture, Picture } from '../../../observe/view-model.ts';
+import { type MachinePicture, type Picture, swarmsOf, totalTasks } from '../../../observe/view-model.ts';
 import type { ComparisonRow, Marks } from '../../protocol.ts';
-import { countOf } from '../diagram/headline.ts';
 import { Machine } from '../diagram/machines.tsx';
 import { Requests } from '../diagram/requests.tsx';
 import { other as compared, comparison, reasons } from '../state/comparison.ts';
@@ -13,7 +12,7 @@ import { beside, branches, machines, marks, now, shown, swarm } from '../state/w
 import { Told } from '../texts/engine-text.tsx';
 import { plain } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
-import { newsOf } from '../timeline/notable-events.ts';
+import { notableEvents } from '../timeline/notable-events.ts';
 import { Explained } from './why.tsx';
 
 const letters = ['A', 'B'] as const;
@@ -33,9 +32,7 @@ export function CompareHeadline(): JSX.Element | null {
   const t = texts.value;
   const [a, b] = [swarm.value, beside.value?.picture];
   if (a === undefined || b === undefined) return null;
-  const missing = [countOf(a, machines.value), countOf(b, b.machines)].map(
-    ({ running, wanted }) => wanted - running,
-  );
+  const missing = [totalTasks(a), totalTasks(b)].map(({ running, wanted }) => wanted - running);
   const [ofA = 0, ofB = 0] = missing.map((each) => Math.max(0, each));
   const head =
     ofA === 0 && ofB === 0
@@ -80,17 +77,19 @@ interface FutureProps {
 
 function Future({ letter, picture, other, told }: FutureProps): JSX.Element {
   const t = texts.value;
-  const services = new Map(picture.services.map((service) => [service.id, service]));
+  const services = new Map(
+    swarmsOf(picture).flatMap((each) => each.services.map((service) => [service.id, service])),
+  );
   const others = new Map(other.machines.map((machine) => [machine.name, machine]));
   const found = result();
-  // A branch without a line of its own went on as it was.
+  // A branch without a command of its own has continued unchanged.
   const isOwn = found?.lines[letters.indexOf(letter)] !== undefined;
-  const first = isOwn ? newsOf(told.happenings).find(({ at }) => at >= found.parted) : undefined;
+  const first = isOwn ? notableEvents(told.happenings).find(({ at }) => at >= found.parted) : undefined;
   const branch = branches.value.find(({ id }) => id === (letter === 'A' ? shown.value : compared.value));
   const goesOn = branch?.parted === undefined ? t.wentOn : branch.name;
-  // What answers a question has its answer for a name.
+  // A what-if branch is named after its question.
   const isAnswer = branch?.parted !== undefined && branch.line === undefined;
-  const { running, wanted } = countOf(picture, picture.machines);
+  const { running, wanted } = totalTasks(picture);
   const row = found?.rows.find((each) => each.what === 'moved');
   const moved = new Set(row?.what === 'moved' ? (letter === 'A' ? row.a : row.b) : []);
   return (
@@ -133,7 +132,7 @@ function isSame(a: MachinePicture, b: MachinePicture | undefined): boolean {
   return b !== undefined && essence(a) === essence(b);
 }
 
-/** The same in words and numbers, at the right. */
+/** The comparison as a table, in the side panel. */
 export function Comparing(): JSX.Element {
   const t = texts.value;
   const found = comparison.value;

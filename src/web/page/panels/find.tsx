@@ -2,15 +2,16 @@
 
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
+import { services } from '../diagram/swarms.ts';
 import { explain } from '../state/explanation.ts';
-import { machines, swarm } from '../state/world.ts';
+import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { deedsOfService } from './actions.ts';
+import { serviceActions } from './actions.ts';
 import { openMachine } from './machine-menu.ts';
 import { openMenu } from './menu.tsx';
 
-const most = 8;
-const wish = signal('');
+const maxResults = 8;
+const query = signal('');
 
 interface Found {
   readonly name: string;
@@ -19,16 +20,16 @@ interface Found {
 }
 
 function found(): readonly Found[] {
-  const text = wish.value.trim().toLowerCase();
+  const text = query.value.trim().toLowerCase();
   if (text === '') return [];
   const all: Found[] = [];
   const fits = (name: string) => name.toLowerCase().includes(text);
-  for (const service of swarm.value?.services ?? []) {
+  for (const service of services.value) {
     if (fits(service.name))
       all.push({
         name: service.name,
         where: service.image,
-        open: (at) => openMenu(at, service.name, deedsOfService(service)),
+        open: (at) => openMenu(at, service.name, serviceActions(service)),
       });
   }
   for (const { name, tasks } of machines.value) {
@@ -50,7 +51,7 @@ function found(): readonly Found[] {
   // The exact name first, then those that begin with it.
   const rank = ({ name }: Found) =>
     name.toLowerCase() === text ? 0 : name.toLowerCase().startsWith(text) ? 1 : 2;
-  return all.sort((a, b) => rank(a) - rank(b)).slice(0, most);
+  return all.sort((a, b) => rank(a) - rank(b)).slice(0, maxResults);
 }
 
 export function Find(): JSX.Element {
@@ -64,14 +65,14 @@ export function Find(): JSX.Element {
           type="search"
           placeholder={t.find}
           aria-label={t.find}
-          value={wish.value}
+          value={query.value}
           onInput={(event) => {
-            wish.value = event.currentTarget.value;
+            query.value = event.currentTarget.value;
           }}
         />
         <kbd>/</kbd>
       </label>
-      {wish.value.trim() !== '' && (
+      {query.value.trim() !== '' && (
         <ul class="found">
           {results.length === 0 && <li class="soft">{t.nothingFound}</li>}
           {results.map(({ name, where, open }) => (

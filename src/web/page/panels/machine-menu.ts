@@ -1,12 +1,15 @@
-// What opens at a machine wherever it is shown: what can be done to it, and what could be otherwise.
+// The menu of a machine: its actions and what-if questions.
 
-import { deedsOf } from './actions.ts';
+import { machineActions } from './actions.ts';
 import { openMenu } from './menu.tsx';
 import { choicesOf, whatIfsOfMachine } from './what-if.tsx';
 
-/** More would make the menu too long; the reasons have them all. */
-const mostWhatIfs = 2;
+/** More would make the menu too long; the Why panel has them all. */
+const maxWhatIfs = 2;
 
 export function openMachine(opener: HTMLElement, name: string): void {
-  openMenu(opener, name, [...deedsOf(name), ...choicesOf(whatIfsOfMachine(name).slice(0, mostWhatIfs))]);
+  openMenu(opener, name, [
+    ...machineActions(name),
+    ...choicesOf(whatIfsOfMachine(name).slice(0, maxWhatIfs)),
+  ]);
 }

@@ -1,4 +1,4 @@
-// A menu beside what was clicked: deeds with their lines, or other things to choose.
+// A popup menu beside the clicked element. An entry types a command or runs a callback.
 
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
@@ -90,7 +90,7 @@ function OpenMenu({ menu: { opener, title, entries } }: { readonly menu: Menu })
   );
 }
 
-/** A deed and its line. Pointing at it shows the line at the prompt; a click types it. */
+/** An action with its command. Hovering previews the command at the prompt, and a click types it. */
 export function DeedButton({ deed, role }: { readonly deed: Deed; readonly role?: 'menuitem' }): JSX.Element {
   const point = () => {
     ghost.value = deed.line;

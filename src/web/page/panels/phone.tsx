@@ -7,8 +7,8 @@ import { chosen, forget } from '../state/explanation.ts';
 import { type Part, part } from '../state/preferences.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { tries } from './actions.ts';
 import { DeedButton } from './menu.tsx';
+import { suggestions } from './suggestions.ts';
 import { Why } from './why.tsx';
 
 const parts: readonly Part[] = ['picture', 'terminal', 'story'];
@@ -79,7 +79,7 @@ export function Glance(): JSX.Element {
 
 /** The first thing to try. */
 export function OneToTry(): JSX.Element | null {
-  const [deed] = tries.value;
+  const [deed] = suggestions.value;
   return deed === undefined ? null : (
     <div class="one-try">
       <DeedButton deed={deed} />

@@ -1,9 +1,10 @@
 // Words at the right: the story, an explanation, a comparison.
 
 import type { JSX } from 'preact';
-import { mostInLine, ServiceTable } from '../diagram/services.tsx';
+import { maxInline, ServiceTable } from '../diagram/services.tsx';
+import { services as allServices } from '../diagram/swarms.ts';
 import { type Tab, tab } from '../state/preferences.ts';
-import { beside, machines, swarm } from '../state/world.ts';
+import { beside, machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { Comparing } from './compare.tsx';
 import { Find } from './find.tsx';
@@ -14,7 +15,7 @@ export function Side(): JSX.Element {
   const t = texts.value;
   const tabs: readonly Tab[] = beside.value === undefined ? ['story', 'why'] : ['story', 'why', 'compare'];
   const open = tabs.includes(tab.value) ? tab.value : 'story';
-  const services = swarm.value?.services.length ?? 0;
+  const services = allServices.value.length;
   const move = (event: KeyboardEvent) => {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (step === undefined) return;
@@ -45,7 +46,9 @@ export function Side(): JSX.Element {
       </div>
       <div class="panel" id="words" role="tabpanel" aria-labelledby={`tab-${open}`}>
         {machines.value.length > 12 && open === 'story' && <Find />}
-        {services > mostInLine && open === 'story' && <ServiceTable />}
+        {(services > maxInline || (services > 0 && machines.value.length > 12)) && open === 'story' && (
+          <ServiceTable />
+        )}
         {open === 'story' ? <Story /> : open === 'why' ? <Why /> : <Comparing />}
       </div>
     </aside>

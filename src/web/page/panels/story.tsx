@@ -1,7 +1,8 @@
-// The story: what to try now, and what happened.
+// The Story panel: suggestions, and what happened with the newest entry first.
 
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
+import { hasQuorum } from '../../../observe/view-model.ts';
 import type { Happening } from '../../protocol.ts';
 import { explain, subjectOf } from '../state/explanation.ts';
 import { seek } from '../state/seek.ts';
@@ -9,19 +10,20 @@ import { marks, now, swarm } from '../state/world.ts';
 import { Said } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
 import { moment } from '../timeline/format-time.ts';
-import { newsOf } from '../timeline/notable-events.ts';
-import { tries } from './actions.ts';
+import { notableEvents } from '../timeline/notable-events.ts';
 import { DeedButton } from './menu.tsx';
+import { suggestions } from './suggestions.ts';
 
-/** So many of the newest happenings are told. */
-const most = 60;
+/** The number of entries shown. */
+const maxEntries = 60;
 
-const news = computed(() => newsOf(marks.value.happenings));
-/** How many of them are told at the moment that is shown. */
+const entries = computed(() => notableEvents(marks.value.happenings));
+/** How many entries have happened by the moment that is shown. */
 const count = computed(() => {
-  const next = news.value.findIndex(({ at }) => at > now.value);
-  return next < 0 ? news.value.length : next;
+  const next = entries.value.findIndex(({ at }) => at > now.value);
+  return next < 0 ? entries.value.length : next;
 });
+const isQuorumLost = computed(() => swarm.value !== undefined && !hasQuorum(swarm.value));
 const candidate = computed(() => {
   const { leader, managers } = swarm.value ?? { leader: undefined, managers: [] };
   return leader === undefined ? managers.find(({ state }) => state === 'asks')?.name : undefined;
@@ -29,14 +31,19 @@ const candidate = computed(() => {
 
 export function Story(): JSX.Element {
   const t = texts.value;
-  const told = news.value.slice(0, count.value);
-  const last = told.length - 1;
-  const shown = told.slice(-most);
+  const past = entries.value.slice(0, count.value);
+  const last = past.length - 1;
+  const shown = past.slice(-maxEntries).reverse();
   return (
     <>
       <div class="stack">
-        {candidate.value === undefined ? (
-          <h2>{told.length === 0 ? t.welcome : t.next}</h2>
+        {isQuorumLost.value ? (
+          <>
+            <h2>{t.restoreQuorum}</h2>
+            <p class="read">{t.restoreQuorumMore}</p>
+          </>
+        ) : candidate.value === undefined ? (
+          <h2>{past.length === 0 ? t.welcome : t.next}</h2>
         ) : (
           <>
             <h2>{t.election(candidate.value)}</h2>
@@ -44,36 +51,36 @@ export function Story(): JSX.Element {
           </>
         )}
         <div>
-          {tries.value.map((deed) => (
-            <DeedButton key={deed.line} deed={deed} />
+          {suggestions.value.map((deed) => (
+            <DeedButton key={deed.what} deed={deed} />
           ))}
         </div>
       </div>
       {shown.length > 0 && (
         <div class="stack tight">
           <h3 class="label">{t.happened}</h3>
-          {told.length > shown.length && <p class="soft">{t.earlier(told.length - shown.length)}</p>}
-          <ol class="story">
+          <ol class="story" reversed>
             {shown.map((happening, i) => {
-              const place = told.length - shown.length + i;
+              const place = last - i;
               return (
                 <li key={place} class={place === last ? 'last' : ''}>
                   <button type="button" class="when" onClick={() => seek(happening.at)}>
                     <time>{moment(happening.at)}</time>
                   </button>
-                  <Told happening={happening} />
+                  <Entry happening={happening} />
                 </li>
               );
             })}
           </ol>
+          {past.length > shown.length && <p class="soft">{t.earlier(past.length - shown.length)}</p>}
         </div>
       )}
     </>
   );
 }
 
-/** A line of the story; it leads to the reasons of what it tells. */
-function Told({ happening }: { readonly happening: Happening }): JSX.Element {
+/** An entry of the story. A click explains it. */
+function Entry({ happening }: { readonly happening: Happening }): JSX.Element {
   const subject = subjectOf(happening);
   const words = <Said sentence={texts.value.happening(happening)} />;
   if (subject === undefined) return <span>{words}</span>;

@@ -69,9 +69,14 @@ export function subjectOf(happening: Happening): string | undefined {
     case 'updated':
     case 'whole':
     case 'update-ended':
+    case 'reconfigured':
+    case 'pending':
       return happening.service;
     case 'task-failed':
       return happening.task;
+    case 'moved':
+      return happening.tasks[0];
+    case 'tasks-lost':
     case 'power-lost':
     case 'power-back':
     case 'cut-off':
@@ -79,6 +84,7 @@ export function subjectOf(happening: Happening): string | undefined {
       return happening.machine;
     case 'asks':
     case 'no-leader':
+    case 'quorum-lost':
     case 'leads':
       return 'leader';
     default:

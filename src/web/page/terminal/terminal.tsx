@@ -3,8 +3,8 @@
 import { effect, signal, useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { tries } from '../panels/actions.ts';
 import { openMenu } from '../panels/menu.tsx';
+import { suggestions } from '../panels/suggestions.ts';
 import { phone, terminal, theme } from '../state/preferences.ts';
 import { prompts, readBy, use, used } from '../state/terminals.ts';
 import { ghost, typeLine } from '../state/typing.ts';
@@ -277,7 +277,7 @@ function Thumbs(): JSX.Element {
   return (
     <>
       <div class="lines">
-        {[...tries.value.map(({ line }) => line), 'docker node ls', 'docker service ls'].map((line) => (
+        {[...suggestions.value.map(({ line }) => line), 'docker node ls', 'docker service ls'].map((line) => (
           <button key={line} type="button" onClick={() => typeLine(line)}>
             {line}
           </button>

@@ -1,18 +1,31 @@
-// Which happenings are news: the story tells them, and the time line has a flag for them.
+// The events that the story lists and the timeline flags.
 
 import type { Happening } from '../../protocol.ts';
 import { second } from './format-time.ts';
 
-/** Lines that only look at the swarm. */
-const looks =
-  /^\s*(?:docker(?:\s+\S+)?\s+(?:ls|ps|inspect|logs|info|version|images|events|stats|top)\b|lab\s+(?:explain|why-not|log|story|status|wait|save|expect)\b|sleep\b|clear\b|history\b|docker\s+\S*$)/;
+/** The services that one `docker stack` command creates or removes follow each other within this time. */
+const stackWindow = 5 * second;
 
-/** All but lines that only look, and lines whose outcome is told right after them. */
-export function newsOf(happenings: readonly Happening[]): readonly Happening[] {
-  return happenings.filter((happening, i) => {
-    if (happening.what !== 'line') return true;
-    const next = happenings[i + 1];
-    const isTold = next !== undefined && next.what !== 'line' && next.at - happening.at < second;
-    return !isTold && !looks.test(happening.line);
-  });
+/**
+ * A command is represented by its effects, so one that changed nothing has no entry. The services of a stack
+ * share one entry.
+ */
+export function notableEvents(happenings: readonly Happening[]): readonly Happening[] {
+  const notable: Happening[] = [];
+  /** The entry of the last stack command, and its index. */
+  let open: { readonly entry: Extract<Happening, { what: 'stack' }>; readonly index: number } | undefined;
+  for (const happening of happenings) {
+    if (happening.what === 'line') continue;
+    if ((happening.what !== 'created' && happening.what !== 'removed') || happening.stack === undefined) {
+      notable.push(happening);
+      continue;
+    }
+    const { at, stack, what: change } = happening;
+    if (open?.entry.stack !== stack || open.entry.change !== change || at - open.entry.at > stackWindow) {
+      open = { entry: { at, what: 'stack', stack, change, services: 0 }, index: notable.length };
+    }
+    open = { ...open, entry: { ...open.entry, services: open.entry.services + 1 } };
+    notable[open.index] = open.entry;
+  }
+  return notable;
 }

@@ -2,7 +2,7 @@
 
 import type { Happening, Marks } from '../../protocol.ts';
 import { moment, second } from './format-time.ts';
-import { newsOf } from './notable-events.ts';
+import { notableEvents } from './notable-events.ts';
 
 export interface Label {
   readonly x: number;
@@ -84,7 +84,7 @@ export function layOut(marks: Marks, end: number, width: number, words: TrackWor
   return {
     range,
     bands: bandsOf(marks, end, xOf, words),
-    flags: flagsOf(newsOf(marks.happenings), xOf, width, words),
+    flags: flagsOf(notableEvents(marks.happenings), xOf, width, words),
     busy: marks.busy.map(bar),
     missing: marks.missing.map(bar),
     ticks: ticksOf(range, width, xOf),
@@ -126,6 +126,11 @@ const bad: ReadonlySet<Happening['what']> = new Set([
 /** Happenings without a flag: the bands and bars show them. */
 const unflagged: ReadonlySet<Happening['what']> = new Set([
   'whole',
+  'pending',
+  'tasks-lost',
+  'moved',
+  'quorum-lost',
+  'quorum-back',
   'believed',
   'asks',
   'leads',

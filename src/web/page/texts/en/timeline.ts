@@ -32,6 +32,8 @@ export const timelineTexts = {
         return `create ${happening.service}`;
       case 'removed':
         return `remove ${happening.service}`;
+      case 'stack':
+        return `${happening.change === 'created' ? 'deploy' : 'remove'} ${happening.stack}`;
       case 'scaled':
         return `scale ${happening.service} to ${happening.to}`;
       case 'updated':
@@ -43,7 +45,7 @@ export const timelineTexts = {
       case 'cut-off':
         return `${happening.machine} is cut off`;
       case 'mended':
-        return 'cuts mended';
+        return 'network restored';
       case 'fault':
         return happening.text;
       default:

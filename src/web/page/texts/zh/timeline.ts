@@ -30,6 +30,8 @@ export const timelineTexts: typeof english = {
         return `创建 ${happening.service}`;
       case 'removed':
         return `移除 ${happening.service}`;
+      case 'stack':
+        return `${happening.change === 'created' ? '部署' : '移除'} ${happening.stack}`;
       case 'scaled':
         return `${happening.service} 调整为 ${happening.to}`;
       case 'updated':

@@ -1,0 +1,104 @@
+// The view model of a machine: its node record, combined with what really runs on it.
+
+import type { NodeMemory, SwarmWorld } from '../cluster/types.ts';
+import type { Node, Task } from '../model/objects.ts';
+import { isTerminal, TaskState } from '../model/state.ts';
+import { runsOn } from './running.ts';
+import { isShown, taskView } from './task-view.ts';
+import type { MachinePicture, TaskPicture, VolumePicture } from './view-model.ts';
+
+export interface MachineFacts extends Pick<MachinePicture, 'name' | 'swarm' | 'leads' | 'truth'> {
+  readonly node: Node | undefined;
+  /** The tasks that the managers have stored for its node. */
+  readonly stored: readonly Task[];
+  /** For a machine without power: its state just after a restart. */
+  readonly memory: NodeMemory | undefined;
+}
+
+/** Values that are all the same as long as `machineView` gives the same result. */
+export function machineKey(
+  { swarm, leads, truth, node, stored, memory }: MachineFacts,
+  now: number,
+): readonly unknown[] {
+  let hash = 0;
+  const mix = (value: number): void => {
+    hash = (Math.imul(hash, 31) + value + 1) | 0;
+  };
+  for (const task of stored) if (isTerminal(task.status.state)) mix(Number(isShown(task, now)));
+  if (memory?.agent !== undefined && memory.agent.tasks.size + memory.agent.containers.size > 0) {
+    for (const { task } of memory.agent.tasks.values()) mix(task.status.state);
+    for (const { phase } of memory.agent.containers.values()) mix(Number(phase === 'running'));
+  }
+  if (memory !== undefined && memory.volumes.size > 0)
+    for (const { size } of memory.volumes.values()) mix(size);
+  return [swarm, leads, truth, node, stored.length === 0 ? 0 : stored, roleOf(node, memory), hash];
+}
+
+export function machineView(world: SwarmWorld, facts: MachineFacts): MachinePicture {
+  const { name, swarm, leads, truth, node, stored, memory } = facts;
+  const labels = (node?.spec.labels ?? []).map(([key, value]) => (value === '' ? key : `${key}=${value}`));
+  const reserved = reservedOn(node, stored);
+  const volumes = volumesOn(world, facts);
+  return {
+    name,
+    swarm,
+    role: roleOf(node, memory),
+    leads,
+    truth,
+    belief: node?.status.state,
+    availability: node?.spec.availability ?? 'active',
+    ...(labels.length > 0 && { labels }),
+    ...(reserved && { reserved }),
+    ...(volumes.length > 0 && { volumes }),
+    tasks: tasksOn(world, facts),
+  };
+}
+
+function roleOf(node: Node | undefined, memory: NodeMemory | undefined): MachinePicture['role'] {
+  return node?.role ?? memory?.identity?.role ?? (memory?.locked === undefined ? 'none' : 'manager');
+}
+
+function tasksOn(
+  world: SwarmWorld,
+  { name, truth, node, stored, memory }: MachineFacts,
+): readonly TaskPicture[] {
+  const local = truth === 'off' ? undefined : memory?.agent?.tasks;
+  // The agent knows a status before the managers do, and for as long as they have no quorum.
+  const known = stored.map((task) => {
+    const status = local?.get(task.id)?.task.status;
+    return status !== undefined && status.state > task.status.state ? { ...task, status } : task;
+  });
+  // Containers outlive the records of their tasks if the agent is not told.
+  const ids = new Set(stored.map(({ id }) => id));
+  const unknown = [...(local?.values() ?? [])]
+    .filter(({ task }) => !ids.has(task.id) && runsOn(world, name, task.id))
+    .map(({ task }) => (node === undefined ? task : { ...task, desiredState: TaskState.Remove }));
+  return [...known, ...unknown]
+    .sort((a, b) => a.meta.createdAt - b.meta.createdAt)
+    .flatMap((task) => {
+      if (runsOn(world, name, task.id)) return [taskView(task, truth === 'cut' ? 'unreachable' : 'runs')];
+      return isShown(task, world.now) ? [taskView(task, 'none')] : [];
+    });
+}
+
+/** As the scheduler counts: a task holds its reservation until it has ended. */
+function reservedOn(node: Node | undefined, tasks: readonly Task[]): MachinePicture['reserved'] {
+  const total = node?.description?.resources;
+  const active = tasks.filter(({ status }) => !isTerminal(status.state)).map(({ spec }) => spec.reservations);
+  const nanoCpus = active.reduce((sum, each) => sum + each.nanoCpus, 0);
+  const memoryBytes = active.reduce((sum, each) => sum + each.memoryBytes, 0);
+  if (total === undefined || nanoCpus + memoryBytes === 0) return undefined;
+  return { nanoCpus: [nanoCpus, total.nanoCpus], memoryBytes: [memoryBytes, total.memoryBytes] };
+}
+
+function volumesOn(world: SwarmWorld, { name: host, memory }: MachineFacts): readonly VolumePicture[] {
+  if (memory === undefined || memory.volumes.size === 0) return [];
+  const running = [...(memory.agent?.containers.values() ?? [])].filter(({ taskId }) =>
+    runsOn(world, host, taskId),
+  );
+  const mounted = new Set(running.flatMap(({ mounts }) => mounts.map(({ source }) => source)));
+  // Names that start with a slash are directories of the host.
+  return [...memory.volumes]
+    .filter(([name]) => !name.startsWith('/'))
+    .map(([name, data]) => ({ name, inUse: mounted.has(name), hasData: data.size > 0 }));
+}

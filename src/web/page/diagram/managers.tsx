@@ -1,0 +1,82 @@
+// The managers of one swarm: one line while Raft is quiet, and the ring and log during an election or on request.
+
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { hasQuorum, type SwarmView } from '../../../observe/view-model.ts';
+import { Term } from '../panels/term.tsx';
+import { phone } from '../state/preferences.ts';
+import { machines } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { Log, LogNote, Quorum } from './log.tsx';
+import { Ring } from './ring.tsx';
+
+/** The window height in pixels from which the large ring leaves room for the machines. */
+const tallWindow = 860;
+
+interface ManagersProps {
+  readonly swarm: SwarmView;
+  /** Its name, if there are several swarms. */
+  readonly title: string | undefined;
+  readonly showsRing: boolean;
+  /** Whether the line also counts the machines that are up. */
+  readonly showsReady: boolean;
+}
+
+export function Managers({ swarm, title, showsRing, showsReady }: ManagersProps): JSX.Element {
+  const t = texts.value;
+  const { leader, managers } = swarm;
+  const isElecting = leader === undefined && hasQuorum(swarm) && managers.length > 1;
+  const [choice, setChoice] = useState<boolean>();
+  // Closing the ring lasts for one election. Opening it lasts until it is closed.
+  useEffect(() => setChoice((open) => (open === true ? true : undefined)), [isElecting]);
+  const isOpen = showsRing && (choice ?? isElecting);
+  const term = managers.find(({ name }) => name === leader)?.term;
+  const large =
+    isElecting &&
+    managers.length <= 5 &&
+    innerHeight >= tallWindow &&
+    managers.some(({ state }) => state === 'asks');
+  return (
+    <>
+      <div class="where">
+        {title !== undefined && <h2>{title}</h2>}
+        {leader === undefined || term === undefined ? (
+          <b class="alarm">
+            <Term of="leader">{t.nobodyLeads}</Term>
+          </b>
+        ) : (
+          <span>
+            <i class="lead" />
+            <Term of="leader">{t.leaderLabel}</Term> <b>{leader}</b>
+            {t.comma}
+            <Term of="term">{t.term(term)}</Term>
+          </span>
+        )}
+        <Quorum swarm={swarm} />
+        {showsReady && (
+          <span>
+            {t.machinesReady(
+              machines.value.filter(({ truth }) => truth === 'on').length,
+              machines.value.length,
+            )}
+          </span>
+        )}
+        {showsRing && (
+          <button type="button" class="fold" aria-expanded={isOpen} onClick={() => setChoice(!isOpen)}>
+            {t.raft}
+          </button>
+        )}
+      </div>
+      {isOpen && phone.value && <Ring swarm={swarm} large={false} />}
+      {isOpen && !phone.value && (
+        <div class={`managers ${large ? 'large' : ''}`}>
+          <Ring swarm={swarm} large={large} />
+          <div>
+            <Log swarm={swarm} columns={large ? 3 : 5} />
+            {managers.length <= 5 && <LogNote swarm={swarm} />}
+          </div>
+        </div>
+      )}
+    </>
+  );
+}
