@@ -1,6 +1,7 @@
 // The view model of a task.
 
 import { shortImage } from '../docker/tasks.ts';
+import { defaultRestartDelay } from '../model/defaults.ts';
 import { second } from '../model/duration.ts';
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
@@ -40,7 +41,7 @@ export function taskView(task: Task, container: 'runs' | 'unreachable' | 'none')
     since: status.timestamp,
     image: shortImage(spec.container.image),
     ...(status.err !== '' && { error: status.err }),
-    ...(isDelayed && { startsAt: meta.createdAt + (spec.restart?.delay ?? 0) }),
+    ...(isDelayed && { startsAt: meta.createdAt + (spec.restart?.delay ?? defaultRestartDelay) }),
   };
 }
 

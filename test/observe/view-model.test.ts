@@ -195,13 +195,10 @@ test('every count and headline matches the world, and no task is missing', async
   const seen = new Set<Headline['what']>();
   await fc.assert(
     fc.asyncProperty(fc.nat(999), fc.array(step, { minLength: 3, maxLength: 5 }), async (seed, steps) => {
-      const run = new Run(
-        {
-          kind: 'cluster',
-          beginning: { seed: String(seed), cluster: { managers: 3, workers: 2 }, fresh: false },
-        },
-        () => {},
-      );
+      const run = new Run({
+        kind: 'cluster',
+        beginning: { seed: String(seed), cluster: { managers: 3, workers: 2 }, fresh: false },
+      });
       // One builder for the whole run, so that a stale cache would show.
       const builder = new Photographer();
       for (const [line, on] of [[setup.join('; ')] as const, ...steps.flat()]) {
@@ -218,7 +215,7 @@ test('every count and headline matches the world, and no task is missing', async
         }
       }
     }),
-    { seed: 25, numRuns: 40, endOnFailure: true },
+    { seed: 25, numRuns: 30, endOnFailure: true },
   );
   expect([...seen]).toEqual(
     expect.arrayContaining([

@@ -340,9 +340,10 @@ export class Chronicle implements Watcher<SwarmTypes> {
       const isUpdating = update === 'updating' || update === 'rollback_started';
       const isComplete = running >= wanted;
       const was = this.#complete.has(id);
-      if (isComplete && !isUpdating) {
+      // A global service wants no task until its first one is created.
+      if (isComplete && !isUpdating && wanted > 0) {
         this.#complete.add(id);
-        if (!was && wanted > 0) {
+        if (!was) {
           this.#record({ what: 'whole', service: service.spec.name, running, wanted });
         }
       }

@@ -50,13 +50,13 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
   const mark = serviceMarks.value.get(task.service);
   const [reported, stage] = reports[task.state];
   const detail = detailOf(task, service, now);
-  // A running task needs no word, which leaves the room to its name.
-  const isPlain = task.state === 'running' && task.wanted === 'run';
+  // These are clear without a word: a task that runs, and a lost one that was given up, which is struck through.
+  const isPlain = task.state === (task.wanted === 'run' ? 'running' : 'silent');
   return (
     <button
       type="button"
       class={`task ${colourOf(mark)} ${chosen.value?.task === task.id && chosen.value.branch === branch && (tab.value === 'why' || phone.value) ? 'is-chosen' : ''} ${fresh ? 'is-new' : ''}`}
-      title={task.error === undefined ? task.name : `${task.name}: ${task.error}`}
+      title={`${task.name}: ${task.error ?? t.taskStates[task.state]}`}
       data-task={task.id}
       data-wanted={task.wanted}
       data-reported={reported}

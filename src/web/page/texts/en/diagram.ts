@@ -224,15 +224,15 @@ export const diagramTexts = {
   >,
   availabilities: { active: '', pause: 'pause', drain: 'drain' },
   beliefs: { ready: 'ready', down: 'down', unknown: 'unknown', disconnected: 'disconnected' },
-  swarmSays: (belief: string) => `managers: ${belief}`,
+  swarmSays: (belief: string) => `managers say ${belief}`,
   unknownToManagers: 'no manager knows it',
   labels: 'Labels',
   reserved: 'Reserved',
   volumes: 'Volumes',
   volumeState: (inUse: boolean, hasData: boolean) =>
     [hasData && 'has data', !inUse && 'not in use'].filter(Boolean).join(', '),
-  endedTasks: (failed: number, ended: number) =>
-    [failed > 0 && `${failed} failed`, ended > 0 && `${ended} ended`].filter(Boolean).join(', '),
+  endedTasks: (failed: number, others: number) =>
+    failed === 0 ? `${others} ended` : `${failed} failed${others === 0 ? '' : ` +${others}`}`,
   moreTasks: (n: number) => `and ${n} more`,
   /** The scheduler's error, such as `no suitable node (insufficient resources on 6 nodes)`. */
   pendingReason: (reason: string) => reason,

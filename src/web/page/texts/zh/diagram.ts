@@ -198,8 +198,8 @@ export const diagramTexts: typeof english = {
   reserved: '已预留',
   volumes: '卷',
   volumeState: (inUse, hasData) => [hasData && '有数据', !inUse && '未使用'].filter(Boolean).join('，'),
-  endedTasks: (failed, ended) =>
-    [failed > 0 && `${failed} 个失败`, ended > 0 && `${ended} 个已结束`].filter(Boolean).join('，'),
+  endedTasks: (failed, others) =>
+    failed === 0 ? `${others} 个已结束` : `${failed} 个失败${others === 0 ? '' : ` +${others}`}`,
   moreTasks: (n) => `还有 ${n} 个`,
   pendingReason,
   noTasks: '没有任务',
