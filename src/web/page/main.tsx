@@ -2,7 +2,7 @@
 
 import type { ToPage, WorldSource } from '../protocol.ts';
 import { start, take } from './start.tsx';
-import { begin } from './state/files.ts';
+import { begin } from './state/begin.ts';
 import { firstWorld } from './state/first-world.ts';
 import { notify } from './state/notices.ts';
 import { pace, slowElections } from './state/preferences.ts';

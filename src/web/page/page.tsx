@@ -2,6 +2,7 @@
 
 import type { JSX } from 'preact';
 import { Stage } from './diagram/diagram.tsx';
+import { EditorLayer } from './editor/editor-layer.tsx';
 import { Dialogs } from './panels/dialogs.tsx';
 import { MenuLayer } from './panels/menu.tsx';
 import { Notices } from './panels/notices.tsx';
@@ -13,6 +14,7 @@ import { Imagining } from './panels/what-if.tsx';
 import { hidden } from './state/embedding.ts';
 import { part, phone } from './state/preferences.ts';
 import { beside, machines } from './state/world.ts';
+import { currentHeight, isMaximised } from './terminal/size.tsx';
 import { Terminal } from './terminal/terminal.tsx';
 import { texts } from './texts/texts.ts';
 import { Play } from './timeline/controls.tsx';
@@ -25,7 +27,10 @@ export function Page(): JSX.Element {
 function Wide(): JSX.Element {
   const look = machines.value.length > 12 ? 'many' : beside.value === undefined ? '' : 'two';
   return (
-    <div class={`page ${look} ${hidden}`}>
+    <div
+      class={`page ${look} ${hidden} ${isMaximised.value ? 'maximised' : ''}`}
+      style={{ '--terminal': `${currentHeight()}px` }}
+    >
       <Hatches />
       <Top />
       <Stage />
@@ -75,6 +80,7 @@ function Layers(): JSX.Element {
       <MenuLayer />
       <Definition />
       <Dialogs />
+      <EditorLayer />
       <p class="drop-here">{texts.value.dropHere}</p>
     </>
   );

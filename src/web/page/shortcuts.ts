@@ -1,9 +1,10 @@
 // Keys that work wherever nobody types.
 
 import { showKeys } from './panels/dialogs.tsx';
+import { edit } from './state/editor.ts';
 import { tab } from './state/preferences.ts';
 import { tell } from './state/worker-link.ts';
-import { focusTerminal } from './terminal/terminal.tsx';
+import { focusTerminal } from './terminal/input.ts';
 import { changePace, playOrPause } from './timeline/controls.tsx';
 
 const keys: Readonly<Record<string, () => void>> = {
@@ -15,6 +16,7 @@ const keys: Readonly<Record<string, () => void>> = {
   '=': () => changePace(1),
   '-': () => changePace(-1),
   t: focusTerminal,
+  e: () => edit(),
   s: () => {
     tab.value = 'story';
   },

@@ -12,7 +12,8 @@ import { Page } from './page.tsx';
 import { takeImagined } from './panels/what-if.tsx';
 import { listenToKeys } from './shortcuts.ts';
 import { followComparison } from './state/comparison.ts';
-import { openDropped } from './state/files.ts';
+import { keepDraft } from './state/editor.ts';
+import { openDropped, openPasted } from './state/files.ts';
 import { notify } from './state/notices.ts';
 import { followChoices, terminal } from './state/preferences.ts';
 import { followSeeks } from './state/seek.ts';
@@ -29,6 +30,8 @@ export function start(root: HTMLElement, worker: Post): void {
   followComparison();
   listenToKeys();
   openDropped();
+  openPasted();
+  keepDraft();
   // What is shown first is in the visitor's language.
   void loadTexts().then(() => render(<Page />, root));
   effect(() => void loadTexts());

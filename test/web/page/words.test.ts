@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { marksOf } from '../../../src/web/page/diagram/service-colours.ts';
-import { complete, type Draft, empty, keysOf, type } from '../../../src/web/page/terminal/line-editor.ts';
+import { applyKey, complete, type Draft, empty, keysOf } from '../../../src/web/page/terminal/line-editor.ts';
 import { moment } from '../../../src/web/page/timeline/format-time.ts';
 import { layOut } from '../../../src/web/page/timeline/track-layout.ts';
 import type { Marks } from '../../../src/web/protocol.ts';
@@ -10,7 +10,7 @@ import { rest } from './scenes.ts';
 
 function typed(keys: string, from: Draft = empty): Draft {
   return keysOf(keys).reduce((draft, key) => {
-    const next = type(draft, key);
+    const next = applyKey(draft, key);
     return next.what === 'draft' ? next.draft : draft;
   }, from);
 }

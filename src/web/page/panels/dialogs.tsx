@@ -1,14 +1,17 @@
 // What opens over the page: the keys, a link to copy, a name to give. Esc closes each.
 
 import { signal } from '@preact/signals';
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Branch } from '../../protocol.ts';
+import type { Branch, WorldSource } from '../../protocol.ts';
+import { begin } from '../state/begin.ts';
 import { tell } from '../state/worker-link.ts';
+import { branches, files, marks } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 
 type Dialog =
   | { readonly what: 'keys' }
+  | { readonly what: 'start over'; readonly world: WorldSource }
   | { readonly what: 'link'; readonly link: string }
   | { readonly what: 'rename'; readonly branch: Branch };
 
@@ -26,6 +29,13 @@ export function renameBranch(branch: Branch): void {
   dialog.value = { what: 'rename', branch };
 }
 
+/** Replaces the world. Asks first if the user has done anything in the current one. */
+export function startOver(world: WorldSource): void {
+  const hasWork = branches.value.length > 1 || files.value.length > 0 || marks.value.happenings.length > 0;
+  if (hasWork) dialog.value = { what: 'start over', world };
+  else begin(world);
+}
+
 function close(): void {
   dialog.value = undefined;
 }
@@ -34,11 +44,15 @@ export function Dialogs(): JSX.Element | null {
   const open = dialog.value;
   if (open === undefined) return null;
   const t = texts.value;
-  const title = { keys: t.keys, link: t.share, rename: t.rename }[open.what];
+  const title = { keys: t.keys, link: t.share, rename: t.rename, 'start over': t.startOverQuestion }[
+    open.what
+  ];
   return (
-    <Modal title={title}>
+    <Modal title={title} closeLabel={open.what === 'start over' ? t.cancel : t.close} onClose={close}>
       {open.what === 'keys' ? (
         <Keys />
+      ) : open.what === 'start over' ? (
+        <StartOver world={open.world} />
       ) : open.what === 'link' ? (
         <label class="field">
           {t.linkShown}
@@ -51,19 +65,54 @@ export function Dialogs(): JSX.Element | null {
   );
 }
 
-function Modal({ title, children }: { readonly title: string; readonly children: JSX.Element }): JSX.Element {
+interface ModalProps {
+  readonly title: string;
+  readonly class?: string;
+  readonly closeLabel: string;
+  /** Called for the close button and for Esc. */
+  readonly onClose: () => void;
+  readonly children: ComponentChildren;
+}
+
+export function Modal({ title, class: kind = '', closeLabel, onClose, children }: ModalProps): JSX.Element {
   const box = useRef<HTMLDialogElement>(null);
-  useEffect(() => box.current?.showModal(), []);
+  useEffect(() => {
+    const opener = document.activeElement;
+    box.current?.showModal();
+    return () => {
+      // The browser restores the focus only when a dialog is closed, not when it is removed.
+      if (opener instanceof HTMLElement) queueMicrotask(() => opener.focus());
+    };
+  }, []);
   return (
-    <dialog ref={box} class="dialog" aria-label={title} onClose={close}>
+    <dialog ref={box} class={`dialog ${kind}`} aria-label={title} onClose={onClose}>
       <header class="row">
         <h2>{title}</h2>
-        <button type="button" class="quiet" onClick={close}>
-          {texts.value.close}
+        <button type="button" class="quiet" onClick={onClose}>
+          {closeLabel}
         </button>
       </header>
       {children}
     </dialog>
+  );
+}
+
+function StartOver({ world }: { readonly world: WorldSource }): JSX.Element {
+  const t = texts.value;
+  return (
+    <div class="stack">
+      <p class="soft">{t.startOverWarning}</p>
+      <button
+        type="button"
+        class="button"
+        onClick={() => {
+          close();
+          begin(world);
+        }}
+      >
+        {t.discardSwarm}
+      </button>
+    </div>
   );
 }
 

@@ -4,10 +4,11 @@ import type { JSX } from 'preact';
 import { maxInline, ServiceTable } from '../diagram/services.tsx';
 import { services as allServices } from '../diagram/swarms.ts';
 import { type Tab, tab } from '../state/preferences.ts';
-import { beside, machines } from '../state/world.ts';
+import { beside, machines, marks } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { Comparing } from './compare.tsx';
 import { Find } from './find.tsx';
+import { Intro } from './intro.tsx';
 import { Story } from './story.tsx';
 import { Why } from './why.tsx';
 
@@ -50,6 +51,7 @@ export function Side(): JSX.Element {
           <ServiceTable />
         )}
         {open === 'story' ? <Story /> : open === 'why' ? <Why /> : <Comparing />}
+        {open === 'story' && marks.value.happenings.every(({ what }) => what === 'line') && <Intro />}
       </div>
     </aside>
   );

@@ -2,13 +2,14 @@
 
 import type { JSX } from 'preact';
 import { compareWith, other } from '../state/comparison.ts';
-import { begin, chooseFile, save, savePicture, share } from '../state/files.ts';
-import { firstWorld } from '../state/first-world.ts';
+import { edit } from '../state/editor.ts';
+import { chooseFile, save, savePicture, share } from '../state/files.ts';
+import { bareMachines, firstWorld } from '../state/first-world.ts';
 import { chooseLanguage, chooseTheme, language, phone, theme } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
 import { beside, branches, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { renameBranch, showKeys } from './dialogs.tsx';
+import { renameBranch, showKeys, startOver } from './dialogs.tsx';
 import { type Choice, openMenu } from './menu.tsx';
 
 export function Top(): JSX.Element {
@@ -62,7 +63,8 @@ function Branches(): JSX.Element | null {
           choose: () => compareWith(branch.id),
         }))),
     { what: t.renameIt(here.name), choose: () => renameBranch(here) },
-    { what: t.beginAnew, more: t.beginAnewMore, choose: () => begin(firstWorld) },
+    { what: t.beginAnew, more: t.beginAnewMore, choose: () => startOver(firstWorld) },
+    { what: t.buildSwarm, more: t.buildSwarmMore, choose: () => startOver(bareMachines) },
   ];
   return (
     <>
@@ -105,6 +107,9 @@ function Buttons(): JSX.Element {
   const isChinese = language.value === 'zh';
   return (
     <>
+      <button type="button" class="quiet" onClick={() => edit()}>
+        {t.files}
+      </button>
       <button type="button" class="quiet" onClick={() => void share()}>
         {t.share}
       </button>
@@ -142,6 +147,7 @@ function PhoneButtons(): JSX.Element {
   const t = texts.value;
   const other = theme.value === 'dark' ? 'light' : 'dark';
   const rest: readonly Choice[] = [
+    { what: t.files, choose: () => edit() },
     ...saveChoices().map((choice) => ({ what: `${t.save}: ${choice.what}`, choose: choice.choose })),
     { what: t.openFile, choose: chooseFile },
     { what: t[other], choose: () => chooseTheme(other) },

@@ -1,16 +1,19 @@
 // Saving the world and opening it again.
 
 import { fileText } from '../../../base/file-text.ts';
-import type { WorldSource } from '../../protocol.ts';
+import { maxFileLength, type UserFile } from '../../protocol.ts';
 import { pictureSvg, toPng } from '../diagram/export-image.ts';
 import { showLink } from '../panels/dialogs.tsx';
 import { texts } from '../texts/texts.ts';
-import { forget } from './explanation.ts';
+import { begin } from './begin.ts';
+import { draft, editPasted, kindOf, write } from './editor.ts';
 import { notify } from './notices.ts';
-import { askFile, tell } from './worker-link.ts';
+import { terminal } from './preferences.ts';
+import { isIdle } from './terminals.ts';
+import { askFile } from './worker-link.ts';
 
 /** Larger files are none of ours, megabytes. */
-const largest = 200;
+const maxMegabytes = 200;
 
 const endings = { plan: 'json', script: 'sh', session: 'session' } as const;
 
@@ -55,28 +58,51 @@ export async function share(): Promise<void> {
   }
 }
 
-export function begin(world: WorldSource): void {
-  forget();
-  tell({ kind: 'begin', world });
+/** Plans, sessions and the output of `docker inspect` are JSON. They replace the world. */
+function isWorld({ name, text }: UserFile): boolean {
+  if (/\.ya?ml$/i.test(name)) return false;
+  return /\.(?:json|session)$/i.test(name) || /^\s*(?:\{|\[\s*\{)/.test(text);
 }
 
-export async function open(file: File): Promise<void> {
-  if (file.size > largest * 1_000_000) {
-    notify({ what: 'damaged', reason: texts.value.tooLarge(file.name, largest) });
-    return;
+/** Opens a world, or writes the files to the machines and shows the first stack file or script. */
+async function open(chosen: Iterable<File>): Promise<void> {
+  const t = texts.value;
+  const written: UserFile[] = [];
+  for (const each of [...chosen]) {
+    const { name } = each;
+    if (each.size > maxMegabytes * 1_000_000) {
+      notify({ what: 'damaged', reason: t.tooLarge(name, maxMegabytes) });
+      continue;
+    }
+    const text = fileText(new Uint8Array(await each.arrayBuffer()));
+    if (isWorld({ name, text })) begin({ kind: 'file', name, text });
+    else if (text.length > maxFileLength || text.includes('\0')) {
+      notify({ what: 'damaged', reason: t.notEditable(name, maxFileLength / 1_000) });
+    } else written.push({ name, text: text.replaceAll('\r\n', '\n') });
   }
-  begin({ kind: 'file', name: file.name, text: fileText(new Uint8Array(await file.arrayBuffer())) });
+  for (const file of written) write(file);
+  draft.value = written.find((file) => kindOf(file) !== 'other') ?? written[0] ?? draft.value;
 }
 
-/** Lets the visitor choose a file. */
 export function chooseFile(): void {
   const input = document.createElement('input');
   input.type = 'file';
-  input.addEventListener('change', () => {
-    const file = input.files?.[0];
-    if (file !== undefined) void open(file);
-  });
+  input.multiple = true;
+  input.addEventListener('change', () => void open(input.files ?? []));
   input.click();
+}
+
+/** Opens a stack file or script that is pasted on the page, or at an idle prompt. */
+export function openPasted(): void {
+  const onPaste = (event: ClipboardEvent) => {
+    const within = (selector: string) =>
+      event.target instanceof Element && event.target.closest(selector) !== null;
+    if (within('.xterm') ? !isIdle(terminal.value) : within('input, textarea, dialog')) return;
+    if (!editPasted(event.clipboardData?.getData('text/plain') ?? '')) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  addEventListener('paste', onPaste, { capture: true });
 }
 
 /** Opens what is dropped on the page. */
@@ -94,9 +120,9 @@ export function openDropped(): void {
   });
   addEventListener('drop', (event) => {
     over(false);
-    const file = event.dataTransfer?.files[0];
-    if (file === undefined) return;
+    const files = event.dataTransfer?.files ?? [];
+    if (files.length === 0) return;
     event.preventDefault();
-    void open(file);
+    void open(files);
   });
 }

@@ -38,6 +38,8 @@ export const tab = signal<Tab>('story');
 export const part = signal<Part>('picture');
 /** The machine whose terminal is open. */
 export const terminal = signal('manager1');
+/** Pixels; undefined until the user resizes the terminal. */
+export const terminalHeight = signal(Number(kept('terminal-height')) || undefined);
 /** The speed at which time runs when it runs. */
 export const pace = signal(1);
 export const slowElections = signal(kept('slow-elections') !== 'no');
@@ -56,6 +58,11 @@ export function chooseTheme(to: Theme): void {
 export function chooseLanguage(to: Language): void {
   language.value = to;
   keep('language', to);
+}
+
+export function chooseTerminalHeight(pixels: number): void {
+  terminalHeight.value = pixels;
+  keep('terminal-height', String(pixels));
 }
 
 export function chooseSlowElections(on: boolean): void {

@@ -3,7 +3,7 @@
 
 import { effect } from '@preact/signals';
 import { askFile } from './worker-link.ts';
-import { branches, end } from './world.ts';
+import { branches, end, files, marks } from './world.ts';
 
 const database = 'swarmlab';
 const store = 'worlds';
@@ -81,26 +81,32 @@ async function keep(text: string): Promise<void> {
 /** Keeps the world from now on: soon after a change, and when the page is left. */
 export function keepWorlds(): void {
   let timer = 0;
-  let isBusy = false;
   const save = async () => {
+    clearTimeout(timer);
     timer = 0;
-    if (isBusy) return;
-    isBusy = true;
     try {
       const file = await askFile('page');
       if ('text' in file) await keep(file.text);
     } catch {
-      // A private window keeps nothing; the world goes on without.
-    } finally {
-      isBusy = false;
+      // Storage is not available, as in some private windows. The page works without it.
     }
+  };
+  // One save at a time, so that an older world never overwrites a newer one.
+  let saved = Promise.resolve();
+  const queueSave = () => {
+    saved = saved.then(save);
   };
   effect(() => {
     branches.value;
+    marks.value;
     end.value;
-    if (timer === 0 && end.peek() > 0) timer = window.setTimeout(save, pause);
+    if (timer === 0 && end.peek() > 0) timer = window.setTimeout(queueSave, pause);
+  });
+  // An edited file is stored immediately.
+  effect(() => {
+    if (files.value.length > 0) queueSave();
   });
   addEventListener('visibilitychange', () => {
-    if (document.visibilityState === 'hidden') void save();
+    if (document.visibilityState === 'hidden') queueSave();
   });
 }

@@ -1,31 +1,35 @@
-// Lines that a click types.
+// Commands that a click types into a terminal.
 
 import { signal } from '@preact/signals';
 import { part, phone, terminal } from './preferences.ts';
-import { prompts } from './terminals.ts';
+import { isIdle, remember } from './terminals.ts';
 import { tell } from './worker-link.ts';
 import { machines, swarm } from './world.ts';
 
-/** The line of what is pointed at: the terminal shows it greyed. */
+/** The command of the button under the pointer. The terminal previews it in grey. */
 export const ghost = signal('');
 
-/**
- * Types a line where somebody listens: at the open terminal, or at another if its machine has no power or a command runs there. Only managers
- * answer most of docker's commands about a swarm. @param at the machine that it must be
- */
-export function typeLine(text: string, at?: string): void {
-  ghost.value = '';
+/** Commands whose only result is their output. */
+const onlyPrints = /^(?:docker (?:\w+ )?(?:ls|ps|logs|inspect|info)|lab (?:explain|status|story)|help)\b/;
+
+/** The running machines that can take a command, best first: idle ones, then the open terminal, then managers. */
+export function machinesFor(text: string): readonly string[] {
   const managers = swarm.value?.managers.map(({ name }) => name) ?? [];
   const powered = machines.value.filter(({ truth }) => truth === 'on').map(({ name }) => name);
-  const fitting =
-    managers.length > 0 && text.startsWith('docker')
-      ? powered.filter((name) => managers.includes(name))
-      : powered;
-  const isFree = (name: string) => prompts.value.get(name) !== undefined;
-  const wishes = [terminal.value, ...managers, ...powered].filter((name) => fitting.includes(name));
-  const machine = at ?? wishes.find(isFree) ?? wishes[0] ?? terminal.value;
-  const others = at === undefined ? wishes.filter((name) => name !== machine) : [];
+  const needsManager = managers.length > 0 && text.startsWith('docker');
+  const suitable = [...new Set([terminal.value, ...managers, ...powered])].filter(
+    (name) => powered.includes(name) && (!needsManager || managers.includes(name)),
+  );
+  return [...suitable.filter(isIdle), ...suitable.filter((name) => !isIdle(name))];
+}
+
+/** Types a command and opens its terminal. @param at the machine to use; default: the best of `machinesFor` */
+export function typeLine(text: string, at?: string): void {
+  ghost.value = '';
+  const [machine = terminal.value, ...others] = at === undefined ? machinesFor(text) : [at];
   terminal.value = machine;
-  if (phone.value && part.value === 'story') part.value = 'picture';
+  if (phone.value && onlyPrints.test(text)) part.value = 'terminal';
+  else if (phone.value && part.value === 'story') part.value = 'picture';
+  remember(machine, text);
   tell({ kind: 'line', machine, text, clicked: true, others });
 }

@@ -2,14 +2,14 @@
 
 export interface Draft {
   readonly text: string;
-  /** Where the cursor is, in letters. */
+  /** Where the cursor is, in characters. */
   readonly at: number;
 }
 
 export const empty: Draft = { text: '', at: 0 };
 
 /** Everything that typing can lead to. */
-export type Typed =
+export type KeyResult =
   | { readonly what: 'draft'; readonly draft: Draft }
   | { readonly what: 'enter' | 'interrupt' | 'end' | 'complete' | 'older' | 'newer' | 'clear' };
 
@@ -21,14 +21,14 @@ export function keysOf(data: string): readonly string[] {
   return data.replaceAll('\r\n', '\r').match(/\u001b\[[\d;]*[A-Za-z~]|\u001bO[A-Z]|\u001b.|[\s\S]/gu) ?? [];
 }
 
-export function type({ text, at }: Draft, key: string): Typed {
-  const letters = [...text];
-  const draft = (next: readonly string[], cursor: number): Typed => ({
+export function applyKey({ text, at }: Draft, key: string): KeyResult {
+  const characters = [...text];
+  const draft = (next: readonly string[], cursor: number): KeyResult => ({
     what: 'draft',
     draft: { text: next.join(''), at: Math.max(0, Math.min(next.length, cursor)) },
   });
   const without = (from: number, to: number) =>
-    draft([...letters.slice(0, from), ...letters.slice(to)], from);
+    draft([...characters.slice(0, from), ...characters.slice(to)], from);
   switch (key) {
     case '\r':
     case '\n':
@@ -50,32 +50,32 @@ export function type({ text, at }: Draft, key: string): Typed {
     case `${escapes}[D`:
     case `${escapes}OD`:
     case '\u0002':
-      return draft(letters, at - 1);
+      return draft(characters, at - 1);
     case `${escapes}[C`:
     case `${escapes}OC`:
     case '\u0006':
-      return draft(letters, at + 1);
+      return draft(characters, at + 1);
     case `${escapes}[H`:
     case `${escapes}OH`:
     case `${escapes}[1~`:
     case '\u0001':
-      return draft(letters, 0);
+      return draft(characters, 0);
     case `${escapes}[F`:
     case `${escapes}OF`:
     case `${escapes}[4~`:
     case '\u0005':
-      return draft(letters, letters.length);
+      return draft(characters, characters.length);
     case `${escapes}b`:
     case `${escapes}[1;5D`:
     case `${escapes}[1;3D`:
-      return draft(letters, wordBefore(letters, at));
+      return draft(characters, wordBefore(characters, at));
     case `${escapes}f`:
     case `${escapes}[1;5C`:
     case `${escapes}[1;3C`:
-      return draft(letters, wordAfter(letters, at));
+      return draft(characters, wordAfter(characters, at));
     case '\u007f':
     case '\b':
-      return at === 0 ? draft(letters, 0) : without(at - 1, at);
+      return at === 0 ? draft(characters, 0) : without(at - 1, at);
     case '\u0004':
       return text === '' ? { what: 'end' } : without(at, at + 1);
     case `${escapes}[3~`:
@@ -83,28 +83,28 @@ export function type({ text, at }: Draft, key: string): Typed {
     case '\u0015':
       return without(0, at);
     case '\u000b':
-      return without(at, letters.length);
+      return without(at, characters.length);
     case '\u0017':
     case `${escapes}\u007f`:
-      return without(wordBefore(letters, at), at);
+      return without(wordBefore(characters, at), at);
     default:
       return key < ' '
-        ? draft(letters, at)
-        : draft([...letters.slice(0, at), key, ...letters.slice(at)], at + 1);
+        ? draft(characters, at)
+        : draft([...characters.slice(0, at), key, ...characters.slice(at)], at + 1);
   }
 }
 
-function wordBefore(letters: readonly string[], at: number): number {
+function wordBefore(characters: readonly string[], at: number): number {
   let to = at;
-  while (to > 0 && letters[to - 1] === ' ') to -= 1;
-  while (to > 0 && letters[to - 1] !== ' ') to -= 1;
+  while (to > 0 && characters[to - 1] === ' ') to -= 1;
+  while (to > 0 && characters[to - 1] !== ' ') to -= 1;
   return to;
 }
 
-function wordAfter(letters: readonly string[], at: number): number {
+function wordAfter(characters: readonly string[], at: number): number {
   let to = at;
-  while (to < letters.length && letters[to] === ' ') to += 1;
-  while (to < letters.length && letters[to] !== ' ') to += 1;
+  while (to < characters.length && characters[to] === ' ') to += 1;
+  while (to < characters.length && characters[to] !== ' ') to += 1;
   return to;
 }
 
@@ -118,12 +118,12 @@ export function complete(
   let common = first;
   for (const other of others) while (!other.startsWith(common)) common = common.slice(0, -1);
   const ending = others.length === 0 && !/[/= ]$/.test(first) ? ' ' : '';
-  const letters = [...text];
-  const before = letters.slice(0, at).join('');
+  const characters = [...text];
+  const before = characters.slice(0, at).join('');
   const done =
     before.slice(0, before.length - word.length) + (common.length < word.length ? word : common) + ending;
   return {
-    draft: { text: done + letters.slice(at).join(''), at: [...done].length },
+    draft: { text: done + characters.slice(at).join(''), at: [...done].length },
     show: others.length > 0 && common.length <= word.length ? candidates : [],
   };
 }

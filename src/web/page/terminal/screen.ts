@@ -1,34 +1,44 @@
-// A terminal's screen: what a machine printed, and below it the line that somebody types. It is loaded after the first picture.
+// The terminal's screen: a machine's output, followed by the line being typed. Loaded after the first picture.
 
 import '@xterm/xterm/css/xterm.css';
 import { FitAddon } from '@xterm/addon-fit';
-import { type IMarker, Terminal } from '@xterm/xterm';
+import { type IMarker, type ITheme, Terminal } from '@xterm/xterm';
+import { breakRows, cellsOf, columnAfter, wrapProse } from './layout.ts';
 import { type Draft, empty } from './line-editor.ts';
 
-/** The escape sequence of `clickMark`. */
-const clicked = 7700;
+/** The OSC code of `clickMark`. */
+const clickCode = 7700;
 
 export interface ScreenOptions {
-  readonly keys: (data: string) => void;
-  /** What stands beside a line that a click typed. */
-  readonly typedByClick: () => string;
-  /** @returns false if the page has used the key */
-  readonly press: (event: KeyboardEvent) => boolean;
-  /** Lines have at least so many letters; a narrower screen scrolls sideways. */
-  readonly columns: () => number;
+  readonly onData: (data: string) => void;
+  /** @returns false if the page has handled the key */
+  readonly onKeyDown: (event: KeyboardEvent) => boolean;
+  /** The label beside a command that a click typed. */
+  readonly clickLabel: () => string;
+  /** If fewer columns are visible, tables scroll sideways and other lines wrap. */
+  readonly minColumns: number;
+}
+
+export interface InputLine {
+  /** Shown in red before the prompt. */
+  readonly warning: string;
+  /** Undefined while a command runs. */
+  readonly prompt: string | undefined;
+  readonly draft: Draft;
+  /** Shown in grey while the draft is empty. */
+  readonly placeholder: string;
 }
 
 export class Screen {
   private readonly terminal: Terminal;
-  private readonly fitting = new FitAddon();
+  private readonly fitAddon = new FitAddon();
   private readonly box: HTMLElement;
   private readonly options: ScreenOptions;
-  private prompt: string | undefined;
-  private draft: Draft = empty;
-  private ghost = '';
-  /** Where the prompt begins in its row. */
+  private input: InputLine = { warning: '', prompt: undefined, draft: empty, placeholder: '' };
+  private visibleColumns = 80;
+  /** The column in which the prompt starts. */
   private column = 0;
-  /** In which row, counted from the prompt's, the cursor is; undefined while nothing is drawn there. */
+  /** The cursor's row, counted from the prompt; undefined while no input line is drawn. */
   private row: number | undefined;
 
   constructor(box: HTMLElement, options: ScreenOptions) {
@@ -40,19 +50,19 @@ export class Screen {
       cursorInactiveStyle: 'outline',
       fontFamily: getComputedStyle(box).getPropertyValue('--mono'),
       fontSize: 12.5,
-      lineHeight: 1.25,
+      lineHeight: 1.15,
       scrollback: 5_000,
       screenReaderMode: true,
       allowProposedApi: true,
       theme: themeOf(box),
     });
-    this.terminal.loadAddon(this.fitting);
-    this.terminal.parser.registerOscHandler(clicked, () => {
-      this.mark(this.terminal.registerMarker(0));
+    this.terminal.loadAddon(this.fitAddon);
+    this.terminal.parser.registerOscHandler(clickCode, () => {
+      this.markClicked(this.terminal.registerMarker(0));
       return true;
     });
-    this.terminal.attachCustomKeyEventHandler((event) => this.press(event));
-    this.terminal.onData(options.keys);
+    this.terminal.attachCustomKeyEventHandler((event) => this.onKey(event));
+    this.terminal.onData(options.onData);
     this.terminal.open(box);
     this.fit();
   }
@@ -65,101 +75,107 @@ export class Screen {
     this.terminal.focus();
   }
 
-  /** Follows the size of the page and its colours. */
-  fit(): void {
-    this.erase();
+  applyTheme(): void {
     this.terminal.options.theme = themeOf(this.box);
-    const size = this.fitting.proposeDimensions();
-    // A terminal that is not in sight has no size.
-    if (size !== undefined && Number.isFinite(size.cols * size.rows) && size.rows > 0) {
-      this.terminal.resize(Math.max(size.cols, this.options.columns()), size.rows);
-    }
-    this.draw();
   }
 
-  print(text: string, all: boolean): void {
+  /** Adapts to the size of its box. @returns whether the width has changed: the output must then be printed again */
+  fit(): boolean {
+    const size = this.fitAddon.proposeDimensions();
+    // A hidden terminal has no size.
+    if (size === undefined || this.box.clientWidth === 0 || !(size.cols * size.rows > 0)) return false;
+    const hasChanged = size.cols !== this.visibleColumns;
+    this.visibleColumns = size.cols;
+    this.terminal.resize(Math.max(size.cols, this.options.minColumns), size.rows);
+    return hasChanged;
+  }
+
+  /** @param all replace the screen's content */
+  print(output: string, all: boolean): void {
     if (all) {
-      this.terminal.reset();
+      // Writes are queued, so the reset has to be queued too.
+      this.terminal.write('\u001b[H\u001b[2J\u001b[3J');
       this.row = undefined;
       this.column = 0;
-    } else {
-      this.erase();
     }
+    this.eraseInput();
+    const isNarrow = this.visibleColumns < this.terminal.cols;
+    const text = isNarrow ? wrapProse(output, this.visibleColumns) : output;
     this.terminal.write(text);
     this.column = columnAfter(text, this.column) % this.terminal.cols;
-    this.draw();
+    this.drawInput();
   }
 
-  /** Shows the line that is typed now. */
-  show(prompt: string | undefined, draft: Draft, ghost: string): void {
-    if (prompt === this.prompt && draft === this.draft && ghost === this.ghost) return;
-    this.erase();
-    this.prompt = prompt;
-    this.draft = draft;
-    this.ghost = ghost;
-    this.draw();
+  show(input: InputLine): void {
+    if (JSON.stringify(input) === JSON.stringify(this.input)) return;
+    if (input.draft !== this.input.draft) this.box.parentElement?.scrollTo({ left: 0 });
+    this.eraseInput();
+    this.input = input;
+    this.drawInput();
   }
 
   clear(): void {
-    this.erase();
-    this.terminal.write('\u001b[H\u001b[2J');
-    this.draw();
+    this.print('', true);
   }
 
-  private erase(): void {
+  private eraseInput(): void {
     if (this.row === undefined) return;
-    const up = this.row === 0 ? '' : `\u001b[${this.row}A`;
-    const right = this.column === 0 ? '' : `\u001b[${this.column}C`;
-    this.terminal.write(`${up}\r${right}\u001b[J`);
+    this.terminal.write(`${moveCursor(this.row, this.column)}\u001b[J`);
     this.row = undefined;
   }
 
-  private draw(): void {
-    if (this.prompt === undefined) return;
-    const { cols } = this.terminal;
-    const before = [...this.draft.text].slice(0, this.draft.at).join('');
-    const start = this.column + cellsOf(this.prompt);
-    const [cursor, end] = [start + cellsOf(before), start + cellsOf(this.draft.text)];
-    const room = cols - (end % cols) - 4;
-    const ghost = this.draft.text === '' && room > 8 ? this.ghost.slice(0, room) : '';
-    // A full row wraps only with the next letter, so there is one, which is taken back.
-    const wrap = end > 0 && end % cols === 0 ? ' \r' : '';
-    const grey = ghost === '' ? '' : `\u001b[90m  ${ghost}\u001b[39m`;
-    const up = Math.floor(end / cols) - Math.floor(cursor / cols);
-    const right = cursor % cols;
+  private drawInput(): void {
+    const { warning, prompt, draft, placeholder } = this.input;
+    if (prompt === undefined) return;
+    const width = this.visibleColumns;
+    const characters = [...draft.text];
+    const red = breakRows(warning, { row: 0, column: this.column }, width);
+    const grey = breakRows(prompt, red.end, width);
+    const before = breakRows(characters.slice(0, draft.at).join(''), grey.end, width);
+    const after = breakRows(characters.slice(draft.at).join(''), before.end, width);
+    const [preview = ''] =
+      draft.text === '' && placeholder !== ''
+        ? breakRows(`  ${placeholder}`, after.end, width).text.split('\r')
+        : [];
+    const cursor = before.end;
     this.terminal.write(
-      `\u001b[90m${this.prompt}\u001b[39m${this.draft.text}${wrap}${grey}${up === 0 ? '' : `\u001b[${up}A`}\r${right === 0 ? '' : `\u001b[${right}C`}`,
+      `\u001b[31m${red.text}\u001b[90m${grey.text}\u001b[39m${before.text}${after.text}\u001b[90m${preview}\u001b[39m` +
+        moveCursor(after.end.row - cursor.row, cursor.column),
     );
-    this.row = Math.floor(cursor / cols);
+    this.row = cursor.row;
   }
 
-  private press(event: KeyboardEvent): boolean {
+  private onKey(event: KeyboardEvent): boolean {
     if (event.type !== 'keydown') return true;
     const isCommand = event.ctrlKey || event.metaKey;
-    // The browser copies and pastes; without a selection Ctrl-C goes to the machine.
+    // The browser copies and pastes. Without a selection, Ctrl-C goes to the machine.
     if (isCommand && event.key.toLowerCase() === 'c' && this.terminal.hasSelection()) return false;
     if (isCommand && event.key.toLowerCase() === 'v') return false;
-    return this.options.press(event);
+    return this.options.onKeyDown(event);
   }
 
-  /** A honey bar before a line that a click typed, and words after it. */
-  private mark(marker: IMarker): void {
+  /** Draws a bar before a command that a click typed, and a label after it. */
+  private markClicked(marker: IMarker): void {
     const decoration = this.terminal.registerDecoration({ marker, x: 0, width: 1 });
     decoration?.onRender((element) => {
-      const words = element.querySelector('span') ?? document.createElement('span');
-      if (words.parentElement === null) {
+      const label = element.querySelector('span') ?? document.createElement('span');
+      if (label.parentElement === null) {
         element.classList.add('by-click');
-        words.textContent = this.options.typedByClick();
-        element.append(words);
+        label.textContent = this.options.clickLabel();
+        element.append(label);
       }
-      // The line may be written after its mark.
+      // The command may be written after its marker.
       const line = this.terminal.buffer.active.getLine(marker.line)?.translateToString(true) ?? '';
-      words.style.left = `${(cellsOf(line) + 2) * 100}%`;
+      label.style.left = `${(cellsOf(line) + 2) * 100}%`;
     });
   }
 }
 
-function themeOf(box: HTMLElement) {
+function moveCursor(rowsUp: number, column: number): string {
+  return `${rowsUp === 0 ? '' : `\u001b[${rowsUp}A`}\u001b[${column + 1}G`;
+}
+
+function themeOf(box: HTMLElement): ITheme {
   const style = getComputedStyle(box);
   const colour = (name: string) => style.getPropertyValue(name).trim();
   return {
@@ -171,25 +187,4 @@ function themeOf(box: HTMLElement) {
     red: colour('--term-bad'),
     selectionBackground: '#5a6268',
   };
-}
-
-/** How many cells a text fills: letters of East Asia fill two. */
-function cellsOf(text: string): number {
-  let cells = 0;
-  for (const char of text)
-    cells +=
-      /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\u{1f300}-\u{1f64f}\u{20000}-\u{3fffd}]/u.test(
-        char,
-      )
-        ? 2
-        : 1;
-  return cells;
-}
-
-/** The column at which the cursor stands after a text. */
-function columnAfter(text: string, column: number): number {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals are driven with them.
-  const seen = text.replaceAll(/\u001b\][^\u0007]*\u0007|\u001b\[[\d;?]*[A-Za-z]/g, '');
-  const last = Math.max(seen.lastIndexOf('\n'), seen.lastIndexOf('\r'));
-  return last < 0 ? column + cellsOf(seen) : cellsOf(seen.slice(last + 1));
 }

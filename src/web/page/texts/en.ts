@@ -3,6 +3,7 @@
 import { actionsTexts } from './en/actions.ts';
 import { compareTexts } from './en/compare.ts';
 import { diagramTexts } from './en/diagram.ts';
+import { editorTexts } from './en/editor.ts';
 import { glossaryTexts } from './en/glossary.ts';
 import { pageTexts } from './en/page.ts';
 import { storyTexts } from './en/story.ts';
@@ -14,6 +15,7 @@ import { whyTexts } from './en/why.ts';
 export const en = {
   ...pageTexts,
   ...glossaryTexts,
+  ...editorTexts,
   ...diagramTexts,
   ...timelineTexts,
   ...storyTexts,

@@ -4,6 +4,7 @@ import type { Texts } from './texts.ts';
 import { actionsTexts } from './zh/actions.ts';
 import { compareTexts } from './zh/compare.ts';
 import { diagramTexts } from './zh/diagram.ts';
+import { editorTexts } from './zh/editor.ts';
 import { glossaryTexts } from './zh/glossary.ts';
 import { pageTexts } from './zh/page.ts';
 import { storyTexts } from './zh/story.ts';
@@ -15,6 +16,7 @@ import { whyTexts } from './zh/why.ts';
 export const zh: Texts = {
   ...pageTexts,
   ...glossaryTexts,
+  ...editorTexts,
   ...diagramTexts,
   ...timelineTexts,
   ...storyTexts,

@@ -2,11 +2,14 @@
 
 import type { Notice } from '../../../protocol.ts';
 import { moment } from '../../timeline/format-time.ts';
+import type { TermName } from './glossary.ts';
+
+type IntroPart = string | { readonly term: TermName; readonly text: string };
 
 export const pageTexts = {
-  /** As elements name it in `lang`. */
+  /** The value of the `lang` attribute. */
   language: 'en',
-  // The top of the page.
+  // The top bar.
   branch: 'Branch',
   branches: 'Branches',
   share: 'Share',
@@ -22,38 +25,65 @@ export const pageTexts = {
   parts: 'Parts of the page',
   picture: 'Picture',
   terminal: 'Terminal',
-  words: 'Words',
-  linkCopied: 'The link is copied. It holds everything that was typed.',
-  linkShown: 'Copy this link. It holds everything that was typed.',
+  words: 'Details',
+  linkCopied: 'Link copied. It contains your commands and files.',
+  linkShown: 'Copy this link. It contains your commands and files.',
   rename: 'Rename',
   renameIt: (name: string) => `Rename ${name}`,
-  nameOfBranch: 'Name of the branch',
+  nameOfBranch: 'Branch name',
   compareWith: (name: string) => `Compare with ${name}`,
   stopComparing: 'Stop comparing',
-  beginAnew: 'Begin anew',
-  beginAnewMore: 'Three managers, three workers, nothing runs',
-  partedAt: (at: number) => `parted at ${moment(at, 1)}`,
-  wentOn: 'Goes on as it was',
+  beginAnew: 'Start over',
+  beginAnewMore: 'Three managers, three workers, no services',
+  buildSwarm: 'Build a swarm',
+  buildSwarmMore: 'Three machines without a swarm: run init and join yourself',
+  startOverQuestion: 'Discard this swarm?',
+  startOverWarning:
+    'Its commands, branches and files will be lost. To keep the current branch, save or share it first.',
+  discardSwarm: 'Discard and continue',
+  cancel: 'Cancel',
+  partedAt: (at: number) => `branched at ${moment(at, 1)}`,
+  wentOn: 'Continues unchanged',
   firstBranch: 'from the beginning',
   savePlan: 'Plan',
-  savePlanMore: 'What was typed, and when: to read, edit and play again',
+  savePlanMore: 'Your commands with their times, to edit and replay',
   saveScript: 'Script',
-  saveScriptMore: 'The same lines for bash',
+  saveScriptMore: 'The same commands as a bash script',
   saveSession: 'Session',
-  saveSessionMore: 'The whole world as it is now',
+  saveSessionMore: 'The complete current state',
   saveSvg: 'Picture, SVG',
   savePng: 'Picture, PNG',
-  savePictureMore: 'What is seen now',
+  savePictureMore: 'The diagram as shown',
   openFile: 'Open a file',
-  dropHere: 'Drop a plan, script or session here to open it.',
+  dropHere: 'Drop a stack file, script, plan or session here.',
 
-  opening: 'Your swarm is played up to where it was …',
+  opening: 'Restoring your swarm …',
 
-  // Between two parts of a sentence, and between two sentences.
+  // The first visit.
+  newToSwarm: 'New to Swarm?',
+  intro: [
+    'You ask the ',
+    { term: 'manager', text: 'managers' },
+    ' for a ',
+    { term: 'service', text: 'service' },
+    '. Their ',
+    { term: 'leader', text: 'leader' },
+    ' starts its ',
+    { term: 'task', text: 'tasks' },
+    ' on managers and ',
+    { term: 'worker', text: 'workers' },
+    ', and replaces those that fail, as long as it has a ',
+    { term: 'quorum', text: 'quorum' },
+    '. Everything is simulated in this tab, so you can break whatever you like.',
+  ] as readonly IntroPart[],
+  deployStack: 'Deploy a stack',
+  help: 'Help',
+
+  // Separators between clauses and between sentences.
   comma: ', ',
   stop: '. ',
 
-  // Words at the right.
+  // The tabs of the side panel.
   story: 'Story',
   why: 'Why',
   compare: 'Compare',
@@ -62,40 +92,50 @@ export const pageTexts = {
   notice: (notice: Notice): readonly [what: string, more: string] => {
     switch (notice.what) {
       case 'damaged':
-        return ['This link or file cannot be read.', `${notice.reason} Your swarm is as it was.`];
+        return ['This link or file cannot be read.', `${notice.reason} Your swarm is unchanged.`];
       case 'newer':
-        return [`This comes from swarmlab ${notice.release}, which is newer.`, 'Your swarm is as it was.'];
+        return [`This comes from swarmlab ${notice.release}, which is newer.`, 'Your swarm is unchanged.'];
       case 'differs':
         return [
-          `swarmlab ${notice.release} played this differently.`,
+          `swarmlab ${notice.release} produced a different run.`,
           notice.at === undefined
-            ? 'What you see may not be what was sent.'
-            : `Up to ${moment(notice.at, 1)} it is the same.`,
+            ? 'What you see may differ from what the sender saw.'
+            : `The runs are the same up to ${moment(notice.at, 1)}.`,
         ];
       case 'full':
-        return ['The swarm has outgrown this tab.', 'Time stands still. You can look, go back and save.'];
+        return [
+          'The swarm is too large for this tab.',
+          'Time is paused. You can still inspect, rewind and save it.',
+        ];
       case 'broken':
-        return ['swarmlab has a defect.', `${notice.text} You can look, go back and save.`];
+        return [
+          'You found a bug in swarmlab.',
+          `${notice.text} You can still inspect, rewind and save the swarm.`,
+        ];
     }
   },
   noWorkers: [
     'This browser cannot run the swarm.',
-    'It lacks module workers. A Chrome, Firefox or Safari of the last three years has them, and opens the same link.',
+    'It does not support module workers. Open the same link in a recent Chrome, Firefox or Safari.',
   ] as readonly [what: string, more: string],
   tooLarge: (name: string, megabytes: number) => `${name} is larger than ${megabytes} MB.`,
+  notEditable: (name: string, kilobytes: number) =>
+    `${name} is not a plan, a session, or a text file of at most ${kilobytes} kB.`,
   refused: 'Not possible:',
 
   // Keys.
   keyList: [
     ['Space', 'play and pause'],
-    [', .', 'one event back, one event on'],
-    ['n', 'on until something happens'],
+    [', .', 'previous event, next event'],
+    ['n', 'run until something happens'],
     ['+ -', 'faster, slower'],
-    ['← →', 'on the time line: back and on'],
-    ['t', 'to the terminal; Esc leaves it'],
-    ['Ctrl M', 'in the terminal: another machine'],
+    ['← →', 'on the timeline: back, forward'],
+    ['t', 'focus the terminal; Esc leaves it'],
+    ['Alt Enter', 'in the terminal: maximise or restore it'],
+    ['e', 'edit files'],
+    ['Ctrl M', 'in the terminal: next machine'],
     ['/', 'find a machine, task or service'],
     ['s  y', 'story, why'],
-    ['?', 'these keys'],
+    ['?', 'show these keys'],
   ] as readonly (readonly [keys: string, does: string])[],
 };

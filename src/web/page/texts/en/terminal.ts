@@ -1,15 +1,20 @@
 // English texts of the terminal.
 
 export const terminalTexts = {
-  // Deeds: each types its line.
+  terminals: 'Terminals',
   typedByClick: 'typed by your click',
-
-  // The terminal.
-  completes: 'completes',
+  listsCommands: 'examples',
+  completes: 'complete',
   history: 'history',
-  stopsWaiting: 'stops waiting',
-  waitsForTime: 'The command waits, for time is paused: play',
+  stopsWaiting: 'interrupt',
+  waitsForTime: 'The command is waiting. Resume time',
   anotherMachine: 'another machine',
-  linesGoTo: 'lines go to',
-  pastBranches: 'A line typed now begins a branch.',
+  linesGoTo: 'Commands go to',
+  pastBranches: 'You are in the past. A change starts a branch.',
+  outages: { off: 'powered off', frozen: 'frozen' },
+  switchTo: (machine: string) => `Switch to ${machine}`,
+  useInstead: (machine: string) => `docker cannot answer here. Use ${machine}.`,
+  terminalHeight: 'Terminal height',
+  maximiseTerminal: 'Maximise the terminal',
+  restoreTerminal: 'Restore the terminal',
 };

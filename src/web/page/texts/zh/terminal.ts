@@ -3,13 +3,20 @@
 import type { terminalTexts as english } from '../en/terminal.ts';
 
 export const terminalTexts: typeof english = {
+  terminals: '各机器的终端',
   typedByClick: '由你的点击输入',
-
+  listsCommands: '示例',
   completes: '补全',
   history: '历史',
-  stopsWaiting: '停止等待',
-  waitsForTime: '时间已暂停，命令在等待：播放',
+  stopsWaiting: '中断',
+  waitsForTime: '命令在等待，点此继续播放',
   anotherMachine: '另一台机器',
   linesGoTo: '命令输入到',
-  pastBranches: '现在输入命令会开始一个分支。',
+  pastBranches: '你正在查看过去。做出变更会开始一个分支。',
+  outages: { off: '已断电', frozen: '已冻结' },
+  switchTo: (machine) => `切换到 ${machine}`,
+  useInstead: (machine) => `docker 在这里无法响应，请使用 ${machine}。`,
+  terminalHeight: '终端高度',
+  maximiseTerminal: '最大化终端',
+  restoreTerminal: '还原终端',
 };

@@ -1,0 +1,40 @@
+// A short introduction for a first visit: the main terms, and other ways to start.
+
+import type { JSX } from 'preact';
+import { edit } from '../state/editor.ts';
+import { bareMachines } from '../state/first-world.ts';
+import { typeLine } from '../state/typing.ts';
+import { texts } from '../texts/texts.ts';
+import { startOver } from './dialogs.tsx';
+import { Term } from './term.tsx';
+
+export function Intro(): JSX.Element {
+  const t = texts.value;
+  return (
+    <section class="stack tight intro" aria-label={t.newToSwarm}>
+      <h3 class="label">{t.newToSwarm}</h3>
+      <p class="soft">
+        {t.intro.map((part) =>
+          typeof part === 'string' ? (
+            part
+          ) : (
+            <Term key={part.term} of={part.term}>
+              {part.text}
+            </Term>
+          ),
+        )}
+      </p>
+      <div class="row">
+        <button type="button" class="button second" onClick={() => startOver(bareMachines)}>
+          {t.buildSwarm}
+        </button>
+        <button type="button" class="button second" onClick={() => edit()}>
+          {t.deployStack}
+        </button>
+        <button type="button" class="button second" onClick={() => typeLine('help')}>
+          {t.help}
+        </button>
+      </div>
+    </section>
+  );
+}
