@@ -111,9 +111,9 @@ test.each([
   ['{"faults":{"round":2}}', 'plans.faults has no option round; did you mean rounds?'],
   ['{"faults":{"atOnce":1,"concurrent":2}}', 'concurrent and atOnce are the same option'],
   ['{"setup":[],"begin":[]}', 'plans: setup and begin are the same option, so give only setup'],
-  ['{"setup":"docker ps"}', /^plans\.setup must be a list/],
+  ['{"setup":"docker ps"}', /^plans\.setup must be an array/],
   ['{"kinds":["crash"]}', /^plans has no option kinds/],
-  ['{"managers":3}', /^plans\.managers must be a list/],
+  ['{"managers":3}', /^plans\.managers must be an array/],
   ['{"managers":[0]}', 'plans.managers[0] must be a whole number from 1 to 10000, not 0'],
   ['{"workers":[]}', /^plans\.workers is empty/],
 ])('plans(%s) is rejected', (options, message) => {
