@@ -14,7 +14,7 @@ import { quorumOf, type RaftGroup, raftGroups } from './raft-groups.ts';
 import { managerViews } from './raft-view.ts';
 import { type StoredService, serviceView, storedService } from './service-view.ts';
 import { type StoppedMachine, StoppedMachines } from './stopped-machines.ts';
-import { shouldRun, taskView } from './task-view.ts';
+import { shouldRun, taskView, wholeSeconds } from './task-view.ts';
 import type { LogEntryPicture, MachinePicture, Picture, SwarmView } from './view-model.ts';
 
 /** The number of log entries in a view model. */
@@ -48,7 +48,17 @@ class Memo<V> {
   }
 }
 
+/** The machines and their places in swarms. */
+interface Placement {
+  /** Largest first. */
+  readonly groups: readonly RaftGroup[];
+  readonly machines: readonly MachinePicture[];
+  /** For each group. */
+  readonly workloads: readonly Pick<SwarmView, 'services' | 'waiting'>[];
+}
+
 export class Photographer {
+  readonly #placement = new Memo<Placement>();
   readonly #machines = new Memo<MachinePicture>();
   readonly #services = new Memo<StoredService>();
   readonly #stopped = new StoppedMachines();
@@ -60,53 +70,85 @@ export class Photographer {
     const onDisk = [...stopped].flatMap(([host, { memory }]) =>
       memory?.manager ? [[host, memory.manager] as const] : [],
     );
-    const unsorted = raftGroups(swarm, onDisk);
-    const memories = swarm.machines.map(({ name }) => swarm.memoryOf(name) ?? stopped.get(name)?.memory);
-    const byHostname = new HostnameIndex(unsorted);
-    const memberships = swarm.machines.map(({ name }, i) =>
-      membershipOf(name, memories[i], unsorted, byHostname),
+    const current = raftGroups(swarm, onDisk);
+    // Most frames bring only heartbeats, and visiting thousands of machines takes milliseconds.
+    const key = [
+      swarm,
+      swarm.changes,
+      world.journal.length,
+      wholeSeconds(world.now),
+      current.length,
+      ...current.flatMap(({ source, leader, managers }) => [
+        source,
+        source.store.version,
+        leader,
+        managers.size,
+      ]),
+    ];
+    const { groups, machines, workloads } = this.#placement.get('', key, () =>
+      this.#place(swarm, current, stopped),
     );
-    const sizeOf = (group: RaftGroup) => memberships.filter((each) => each?.group === group).length;
-    const groups = unsorted.toSorted((a, b) => sizeOf(b) - sizeOf(a));
+    const [main = noSwarm, ...otherSwarms] = groups.map((group, i): SwarmView => {
+      const { source, state, leader } = group;
+      const entries = source.raft.log.entries.slice(-shownEntries);
+      const tokens = state.list('cluster')[0]?.joinTokens;
+      return {
+        leader,
+        managers: managerViews(swarm, group, stopped, entries),
+        quorum: quorumOf(swarm, group),
+        log: entries.map((entry) => this.#entry(entry, state)),
+        ...(workloads[i] ?? { services: [], waiting: [] }),
+        ...(leader !== undefined && tokens && { join: { address: source.self.addr, ...tokens } }),
+      };
+    });
+    return { ...main, now: world.now, events: world.handled, otherSwarms, machines };
+  }
+
+  #place(
+    swarm: Swarm,
+    unsorted: readonly RaftGroup[],
+    stopped: ReadonlyMap<string, StoppedMachine>,
+  ): Placement {
+    const { world } = swarm;
+    const byHostname = new HostnameIndex(unsorted);
+    const members = swarm.machines.map(({ name }) => {
+      const memory = swarm.memoryOf(name) ?? stopped.get(name)?.memory;
+      return { name, memory, membership: membershipOf(name, memory, unsorted, byHostname) };
+    });
+    const membersOf = (group: RaftGroup) => members.filter(({ membership }) => membership?.group === group);
+    const groups = unsorted.toSorted((a, b) => membersOf(b).length - membersOf(a).length);
     const peers = groups.map(({ managers }) => [...managers.keys()].filter((host) => world.isUp(host)));
-    const machines = swarm.machines.map(({ name }, i) => {
-      const membership = memberships[i];
+    const machines = members.map(({ name, memory, membership }) => {
       const index = membership && groups.indexOf(membership.group);
       const facts: MachineFacts = {
         name,
         swarm: index,
         leads: membership?.group.leader === name,
-        truth: truthOf(world, name, peers[index ?? -1] ?? []),
+        truth: stopped.has(name) ? 'off' : truthOf(world, name, peers[index ?? -1] ?? []),
         node: membership?.node,
         stored: membership?.group.state.tasksOfNode(membership.node.id) ?? [],
-        memory: memories[i],
+        memory,
       };
       return this.#machines.get(name, machineKey(facts, world.now), () => machineView(world, facts));
     });
-    const [main = noSwarm, ...otherSwarms] = groups.map((group, i) => {
-      const nodes = memberships.flatMap((each) => (each?.group === group ? each.node : []));
-      return this.#swarm(
-        swarm,
-        group,
-        stopped,
-        nodes,
+    const workloads = groups.map((group, i) =>
+      this.#workload(
+        group.state,
+        membersOf(group).map(({ membership }) => membership?.node),
         machines.filter((machine) => machine.swarm === i),
-      );
-    });
-    return { ...main, now: world.now, events: world.handled, otherSwarms, machines };
+      ),
+    );
+    return { groups, machines, workloads };
   }
 
   /** @param nodes the node records of `machines` */
-  #swarm(
-    swarm: Swarm,
-    group: RaftGroup,
-    stopped: ReadonlyMap<string, StoppedMachine>,
-    nodes: readonly Node[],
+  #workload(
+    state: Reader,
+    nodes: readonly (Node | undefined)[],
     machines: readonly MachinePicture[],
-  ): SwarmView {
-    const { source, state, leader } = group;
-    const entries = source.raft.log.entries.slice(-shownEntries);
-    const running = new Map(state.list('service').map(({ id }): [string, string[]] => [id, []]));
+  ): Pick<SwarmView, 'services' | 'waiting'> {
+    const services = state.list('service').map((service) => this.#service(state, service));
+    const running = new Map(services.map(({ view }): [string, string[]] => [view.id, []]));
     for (const { tasks } of machines) {
       for (const task of tasks)
         if (task.state === 'running' && task.wanted === 'run') running.get(task.service)?.push(task.id);
@@ -116,19 +158,12 @@ export class Photographer {
     const stranded = departed
       .flatMap(({ id }) => state.tasksOfNode(id))
       .filter((task) => shouldRun(task) && !isTerminal(task.status.state));
-    const services = state.list('service').map((service) => this.#service(state, service));
-    const tokens = state.list('cluster')[0]?.joinTokens;
     return {
-      leader,
-      managers: managerViews(swarm, group, stopped, entries),
-      quorum: quorumOf(swarm, group),
-      log: entries.map((entry) => this.#entry(entry, state)),
       services: services.map((stored) => serviceView(stored, running.get(stored.view.id) ?? [])),
       waiting: [
         ...services.flatMap(({ unscheduled }) => unscheduled),
         ...stranded.map((task) => taskView(task, 'none')),
       ],
-      ...(leader !== undefined && tokens && { join: { address: source.self.addr, ...tokens } }),
     };
   }
 
@@ -192,9 +227,8 @@ class HostnameIndex {
   }
 }
 
-/** @param managers the running managers of its swarm */
+/** For a machine with power. @param managers the running managers of its swarm */
 function truthOf(world: SwarmWorld, name: string, managers: readonly string[]): MachinePicture['truth'] {
-  if (!world.isUp(name)) return 'off';
   if (world.isPaused(name)) return 'frozen';
   const isCut = (host: string) => host === name || world.isCut(name, host) || world.isCut(host, name);
   return managers.every(isCut) && managers.some((host) => host !== name) ? 'cut' : 'on';

@@ -74,7 +74,7 @@ function tasksOn(
     .filter(({ task }) => !ids.has(task.id) && runsOn(world, name, task.id))
     .map(({ task }) => (node === undefined ? task : { ...task, desiredState: TaskState.Remove }));
   return [...known, ...unknown]
-    .sort((a, b) => a.meta.createdAt - b.meta.createdAt)
+    .sort((a, b) => a.meta.createdAt - b.meta.createdAt || a.slot - b.slot)
     .flatMap((task) => {
       if (runsOn(world, name, task.id)) return [taskView(task, truth === 'cut' ? 'unreachable' : 'runs')];
       return isShown(task, world.now) ? [taskView(task, 'none')] : [];

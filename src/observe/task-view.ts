@@ -15,9 +15,16 @@ export function shouldRun({ desiredState }: Task): boolean {
   return desiredState <= TaskState.Complete;
 }
 
+/** Ended tasks disappear at whole seconds, so that a view model can be reused in between. */
+export function wholeSeconds(time: number): number {
+  return time - (time % second);
+}
+
 export function isShown({ desiredState, status }: Task, now: number): boolean {
   return (
-    !isTerminal(status.state) || desiredState <= TaskState.Running || now - status.timestamp < shownAfterEnd
+    !isTerminal(status.state) ||
+    desiredState <= TaskState.Running ||
+    wholeSeconds(now) - status.timestamp < shownAfterEnd
   );
 }
 

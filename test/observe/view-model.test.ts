@@ -69,10 +69,10 @@ function check(swarm: Swarm, picture: Picture): Headline {
     expect(truth === 'off').toBe(!world.isUp(name));
   }
 
-  // These plans never split a cluster, so a swarm is a cluster ID.
+  // These plans never split a cluster, so a swarm is a cluster ID. A new swarm has none for a moment.
   const clusterOf = (name: string) => {
     const manager = swarm.managerOf(name);
-    return manager && reader(manager.store).list('cluster')[0]?.id;
+    return manager && (reader(manager.store).list('cluster')[0]?.id ?? name);
   };
   const clusters = new Set(machines.flatMap((name) => clusterOf(name) ?? []));
   const views = swarmsOf(picture);
@@ -100,7 +100,7 @@ function check(swarm: Swarm, picture: Picture): Headline {
       machines.some((other) => other !== name && !world.isCut(name, other)),
     );
     expect(view.quorum.reachable).toBe(Math.max(connected.length, Math.min(1, able.length)));
-    const hasQuorum = newest !== undefined && view.quorum.reachable * 2 > newest.members.size;
+    const hasQuorum = newest !== undefined && view.quorum.reachable * 2 > Math.max(1, newest.members.size);
     if (views.length === 1) expect(headline.what === 'no quorum').toBe(!hasQuorum);
     if (newest === undefined) return;
 
@@ -207,15 +207,15 @@ test('every count and headline matches the world, and no task is missing', async
           .flat()
           .find((name) => run.terminals.promptOf(name) !== undefined);
         run.type(on ?? free ?? 'worker1', line, false);
-        for (const seconds of [1.3, 2, 4, 8, 12]) {
+        for (const seconds of [0.01, 0.1, 1.2, 0.3, 2, 0.3, 3, 8, 12]) {
           await run.advance(run.now + seconds * second);
           const picture = builder.take(swarm);
           seen.add(check(swarm, picture).what);
-          if (seconds === 12) expect(picture).toEqual(new Photographer().take(swarm));
+          if (seconds < 1) expect(picture).toEqual(new Photographer().take(swarm));
         }
       }
     }),
-    { seed: 25, numRuns: 30, endOnFailure: true },
+    { seed: 25, numRuns: 24, endOnFailure: true },
   );
   expect([...seen]).toEqual(
     expect.arrayContaining([

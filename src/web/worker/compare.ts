@@ -37,7 +37,7 @@ export function compare(a: Run, b: Run, now: number): Comparison {
   };
 }
 
-/** The first line that was typed in one of them alone. */
+/** The first command that only `run` has. */
 function ownLine(run: Run, other: Run): TypedLine | undefined {
   const others = new Set(other.lines.map((line) => JSON.stringify(line)));
   return run.lines.find((line) => !others.has(JSON.stringify(line)));
@@ -46,7 +46,7 @@ function ownLine(run: Run, other: Run): TypedLine | undefined {
 function sideOf(run: Run, parted: number, at: number): Side {
   const world = run.past.at(run.swarm.world, at);
   const picture = new Photographer().take(run.swarm.at(world));
-  // Just before the lines that differ.
+  // Just before the commands that differ.
   const before = run.past.at(run.swarm.world, Math.max(0, parted - 1));
   return {
     run,
@@ -113,7 +113,7 @@ function leaderless({ chronicle }: Run, from: number, to: number): number {
   return to - from - led.reduce((sum, time) => sum + time, 0);
 }
 
-/** From the first loss of power after `from` until the managers knew. */
+/** The time from the first power loss after `from` until the managers noticed it. */
 function noticedAfter(happenings: readonly Happening[], from: number, to: number): Noticed {
   const lost = happenings.find(({ what, at }) => what === 'power-lost' && at >= from && at <= to);
   if (lost?.what !== 'power-lost') return 'no loss';
@@ -124,7 +124,7 @@ function noticedAfter(happenings: readonly Happening[], from: number, to: number
   return noticed === undefined ? 'not yet' : noticed.at - lost.at;
 }
 
-/** What each side has that the other does not. */
+/** What to explain in each branch, to show why they differ. */
 function subjectsOf(a: Side, b: Side, rows: readonly ComparisonRow[]): Comparison['subjects'] {
   const isOther = rows.some(({ what, same }) => what === 'leader' && !same);
   return isOther ? ['leader', 'leader'] : [movedTask(a), movedTask(b)];

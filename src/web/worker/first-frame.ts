@@ -1,5 +1,5 @@
-// The first picture of a new world. It needs no docker command and no bash, so it is there while those are still loaded; the same world is then
-// made again by the rest.
+// The first frame of a new world. It needs neither docker nor bash, so it is shown while those are still loading.
+// The same world is then built again with them.
 
 import { assembleSwarm } from '../../cluster/bootstrap.ts';
 import { Swarm } from '../../cluster/swarm.ts';

@@ -4,9 +4,9 @@ import type { Swarm } from '../../cluster/swarm.ts';
 import { millisecond } from '../../model/duration.ts';
 import type { LinkPicture } from '../protocol.ts';
 
-/** A latency that people notice, microseconds. */
+/** The latency from which a link is drawn as slow, in microseconds. */
 const slowLink = 20 * millisecond;
-/** More machines than this have too many wires to be drawn one by one. */
+/** With more machines than this, there are too many links to draw. */
 const mostWired = 60;
 
 export function linksOf({ machines, world }: Swarm): readonly LinkPicture[] {

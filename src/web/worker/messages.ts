@@ -1,11 +1,11 @@
-// Messages between machines, as the picture shows them: who says what to whom, and when it arrives.
+// Collects the messages between machines for the diagram: sender, receiver, kind and arrival time.
 
 import type { SwarmTypes } from '../../cluster/types.ts';
 import { messageKind } from '../../explain/message-kind.ts';
 import type { Flight } from '../../observe/view-model.ts';
 import type { Watcher } from '../../sim/world.ts';
 
-/** More are not told one by one; the page could not draw them. */
+/** The maximum per frame. The page could not draw more. */
 const mostFlights = 400;
 
 export class Flights implements Pick<Watcher<SwarmTypes>, 'event' | 'sent'> {
@@ -21,7 +21,7 @@ export class Flights implements Pick<Watcher<SwarmTypes>, 'event' | 'sent'> {
 
   sent(from: string, to: string, body: SwarmTypes['body'], due: number | undefined): void {
     if (from === to || this.#flights.length >= mostFlights) return;
-    // requests.ts tells those.
+    // These are collected by requests.ts.
     if (body.kind.startsWith('request') || body.kind.startsWith('overlay')) return;
     this.#last += 1;
     this.#flights.push({
@@ -35,7 +35,7 @@ export class Flights implements Pick<Watcher<SwarmTypes>, 'event' | 'sent'> {
     });
   }
 
-  /** Those that were sent since the last call. */
+  /** The messages that were sent since the last call. */
   take(): readonly Flight[] {
     const flights = this.#flights;
     this.#flights = [];

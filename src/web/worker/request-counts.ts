@@ -1,13 +1,13 @@
-// Counts what became of requests, so that two branches can be compared at any moment.
+// Counts the outcomes of requests, so that two branches can be compared at any time.
 
 import type { SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
 import { millisecond } from '../../model/duration.ts';
 import type { Watcher } from '../../sim/world.ts';
 
-/** Requests that end so close to each other are counted together. */
+/** Requests that end within this time are counted together. */
 const step = 10 * millisecond;
 
-/** How many have ended up to a moment, and how many of them without a good answer. */
+/** How many requests have ended by a time, and how many of them failed. */
 interface Count {
   readonly at: number;
   lost: number;
@@ -34,7 +34,7 @@ export class Tally implements Watcher<SwarmTypes> {
     if (note.ending.kind !== 'response' || note.ending.status >= 400) count.lost += 1;
   }
 
-  /** Between two moments. */
+  /** The counts between two times. */
   between(from: number, to: number): readonly [lost: number, ended: number] {
     const upTo = (time: number) => this.#counts.findLast(({ at }) => at <= time) ?? { lost: 0, ended: 0 };
     const [before, after] = [upTo(from), upTo(to)];

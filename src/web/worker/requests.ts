@@ -1,5 +1,5 @@
-// Requests to services, as the picture shows them: to the machine that is asked, on to the task that it has chosen, and back. And how many were
-// answered, for whoever compares two branches.
+// Collects the hops of requests to services for the diagram: to a machine, on to the task that it chooses,
+// and back.
 
 import type { SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
 import type { Answer } from '../../model/traffic.ts';
@@ -7,7 +7,7 @@ import type { RequestLeg, Stop } from '../../observe/view-model.ts';
 import type { SimEvent } from '../../sim/event.ts';
 import type { Watcher } from '../../sim/world.ts';
 
-/** More are not told one by one; the page could not draw them. */
+/** The maximum per frame. The page could not draw more. */
 const mostLegs = 400;
 
 export class Requests implements Watcher<SwarmTypes> {
@@ -48,14 +48,14 @@ export class Requests implements Watcher<SwarmTypes> {
       this.#add(`${to}/${body.id}`, 'silence', { machine: to }, { machine: '' }, at);
     }
     if (kind !== 'message' || body.kind !== 'request') return;
-    // The machine that was asked has a task itself.
+    // The machine that received it has a task itself.
     const state = this.#world.stateOf(to);
     const serving = state?.role === 'node' ? state.agent?.network.serving.get(keyOf(body)) : undefined;
     if (serving === undefined) return;
     this.#add(keyOf(body), 'request', { machine: to }, { machine: to, task: serving.taskId }, at);
   }
 
-  /** What has begun since the last call. */
+  /** The hops that have started since the last call. */
   take(): readonly RequestLeg[] {
     const legs = this.#legs;
     this.#legs = [];
@@ -79,7 +79,7 @@ export class Requests implements Watcher<SwarmTypes> {
     return this.#world.configOf(host).role === 'node';
   }
 
-  /** The task that has an address, as far as a machine knows. */
+  /** The task that has an address, according to a machine. */
   #taskAt(machine: string, address: string): string | undefined {
     const state = this.#world.stateOf(machine);
     if (state?.role !== 'node' || state.agent === undefined) return undefined;

@@ -1,4 +1,4 @@
-// What the page was told last, so that it hears only what is new.
+// Remembers what was last sent to the page, so that frames carry only changes.
 
 import type { SwarmWorld } from '../../cluster/types.ts';
 import type { MachinePicture, Picture } from '../../observe/view-model.ts';
@@ -12,7 +12,7 @@ export class Told {
   #links = '';
   #frame = '';
 
-  /** Everything is told again. */
+  /** Makes the next frame complete. */
   forget(): void {
     this.#world = undefined;
     this.#machines = [];
@@ -47,7 +47,7 @@ export class Told {
     return news;
   }
 
-  /** Whether a frame says anything that the one before did not. */
+  /** Whether a frame differs from the previous one. */
   isNew({
     now,
     end,

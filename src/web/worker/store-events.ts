@@ -1,11 +1,14 @@
 // Changes of nodes and other cluster objects, as entries of the timeline.
 
 import type { Node } from '../../model/objects.ts';
+import { predefinedLabel } from '../../model/validate.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Happening } from '../protocol.ts';
 
 /** An entry of the timeline without its time. */
 export type Untimed = Happening extends infer H ? (H extends Happening ? Omit<H, 'at'> : never) : never;
+
+const implicitLabels = ['com.docker.stack.namespace', predefinedLabel];
 
 export function nodeChanges(event: StoreEvent<'node'>): readonly Untimed[] {
   if (event.action === 'create') return [];
@@ -32,10 +35,7 @@ export function objectChanges(
   if (event.action === 'update') return [];
   const { spec } = event.action === 'create' ? event.after : event.before;
   // These come with `docker swarm init` or with a stack, which have their own entries.
-  if (
-    ('ingress' in spec && spec.ingress) ||
-    spec.labels.some(([key]) => key === 'com.docker.stack.namespace')
-  )
+  if (('ingress' in spec && spec.ingress) || spec.labels.some(([key]) => implicitLabels.includes(key)))
     return [];
   return [{ what: 'object', action: event.action, kind: event.kind, name: spec.name }];
 }

@@ -109,7 +109,7 @@ describePage('the diagram', 'test/web/page/vite.config.ts', (open) => {
     expect(services).toContain('Ddatabase 0 of 1 (managers believe 1/1)');
     expect(services).toContain('Mmonitor 5 of 5 (managers believe 6/5)');
     expect(await textsOf(machine(page, 'worker2').locator('.belief, .volume'))).toEqual([
-      'managers: down',
+      'managers say down',
       'myshop_data has data, not in use',
     ]);
     expect((await story(page)).slice(0, 3)).toEqual([
@@ -130,7 +130,7 @@ describePage('the diagram', 'test/web/page/vite.config.ts', (open) => {
     const { page } = await show(plans['two-swarms']);
     expect(await headline(page)).toEqual([
       'There are two swarms.',
-      'They have five and one nodes, and share nothing.',
+      'Each has its own managers and services.',
     ]);
     const summary = (name: string) =>
       textsOf(page.getByRole('region', { name, exact: true }).locator('.quorum b, .svc > b:not(.tile), h3'));
@@ -198,6 +198,11 @@ describePage('the diagram', 'test/web/page/vite.config.ts', (open) => {
     await suggestions(page).first().click();
     await run(5);
     await waitForHeadline(page, 'The swarm has two nodes.');
+    expect(await story(page)).toEqual([
+      'manager2 joins the swarm.',
+      'manager1 leads in term 2.',
+      'manager1 starts a new swarm.',
+    ]);
     expect(await barriers(page)).toEqual([]);
   });
 

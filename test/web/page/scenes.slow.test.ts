@@ -26,7 +26,7 @@ describePage('the page', 'test/web/page/vite.config.ts', (openPage) => {
     ['election', 'manager3 asks for votes.', { colorScheme: 'dark' as const }],
     ['update', 'The update of api is paused.', phone],
     ['cut', 'api.1 and web.4 run twice.', {}],
-    ['compare', 'B is whole, A misses one task.', {}],
+    ['compare', 'All tasks run in B; A is missing one task.', {}],
     ['many', '/ tasks run.', {}],
     ['rest', '8 个任务全部运行中。', { locale: 'zh-CN' }],
   ])('%s says "%s" and has no barrier that axe finds', async (scene, headline, options) => {

@@ -1,18 +1,18 @@
-// Tasks that have just changed: they glow once.
+// Highlights the tasks that have just changed.
 
 import { effect, signal } from '@preact/signals';
 import type { MachinePicture } from '../../../observe/view-model.ts';
 import { calm } from '../state/preferences.ts';
 import { machines, now } from '../state/world.ts';
 
-/** How long a card glows, milliseconds of the page. */
+/** How long a card is highlighted, in wall-clock milliseconds. */
 const glow = 1_200;
-/** If more change at once, the headline says it. */
+/** If more tasks than this change at once, none is highlighted. */
 const most = 10;
 
 export const changedTasks = signal<ReadonlySet<string>>(new Set());
 
-/** Watches the machines and lets what changes glow. */
+/** Starts highlighting the tasks that change. */
 export function watchChanges(): void {
   let before: readonly MachinePicture[] = [];
   let at = 0;
@@ -27,7 +27,7 @@ export function watchChanges(): void {
     if (changed.length === 0 || changed.length > most) return;
     changedTasks.value = new Set(changed);
     clearTimeout(timer);
-    // Where nothing moves, what is new keeps its frame until the next change.
+    // With reduced motion, the highlight stays until the next change.
     if (!calm.peek())
       timer = window.setTimeout(() => {
         changedTasks.value = new Set();
@@ -35,7 +35,7 @@ export function watchChanges(): void {
   });
 }
 
-/** Tasks that are new or have another state. */
+/** The IDs of tasks that are new or have changed their state. */
 function differing(before: readonly MachinePicture[], after: readonly MachinePicture[]): string[] {
   return after.flatMap((machine, i) => {
     const former = before[i];

@@ -1,4 +1,4 @@
-// The picture as a file: the page's own elements and styles inside an SVG, as every browser shows them.
+// Exports the diagram as an image: its elements and styles inside an SVG, which browsers can display.
 
 export interface SvgFile {
   readonly text: string;
@@ -6,7 +6,7 @@ export interface SvgFile {
   readonly height: number;
 }
 
-/** Undefined if there is no picture yet. */
+/** Undefined if there is no diagram yet. */
 export function pictureSvg(): SvgFile | undefined {
   const stage = document.getElementById('stage');
   if (stage === null) return undefined;
@@ -14,7 +14,7 @@ export function pictureSvg(): SvgFile | undefined {
   const height = stage.scrollHeight + 16;
   const copy = document.createElement('div');
   copy.dataset.theme = document.documentElement.dataset.theme ?? 'light';
-  // Some styles ask what the picture stands in.
+  // Some styles depend on the classes of the diagram's ancestors.
   copy.className = `as-file ${document.querySelector('#page > div')?.className ?? ''}`;
   const inner = document.importNode(stage, true);
   keepPaint(stage, inner);
@@ -24,7 +24,7 @@ export function pictureSvg(): SvgFile | undefined {
   copy.style.minHeight = '0';
   copy.style.width = `${width}px`;
   copy.style.height = `${height}px`;
-  // `:root` of the page is this element in the file.
+  // In the file, this element takes the place of `:root`.
   const styles = [...document.styleSheets]
     .flatMap((sheet) => rulesNow(sheet.cssRules))
     .filter((rule) => !rule.includes('xterm'))
@@ -35,7 +35,7 @@ export function pictureSvg(): SvgFile | undefined {
   return { text, width, height };
 }
 
-/** The rules that hold for this window: whoever opens the file has another. */
+/** The rules that apply to this window. The file may be opened in a window of another size. */
 function rulesNow(rules: CSSRuleList): string[] {
   return [...rules].flatMap((rule) => {
     if (!(rule instanceof CSSMediaRule)) return [rule.cssText];
@@ -43,7 +43,7 @@ function rulesNow(rules: CSSRuleList): string[] {
   });
 }
 
-/** A copy of a canvas is empty: an image of it stands in its place. */
+/** A cloned canvas is empty, so it is replaced by an image. */
 function keepPaint(from: HTMLElement, copy: HTMLElement): void {
   const painted = [...from.querySelectorAll('canvas')];
   for (const [i, canvas] of [...copy.querySelectorAll('canvas')].entries()) {
@@ -59,7 +59,7 @@ function escaped(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 }
 
-/** The same with points, two for each of the screen's. */
+/** The diagram as a PNG, at twice the screen's resolution. */
 export async function toPng({ text, width, height }: SvgFile): Promise<Blob> {
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;

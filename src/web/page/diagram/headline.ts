@@ -27,8 +27,7 @@ export type Headline =
   | { readonly what: 'no swarm'; readonly machines: number }
   /** Machines are still in a swarm, but all its managers have left or are locked. */
   | { readonly what: 'no manager' }
-  /** The number of machines in each swarm. */
-  | { readonly what: 'swarms'; readonly sizes: readonly number[]; readonly withoutQuorum: number }
+  | { readonly what: 'swarms'; readonly count: number; readonly withoutQuorum: number }
   | ({ readonly what: 'no quorum'; readonly reachable: number; readonly needed: number } & Count)
   | { readonly what: 'asks'; readonly machine: string; readonly silent: number | undefined }
   | { readonly what: 'no leader'; readonly silent: number | undefined }
@@ -68,8 +67,11 @@ export function headlineOf(
       : { what: 'no swarm', machines: machines.length };
   }
   if (swarms.length > 1) {
-    const sizes = swarms.map((_, i) => machines.filter(({ swarm }) => swarm === i).length);
-    return { what: 'swarms', sizes, withoutQuorum: swarms.filter((each) => !hasQuorum(each)).length };
+    return {
+      what: 'swarms',
+      count: swarms.length,
+      withoutQuorum: swarms.filter((each) => !hasQuorum(each)).length,
+    };
   }
   const count = totalTasks(picture);
   if (!hasQuorum(picture)) return { what: 'no quorum', ...picture.quorum, ...count };

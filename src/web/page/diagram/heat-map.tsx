@@ -1,4 +1,4 @@
-// Thousands of machines: a map of groups, darker where more runs; a machine that is down is an empty, struck cell. A group can be entered.
+// A heat map for thousands of machines, in groups that can be opened. Darker cells have more tasks; crossed-out ones are down.
 
 import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
@@ -11,19 +11,19 @@ import { Plates } from './tiles.tsx';
 
 const perGroup = 100;
 const perRow = 10;
-/** Points of a cell with its gap, and of a group. */
+/** The size in pixels of a cell with its gap, and of a group. */
 const cell = 8;
 const size = perRow * cell;
 
 interface Group {
   readonly name: string;
-  /** Without what all its machines are called. */
+  /** Its name without the prefix that all its machines share. */
   readonly short: string;
   readonly from: number;
   readonly count: number;
 }
 
-/** Machines as they stand in their row, a hundred together, named by the first and the last. */
+/** Groups of a hundred consecutive machines, named after the first and the last. */
 const groups = computed<readonly Group[]>(() => {
   const all = machines.value;
   return Array.from({ length: Math.ceil(all.length / perGroup) }, (_, i) => {
@@ -44,7 +44,7 @@ const groups = computed<readonly Group[]>(() => {
 
 const entered = signal<Group | undefined>(undefined);
 
-/** The shade of a machine with so many tasks, from 0 to 5. */
+/** The shade for a number of tasks, from 0 to 5. */
 function shadeOf(tasks: number): number {
   return tasks === 0 ? 0 : Math.min(5, Math.ceil(tasks / 2));
 }
@@ -105,7 +105,7 @@ function Key(): JSX.Element {
   );
 }
 
-/** A hundred machines. Its cells are painted, and only when one of them changed. */
+/** A group of machines on a canvas, repainted only when one of them has changed. */
 function Rack({ group }: { readonly group: Group }): JSX.Element {
   const t = texts.value;
   const canvas = useRef<HTMLCanvasElement>(null);

@@ -11,30 +11,30 @@ import { texts } from '../texts/texts.ts';
 import { drawn, type Instant, useMotion } from './motion.ts';
 import { between, type Place, type RingShape } from './ring-layout.ts';
 
-/** How long a message is seen at 1x, milliseconds of the page. */
+/** How long a message is shown at 1x, in wall-clock milliseconds. */
 const stretched = 450;
-/** A message that would have to wait longer for the one that it answers is not drawn. */
+/** A reply that would have to wait longer than this for its request's animation is not drawn. */
 const longestWait = 1_500;
-/** Above this speed messages are counted. */
+/** Above this speed, messages are counted instead of drawn. */
 const counted = 10;
 
 interface Seen {
   readonly flight: Flight;
-  /** From when it is drawn, milliseconds of the page; undefined: where the swarm has it. */
+  /** When its animation starts, in wall-clock milliseconds; undefined if it is drawn at its real position. */
   readonly begins: number | undefined;
 }
 
-/** Messages on a way, by its two ends. */
+/** The number of messages on each link, by its two ends. */
 type Counts = ReadonlyMap<string, number>;
 
 const noCounts: Counts = new Map();
 
 const seen = signal<readonly Seen[]>([]);
-/** Of the last second of the page. */
+/** Counts of the last wall-clock second. */
 const counts = signal(noCounts);
 let counting = { since: 0, messages: noCounts };
 
-/** Takes the messages of a frame. @param at the page's time @param isBack time has gone back */
+/** Receives the messages of a frame. @param at wall-clock time @param isBack whether virtual time has moved backwards */
 export function takeFlights({ now, speed, flights }: Frame, at: number, isBack: boolean): void {
   if (speed > counted) {
     if (at - counting.since > 1_000) {
@@ -50,7 +50,7 @@ export function takeFlights({ now, speed, flights }: Frame, at: number, isBack: 
   }
 }
 
-/** What has arrived is no longer drawn. */
+/** Removes the messages that have arrived. */
 effect(() => {
   const instant = drawn.value;
   const all = seen.peek();
@@ -74,7 +74,7 @@ function admit(
   { speed, at }: { readonly speed: number; readonly at: number },
 ): readonly Seen[] {
   if (all.some((each) => each.flight.id === flight.id)) return all;
-  // Slow enough to be seen as it is, or time stands still.
+  // Time is paused, or slow enough to draw real positions.
   if (speed < 0.1) return [...all, { flight, begins: undefined }];
   const asked = all.findLast((each) => each.flight.from === flight.to && each.flight.to === flight.from);
   const begins = Math.max(at, asked?.begins === undefined ? 0 : asked.begins + stretched);
@@ -85,10 +85,10 @@ function isUnderWay({ flight, begins }: Seen, { now, at }: Instant): boolean {
   return begins === undefined ? now <= (flight.due ?? flight.sent + lostAfter) : at < begins + stretched;
 }
 
-/** A message that will not arrive is drawn as long as one that took so long, microseconds. */
+/** The duration with which a lost message is drawn, in virtual microseconds. */
 const lostAfter = 500;
 
-/** How far a message has come, from 0 to 1; less while it waits to be drawn. */
+/** The progress of a message from 0 to 1; negative while it waits to be drawn. */
 function wayOf({ flight, begins }: Seen, { now, at }: Instant): number {
   if (begins !== undefined) return (at - begins) / stretched;
   return (now - flight.sent) / Math.max(1, (flight.due ?? flight.sent + lostAfter) - flight.sent);
@@ -133,7 +133,7 @@ export function Messages({
         const finish = between(from, to, shape.radius, 1);
         const slow = begins === undefined;
         const size = shape.small ? 2.75 : slow ? 6 : 3.5;
-        // Words stand outside of the ring, where they cover no manager.
+        // Labels are placed outside the ring, where they cover no manager.
         const isLevel = Math.abs(to.y - from.y) < shape.radius;
         const side = isLevel ? 0 : from.x + to.x < 2 * middle ? -1 : 1;
         const words = slow && !shape.small ? texts.value.messages[flight.kind] : undefined;
@@ -164,7 +164,7 @@ interface HitProps {
   readonly act: () => void;
 }
 
-/** Where a click hits a message, which is small and moves. For the keyboard there is a list of them. */
+/** A larger click target for a message, which is small and moves. Keyboard users get a list instead. */
 export function Hit({ x, y, act }: HitProps): JSX.Element {
   return (
     <foreignObject x={x - 14} y={y - 14} width={28} height={28}>
@@ -176,14 +176,14 @@ export function Hit({ x, y, act }: HitProps): JSX.Element {
 interface PillProps {
   readonly x: number;
   readonly y: number;
-  /** Beside that point, to the left or right; 0: its middle is there. */
+  /** Whether it is left or right of that point; 0 centres it. */
   readonly side?: -1 | 0 | 1;
   readonly words: string;
   readonly lost: boolean;
 }
 
 export function Pill({ x, y, side = 0, words, lost }: PillProps): JSX.Element {
-  // Chinese letters are as wide as they are high.
+  // Chinese characters are as wide as they are high.
   const width = [...words].reduce((sum, char) => sum + (char > '\u2e80' ? 12.5 : 6.7), 18);
   const middle = x + side * (width / 2 + 10);
   return (
@@ -203,7 +203,7 @@ export function Pill({ x, y, side = 0, words, lost }: PillProps): JSX.Element {
   );
 }
 
-/** The messages that are under way, as a list: whoever has no pointer asks about them here. */
+/** The messages in flight as a list, for users without a pointer. */
 export function UnderWay(): JSX.Element | null {
   const t = texts.value;
   const flights = seen.value.filter(({ begins }) => begins === undefined);
@@ -232,7 +232,7 @@ interface CountedProps {
   readonly radius: number;
 }
 
-/** Wires with counts: when time runs fast, or nothing may move. */
+/** Links with message counts, for high speeds and reduced motion. */
 function Counted({ placeOf, flights, radius }: CountedProps): JSX.Element {
   const messages = countAll(
     flights.map(({ flight }) => flight),

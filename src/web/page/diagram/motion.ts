@@ -1,26 +1,26 @@
-// The moment that is drawn. Frames come some 30 times a second; between them what belongs to the swarm moves on by the swarm's speed.
+// The time that is drawn. Frames arrive about 30 times a second; in between, virtual time is extrapolated.
 
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Frame } from '../../protocol.ts';
 
 export interface Instant {
-  /** The swarm's time, microseconds. */
+  /** Virtual time in microseconds. */
   readonly now: number;
-  /** The page's time, milliseconds. */
+  /** Wall-clock time in milliseconds. */
   readonly at: number;
 }
 
-/** How long after a frame the swarm's time is still guessed, milliseconds. */
+/** How long after a frame virtual time is still extrapolated, in milliseconds. */
 const longestGuess = 100;
 
 export const drawn = signal<Instant>({ now: 0, at: 0 });
-/** The moment of the last frame, and how fast the swarm's time runs from there. */
+/** The time of the last frame, and the speed since then. */
 let anchor = { now: 0, speed: 0, at: 0 };
 let movers = 0;
 let request = 0;
 
-/** @param at the page's time @returns whether time has gone back */
+/** @param at wall-clock time @returns whether virtual time has moved backwards */
 export function takeMoment({ now, speed }: Frame, at: number): boolean {
   const isBack = now < anchor.now;
   anchor = { now, speed, at };
@@ -34,7 +34,7 @@ function draw(at: number): void {
   request = requestAnimationFrame(draw);
 }
 
-/** Goes on drawing while something moves. */
+/** Requests animation frames while `moves` is true. */
 export function useMotion(moves: boolean): void {
   useEffect(() => {
     if (!moves) return;

@@ -1,16 +1,16 @@
-// Where requests go in the picture: from the port that is published to a machine, and from there to a task.
+// The paths of requests in the diagram: from a published port to a machine, and on to a task.
 
 import type { RequestLeg, Stop } from '../../../observe/view-model.ts';
 import type { Place } from './ring-layout.ts';
 
-/** The place of a stop, in the picture. */
+/** The position of a stop in the diagram. */
 export type StopPlaces = (stop: Stop) => Place | undefined;
 
-/** The parts of the picture seldom move, and asking where they stand makes the browser lay the page out: milliseconds. */
+/** How long positions are cached, in milliseconds. They seldom change, and reading them forces a layout. */
 const lasting = 300;
 const last = new Map<string, { readonly at: number; readonly places: StopPlaces }>();
 
-/** Where the parts of a picture stand. @param at the page's time @param picture finds it in the stage */
+/** The positions of a diagram's elements. @param at wall-clock time @param picture a selector for the diagram */
 export function stopsAt(at: number, picture: string): StopPlaces {
   const known = last.get(picture);
   if (known !== undefined && at >= known.at && at - known.at <= lasting) return known.places;
@@ -46,24 +46,24 @@ function findStops(picture: string): StopPlaces {
   };
 }
 
-/** A way as a curve that leaves what stands between its ends free. */
+/** A path as a curve that avoids the elements between its ends. */
 export interface Way {
   readonly path: string;
   readonly points: readonly [from: Place, over: Place, to: Place];
 }
 
-/** How far a way rises above its ends: more if they are far from each other. */
+/** How far a path rises above its ends. Longer paths rise more. */
 function riseOf(from: Place, to: Place): number {
   return 14 + Math.abs(to.x - from.x) / 16;
 }
 
-/** Undefined if an end of it is not in the picture. */
+/** Undefined if one of its ends is not in the diagram. */
 export function wayBetween(places: StopPlaces, { from, to, kind, due }: RequestLeg): Way | undefined {
-  // What is lost does not come to a task.
+  // A lost request does not reach a task.
   const [start, end] = [places(from), places(due === undefined ? { machine: to.machine } : to)];
   const known = start ?? end;
   if (known === undefined) return undefined;
-  // Who is outside and asks no port that a service shows stands above the machine.
+  // An outside client whose port no service shows is placed above the machine.
   const above = { x: known.x, y: known.y - 34 };
   const [a, b] = [start ?? above, end ?? above];
   const isInside = from.machine === to.machine || from.machine === '' || to.machine === '';
@@ -75,7 +75,7 @@ export function wayBetween(places: StopPlaces, { from, to, kind, due }: RequestL
   return { path, points: kind === 'silence' ? [b, b, b] : [a, over, b] };
 }
 
-/** The point at `part` of a way, from 0 to 1. */
+/** The point at `part` of a path, from 0 to 1. */
 export function alongWay({ points: [from, over, to] }: Way, part: number): Place {
   const at = (a: number, b: number, c: number) =>
     (1 - part) ** 2 * a + 2 * (1 - part) * part * b + part ** 2 * c;

@@ -1,5 +1,5 @@
-// Requests on their way: from the published port to the machine that is asked, on to the task that it has chosen, and back. They are drawn over
-// the picture, so their ways lead from part to part of it, wherever those stand.
+// Requests in flight: from the published port to a machine, on to the task that it chooses, and back. They are drawn
+// in an overlay, between the positions of the diagram's elements.
 
 import { effect, type Signal, signal } from '@preact/signals';
 import type { JSX } from 'preact';
@@ -13,34 +13,34 @@ import { Hit, Pill } from './messages.tsx';
 import { drawn, type Instant, useMotion } from './motion.ts';
 import { alongWay, type StopPlaces, stopsAt, wayBetween } from './request-paths.ts';
 
-/** How long a part of the way is seen at 1x, milliseconds of the page. */
+/** How long one hop is shown at 1x, in wall-clock milliseconds. */
 const stretched = 320;
-/** How long the end of a lost request is seen: milliseconds of the page, and in slow motion microseconds of the swarm. */
+/** How long the end of a lost request is shown: in wall-clock milliseconds, and in slow motion in virtual microseconds. */
 const lasting = 1_400;
-/** More at once are not drawn, but for those that are lost. */
+/** The maximum number of requests drawn at once. Lost requests are always drawn. */
 const mostDrawn = 30;
 const mostLost = 60;
-/** Above this speed requests are counted. */
+/** Above this speed, requests are counted instead of drawn. */
 const counted = 10;
-/** Below this speed a request is where the swarm has it. */
+/** Below this speed, a request is drawn at its real position. */
 const slow = 0.1;
-/** A message that is lost is drawn as long as one that took so long, microseconds. */
+/** The duration with which a lost message is drawn, in virtual microseconds. */
 const lostAfter = 500;
-/** A request of which nothing has been heard for so long is forgotten, microseconds. */
+/** A request is forgotten after this long without a hop, in virtual microseconds. */
 const longestRest = 30_000_000;
 
 interface Part {
   readonly leg: RequestLeg;
-  /** From when it is drawn, milliseconds of the page; undefined: where the swarm has it. */
+  /** When its animation starts, in wall-clock milliseconds; undefined if it is drawn at its real position. */
   readonly begins: number | undefined;
 }
 
-/** A request: the parts of its way so far. */
+/** A request with its hops so far. */
 type Trip = readonly Part[];
 
 const noTrips: ReadonlyMap<string, Trip> = new Map();
 
-/** Requests on a way, and those that failed on it. */
+/** The number of requests on a path, and how many failed there. */
 interface Count {
   readonly leg: RequestLeg;
   readonly all: number;
@@ -52,7 +52,7 @@ const noCounts: ReadonlyMap<string, Count> = new Map();
 /** The requests of a branch. */
 interface Traffic {
   readonly trips: Signal<ReadonlyMap<string, Trip>>;
-  /** Of the last second of the page. */
+  /** Counts of the last wall-clock second. */
   readonly counts: Signal<ReadonlyMap<string, Count>>;
   counting: { readonly since: number; readonly ways: ReadonlyMap<string, Count> };
 }
@@ -63,7 +63,7 @@ function noTraffic(): Traffic {
 
 const traffic = { shown: noTraffic(), beside: noTraffic() };
 
-/** Takes the requests of a frame. @param at the page's time @param isBack time has gone back */
+/** Receives the requests of a frame. @param at wall-clock time @param isBack whether virtual time has moved backwards */
 export function takeRequests({ speed, requests, beside }: Frame, at: number, isBack: boolean): void {
   takeLegs(traffic.shown, requests, speed, at, isBack);
   takeLegs(traffic.beside, beside?.requests, speed, at, isBack || beside === undefined);
@@ -101,7 +101,7 @@ function countAll(
 ): ReadonlyMap<string, Count> {
   const next = new Map(before);
   for (const leg of legs) {
-    // What comes back is a request that was counted on its way there.
+    // A response belongs to a request that was already counted.
     if (leg.kind !== 'request' && !isLost(leg)) continue;
     const way = JSON.stringify(leg.kind === 'request' ? [leg.from, leg.to] : [leg.to, leg.from]);
     const { all, lost } = next.get(way) ?? { all: 0, lost: 0 };
@@ -121,10 +121,10 @@ function admit(
     return all;
   }
   const start = trip[0]?.leg.from;
-  // Outside the swarm it goes back to where it came from.
+  // Outside the swarm, a response returns to where its request came from.
   const to = leg.to.machine === '' && start !== undefined ? start : leg.to;
   const last = trip.at(-1);
-  // It has been seen getting lost.
+  // It was already shown as lost.
   if (leg.kind === 'silence' && last !== undefined && isLost(last.leg)) return all;
   const after = last?.begins === undefined ? at : Math.max(at, last.begins + timeOf(last.leg));
   return new Map(all).set(leg.request, [
@@ -133,26 +133,26 @@ function admit(
   ]);
 }
 
-/** Milliseconds of the page. The way into a task of the same machine is short. */
+/** In wall-clock milliseconds. A hop to a task on the same machine is short. */
 function timeOf({ from, to }: RequestLeg): number {
   return from.machine === to.machine ? stretched / 2 : stretched;
 }
 
-/** How far a part of the way is done: less than 0 before it begins, more than 1 after its end. */
+/** The progress of a hop: below 0 before it starts, above 1 after it ends. */
 function doneOf({ leg, begins }: Part, { now, at }: Instant): number {
   if (begins !== undefined) return (at - begins) / timeOf(leg);
   const { sent, due = sent + lostAfter } = leg;
   return due === sent ? (now < sent ? -1 : 1) : (now - sent) / (due - sent);
 }
 
-/** How long ago a part ended, in parts of what is seen of an end. */
+/** How long ago a hop ended, as a fraction of the time for which its end is shown. */
 function endedFor(part: Part, { now, at }: Instant): number {
   const { leg, begins } = part;
   if (begins !== undefined) return (at - begins - timeOf(leg)) / lasting;
   return (now - (leg.due ?? leg.sent + lostAfter)) / lasting;
 }
 
-/** It has come back to whoever sent it. */
+/** Whether it has returned to its client. */
 function isHome(trip: Trip, { kind, to }: RequestLeg): boolean {
   return kind !== 'request' && to.task === undefined && to.machine === (trip[0]?.leg.from.machine ?? '');
 }
@@ -166,7 +166,7 @@ function isOver(trip: Trip, instant: Instant): boolean {
   return isHome(trip, last.leg) || instant.now - last.leg.sent > longestRest;
 }
 
-/** What is over is no longer drawn. */
+/** Removes the requests that have ended. */
 effect(() => {
   const instant = drawn.value;
   for (const { trips } of Object.values(traffic)) {
@@ -177,7 +177,7 @@ effect(() => {
   }
 });
 
-/** @param picture finds the picture that they go through in the stage, if that has more than one */
+/** @param picture a selector for the diagram to draw in, if the stage has several */
 export function Requests({
   of = 'shown',
   picture = '',
@@ -205,7 +205,7 @@ export function Requests({
 interface OnItsWayProps {
   readonly trip: Trip;
   readonly places: StopPlaces;
-  /** There is room for words. */
+  /** Whether there is room for labels. */
   readonly alone: boolean;
 }
 
@@ -217,7 +217,7 @@ function OnItsWay({ trip, places, alone }: OnItsWayProps): JSX.Element | null {
   const { leg, begins } = part;
   const lost = isLost(leg);
   const done = Math.min(1, doneOf(part, instant));
-  // Whoever gives a request up does not know where it is.
+  // A client that times out does not know where its request is.
   const at = leg.kind === 'silence' ? trip.at(-2)?.leg : leg;
   const way = at && wayBetween(places, at);
   if (way === undefined) return null;
@@ -243,7 +243,7 @@ function OnItsWay({ trip, places, alone }: OnItsWayProps): JSX.Element | null {
   );
 }
 
-/** A way with so many requests that nobody could see one. */
+/** A path with too many requests to draw them one by one. */
 function CountedWay({
   count: { leg, all, lost },
   places,

@@ -1,11 +1,11 @@
-// Where the managers stand in their ring.
+// The positions of the managers in their ring.
 
 export interface RingShape {
   readonly width: number;
   readonly height: number;
   readonly radius: number;
   readonly places: readonly Place[];
-  /** Names have no room: numbers stand in the circles. */
+  /** There is no room for names, so the circles show numbers. */
   readonly small: boolean;
 }
 
@@ -50,7 +50,7 @@ function around(count: number, x: number, y: number, rx: number, ry: number): Pl
   });
 }
 
-/** The point `part` of the way between the rims of two circles. */
+/** The point at `part` of the distance between the edges of two circles. */
 export function between(from: Place, to: Place, radius: number, part: number): Place {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const way = radius + 4 + (length - 2 * radius - 8) * part;

@@ -43,7 +43,7 @@ export function marksOf(
   return result;
 }
 
-/** The first letter of a name that no other service has, or two. A stack's name, which all its services share, does not count. */
+/** One or two letters of a name that no other service uses. The stack prefix is skipped. */
 function letterOf(name: string, taken: ReadonlySet<string>, two: boolean): string {
   const own = [...name.slice(name.indexOf('_') + 1)].filter((char) => /[\p{L}\p{N}]/u.test(char));
   const upper = own.map((char) => char.toUpperCase());

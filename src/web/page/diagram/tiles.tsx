@@ -1,4 +1,4 @@
-// Many machines: a small plate each, with a letter for each task.
+// Many machines: a small tile each, with a letter for each task.
 
 import type { JSX } from 'preact';
 import type { MachinePicture, TaskPicture } from '../../../observe/view-model.ts';

@@ -22,7 +22,7 @@ function Disc({ letter }: { readonly letter: Letter }): JSX.Element {
   return <span class={`ab ${letter === 'B' ? 'b' : ''}`}>{letter}</span>;
 }
 
-/** What is compared; undefined while nothing is. */
+/** The current comparison, if there is one. */
 function result() {
   const found = comparison.value;
   return found === undefined || 'refused' in found ? undefined : found;

@@ -28,7 +28,7 @@ let previous: readonly Deed[] = [];
 export const suggestions = computed(() => {
   const all = candidates();
   const next = all
-    .filter(({ line }, i) => all.findIndex((other) => other.line === line) === i)
+    .filter(({ what }, i) => all.findIndex((other) => other.what === what) === i)
     .slice(0, maxSuggestions);
   if (JSON.stringify(next) !== JSON.stringify(previous)) previous = next;
   return previous;

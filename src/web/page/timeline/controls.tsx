@@ -1,4 +1,4 @@
-// Playing, pausing and stepping, and how fast time runs.
+// The controls for play, pause, steps and speed.
 
 import type { JSX } from 'preact';
 import { openMenu } from '../panels/menu.tsx';
@@ -12,7 +12,7 @@ export const paces: readonly number[] = [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 10, 60,
 
 export function playOrPause(): void {
   if (speed.value > 0) tell({ kind: 'speed', speed: 0 });
-  // With reduced motion time goes from happening to happening.
+  // With reduced motion, time jumps from one timeline entry to the next.
   else if (calm.value) tell({ kind: 'step', by: 'happening' });
   else tell({ kind: 'speed', speed: pace.value });
 }
@@ -32,7 +32,7 @@ export function toggleSlowElections(): void {
   tell({ kind: 'slow-elections', on: slowElections.value });
 }
 
-/** What is said beside the time. */
+/** The label beside the clock. */
 function state(): string {
   const t = texts.value;
   if (beside.value !== undefined) return t.inBoth;
@@ -71,7 +71,7 @@ type Step = 'event' | 'event-back' | 'happening';
 
 const stepIcons = { 'event-back': 'back', event: 'on', happening: 'happening' } as const;
 
-/** How fast time runs, and a menu to change that. A phone has no room for the steps, so they are in the menu. */
+/** The speed and its menu. On a phone the menu also holds the steps, for lack of room. */
 function Speed(): JSX.Element {
   const t = texts.value;
   const shown = speed.value > 0 ? speed.value : pace.value;

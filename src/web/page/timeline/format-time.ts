@@ -1,4 +1,4 @@
-// Virtual times, as people read them.
+// Formats virtual times.
 
 export const second = 1_000_000;
 
@@ -14,7 +14,7 @@ export function moment(microseconds: number, digits = 0): string {
   return seconds < 3600 ? rest : `${Math.floor(seconds / 3600)}:${rest}`;
 }
 
-/** How many digits show that time moves at a speed. */
+/** The number of decimals needed to see time move at a speed. */
 export function digitsAt(speed: number): number {
   return speed > 0 && speed < 0.5 ? 3 : speed <= 5 ? 1 : 0;
 }

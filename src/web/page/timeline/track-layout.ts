@@ -1,4 +1,4 @@
-// Where things stand on the time line. It is worked out anew for each width, so that nothing is squeezed.
+// The layout of the timeline. It is computed for each width, so that nothing is scaled.
 
 import type { Happening, Marks } from '../../protocol.ts';
 import { moment, second } from './format-time.ts';
@@ -15,11 +15,11 @@ export interface Flag {
   readonly at: number;
   readonly x: number;
   readonly bad: boolean;
-  /** The words of a newer flag stand over it. */
+  /** The label of a newer flag covers it. */
   readonly isCovered: boolean;
-  /** Absent where there is no room for words. */
+  /** Absent if there is no room for a label. */
   readonly label?: Label;
-  /** What is said of it when it is pointed at. */
+  /** Its tooltip. */
   readonly title: string;
 }
 
@@ -27,7 +27,7 @@ export interface Band {
   readonly key: string;
   readonly x: number;
   readonly width: number;
-  /** Undefined: nobody leads. */
+  /** Undefined: there is no leader. */
   readonly term: Marks['terms'][number] | undefined;
   readonly lasts: number;
   readonly text?: string;
@@ -44,7 +44,7 @@ export interface Tick {
 }
 
 export interface TrackLayout {
-  /** The moment at the right end. */
+  /** The time at the right end. */
   readonly range: number;
   readonly bands: readonly Band[];
   readonly flags: readonly Flag[];
@@ -60,7 +60,7 @@ export interface TrackWords {
   readonly noLeader: (time: number) => string;
 }
 
-/** The moment at the right end: some time to come is shown, and it changes in steps. */
+/** The time at the right end. It includes some of the future and grows in steps. */
 export function rangeOf(end: number): number {
   let range = 30 * second;
   while (end > range * 0.94) range *= 1.25;
@@ -69,7 +69,7 @@ export function rangeOf(end: number): number {
 
 const steps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 43_200, 86_400];
 
-/** How wide words are, roughly: Chinese letters are as wide as they are high. */
+/** The approximate width of a text. Chinese characters are as wide as they are high. */
 export function widthOf(text: string): number {
   return [...text].reduce((sum, char) => sum + (char > '\u2e80' ? 12 : 6.3), 0);
 }
@@ -123,7 +123,7 @@ const bad: ReadonlySet<Happening['what']> = new Set([
   'update-ended',
 ]);
 
-/** Happenings without a flag: the bands and bars show them. */
+/** Events without a flag, because the bands and bars show them or their cause has one. */
 const unflagged: ReadonlySet<Happening['what']> = new Set([
   'whole',
   'pending',
@@ -141,7 +141,7 @@ function isFlagged(happening: Happening): boolean {
   return happening.what === 'update-ended' ? happening.how !== 'completed' : !unflagged.has(happening.what);
 }
 
-/** A flag that touches the one before it has no room for words: of two labels the newer stays. */
+/** Where two labels would touch, only the newer one is kept. */
 function flagsOf(
   happenings: readonly Happening[],
   xOf: (at: number) => number,

@@ -1,4 +1,4 @@
-// The time line: what happened when, and a knob that is dragged to see it again.
+// The timeline: past events, and a knob to drag back to them.
 
 import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
@@ -15,7 +15,7 @@ import { layOut, rangeOf, type TrackLayout } from './track-layout.ts';
 
 const width = signal(0);
 
-/** How far the line goes, in points: it is laid out anew only when that changes. */
+/** The length of the line in pixels. The layout is computed again only when it changes. */
 const edge = computed(() => Math.round((end.value / rangeOf(end.value)) * width.value));
 
 function layoutOf(shown: Marks): TrackLayout {
@@ -77,7 +77,7 @@ export function Track(): JSX.Element {
   );
 }
 
-/** Where a key leads on the time line. */
+/** The time that a key moves to. */
 function keyed(key: string, range: number): number | undefined {
   const step = range / 100;
   const at = now.value;
@@ -100,7 +100,7 @@ interface BandsProps {
   readonly words: boolean;
 }
 
-/** Who led when, and below it when something was under way or missing. */
+/** The leaders' terms, and below them the periods with work in progress or missing tasks. */
 function Bands({ layout: { bands, busy, missing }, top, thick, words }: BandsProps): JSX.Element {
   return (
     <>
@@ -192,7 +192,7 @@ interface KnobProps {
   readonly thick: number;
 }
 
-/** The moment that is shown. It alone is drawn anew with each frame. */
+/** The knob at the current time. It is the only part that is redrawn with each frame. */
 function Knob({ range, top, thick }: KnobProps): JSX.Element {
   const short = phone.value;
   const wide = width.value;
@@ -205,13 +205,13 @@ function Knob({ range, top, thick }: KnobProps): JSX.Element {
         </text>
       )}
       <path class="head" d={`M${x} ${top - 2}V${top + thick + 6}`} />
-      {/* It stays clear of words: those of flags are above the bands, and a phone has the time below. */}
+      {/* It avoids the labels: those of flags are above the bands, and a phone has the time below. */}
       <circle class="knob" cx={x} cy={short ? top - 5 : top + thick + 3} r={short ? 5.5 : 6} />
     </>
   );
 }
 
-/** Two branches below each other: where they part the second begins. */
+/** The timelines of two branches. The second begins where they diverge. */
 function Both(): JSX.Element {
   const t = texts.value;
   const other = beside.value;
@@ -246,7 +246,7 @@ function Both(): JSX.Element {
   );
 }
 
-/** What a branch has of its own, as far as the time line goes. */
+/** The part of a branch's timeline after it has diverged. */
 function between({ terms, happenings, busy, missing }: Marks, parted: number, range: number): Marks {
   const within = <T extends { readonly from: number; readonly to?: number }>(spans: readonly T[]) =>
     spans

@@ -6,19 +6,19 @@ import { many, seconds } from './format.ts';
 
 export const compareTexts = {
   // Two branches.
-  theyParted: (at: number) => `They parted at ${moment(at, 3)}.`,
+  theyParted: (at: number) => `They diverged at ${moment(at, 3)}.`,
   beganDifferently: 'They began differently.',
-  afterParting: (time: number) => `${seconds(time)} after they parted.`,
+  afterParting: (time: number) => `${seconds(time)} after they diverged.`,
   tasksRun: (running: number, wanted: number) =>
     `${running} of ${wanted} tasks ${running === 1 ? 'runs' : 'run'}.`,
-  bothWhole: 'Both run everything.',
+  bothWhole: 'All tasks run in both.',
   oneWhole: (whole: string, other: string, missing: number) =>
-    `${whole} is whole, ${other} misses ${many(missing, 'task')}.`,
-  neitherWhole: 'Both miss tasks.',
+    `All tasks run in ${whole}; ${other} is missing ${many(missing, 'task')}.`,
+  neitherWhole: 'Both are missing tasks.',
   rows: {
-    tasks: 'Tasks that run',
+    tasks: 'Running tasks',
     leader: 'Leader',
-    managers: 'Managers up',
+    managers: 'Managers reachable',
     leaderless: 'Without a leader',
     noticed: 'Loss noticed',
     moved: 'Tasks moved',
@@ -26,7 +26,7 @@ export const compareTexts = {
   } satisfies Record<ComparisonRow['what'], string>,
   noticed: { 'not yet': 'not yet', 'no loss': 'no loss' },
   never: 'never',
-  nobody: 'nobody',
+  nobody: 'none',
   after: (time: number) => `after ${seconds(time)}`,
   lasting: (time: number) => seconds(time),
   led: (machine: string, term: number) => `${machine}, term ${term}`,

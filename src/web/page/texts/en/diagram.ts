@@ -78,8 +78,8 @@ export const diagramTexts = {
         return ['No manager is available.', 'Running tasks keep running. Nothing can be changed.'];
       case 'swarms':
         return [
-          `There are ${many(fact.sizes.length, 'swarm')}.`,
-          `They have ${list(fact.sizes.map(few))} nodes, and share nothing.${fact.withoutQuorum === 0 ? '' : ` ${capital(few(fact.withoutQuorum))} ${fact.withoutQuorum === 1 ? 'has' : 'have'} no quorum.`}`,
+          `There are ${many(fact.count, 'swarm')}.`,
+          `Each has its own managers and services.${fact.withoutQuorum === 0 ? '' : ` ${capital(few(fact.withoutQuorum))} ${fact.withoutQuorum === 1 ? 'has' : 'have'} no quorum.`}`,
         ];
       case 'no quorum': {
         const missing = fact.needed - fact.reachable;

@@ -10,22 +10,22 @@ export const timelineTexts = {
   play: 'Play',
   pause: 'Pause',
   eventBack: 'One event back',
-  eventOn: 'One event on',
-  untilHappening: 'On until something happens',
+  eventOn: 'One event forward',
+  untilHappening: 'Forward to the next change',
   speed: 'Speed',
   slowElections: 'Slow motion for elections',
   live: 'live',
   isPaused: 'time is paused',
   past: (back: number) => `${seconds(back)} ago`,
-  replays: 'plays the past',
+  replays: 'replaying',
   slowMotion: 'slow motion',
   isBehind: 'as fast as it can',
   inBoth: 'in both',
   secondsAt: (at: number) => moment(at, 1),
   termLed: (term: number, leader: string) => `term ${term}, ${leader} leads`,
   noLeaderFor: (time: number) => `no leader for ${seconds(time)}`,
-  theyPart: 'here they part',
-  /** The few words beside a flag of the time line. */
+  theyPart: 'they diverge here',
+  /** The label of a flag on the timeline. */
   flag: (happening: Happening): string => {
     switch (happening.what) {
       case 'created':

@@ -56,8 +56,8 @@ export const diagramTexts: typeof english = {
         return ['没有可用的管理节点。', '正在运行的继续运行，但什么都不能更改。'];
       case 'swarms':
         return [
-          `现在有 ${fact.sizes.length} 个集群。`,
-          `它们分别有 ${list(fact.sizes.map(String))} 个节点，彼此独立。${fact.withoutQuorum === 0 ? '' : `其中 ${fact.withoutQuorum} 个失去了法定人数。`}`,
+          `现在有 ${fact.count} 个集群。`,
+          `每个集群都有自己的管理节点和服务。${fact.withoutQuorum === 0 ? '' : `其中 ${fact.withoutQuorum} 个失去了法定人数。`}`,
         ];
       case 'no quorum':
         return [
