@@ -71,10 +71,11 @@ export class Photographer {
       memory?.manager ? [[host, memory.manager] as const] : [],
     );
     const current = raftGroups(swarm, onDisk);
-    // Most frames bring only heartbeats, and visiting thousands of machines takes milliseconds.
+    // Most frames bring only heartbeats, and rebuilding thousands of machines takes milliseconds.
     const key = [
       swarm,
       swarm.changes,
+      runningContainersHash(swarm),
       world.journal.length,
       wholeSeconds(world.now),
       current.length,
@@ -180,6 +181,18 @@ export class Photographer {
     }
     return { index: entry.index, text };
   }
+}
+
+/** Changes when a container starts or exits, which `Swarm.changes` does not count. */
+function runningContainersHash(swarm: Swarm): number {
+  let hash = 0;
+  for (const { name } of swarm.machines) {
+    const containers = swarm.memoryOf(name)?.agent?.containers;
+    if (containers === undefined || containers.size === 0) continue;
+    for (const { phase } of containers.values())
+      hash = (Math.imul(hash, 31) + (phase === 'running' ? 2 : 1)) | 0;
+  }
+  return hash;
 }
 
 function membershipOf(

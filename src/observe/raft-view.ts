@@ -31,13 +31,17 @@ export function managerViews(
       const memory = off?.memory ?? swarm.memoryOf(name);
       if (memory?.locked !== undefined && off === undefined)
         return { name, state: 'locked', term: 0, copies: all('disk') };
-      const isMember =
-        memory === undefined ||
-        memory.locked !== undefined ||
-        (memory.identity?.nodeId ?? memory.joining?.certificate?.nodeId) === members.get(name);
-      if (!isMember) return { name, state: 'left', term: 0, copies: all('absent') };
       // A new member's manager starts in a moment.
-      if (off === undefined) return { name, state: 'follows', term: 0, copies: all('absent') };
+      if (off === undefined)
+        return {
+          name,
+          state: memory?.joining === undefined ? 'left' : 'follows',
+          term: 0,
+          copies: all('absent'),
+        };
+      const hasLeft =
+        memory !== undefined && memory.locked === undefined && memory.identity?.nodeId !== members.get(name);
+      if (hasLeft) return { name, state: 'left', term: 0, copies: all('absent') };
       const copies = entries.map((entry) =>
         manager !== undefined && holds(manager, entry) ? 'disk' : 'absent',
       );

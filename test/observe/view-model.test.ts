@@ -231,3 +231,69 @@ test('every count and headline matches the world, and no task is missing', async
     ]),
   );
 });
+
+/** The view model and headline 45 s after the last of these commands. */
+async function after(...steps: readonly Step[]): Promise<{ picture: Picture; headline: Headline }> {
+  const run = new Run({
+    kind: 'cluster',
+    beginning: { seed: '1', cluster: { managers: 3, workers: 2 }, fresh: false },
+  });
+  for (const [line, on = 'manager3'] of steps) {
+    run.type(on, line, false);
+    await run.advance(run.now + 45 * second);
+  }
+  const picture = new Photographer().take(run.swarm);
+  return { picture, headline: headlineOf(picture, picture.machines, { terms: [] }, run.now) };
+}
+
+const create = 'docker service create -d --name app';
+
+test.each([
+  [
+    `${create} --constraint node.labels.a==1 --constraint node.hostname!=worker1 nginx`,
+    { kind: 'labels', node: 'worker2', labels: ['a=1'] },
+  ],
+  [
+    `${create} --constraint node.hostname==nowhere nginx`,
+    { kind: 'constraints', remove: ['node.hostname==nowhere'] },
+  ],
+  [
+    `docker node update --availability drain worker1; ${create} --constraint node.hostname==worker1 nginx`,
+    { kind: 'node', node: 'worker1' },
+  ],
+  [`${create} --replicas 7 --replicas-max-per-node 1 nginx`, { kind: 'scale', replicas: 5 }],
+  [`${create} --reserve-memory 900G nginx`, { kind: 'reservations' }],
+])('the remedy for the pending tasks of %s', async (line, remedy) => {
+  expect((await after([line])).picture.services[0]?.pending?.remedy).toEqual(remedy);
+});
+
+test('with all managers off, their disks still give the swarm and its services', async () => {
+  const { picture, headline } = await after(
+    [`${create} --replicas 5 nginx`],
+    ['lab crash manager1 manager2 manager3', 'worker1'],
+  );
+  expect(headline).toEqual({ what: 'no quorum', reachable: 0, needed: 2, running: 2, wanted: 5 });
+  expect(picture.machines.map(({ swarm }) => swarm)).toEqual([0, 0, 0, 0, 0]);
+});
+
+test('--force-new-cluster behind a partition makes two swarms of one cluster ID', async () => {
+  const { picture } = await after(['lab isolate manager3'], ['docker swarm init --force-new-cluster']);
+  expect(swarmsOf(picture).map(({ quorum }) => quorum)).toEqual([
+    { reachable: 2, needed: 2 },
+    { reachable: 1, needed: 1 },
+  ]);
+  expect(picture.machines.map(({ swarm }) => swarm)).toEqual([0, 0, 1, 0, 0]);
+});
+
+test('a job that has completed is not missing, and a service that is not restarted is down', async () => {
+  const job =
+    'lab image once --exit 0 --after 1s; docker service create -d --name job --mode replicated-job --replicas 2 once';
+  const { picture, headline } = await after([job], [`${create} --restart-condition none once`]);
+  expect(picture.services.find(({ name }) => name === 'job')?.completed).toEqual([2, 2]);
+  expect(headline).toMatchObject({
+    what: 'down',
+    services: ['app'],
+    shortage: { why: 'not restarted' },
+    wanted: 1,
+  });
+});
