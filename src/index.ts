@@ -11,6 +11,7 @@ export type {
   Remedy,
   Root,
   Rule,
+  Suggestion,
 } from './explain/explanation.ts';
 export { explanationText } from './explain/text.ts';
 export type { ApiObject, ClusterRequest, MachineRequest, SwarmContent } from './lab/cluster.ts';

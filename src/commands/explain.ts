@@ -2,37 +2,64 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { atLeast, between } from '../docker/command.ts';
-import { explain } from '../explain/explain.ts';
-import { explanationText } from '../explain/text.ts';
+import { bool, type Flag } from '../docker/flag.ts';
+import { chinese } from '../explain/catalogue/chinese.ts';
+import { type Catalogue, english } from '../explain/catalogue/english.ts';
+import { explainIn } from '../explain/explain.ts';
+import { RunRecord } from '../explain/record.ts';
+import { localizedText } from '../explain/text.ts';
+import { typedCommands } from '../explain/typed-commands.ts';
 import type { LabCall, LabCommand } from './command.ts';
+import { word } from './flag-types.ts';
+
+const flags: readonly Flag[] = [
+  { name: 'json', kind: bool, usage: 'Print JSON, with virtual times in microseconds' },
+  { name: 'lang', kind: word('en', 'zh'), usage: 'Language: en or zh (default: zh if LANG starts with zh)' },
+];
 
 export const explainCommand: LabCommand = {
   name: 'explain',
   usage: 'SUBJECT...',
-  short: 'Tell why something is as it is, back to the command, fault, timer or draw it comes from',
+  short: 'Explain a state, back to the command, fault or image behaviour that caused it',
   long: `A subject is a task (web.3), a node, a service, leader, election, election 2, last, request (the last one that failed), or
 \`placement web.3\`.
 
-The rule at the end is told in full under docs/rules/: in a checkout of swarmlab, or in node_modules/swarmlab/ where it is installed.`,
+The rule at the end is described in full in docs/rules/, in a checkout of swarmlab or in node_modules/swarmlab/.`,
   arity: atLeast(1),
-  run: (call) => tellWhy(call, call.args.join(' ')),
+  flags,
+  run: (call) => printExplanation(call, call.args.join(' ')),
 };
 
 export const whyNot: LabCommand = {
   name: 'why-not',
   usage: '[NODE] SUBJECT',
-  short: 'Tell why a task, or a service, is not on a node, and what would have to change',
-  long: 'The subject is a task (web.3), or a service. Without a node it tells of all of them: why it is where it is, or nowhere.',
+  short: 'Explain why a task or service is not on a node, and what would have to change',
+  long: 'The subject is a task (web.3) or a service. Without a node, the explanation covers all nodes.',
   arity: between(1, 2),
+  flags,
   run: (call) => {
     const [first = '', subject] = call.args;
-    if (subject !== undefined) tellWhy(call, `why-not ${call.session.machine(first)} for ${subject}`);
+    if (subject !== undefined)
+      printExplanation(call, `why-not ${call.session.machine(first)} for ${subject}`);
     else if (call.session.swarm.machines.some(({ name }) => name === first)) {
       throw new ScenarioFailure(`say what is not on ${first}: \`lab why-not ${first} web.1\``);
-    } else tellWhy(call, `placement ${first}`);
+    } else printExplanation(call, `placement ${first}`);
   },
 };
 
-function tellWhy({ session, terminal }: LabCall, subject: string): void {
-  terminal.out(`${explanationText(explain(session.swarm.world, subject))}\n`);
+function printExplanation(call: LabCall, subject: string): void {
+  const { session, terminal } = call;
+  const catalogue = catalogueOf(call);
+  const record = RunRecord.of(session.swarm.world, typedCommands(session.story));
+  const explanation = explainIn(record, subject, catalogue);
+  const output = call.flags.on('json')
+    ? JSON.stringify(explanation, undefined, 2)
+    : localizedText(explanation, catalogue);
+  terminal.out(`${output}\n`);
+}
+
+/** The language of `--lang`, or else of the shell's locale. */
+function catalogueOf({ flags: given, terminal: { env } }: LabCall): Catalogue {
+  const language = given.text('lang') || env.get('LC_ALL') || env.get('LANG') || '';
+  return language.startsWith('zh') ? chinese : english;
 }

@@ -2,18 +2,21 @@
 
 import type { NodeCommand, SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { minute } from '../model/duration.ts';
+import { equalData } from '../model/equal.ts';
 import type { Node, Service, Task } from '../model/objects.ts';
 import type { NodeSpec, ServiceSpec } from '../model/spec.ts';
 import { TaskState } from '../model/state.ts';
 import type { Input } from '../sim/event.ts';
 import { currentOutage } from './availability.ts';
-import { listOf } from './explanation.ts';
+import { msg } from './catalogue/message.ts';
+import type { Fix } from './diagnosis.ts';
+import { list } from './phrases.ts';
 import { leaderOf, type RunRecord, stateOf } from './record.ts';
 import { isSameSlot } from './slot.ts';
 
 /** A suggested fix: its description, and the inputs that carry it out. */
 export interface Advice {
-  readonly text: string;
+  readonly fix: Fix;
   readonly inputs: readonly Input<SwarmTypes>[];
 }
 
@@ -23,14 +26,14 @@ const trialTimeout = 3 * minute;
 const maxTrialEvents = 100_000;
 
 /**
- * Tries each fix and joins the descriptions of those that work. Returns undefined if none works, or if the
+ * Tries each fix and returns those that work. Returns undefined if none works, or if the
  * problem resolves itself.
  */
 export function verifiedAdvice(
   record: RunRecord,
   advice: readonly Advice[],
   helps: (world: SwarmWorld) => boolean,
-): string | undefined {
+): readonly Fix[] | undefined {
   const succeedsWith = (inputs: Advice['inputs']): boolean => {
     const world = record.world.fork();
     for (const input of inputs) world.inject(input);
@@ -41,11 +44,11 @@ export function verifiedAdvice(
   };
   if (advice.length === 0 || succeedsWith([])) return undefined;
   const working = advice.filter(({ inputs }) => succeedsWith(inputs));
-  return working.length === 0 ? undefined : working.map(({ text }) => text).join(' ');
+  return working.length === 0 ? undefined : working.map(({ fix }) => fix);
 }
 
 /** The advice to restore these machines, if a trial shows that it works. */
-export function restoreAdvice(record: RunRecord, hosts: readonly string[]): string | undefined {
+export function restoreAdvice(record: RunRecord, hosts: readonly string[]): readonly Fix[] | undefined {
   const restore = restoreHosts(record, hosts);
   return restore && verifiedAdvice(record, [restore], haveReconnected(record, hosts));
 }
@@ -59,20 +62,21 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advic
   const off = outages.filter(({ state }) => state === 'off').map(({ host }) => host);
   const frozen = outages.filter(({ state }) => state === 'frozen').map(({ host }) => host);
   const cut = outages.filter(({ state }) => state === 'cut off');
-  const closed = cut.flatMap(({ cause }) => (cause?.event.body.kind === 'close' ? [cause.event.body] : []));
+  const closings = cut.flatMap(({ cause }) => (cause?.event.body.kind === 'close' ? [cause.event.body] : []));
+  const closed = [...new Set(closings)];
   const texts = [
-    ...(off.length > 0 ? [`Turn ${listOf(off)} on again.`] : []),
-    ...(frozen.length > 0 ? [`Let ${listOf(frozen)} go on.`] : []),
-    ...(cut.length > closed.length ? ['Mend the network.'] : []),
-    ...new Set(closed.map(({ host, port }) => `Open ${port} again on ${host}.`)),
+    ...(off.length > 0 ? [msg('restartHosts', list(off))] : []),
+    ...(frozen.length > 0 ? [msg('resumeHosts', list(frozen))] : []),
+    ...(cut.length > closings.length ? [msg('repairNetwork')] : []),
+    ...closed.map(({ host, port }) => msg('openPort', port, host)),
   ];
   if (texts.length === 0) return undefined;
   return {
-    text: texts.join(' '),
+    fix: { text: msg('sentences', texts) },
     inputs: [
       ...off.map((host) => fault({ kind: 'restart', host })),
       ...frozen.map((host) => fault({ kind: 'resume', host })),
-      ...(cut.length > closed.length ? [fault({ kind: 'heal' })] : []),
+      ...(cut.length > closings.length ? [fault({ kind: 'heal' })] : []),
       ...closed.map(({ host, port }) => fault({ kind: 'open', host, port })),
     ],
   };
@@ -92,7 +96,7 @@ function commandInput(host: string, body: NodeCommand): Input<SwarmTypes> {
 /** The recovery from a permanent loss of quorum. */
 export function forceNewCluster(host: string): Advice {
   return {
-    text: `If the others are lost for good, use docker swarm init --force-new-cluster on ${host}.`,
+    fix: { text: msg('forceNewCluster'), command: 'docker swarm init --force-new-cluster', host },
     inputs: [commandInput(host, { kind: 'node.init', command, forceNewCluster: true })],
   };
 }
@@ -100,7 +104,7 @@ export function forceNewCluster(host: string): Advice {
 /** Creates a directory that a task bind-mounts. */
 export function createDirectory(host: string, path: string): Advice {
   return {
-    text: `Make the directory: lab volume ${host} ${path} KEY VALUE.`,
+    fix: { text: msg('createDirectory', `lab volume ${host} ${path} KEY VALUE`) },
     inputs: [commandInput(host, { kind: 'node.make-volume', name: path, options: [], labels: [] })],
   };
 }
@@ -108,7 +112,7 @@ export function createDirectory(host: string, path: string): Advice {
 /** Updates a service through the leader. */
 export function changeService(
   record: RunRecord,
-  text: string,
+  fix: Fix,
   { id, meta: { version }, spec }: Service,
   change: (spec: ServiceSpec) => ServiceSpec,
   rollback = false,
@@ -122,12 +126,12 @@ export function changeService(
     spec: change(spec),
     ...(rollback && { rollback: 'previous' as const }),
   } as const;
-  return { text, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
+  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
 }
 
 /** Replaces all tasks of a service without changing anything else. */
-export function forceUpdate(record: RunRecord, text: string, service: Service): Advice | undefined {
-  return changeService(record, text, service, (spec) => ({
+export function forceUpdate(record: RunRecord, fix: Fix, service: Service): Advice | undefined {
+  return changeService(record, fix, service, (spec) => ({
     ...spec,
     task: { ...spec.task, forceUpdate: spec.task.forceUpdate + 1 },
   }));
@@ -135,19 +139,23 @@ export function forceUpdate(record: RunRecord, text: string, service: Service): 
 
 /** `forceUpdate` with the default description, for a service that is stuck. */
 export function forceUpdateAdvice(record: RunRecord, service: Service): Advice | undefined {
-  return forceUpdate(record, `Force an update: docker service update --force ${service.spec.name}.`, service);
+  return forceUpdate(
+    record,
+    { text: msg('forceUpdate'), command: `docker service update --force ${service.spec.name}` },
+    service,
+  );
 }
 
 export function changeNode(
   record: RunRecord,
-  text: string,
+  fix: Fix,
   { id, meta: { version }, spec }: Node,
   change: Partial<NodeSpec>,
 ): Advice | undefined {
   const [leader] = record.leader() ?? [];
   if (leader === undefined) return undefined;
   const call = { method: 'node.update', nodeId: id, version, spec: { ...spec, ...change } } as const;
-  return { text, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
+  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
 }
 
 export function isReady(world: SwarmWorld, nodeId: string): boolean {
@@ -206,4 +214,20 @@ export function runsNewTask(record: RunRecord, serviceId: string): (world: Swarm
     );
   const before = new Set(running(record.world).map(({ id }) => id));
   return (world) => running(world).some(({ id }) => !before.has(id));
+}
+
+/** Suggests a rollback, if the previous spec's tasks would run. */
+export function rollbackAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
+  if (service.previousSpec === undefined) return undefined;
+  const { name } = service.spec;
+  const fix = { text: msg('rollBack'), command: `docker service rollback ${name}` };
+  const rollback = changeService(record, fix, service, (spec) => spec, true);
+  return rollback && verifiedAdvice(record, [rollback], runsNewTask(record, service.id));
+}
+
+/** Suggests a rollback if the task belongs to an update that failures have paused. */
+export function failedUpdateAdvice(record: RunRecord, task: Task): readonly Fix[] | undefined {
+  const service = record.state()?.get('service', task.serviceId);
+  if (service?.updateStatus?.state !== 'paused' || !equalData(service.spec.task, task.spec)) return undefined;
+  return rollbackAdvice(record, service);
 }

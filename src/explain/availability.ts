@@ -5,17 +5,18 @@ import { managersPort } from '../cluster/ports.ts';
 import type { Task } from '../model/objects.ts';
 import { runsOn } from '../observe/running.ts';
 import type { Fault } from '../sim/fault.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { type Disruption, lastDisruption } from './disruptions.ts';
-import { seconds } from './explanation.ts';
+import { duration } from './phrases.ts';
 import { managerOn, type RunRecord } from './record.ts';
 
 /** Why a machine is unavailable. */
 export interface Outage {
   readonly state: 'off' | 'frozen' | 'cut off';
   /** A clause to follow the host name, such as `has lost power`. */
-  readonly text: string;
+  readonly text: Message;
   /** Like `text`, with the duration: `has been frozen for 2.0 s`. */
-  readonly textWithDuration: string;
+  readonly textWithDuration: Message;
   readonly cause: Disruption | undefined;
 }
 
@@ -37,14 +38,17 @@ export function currentOutage(record: RunRecord, host: string): Outage | undefin
         : 'cut off';
   if (state === undefined) return undefined;
   const cause = lastDisruption(record, host, record.last.seq, faultKinds[state]);
-  const time = cause && seconds(world.now - cause.event.at);
+  const time = duration(world.now - (cause?.event.at ?? world.now));
   const [text, withDuration] =
     state !== 'off'
-      ? [`is ${state}`, `has been ${state} for ${time}`]
+      ? [
+          msg(state === 'frozen' ? 'isFrozen' : 'isCutOff'),
+          msg(state === 'frozen' ? 'frozenFor' : 'cutOffFor', time),
+        ]
       : cause?.event.body.kind === 'stop'
-        ? ['has no engine running', `has had no engine for ${time}`]
-        : ['has lost power', `has lost power, ${time} ago`];
-  return { state, text, textWithDuration: time === undefined ? text : withDuration, cause };
+        ? [msg('hasNoEngine'), msg('noEngineFor', time)]
+        : [msg('hasLostPower'), msg('lostPowerAgo', time)];
+  return { state, text, textWithDuration: cause === undefined ? text : withDuration, cause };
 }
 
 /** Whether `host` can connect to `manager` on the management port. A machine can always reach itself. */

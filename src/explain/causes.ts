@@ -1,41 +1,91 @@
-// Traces a committed change back to its root cause: a command, an injected fault or a timer. The world
+// Traces a committed change back to its root cause: a command, a fault or an image's behaviour. The world
 // records which event scheduled each event. This adds what the world cannot know: which of the changes
 // committed in that event is the relevant one.
 
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { assert } from '../sim/assert.ts';
-import { lastDisruption } from './disruptions.ts';
-import type { ExplanationLink } from './explanation.ts';
-import { changeLink, rootLink } from './links.ts';
-import { raftNotes, rootBefore } from './raft-facts.ts';
+import type { Step } from './diagnosis.ts';
+import { changeLink } from './links.ts';
+import { originLinks } from './origins.ts';
 import type { Change, Event, RunRecord } from './record.ts';
-import { rootOf } from './root.ts';
+import { isTrigger } from './root.ts';
 import { isSameSlot } from './slot.ts';
 
 /** The links from the root cause to the change itself, oldest first. */
-export function causesOf(record: RunRecord, change: Change): readonly ExplanationLink[] {
+export function causesOf(record: RunRecord, change: Change): readonly Step[] {
   // A loop instead of recursion, because a task that has restarted many times has a long chain.
-  const links: ExplanationLink[] = [];
+  const links: Step[] = [];
   for (let at = change; ; ) {
     const link = changeLink(record, at);
     if (link !== undefined) links.push(link);
     const before = stepBefore(record, at);
-    if ('root' in before) return [...rootLinks(record, before.root), ...links.reverse()];
+    if ('root' in before) return [...originLinks(record, before.root), ...links.reverse()];
     assert(record.isBefore(before.change.seq, at.seq), 'a cause comes before its effect');
     at = before.change;
   }
 }
 
-/** The change that caused `change`, or the root event of its chain. */
-function stepBefore(
-  record: RunRecord,
-  change: Change,
-): { readonly change: Change } | { readonly root: Event } {
+/** An earlier change, or the event at which a chain starts. */
+type Cause = { readonly change: Change } | { readonly root: Event };
+
+/**
+ * The cause of `change`. The leader batches its work, so the event graph may lead to another service that
+ * happened to be in the same batch. The service's own history is used instead then.
+ */
+function stepBefore(record: RunRecord, change: Change): Cause {
+  const traced = trace(record, change);
+  const service = serviceOf(change);
+  if (service === undefined) return traced;
+  const isForeign =
+    'change' in traced
+      ? (serviceOf(traced.change) ?? service) !== service
+      : isUnrelated(record, traced.root, service);
+  const own = isForeign ? ownCause(record, change, service) : undefined;
+  return own === undefined ? traced : { change: own };
+}
+
+/** The ID of the service that a changed task or service belongs to. */
+function serviceOf(change: Change): string | undefined {
+  return change.event.kind === 'service' ? change.event.id : taskOf(change)?.serviceId;
+}
+
+/** Whether an event cannot be the root cause of a change to the service. */
+function isUnrelated(record: RunRecord, { body }: Event, serviceId: string): boolean {
+  if (body.kind === 'agent.heartbeat') return true;
+  if ('taskId' in body) return record.taskOf(body.taskId)?.serviceId !== serviceId;
+  if (body.kind !== 'node.call') return false;
+  const { call } = body;
+  if (call.method === 'service.create') return call.spec.name !== record.nameOf('service', serviceId);
+  if ('serviceId' in call) return call.serviceId !== serviceId;
+  return call.method === 'list' || call.method === 'get';
+}
+
+/** The previous change of the same task, else the latest change of its slot or its service. */
+function ownCause(record: RunRecord, change: Change, serviceId: string): Change | undefined {
+  const task = taskOf(change);
+  const last = (test: (earlier: Change) => boolean) =>
+    record.lastChange(change, (earlier) => earlier.seq !== change.seq && test(earlier));
+  return (
+    last(({ event }) => event.id === change.event.id) ??
+    last((earlier) => {
+      const other = taskOf(earlier);
+      return (
+        earlier.event.id === serviceId ||
+        (task !== undefined && other !== undefined && isSameSlot(task, other))
+      );
+    })
+  );
+}
+
+/** The cause of `change` according to the committed changes and the event graph. */
+function trace(record: RunRecord, change: Change): Cause {
   const earlier = earlierChange(record, change);
   if (earlier !== undefined) return { change: earlier };
+  const exit = containerExit(record, change);
+  if (exit !== undefined) return { root: exit };
   let event = record.eventOf(triggerOf(record, change));
-  while (rootOf(event) === undefined) {
+  while (!isTrigger(event)) {
     const relevant = mostRelevant(change, record.changesIn(event.seq));
     if (relevant !== undefined && record.isBefore(relevant.seq, change.seq)) return { change: relevant };
     assert(event.cause > 0, 'a chain of causes ends in a command or a fault at the latest');
@@ -45,24 +95,20 @@ function stepBefore(
 }
 
 /**
- * The link of a root event. For a timeout, it is preceded by the fault that silenced the awaited machine, if
- * any.
+ * The event that ended the container of a task that this change reports as ended. Agents report in batches, so
+ * the report itself may descend from something else.
  */
-function rootLinks(record: RunRecord, event: Event): readonly ExplanationLink[] {
-  const root = rootLink(record, event);
-  const awaited = awaitedBy(record, event);
-  const silence = awaited === undefined ? undefined : lastDisruption(record, awaited, event.seq);
-  return silence === undefined ? [root] : [silence.link, root];
-}
-
-/** The machine whose silence caused a timeout: a node whose grace period expired, or the previous leader. */
-function awaitedBy(record: RunRecord, { body, seq }: Event): string | undefined {
-  if (body.kind === 'manager.reactor' && body.timer.kind === 'expire')
-    return record.nodeName(body.timer.nodeId);
-  if (body.kind !== 'manager.tick') return undefined;
-  const elections = raftNotes(record, 'raft.elected');
-  const won = elections.findIndex((note) => rootBefore(record, note.seq).seq === seq);
-  return elections[won - 1]?.host;
+function containerExit(record: RunRecord, { event, seq }: Change): Event | undefined {
+  if (event.kind !== 'task' || event.action !== 'update') return undefined;
+  const { state, err } = event.after.status;
+  if (!isTerminal(state) || isTerminal(event.before.status.state)) return undefined;
+  return record.lastEvent(seq, ({ body, seq: timer }) => {
+    if (!('taskId' in body) || body.taskId !== event.id) return false;
+    if (body.kind !== 'agent.container') return body.kind === 'node.kill' || body.kind === 'node.stop';
+    if (err.includes('unhealthy')) return body.what === 'probe' || body.what === 'probe-timeout';
+    const exitsWithout = record.containers.get(timer)?.behaviour.needs?.without === 'exits';
+    return body.what === 'ended' || (body.what === 'lacks' && exitsWithout);
+  });
 }
 
 /**
@@ -102,10 +148,11 @@ function earlierChange(record: RunRecord, change: Change): Change | undefined {
 }
 
 /** Whether a change may have made it possible to place a pending task on its node. */
-function mayEnablePlacement({ event }: Change, { nodeId }: Task): boolean {
+function mayEnablePlacement({ event }: Change, { nodeId, serviceId }: Task): boolean {
   if (nodeId === '' || event.action !== 'update') return false;
   if (event.kind === 'node') return event.id === nodeId;
-  return event.kind === 'task' && event.after.nodeId === nodeId && isTerminal(event.after.status.state);
+  if (event.kind !== 'task' || event.after.serviceId !== serviceId) return false;
+  return event.after.nodeId === nodeId && isTerminal(event.after.status.state);
 }
 
 function isStopRequest({ event }: Change): boolean {

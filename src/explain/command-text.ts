@@ -7,31 +7,36 @@ import { shortImage } from '../docker/tasks.ts';
 import type { ControlChange } from '../model/calls.ts';
 import type { Node } from '../model/objects.ts';
 import type { ServiceSpec } from '../model/spec.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import type { Facts } from './explanation.ts';
+import { quote } from './phrases.ts';
 import type { Event, RunRecord } from './record.ts';
+import { findTypedLine } from './typed-commands.ts';
 
 /** An actor, a sentence about it, and the raw values behind the sentence. */
-export type Statement = readonly [actor: string, sentence: string, facts?: Facts];
+export type Statement = readonly [actor: string, sentence: Message, facts?: Facts];
 
 /** Describes an external command. Most are typed by an operator. */
-export function describeCommand(record: RunRecord, { body, to, seq }: Event): Statement {
+export function describeCommand(record: RunRecord, { at, body, to, seq }: Event): Statement {
   switch (body.kind) {
     case 'node.write':
-      return ['program', `The program on ${to} writes ${body.key} to ${body.volume}.`];
+      return ['program', msg('programWrites', to, body.key, body.volume)];
     case 'node.hang':
-      return ['program', `The program of ${record.taskNameOf(body.taskId)} hangs.`];
+      return ['program', msg('programHangs', record.taskNameOf(body.taskId))];
     case 'node.look-up':
-      return ['client', `The client on ${to} asks the registry for ${body.image}.`];
+      return ['client', msg('clientLooksUpImage', to, body.image)];
     case 'node.close-logs':
-      return ['client', `The client on ${to} ends its stream of logs.`];
+      return ['client', msg('clientClosesLogs', to)];
     case 'requests.start': {
       const { count, target } = body;
-      const what = count === 1 ? 'a request' : 'requests';
-      return ['client', `The client on ${to} sends ${what} to ${addressOf(target)}.`];
+      return ['client', msg('clientSendsRequests', to, count === 1, addressOf(target))];
     }
     default: {
-      const command = commandText(record, body, seq);
-      return ['operator', `The operator types "${command}" on ${to}.`, { command }];
+      const equivalent = commandText(record, body, seq);
+      const typed = findTypedLine(record.typed, at, equivalent);
+      return typed === undefined
+        ? ['operator', msg('operatorRuns', quote(equivalent), to), { command: equivalent }]
+        : ['operator', msg('operatorTypes', quote(typed), to), { command: typed }];
     }
   }
 }

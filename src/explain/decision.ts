@@ -7,17 +7,19 @@ import type { NodeVerdict } from '../manager/scheduler/verdict.ts';
 import { afterPrefix, engineLabelPrefix, nodeLabelPrefix } from '../model/constraint.ts';
 import { lookupLabel } from '../model/labels.ts';
 import type { Node, Task } from '../model/objects.ts';
-import { compareStrings, count, type Decider, type Facts, listOf } from './explanation.ts';
+import { type Message, msg, type Text } from './catalogue/message.ts';
+import { compareStrings, type Decider, type Facts } from './explanation.ts';
 import { compareVerdicts } from './node-rows.ts';
+import { list } from './phrases.ts';
 import type { RunRecord } from './record.ts';
 import type { SchedulerView } from './scheduler-view.ts';
 
 export interface Decision {
   readonly by: Decider;
   /** The one-line summary. */
-  readonly line: string;
+  readonly line: Message;
   /** One item per comparison, in the order in which the scheduler makes them. */
-  readonly comparisons: readonly { readonly sentence: string; readonly facts: Facts }[];
+  readonly comparisons: readonly { readonly sentence: Message; readonly facts: Facts }[];
 }
 
 /** @param task the task before it was scheduled; a preassigned task already has its node */
@@ -36,10 +38,10 @@ export function decisionOf(
   if (task.nodeId !== '') {
     return {
       by: 'preset',
-      line: `The scheduler confirms ${name} on ${node}: a global service has one task a node.`,
+      line: msg('globalTaskConfirmed', name, node),
       comparisons: [
         {
-          sentence: `The scheduler confirms the node that the orchestrator chose, for ${service} is global.`,
+          sentence: msg('preassignedNodeConfirmed', service),
           facts: {},
         },
       ],
@@ -48,30 +50,30 @@ export function decisionOf(
   if (chosen === undefined || fit.length === 1) {
     return {
       by: 'alone',
-      line: `The scheduler puts ${name} on ${node}: it alone qualifies.`,
+      line: msg('placedOnOnlyNode', name, node),
       comparisons: [
         {
-          sentence: `The scheduler takes ${node}: it alone passes all filters.`,
+          sentence: msg('onlyNodePasses', node),
           facts: { qualify: fit.length },
         },
       ],
     };
   }
   const levels = levelsOf(view.scheduler, task, chosenId);
-  if (levels.length === 0) return decideByRank(record, task, fit, chosen, '');
+  if (levels.length === 0) return decideByRank(record, task, fit, chosen);
   // Ranks are compared only within the chosen branch.
   const leaf = levels.at(-1);
   const within = fit.filter(({ nodeId }) => leaf?.nodes.has(nodeId) === true);
   const last =
     within.length === 1
-      ? `The scheduler takes ${node}: it alone qualifies there.`
-      : decideByRank(record, task, within, chosen, ' there').comparisons[0]?.sentence;
+      ? msg('onlyNodeInGroup', node)
+      : decideByRank(record, task, within, chosen).comparisons[0]?.sentence;
   return {
     by: 'spread',
-    line: `The scheduler puts ${name} on ${node}: it spreads ${service} over ${levels[0]?.descriptor ?? ''}.`,
+    line: msg('placedBySpread', name, node, service, levels[0]?.descriptor ?? ''),
     comparisons: [
       ...levels.map(({ descriptor, value, counts }) => ({
-        sentence: `The scheduler spreads tasks over ${descriptor}: ${listOf(counts.map(countText))} before this one.`,
+        sentence: msg('spreadCounts', descriptor, list(counts.map(countText))),
         facts: { ...Object.fromEntries(counts), taken: value },
       })),
       ...(last === undefined ? [] : [{ sentence: last, facts: { qualify: within.length } }]),
@@ -85,7 +87,6 @@ function decideByRank(
   task: Task,
   fit: readonly NodeVerdict[],
   chosen: NodeVerdict,
-  where: string,
 ): Decision {
   const name = record.taskName(task);
   const service = task.serviceAnnotations.name;
@@ -94,56 +95,52 @@ function decideByRank(
   const rivals = fit.filter(({ nodeId }) => nodeId !== chosen.nodeId);
   const better = rivals.filter((rival) => compareVerdicts(rival, chosen) < 0);
   const names = (nodes: readonly NodeVerdict[]) =>
-    listOf(
+    list(
       nodes.map(({ nodeId }) => record.nodeName(nodeId)),
       3,
     );
-  const decided = (by: Decider, line: string, sentence: string, facts: Facts): Decision => ({
+  const decided = (by: Decider, line: Message, sentence: Message, facts: Facts): Decision => ({
     by,
-    line: `The scheduler puts ${name} on ${node}: ${line}.`,
-    comparisons: [{ sentence: `The scheduler ${sentence}${where}.`, facts }],
+    line: msg('placedBecause', name, node, line),
+    comparisons: [{ sentence, facts }],
   });
   if (better.length > 0) {
-    return decided(
-      'turn',
-      'it deals the group out in turn',
-      `deals the tasks of a group out in turn, and it is the turn of ${node}`,
-      { serviceTasks, totalTasks, better: better.length },
-    );
+    return decided('turn', msg('reasonRoundRobin'), msg('comparesRoundRobin', node), {
+      serviceTasks,
+      totalTasks,
+      better: better.length,
+    });
   }
   const tiedOnFailures = rivals.filter(({ rank }) => rank.failures === failures);
   const tiedOnService = tiedOnFailures.filter(({ rank }) => rank.serviceTasks === serviceTasks);
   const tiedOnTotal = tiedOnService.filter(({ rank }) => rank.totalTasks === totalTasks);
-  const line = `fewest ${service} tasks (${serviceTasks}) among ${count(fit.length, 'node')} that ${fit.length === 1 ? 'qualifies' : 'qualify'}`;
+  const line = msg('reasonFewestTasks', service, serviceTasks, fit.length);
   if (tiedOnFailures.length === 0) {
     const least = Math.min(...rivals.map(({ rank }) => rank.failures));
     return decided(
       'failures',
-      `the others failed ${service} ${least} times or more`,
-      `puts nodes with ${failuresThatDownRank} failures of ${service} in 5 minutes last: ${node} has fewer`,
+      msg('reasonFailures', service, least),
+      msg('comparesFailures', failuresThatDownRank, service, node),
       { failures, least, limit: failuresThatDownRank },
     );
   }
   if (tiedOnService.length === 0) {
-    return decided(
-      'tasks of the service',
-      line,
-      `takes ${node}: no other node that qualifies has as few as ${serviceTasks}`,
-      { serviceTasks, qualify: fit.length },
-    );
+    return decided('tasks of the service', line, msg('comparesServiceTasks', node, serviceTasks), {
+      serviceTasks,
+      qualify: fit.length,
+    });
   }
   if (tiedOnTotal.length === 0) {
-    return decided(
-      'tasks in all',
-      line,
-      `breaks the tie with ${names(tiedOnService)}: ${node} has the fewest tasks in all, ${totalTasks}`,
-      { serviceTasks, totalTasks, tied: tiedOnService.length },
-    );
+    return decided('tasks in all', line, msg('comparesTotalTasks', names(tiedOnService), node, totalTasks), {
+      serviceTasks,
+      totalTasks,
+      tied: tiedOnService.length,
+    });
   }
   return decided(
     'node ID',
-    `of ${tiedOnTotal.length + 1} equal nodes it has the lowest ID`,
-    `finds ${node} equal to ${names(tiedOnTotal)}, and takes the lower ID`,
+    msg('reasonLowestId', tiedOnTotal.length + 1),
+    msg('comparesIds', node, names(tiedOnTotal)),
     {
       serviceTasks,
       totalTasks,
@@ -197,10 +194,10 @@ function branchOf(descriptor: string): ((node: Node) => string) | undefined {
   return ({ description }) => lookupLabel(description?.engineLabels ?? [], engineLabel) ?? '';
 }
 
-function valueText(value: string): string {
-  return value === '' ? 'no value' : value;
+function valueText(value: string): Text {
+  return value === '' ? msg('noLabelValue') : value;
 }
 
-function countText([value, tasks]: readonly [string, number]): string {
-  return `${valueText(value)} ${tasks}`;
+function countText([value, tasks]: readonly [string, number]): Message {
+  return msg('about', valueText(value), String(tasks));
 }

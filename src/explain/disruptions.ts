@@ -3,16 +3,17 @@
 
 import { managersPort } from '../cluster/ports.ts';
 import type { Fault } from '../sim/fault.ts';
-import type { ExplanationLink } from './explanation.ts';
+import { type Message, msg } from './catalogue/message.ts';
+import type { Step } from './diagnosis.ts';
 import { rootLink } from './links.ts';
 import type { Event, RunRecord } from './record.ts';
 
 /** An external input that disconnected or restored a machine. */
 export interface Disruption {
   readonly event: Event;
-  readonly link: ExplanationLink;
+  readonly link: Step;
   /** Its name in a sentence, such as `the crash`. */
-  readonly what: string;
+  readonly what: Message;
 }
 
 /**
@@ -41,6 +42,19 @@ export function lastDisruption(
   );
 }
 
+/** The last input between time `since` and event `seq` that made `host` unreachable, even if it was undone. */
+export function disruptionSince(
+  record: RunRecord,
+  host: string,
+  seq: number,
+  since: number,
+): Disruption | undefined {
+  const manager = managerBefore(record, host, seq);
+  const nameOf = (event: Event) => disruptionName(event, host, manager);
+  const found = record.lastEvent(seq, (event) => nameOf(event) !== undefined && !record.isNoOpFault(event));
+  return toDisruption(record, found && found.at >= since ? found : undefined, nameOf);
+}
+
 /** The last fault up to event `seq` that restored `host`. */
 export function lastRecovery(record: RunRecord, host: string, seq: number): Disruption | undefined {
   const manager = managerBefore(record, host, seq);
@@ -55,7 +69,7 @@ export function lastRecovery(record: RunRecord, host: string, seq: number): Disr
 function toDisruption(
   record: RunRecord,
   event: Event | undefined,
-  nameOf: (event: Event) => string | undefined,
+  nameOf: (event: Event) => Message | undefined,
 ): Disruption | undefined {
   const what = event && nameOf(event);
   return event === undefined || what === undefined
@@ -68,7 +82,7 @@ function toDisruption(
  * manager (R-R187). Closing that manager's port disconnects the agent; on the manager's own machine, it also
  * cuts the manager off from its peers. A worker's own ports do not matter.
  */
-function managerBefore(record: RunRecord, host: string, seq: number): string | undefined {
+export function managerBefore(record: RunRecord, host: string, seq: number): string | undefined {
   return record.lastEvent(
     seq,
     ({ kind, body }) =>
@@ -80,43 +94,45 @@ function managerBefore(record: RunRecord, host: string, seq: number): string | u
   )?.to;
 }
 
-function disruptionName(event: Event, host: string, manager: string | undefined): string | undefined {
+function disruptionName(event: Event, host: string, manager: string | undefined): Message | undefined {
   if (event.kind === 'command') {
-    return event.to === host && event.body.kind === 'node.leave' ? 'the leave' : undefined;
+    return event.to === host && event.body.kind === 'node.leave' ? msg('theLeave') : undefined;
   }
   if (event.kind !== 'fault') return undefined;
   const { body: fault } = event;
   switch (fault.kind) {
     case 'crash':
-      return fault.host === host ? 'the crash' : undefined;
+      return fault.host === host ? msg('theCrash') : undefined;
     case 'stop':
-      return fault.host === host ? 'the stop' : undefined;
+      return fault.host === host ? msg('theStop') : undefined;
     case 'pause':
-      return fault.host === host ? 'the pause' : undefined;
+      return fault.host === host ? msg('thePause') : undefined;
     case 'cut':
     case 'partition':
-      return linksOf(fault, host).length > 0 ? `the ${fault.kind}` : undefined;
+      return linksOf(fault, host).length > 0
+        ? msg(fault.kind === 'cut' ? 'theCut' : 'thePartition')
+        : undefined;
     case 'close':
-      return fault.host === manager && fault.port === managersPort ? 'the closing' : undefined;
+      return fault.host === manager && fault.port === managersPort ? msg('theClosing') : undefined;
     default:
       return undefined;
   }
 }
 
-function recoveryName(event: Event, host: string, manager: string | undefined): string | undefined {
+function recoveryName(event: Event, host: string, manager: string | undefined): Message | undefined {
   if (event.kind !== 'fault') return undefined;
   const { body: fault } = event;
   switch (fault.kind) {
     case 'restart':
-      return fault.host === host ? 'the restart' : undefined;
+      return fault.host === host ? msg('theRestart') : undefined;
     case 'resume':
-      return fault.host === host ? 'the resume' : undefined;
+      return fault.host === host ? msg('theResume') : undefined;
     case 'mend':
-      return linksOf(fault, host).length > 0 ? 'the mending' : undefined;
+      return linksOf(fault, host).length > 0 ? msg('theRepair') : undefined;
     case 'heal':
-      return 'the healing';
+      return msg('theRepair');
     case 'open':
-      return fault.host === manager && fault.port === managersPort ? 'the opening' : undefined;
+      return fault.host === manager && fault.port === managersPort ? msg('theOpening') : undefined;
     default:
       return undefined;
   }

@@ -4,9 +4,12 @@
 import type { ManagerState } from '../manager/state.ts';
 import { SWARM_CONFIG } from '../raft/index.ts';
 import { areLinked, currentOutage } from './availability.ts';
+import { type Message, msg } from './catalogue/message.ts';
+import type { Diagnosis, Step } from './diagnosis.ts';
 import { lastDisruption, lastRecovery } from './disruptions.ts';
-import { chainOf, type Explanation, type ExplanationLink, listOf, seconds, times } from './explanation.ts';
-import { rootLink } from './links.ts';
+import { chainOf } from './explanation.ts';
+import { faultAround, originLinks, timerOrigin } from './origins.ts';
+import { duration, list, repeats } from './phrases.ts';
 import { explainNoLeader } from './quorum.ts';
 import {
   campaignsOf,
@@ -21,7 +24,7 @@ import {
   votersFor,
 } from './raft-facts.ts';
 import { type Event, managerOn, type RunRecord } from './record.ts';
-import { rootOf } from './root.ts';
+import { isTrigger } from './root.ts';
 
 /** How many elections have been won. */
 export function electionCount(record: RunRecord): number {
@@ -29,7 +32,7 @@ export function electionCount(record: RunRecord): number {
 }
 
 /** Explains why the current leader was elected, or why there is no leader. */
-export function explainLeader(record: RunRecord): Explanation {
+export function explainLeader(record: RunRecord): Diagnosis {
   const leader = record.leader();
   if (leader === undefined) return explainNoLeader(record);
   const [host, manager] = leader;
@@ -44,30 +47,28 @@ export function explainLeader(record: RunRecord): Explanation {
   const outage = currentOutage(record, host);
   if (outage !== undefined || 2 * followers <= members) {
     const disruption = outage?.cause ?? lastDisruption(record, host, record.last.seq);
-    const short = `hears ${followers} of ${members} managers`;
+    const short = msg('reachesFewManagers', followers, members);
     return {
       subject: 'leader',
-      line: `${host} still takes itself for the leader, but ${outage?.text ?? short}.`,
+      line: msg('staleLeader', host, outage?.text ?? short),
       chain: chainOf([...elected.chain.slice(-1), ...(disruption ? [disruption.link] : rootsOf(elected))]),
       rule: {
-        text: 'A leader that has heard no majority for 10 ticks of 1 s steps down.',
+        text: msg('ruleCheckQuorum'),
         tag: 'src',
         reference: 'R-R4',
       },
-      next: 'It steps down, or the others elect another when their timers end.',
+      next: msg('stepsDownSoon'),
     };
   }
   return {
     ...elected,
     subject: 'leader',
     line:
-      members === 1
-        ? `${host} leads: it is the only manager.`
-        : `${host} leads with a majority, ${followers} of ${members} managers: ${because}.`,
+      members === 1 ? msg('onlyManager', host) : msg('leaderWithQuorum', host, followers, members, because),
   };
 }
 
-function rootsOf({ chain }: Explanation): readonly ExplanationLink[] {
+function rootsOf({ chain }: Diagnosis): readonly Step[] {
   return chain.filter(({ root }) => root !== undefined).slice(0, 1);
 }
 
@@ -103,7 +104,7 @@ interface Election {
 }
 
 /** Explains the `number`-th election that was won, counting from 1. Undefined if there were fewer. */
-export function explainElection(record: RunRecord, number: number): Explanation | undefined {
+export function explainElection(record: RunRecord, number: number): Diagnosis | undefined {
   return describeElection(record, number)?.[0];
 }
 
@@ -111,7 +112,7 @@ export function explainElection(record: RunRecord, number: number): Explanation 
 function describeElection(
   record: RunRecord,
   number: number,
-): readonly [explanation: Explanation, because: string] | undefined {
+): readonly [explanation: Diagnosis, because: Message] | undefined {
   const elections = raftNotes(record, 'raft.elected');
   const won = elections[number - 1];
   if (won === undefined) return undefined;
@@ -124,41 +125,43 @@ function describeElection(
     voters: votersFor(record, won),
     start: rootBefore(record, won.seq),
   };
-  if (election.members === 1)
-    return [explainSingleManager(record, election), 'it was alone when it was elected'];
+  if (election.members === 1) return [explainSingleManager(record, election), msg('electedAlone')];
   const transfer = transferTo(record, election);
   if (transfer !== undefined) {
-    return [explainTransfer(record, election, transfer), `${transfer.from} handed over to it`];
+    return [explainTransfer(record, election, transfer), msg('electedByTransfer', transfer.from)];
   }
   const deposed = previous && stepDownOf(record, previous, won);
   return previous !== undefined && deposed !== undefined && deposed.term > previous.term
-    ? [explainHigherTerm(record, election, previous, deposed), `it won the votes of term ${won.term}`]
+    ? [explainHigherTerm(record, election, previous, deposed), msg('electedInTerm', won.term)]
     : [explainSilence(record, election), silenceReason(record, election)];
 }
 
-function victoryLink({ won: { at, seq, host, term }, voters, members }: Election): ExplanationLink {
+function victoryLink({ won: { at, seq, host, term }, voters, members }: Election): Step {
   return {
     at,
     actor: host,
-    sentence: `${host} wins the election of term ${term} with ${voters.length} of ${members} votes: ${listOf(voters)}.`,
+    sentence: msg('electionWonWith', host, term, voters.length, members, list(voters)),
     facts: { term, votes: voters.length, members },
     event: seq,
   };
 }
 
 /** The winner's randomized election timeout, compared with those of the other managers. */
-function drawLinks(record: RunRecord, { won: { host }, start }: Election): ExplanationLink[] {
+function drawLinks(record: RunRecord, { won: { host }, start }: Election): Step[] {
   const draw = drawBefore(record, host, start.seq);
   if (draw === undefined) return [];
   const others = electionTimeoutsOfOthers(record, host, start.seq);
   const { electionTimeout } = SWARM_CONFIG;
-  const range = `${electionTimeout}–${2 * electionTimeout - 1} s`;
-  const otherTimeouts = listOf(others.map(([name, timeout]) => `${name} ${timeout}`));
+  const range = `${electionTimeout}–${2 * electionTimeout - 1}`;
+  const otherTimeouts = list(others.map(([name, timeout]) => msg('otherTimeout', name, timeout)));
   return [
     {
-      at: draw.at,
+      at: start.at,
       actor: host,
-      sentence: `${host}'s election timer draws ${timeoutTicks(draw)} of ${range}${others.length === 0 ? '' : `; ${otherTimeouts}`}.`,
+      sentence:
+        others.length === 0
+          ? msg('electionTimeout', host, timeoutTicks(draw), range)
+          : msg('electionTimeouts', host, timeoutTicks(draw), range, otherTimeouts),
       facts: { drawn: timeoutTicks(draw), ...Object.fromEntries(others) },
       event: draw.seq,
       root: 'draw',
@@ -166,13 +169,13 @@ function drawLinks(record: RunRecord, { won: { host }, start }: Election): Expla
   ];
 }
 
-function explainSingleManager(record: RunRecord, election: Election): Explanation {
+function explainSingleManager(record: RunRecord, election: Election): Diagnosis {
   const { subject, won, start } = election;
   return {
     subject,
-    line: `${won.host} leads in term ${won.term}: it is alone in its list and asks for votes at once.`,
-    chain: chainOf([rootLink(record, start), victoryLink(election)]),
-    rule: { text: 'A manager that is alone in its list campaigns at once.', tag: 'src', reference: 'R-R108' },
+    line: msg('singleManagerElected', won.host, won.term),
+    chain: chainOf([...originLinks(record, start), victoryLink(election)]),
+    rule: { text: msg('ruleSingleManager'), tag: 'src', reference: 'R-R108' },
   };
 }
 
@@ -186,25 +189,25 @@ function transferTo(record: RunRecord, { won, start }: Election): Event | undefi
   return timeoutNow === undefined || record.isBefore(timeoutNow.seq, start.seq) ? undefined : timeoutNow;
 }
 
-function explainTransfer(record: RunRecord, election: Election, timeoutNow: Event): Explanation {
+function explainTransfer(record: RunRecord, election: Election, timeoutNow: Event): Diagnosis {
   const { subject, won, voters, members, start } = election;
   const { host, term } = won;
   return {
     subject,
-    line: `${host} wins term ${term} with ${voters.length} of ${members} votes: ${timeoutNow.from} hands over to it.`,
+    line: msg('wonByTransfer', host, term, voters.length, members, timeoutNow.from),
     chain: chainOf([
-      rootLink(record, start),
+      ...originLinks(record, start),
       {
         at: timeoutNow.at,
         actor: timeoutNow.from,
-        sentence: `${timeoutNow.from} tells ${host} to campaign at once.`,
+        sentence: msg('timeoutNow', timeoutNow.from, host),
         facts: { term },
         event: timeoutNow.seq,
       },
       victoryLink(election),
     ]),
     rule: {
-      text: 'A leader that is to stop being a manager hands its leadership over first.',
+      text: msg('ruleTransfer'),
       tag: 'src',
       reference: 'R-R133',
     },
@@ -219,7 +222,7 @@ function explainHigherTerm(
   election: Election,
   previous: RaftNote,
   deposed: StepDown,
-): Explanation {
+): Diagnosis {
   const { subject, won, voters, members } = election;
   const { by } = deposed;
   // The manager that raised the term need not be the one whose message carried it.
@@ -229,35 +232,51 @@ function explainHigherTerm(
     disruptor === undefined || healed === undefined
       ? undefined
       : lastDisruption(record, disruptor, record.previous(healed.event.seq));
+  const hosts = [disruptor ?? won.host, previous.host];
+  const fault = cut ?? faultAround(record, hosts, record.eventOf(deposed.seq));
   const from = cut?.event.seq ?? previous.seq;
   const failedCampaigns =
     disruptor === undefined ? [] : campaignsOf(record, disruptor, from, healed?.event.seq ?? deposed.seq);
   const [first] = failedCampaigns;
   const timers = failedCampaigns.slice(-5).map(({ timeout }) => timeout);
-  const winner = previous.host === won.host ? 'it' : won.host;
-  const campaignLinks: ExplanationLink[] =
+  const campaignLinks: Step[] =
     disruptor === undefined || first === undefined
       ? []
       : [
           {
             at: first.at,
             actor: disruptor,
-            sentence: `${disruptor} campaigns ${times(failedCampaigns.length)} in vain (timers ${timers.join(', ')} s), up to term ${deposed.term}.`,
+            sentence: msg(
+              'failedElections',
+              disruptor,
+              repeats(failedCampaigns.length),
+              timers.join(', '),
+              deposed.term,
+            ),
             facts: { campaigns: failedCampaigns.length, term: deposed.term },
             event: first.seq,
           },
         ];
   return {
     subject,
-    line: `${previous.host} gives up term ${previous.term} for term ${deposed.term}; ${winner} wins term ${won.term}, ${voters.length} of ${members} votes.`,
+    line: msg(
+      'deposedAndElected',
+      previous.host,
+      previous.term,
+      deposed.term,
+      won.host,
+      won.term,
+      voters.length,
+      members,
+    ),
     chain: chainOf([
-      ...(cut ? [cut.link] : []),
+      ...(fault ? [fault.link] : timerOrigin(record, election.start)),
       ...campaignLinks,
       ...(healed ? [healed.link] : []),
       {
         at: deposed.at,
         actor: previous.host,
-        sentence: `${previous.host} gives up leadership of term ${previous.term}: a message${by === undefined ? '' : ` from ${by}`} comes with term ${deposed.term}.`,
+        sentence: msg('steppedDownForTerm', previous.host, previous.term, by ?? '', deposed.term),
         facts: { had: previous.term, term: deposed.term },
         event: deposed.seq,
       },
@@ -266,11 +285,11 @@ function explainHigherTerm(
     ]),
     ...(healed && { since: { at: healed.event.at, what: healed.what } }),
     rule: {
-      text: 'A leader that sees a higher term becomes a follower; swarm runs Raft without the pre-vote step.',
+      text: msg('ruleHigherTerm'),
       tag: 'src',
       reference: 'R-R90',
     },
-    next: `No commands for ${seconds(won.at - deposed.at)}; no committed data is lost.`,
+    next: msg('unavailableFor', duration(won.at - deposed.at)),
   };
 }
 
@@ -278,42 +297,41 @@ function explainHigherTerm(
  * The reason clause: the fault that silenced the previous leader, if any, and that the winner timed out
  * first.
  */
-function silenceReason(record: RunRecord, { previous, start }: Election): string {
+function silenceReason(record: RunRecord, { previous, start }: Election): Message {
   const disruption = previous && lastDisruption(record, previous.host, start.seq);
-  return `${disruption ? `after ${disruption.what} of ${previous.host} ` : ''}its timer ended first`;
+  return disruption ? msg('timedOutFirstAfter', previous.host, disruption.what) : msg('timedOutFirst');
 }
 
 /** The followers stopped hearing from a leader. */
-function explainSilence(record: RunRecord, election: Election): Explanation {
+function explainSilence(record: RunRecord, election: Election): Diagnosis {
   const { subject, won, previous, voters, members, start } = election;
   const { host, term } = won;
   const disruption = previous && lastDisruption(record, previous.host, start.seq);
   const heard = lastHeard(record, host, start);
-  const lastContactLinks: ExplanationLink[] =
+  const lastContactLinks: Step[] =
     heard === undefined
       ? []
       : [
           {
             at: heard.at,
             actor: host,
-            sentence: `${host} hears its leader ${heard.from} for the last time.`,
+            sentence: msg('lastLeaderContact', host, heard.from),
             facts: {},
             event: heard.seq,
           },
         ];
-  const campaignLink: ExplanationLink = {
+  const campaignLink: Step = {
     at: start.at,
     actor: host,
-    sentence: `${host} hears no leader for its whole timer and asks for votes in term ${term}.`,
+    sentence: msg('electionStarts', host, term),
     facts: { term },
     event: start.seq,
-    ...(rootOf(start) === 'timer' && { root: 'timer' as const }),
   };
   return {
     subject,
-    line: `${host} wins term ${term} with ${voters.length} of ${members} votes: its timer ends first.`,
+    line: msg('wonByTimeout', host, term, voters.length, members),
     chain: chainOf([
-      ...(disruption ? [disruption.link] : []),
+      ...(disruption ? [disruption.link] : timerOrigin(record, start)),
       ...lastContactLinks,
       ...drawLinks(record, election),
       campaignLink,
@@ -321,11 +339,11 @@ function explainSilence(record: RunRecord, election: Election): Explanation {
     ]),
     ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
     rule: {
-      text: 'A follower that hears no leader for 10 to 19 ticks of 1 s asks for votes; a majority elects.',
+      text: msg('ruleElectionTimeout'),
       tag: 'src',
       reference: 'R-R3',
     },
-    next: `${host} leads until it loses its majority or sees a higher term.`,
+    next: msg('leadsUntil', host),
   };
 }
 
@@ -342,7 +360,7 @@ function stepDownOf(record: RunRecord, previous: RaftNote, won: RaftNote): StepD
   );
   if (note === undefined) return undefined;
   let event = record.eventOf(note.seq);
-  while (event.kind !== 'message' && rootOf(event) === undefined && event.cause > 0) {
+  while (event.kind !== 'message' && !isTrigger(event) && event.cause > 0) {
     event = record.eventOf(event.cause);
   }
   return { ...note, by: event.kind === 'message' && event.from !== note.host ? event.from : undefined };

@@ -6,8 +6,11 @@ import type { SwarmWorld } from '../cluster/types.ts';
 import type { Service, Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
 import { forceUpdate, verifiedAdvice } from './advice.ts';
+import { msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
-import { chainOf, compareStrings, type Explanation, listOf, type Rule } from './explanation.ts';
+import type { CitedRule, Diagnosis } from './diagnosis.ts';
+import { chainOf, compareStrings } from './explanation.ts';
+import { list } from './phrases.ts';
 import { type RunRecord, stateOf } from './record.ts';
 
 /** What is stale in the load balancers, and on which hosts. */
@@ -17,7 +20,7 @@ interface EngineBug {
 }
 
 /** Returns undefined if every node's load balancer is up to date for the service. */
-export function explainEngineBug(record: RunRecord, service: Service): Explanation | undefined {
+export function explainEngineBug(record: RunRecord, service: Service): Diagnosis | undefined {
   const bug = findBug(record.world, service);
   if (bug === undefined) return undefined;
   const { name } = service.spec;
@@ -31,37 +34,37 @@ export function explainEngineBug(record: RunRecord, service: Service): Explanati
   const { at, seq } = record.last;
   const force = forceUpdate(
     record,
-    `Go around the defect with docker service update --force ${name}.`,
+    { text: msg('workAroundBug'), command: `docker service update --force ${name}` },
     service,
   );
   const advice = force && verifiedAdvice(record, [force], (world) => findBug(world, service)?.what !== what);
   return {
     subject: name,
-    line: `A defect of Docker Engine 28 keeps the old ${what} of ${name} on ${listOf([...hosts].sort(compareStrings), 3)}.`,
+    line: msg('engineBug', what, name, list([...hosts].sort(compareStrings), 3)),
     chain: chainOf([
       ...(changed === undefined ? [] : causesOf(record, changed)),
       {
         at,
         actor: 'load balancer',
-        sentence: `The load balancer of ${hosts[0]} has not taken the new ${what} of ${name}.`,
+        sentence: msg('loadBalancerStale', hosts[0] ?? '', what, name),
         facts: { nodes: hosts.length },
         event: seq,
       },
     ]),
     rule: rules[what],
-    next: `Nothing on ${hosts.length === 1 ? 'that node' : 'those nodes'}, until ${what === 'ports' ? 'another task of it starts' : 'no task of it is left'}.`,
+    next: msg(what === 'ports' ? 'untilAnotherTask' : 'untilNoTask'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
-const rules: { readonly [What in EngineBug['what']]: Rule } = {
+const rules: { readonly [What in EngineBug['what']]: CitedRule } = {
   ports: {
-    text: 'Published ports that change on a running service may stay closed. Docker Engine 29.7.0 mends it.',
+    text: msg('ruleStalePorts'),
     tag: 'src',
     reference: 'R-N8',
   },
   aliases: {
-    text: 'Aliases are those of the first task that a node heard of. Docker Engine 29.5.0 mends it.',
+    text: msg('ruleStaleAliases'),
     tag: 'src',
     reference: 'R-N9',
   },

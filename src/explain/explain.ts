@@ -3,12 +3,16 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
+import { type Catalogue, english } from './catalogue/english.ts';
+import { msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
+import { type Diagnosis, localize } from './diagnosis.ts';
 import { electionCount, explainElection, explainLeader } from './election.ts';
-import { chainOf, compareStrings, type Explanation, listOf } from './explanation.ts';
+import { chainOf, compareStrings, type Explanation } from './explanation.ts';
 import { changeLink, rootLink } from './links.ts';
 import { explainMessage, isMessageKind } from './message.ts';
 import { explainNode } from './node.ts';
+import { fitLine } from './phrases.ts';
 import { explainWhere, explainWhyNot } from './placement-queries.ts';
 import { RunRecord } from './record.ts';
 import type { ReplayableRun } from './replay.ts';
@@ -17,6 +21,7 @@ import { explainRequestRoute } from './request-route.ts';
 import { pageOf } from './rule-page.ts';
 import { explainRemoved, explainService } from './service.ts';
 import { explainTask, findTask } from './task.ts';
+import type { TypedCommand } from './typed-commands.ts';
 
 /**
  * Explains a subject of a run. The subjects are:
@@ -27,23 +32,39 @@ import { explainTask, findTask } from './task.ts';
  * - for a global service, `placement agent` (which nodes have tasks) and `why-not worker2 for agent`;
  * - for the playground, `message vote? 4711 manager2` (a message, identified by the event that sent it) and
  * `request client/12` (the route of a request).
+ * @param typed the command lines to quote; other commands are reconstructed from their API calls
  * @throws ScenarioFailure if the run has no such subject
  */
-export function explain(run: ReplayableRun, subject: string): Explanation {
-  return explainIn(RunRecord.of(run), subject);
+export function explain(
+  run: ReplayableRun,
+  subject: string,
+  typed: readonly TypedCommand[] = [],
+): Explanation {
+  return explainIn(RunRecord.of(run, typed), subject);
 }
 
 /** Like `explain`, for a run that is already recorded, so that several questions cost one replay. */
-export function explainIn(record: RunRecord, subject: string): Explanation {
-  const found =
-    record.since === undefined ? find(record, subject.trim()) : findInPartialRecord(record, subject.trim());
+export function explainIn(record: RunRecord, subject: string, catalogue: Catalogue = english): Explanation {
+  return localize(diagnose(record, subject, catalogue), catalogue);
+}
+
+/**
+ * Explains a subject with messages that can be rendered in any language.
+ * @param catalogue the language of the error for an unknown subject
+ */
+export function diagnose(record: RunRecord, subject: string, catalogue: Catalogue = english): Diagnosis {
+  const { since, world } = record;
+  const found = (since === undefined ? find : findInPartialRecord)(record, subject.trim());
   if (found !== undefined) return withRulePage(found);
+  const name = JSON.stringify(subject);
   throw new ScenarioFailure(
-    `at ${formatTime(record.world.now)}: nothing to explain is called ${JSON.stringify(subject)}; there are ${listOf(subjects(record), 40)}`,
+    since === undefined
+      ? catalogue.unknownSubject(formatTime(world.now), name, catalogue.list(subjects(record), 40))
+      : catalogue.subjectBeforeLoad(formatTime(since), name),
   );
 }
 
-function withRulePage(explanation: Explanation): Explanation {
+function withRulePage(explanation: Diagnosis): Diagnosis {
   const { rule } = explanation;
   return rule === undefined
     ? explanation
@@ -53,19 +74,14 @@ function withRulePage(explanation: Explanation): Explanation {
 /**
  * Explains a subject in a world whose first part another release ran. The cause may lie in that part, which
  * cannot be replayed.
- * @throws ScenarioFailure if it does
  */
-function findInPartialRecord(record: RunRecord, subject: string): Explanation {
-  let found: Explanation | undefined;
+function findInPartialRecord(record: RunRecord, subject: string): Diagnosis | undefined {
   try {
-    found = find(record, subject);
+    return find(record, subject);
   } catch {
     // The explainers assume a complete record, and may throw if its beginning is missing.
+    return undefined;
   }
-  if (found !== undefined) return found;
-  throw new ScenarioFailure(
-    `this world was saved by another release, whose run cannot be made again: what happened after ${formatTime(record.since ?? 0)} can be explained, and ${JSON.stringify(subject)} goes back further or does not exist`,
-  );
 }
 
 /** All subjects that can be explained by name. */
@@ -90,7 +106,7 @@ export function subjects(record: RunRecord): readonly string[] {
   ];
 }
 
-function find(record: RunRecord, subject: string): Explanation | undefined {
+function find(record: RunRecord, subject: string): Diagnosis | undefined {
   if (subject === 'leader') return explainLeader(record);
   if (subject === 'last') return explainLast(record);
   if (subject === 'request') return explainRequest(record);
@@ -112,17 +128,16 @@ function find(record: RunRecord, subject: string): Explanation | undefined {
 }
 
 /** Explains the last committed change that has a description. */
-function explainLast(record: RunRecord): Explanation {
+function explainLast(record: RunRecord): Diagnosis {
   const last = record.changes.findLast((change) => changeLink(record, change) !== undefined);
   const link = last && changeLink(record, last);
   if (last === undefined || link === undefined) {
     const event = record.events.find(({ cause }) => cause === 0) ?? record.last;
-    return { subject: 'last', line: 'Nothing has been committed yet.', chain: [rootLink(record, event)] };
+    return { subject: 'last', line: msg('nothingCommitted'), chain: [rootLink(record, event)] };
   }
-  const words = link.sentence.split(' ').length;
   return {
     subject: 'last',
-    line: words <= 18 ? link.sentence : `${link.sentence.slice(0, link.sentence.search(/: ["“]/))}.`,
+    line: fitLine(link.sentence, msg('lastChangeAt', formatTime(last.at))),
     chain: chainOf(causesOf(record, last)),
   };
 }

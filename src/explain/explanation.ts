@@ -1,20 +1,22 @@
 // The data model of an explanation, the same at every level of detail: a summary line, a chain of causes from
-// the root to the outcome, the rule that applies, and what happens next. Also small text helpers.
+// the root to the outcome, the rule that applies, and what happens next. `Text` is a string in the public API,
+// and a message in diagnosis.ts.
 
-import { second } from '../model/duration.ts';
-
-/** The kind of root cause that starts a chain. Nothing in the world caused it. */
-export type Root = 'command' | 'fault' | 'timer' | 'draw';
+/**
+ * A cause from outside the swarm. A chain starts at a `command`, a `fault` or the behaviour of an `image`.
+ * `draw` marks a random choice on the way. `timer` appears only in explanations saved by earlier releases.
+ */
+export type Root = 'command' | 'fault' | 'image' | 'timer' | 'draw';
 
 export type Facts = Readonly<Record<string, string | number>>;
 
 /** One step in a chain of causes. */
-export interface ExplanationLink {
+export interface ExplanationLink<Text = string> {
   /** Virtual time, microseconds. */
   readonly at: number;
   /** Who acts: a machine, a leader component or the operator. The sentence begins with the actor. */
   readonly actor: string;
-  readonly sentence: string;
+  readonly sentence: Text;
   /** The raw values behind the sentence. Times are in microseconds. */
   readonly facts: Facts;
   /** The sequence number of the event that the link describes. */
@@ -23,34 +25,34 @@ export interface ExplanationLink {
 }
 
 /** The result of one scheduler filter for a node. */
-export interface FilterCheck {
+export interface FilterCheck<Text = string> {
   readonly filter: string;
   /** `off`: the filter does not apply to the task. */
   readonly verdict: 'passes' | 'rejects' | 'off';
   /** What the filter compares, such as `needs 2 CPU, 0.5 CPU free`; empty if it is off. */
-  readonly finding: string;
+  readonly finding: Text;
 }
 
 /** What would have to change for a node to qualify for a task, or to be chosen. Verified by a trial. */
-export interface Remedy {
+export interface Remedy<Text = string> {
   /** The changes, all of which are needed, such as `1.5 CPU more free` and `label zone=b`. */
-  readonly changes: readonly string[];
+  readonly changes: readonly Text[];
   readonly outcome: 'qualifies' | 'comes first';
 }
 
 /** The scheduler's evaluation of one node. */
-export interface NodeRow {
+export interface NodeRow<Text = string> {
   readonly node: string;
   /** Every filter, in the order in which the scheduler runs them. */
-  readonly checks: readonly FilterCheck[];
+  readonly checks: readonly FilterCheck<Text>[];
   /** The reason of every filter that rejects the node; empty if it qualifies. */
-  readonly rejected: readonly string[];
+  readonly rejected: readonly Text[];
   readonly failures: number;
   readonly serviceTasks: number;
   readonly allTasks: number;
   readonly chosen: boolean;
   /** Absent for the node that got the task. */
-  readonly ifOnly?: Remedy;
+  readonly ifOnly?: Remedy<Text>;
 }
 
 /**
@@ -67,8 +69,8 @@ export type Decider =
   | 'alone'
   | 'preset';
 
-export interface Rule {
-  readonly text: string;
+export interface Rule<Text = string> {
+  readonly text: Text;
   /** `docs`: in Docker's documentation. `src`: taken from its source code. `sim`: simplified in swarmlab. */
   readonly tag: 'docs' | 'src' | 'sim';
   /** The number of the rule in docs/rules/, such as `R-R169`. */
@@ -80,46 +82,62 @@ export interface Rule {
   readonly page?: string;
 }
 
-export interface Explanation {
+export interface Suggestion<Text = string> {
+  /** What the command does, or a full sentence if there is no command. */
+  readonly text: Text;
+  /** A complete command line that applies the fix. */
+  readonly command?: string;
+  /** The machine on which the command must run; default: any manager. */
+  readonly host?: string;
+}
+
+export interface Explanation<Text = string> {
   readonly subject: string;
   /** The summary, at most 18 words. */
-  readonly line: string;
-  /** At most six links, oldest first. At least one is a root. */
-  readonly chain: readonly ExplanationLink[];
+  readonly line: Text;
+  /** At most six links, oldest first. The first is something that the user did or configured. */
+  readonly chain: readonly ExplanationLink<Text>[];
   /** The event that relative times are measured from, such as `the crash`. */
-  readonly since?: { readonly at: number; readonly what: string };
+  readonly since?: { readonly at: number; readonly what: Text };
   /** For placements: all nodes, best ranked first. */
-  readonly nodes?: readonly NodeRow[];
+  readonly nodes?: readonly NodeRow<Text>[];
   /** For placements: what decided between the nodes that qualify. */
   readonly decidedBy?: Decider;
-  readonly rule?: Rule;
-  readonly next?: string;
+  readonly rule?: Rule<Text>;
+  readonly next?: Text;
   /** One counterfactual, verified by a trial. */
-  readonly ifOnly?: string;
-  readonly youCan?: string;
+  readonly ifOnly?: Text;
+  /** The suggestions as sentences. */
+  readonly youCan?: Text;
+  /** Fixes that were verified by a trial. */
+  readonly suggestions?: readonly Suggestion<Text>[];
 }
 
 /** The maximum length of a chain, to keep it readable. */
 const maxLinks = 6;
 
-/** Removes duplicate links, sorts by time and keeps at most six: the root and the latest links. */
-export function chainOf(links: readonly ExplanationLink[]): readonly ExplanationLink[] {
+/** Whether a link is something that the user did or configured. */
+export function isUserCause({ root }: Pick<ExplanationLink, 'root'>): boolean {
+  return root === 'command' || root === 'fault' || root === 'image';
+}
+
+/**
+ * Removes duplicate links, sorts by time and starts at the user's first cause. A long chain keeps that cause,
+ * the user's last two, and the latest links.
+ */
+export function chainOf<Text>(links: readonly ExplanationLink<Text>[]): readonly ExplanationLink<Text>[] {
   const seen = new Set<string>();
   const sorted = links
     .filter(({ event, sentence }) => {
-      const key = `${event}/${sentence}`;
+      const key = JSON.stringify([event, sentence]);
       return !seen.has(key) && seen.add(key);
     })
     .sort((a, b) => a.at - b.at);
-  if (sorted.length <= maxLinks) return sorted;
-  const root = sorted.find((link) => link.root !== undefined);
-  const latest = sorted.slice(1 - maxLinks);
-  return root === undefined || latest.includes(root) ? sorted.slice(-maxLinks) : [root, ...latest];
-}
-
-/** Formats a duration like `14.8 s`. */
-export function seconds(microseconds: number, digits = 1): string {
-  return `${(microseconds / second).toFixed(digits)} s`;
+  const chain = sorted.slice(Math.max(0, sorted.findIndex(isUserCause)));
+  const causes = chain.filter(isUserCause);
+  const kept = new Set([...causes.slice(0, 1), ...causes.slice(-2)]);
+  for (const link of chain.toReversed()) if (kept.size < maxLinks) kept.add(link);
+  return chain.filter((link) => kept.has(link));
 }
 
 /** Formats a list as `a`, `a and b` or `a, b and c`. Beyond `max` items, it ends with `N more`. */
@@ -134,16 +152,6 @@ export function listOf(names: readonly string[], max = 4): string {
 /** Formats a count like `1 task` or `3 tasks`. */
 export function count(n: number, noun: string): string {
   return `${n} ${noun}${n === 1 ? '' : 's'}`;
-}
-
-/** Picks a summary line: `long` if it has at most 18 words, otherwise `short`. */
-export function fitLine(long: string, short: string): string {
-  return long.split(' ').length <= 18 ? long : short;
-}
-
-/** Formats a count like `once` or `3 times`. */
-export function times(n: number): string {
-  return n === 1 ? 'once' : `${n} times`;
 }
 
 export function compareStrings(a: string, b: string): number {

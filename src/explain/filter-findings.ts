@@ -8,6 +8,7 @@ import { type Constraint, ConstraintError, parseConstraints } from '../model/con
 import { lookupLabel, removeLabel, setLabel } from '../model/labels.ts';
 import type { Task } from '../model/objects.ts';
 import type { GenericResource, Platform } from '../model/spec.ts';
+import { type Message, msg, type Text } from './catalogue/message.ts';
 import type { FilterCheck } from './explanation.ts';
 
 /** The input of a filter: a task and a node. A remedy returns a modified copy that passes the filter. */
@@ -21,12 +22,12 @@ export interface Finding {
   readonly filter: FilterName;
   readonly verdict: FilterCheck['verdict'];
   /** Everything that the filter compares. */
-  readonly text: string;
+  readonly text: Text;
   /** Why the filter rejects the node, in a few words. */
-  readonly reason: string;
+  readonly reason: Text;
   /** The changes that would make it pass, each with a description. Empty if no change can. */
   readonly remedies: readonly {
-    readonly what: string;
+    readonly what: Message;
     readonly change: (match: FilterInput) => FilterInput;
   }[];
 }
@@ -41,7 +42,7 @@ type FindingDetails = Pick<Finding, 'text' | 'reason' | 'remedies'>;
 export function findingsOf(
   match: FilterInput,
   demand: Demand,
-  holders: (port: string) => string,
+  holders: (port: string) => Text,
 ): readonly Finding[] {
   const rejecting = new Set(rejections(demand, match.info));
   return filterNames.map((filter): Finding => {
@@ -56,7 +57,7 @@ function findingOf(
   filter: FilterName,
   match: FilterInput,
   demand: Demand,
-  holders: (port: string) => string,
+  holders: (port: string) => Text,
 ): FindingDetails | undefined {
   const { task, info } = match;
   switch (filter) {
@@ -72,12 +73,15 @@ function findingOf(
         rejections({ ...demand, constraints: [constraint] }, info).includes('constraints'),
       );
       const all = demand.constraints.map((constraint) => {
-        const actual = failed.includes(constraint) ? actualText(constraint, info) : '';
-        return `${constraintText(constraint)}${actual}`;
+        const actual = failed.includes(constraint) ? actualValue(constraint, info) : undefined;
+        return actual ? msg('withDetail', constraintText(constraint), actual) : constraintText(constraint);
       });
       return {
-        text: all.join(', '),
-        reason: failed.map((constraint) => `constraint ${constraintText(constraint)}`).join(' and '),
+        text: msg('commaSeparated', all),
+        reason: msg(
+          'allOf',
+          failed.map((constraint) => msg('constraint', constraintText(constraint))),
+        ),
         remedies: failed.map(constraintRemedy),
       };
     }
@@ -88,20 +92,26 @@ function findingOf(
       const wanted = platforms.map(platformText).join(' or ');
       const has = info.node.description?.platform;
       return {
-        text: `needs ${wanted}, is ${has === undefined ? 'of no known platform' : platformText(has)}`,
-        reason: `platform ${has === undefined ? 'unknown' : platformText(has)}`,
-        remedies: [{ what: `platform ${platformText(first)}`, change: (other) => onPlatform(other, first) }],
+        text: msg('needsPlatform', wanted, has === undefined ? msg('state', 'unknown') : platformText(has)),
+        reason: msg('platform', has === undefined ? msg('state', 'unknown') : platformText(has)),
+        remedies: [
+          { what: msg('platform', platformText(first)), change: (other) => onPlatform(other, first) },
+        ],
       };
     }
     case 'host ports': {
       if (demand.hostPorts.length === 0) return undefined;
       const taken = demand.hostPorts.filter((port) => info.hostPorts.has(port));
-      const held = taken.map((port) => `${port} is held by ${holders(port)}`);
+      const held = taken.map((port) => msg('portHeldBy', port, holders(port)));
       return {
-        text: `needs ${demand.hostPorts.join(', ')}; ${held.length === 0 ? 'free' : held.join(', ')}`,
-        reason: 'host port in use',
+        text: msg(
+          'needsHostPorts',
+          demand.hostPorts.join(', '),
+          held.length === 0 ? msg('portsFree') : msg('commaSeparated', held),
+        ),
+        reason: msg('hostPortInUse'),
         remedies: taken.map((port) => ({
-          what: `port ${port} free`,
+          what: msg('freePort', port),
           change: (other) => withoutPort(other, port),
         })),
       };
@@ -112,11 +122,11 @@ function findingOf(
       const has = activeOf(info, serviceId);
       const name = task.serviceAnnotations.name;
       return {
-        text: `at most ${maxReplicas} of ${name}, has ${has}`,
-        reason: `has ${has}, limit ${maxReplicas}`,
+        text: msg('maxReplicas', maxReplicas, name, has),
+        reason: msg('replicaLimitReached', has, maxReplicas),
         remedies: [
           {
-            what: `fewer than ${maxReplicas} of ${name}`,
+            what: msg('fewerReplicas', maxReplicas, name),
             change: (other) => withTasks(other, serviceId, maxReplicas - 1),
           },
         ],
@@ -131,14 +141,14 @@ function readinessFinding({ node }: NodeInfo): FindingDetails {
   const { state } = node.status;
   const { availability } = node.spec;
   return {
-    text: `is ${state} and ${availability}`,
-    reason: state === 'ready' ? availability : state,
+    text: msg('readiness', msg('state', state), msg('state', availability)),
+    reason: msg('state', state === 'ready' ? availability : state),
     remedies: [
       ...(state === 'ready'
         ? []
         : [
             {
-              what: 'status ready',
+              what: msg('statusReady'),
               change: (match: FilterInput) =>
                 withNode(match, { status: { ...match.info.node.status, state: 'ready' } }),
             },
@@ -147,7 +157,7 @@ function readinessFinding({ node }: NodeInfo): FindingDetails {
         ? []
         : [
             {
-              what: 'availability active',
+              what: msg('availabilityActive'),
               change: (match: FilterInput) =>
                 withNode(match, { spec: { ...match.info.node.spec, availability: 'active' } }),
             },
@@ -174,10 +184,13 @@ function plugins(
     rejections({ ...demand, plugins: alone }, info).includes('plugins'),
   );
   const text = (some: typeof all) =>
-    some.map(({ type, name }) => `${type.toLowerCase()} plugin ${name}`).join(' and ');
+    msg(
+      'allOf',
+      some.map(({ type, name }) => msg('plugin', type.toLowerCase(), name)),
+    );
   return {
-    text: `needs ${text(all)}${missing.length === 0 ? '' : `, has no ${text(missing)}`}`,
-    reason: `no ${text(missing)}`,
+    text: missing.length === 0 ? msg('needs', text(all)) : msg('needsButLacks', text(all), text(missing)),
+    reason: msg('lacks', text(missing)),
     remedies: missing.map((plugin) => ({
       what: text([plugin]),
       change: (match) => withPlugin(match, { type: plugin.type, name: plugin.name }),
@@ -196,8 +209,8 @@ function volumes(demand: Demand, wanted: NonNullable<Demand['volumes']>, info: N
   const names = (mounts: readonly { readonly source: string }[]) =>
     mounts.map(({ source }) => source).join(' and ');
   return {
-    text: `needs volume ${names(wanted.mounts)}${unfit.length === 0 ? '' : `, and ${names(unfit)} does not fit`}`,
-    reason: `no volume ${names(unfit)}`,
+    text: msg('needsVolumes', names(wanted.mounts), names(unfit)),
+    reason: msg('noVolume', names(unfit)),
     remedies: [],
   };
 }
@@ -237,19 +250,21 @@ function resourcesFinding({ task, info }: FilterInput): FindingDetails {
     ...wanted.generic.map(({ kind }) => freeText(info.generic, kind)),
   ];
   return {
-    text: `needs ${needs.join(' and ')}, ${free.join(' and ')} free`,
-    reason: [
-      ...short.map(({ unit, needs: amount, free: left }) => `${portionText(left, amount, unit)} unreserved`),
-      ...missing.map((resource) => `no ${genericText(resource)}`),
-    ].join(' and '),
+    text: msg('needsResources', msg('allOf', needs), msg('allOf', free)),
+    reason: msg('allOf', [
+      ...short.map(({ unit: [name, size], needs: amount, free: left }) =>
+        msg('unreserved', decimal(left / size), decimal(amount / size), name),
+      ),
+      ...missing.map((resource) => msg('lacks', genericText(resource))),
+    ]),
     remedies: [
       ...short.map(({ unit: [name, size], needs: amount, free: left, all, give }) => ({
         // If the machine does not have that much in total, freeing resources is not enough.
-        what: `${Math.ceil(((amount - left) / size) * 100) / 100} ${name} more${amount > all ? '' : ' free'}`,
+        what: msg('moreResources', Math.ceil(((amount - left) / size) * 100) / 100, name, amount <= all),
         change: give(amount - left),
       })),
       ...missing.map((resource) => ({
-        what: `${genericText(resource)} free`,
+        what: msg('freeResource', genericText(resource)),
         change: (match: FilterInput) =>
           withFree(match, {
             generic: [...match.info.generic.filter(({ kind }) => kind !== resource.kind), resource],
@@ -264,12 +279,12 @@ function constraintText({ key, operator, value }: Constraint): string {
 }
 
 /** The node's actual label value or role, for a constraint that it fails. */
-function actualText({ field, label }: Constraint, { node }: NodeInfo): string {
-  if (field === 'role') return ` (is ${node.role})`;
-  if (field !== 'node label' && field !== 'engine label') return '';
+function actualValue({ field, label }: Constraint, { node }: NodeInfo): Message | undefined {
+  if (field === 'role') return msg('actualRole', node.role);
+  if (field !== 'node label' && field !== 'engine label') return undefined;
   const labels = field === 'node label' ? node.spec.labels : (node.description?.engineLabels ?? []);
   const value = lookupLabel(labels, label);
-  return value === undefined ? ` (no ${label})` : ` (${label} is ${value})`;
+  return value === undefined ? msg('lacks', label) : msg('actualLabel', label, value);
 }
 
 /**
@@ -280,7 +295,7 @@ function constraintRemedy(constraint: Constraint): Finding['remedies'][number] {
   if (field === 'node label') {
     const equal = operator === '==';
     return {
-      what: equal ? `label ${label}=${value}` : `no label ${label}=${value}`,
+      what: equal ? msg('withLabel', label, value) : msg('withoutLabel', label, value),
       change: (match) => {
         const { spec } = match.info.node;
         const labels = equal ? setLabel(spec.labels, label, value) : removeLabel(spec.labels, label);
@@ -290,10 +305,10 @@ function constraintRemedy(constraint: Constraint): Finding['remedies'][number] {
   }
   const role = operator === '==' ? value : value === 'manager' ? 'worker' : 'manager';
   if (field === 'role' && (role === 'manager' || role === 'worker')) {
-    return { what: `role ${role}`, change: (match) => withNode(match, { role }) };
+    return { what: msg('withRole', role), change: (match) => withNode(match, { role }) };
   }
   const text = constraintText(constraint);
-  return { what: `no constraint ${text}`, change: (match) => withoutConstraint(match, text) };
+  return { what: msg('withoutConstraint', text), change: (match) => withoutConstraint(match, text) };
 }
 
 function withoutConstraint({ task, info }: FilterInput, text: string): FilterInput {
@@ -356,10 +371,10 @@ function genericText(resource: GenericResource): string {
 }
 
 /** Formats a free generic resource like `gpu=1` or `no gpu`. Named resources are counted. */
-function freeText(offer: readonly GenericResource[], kind: string): string {
+function freeText(offer: readonly GenericResource[], kind: string): Text {
   const free = offer.filter((resource) => resource.kind === kind);
   const [first] = free;
-  if (first === undefined) return `no ${kind}`;
+  if (first === undefined) return msg('lacks', kind);
   return `${kind}=${'value' in first ? first.value : free.length}`;
 }
 
@@ -369,11 +384,6 @@ type Unit = readonly [name: string, size: number];
 export const cpuUnit: Unit = ['CPU', 1e9];
 
 export const memoryUnit: Unit = ['MiB', 2 ** 20];
-
-/** Formats an amount like `0.3 of 0.5 CPU`. */
-function portionText(free: number, wanted: number, [name, size]: Unit): string {
-  return `${decimal(free / size)} of ${decimal(wanted / size)} ${name}`;
-}
 
 /** Formats a number with at most two decimals. */
 export function decimal(value: number): string {

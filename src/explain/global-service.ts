@@ -7,17 +7,12 @@ import { isJob } from '../model/job.ts';
 import type { Node, Service, Task } from '../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../model/state.ts';
 import { type Advice, forceUpdateAdvice, runsMoreSlots, verifiedAdvice } from './advice.ts';
+import { type Message, msg, type Text } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
-import {
-  chainOf,
-  type Explanation,
-  type ExplanationLink,
-  fitLine,
-  listOf,
-  type NodeRow,
-  type Rule,
-} from './explanation.ts';
+import type { CitedRule, Diagnosis, NodeFindings, Step } from './diagnosis.ts';
+import { chainOf } from './explanation.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
+import { fitLine, list } from './phrases.ts';
 import type { Change, RunRecord } from './record.ts';
 import { activate, dropConstraints, labelNode } from './remedies.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
@@ -28,24 +23,21 @@ export function isGlobal({ spec }: Service): boolean {
 }
 
 /** On which nodes a global service has tasks, and why not on the others. */
-export function explainGlobalService(record: RunRecord, service: Service): Explanation {
+export function explainGlobalService(record: RunRecord, service: Service): Diagnosis {
   const { name } = service.spec;
   const statuses = nodeStatuses(record, service);
   const without = statuses.filter(({ nodeStatus }) => nodeStatus.task === undefined);
-  const summary = `${name} has tasks on ${statuses.length - without.length} of ${statuses.length} nodes`;
-  const skipped = listOf(
-    without.map(({ node, nodeStatus }) => `${record.nodeName(node.id)} (${nodeStatus.reason})`),
+  const summary = msg('globalCoverage', name, statuses.length - without.length, statuses.length);
+  const skipped = list(
+    without.map(({ node, nodeStatus }) => msg('withDetail', record.nodeName(node.id), nodeStatus.reason)),
   );
   const created = record.changesOf('service').find(({ event }) => event.id === service.id);
   return {
     subject: name,
     line:
       without.length === 0
-        ? `${summary}.`
-        : fitLine(
-            `${summary}, not on ${skipped}.`,
-            `${summary}; the orchestrator leaves ${without.length} out.`,
-          ),
+        ? msg('sentence', summary)
+        : fitLine(msg('notOn', summary, skipped), msg('skipsNodes', summary, without.length)),
     chain: chainOf([
       ...(created === undefined ? [] : causesOf(record, created)),
       ...without
@@ -58,7 +50,7 @@ export function explainGlobalService(record: RunRecord, service: Service): Expla
 }
 
 /** Explains why one node has no task of a global service. Returns undefined if it has one. */
-export function explainAbsent(record: RunRecord, service: Service, nodeId: string): Explanation | undefined {
+export function explainAbsent(record: RunRecord, service: Service, nodeId: string): Diagnosis | undefined {
   if (record.state()?.get('node', nodeId) === undefined) return explainRemovedNode(record, service, nodeId);
   const found = nodeStatuses(record, service).find(({ node }) => node.id === nodeId);
   if (found === undefined || found.nodeStatus.task !== undefined) return undefined;
@@ -71,20 +63,17 @@ export function explainAbsent(record: RunRecord, service: Service, nodeId: strin
   const { name } = service.spec;
   return {
     subject: `${host} for ${name}`,
-    line: fitLine(
-      `The orchestrator keeps no task of ${name} on ${host}: ${nodeStatus.reason}.`,
-      `The orchestrator keeps no task of ${name} on ${host}.`,
-    ),
+    line: fitLine(msg('noGlobalTaskBecause', name, host, nodeStatus.reason), msg('noGlobalTask', name, host)),
     chain: chainOf(absenceLinks(record, service, node, nodeStatus)),
     nodes: [row],
     rule: ruleOf(service),
     next: nodeStatus.next,
-    ...(row.ifOnly && { ifOnly: `With ${remedyText(row.ifOnly)}, ${host} qualifies for ${name}.` }),
+    ...(row.ifOnly && { ifOnly: msg('ifOnlyQualifiesFor', remedyText(row.ifOnly), host, name) }),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
-function explainRemovedNode(record: RunRecord, service: Service, nodeId: string): Explanation {
+function explainRemovedNode(record: RunRecord, service: Service, nodeId: string): Diagnosis {
   const host = record.nodeName(nodeId);
   const { name } = service.spec;
   const removed = record
@@ -92,10 +81,10 @@ function explainRemovedNode(record: RunRecord, service: Service, nodeId: string)
     .findLast(({ event }) => event.id === nodeId && event.action === 'remove');
   return {
     subject: `${host} for ${name}`,
-    line: `${host} is no node of the swarm, so ${name} has no task there.`,
+    line: msg('nodeNotInSwarm', host, name),
     chain: chainOf(removed === undefined ? [] : causesOf(record, removed)),
     rule: ruleOf(service),
-    next: 'Nothing, until the machine joins.',
+    next: msg('untilJoin'),
   };
 }
 
@@ -103,7 +92,7 @@ function explainRemovedNode(record: RunRecord, service: Service, nodeId: string)
 function nodeStatuses(
   record: RunRecord,
   service: Service,
-): readonly { readonly node: Node; readonly nodeStatus: NodeStatus; readonly row: NodeRow }[] {
+): readonly { readonly node: Node; readonly nodeStatus: NodeStatus; readonly row: NodeFindings }[] {
   const leader = record.leader();
   const view = leader && schedulerViewOf(record.world, leader[0]);
   if (view === undefined) return [];
@@ -115,7 +104,10 @@ function nodeStatuses(
     const found = rows[i];
     if (node === undefined || found === undefined) return [];
     const tasks = [...view.store.tasksOfService(service.id)].filter((each) => each.nodeId === nodeId);
-    const constraint = found.rejected.find((reason) => reason.startsWith('constraint ')) ?? 'constraint';
+    const rejecting = found.checks.filter(({ verdict }) => verdict === 'rejects');
+    const constraint =
+      found.rejected[rejecting.findIndex(({ filter }) => filter === 'constraints')] ??
+      msg('constraintsUnmet');
     const nodeStatus = nodeStatusOf(service, node, tasks, constraint);
     const { ifOnly, ...row } = found;
     return nodeStatus.task === undefined
@@ -154,8 +146,8 @@ interface NodeStatus {
   /** The task that is meant to run there or, for a job, the task that completed. */
   readonly task?: Task;
   /** Why there is no task, or else the task's state. */
-  readonly reason: string;
-  readonly next: string;
+  readonly reason: Text;
+  readonly next: Message;
   /** The cause, if the user can fix it. */
   readonly fixable?: 'constraints' | 'availability' | 'restarts';
 }
@@ -178,7 +170,7 @@ function remediesOf(
   }
 }
 
-function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], constraint: string): NodeStatus {
+function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], constraint: Text): NodeStatus {
   const { name, mode, task: wanted } = service.spec;
   const job = mode.kind === 'global-job';
   const current = tasks.findLast(
@@ -186,48 +178,50 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
       desiredState <= TaskState.Complete && (!job || jobIteration === service.jobStatus?.iteration),
   );
   if (current !== undefined) {
-    return { task: current, reason: taskStateName(current.status.state), next: '' };
+    return {
+      task: current,
+      reason: msg('state', taskStateName(current.status.state)),
+      next: msg('nothingFollows'),
+    };
   }
   const { state } = node.status;
   const { availability } = node.spec;
   if (!meetsConstraints(wanted.placement.constraints, node)) {
     return {
       reason: constraint,
-      next: `Nothing, until the node meets the constraints of ${name}.`,
+      next: msg('untilConstraintsMet', name),
       fixable: 'constraints',
     };
   }
   if (isUnusable(node) || (job && (state !== 'ready' || availability !== 'active'))) {
     const up = availability === 'active';
     return {
-      reason: up ? state : availability,
-      next: job
-        ? 'The orchestrator looks at the job again when one of its tasks ends or it is updated.'
-        : 'The orchestrator creates a task as soon as the node is up and not drained.',
+      reason: msg('state', up ? state : availability),
+      next: job ? msg('jobReconciledLater') : msg('taskWhenUp'),
       ...(up ? {} : { fixable: 'availability' }),
     };
   }
   if (availability === 'pause') {
     return {
-      reason: 'pause',
-      next: 'The orchestrator creates a task when the node is active again.',
+      reason: msg('state', 'pause'),
+      next: msg('taskWhenActive'),
       fixable: 'availability',
     };
   }
   const dead = tasks.findLast(({ status }) => isTerminal(status.state));
   if (dead !== undefined && !job) {
     return {
-      reason: 'its last task ended and the restart policy allows no other',
-      next: 'Nothing, until the service is updated.',
+      reason: msg('restartsNotAllowed'),
+      next: msg('untilServiceUpdate'),
       fixable: 'restarts',
     };
   }
   return job
     ? {
-        reason: 'it came after the job was looked at',
-        next: 'The orchestrator looks at the job again when one of its tasks ends or it is updated.',
+        reason: msg('joinedAfterJob'),
+        next: msg('jobReconciledLater'),
       }
-    : { reason: 'the orchestrator has not looked yet', next: 'The orchestrator creates a task.' };
+    : { reason: msg('notReconciledYet'), next: msg('orchestratorCreatesTask') };
 }
 
 /** The causes of the latest relevant change to the node or service, then the orchestrator's decision. */
@@ -236,7 +230,7 @@ function absenceLinks(
   service: Service,
   node: Node,
   { reason }: NodeStatus,
-): readonly ExplanationLink[] {
+): readonly Step[] {
   const cause: Change | undefined = record.changes.findLast(
     ({ event }) =>
       (event.kind === 'node' && event.id === node.id && affectsPlacement(event)) ||
@@ -250,7 +244,7 @@ function absenceLinks(
     {
       at: cause.at,
       actor: 'orchestrator',
-      sentence: `The orchestrator leaves ${record.nodeName(node.id)} out: ${reason}.`,
+      sentence: msg('nodeSkipped', record.nodeName(node.id), reason),
       facts: {},
       event: cause.seq,
     },
@@ -270,15 +264,15 @@ function affectsPlacement(event: Change<'node' | 'service'>['event']): boolean {
   );
 }
 
-function ruleOf({ spec }: Service): Rule {
+function ruleOf({ spec }: Service): CitedRule {
   return isJob(spec.mode)
     ? {
-        text: 'A global job looks at nodes when it is created or updated, or one of its tasks ends.',
+        text: msg('ruleGlobalJob'),
         tag: 'src',
         reference: 'R-O65',
       }
     : {
-        text: 'A global service has one task on every node that is up, not drained, and meets its constraints.',
+        text: msg('ruleGlobalService'),
         tag: 'src',
         reference: 'R-O49',
       };

@@ -3,12 +3,14 @@
 
 import type { Service, Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
+import { msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
-import { chainOf, count, type Explanation } from './explanation.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import { chainOf } from './explanation.ts';
 import type { RunRecord } from './record.ts';
 
 /** Explains a job. The swarm must have a leader. */
-export function explainJob(record: RunRecord, service: Service): Explanation {
+export function explainJob(record: RunRecord, service: Service): Diagnosis {
   const { name, mode } = service.spec;
   const iteration = service.jobStatus?.iteration;
   // Only tasks of the current iteration count (R-O59).
@@ -18,15 +20,20 @@ export function explainJob(record: RunRecord, service: Service): Explanation {
   const complete = tasks.filter(({ status }) => status.state === TaskState.Complete);
   const inProgress = tasks.filter(isInProgress);
   const total = mode.kind === 'replicated-job' ? mode.totalCompletions : complete.length + inProgress.length;
-  const done = `${complete.length} of ${count(total, 'task')} ${total === 1 ? 'is' : 'are'} complete`;
-  const limitText = mode.kind === 'replicated-job' ? ` of at most ${mode.maxConcurrent}` : '';
+  const done = msg('jobProgress', complete.length, total);
   const finished = complete.length >= total;
   const line =
     finished && inProgress.length === 0
-      ? `${name} is done: ${done}.`
+      ? msg('jobDone', name, done)
       : inProgress.length === 0
-        ? `${name} stands still: ${done}, and none is under way.`
-        : `${name} is under way: ${done}, ${inProgress.length} under way${limitText}.`;
+        ? msg('jobStalled', name, done)
+        : msg(
+            'jobRunning',
+            name,
+            done,
+            inProgress.length,
+            mode.kind === 'replicated-job' ? mode.maxConcurrent : 0,
+          );
   const ids = new Set(tasks.map(({ id }) => id));
   const last =
     record.changesOf('task').findLast(({ event }) => ids.has(event.id)) ??
@@ -36,17 +43,17 @@ export function explainJob(record: RunRecord, service: Service): Explanation {
     line,
     chain: chainOf(last === undefined ? [] : causesOf(record, last)),
     rule: finished
-      ? { text: 'A task of a job that has ended well is not restarted.', tag: 'src', reference: 'R-O68' }
+      ? { text: msg('ruleJobComplete'), tag: 'src', reference: 'R-O68' }
       : {
-          text: 'A job looks at itself when it is created or updated, or one of its tasks ends.',
+          text: msg('ruleJob'),
           tag: 'src',
           reference: 'R-O60',
         },
     next: finished
-      ? 'Nothing, until the job is updated: then all of it runs again.'
+      ? msg('untilJobRerun')
       : inProgress.length === 0
-        ? 'Nothing, until the job is updated.'
-        : 'The orchestrator creates the next task when one ends, if more are wanted.',
+        ? msg('untilJobUpdate')
+        : msg('jobContinues'),
   };
 }
 

@@ -10,34 +10,43 @@ import type { Service, Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
 import { defaultMtu, vxlanOverhead } from '../model/traffic.ts';
 import type { Input } from '../sim/event.ts';
-import { chainOf, compareStrings, type Explanation, listOf, type Rule } from './explanation.ts';
+import { type Message, msg } from './catalogue/message.ts';
+import type { CitedRule, Diagnosis, Fix } from './diagnosis.ts';
+import { chainOf, compareStrings } from './explanation.ts';
 import { rootLink } from './links.ts';
+import { list } from './phrases.ts';
 import type { Event, RunRecord } from './record.ts';
 
 /** A network fault that is currently in effect. */
 export interface NetworkFault {
-  /** The event that injected the fault. */
-  readonly cause: Event;
+  /** The events that injected the fault. */
+  readonly causes: readonly Event[];
   /** A clause to follow "but", such as `4789/udp is closed on worker1`. */
-  readonly text: string;
+  readonly text: Message;
   readonly undo: readonly Input<SwarmTypes>[];
   /** The description of `undo`. */
-  readonly youCan: string;
-  readonly rule: Rule;
+  readonly youCan: readonly Fix[];
+  readonly rule: CitedRule;
 }
 
 const overlayPort = '4789/udp';
+const gossipPort = '7946';
 const gossipPorts = ['7946/udp', '7946/tcp'];
 
 /** All faults that may keep requests from reaching containers, newest first. */
 export function activeNetworkFaults(record: RunRecord): readonly NetworkFault[] {
   const found = new Map<string, NetworkFault>();
+  const closings = new Map<string, Map<string, Event>>();
   for (const event of record.events.toReversed()) {
     if (event.kind !== 'fault') continue;
     const { body } = event;
     if (body.kind === 'close' && record.world.isClosed(body.host, body.port)) {
-      const closed = closedPort(event, body.host, body.port);
-      if (closed !== undefined && !found.has(closed.text)) found.set(closed.text, closed);
+      const port = gossipPorts.includes(body.port) ? gossipPort : body.port;
+      if (port !== overlayPort && port !== gossipPort) continue;
+      const hosts = closings.get(port) ?? new Map<string, Event>();
+      if (hosts.has(body.host)) continue;
+      closings.set(port, hosts.set(body.host, event));
+      found.set(`${body.host}:${port}`, closedPort(port, new Map([[body.host, event]])));
     }
     if (body.kind === 'link' && body.settings.mtu !== undefined) {
       const hosts = [...new Set([...body.from, ...body.to])].sort(compareStrings);
@@ -45,27 +54,34 @@ export function activeNetworkFaults(record: RunRecord): readonly NetworkFault[] 
       if (!found.has(hosts.join())) found.set(hosts.join(), lowMtu(event, hosts, body.settings.mtu));
     }
   }
-  return [...found.values()].filter(({ undo }) => undo.length > 0);
+  // If a port is closed at both ends, opening it on one machine does not help.
+  const everywhere = [...closings].flatMap(([port, hosts]) =>
+    hosts.size > 1 ? [closedPort(port, hosts)] : [],
+  );
+  return [...found.values(), ...everywhere].filter(({ undo }) => undo.length > 0);
 }
 
-function closedPort(cause: Event, host: string, port: string): NetworkFault | undefined {
-  const isGossip = gossipPorts.includes(port);
-  if (port !== overlayPort && !isGossip) return undefined;
-  const name = isGossip ? '7946' : port;
-  const ports = isGossip ? gossipPorts : [port];
+/** @param closings by host, the fault that closed the port there */
+function closedPort(port: string, closings: ReadonlyMap<string, Event>): NetworkFault {
+  const isGossip = port === gossipPort;
+  const hosts = [...closings.keys()].sort(compareStrings);
   return {
-    cause,
-    text: `${name} is closed on ${host}`,
-    undo: ports.map((each) => ({ kind: 'fault', fault: { kind: 'open', host, port: each } })),
-    youCan: `Open ${name} again on ${host}.`,
+    causes: [...closings.values()].reverse(),
+    text: msg('portClosed', port, list(hosts, 3)),
+    undo: hosts.flatMap((host) =>
+      (isGossip ? gossipPorts : [port]).map(
+        (each): Input<SwarmTypes> => ({ kind: 'fault', fault: { kind: 'open', host, port: each } }),
+      ),
+    ),
+    youCan: [{ text: msg('openPort', port, list(hosts)) }],
     rule: isGossip
       ? {
-          text: 'Nodes tell each other of containers on port 7946, and give up who does not answer there.',
+          text: msg('ruleGossipPort'),
           tag: 'src',
           reference: 'R-N1',
         }
       : {
-          text: 'What containers on different machines send each other travels in packets to port 4789/udp.',
+          text: msg('ruleVxlanPort'),
           tag: 'src',
           reference: 'R-N17',
         },
@@ -75,13 +91,13 @@ function closedPort(cause: Event, host: string, port: string): NetworkFault | un
 function lowMtu(cause: Event, hosts: readonly string[], mtu: number): NetworkFault {
   const settings = { mtu: defaultMtu };
   return {
-    cause,
-    text: `answers over ${mtu - vxlanOverhead} bytes get lost between ${listOf(hosts, 3)}`,
+    causes: [cause],
+    text: msg('largeResponsesLost', mtu - vxlanOverhead, list(hosts, 3)),
     undo:
       mtu < defaultMtu ? [{ kind: 'fault', fault: { kind: 'link', from: hosts, to: hosts, settings } }] : [],
-    youCan: `Let packets of ${defaultMtu} bytes pass between ${listOf(hosts, 3)}.`,
+    youCan: [{ text: msg('raiseMtu', defaultMtu, list(hosts, 3)) }],
     rule: {
-      text: 'Packets of overlay networks have up to 1,500 bytes, unless the network has another com.docker.network.driver.mtu.',
+      text: msg('ruleMtu'),
       tag: 'src',
       reference: 'R-N18',
     },
@@ -191,19 +207,19 @@ export function diagnoseNetworkFault(
 export function explainUnreachable(
   record: RunRecord,
   service: Service,
-  summary: string,
-): Explanation | undefined {
+  summary: Message,
+): Diagnosis | undefined {
   if (activeNetworkFaults(record).length === 0) return undefined;
   const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(isRunning);
   const found = diagnoseNetworkFault(record, clientsOf(record, service), tasks.length);
   if (found === undefined) return undefined;
-  const { cause, text, rule, youCan } = found;
+  const { causes, text, rule, youCan } = found;
   return {
     subject: service.spec.name,
-    line: `${summary}, but ${text}.`,
-    chain: chainOf([rootLink(record, cause)]),
+    line: msg('but', summary, text),
+    chain: chainOf(causes.map((cause) => rootLink(record, cause))),
     rule,
-    next: 'Nothing: the managers see no fault, for they use other ports.',
+    next: msg('managersSeeNoFault'),
     youCan,
   };
 }

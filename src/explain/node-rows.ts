@@ -7,8 +7,10 @@ import { failuresThatDownRank, type NodeInfo } from '../manager/scheduler/nodes.
 import { evaluateNodes, type NodeVerdict } from '../manager/scheduler/verdict.ts';
 import { volumesWithout } from '../manager/scheduler/volumes.ts';
 import type { Task } from '../model/objects.ts';
-import { count, listOf, type NodeRow, type Remedy } from './explanation.ts';
+import { type Message, msg } from './catalogue/message.ts';
+import type { NodeFindings, NodeRemedy } from './diagnosis.ts';
 import { type FilterInput, findingsOf, withTasks } from './filter-findings.ts';
+import { list, quantity } from './phrases.ts';
 import type { RunRecord } from './record.ts';
 import { portHolders, type SchedulerView } from './scheduler-view.ts';
 
@@ -19,16 +21,16 @@ export function rowsOf(
   task: Task,
   verdicts: readonly NodeVerdict[],
   chosenId: string,
-): readonly NodeRow[] {
+): readonly NodeFindings[] {
   const chosen = verdicts.find(({ nodeId }) => nodeId === chosenId);
   const demand = demandOf(task, view.store, volumesWithout(view.scheduler.volumes, task.id));
-  return verdicts.map((verdict): NodeRow => {
+  return verdicts.map((verdict): NodeFindings => {
     const { nodeId, rank } = verdict;
     const info = view.scheduler.nodes.get(nodeId);
     const findings =
       info === undefined
         ? []
-        : findingsOf({ task, info }, demand, (port) => listOf(portHolders(record, view, nodeId, port)));
+        : findingsOf({ task, info }, demand, (port) => list(portHolders(record, view, nodeId, port)));
     const remedies = findings.filter(({ verdict: found }) => found === 'rejects');
     const ifOnly =
       info === undefined || nodeId === chosenId
@@ -55,7 +57,7 @@ function remedyOf(
   match: FilterInput,
   rejecting: ReturnType<typeof findingsOf>,
   chosen: NodeVerdict | undefined,
-): Remedy | undefined {
+): NodeRemedy | undefined {
   const remedies = rejecting.flatMap((finding) => finding.remedies);
   const changed = remedies.reduce((before, { change }) => change(before), match);
   const verdict = evaluate(view, changed);
@@ -74,7 +76,7 @@ function rankingRemedy(
   match: FilterInput,
   { rank }: NodeVerdict,
   chosen: NodeVerdict,
-): Remedy | undefined {
+): NodeRemedy | undefined {
   if (!isRanked(match.task)) return undefined;
   const { serviceId, serviceAnnotations } = match.task;
   const chosenRank = chosen.rank;
@@ -83,18 +85,20 @@ function rankingRemedy(
   const targetTasks = Math.min(rank.serviceTasks, chosenRank.serviceTasks);
   const fewer = withTasks(withoutPenalty, serviceId, targetTasks);
   const candidates: {
-    readonly changes: readonly string[];
+    readonly changes: readonly Message[];
     readonly match: FilterInput;
     readonly rival?: NodeVerdict;
   }[] = [];
-  const fewerFailures = failing ? [`fewer than ${failuresThatDownRank} failures`] : [];
+  const fewerFailures = failing ? [msg('fewerFailures', failuresThatDownRank)] : [];
   const fewerTasks =
-    targetTasks < rank.serviceTasks ? [`${count(targetTasks, 'task')} of ${serviceAnnotations.name}`] : [];
+    targetTasks < rank.serviceTasks
+      ? [msg('tasksOfService', quantity(targetTasks, 'task'), serviceAnnotations.name)]
+      : [];
   candidates.push({ changes: [...fewerFailures, ...fewerTasks], match: fewer });
   for (const total of [chosenRank.totalTasks, chosenRank.totalTasks - 1]) {
     if (total < targetTasks || total >= fewer.info.active) continue;
     candidates.push({
-      changes: [...fewerFailures, ...fewerTasks, `${count(total, 'task')} in all`],
+      changes: [...fewerFailures, ...fewerTasks, msg('tasksInTotal', quantity(total, 'task'))],
       match: { ...fewer, info: { ...fewer.info, active: total } },
     });
   }
@@ -103,7 +107,7 @@ function rankingRemedy(
     changes: [
       ...fewerFailures,
       ...fewerTasks,
-      `${count(more, 'task')} more on ${record.nodeName(chosen.nodeId)}`,
+      msg('moreTasksOn', quantity(more, 'task'), record.nodeName(chosen.nodeId)),
     ],
     match: fewer,
     rival: { ...chosen, rank: { ...chosenRank, totalTasks: chosenRank.totalTasks + more } },
@@ -146,6 +150,6 @@ export function compareVerdicts(a: NodeVerdict, b: NodeVerdict): number {
 }
 
 /** Formats a remedy like `1.5 CPU more free and label zone=b`. */
-export function remedyText({ changes }: Remedy): string {
-  return listOf(changes, 3);
+export function remedyText({ changes }: NodeRemedy): Message {
+  return list(changes, 3);
 }

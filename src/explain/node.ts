@@ -8,24 +8,20 @@ import type { Node, Service, Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { forceUpdate, isReady, isUsable, restoreAdvice, restoreHosts, verifiedAdvice } from './advice.ts';
 import { currentOutage, type Outage } from './availability.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
+import type { CitedRule, Diagnosis, Step } from './diagnosis.ts';
 import { lastDisruption, lastRecovery } from './disruptions.ts';
 import { explainLeader, hasQuorumLeader } from './election.ts';
-import {
-  chainOf,
-  count,
-  type Explanation,
-  type ExplanationLink,
-  listOf,
-  type Rule,
-  seconds,
-} from './explanation.ts';
+import { chainOf } from './explanation.ts';
+import { heartbeatSilence, timerOrigin } from './origins.ts';
+import { duration, list, quantity } from './phrases.ts';
 import { type Change, type Event, type RunRecord, stateOf } from './record.ts';
 import { activate } from './remedies.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 
 /** Returns undefined if the machine was never part of the swarm. */
-export function explainNode(record: RunRecord, host: string): Explanation | undefined {
+export function explainNode(record: RunRecord, host: string): Diagnosis | undefined {
   const id = record.nodeId(host);
   if (id === undefined) return undefined;
   const changes = record.changesOf('node').filter(({ event }) => event.id === id);
@@ -34,7 +30,7 @@ export function explainNode(record: RunRecord, host: string): Explanation | unde
   if (last.event.action === 'remove') {
     return {
       subject: host,
-      line: `${host} is no node of the swarm any more: it was removed.`,
+      line: msg('nodeWasRemoved', host),
       chain: chainOf(causesOf(record, last)),
     };
   }
@@ -50,7 +46,7 @@ export function explainNode(record: RunRecord, host: string): Explanation | unde
   if (outage !== undefined && node.status.state !== 'down')
     return explainUnnoticed(record, host, node, outage, stateChange);
   if (record.leader() === undefined) {
-    const line = `The last record says ${host} is ${node.status.state}; no manager leads, so nobody knows.`;
+    const line = msg('nodeStateWithoutLeader', host, msg('state', node.status.state));
     return { ...explainLeader(record), subject: host, line };
   }
   switch (node.status.state) {
@@ -70,21 +66,24 @@ function explainUnnoticed(
   node: Node,
   { textWithDuration, cause }: Outage,
   stateChange: Change<'node'>,
-): Explanation {
+): Diagnosis {
   const grace = currentGrace(record, node);
   const left = grace && grace.begun.at + grace.periods * grace.period - record.world.now;
   const hasLeader = record.leader() !== undefined;
   const advice = restoreAdvice(record, [host]);
   return {
     subject: host,
-    line: `${host} ${textWithDuration}; ${hasLeader ? 'the swarm still calls it' : 'by the last record it is'} ${node.status.state}.`,
-    chain: chainOf([...(grace?.links ?? causesOf(record, stateChange)), ...(cause ? [cause.link] : [])]),
+    line: msg('outageUnnoticed', host, textWithDuration, hasLeader, msg('state', node.status.state)),
+    chain: chainOf([
+      ...(cause ? [cause.link] : causesOf(record, stateChange)),
+      ...(grace ? graceLinks(grace, record.world.now) : []),
+    ]),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: ruleOf(grace?.periods ?? graceNormal),
     next:
       hasQuorumLeader(record) && left !== undefined && left > 0
-        ? `The dispatcher marks it down in ${seconds(left)}, when its grace ends. Then its tasks are replaced.`
-        : 'The dispatcher marks it down once a manager leads and its grace has ended.',
+        ? msg('markedDownIn', duration(left))
+        : msg('markedDownOnceLeader'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -96,7 +95,7 @@ interface GracePeriod {
   readonly period: number;
   readonly base: number;
   readonly periods: number;
-  readonly links: readonly ExplanationLink[];
+  readonly drawn: number;
 }
 
 /** The node's current grace period. It is longer while a new leader waits for the node. */
@@ -112,14 +111,14 @@ function currentGrace(record: RunRecord, node: Node): GracePeriod | undefined {
   );
 }
 
-function ruleOf(periods: number): Rule {
+function ruleOf(periods: number): CitedRule {
   return periods === graceUnknown
     ? {
-        text: 'A node that a new leader awaits has six heartbeat periods of grace.',
+        text: msg('ruleGraceAfterElection'),
         tag: 'src',
         reference: 'R-R156',
       }
-    : { text: 'A node has three heartbeat periods of grace.', tag: 'src', reference: 'R-R169' };
+    : { text: msg('ruleGrace'), tag: 'src', reference: 'R-R169' };
 }
 
 /** The grace period that began in event `seq`. */
@@ -130,30 +129,33 @@ function graceFrom(record: RunRecord, node: Node, seq: number, periods: number):
   const host = node.description?.hostname ?? node.id;
   const base = record.clusterSpec(seq).dispatcherHeartbeat || defaultClusterSpec.dispatcherHeartbeat;
   const period = Math.max(0, base - periodJitter + draw.drawn);
-  const heartbeat = begun.body.kind === 'call' && begun.body.call.method === 'dispatcher.heartbeat';
-  const action = heartbeat ? `accepts a heartbeat of ${host}` : `starts the grace of ${host}`;
-  const range = { from: base - periodJitter, to: base + periodJitter };
-  return {
-    host,
-    begun,
-    period,
-    base,
-    periods,
-    links: [
-      { at: begun.at, actor: 'dispatcher', sentence: `The dispatcher ${action}.`, facts: {}, event: seq },
-      {
-        at: begun.at,
-        actor: 'dispatcher',
-        sentence: `The dispatcher draws a period of ${seconds(period, 2)}, from ${seconds(range.from)} to ${seconds(range.to)}.`,
-        facts: { period, ...range, drawn: draw.drawn },
-        event: seq,
-        root: 'draw',
-      },
-    ],
-  };
+  return { host, begun, period, base, periods, drawn: draw.drawn };
 }
 
-function explainDown(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Explanation {
+/** The start of a grace period, and the heartbeat period that applies at time `at`. */
+function graceLinks({ host, begun, period, base, drawn }: GracePeriod, at: number): readonly Step[] {
+  const isHeartbeat = begun.body.kind === 'call' && begun.body.call.method === 'dispatcher.heartbeat';
+  const range = { from: base - periodJitter, to: base + periodJitter };
+  return [
+    {
+      at: begun.at,
+      actor: 'dispatcher',
+      sentence: isHeartbeat ? msg('heartbeatAccepted', host) : msg('gracePeriodStarts', host),
+      facts: {},
+      event: begun.seq,
+    },
+    {
+      at,
+      actor: 'dispatcher',
+      sentence: msg('heartbeatPeriod', duration(period, 2), duration(range.from), duration(range.to)),
+      facts: { period, ...range, drawn },
+      event: begun.seq,
+      root: 'draw',
+    },
+  ];
+}
+
+function explainDown(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
   const expired = record.lastEvent(
     stateChange.seq,
     ({ body }) =>
@@ -164,71 +166,57 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   if (expired === undefined || grace === undefined) {
     return {
       subject: host,
-      line: `${host} is down since ${formatTime(stateChange.at)}.`,
+      line: msg('nodeDown', host, formatTime(stateChange.at)),
       chain: chainOf(causesOf(record, stateChange)),
     };
   }
-  const blow = lastDisruption(record, host, expired.seq);
+  const { isHealthy } = heartbeatSilence(record, host, expired);
+  const disruption = lastDisruption(record, host, expired.seq);
   const recovery = restoreHosts(record, [host]);
   const advice = recovery && verifiedAdvice(record, [recovery], (world) => isReady(world, node.id));
   const limit = periods * grace.period;
   const silent = expired.at - grace.begun.at;
-  const replaced = record
-    .changesOf('task')
-    .filter(
-      ({ event, seq }) =>
-        event.action === 'create' && seq !== stateChange.seq && !record.isBefore(seq, stateChange.seq),
-    );
-  const chain: ExplanationLink[] = [
-    ...(blow ? [blow.link] : []),
-    ...grace.links,
+  const chain: Step[] = [
+    ...timerOrigin(record, expired),
+    ...graceLinks(grace, expired.at).slice(isHealthy ? 0 : -1),
     {
       at: expired.at,
       actor: 'dispatcher',
-      sentence: `The dispatcher's timer ends: ${periods} × ${seconds(grace.period, 2)} = ${seconds(limit, 2)} without a heartbeat.`,
+      sentence: msg('gracePeriodEnds', periods, duration(grace.period, 2), duration(limit, 2)),
       facts: { periods, period: grace.period, limit, silent },
       event: expired.seq,
-      root: 'timer',
     },
     {
       at: stateChange.at,
       actor: 'dispatcher',
-      sentence: `The dispatcher marks ${host} down.`,
+      sentence: msg('nodeMarked', host, msg('state', 'down')),
       facts: { message: node.status.message },
       event: stateChange.seq,
     },
   ];
   return {
     subject: host,
-    line: `${host} is down since ${formatTime(stateChange.at)}: no heartbeat for ${seconds(silent)}, limit ${seconds(limit)}.`,
+    line: msg('nodeDownAfterSilence', host, formatTime(stateChange.at), duration(silent), duration(limit)),
     chain: chainOf(chain),
-    ...(blow && { since: { at: blow.event.at, what: blow.what } }),
+    ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
     rule: ruleOf(periods),
-    next:
-      replaced.length > 0
-        ? `The orchestrator replaces the tasks of ${host}. Containers that still run there are not stopped.`
-        : `The orchestrator replaces what ${host} ran. Containers that still run there are not stopped.`,
+    next: msg('tasksReplaced', host),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
-function explainAwaited(
-  record: RunRecord,
-  host: string,
-  node: Node,
-  stateChange: Change<'node'>,
-): Explanation {
+function explainAwaited(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
   const [leader] = record.leader() ?? [stateChange.host];
   return {
     subject: host,
-    line: `${leader} leads anew and awaits ${host}: its state is ${node.status.state}.`,
+    line: msg('nodeAwaited', leader, host, msg('state', node.status.state)),
     chain: chainOf(causesOf(record, stateChange)),
     rule: ruleOf(graceUnknown),
-    next: `The dispatcher marks ${host} ready when its agent registers, or down when the grace ends.`,
+    next: msg('readyOrDown', host),
   };
 }
 
-function explainReady(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Explanation {
+function explainReady(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
   const state = record.state();
   const tasks = (state?.tasksOfNode(node.id) ?? []).filter(isMeantToRun);
   if (node.spec.availability !== 'active')
@@ -261,12 +249,10 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
   const limit = graceNormal * (grace?.period ?? 0);
   return {
     subject: host,
-    line: grace
-      ? `${host} is ready: its last heartbeat is ${seconds(silent)} old, limit ${seconds(limit)}.`
-      : `${host} is ready: its agent has registered.`,
-    chain: chainOf([...causesOf(record, stateChange), ...(grace?.links ?? [])]),
-    rule: { text: 'A node has three heartbeat periods of grace.', tag: 'src', reference: 'R-R168' },
-    next: `${host} runs ${count(tasks.length, 'task')}; the dispatcher marks it down when a grace ends.`,
+    line: grace ? msg('nodeReady', host, duration(silent), duration(limit)) : msg('nodeRegistered', host),
+    chain: chainOf([...causesOf(record, stateChange), ...(grace ? graceLinks(grace, grace.begun.at) : [])]),
+    rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
+    next: msg('nodeRunsTasks', host, quantity(tasks.length, 'task')),
   };
 }
 
@@ -291,7 +277,7 @@ function explainInactive(
   node: Node,
   stateChange: Change<'node'>,
   tasks: number,
-): Explanation {
+): Diagnosis {
   const { availability } = node.spec;
   const drained = availability === 'drain';
   const change =
@@ -307,15 +293,15 @@ function explainInactive(
   const advice = active && verifiedAdvice(record, [active], (world) => isUsable(world, node.id));
   return {
     subject: host,
-    line: `${host} is ${drained ? 'drained' : 'paused'} since ${formatTime(change.at)}: it gets no new tasks, and has ${tasks}.`,
+    line: msg('nodeInactive', host, drained, formatTime(change.at), tasks),
     chain: chainOf(causesOf(record, change)),
     rule: drained
       ? {
-          text: 'The orchestrator stops the tasks of a drained node and places their replacements elsewhere.',
+          text: msg('ruleDrain'),
           tag: 'docs',
           reference: 'R-O45',
         }
-      : { text: 'A paused node keeps its tasks and gets no new ones.', tag: 'docs', reference: 'R-R191' },
+      : { text: msg('rulePause'), tag: 'docs', reference: 'R-R191' },
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -327,7 +313,7 @@ function explainEmpty(
   change: Change<'node'>,
   recovery: ReturnType<typeof lastRecovery>,
   services: readonly Service[],
-): Explanation {
+): Diagnosis {
   const state = record.state();
   const counts = services.map((service) => {
     const wanted = (state?.tasksOfService(service.id) ?? []).filter(
@@ -352,14 +338,14 @@ function explainEmpty(
     service &&
     forceUpdate(
       record,
-      `Restart all tasks, a few at a time, with docker service update --force ${name}.`,
+      { text: msg('rebalance'), command: `docker service update --force ${name}` },
       service,
     );
   const advice =
     force &&
     verifiedAdvice(record, [force], (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun));
   const { at, seq } = change;
-  const linkOf = (actor: string, sentence: string, facts: ExplanationLink['facts']): ExplanationLink => ({
+  const linkOf = (actor: string, sentence: Message, facts: Step['facts']): Step => ({
     at,
     actor,
     sentence,
@@ -370,27 +356,21 @@ function explainEmpty(
     subject: host,
     line:
       running >= wanted
-        ? `${host} is ready and stays empty: all ${running} ${counts.length === 1 ? `${name} tasks` : 'tasks'} run elsewhere.`
-        : `${host} is ready and empty: ${running} of ${wanted} tasks run elsewhere.`,
+        ? msg('nodeStaysEmpty', host, running, counts.length === 1 ? name : '')
+        : msg('nodeEmpty', host, running, wanted),
     chain: chainOf([
       ...(recovery ? [recovery.link] : []),
       ...causesOf(record, change),
-      linkOf(
-        'orchestrator',
-        `The orchestrator compares wanted ${wanted} with running ${running} for ${listOf(names)}.`,
-        { wanted, running },
-      ),
+      linkOf('orchestrator', msg('orchestratorCompares', wanted, running, list(names)), { wanted, running }),
       linkOf(
         'scheduler',
-        waiting === 0
-          ? `The scheduler has nothing to place: ${waiting} tasks wait.`
-          : `The scheduler has ${count(waiting, 'task')} that ${waiting === 1 ? 'does' : 'do'} not run yet.`,
+        waiting === 0 ? msg('nothingToSchedule') : msg('tasksNotRunning', quantity(waiting, 'task')),
         { waiting },
       ),
     ]),
     ...(recovery && { since: { at: recovery.event.at, what: recovery.what } }),
-    rule: { text: 'Running tasks are not moved for balance.', tag: 'docs', reference: 'R-O47' },
-    next: `The next new task of ${name} prefers ${host}, which runs 0 of them.`,
+    rule: { text: msg('ruleNoRebalance'), tag: 'docs', reference: 'R-O47' },
+    next: msg('nextTaskPrefers', name, host),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -7,23 +7,19 @@ import type { Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
 import { assert } from '../sim/assert.ts';
 import { forceUpdateAdvice, runsInSlot, runsNewTask, verifiedAdvice } from './advice.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
-import {
-  chainOf,
-  compareStrings,
-  count,
-  type Explanation,
-  type ExplanationLink,
-  listOf,
-} from './explanation.ts';
+import type { Diagnosis, Fix, Step } from './diagnosis.ts';
+import { chainOf, compareStrings } from './explanation.ts';
 import { findingsOf } from './filter-findings.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
+import { fitLine, list, quantity, quote } from './phrases.ts';
 import type { RunRecord } from './record.ts';
 import { dropConstraints, remediesFor } from './remedies.ts';
 import { portHolders, reservationHolders, type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 
 /** Explains why a task is waiting for a node, or for admission to its preassigned node. */
-export function explainPendingTask(record: RunRecord, task: Task): Explanation {
+export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
   const name = record.taskName(task);
   const changes = record.changesOf('task').filter(({ event }) => event.id === task.id);
   const last = changes.at(-1);
@@ -33,9 +29,9 @@ export function explainPendingTask(record: RunRecord, task: Task): Explanation {
   if (view === undefined) {
     return {
       subject: name,
-      line: `${name} waits: no manager leads, so nobody places tasks.`,
+      line: msg('pendingWithoutLeader', name),
       chain: chainOf(links),
-      next: 'Nothing, until a manager leads.',
+      next: msg('untilLeader'),
     };
   }
   const all = evaluateNodes(view.scheduler, task, view.store, view.now);
@@ -46,22 +42,20 @@ export function explainPendingTask(record: RunRecord, task: Task): Explanation {
     const toStop = task.desiredState > TaskState.Complete;
     return {
       subject: name,
-      line: toStop
-        ? `${name} waits, and nobody looks at it: it was to stop when this manager took over.`
-        : `${name} waits, and nobody looks at it again: it was refused after an update of its service.`,
+      line: toStop ? msg('pendingNotLoaded', name) : msg('pendingOutdated', name),
       chain: chainOf(links),
       nodes: rows,
       rule: toStop
-        ? { text: 'A new leader leaves alone what waits and is to stop.', tag: 'src', reference: 'R-S3' }
+        ? { text: msg('ruleNotLoaded'), tag: 'src', reference: 'R-S3' }
         : {
-            text: 'A waiting task of an older spec is tried once more, and then no more.',
+            text: msg('ruleOutdated'),
             tag: 'src',
             reference: 'R-S38',
           },
       ...(toStop
-        ? { next: 'Nothing: it goes with the history of its slot.' }
+        ? { next: msg('removedWithHistory') }
         : {
-            next: 'Nothing, until it is replaced or another manager leads.',
+            next: msg('untilReplaced'),
             ...forceAdvice(record, task.serviceId),
           }),
     };
@@ -69,36 +63,33 @@ export function explainPendingTask(record: RunRecord, task: Task): Explanation {
   const nearest = rows
     .filter((row) => row.ifOnly !== undefined)
     .sort((a, b) => (a.ifOnly?.changes.length ?? 0) - (b.ifOnly?.changes.length ?? 0))[0];
-  const ifOnly = nearest?.ifOnly && `With ${remedyText(nearest.ifOnly)}, ${nearest.node} takes ${name}.`;
+  const ifOnly = nearest?.ifOnly && msg('ifOnlyTakes', remedyText(nearest.ifOnly), nearest.node, name);
   const { err } = task.status;
   const details = findBlockers(record, view, task, verdicts);
   const advice = adviceFor(record, view, task, details, verdicts);
   const at = last?.at ?? record.world.now;
   const event = last?.seq ?? record.last.seq;
-  const line = `${name} waits: ${err === '' ? 'the scheduler has not looked at it yet' : err}.`;
+  const line = msg('pending', name, err === '' ? msg('notScheduledYet') : err);
   return {
     subject: name,
-    line:
-      line.split(' ').length <= 18
-        ? line
-        : `${name} waits: each of ${count(verdicts.length, 'node')} fails a filter of the scheduler.`,
+    line: fitLine(line, msg('pendingOnAllNodes', name, quantity(verdicts.length, 'node'))),
     chain: chainOf([
       ...links,
       ...details
         .slice(0, 3)
         .flatMap(({ sentence, facts, held }) =>
           [sentence, ...(held === undefined ? [] : [held])].map(
-            (text): ExplanationLink => ({ at, actor: 'scheduler', sentence: text, facts, event }),
+            (text): Step => ({ at, actor: 'scheduler', sentence: text, facts, event }),
           ),
         ),
     ]),
     nodes: rows,
     rule: {
-      text: 'A task waits until a node changes, a reservation is freed or the spec changes.',
+      text: msg('rulePending'),
       tag: 'src',
       reference: 'R-S26',
     },
-    next: 'Nothing, for ever, unless one of these happens.',
+    next: msg('untilOneOfThese'),
     ...(ifOnly && { ifOnly }),
     ...(advice !== undefined && { youCan: advice }),
   };
@@ -110,7 +101,7 @@ function adviceFor(
   task: Task,
   details: readonly Blocker[],
   verdicts: readonly NodeVerdict[],
-): string | undefined {
+): readonly Fix[] | undefined {
   const helps = runsInSlot(record, task);
   const remedies = details.flatMap(({ filter }) => {
     // Fixing one filter helps only on nodes that no other filter rejects.
@@ -133,7 +124,7 @@ function isUnqueued({ scheduler }: SchedulerView, task: Task): boolean {
 }
 
 /** Suggests a forced update, if that gets a new task running. */
-function forceAdvice(record: RunRecord, serviceId: string): Pick<Explanation, 'youCan'> {
+function forceAdvice(record: RunRecord, serviceId: string): Pick<Diagnosis, 'youCan'> {
   const service = record.state()?.get('service', serviceId);
   if (service === undefined) return {};
   const force = forceUpdateAdvice(record, service);
@@ -143,10 +134,10 @@ function forceAdvice(record: RunRecord, serviceId: string): Pick<Explanation, 'y
 
 interface Blocker {
   readonly filter: FilterName;
-  readonly sentence: string;
-  readonly facts: ExplanationLink['facts'];
+  readonly sentence: Message;
+  readonly facts: Step['facts'];
   /** A sentence that names the tasks holding the missing resource. */
-  readonly held?: string;
+  readonly held?: Message;
 }
 
 /**
@@ -172,9 +163,9 @@ function nearest(
 }
 
 const blockerPhrases = {
-  plugins: 'a plugin missing',
-  platform: 'another platform',
-  volumes: 'no cluster volume that fits',
+  plugins: msg('blockerPlugin'),
+  platform: msg('blockerPlatform'),
+  volumes: msg('blockerVolume'),
 } as const;
 
 /**
@@ -209,19 +200,23 @@ function describeBlocker(
   filter: FilterName,
   rejecting: readonly NodeVerdict[],
 ): Omit<Blocker, 'filter'> {
-  const names = listOf(rejecting.map(({ nodeId }) => record.nodeName(nodeId)).sort(compareStrings));
+  const names = list(rejecting.map(({ nodeId }) => record.nodeName(nodeId)).sort(compareStrings));
   const facts = { nodes: rejecting.length };
   switch (filter) {
     case 'ready':
       return {
-        sentence: `The scheduler skips ${names}: not ready, or not active.`,
+        sentence: msg('nodesSkipped', names),
         facts,
       };
     case 'constraints': {
       const [constraint = ''] = task.spec.placement.constraints;
       const all = task.spec.placement.constraints.length;
       return {
-        sentence: `The scheduler finds ${all === 1 ? `constraint "${constraint}"` : `${all} constraints`} not met by ${names}.`,
+        sentence: msg(
+          'constraintsNotMet',
+          all === 1 ? msg('oneConstraint', quote(constraint)) : quantity(all, 'constraint'),
+          names,
+        ),
         facts: { ...facts, constraint },
       };
     }
@@ -236,7 +231,7 @@ function describeBlocker(
         ...(memoryBytes > info.memoryBytes ? reservationHolders(record, view, nodeId, 'memory') : []),
       ];
       return {
-        sentence: `The scheduler finds ${short?.reason} on ${record.nodeName(nodeId)}.`,
+        sentence: msg('blockerOn', short?.reason ?? '', record.nodeName(nodeId)),
         facts: {
           ...facts,
           nanoCpus: info.nanoCpus,
@@ -245,7 +240,7 @@ function describeBlocker(
           wantedBytes: memoryBytes,
         },
         ...(holders.length > 0 && {
-          held: `The scheduler counts what is reserved there: ${listOf(holders, 3)}.`,
+          held: msg('reservationsThere', list(holders, 3)),
         }),
       };
     }
@@ -253,18 +248,18 @@ function describeBlocker(
       const [port = ''] = demandOf(task, view.store).hostPorts;
       const holders = rejecting.flatMap(({ nodeId }) => portHolders(record, view, nodeId, port));
       return {
-        sentence: `The scheduler finds host port ${port} held by ${listOf(holders, 3)}.`,
+        sentence: msg('hostPortHeld', port, list(holders, 3)),
         facts: { ...facts, port },
       };
     }
     case 'max replicas':
       return {
-        sentence: `The scheduler finds the limit of ${task.spec.placement.maxReplicas} a node reached on ${names}.`,
+        sentence: msg('maxReplicasReached', task.spec.placement.maxReplicas, names),
         facts: { ...facts, limit: task.spec.placement.maxReplicas },
       };
     default:
       return {
-        sentence: `The scheduler finds ${blockerPhrases[filter]} on ${names}.`,
+        sentence: msg('blockerOn', blockerPhrases[filter], names),
         facts,
       };
   }

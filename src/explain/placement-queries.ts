@@ -4,9 +4,13 @@
 import { demandOf, rejections } from '../manager/scheduler/filter.ts';
 import type { Service } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
-import type { Decider, Explanation, NodeRow } from './explanation.ts';
+import { english } from './catalogue/english.ts';
+import { type Message, msg, render, type Text } from './catalogue/message.ts';
+import type { Diagnosis, NodeFindings } from './diagnosis.ts';
+import type { Decider } from './explanation.ts';
 import { explainAbsent, explainGlobalService, isGlobal } from './global-service.ts';
 import { remedyText } from './node-rows.ts';
+import { fitLine } from './phrases.ts';
 import type { RunRecord } from './record.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 import { explainService } from './service.ts';
@@ -16,7 +20,7 @@ import { explainPlacement, findTask } from './task.ts';
  * Explains the placement of a task, of a global service's tasks, or of a replicated service's latest task.
  * Returns undefined if `subject` is neither a task nor a service.
  */
-export function explainWhere(record: RunRecord, subject: string): Explanation | undefined {
+export function explainWhere(record: RunRecord, subject: string): Diagnosis | undefined {
   const service = record.state()?.findByName('service', subject);
   if (service === undefined) return explainPlacement(record, findTask(record, subject));
   if (isGlobal(service)) return explainGlobalService(record, service);
@@ -28,7 +32,7 @@ export function explainWhere(record: RunRecord, subject: string): Explanation | 
  * Explains why a task, or a service's task, is not on a node. Undefined if the node, task or service is
  * unknown.
  */
-export function explainWhyNot(record: RunRecord, host: string, subject: string): Explanation | undefined {
+export function explainWhyNot(record: RunRecord, host: string, subject: string): Diagnosis | undefined {
   const nodeId = record.nodeId(host);
   if (nodeId === undefined) return undefined;
   const service = record.state()?.findByName('service', subject);
@@ -47,13 +51,17 @@ export function explainWhyNot(record: RunRecord, host: string, subject: string):
     line: whyNot(host, explanation, row, chosen, fitsNow(record, nodeId, explanation)),
     nodes: [row, chosen].filter((each) => each !== undefined),
     ...(row?.ifOnly && {
-      ifOnly: `With ${remedyText(row.ifOnly)}, ${host} ${row.ifOnly.outcome === 'qualifies' ? 'qualifies' : 'comes first'}.`,
+      ifOnly: msg(
+        row.ifOnly.outcome === 'qualifies' ? 'ifOnlyQualifies' : 'ifOnlyRanksFirst',
+        remedyText(row.ifOnly),
+        host,
+      ),
     }),
   };
 }
 
 /** Whether the filters would accept the task on the node now. */
-function fitsNow(record: RunRecord, nodeId: string, { subject }: Explanation): boolean {
+function fitsNow(record: RunRecord, nodeId: string, { subject }: Diagnosis): boolean {
   const [leader] = record.leader() ?? [];
   const view = leader === undefined ? undefined : schedulerViewOf(record.world, leader);
   const info = view?.scheduler.nodes.get(nodeId);
@@ -64,50 +72,47 @@ function fitsNow(record: RunRecord, nodeId: string, { subject }: Explanation): b
   return rejections(demandOf(change.event.after, view.store), info).length === 0;
 }
 
-/** The past participles of availabilities, for use in sentences. */
-const participles: ReadonlyMap<string, string> = new Map([
-  ['drain', 'drained'],
-  ['pause', 'paused'],
-]);
+/** Turns an availability into a participle, for use in a sentence. */
+function asParticiple(reason: Text): Text {
+  const word = render(reason, english);
+  return word === 'drain' || word === 'pause'
+    ? msg('state', word === 'drain' ? 'drained' : 'paused')
+    : reason;
+}
 
 function whyNot(
   host: string,
-  { subject: name, decidedBy }: Explanation,
-  row: NodeRow | undefined,
-  chosen: NodeRow | undefined,
+  { subject: name, decidedBy }: Diagnosis,
+  row: NodeFindings | undefined,
+  chosen: NodeFindings | undefined,
   now: boolean,
-): string {
-  if (decidedBy === 'preset')
-    return `The orchestrator made ${name} for ${chosen?.node}, and for no other node.`;
-  if (row === undefined) return `${host} was no node of the swarm when the scheduler looked at ${name}.`;
+): Message {
+  if (decidedBy === 'preset') return msg('createdForOtherNode', name, chosen?.node ?? '');
+  if (row === undefined) return msg('notInSwarmThen', host, name);
   if (row.rejected.length > 0 && chosen !== undefined) {
-    const reasons = row.rejected.map((reason) => participles.get(reason) ?? reason).join('; ');
-    const prefix = `${host} was passed over for ${name}: ${reasons} then`;
-    const line = now ? `${prefix}, and it qualifies now.` : `${prefix}.`;
-    return line.split(' ').length <= 18
-      ? line
-      : `${host} was passed over for ${name}: ${row.rejected.length} filters of the scheduler rejected it then.`;
+    const reasons = msg('semicolonSeparated', row.rejected.map(asParticiple));
+    const prefix = msg('passedOver', host, name, reasons);
+    const line = now ? msg('qualifiesNow', prefix) : msg('sentence', prefix);
+    return fitLine(line, msg('passedOverByFilters', host, name, row.rejected.length));
   }
   if (row.rejected.length > 0) {
-    const reasons = `${host} does not qualify for ${name}: ${row.rejected.join('; ')}.`;
-    return reasons.split(' ').length <= 18
-      ? reasons
-      : `${host} does not qualify for ${name}: ${row.rejected.length} filters of the scheduler reject it.`;
+    const reasons = msg('doesNotQualify', host, name, msg('semicolonSeparated', row.rejected));
+    return fitLine(reasons, msg('rejectedByFilters', host, name, row.rejected.length));
   }
-  if (chosen === undefined) return `${host} qualifies for ${name}, which has no node yet.`;
-  return `${host} qualified for ${name}, but ${chosen.node} came first: ${comparison(row, chosen, decidedBy)}.`;
+  if (chosen === undefined) return msg('qualifiesUnassigned', host, name);
+  return msg('outranked', host, name, chosen.node, comparison(row, chosen, decidedBy));
 }
 
 /** The first key on which the chosen node is better, unless something other than rank decided. */
-function comparison(row: NodeRow, chosen: NodeRow, by: Decider | undefined): string {
-  if (by === 'spread') return 'preferences are spread over before tasks are counted';
-  if (by === 'turn') return 'the group is dealt out in turn';
-  if (row.failures !== chosen.failures) return `${chosen.failures} failures to ${row.failures}`;
+function comparison(row: NodeFindings, chosen: NodeFindings, by: Decider | undefined): Message {
+  if (by === 'spread') return msg('leadBySpread');
+  if (by === 'turn') return msg('leadByRoundRobin');
+  if (row.failures !== chosen.failures) return msg('leadByFailures', chosen.failures, row.failures);
   if (row.serviceTasks !== chosen.serviceTasks) {
-    return `${chosen.serviceTasks} of the service's tasks to ${row.serviceTasks}`;
+    return msg('leadByServiceTasks', chosen.serviceTasks, row.serviceTasks);
   }
-  if (row.allTasks !== chosen.allTasks) return `${chosen.allTasks} tasks in all to ${row.allTasks}`;
-  return 'it has the lower ID';
+  if (row.allTasks !== chosen.allTasks) return msg('leadByTotalTasks', chosen.allTasks, row.allTasks);
+  return msg('leadById');
 }
 
 /** The ID of the service's newest task that is meant to run. Unassigned tasks take precedence. */

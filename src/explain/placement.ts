@@ -4,23 +4,18 @@
 import { untrackTask } from '../manager/scheduler/nodes.ts';
 import type { SchedulerState } from '../manager/scheduler/state.ts';
 import { evaluateNodes } from '../manager/scheduler/verdict.ts';
+import { type Message, msg, type Text } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
 import { decisionOf } from './decision.ts';
-import {
-  chainOf,
-  compareStrings,
-  type Decider,
-  type Explanation,
-  type ExplanationLink,
-  listOf,
-  type NodeRow,
-} from './explanation.ts';
+import type { CitedRule, Diagnosis, NodeFindings, Step } from './diagnosis.ts';
+import { chainOf, compareStrings, type Decider } from './explanation.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
+import { list } from './phrases.ts';
 import type { Change, RunRecord } from './record.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 
 /** Explains a task's assignment. Returns undefined if the scheduler's decision was not recorded. */
-export function explainPlaced(record: RunRecord, change: Change<'task'>): Explanation | undefined {
+export function explainPlaced(record: RunRecord, change: Change<'task'>): Diagnosis | undefined {
   const { event, origin } = change;
   if (event.action !== 'update' || origin === undefined) return undefined;
   const task = event.after;
@@ -36,7 +31,7 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Explan
   const fit = verdicts.filter(({ failing }) => failing.length === 0);
   const decision = decisionOf(record, view, event.before, verdicts, task.nodeId);
   const begun = record.eventOf(origin.begun);
-  const link = (sentence: string, facts: ExplanationLink['facts']): ExplanationLink => ({
+  const link = (sentence: Message, facts: Step['facts']): Step => ({
     at: begun.at,
     actor: 'scheduler',
     sentence,
@@ -44,18 +39,17 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Explan
     event: origin.begun,
   });
   const rejected = rows.filter((row) => row.rejected.length > 0);
-  const rivals = fit.map(
-    ({ nodeId, rank }) =>
-      `${record.nodeName(nodeId)} (${service} ${rank.serviceTasks}, all ${rank.totalTasks})`,
+  const rivals = fit.map(({ nodeId, rank }) =>
+    msg('candidate', record.nodeName(nodeId), service, rank.serviceTasks, rank.totalTasks),
   );
   const links = [
     ...causesOf(record, change).slice(0, -1),
     ...(rejected.length === 0
       ? []
-      : [link(`The scheduler rejects ${rejectedText(rejected)}.`, { rejected: rejected.length })]),
+      : [link(msg('nodesRejected', rejectedText(rejected)), { rejected: rejected.length })]),
     ...(decision.by === 'preset'
       ? []
-      : [link(`The scheduler compares ${listOf(rivals, 3)}.`, { qualify: fit.length })]),
+      : [link(msg('nodesCompared', list(rivals, 3)), { qualify: fit.length })]),
     ...decision.comparisons.map(({ sentence, facts }) => link(sentence, facts)),
   ];
   const ahead = rows.filter(({ ifOnly }) => ifOnly?.outcome === 'comes first');
@@ -68,34 +62,34 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Explan
     decidedBy: decision.by,
     rule: ruleOf(decision.by),
     ...(runnerUp?.ifOnly && {
-      ifOnly: `With ${remedyText(runnerUp.ifOnly)}, ${runnerUp.node} comes first.`,
+      ifOnly: msg('ifOnlyRanksFirst', remedyText(runnerUp.ifOnly), runnerUp.node),
     }),
   };
 }
 
-function ruleOf(by: Decider): NonNullable<Explanation['rule']> {
+function ruleOf(by: Decider): CitedRule {
   switch (by) {
     case 'preset':
       return {
-        text: 'A task that comes with its node is checked there, and never put elsewhere.',
+        text: msg('rulePreassigned'),
         tag: 'src',
         reference: 'R-S10',
       };
     case 'node ID':
       return {
-        text: 'Of equal nodes Docker Swarm takes any, by chance; swarmlab takes the one with the lowest ID.',
+        text: msg('ruleTie'),
         tag: 'sim',
         reference: 'R-S45',
       };
     case 'spread':
       return {
-        text: 'Filters first; then the values of the preference get equally many; then nodes are compared within one.',
+        text: msg('ruleSpread'),
         tag: 'src',
         reference: 'R-S21',
       };
     default:
       return {
-        text: 'Filters first; then fewest tasks of the service, after any penalty for five failures; then fewest in all.',
+        text: msg('ruleRanking'),
         tag: 'src',
         reference: 'R-S14',
       };
@@ -106,16 +100,18 @@ function ruleOf(by: Decider): NonNullable<Explanation['rule']> {
  * Groups nodes by their first rejection reason and formats the two largest groups, like `manager1 and
  * manager2 (drain); worker1 (down)`.
  */
-function rejectedText(rows: readonly NodeRow[]): string {
-  const groups = new Map<string, string[]>();
+function rejectedText(rows: readonly NodeFindings[]): Message {
+  const groups = new Map<string, { readonly why: Text; readonly nodes: string[] }>();
   for (const { node, rejected } of rows) {
     const [why = ''] = rejected;
-    groups.set(why, [...(groups.get(why) ?? []), node]);
+    const group = groups.get(JSON.stringify(why)) ?? { why, nodes: [] };
+    groups.set(JSON.stringify(why), group);
+    group.nodes.push(node);
   }
-  const shown = [...groups].sort(([, a], [, b]) => b.length - a.length).slice(0, 2);
-  const parts = shown.map(([why, nodes]) => `${listOf(nodes.sort(compareStrings), 3)} (${why})`);
-  const others = rows.length - shown.reduce((sum, [, nodes]) => sum + nodes.length, 0);
-  return [...parts, ...(others > 0 ? [`${others} more`] : [])].join('; ');
+  const shown = [...groups.values()].sort((a, b) => b.nodes.length - a.nodes.length).slice(0, 2);
+  const parts = shown.map(({ why, nodes }) => msg('withDetail', list(nodes.sort(compareStrings), 3), why));
+  const others = rows.length - shown.reduce((sum, { nodes }) => sum + nodes.length, 0);
+  return msg('semicolonSeparated', [...parts, ...(others > 0 ? [msg('more', others)] : [])]);
 }
 
 /**

@@ -5,13 +5,16 @@ import { managersPort } from '../cluster/ports.ts';
 import { majority } from '../raft/quorum.ts';
 import { forceNewCluster, restoreHosts, verifiedAdvice } from './advice.ts';
 import { currentOutage } from './availability.ts';
+import { msg } from './catalogue/message.ts';
+import type { Diagnosis, Step } from './diagnosis.ts';
 import { type Disruption, lastDisruption } from './disruptions.ts';
-import { chainOf, count, type Explanation, type ExplanationLink, listOf, times } from './explanation.ts';
-import { quoted, rootLink } from './links.ts';
+import { chainOf } from './explanation.ts';
+import { originLinks } from './origins.ts';
+import { list, quantity, quote, repeats } from './phrases.ts';
 import { campaignsOf, type RaftNote, raftNotes, rootBefore } from './raft-facts.ts';
 import { leaderOf, managerOn, type RunRecord } from './record.ts';
 
-export function explainNoLeader(record: RunRecord): Explanation {
+export function explainNoLeader(record: RunRecord): Diagnosis {
   const { world } = record;
   const running = world.hostNames().filter((host) => managerOn(world, host) !== undefined);
   const [any] = running;
@@ -67,9 +70,6 @@ export function explainNoLeader(record: RunRecord): Explanation {
   const [firstCampaign] = campaigns;
   const term = Math.max(0, ...group.map((host) => managerOn(world, host)?.raft.term ?? 0));
   const candidates = [...new Set(campaigns.map(({ host }) => host))];
-  const candidatesText = `${listOf(candidates)} ${candidates.length === 1 ? 'asks' : 'ask'}`;
-  const available = group.length === 1 ? `${group[0]} alone is 1` : `${group.length}`;
-  const together = group.length === 0 ? ' run' : group.length === 1 ? '' : ' reach each other';
   const hasQuorum = group.length >= needed;
   const outage = last && currentOutage(record, last.host);
   const lost = last && outage && { host: last.host, text: outage.text };
@@ -91,9 +91,9 @@ export function explainNoLeader(record: RunRecord): Explanation {
     subject,
     line: hasQuorum
       ? lost === undefined
-        ? `No manager leads yet: ${group.length} of ${members} are there, and an election is due.`
-        : `${lost.host}, which led, ${lost.text}; ${group.length} of ${members} managers are left and elect another.`
-      : `No manager leads: ${available} of ${members} managers${together}; ${needed} are needed.`,
+        ? msg('electionDue', group.length, members)
+        : msg('leaderLost', lost.host, lost.text, group.length, members)
+      : msg('quorumLost', group.length, members, needed),
     chain: chainOf([
       ...silenceLinks(silent),
       ...staleAnswer(record, newest, stepDown),
@@ -103,10 +103,10 @@ export function explainNoLeader(record: RunRecord): Explanation {
             {
               at: stepDown.at,
               actor: stepDown.host,
-              sentence: `${stepDown.host} finds too few of ${members} managers at its quorum check and steps down; ${needed} are needed.`,
+              sentence: msg('steppedDownWithoutQuorum', stepDown.host, members, needed),
               facts: { members, needed, term: stepDown.term },
               event: stepDown.seq,
-            } satisfies ExplanationLink,
+            } satisfies Step,
           ]),
       ...(firstCampaign === undefined
         ? []
@@ -114,39 +114,45 @@ export function explainNoLeader(record: RunRecord): Explanation {
             {
               at: firstCampaign.at,
               actor: firstCampaign.host,
-              sentence: `${candidatesText} for votes ${times(campaigns.length)} in vain, up to term ${term}.`,
+              sentence: msg(
+                'votesWithoutQuorum',
+                list(candidates),
+                candidates.length,
+                repeats(campaigns.length),
+                term,
+              ),
               facts: { campaigns: campaigns.length, term },
               event: firstCampaign.seq,
-            } satisfies ExplanationLink,
+            } satisfies Step,
           ]),
       ...commandErrors(record, newest),
-      ...(newest === undefined ? [rootLink(record, rootBefore(record, (stepDown ?? last)?.seq ?? end))] : []),
+      ...(newest === undefined
+        ? originLinks(record, rootBefore(record, (stepDown ?? last)?.seq ?? end))
+        : []),
     ]),
     ...(newest && { since: { at: newest.event.at, what: newest.what } }),
     ...(hasQuorum
       ? {
           rule: {
-            text: 'A follower that hears no leader for 10 to 19 ticks of 1 s asks for votes; a majority elects.',
+            text: msg('ruleElectionTimeout'),
             tag: 'src',
             reference: 'R-R3',
           },
-          next: 'The manager whose timer ends first asks the others for their votes. Containers go on.',
+          next: msg('electionFollows'),
         }
       : {
           rule: {
-            text: 'Changes, and even lists, go through a leader, which needs a majority of the managers.',
+            text: msg('ruleQuorum'),
             tag: 'docs',
             reference: 'R-R29',
           },
-          next: 'Containers and published ports go on. Healing, scaling and joining do not.',
+          next: msg('withoutQuorum'),
         }),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
-function silenceLinks(
-  silent: readonly { readonly host: string; readonly disruption: Disruption }[],
-): ExplanationLink[] {
+function silenceLinks(silent: readonly { readonly host: string; readonly disruption: Disruption }[]): Step[] {
   const last = silent.at(-1);
   if (last === undefined) return [];
   const roots = new Map(silent.map(({ disruption }) => [disruption.event.seq, disruption.event.kind]));
@@ -155,12 +161,19 @@ function silenceLinks(
   const isAtOnce = silent.every(({ disruption }) => disruption.event.at === last.disruption.event.at);
   if (silent.length === 1 || (silent.length === 2 && !isAtOnce))
     return silent.map(({ disruption }) => disruption.link);
-  const names = listOf(silent.map(({ host }) => host));
+  const names = list(silent.map(({ host }) => host));
   return [
     {
       ...last.disruption.link,
       actor: silent[0]?.host ?? last.host,
-      sentence: `${names} fall silent: ${listOf([...(faults > 0 ? [count(faults, 'injected fault')] : []), ...(commands > 0 ? [count(commands, 'command')] : [])])}.`,
+      sentence: msg(
+        'managersUnreachable',
+        names,
+        list([
+          ...(faults > 0 ? [quantity(faults, 'injected fault')] : []),
+          ...(commands > 0 ? [quantity(commands, 'command')] : []),
+        ]),
+      ),
       facts: { managers: silent.length, faults, commands },
     },
   ];
@@ -171,7 +184,7 @@ function staleAnswer(
   record: RunRecord,
   disruption: Disruption | undefined,
   stepDown: RaftNote | undefined,
-): ExplanationLink[] {
+): Step[] {
   if (disruption === undefined || stepDown === undefined) return [];
   const answer = record.notes.findLast(
     ({ note, host, seq }) =>
@@ -188,7 +201,7 @@ function staleAnswer(
     {
       at: answer.at,
       actor: answer.host,
-      sentence: `${answer.host} answers a list from its own copy: it still takes itself for the leader.`,
+      sentence: msg('staleRead', answer.host),
       facts: {},
       event: answer.seq,
     },
@@ -196,8 +209,8 @@ function staleAnswer(
 }
 
 /** The last two distinct errors that operators received since the disruption. */
-function commandErrors(record: RunRecord, disruption: Disruption | undefined): ExplanationLink[] {
-  const links = new Map<string, ExplanationLink>();
+function commandErrors(record: RunRecord, disruption: Disruption | undefined): Step[] {
+  const links = new Map<string, Step>();
   for (const { note, host, at, seq } of record.notes) {
     if (note.kind !== 'answer' || (disruption !== undefined && !record.isBefore(disruption.event.seq, seq)))
       continue;
@@ -211,7 +224,7 @@ function commandErrors(record: RunRecord, disruption: Disruption | undefined): E
     links.set(error.message, {
       at,
       actor: host,
-      sentence: `${host} refuses a command: ${quoted(error.message)}.`,
+      sentence: msg('commandRejected', host, quote(error.message)),
       facts: { code: error.code, message: error.message },
       event: seq,
     });

@@ -5,7 +5,7 @@ import { second } from '../model/duration.ts';
 import { SWARM_CONFIG } from '../raft/index.ts';
 import { lastDisruption } from './disruptions.ts';
 import type { Draw, Event, RunRecord } from './record.ts';
-import { rootOf } from './root.ts';
+import { isTrigger } from './root.ts';
 
 type RaftNoteKind = Extract<ManagerNote, { readonly term: number }>['kind'];
 
@@ -22,10 +22,10 @@ export function raftNotes(record: RunRecord, kind: RaftNoteKind): readonly RaftN
   );
 }
 
-/** The root of an event's chain of causes: a command, a fault or a timer. */
+/** The command, fault or timer that triggered an event. */
 export function rootBefore(record: RunRecord, seq: number): Event {
   let event = record.eventOf(seq);
-  while (rootOf(event) === undefined && event.cause > 0) event = record.eventOf(event.cause);
+  while (!isTrigger(event) && event.cause > 0) event = record.eventOf(event.cause);
   return event;
 }
 

@@ -2,6 +2,7 @@
 // change and when. Explanations use only this record, so they are the same whenever they are requested. It
 // holds the replayed world, never the original.
 
+import type { Container } from '../agent/container.ts';
 import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import type { Update } from '../manager/orchestrator/update.ts';
 import type { ReactorJob } from '../manager/reactors.ts';
@@ -16,6 +17,7 @@ import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import { reader } from '../store/store.ts';
 import { type ReplayableRun, replay, replayModified } from './replay.ts';
+import type { TypedCommand } from './typed-commands.ts';
 
 export type Event = SimEvent<SwarmTypes>;
 
@@ -64,6 +66,9 @@ export interface RecordedUpdate {
   readonly countedFailures: Map<string, number>;
 }
 
+/** A container's image behaviour and missing dependency when one of its timers fired. */
+export type ContainerState = Pick<Container, 'behaviour' | 'lacks'>;
+
 export class RunRecord implements Watcher<SwarmTypes> {
   readonly world: SwarmWorld;
   /** When the record begins, if another release ran the world until then. */
@@ -74,6 +79,10 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly draws: Draw[] = [];
   readonly changes: Change[] = [];
   readonly updates: RecordedUpdate[] = [];
+  /** The docker command lines that the user typed, if they are known. */
+  readonly typed: readonly TypedCommand[];
+  /** By the sequence number of a container's timer. */
+  readonly containers = new Map<number, ContainerState>();
   readonly #positions = new Map<number, number>();
   readonly #noOpFaults = new Set<number>();
   readonly #changesBySeq = new Map<number, Change[]>();
@@ -89,8 +98,9 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly #updates = new Map<Update, RecordedUpdate>();
   readonly #nodeNames = new Map<string, string>();
 
-  private constructor(run: ReplayableRun, world: SwarmWorld) {
+  private constructor(run: ReplayableRun, world: SwarmWorld, typed: readonly TypedCommand[]) {
     this.#run = run;
+    this.typed = typed;
     this.world = world;
     this.#skippedEvents = world.handled;
     this.since = world.handled === 0 ? undefined : world.now;
@@ -100,11 +110,11 @@ export class RunRecord implements Watcher<SwarmTypes> {
   }
 
   /** Replays `run` up to its current time and records it. */
-  static of(run: ReplayableRun): RunRecord {
+  static of(run: ReplayableRun, typed: readonly TypedCommand[] = []): RunRecord {
     let record: RunRecord | undefined;
     replay(run, {
       watcher: (world) => {
-        record = new RunRecord(run, world);
+        record = new RunRecord(run, world, typed);
         return record;
       },
     });
@@ -118,6 +128,9 @@ export class RunRecord implements Watcher<SwarmTypes> {
     this.#positions.set(event.seq, this.events.length);
     this.events.push(event);
     if (event.kind === 'fault' && changesNothing(this.world, event.body)) this.#noOpFaults.add(event.seq);
+    if (event.body.kind !== 'agent.container') return;
+    const container = containerOf(this.world, event.to, event.body.taskId);
+    if (container) this.containers.set(event.seq, { behaviour: container.behaviour, lacks: container.lacks });
   }
 
   draw(stream: string, bound: number, drawn: number, seq: number): void {
@@ -290,11 +303,16 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return change.event.action === 'remove' ? change.event.before.nodeId : change.event.after.nodeId;
   }
 
+  /** A task as it was created, even if it has been deleted. */
+  taskOf(id: string): Task | undefined {
+    const { event } = this.changesOf('task').find((change) => change.event.id === id) ?? {};
+    return event && (event.action === 'remove' ? event.before : event.after);
+  }
+
   /** The name of a task by ID, even if it has been deleted. */
   taskNameOf(id: string): string {
-    const { event } = this.changesOf('task').find((change) => change.event.id === id) ?? {};
-    if (event === undefined) return id;
-    return this.taskName(event.action === 'remove' ? event.before : event.after);
+    const task = this.taskOf(id);
+    return task === undefined ? id : this.taskName(task);
   }
 
   /** The name of an object by ID, even if it has been deleted; the ID itself if it never existed. */
@@ -374,4 +392,10 @@ export function stateOf(world: SwarmWorld): Reader | undefined {
     }
   }
   return best && reader(best.store);
+}
+
+/** The container of a task on `host`, if there is one. */
+export function containerOf(world: SwarmWorld, host: string, taskId: string): Container | undefined {
+  const state = world.hostNames().includes(host) ? world.stateOf(host) : undefined;
+  return state?.role === 'node' ? state.agent?.containers.get(taskId) : undefined;
 }

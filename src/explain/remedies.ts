@@ -8,6 +8,8 @@ import { removeLabel, setLabel } from '../model/labels.ts';
 import type { Node, Service, Task } from '../model/objects.ts';
 import type { Resources, TaskSpec } from '../model/spec.ts';
 import { type Advice, changeNode, changeService, restoreHosts } from './advice.ts';
+import { msg } from './catalogue/message.ts';
+import type { Fix } from './diagnosis.ts';
 import { decimal } from './filter-findings.ts';
 import type { RunRecord } from './record.ts';
 import type { SchedulerView } from './scheduler-view.ts';
@@ -48,8 +50,8 @@ export function remediesFor(
 export function activate(record: RunRecord, node: Node): Advice | undefined {
   if (node.spec.availability === 'active') return undefined;
   const host = record.nodeName(node.id);
-  const text = `Make it active with docker node update --availability active ${host}.`;
-  return changeNode(record, text, node, { availability: 'active' });
+  const fix = { text: msg('activateNode'), command: `docker node update --availability active ${host}` };
+  return changeNode(record, fix, node, { availability: 'active' });
 }
 
 /** The usable node that meets the most constraints of a service, and the constraints that it fails. */
@@ -73,8 +75,11 @@ export function labelNode(record: RunRecord, service: Service, nodes: readonly N
   const words = labels.map(({ label, operator, value }) =>
     operator === '==' ? `--label-add ${label}=${value}` : `--label-rm ${label}`,
   );
-  const text = `Label it with docker node update ${words.join(' ')} ${record.nodeName(node.id)}.`;
-  return changeNode(record, text, node, {
+  const fix = {
+    text: msg('labelNode'),
+    command: `docker node update ${words.join(' ')} ${record.nodeName(node.id)}`,
+  };
+  return changeNode(record, fix, node, {
     labels: labels.reduce(
       (has, { label, operator, value }) =>
         operator === '==' ? setLabel(has, label, value) : removeLabel(has, label),
@@ -94,8 +99,11 @@ export function dropConstraints(
   const { lacking = [] } = closestNode(service, nodes) ?? {};
   if (lacking.length === 0) return undefined;
   const words = lacking.map((constraint) => `--constraint-rm '${constraint}'`).join(' ');
-  const text = `Ask for less with docker service update ${words} ${service.spec.name}.`;
-  return changeTask(record, text, service, ({ placement }) => ({
+  const fix = {
+    text: msg('removeConstraint'),
+    command: `docker service update ${words} ${service.spec.name}`,
+  };
+  return changeTask(record, fix, service, ({ placement }) => ({
     placement: {
       ...placement,
       constraints: placement.constraints.filter((constraint) => !lacking.includes(constraint)),
@@ -154,8 +162,11 @@ function lowerReservation(
   const [best] = fitting;
   if (best === undefined || best.words.length === 0) return undefined;
   const { words, ...lower } = best;
-  const text = `Reserve less with docker service update ${words.join(' ')} ${service.spec.name}.`;
-  return changeTask(record, text, service, () => ({ reservations: lower }));
+  const fix = {
+    text: msg('lowerReservation'),
+    command: `docker service update ${words.join(' ')} ${service.spec.name}`,
+  };
+  return changeTask(record, fix, service, () => ({ reservations: lower }));
 }
 
 /** Publishes the next host port that is free on every node. */
@@ -175,8 +186,11 @@ function publishFreePort(
   let free = busy + 1;
   while (isHeld(free)) free += 1;
   const add = `mode=host,published=${free},target=${targetPort}`;
-  const text = `Publish another port with docker service update --publish-rm ${targetPort} --publish-add ${add} ${name}.`;
-  return changeService(record, text, service, (spec) => ({
+  const fix = {
+    text: msg('publishOtherPort'),
+    command: `docker service update --publish-rm ${targetPort} --publish-add ${add} ${name}`,
+  };
+  return changeService(record, fix, service, (spec) => ({
     ...spec,
     endpoint: {
       ...endpoint,
@@ -187,19 +201,22 @@ function publishFreePort(
 
 function raiseMaxReplicas(record: RunRecord, service: Service): Advice | undefined {
   const limit = service.spec.task.placement.maxReplicas + 1;
-  const text = `Allow more on a node with docker service update --replicas-max-per-node ${limit} ${service.spec.name}.`;
-  return changeTask(record, text, service, ({ placement }) => ({
+  const fix = {
+    text: msg('raiseMaxReplicas'),
+    command: `docker service update --replicas-max-per-node ${limit} ${service.spec.name}`,
+  };
+  return changeTask(record, fix, service, ({ placement }) => ({
     placement: { ...placement, maxReplicas: limit },
   }));
 }
 
 function changeTask(
   record: RunRecord,
-  text: string,
+  fix: Fix,
   service: Service,
   change: (task: TaskSpec) => Partial<TaskSpec>,
 ): Advice | undefined {
-  return changeService(record, text, service, (spec) => ({
+  return changeService(record, fix, service, (spec) => ({
     ...spec,
     task: { ...spec.task, ...change(spec.task) },
   }));

@@ -1,8 +1,11 @@
 // Explains the route of a request: the machine that received it, and the task that the machine picked.
 
 import type { OverlayAnswer, OverlayRequest, PortAnswer, PortRequest } from '../model/traffic.ts';
-import { chainOf, type Explanation, type ExplanationLink } from './explanation.ts';
+import { type Message, msg } from './catalogue/message.ts';
+import type { Diagnosis, Step } from './diagnosis.ts';
+import { chainOf } from './explanation.ts';
 import { rootLink } from './links.ts';
+import { inputBefore } from './origins.ts';
 import type { Event, RunRecord } from './record.ts';
 
 /** The messages of a request that are described. Connection setup is left out. */
@@ -14,7 +17,7 @@ interface Hop {
 }
 
 /** @param request the client's machine and the request's number there, such as `client/12` */
-export function explainRequestRoute(record: RunRecord, request: string): Explanation | undefined {
+export function explainRequestRoute(record: RunRecord, request: string): Diagnosis | undefined {
   const hops = record.events.flatMap((event): readonly Hop[] =>
     event.kind === 'message' && isTraffic(event.body) && keyOf(event.body, event.to) === request
       ? [{ event, body: event.body }]
@@ -29,20 +32,20 @@ export function explainRequestRoute(record: RunRecord, request: string): Explana
   const links = hops.flatMap(({ event, body }) => linkOf(record, event, body));
   const line =
     by === undefined
-      ? `${entryHost} has taken a request, and nothing has come back yet.`
+      ? msg('requestPending', entryHost)
       : by.host === entryHost
-        ? `${by.name} answers: it runs on ${entryHost}, which was asked.`
-        : `${by.name} on ${by.host} answers, though ${entryHost} was asked.`;
+        ? msg('servedLocally', by.name, entryHost)
+        : msg('servedRemotely', by.name, by.host, entryHost);
   return {
     subject: 'request',
     line,
-    chain: chainOf([rootLink(record, rootOfRequest(record, first.event)), ...links]),
+    chain: chainOf([rootLink(record, inputBefore(record, first.event.seq)), ...links]),
     rule: {
-      text: 'Every machine takes requests at a published port, and passes them to the tasks in turn.',
+      text: msg('ruleRoutingMesh'),
       tag: 'src',
       reference: 'R-N5',
     },
-    next: 'The next request to this machine goes to another task.',
+    next: msg('nextRequestElsewhere'),
   };
 }
 
@@ -60,35 +63,24 @@ function keyOf({ id, route }: TrafficMessage, to: string): string {
   return `${route[0] ?? to}/${id}`;
 }
 
-/** The command that started the requests. */
-function rootOfRequest(record: RunRecord, event: Event): Event {
-  let root = event;
-  while (root.cause > 0) root = record.eventOf(root.cause);
-  return root;
-}
-
-function linkOf(
-  record: RunRecord,
-  { at, from, to, seq }: Event,
-  body: TrafficMessage,
-): readonly ExplanationLink[] {
-  const link = (actor: string, sentence: string): readonly ExplanationLink[] => [
+function linkOf(record: RunRecord, { at, from, to, seq }: Event, body: TrafficMessage): readonly Step[] {
+  const link = (actor: string, sentence: Message): readonly Step[] => [
     { at, actor, sentence, facts: {}, event: seq },
   ];
   switch (body.kind) {
     case 'request':
-      return link(to, `${to} takes the request at port ${body.port}.`);
+      return link(to, msg('requestAccepted', to, body.port));
     case 'overlay.request': {
       const task = taskAt(record, body.address);
-      return link(from, `${from} passes it to ${task ?? body.address} on ${to}.`);
+      return link(from, msg('requestForwarded', from, task ?? body.address, to));
     }
     case 'overlay.answered':
     case 'request.answered': {
       const { answer } = body;
-      if (answer.kind !== 'response') return link(from, `${from} refuses it.`);
+      if (answer.kind !== 'response') return link(from, msg('requestRefusedBy', from));
       return answer.by.host === from
-        ? link(answer.by.name, `${answer.by.name} answers.`)
-        : link(from, `${from} passes the answer back.`);
+        ? link(answer.by.name, msg('taskResponds', answer.by.name))
+        : link(from, msg('responseForwarded', from));
     }
   }
 }

@@ -4,13 +4,18 @@
 import type { RequestOutcome, RequestsCommand, Target } from '../cluster/requests.ts';
 import { minute, second } from '../model/duration.ts';
 import type { Service } from '../model/objects.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
 import { addressOf } from './command-text.ts';
-import { chainOf, type Explanation, type ExplanationLink, fitLine, seconds } from './explanation.ts';
+import { nameRule, networkGap, serviceNamed } from './dependencies.ts';
+import type { Diagnosis, Step } from './diagnosis.ts';
+import { chainOf } from './explanation.ts';
 import { rootLink } from './links.ts';
 import { diagnoseNetworkFault, type RequestSource, sendTestRequests } from './network-faults.ts';
+import { specLinks } from './origins.ts';
+import { duration, fitLine } from './phrases.ts';
 import type { Event, Note, RunRecord } from './record.ts';
-import { explainService } from './service.ts';
+import { convergedRule, explainService } from './service.ts';
 
 /** A connection to a virtual IP expires after this long without a packet (R-N7). */
 const idleLimit = 900 * second;
@@ -27,7 +32,7 @@ interface Request extends RequestSource {
 }
 
 /** Returns undefined if no request has finished. */
-export function explainRequest(record: RunRecord): Explanation | undefined {
+export function explainRequest(record: RunRecord): Diagnosis | undefined {
   const requests = requestsOf(record);
   const request = requests.findLast(({ ending }) => !isSuccess(ending)) ?? requests.at(-1);
   if (request === undefined) return undefined;
@@ -56,23 +61,23 @@ function isSuccess(ending: RequestOutcome): boolean {
 }
 
 /** The outcome as a clause, such as `was refused`. */
-function outcomeText({ ending }: Request): string {
+function outcomeText({ ending }: Request): Message {
   switch (ending.kind) {
     case 'silent':
-      return 'timed out';
+      return msg('requestTimedOut');
     case 'refused':
-      return 'was refused';
+      return msg('requestRefused');
     case 'closed':
-      return 'was cut off, for its container ended';
+      return msg('requestAborted');
     case 'unknown':
-      return 'found nothing of that name';
+      return msg('requestUnresolved');
     default:
-      return `was answered by ${ending.by.name} with status ${ending.status}`;
+      return msg('requestAnswered', ending.by.name, ending.status);
   }
 }
 
 /** Explains a request that timed out because its connection had expired while idle. */
-function explainIdle(record: RunRecord, request: Request): Explanation | undefined {
+function explainIdle(record: RunRecord, request: Request): Diagnosis | undefined {
   const { command, ended, ending, host, start, target, time } = request;
   if (!command.keepAlive || ending.kind !== 'silent') return undefined;
   const sent = ended.at - time;
@@ -86,62 +91,79 @@ function explainIdle(record: RunRecord, request: Request): Explanation | undefin
     sendTestRequests(record, [{ host, target }], 2, { every, keepAlive: true }).failed === 0;
   return {
     subject: 'request',
-    line: `The request to ${addressOf(target)} timed out: its connection had been idle for ${idle} minutes.`,
+    line: msg('idleConnection', addressOf(target), idle),
     chain: chainOf([rootLink(record, start), endLink(request)]),
     rule: {
-      text: 'A connection to a virtual IP is forgotten after 900 s without a packet, and nobody is told.',
+      text: msg('ruleIdleConnection'),
       tag: 'src',
       reference: 'R-N7',
     },
-    next: 'The client opens another connection for its next request.',
+    next: msg('clientReconnects'),
     ...(keepaliveHelps && {
-      youCan: `Send something on it every ${every / minute} minutes, as keepalives of TCP do.`,
+      youCan: [{ text: msg('sendKeepalives', every / minute) }],
     }),
   };
 }
 
-function endLink(request: Request): ExplanationLink {
+function endLink(request: Request): Step {
   const { ended, host, target, time } = request;
-  const sentence = `The request to ${addressOf(target)} ${outcomeText(request)} after ${seconds(time, 2)}.`;
+  const sentence = msg('requestEnded', addressOf(target), outcomeText(request), duration(time, 2));
   return { at: ended.at, actor: 'request', sentence, facts: { from: host }, event: ended.seq };
 }
 
 /** Diagnoses a failed request by sending it again in a copy of the world. */
-function explainByRetrying(record: RunRecord, request: Request): Explanation {
+function explainByRetrying(record: RunRecord, request: Request): Diagnosis {
   const { start, ending, target } = request;
-  const outcome = `The request to ${addressOf(target)} ${outcomeText(request)}`;
+  const outcome = msg('requestOutcome', addressOf(target), outcomeText(request));
   const base = { subject: 'request', chain: chainOf([rootLink(record, start), endLink(request)]) };
-  if (isSuccess(ending)) return { ...base, line: `${outcome}.` };
-  const fault = diagnoseNetworkFault(record, [request], trials);
-  if (fault !== undefined) {
-    const { cause, text, rule, youCan } = fault;
+  if (isSuccess(ending)) return { ...base, line: msg('sentence', outcome) };
+  const service = serviceOf(record, target);
+  const client = target.kind === 'container' ? record.taskOf(target.taskId) : undefined;
+  const gap =
+    client && service && ending.kind === 'unknown' ? networkGap(record, client, service) : undefined;
+  if (client !== undefined && gap !== undefined) {
     return {
       ...base,
-      line: fitLine(`${outcome}: ${text}.`, `${outcome}.`),
-      chain: chainOf([rootLink(record, cause), ...base.chain]),
+      line: msg('because', outcome, msg('shareNoNetwork')),
+      chain: chainOf([...specLinks(record, client).slice(0, 1), ...base.chain, gap.link]),
+      rule: nameRule,
+      ...(gap.youCan !== undefined && { youCan: gap.youCan }),
+    };
+  }
+  const fault = diagnoseNetworkFault(record, [request], trials);
+  if (fault !== undefined) {
+    const { causes, text, rule, youCan } = fault;
+    return {
+      ...base,
+      line: fitLine(msg('because', outcome, text), msg('sentence', outcome)),
+      chain: chainOf([...causes.map((cause) => rootLink(record, cause)), ...base.chain]),
       rule,
-      next: 'Nothing: the managers see no fault, for they use other ports.',
+      next: msg('managersSeeNoFault'),
       youCan,
     };
   }
-  const service = serviceOf(record, target);
   const isAnswered = sendTestRequests(record, [request], trials).failed === 0;
-  if (service === undefined || isAnswered) {
+  // A service with nothing wrong does not explain a failed request.
+  const why = service && !isAnswered ? explainService(record, service) : undefined;
+  if (why === undefined || why.rule?.reference === convergedRule) {
     return {
       ...base,
-      line: isAnswered ? `${outcome}; sent now, it would be answered.` : `${outcome}, and would be again.`,
+      line: isAnswered ? msg('wouldSucceedNow', outcome) : msg('wouldFailAgain', outcome),
       chain: chainOf([
         ...(service === undefined ? [] : changesBefore(record, service, request)),
         ...base.chain,
       ]),
     };
   }
-  const why = explainService(record, service);
-  return { ...why, subject: 'request', line: fitLine(`${outcome}: ${why.line}`, `${outcome}.`) };
+  return {
+    ...why,
+    subject: 'request',
+    line: fitLine(msg('lead', outcome, why.line), msg('sentence', outcome)),
+  };
 }
 
 /** The causes of the last change to the service's tasks before the request ended. */
-function changesBefore(record: RunRecord, { id }: Service, { ended }: Request): readonly ExplanationLink[] {
+function changesBefore(record: RunRecord, { id }: Service, { ended }: Request): readonly Step[] {
   const last = record
     .changesOf('task')
     .findLast(
@@ -153,9 +175,9 @@ function changesBefore(record: RunRecord, { id }: Service, { ended }: Request): 
 }
 
 function serviceOf(record: RunRecord, target: Target): Service | undefined {
-  const state = record.state();
-  if (target.kind === 'container') return state?.findByName('service', target.to.replace(/^tasks\./, ''));
-  return state
+  if (target.kind === 'container') return serviceNamed(record, target.to);
+  return record
+    .state()
     ?.list('service')
     .find(({ endpoint }) => endpoint?.ports.some(({ publishedPort }) => publishedPort === target.port));
 }

@@ -1,30 +1,23 @@
-// Identifies the events at which a chain of causes can begin.
+// Identifies the events at which tracing through the event graph stops.
 
-import type { Root } from './explanation.ts';
 import type { Event } from './record.ts';
 
 /**
- * The kind of root cause that an event is, if any: an external input, or a timer that counts as its own
- * cause.
+ * Whether an event is an external input, or a timer whose scheduling event says nothing about why it mattered.
+ * origins.ts finds the user's action behind such a timer.
  */
-export function rootOf({ kind, body }: Event): Root | undefined {
-  if (kind === 'command' || kind === 'fault') return kind;
-  if (kind !== 'timer') return undefined;
+export function isTrigger({ kind, body }: Event): boolean {
+  if (kind === 'command' || kind === 'fault') return true;
+  if (kind !== 'timer') return false;
   switch (body.kind) {
     case 'manager.tick':
     case 'agent.heartbeat':
-      return 'timer';
+      return true;
     case 'agent.container':
-      return body.what === 'ended' || body.what === 'probe' || body.what === 'probe-timeout'
-        ? 'timer'
-        : undefined;
-    case 'manager.reactor': {
-      const { kind: timer } = body.timer;
-      return timer === 'expire' || timer === 'orphan' || timer === 'watch' || timer === 'rest'
-        ? 'timer'
-        : undefined;
-    }
+      return ['ended', 'lacks', 'probe', 'probe-timeout'].includes(body.what);
+    case 'manager.reactor':
+      return body.timer.kind === 'expire';
     default:
-      return undefined;
+      return false;
   }
 }

@@ -4,6 +4,7 @@ import type { SwarmWorld } from '../cluster/types.ts';
 import type { SchedulerState } from '../manager/scheduler/state.ts';
 import type { Reader } from '../store/reader.ts';
 import { reader } from '../store/store.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { cpuUnit, decimal, memoryUnit } from './filter-findings.ts';
 import { managerOn, type RunRecord } from './record.ts';
 
@@ -28,14 +29,14 @@ export function reservationHolders(
   { scheduler, store }: SchedulerView,
   nodeId: string,
   what: 'cpu' | 'memory',
-): string[] {
+): Message[] {
   return [...(scheduler.nodes.get(nodeId)?.tasks ?? [])].flatMap(([taskId, { reservations }]) => {
     const held = what === 'cpu' ? reservations.nanoCpus : reservations.memoryBytes;
     const [name, size] = what === 'cpu' ? cpuUnit : memoryUnit;
     const task = store.get('task', taskId);
     return held === 0 || task === undefined
       ? []
-      : [`${record.taskName(task)}, ${decimal(held / size)} ${name}`];
+      : [msg('reservation', record.taskName(task), decimal(held / size), name)];
   });
 }
 
@@ -45,11 +46,11 @@ export function portHolders(
   { scheduler, store }: SchedulerView,
   nodeId: string,
   port: string,
-): string[] {
+): Message[] {
   const info = scheduler.nodes.get(nodeId);
   return [...(info?.tasks ?? [])].flatMap(([taskId, { hostPorts }]) => {
     const task = store.get('task', taskId);
     if (task === undefined || !hostPorts.includes(port)) return [];
-    return [`${record.taskName(task)} on ${record.nodeName(nodeId)}`];
+    return [msg('taskOnNode', record.taskName(task), record.nodeName(nodeId))];
   });
 }

@@ -9,13 +9,17 @@ import { seatsOf, wantedCount } from '../observe/converged.ts';
 import { assert } from '../sim/assert.ts';
 import { changeService, runsMoreSlots, verifiedAdvice } from './advice.ts';
 import { currentOutage, isContainerRunning } from './availability.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
+import { explainDependency } from './dependencies.ts';
+import type { Diagnosis } from './diagnosis.ts';
 import { explainLeader } from './election.ts';
 import { explainEngineBug } from './engine-bugs.ts';
-import { chainOf, compareStrings, count, type Explanation, fitLine, listOf, times } from './explanation.ts';
+import { chainOf, compareStrings } from './explanation.ts';
 import { explainGlobalService } from './global-service.ts';
 import { explainJob } from './job.ts';
 import { explainUnreachable } from './network-faults.ts';
+import { fitLine, list, quantity, repeats } from './phrases.ts';
 import { type Change, type RunRecord, stateOf } from './record.ts';
 import { isSameSlot } from './slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from './slot-history.ts';
@@ -23,7 +27,7 @@ import { explainTask, findTask, isWantedTask } from './task.ts';
 import { awaitedNetwork } from './unattached.ts';
 import { explainUpdate, isCausedByUpdate } from './update.ts';
 
-export function explainService(record: RunRecord, service: Service): Explanation {
+export function explainService(record: RunRecord, service: Service): Diagnosis {
   const { name, mode } = service.spec;
   const state = record.state();
   const tasks = [...(state?.tasksOfService(service.id) ?? [])].filter(
@@ -35,12 +39,12 @@ export function explainService(record: RunRecord, service: Service): Explanation
     return {
       ...explainLeader(record),
       subject: name,
-      line: `${name} stays as it is, for no manager leads: ${reported.length} of ${wanted} ran by the last record.`,
+      line: msg('serviceWithoutLeader', name, reported.length, wanted),
     };
   }
   if (isJob(mode)) return explainJob(record, service);
   const running = reported.filter((task) => isContainerRunning(record, task));
-  const summary = `${name} runs ${running.length} of ${wanted} tasks`;
+  const summary = msg('serviceSummary', name, running.length, wanted);
   const missing = tasks.filter((task) => !running.some((other) => isSameSlot(task, other)));
   const lost = missing.filter((task) => reported.includes(task));
   if (lost.length > 0) return explainMissing(record, name, summary, lost);
@@ -51,11 +55,16 @@ export function explainService(record: RunRecord, service: Service): Explanation
     const why = update();
     if (why !== undefined) return why;
   }
+  for (const task of tasks) {
+    const waiting = explainDependency(record, task);
+    if (waiting !== undefined)
+      return { ...waiting, subject: name, line: fitLine(msg('lead', summary, waiting.line), waiting.line) };
+  }
   if (missing.length > 0) return explainMissing(record, name, summary, missing);
   const unreplaced = tasks.length < wanted ? unreplacedTask(record, service) : undefined;
   const ended = unreplaced && explainTask(record, findTask(record, unreplaced.id));
   if (unreplaced !== undefined && ended !== undefined) {
-    return { ...ended, subject: name, line: `${summary}: ${record.taskName(unreplaced)} is not replaced.` };
+    return { ...ended, subject: name, line: msg('taskNotReplaced', summary, record.taskName(unreplaced)) };
   }
   const duplicate = running.find((task) =>
     running.some((other) => other.id < task.id && isSameSlot(other, task)),
@@ -72,99 +81,100 @@ export function explainService(record: RunRecord, service: Service): Explanation
   );
 }
 
-/** Why a task is not running, as a short clause in the singular and the plural. */
-type Cause = readonly [one: string, several: string];
+/** Why tasks are not running, as a clause whose verb agrees with their number. */
+type Cause = (tasks: number) => Message;
 
 /** Groups the tasks that are not running by cause, and explains the first task of the largest group. */
 function explainMissing(
   record: RunRecord,
   name: string,
-  summary: string,
+  summary: Message,
   missing: readonly Task[],
-): Explanation {
+): Diagnosis {
   const groups = new Map<string, { readonly cause: Cause; readonly tasks: Task[] }>();
   for (const task of missing) {
     const cause = causeOf(record, task);
-    const group = groups.get(cause[0]) ?? { cause, tasks: [] };
-    groups.set(cause[0], group);
+    const key = JSON.stringify(cause(1));
+    const group = groups.get(key) ?? { cause, tasks: [] };
+    groups.set(key, group);
     group.tasks.push(task);
   }
   const [largest] = [...groups.values()].sort((a, b) => b.tasks.length - a.tasks.length);
   const [first] = largest?.tasks ?? [];
   assert(largest !== undefined && first !== undefined, 'a task is missing');
   const why = explainTask(record, findTask(record, first.id));
-  const [one, several] = largest.cause;
-  const what = largest.tasks.length === 1 ? one : several;
-  const names = listOf(largest.tasks.map((task) => record.taskName(task)).sort(compareStrings), 3);
+  const what = largest.cause(largest.tasks.length);
+  const names = list(largest.tasks.map((task) => record.taskName(task)).sort(compareStrings), 3);
   return {
     chain: [],
     ...why,
     subject: name,
-    line: fitLine(`${summary}: ${names} ${what}.`, `${summary}: ${largest.tasks.length} ${what}.`),
+    line: fitLine(
+      msg('because', summary, msg('about', names, what)),
+      msg('because', summary, msg('about', quantity(largest.tasks.length, 'task'), what)),
+    ),
   };
 }
 
 function causeOf(record: RunRecord, task: Task): Cause {
   const host = record.nodeName(task.nodeId);
   const outage = task.nodeId === '' ? undefined : currentOutage(record, host);
-  if (outage !== undefined) {
-    const where = `on ${host}, which ${outage.text}`;
-    return [`is ${where}`, `are ${where}`];
-  }
+  if (outage !== undefined) return (n) => msg('tasksOnUnavailableNode', n, host, outage.text);
   const { state } = task.status;
-  if (isTerminal(state)) return ['has ended', 'have ended'];
-  if (task.desiredState === TaskState.Ready) {
-    return ['has ended and starts again soon', 'have ended and start again soon'];
-  }
-  if (state === TaskState.New) return ['waits for the allocator', 'wait for the allocator'];
-  if (state === TaskState.Pending) return ['waits for a node', 'wait for a node'];
-  if (state === TaskState.Running) return ['has ended', 'have ended'];
+  if (isTerminal(state)) return (n) => msg('tasksEnded', n);
+  if (task.desiredState === TaskState.Ready) return (n) => msg('tasksRestarting', n);
+  if (state === TaskState.New) return (n) => msg('tasksAwaitAllocator', n);
+  if (state === TaskState.Pending) return (n) => msg('tasksAwaitNode', n);
+  if (state === TaskState.Running) return (n) => msg('tasksEnded', n);
   const awaited = awaitedNetwork(record, task)?.spec.name;
-  if (awaited !== undefined) {
-    return [
-      `waits for an address of its node on ${awaited}`,
-      `wait for addresses of their nodes on ${awaited}`,
-    ];
-  }
-  return [`is ${taskStateName(state)}`, `are ${taskStateName(state)}`];
+  if (awaited !== undefined) return (n) => msg('tasksAwaitAttachment', n, awaited);
+  return (n) => msg('tasksInState', n, msg('state', taskStateName(state)));
 }
 
 /** The service wants no tasks: it is scaled to 0, or it is global and no node qualifies. */
-function explainNoTasks(record: RunRecord, service: Service, summary: string): Explanation {
+function explainNoTasks(record: RunRecord, service: Service, summary: Message): Diagnosis {
   const { name, mode } = service.spec;
   if (mode.kind === 'global') {
     const { line: _, ...everywhere } = explainGlobalService(record, service);
     const { constraints } = service.spec.task.placement;
     return {
       ...everywhere,
-      line: `${summary}: no node ${constraints.length > 0 ? 'meets its constraints' : 'may run it'}.`,
+      line: msg('noEligibleNode', summary, constraints.length > 0),
     };
   }
   const scaled = record
     .changesOf('service')
     .findLast(({ event }) => event.id === service.id && event.action !== 'remove');
-  const up = changeService(record, `Scale it up with docker service scale ${name}=1.`, service, (spec) => ({
-    ...spec,
-    mode: { kind: 'replicated', replicas: 1 },
-  }));
+  const up = changeService(
+    record,
+    { text: msg('scaleUp'), command: `docker service scale ${name}=1` },
+    service,
+    (spec) => ({
+      ...spec,
+      mode: { kind: 'replicated', replicas: 1 },
+    }),
+  );
   const advice = up && verifiedAdvice(record, [up], runsMoreSlots(record, service.id));
   return {
     subject: name,
-    line: `${summary}: it is scaled to 0.`,
+    line: msg('scaledToZero', summary),
     chain: chainOf(scaled === undefined ? [] : causesOf(record, scaled)),
-    next: 'Nothing, until it is scaled up.',
+    next: msg('untilScaledUp'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
 /** All tasks are running, but one of them is in a crash loop. */
-function explainCrashLoops(record: RunRecord, name: string, summary: string, running: readonly Task[]) {
+function explainCrashLoops(record: RunRecord, name: string, summary: Message, running: readonly Task[]) {
   for (const task of running) {
     const loop = explainCrashLoop(record, task);
     if (loop === undefined) continue;
     const ends = previousExits(record, task);
-    const prefix = `${summary}, but ${record.taskName(task)}`;
-    const line = fitLine(`${prefix} ${exitsText(ends)}.`, `${prefix} has ended ${times(ends.length)}.`);
+    const taskName = record.taskName(task);
+    const line = fitLine(
+      msg('but', summary, msg('about', taskName, exitsText(ends))),
+      msg('but', summary, msg('about', taskName, msg('endedRepeatedly', repeats(ends.length)))),
+    );
     return { ...loop, subject: name, line };
   }
   return undefined;
@@ -174,20 +184,23 @@ function explainCrashLoops(record: RunRecord, name: string, summary: string, run
 function explainNotCreatedYet(
   record: RunRecord,
   service: Service,
-  summary: string,
+  summary: Message,
   missing: number,
-): Explanation {
+): Diagnosis {
   const changed = record.changesOf('service').findLast(({ event }) => event.id === service.id);
   return {
     subject: service.spec.name,
-    line: `${summary}: the orchestrator has not created ${count(missing, 'task')} yet.`,
+    line: msg('tasksNotCreated', summary, quantity(missing, 'task')),
     chain: chainOf(changed === undefined ? [] : causesOf(record, changed)),
-    next: 'The orchestrator creates what is missing, if a majority of the managers writes it down.',
+    next: msg('missingTasksFollow'),
   };
 }
 
+/** The rule that the explanation of a converged service cites. */
+export const convergedRule = 'R-O37';
+
 /** The service has converged. */
-function explainConverged(record: RunRecord, service: Service, summary: string): Explanation {
+function explainConverged(record: RunRecord, service: Service, summary: Message): Diagnosis {
   const ofService = ({ event }: Change<'task'>) =>
     (event.action === 'remove' ? event.before : event.after).serviceId === service.id;
   const change: Change | undefined =
@@ -195,27 +208,27 @@ function explainConverged(record: RunRecord, service: Service, summary: string):
     record.changesOf('service').findLast(({ event }) => event.id === service.id);
   return {
     subject: service.spec.name,
-    line: `${summary}: nothing is left to do.`,
+    line: msg('converged', summary),
     chain: chainOf(change === undefined ? [] : causesOf(record, change)),
     rule: {
-      text: 'The orchestrator compares what is wanted with what is there, at every change.',
+      text: msg('ruleReconcile'),
       tag: 'docs',
-      reference: 'R-O37',
+      reference: convergedRule,
     },
   };
 }
 
 /** Explains a removed service, looked up by its former name. */
-export function explainRemoved(record: RunRecord, name: string): Explanation | undefined {
+export function explainRemoved(record: RunRecord, name: string): Diagnosis | undefined {
   const removed = record
     .changesOf('service')
     .findLast(({ event }) => event.action === 'remove' && event.before.spec.name === name);
   if (removed === undefined) return undefined;
   return {
     subject: name,
-    line: `${name} is no service any more: it was removed at ${formatTime(removed.at)}.`,
+    line: msg('serviceGone', name, formatTime(removed.at)),
     chain: chainOf(causesOf(record, removed)),
-    next: 'Nothing. Its containers are stopped.',
+    next: msg('containersStopped'),
   };
 }
 
@@ -228,13 +241,13 @@ function explainDuplicateSlot(
   service: Service,
   duplicate: Task,
   running: number,
-): Explanation {
+): Diagnosis {
   const { name } = service.spec;
   const slotName = record.taskName(duplicate);
   const created = findTask(record, duplicate.id)[0];
   const label = changeService(
     record,
-    `Update the service: docker service update --label-add trim=1 ${name}.`,
+    { text: msg('updateService'), command: `docker service update --label-add trim=1 ${name}` },
     service,
     (spec) => ({ ...spec, labels: setLabel(spec.labels, 'trim', '1') }),
   );
@@ -246,14 +259,14 @@ function explainDuplicateSlot(
     });
   return {
     subject: name,
-    line: `${name} runs ${count(running, 'task')}, for ${slotName} runs twice, and nobody trims it.`,
+    line: msg('duplicateSlot', name, quantity(running, 'task'), slotName),
     chain: chainOf(created === undefined ? [] : causesOf(record, created)),
     rule: {
-      text: 'A slot with several tasks that are to run is trimmed to one by the next updater.',
+      text: msg('ruleDuplicateSlot'),
       tag: 'src',
       reference: 'R-O79',
     },
-    next: 'Nothing, until the service is updated.',
+    next: msg('untilServiceUpdate'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

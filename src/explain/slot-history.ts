@@ -4,11 +4,13 @@
 import { formatTime } from '../base/time.ts';
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
-import { restoreAdvice } from './advice.ts';
+import { failedUpdateAdvice, restoreAdvice } from './advice.ts';
 import { currentOutage, isContainerRunning } from './availability.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
-import { chainOf, count, type Explanation, fitLine, seconds, times } from './explanation.ts';
-import { quoted } from './links.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import { chainOf } from './explanation.ts';
+import { duration, fitLine, quantity, quote, repeats } from './phrases.ts';
 import type { Change, RunRecord } from './record.ts';
 import { isSameSlot } from './slot.ts';
 
@@ -31,14 +33,16 @@ export function previousExits(record: RunRecord, task: Task): readonly Change<'t
 }
 
 /** Formats a clause like `has ended 3 times: "task: non-zero exit (3)"`. */
-export function exitsText(ends: readonly Change<'task'>[]): string {
+export function exitsText(ends: readonly Change<'task'>[]): Message {
   const last = ends.at(-1)?.event;
   const err = last?.action === 'update' ? last.after.status.err : '';
-  return `has ended ${times(ends.length)}${err === '' ? ' by itself' : `: ${quoted(err)}`}`;
+  return err === ''
+    ? msg('endedOnItsOwn', repeats(ends.length))
+    : msg('endedWithError', repeats(ends.length), quote(err));
 }
 
 /** Explains a running task in a crash loop: its predecessors ended repeatedly, the last one recently. */
-export function explainCrashLoop(record: RunRecord, task: Task): Explanation | undefined {
+export function explainCrashLoop(record: RunRecord, task: Task): Diagnosis | undefined {
   const since = startOf(record, task.id, record.world.now)?.at ?? record.world.now;
   const ends = previousExits(record, task);
   const last = ends.at(-1);
@@ -48,20 +52,22 @@ export function explainCrashLoop(record: RunRecord, task: Task): Explanation | u
   if (last === undefined || ends.length < 2 || record.world.now - since > 2 * previousRunTime)
     return undefined;
   const name = record.taskName(task);
-  const runs = `${name} runs for ${seconds(record.world.now - since)}`;
+  const advice = failedUpdateAdvice(record, task);
+  const uptime = duration(record.world.now - since);
   return {
     subject: name,
     line: fitLine(
-      `${runs}, after it ${exitsText(ends)}.`,
-      `${runs}, after it has ended ${times(ends.length)}.`,
+      msg('crashLoop', name, uptime, exitsText(ends)),
+      msg('crashLoop', name, uptime, msg('endedRepeatedly', repeats(ends.length))),
     ),
     chain: chainOf(causesOf(record, last)),
     rule: {
-      text: 'The restart policy of the ended task decides whether another takes its place.',
+      text: msg('ruleRestartPolicy'),
       tag: 'src',
       reference: 'R-O115',
     },
-    next: `The one before ran for ${seconds(previousRunTime)}. If this one ends too, the restart supervisor replaces it.`,
+    next: msg('previousUptime', duration(previousRunTime)),
+    ...(advice !== undefined && { youCan: advice }),
   };
 }
 
@@ -80,55 +86,55 @@ function startOf(record: RunRecord, id: string, until: number): Change<'task'> |
 }
 
 /** Explains a task whose container has exited while the status report is still in flight. */
-export function explainUnreported(record: RunRecord, task: Task): Explanation | undefined {
+export function explainUnreported(record: RunRecord, task: Task): Diagnosis | undefined {
   if (isContainerRunning(record, task)) return undefined;
   const name = record.taskName(task);
   const host = record.nodeName(task.nodeId);
   const ran = startOf(record, task.id, record.world.now);
   return {
     subject: name,
-    line: `${name} has ended on ${host}, and the managers have not heard of it yet.`,
+    line: msg('exitUnreported', name, host),
     chain: chainOf(ran === undefined ? [] : causesOf(record, ran)),
-    next: `The agent of ${host} reports it, and the orchestrator decides whether another takes its place.`,
+    next: msg('exitReportFollows', host),
   };
 }
 
 /** Explains a task that the managers list as running while its machine is unavailable. */
-export function explainOnUnavailableNode(record: RunRecord, task: Task): Explanation | undefined {
+export function explainOnUnavailableNode(record: RunRecord, task: Task): Diagnosis | undefined {
   const host = record.nodeName(task.nodeId);
   const outage = record.world.hostNames().includes(host) ? currentOutage(record, host) : undefined;
   if (outage === undefined) return undefined;
   const name = record.taskName(task);
   const { state, textWithDuration, cause } = outage;
   const isMarkedDown = record.state()?.get('node', task.nodeId)?.status.state === 'down';
-  const runs = isContainerRunning(record, task) ? 'runs on' : 'does not run';
+  const runs = isContainerRunning(record, task) ? msg('stillRuns') : msg('doesNotRun');
   const placed = record
     .changesOf('task')
     .findLast(({ event }) => event.id === task.id && event.action !== 'remove');
   return {
     subject: name,
     line: isMarkedDown
-      ? `${name} ${runs}: ${host} ${textWithDuration}.`
-      : `${name} ${runs}: ${host} ${textWithDuration}, and the swarm has not noticed.`,
+      ? msg('onUnavailableNode', name, runs, host, textWithDuration)
+      : msg('onUnnoticedNode', name, runs, host, textWithDuration),
     chain: chainOf([...(placed ? causesOf(record, placed) : []), ...(cause ? [cause.link] : [])]),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
-    rule: { text: 'A node has three heartbeat periods of grace.', tag: 'src', reference: 'R-R168' },
+    rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
     next: isMarkedDown
-      ? 'The orchestrator replaces it, if the service still wants it.'
+      ? msg('replacedIfNeeded')
       : state === 'cut off'
-        ? `The orchestrator replaces it when ${host} is marked down. The container here goes on.`
-        : `The orchestrator replaces it when ${host} is marked down.`,
+        ? msg('replacedWhileRunning', host)
+        : msg('replacedWhenDown', host),
     ...youCan(record, host),
   };
 }
 
-function youCan(record: RunRecord, host: string): Pick<Explanation, 'youCan'> {
+function youCan(record: RunRecord, host: string): Pick<Diagnosis, 'youCan'> {
   const advice = restoreAdvice(record, [host]);
   return advice === undefined ? {} : { youCan: advice };
 }
 
 /** Explains a task whose slot a command removed, by scaling down or removing the service. */
-export function explainRemovedSlot(record: RunRecord, task: Task): Explanation | undefined {
+export function explainRemovedSlot(record: RunRecord, task: Task): Diagnosis | undefined {
   const changes = record.changesOf('task').filter(({ event }) => event.id === task.id);
   const stopped = changes.find(
     ({ event }) =>
@@ -163,14 +169,14 @@ export function explainRemovedSlot(record: RunRecord, task: Task): Explanation |
   const gone = changes.at(-1)?.event.action === 'remove' || isTerminal(task.status.state);
   return {
     subject: name,
-    line: `${name} ${gone ? 'is gone' : 'is to go'}: ${text} at ${formatTime(decided.at)}.`,
+    line: msg('slotRemoved', name, gone, text, formatTime(decided.at)),
     chain: chainOf([...causesOf(record, decided), ...causesOf(record, stopped)]),
     rule: {
-      text: 'The orchestrator compares what is wanted with what is there, at every change.',
+      text: msg('ruleReconcile'),
       tag: 'docs',
       reference: 'R-O37',
     },
-    next: 'Nothing: nobody wants it any more.',
+    next: msg('noLongerNeeded'),
   };
 }
 
@@ -180,13 +186,13 @@ function isSpecChangeOrRemoval(event: Change<'service'>['event']): boolean {
 }
 
 /** Describes how a service change removed tasks; undefined if it did not. */
-function removalReason({ event }: Change<'service'>): string | undefined {
-  if (event.action === 'remove') return `${event.before.spec.name} was removed`;
+function removalReason({ event }: Change<'service'>): Message | undefined {
+  if (event.action === 'remove') return msg('removalOfService', event.before.spec.name);
   if (event.action === 'create') return undefined;
   const before = event.before.spec.mode;
   const after = event.after.spec.mode;
   if (before.kind !== 'replicated' || after.kind !== 'replicated' || after.replicas >= before.replicas) {
     return undefined;
   }
-  return `${event.after.spec.name} was scaled from ${before.replicas} to ${count(after.replicas, 'task')}`;
+  return msg('removalByScaling', event.after.spec.name, before.replicas, quantity(after.replicas, 'task'));
 }

@@ -3,9 +3,12 @@
 import type { Service, Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
 import { changeService, runsNewTask, verifiedAdvice } from './advice.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
-import { chainOf, type Explanation, type ExplanationLink, listOf } from './explanation.ts';
+import type { Diagnosis, Step } from './diagnosis.ts';
+import { chainOf } from './explanation.ts';
 import { explainPendingTask } from './pending.ts';
+import { fitLine, list } from './phrases.ts';
 import type { RecordedUpdate, RunRecord } from './record.ts';
 import { portHolders, schedulerViewOf } from './scheduler-view.ts';
 
@@ -17,8 +20,8 @@ export function explainStuck(
   record: RunRecord,
   service: Service,
   recorded: RecordedUpdate,
-  startLinks: readonly ExplanationLink[],
-): Explanation | undefined {
+  startLinks: readonly Step[],
+): Diagnosis | undefined {
   return (
     explainDeadlock(record, service, recorded, startLinks) ??
     explainPending(record, service, recorded, startLinks)
@@ -30,8 +33,8 @@ function explainPending(
   record: RunRecord,
   service: Service,
   { update }: RecordedUpdate,
-  startLinks: readonly ExplanationLink[],
-): Explanation | undefined {
+  startLinks: readonly Step[],
+): Diagnosis | undefined {
   const state = record.state();
   const waiting = [...update.lanes.values()]
     .map(({ taskId }) => state?.get('task', taskId))
@@ -40,32 +43,30 @@ function explainPending(
   const why = explainPendingTask(record, waiting);
   const task = record.taskName(waiting);
   const { name } = service.spec;
-  const long = `The update of ${name} waits for ${task}: ${waiting.status.err}.`;
+  const long = msg('updateBlocked', name, task, waiting.status.err);
   const unwanted = waiting.desiredState > TaskState.Running;
   const { at, seq } = record.last;
   return {
     ...why,
     subject: name,
     line: unwanted
-      ? `The update of ${name} waits for ${task}, which nobody wants and no node takes.`
-      : long.split(' ').length <= 18
-        ? long
-        : `The update of ${name} waits for ${task}, which waits for a node.`,
+      ? msg('updateBlockedByObsoleteTask', name, task)
+      : fitLine(long, msg('updateBlockedByPendingTask', name, task)),
     chain: chainOf([
       ...startLinks,
       ...why.chain.filter(({ root }) => root === undefined).slice(-3),
-      link(at, seq, `The updater waits until ${task} runs or has ended, with no time limit.`),
+      link(at, seq, msg('updaterWaits', task)),
     ]),
     rule: {
-      text: 'Pending is not a failure, and the updater has no time limit: no failure action fires.',
+      text: msg('rulePendingUpdate'),
       tag: 'src',
       reference: 'R-O80',
     },
-    next: `Nothing, for ever, unless ${task} gets a node or the service is updated again.`,
+    next: msg('untilTaskScheduled', task),
   };
 }
 
-function link(at: number, event: number, sentence: string): ExplanationLink {
+function link(at: number, event: number, sentence: Message): Step {
   return { at, actor: 'updater', sentence, facts: {}, event };
 }
 
@@ -74,8 +75,8 @@ function explainDeadlock(
   record: RunRecord,
   service: Service,
   { update, at: seenAt, seq }: RecordedUpdate,
-  startLinks: readonly ExplanationLink[],
-): Explanation | undefined {
+  startLinks: readonly Step[],
+): Diagnosis | undefined {
   const state = record.state();
   const leader = record.leader();
   const view = leader && schedulerViewOf(record.world, leader[0]);
@@ -98,33 +99,36 @@ function explainDeadlock(
   const event = pending?.seq ?? record.last.seq;
   const order = changeService(
     record,
-    `Set the order: docker service update --update-order stop-first ${service.spec.name}.`,
+    {
+      text: msg('setUpdateOrder'),
+      command: `docker service update --update-order stop-first ${service.spec.name}`,
+    },
     service,
     (spec) => ({ ...spec, update: { ...update.config, order: 'stop-first' } }),
   );
   const advice = order && verifiedAdvice(record, [order], runsNewTask(record, service.id));
   return {
     subject: service.spec.name,
-    line: `The update of ${service.spec.name} waits for ${name} (new), which waits for a port held by ${name} (old).`,
+    line: msg('updateDeadlock', service.spec.name, name),
     chain: chainOf([
       ...startLinks,
-      link(seenAt, seq, `The updater goes start-first: it stops ${name} (old) only when ${name} (new) runs.`),
+      link(seenAt, seq, msg('startFirst', name)),
       {
         at,
         actor: 'scheduler',
-        sentence: `The scheduler finds host port ${text} busy: ${listOf(holders)}.`,
+        sentence: msg('hostPortBusy', text, list(holders)),
         facts: { port: text, holders: holders.length },
         event,
       },
       ...(pending === undefined ? [] : causesOf(record, pending).slice(-1)),
-      link(at, event, `The updater never stops ${name} (old), for ${name} (new) never runs.`),
+      link(at, event, msg('oldTaskNeverStops', name)),
     ]),
     rule: {
-      text: 'Pending is not a failure, and the updater has no time limit: no failure action fires.',
+      text: msg('rulePendingUpdate'),
       tag: 'src',
       reference: 'R-O80',
     },
-    next: 'Nothing, for ever, unless a port becomes free.',
+    next: msg('untilPortFree'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

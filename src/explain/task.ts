@@ -5,21 +5,16 @@ import { defaultRestartDelay } from '../model/defaults.ts';
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../model/state.ts';
 import { runsOn } from '../observe/running.ts';
-import { createDirectory, restoreAdvice, runsInSlot, verifiedAdvice } from './advice.ts';
+import { createDirectory, failedUpdateAdvice, restoreAdvice, runsInSlot, verifiedAdvice } from './advice.ts';
 import { currentOutage } from './availability.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
+import { explainDependency } from './dependencies.ts';
+import type { Diagnosis, Step } from './diagnosis.ts';
 import { lastDisruption } from './disruptions.ts';
-import {
-  chainOf,
-  count,
-  type Explanation,
-  type ExplanationLink,
-  fitLine,
-  seconds,
-  times,
-} from './explanation.ts';
-import { quoted } from './links.ts';
+import { chainOf } from './explanation.ts';
 import { explainPendingTask } from './pending.ts';
+import { duration, fitLine, quote, repeats } from './phrases.ts';
 import { explainPlaced } from './placement.ts';
 import type { Change, RunRecord } from './record.ts';
 import {
@@ -59,7 +54,7 @@ export function isWantedTask(task: Task | undefined): boolean {
   return task !== undefined && task.desiredState <= TaskState.Complete;
 }
 
-export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Explanation | undefined {
+export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Diagnosis | undefined {
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   // Prefer the store: a change that a leader proposed but never applied is missing from the record.
@@ -75,7 +70,7 @@ export function explainTask(record: RunRecord, changes: readonly Change<'task'>[
 export function explainPlacement(
   record: RunRecord,
   changes: readonly Change<'task'>[],
-): Explanation | undefined {
+): Diagnosis | undefined {
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   const task = taskOf(last);
@@ -101,16 +96,16 @@ function explainByState(
   task: Task,
   changes: readonly Change<'task'>[],
   last: Change<'task'>,
-): Explanation {
+): Diagnosis {
   const name = record.taskName(task);
   const { state } = task.status;
   if (isTerminal(state)) return explainEnded(record, task, last);
   if (last.event.action === 'remove') {
     return {
       subject: name,
-      line: `${name} is gone: it was deleted before it had ended.`,
+      line: msg('taskDeletedEarly', name),
       chain: chainOf(causesOf(record, last)),
-      next: 'Nothing.',
+      next: msg('nothingFollows'),
     };
   }
   if (task.desiredState === TaskState.Ready) return explainDelayedStart(record, task, last);
@@ -118,6 +113,8 @@ function explainByState(
   if (state === TaskState.Pending) return explainPendingTask(record, task);
   const unattached = explainUnattached(record, task, last);
   if (unattached !== undefined) return unattached;
+  const dependency = explainDependency(record, task);
+  if (dependency !== undefined) return dependency;
   const placed = placementOf(changes);
   const placement = placed && explainPlaced(record, placed);
   if (state === TaskState.Running) {
@@ -131,14 +128,20 @@ function explainByState(
   const node = record.nodeName(task.nodeId);
   return {
     subject: name,
-    line: `${name} is ${taskStateName(state)}${node === '' ? '' : ` on ${node}`}, and is to be ${taskStateName(task.desiredState)}.`,
+    line: msg(
+      'taskInTransition',
+      name,
+      msg('state', taskStateName(state)),
+      node,
+      msg('state', taskStateName(task.desiredState)),
+    ),
     chain: chainOf(causesOf(record, last)),
     ...(placement?.nodes && { nodes: placement.nodes }),
   };
 }
 
 /** Explains how a task ended and whether it is replaced. */
-function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Explanation {
+function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
   const name = record.taskName(task);
   const { err, state } = task.status;
   const policy = task.spec.restart;
@@ -162,19 +165,24 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Expl
   const isLatest = slotTasks.at(-1)?.id === task.id;
   const isExhausted =
     isLatest && maxAttempts > 0 && createdCount - 1 >= maxAttempts && task.desiredState > TaskState.Running;
-  const how = `${name} is ${taskStateName(state)} on ${record.nodeName(task.nodeId) || 'no node'}`;
-  const why = err === '' ? `${how}.` : `${how}: ${quoted(err)}.`;
+  const how = msg(
+    'taskEnded',
+    name,
+    msg('state', taskStateName(state)),
+    record.nodeName(task.nodeId) || msg('noNode'),
+  );
+  const why = err === '' ? msg('sentence', how) : msg('because', how, quote(err));
   const [, path] = /bind source path does not exist: (.*)$/.exec(err) ?? [];
   const mkdir = path === undefined ? undefined : createDirectory(record.nodeName(task.nodeId), path);
-  const advice = mkdir && verifiedAdvice(record, [mkdir], runsInSlot(record, task));
+  const advice = mkdir
+    ? verifiedAdvice(record, [mkdir], runsInSlot(record, task))
+    : failedUpdateAdvice(record, task);
   return {
     subject: name,
     line: isExhausted
-      ? `${name} stays down: its ${count(maxAttempts, 'restart attempt')} of ${maxAttempts} are used up.`
+      ? msg('restartsExhausted', name, maxAttempts)
       : // A long error appears only in the chain.
-        why.split(' ').length <= 18
-        ? why
-        : `${how}.`,
+        fitLine(why, msg('sentence', how)),
     chain: chainOf([
       ...causesOf(record, ended),
       ...(isExhausted
@@ -182,76 +190,78 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Expl
             {
               at: last.at,
               actor: 'restart supervisor',
-              sentence: `The restart supervisor counts ${maxAttempts} of ${maxAttempts} attempts, and makes no more.`,
+              sentence: msg('attemptsCounted', maxAttempts, maxAttempts),
               facts: { attempts: createdCount - 1, most: maxAttempts },
               event: last.seq,
-            } satisfies ExplanationLink,
+            } satisfies Step,
           ]
         : []),
     ]),
     rule: {
-      text: 'The restart policy of the ended task decides whether another takes its place.',
+      text: msg('ruleRestartPolicy'),
       tag: 'src',
       reference: isExhausted ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
     },
-    next: isExhausted ? 'Nothing, until the service is updated.' : nextAfterEnd(task),
+    next: isExhausted ? msg('untilServiceUpdate') : nextAfterEnd(task),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
-function nextAfterEnd({ spec: { restart }, status, desiredState, jobIteration }: Task): string {
+function nextAfterEnd({ spec: { restart }, status, desiredState, jobIteration }: Task): Message {
   if (jobIteration !== undefined && status.state === TaskState.Complete) {
-    return 'Nothing: it has done its part of the job.';
+    return msg('jobTaskDone');
   }
   const condition = restart?.condition ?? 'any';
   if (condition === 'none' || (condition === 'on-failure' && status.state === TaskState.Complete)) {
-    return `Nothing: the restart condition is ${condition}.`;
+    return msg('restartCondition', condition);
   }
   if (desiredState === TaskState.Ready) {
-    return 'The restart supervisor replaces it when its own restart delay is over.';
+    return msg('replacedAfterDelay');
   }
   return desiredState <= (jobIteration === undefined ? TaskState.Running : TaskState.Complete)
-    ? 'The orchestrator replaces it, if the service still wants it.'
-    : 'Nothing: the task is history.';
+    ? msg('replacedIfNeeded')
+    : msg('keptInHistory');
 }
 
 /** Explains a task that is waiting for its delayed start. */
-function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>): Explanation {
+function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
   const name = record.taskName(task);
   const created = record
     .changesOf('task')
     .find(({ event }) => event.id === task.id && event.action === 'create');
   const delay = task.spec.restart?.delay ?? defaultRestartDelay;
   const waited = record.world.now - (created?.at ?? last.at);
-  const text = seconds(delay);
+  const text = duration(delay);
   const left = delay - waited;
   const ends = previousExits(record, task);
-  const again = `it starts again ${left > 0 ? `in ${seconds(left)}` : 'when the old one has stopped'}.`;
+  const advice = failedUpdateAdvice(record, task);
+  const again = left > 0 ? msg('restartsIn', duration(left)) : msg('restartsAfterStop');
   return {
     subject: name,
     line:
       ends.length === 0
-        ? `${name} waits for its restart delay of ${text}, or for its predecessor to stop.`
+        ? msg('waitsForRestartDelay', name, text)
         : fitLine(
-            `${name} ${exitsText(ends)}; ${again}`,
-            `${name} has ended ${times(ends.length)}; ${again}`,
+            msg('restarting', name, exitsText(ends), again),
+            msg('restarting', name, msg('endedRepeatedly', repeats(ends.length)), again),
           ),
     chain: chainOf([
       ...causesOf(record, created ?? last),
       {
         at: created?.at ?? last.at,
         actor: 'restart supervisor',
-        sentence: `The restart supervisor waits ${text} from the end of the old task to the start of the new.`,
+        sentence: msg('restartDelay', text),
         facts: { delay, waited },
         event: (created ?? last).seq,
       },
     ]),
     rule: {
-      text: 'A replacement starts when its delay is over and the old task has stopped.',
+      text: msg('ruleRestartDelay'),
       tag: 'src',
       reference: 'R-O112',
     },
-    next: `The restart supervisor lets ${name} start.`,
+    next: msg('taskMayStart', name),
+    ...(advice !== undefined && { youCan: advice }),
   };
 }
 
@@ -273,7 +283,7 @@ function containersOf(
 /**
  * Explains a slot with two containers: an unreachable machine keeps the old one while the replacement runs.
  */
-function explainDuplicateContainers(record: RunRecord, task: Task): Explanation | undefined {
+function explainDuplicateContainers(record: RunRecord, task: Task): Diagnosis | undefined {
   const name = record.taskName(task);
   const running = task.slot === 0 ? [] : containersOf(record, record.world, name);
   const state = record.state();
@@ -310,7 +320,7 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Explanation 
   return {
     subject: name,
     // The machine may already be reachable again.
-    line: `${name} runs twice: ${host} ${currentOutage(record, host) ? 'cannot hear the managers' : 'has not heard the managers yet'} and keeps its copy.`,
+    line: msg('runsTwice', name, host, currentOutage(record, host) !== undefined),
     chain: chainOf([
       ...(disruption ? [disruption.link] : down ? causesOf(record, down) : []),
       ...lastLinkOf(down),
@@ -319,18 +329,18 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Explanation 
       {
         at: record.world.now,
         actor: 'agent',
-        sentence: `The agent of ${host} still runs ${name}: its last orders say so.`,
+        sentence: msg('staleAssignment', host, name),
         facts: { containers: running.length },
         event: record.last.seq,
       },
     ]),
     ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
     rule: {
-      text: 'A slot may have two containers during a partition: guard unique work in the data store.',
+      text: msg('ruleDuplicateContainers'),
       tag: 'docs',
       reference: 'R-O20',
     },
-    next: `When it hears them, the agent of ${host} gets its list without ${name} and stops it.`,
+    next: msg('stopsOnReconnect', host, name),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

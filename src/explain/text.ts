@@ -1,36 +1,46 @@
 // Renders an explanation as text for a terminal.
 
 import { formatTime } from '../base/time.ts';
-import { type Explanation, type ExplanationLink, listOf, type NodeRow, seconds } from './explanation.ts';
-import { remedyText } from './node-rows.ts';
+import { type Catalogue, english } from './catalogue/english.ts';
+import type { Explanation, ExplanationLink, NodeRow } from './explanation.ts';
 
 /** Renders the summary line, the chain, the node table if there is one, and the closing notes. */
 export function explanationText(explanation: Explanation): string {
+  return localizedText(explanation, english);
+}
+
+/** Like `explanationText`, with the labels of `catalogue`. */
+export function localizedText(explanation: Explanation, catalogue: Catalogue): string {
   const { line, chain, since, nodes, rule, next, ifOnly, youCan } = explanation;
-  const tail = (label: string, text: string | undefined) => (text === undefined ? [] : [`${label} ${text}`]);
+  const note = (label: (text: string) => string, text: string | undefined) =>
+    text === undefined ? [] : [label(text)];
   return [
     line,
-    ...chain.map((link) => `  ${linkText(link, since)}`),
-    ...(nodes === undefined ? [] : tableText(nodes)),
-    ...tail('Rule:', rule && `${rule.text} [${rule.tag} ${rule.reference}]`),
-    ...tail('More:', rule?.page && `${rule.page} in the swarmlab package`),
-    ...tail('Next:', next),
-    ...tail('If:', ifOnly),
-    ...tail('You can:', youCan),
+    ...chain.map((link) => `  ${linkText(link, since, catalogue)}`),
+    ...(nodes === undefined ? [] : [...tableText(nodes, catalogue), ...remediesText(nodes, catalogue)]),
+    ...note(catalogue.ruleLine, rule && `${rule.text} [${rule.tag} ${rule.reference}]`),
+    ...note(catalogue.moreLine, rule?.page),
+    ...note(catalogue.nextLine, next),
+    ...note(catalogue.ifLine, ifOnly),
+    ...note(catalogue.youCanLine, youCan),
   ].join('\n');
 }
 
-function linkText({ at, sentence, root }: ExplanationLink, since: Explanation['since']): string {
+function linkText(
+  { at, sentence, root }: ExplanationLink,
+  since: Explanation['since'],
+  catalogue: Catalogue,
+): string {
   const after =
-    since !== undefined && at > since.at ? ` (${seconds(at - since.at)} after ${since.what})` : '';
-  return `${formatTime(at)}${after}  ${sentence}${root === undefined ? '' : ` [${root}]`}`;
+    since !== undefined && at > since.at
+      ? catalogue.relativeTime(catalogue.duration(at - since.at, 1), since.what)
+      : '';
+  return `${formatTime(at)}${after}  ${sentence}${root === undefined ? '' : ` [${catalogue.root(root)}]`}`;
 }
 
-/**
- * The node table, with a column for each filter that applies, followed by the remedies. Nodes with the same
- * remedy share a line.
- */
-function tableText(nodes: readonly NodeRow[]): string[] {
+/** The node table, with a column for each filter that applies. */
+function tableText(nodes: readonly NodeRow[], catalogue: Catalogue): string[] {
+  const rankNames = [catalogue.failuresColumn(), catalogue.serviceColumn(), catalogue.totalColumn()];
   const width = Math.max(4, ...nodes.map(({ node }) => node.length));
   const activeFilters = (nodes[0]?.checks ?? [])
     .map(({ filter }) => filter)
@@ -39,36 +49,54 @@ function tableText(nodes: readonly NodeRow[]): string[] {
     );
   const line = (node: string, filters: readonly string[], ranks: readonly string[], verdict: string) =>
     [
-      `  ${node.padEnd(width)}`,
+      `  ${node}${padding(node, width)}`,
       ...filters.map((mark, i) => mark.padEnd(activeFilters[i]?.length ?? 0)),
-      ...ranks.map((rank, i) => rank.padStart(rankNames[i]?.length ?? 0)),
+      ...ranks.map((rank, i) => padding(rank, columnsOf(rankNames[i] ?? '')) + rank),
       verdict,
     ].join('  ');
   return [
-    line('node', activeFilters, rankNames, 'verdict'),
+    line(catalogue.nodeColumn(), activeFilters, rankNames, catalogue.verdictColumn()),
     ...nodes.map(({ node, checks, rejected, failures, serviceTasks, allTasks, chosen }) =>
       line(
         node,
         activeFilters.map((filter) => marks[checks.find((each) => each.filter === filter)?.verdict ?? 'off']),
         [failures, serviceTasks, allTasks].map(String),
-        rejected.length > 0 ? `rejected: ${listOf(rejected, 7)}` : chosen ? 'chosen' : 'qualifies',
+        rejected.length > 0
+          ? catalogue.verdictRejected(catalogue.list(rejected, 7))
+          : chosen
+            ? catalogue.verdictChosen()
+            : catalogue.verdictQualifies(),
       ),
     ),
-    ...remediesText(nodes),
   ];
 }
 
-const rankNames = ['failures', 'service', 'all'];
-
 const marks = { passes: '✓', rejects: '✗', off: '-' } as const;
 
-function remediesText(nodes: readonly NodeRow[]): string[] {
-  const groups = new Map<string, string[]>();
+/** The width of a string in a terminal, where a Chinese character takes two columns. */
+function columnsOf(text: string): number {
+  return text.replace(/\p{Script=Han}/gu, '  ').length;
+}
+
+function padding(text: string, width: number): string {
+  return ' '.repeat(Math.max(0, width - columnsOf(text)));
+}
+
+/** The remedies. Nodes with the same remedy share a line. */
+function remediesText(nodes: readonly NodeRow[], catalogue: Catalogue): string[] {
+  const groups = new Map<
+    string,
+    { readonly isFirst: boolean; readonly changes: string; readonly names: string[] }
+  >();
   for (const { node, ifOnly } of nodes) {
     if (ifOnly === undefined) continue;
-    const effect = ifOnly.outcome === 'qualifies' ? 'would qualify' : 'would come first';
-    const what = `${effect} with ${remedyText(ifOnly)}`;
-    groups.set(what, [...(groups.get(what) ?? []), node]);
+    const changes = catalogue.list(ifOnly.changes, 3);
+    const key = `${ifOnly.outcome}/${changes}`;
+    const group = groups.get(key) ?? { isFirst: ifOnly.outcome === 'comes first', changes, names: [] };
+    groups.set(key, group);
+    group.names.push(node);
   }
-  return [...groups].map(([what, names]) => `  ${listOf(names)} ${what}`);
+  return [...groups.values()].map(
+    ({ isFirst, changes, names }) => `  ${catalogue.remedyRow(catalogue.list(names, 4), isFirst, changes)}`,
+  );
 }

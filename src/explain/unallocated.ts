@@ -8,11 +8,14 @@ import { needsIngress } from '../manager/allocator/services.ts';
 import { parseSubnet } from '../model/ip.ts';
 import type { Service, Task } from '../model/objects.ts';
 import { type Advice, changeService, runsInSlot, verifiedAdvice } from './advice.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
-import { chainOf, count, type Explanation, type ExplanationLink, listOf } from './explanation.ts';
+import type { Diagnosis, Step } from './diagnosis.ts';
+import { chainOf } from './explanation.ts';
+import { list, quantity } from './phrases.ts';
 import { type Change, managerOn, type RunRecord } from './record.ts';
 
-export function explainNew(record: RunRecord, task: Task, last: Change<'task'>): Explanation {
+export function explainNew(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
   const name = record.taskName(task);
   const links = causesOf(record, last);
   const leader = record.leader();
@@ -21,18 +24,18 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
   if (shortage === undefined) {
     return {
       subject: name,
-      line: `${name} is new: the allocator has not looked at it yet.`,
+      line: msg('notAllocatedYet', name),
       chain: chainOf(links),
       rule: {
-        text: 'Every task passes through the allocator, with networks or without.',
+        text: msg('ruleAllocator'),
         tag: 'src',
         reference: 'R-A1',
       },
-      next: allocator === undefined ? 'Nothing, until a manager leads.' : 'The allocator looks at it.',
+      next: allocator === undefined ? msg('untilLeader') : msg('allocatorProcesses'),
     };
   }
   const advice = shortage.remedy && verifiedAdvice(record, [shortage.remedy], runsInSlot(record, task));
-  const missing: ExplanationLink = {
+  const missing: Step = {
     at: record.world.now,
     actor: 'allocator',
     sentence: shortage.sentence,
@@ -41,10 +44,10 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
   };
   return {
     subject: name,
-    line: `${name} is new: the allocator has ${shortage.what}.`,
+    line: msg('allocationBlocked', name, shortage.what),
     chain: chainOf([...links, missing]),
     rule: {
-      text: 'The allocator tries again when something is given back, or after five minutes.',
+      text: msg('ruleAllocatorRetry'),
       tag: 'src',
       reference: 'R-A3',
     },
@@ -56,25 +59,24 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
 /** What the allocator is missing. */
 interface Shortage {
   /** A phrase to follow "the allocator has". */
-  readonly what: string;
-  readonly sentence: string;
-  readonly next: string;
+  readonly what: Message;
+  readonly sentence: Message;
+  readonly next: Message;
   readonly remedy?: Advice | undefined;
 }
 
-const untilAddress =
-  'Nothing, until an address is freed there, or the service uses a network with more of them.';
-const untilSubnet = 'Nothing, until the service uses a network with a subnet of its own.';
+const untilAddress = msg('untilAddress');
+const untilSubnet = msg('untilSubnet');
 
 /** A network that has no address to allocate. */
 interface ExhaustedNetwork {
   /** Its name and its problem. */
-  readonly text: string;
+  readonly text: Message;
   /** It has no subnet at all. */
   readonly hasNoSubnet: boolean;
 }
 
-function nextStepFor(networks: readonly ExhaustedNetwork[]): string {
+function nextStepFor(networks: readonly ExhaustedNetwork[]): Message {
   return networks.some(({ hasNoSubnet }) => hasNoSubnet) ? untilSubnet : untilAddress;
 }
 
@@ -91,16 +93,16 @@ function findShortage(record: RunRecord, allocator: AllocatorState, task: Task):
   // The only shortage for which a service is not parked (R-A24).
   if (service !== undefined && needsIngress(service) && allocator.ingressId === '') {
     return {
-      what: `no ingress network for ${service.spec.name}`,
-      sentence: `The allocator needs an ingress network for the ports of ${service.spec.name}, and has allocated none.`,
-      next: 'Nothing, until there is one whose subnet is free, and the service is updated.',
+      what: msg('noIngress', service.spec.name),
+      sentence: msg('needsIngress', service.spec.name),
+      next: msg('untilIngress'),
     };
   }
   const full = exhaustedNetworks(record, allocator, networksOf(allocator, task, service));
   if (full.length === 0) return undefined;
   return {
-    what: `no address for it on ${count(full.length, 'network')}`,
-    sentence: `The allocator needs an address for ${name} on ${listOf(full.map(({ text }) => text))}, and has none.`,
+    what: msg('noAddress', quantity(full.length, 'network')),
+    sentence: msg('needsAddress', name, list(full.map(({ text }) => text))),
     next: nextStepFor(full),
   };
 }
@@ -117,25 +119,25 @@ function serviceShortage(
   const [first] = taken;
   if (first !== undefined) {
     return {
-      what: `no port ${first.port} for ${name}, since ${first.holder} has it`,
-      sentence: `The allocator needs ${listOf(taken.map(({ port }) => port))} for ${name}, and ${first.holder} has ${first.port}.`,
-      next: `Nothing, until ${first.holder} gives the port back.`,
+      what: msg('portTaken', first.port, name, first.holder),
+      sentence: msg('needsPorts', list(taken.map(({ port }) => port)), name, first.holder, first.port),
+      next: msg('untilPortReleased', first.holder),
       remedy: publishFreePorts(record, allocator, service, taken),
     };
   }
   if (problem === 'no bit available') {
     return {
-      what: `no automatic port left for ${name}`,
-      sentence: `The allocator needs a port of ${firstDynamicPort} to ${lastDynamicPort} for ${name}, and all are taken.`,
-      next: 'Nothing, until a service gives one back, or this one names ports outside of that range.',
+      what: msg('noDynamicPort', name),
+      sentence: msg('needsDynamicPort', firstDynamicPort, lastDynamicPort, name),
+      next: msg('untilDynamicPort'),
     };
   }
   const wanted = service.spec.task.networks.map(({ target }) => target);
   const networks = needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
   const exhausted = exhaustedNetworks(record, allocator, networks);
   return {
-    what: `no virtual IP for ${name}`,
-    sentence: `The allocator needs a virtual IP for ${name} on ${listOf(exhausted.map(({ text }) => text))}, and has none.`,
+    what: msg('noVirtualIp', name),
+    sentence: msg('needsVirtualIp', name, list(exhausted.map(({ text }) => text))),
     next: nextStepFor(exhausted),
   };
 }
@@ -162,8 +164,8 @@ function publishFreePorts(
     flags.push(`--publish-rm ${publishedPort}:${targetPort} --publish-add ${free}:${targetPort}`);
     return { ...port, publishedPort: free };
   });
-  const text = `Publish another port with docker service update ${flags.join(' ')} ${name}.`;
-  return changeService(record, text, service, (spec) => ({ ...spec, endpoint: { ...endpoint, ports } }));
+  const fix = { text: msg('publishOtherPort'), command: `docker service update ${flags.join(' ')} ${name}` };
+  return changeService(record, fix, service, (spec) => ({ ...spec, endpoint: { ...endpoint, ports } }));
 }
 
 /** The fixed ports of a service that other services hold. */
@@ -206,11 +208,11 @@ function exhaustedNetworks(
     const { name } = network.spec;
     if (known === undefined) {
       const holder = overlappingNetwork(record, allocator, network.spec.subnets[0]?.subnet ?? '');
-      const why = holder === undefined ? 'without a subnet' : `its subnet overlaps that of ${holder}`;
-      return [{ text: `${name} (${why})`, hasNoSubnet: true }];
+      const why = holder === undefined ? msg('noSubnet') : msg('subnetOverlaps', holder);
+      return [{ text: msg('withDetail', name, why), hasNoSubnet: true }];
     }
     return known.space !== undefined && isFull(known.space)
-      ? [{ text: `${name} (${network.ipam?.subnet})`, hasNoSubnet: false }]
+      ? [{ text: msg('withDetail', name, network.ipam?.subnet ?? ''), hasNoSubnet: false }]
       : [];
   });
 }

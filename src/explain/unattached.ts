@@ -7,8 +7,11 @@ import type { AllocatorState } from '../manager/allocator/state.ts';
 import type { Network, Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
 import { changeService, runsMoreSlots, verifiedAdvice } from './advice.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
-import { chainOf, count, type Explanation, type ExplanationLink, listOf, seconds } from './explanation.ts';
+import type { Diagnosis, Fix, Step } from './diagnosis.ts';
+import { chainOf } from './explanation.ts';
+import { duration, list, quantity } from './phrases.ts';
 import type { Change, RunRecord } from './record.ts';
 
 /** The network on which the task's node is waiting for an address, if any. */
@@ -26,47 +29,52 @@ export function explainUnattached(
   record: RunRecord,
   task: Task,
   last: Change<'task'>,
-): Explanation | undefined {
+): Diagnosis | undefined {
   const network = awaitedNetwork(record, task);
   if (network === undefined) return undefined;
   const name = record.taskName(task);
   const node = record.nodeName(task.nodeId);
-  const waits = `${name} is preparing: ${node} waits for an address on ${network.spec.name}`;
+  const waits = msg('waitsForAttachment', name, node, network.spec.name);
   const links = causesOf(record, last);
   const allocator = record.leader()?.[1].leadership?.reactors?.allocator;
   const space = allocator?.networks.get(network.id)?.space;
   if (allocator === undefined || space === undefined || !isFull(space)) {
     return {
       subject: name,
-      line: `${waits}.`,
+      line: msg('sentence', waits),
       chain: chainOf(links),
-      next: 'The allocator gives it one, and the dispatcher tells it.',
+      next: msg('attachmentFollows'),
     };
   }
-  const full: ExplanationLink = {
+  const full: Step = {
     at: record.world.now,
     actor: 'allocator',
-    sentence: `The allocator has no address left on ${network.spec.name} (${network.ipam?.subnet}): ${holdersOf(allocator, network.id)} have them.`,
+    sentence: msg(
+      'networkFull',
+      network.spec.name,
+      network.ipam?.subnet ?? '',
+      holdersOf(allocator, network.id),
+    ),
     facts: {},
     event: record.last.seq,
   };
   const advice = scaleDown(record, allocator, task, network.id);
   return {
     subject: name,
-    line: `${waits}, where none is left.`,
+    line: msg('noAddressLeft', waits),
     chain: chainOf([...links, full]),
     rule: {
-      text: 'A node needs an address of its own on each overlay network of its tasks.',
+      text: msg('ruleNodeAttachment'),
       tag: 'src',
       reference: 'R-A53',
     },
-    next: `The agent of ${node} rejects ${name} when it has waited for ${seconds(attachmentTimeout, 0)}.`,
+    next: msg('attachmentTimesOut', node, name, duration(attachmentTimeout, 0)),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
 /** Counts the owners of a network's addresses. */
-function holdersOf({ services, tasks, nodes }: AllocatorState, networkId: string): string {
+function holdersOf({ services, tasks, nodes }: AllocatorState, networkId: string): Message {
   const on = (held: Iterable<readonly { readonly networkId: string }[]>) =>
     [...held].filter((addresses) => addresses.some((each) => each.networkId === networkId)).length;
   const counts = [
@@ -74,8 +82,8 @@ function holdersOf({ services, tasks, nodes }: AllocatorState, networkId: string
     [on(tasks.values()), 'task'],
     [on(nodes.values()), 'node'],
   ] as const;
-  const several = counts.flatMap(([number, what]) => (number === 0 ? [] : [count(number, what)]));
-  return listOf([...several, 'the gateway']);
+  const several = counts.flatMap(([number, what]) => (number === 0 ? [] : [quantity(number, what)]));
+  return list([...several, msg('gateway')]);
 }
 
 /** Suggests halving the replicas, which frees one address for the node of each remaining task. */
@@ -84,7 +92,7 @@ function scaleDown(
   { tasks }: AllocatorState,
   task: Task,
   networkId: string,
-): string | undefined {
+): readonly Fix[] | undefined {
   const service = record.state()?.get('service', task.serviceId);
   if (service?.spec.mode.kind !== 'replicated') return undefined;
   const holders = (record.state()?.tasksOfService(service.id) ?? []).filter(({ id }) =>
@@ -95,7 +103,7 @@ function scaleDown(
   const { name } = service.spec;
   const down = changeService(
     record,
-    `Scale ${name} down with docker service scale ${name}=${replicas}.`,
+    { text: msg('scaleDown'), command: `docker service scale ${name}=${replicas}` },
     service,
     (spec) => ({
       ...spec,

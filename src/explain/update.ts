@@ -6,9 +6,12 @@ import type { SwarmWorld } from '../cluster/types.ts';
 import { second } from '../model/duration.ts';
 import type { Service, Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
-import { changeService, runsNewTask, verifiedAdvice } from './advice.ts';
+import { rollbackAdvice } from './advice.ts';
+import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
-import { chainOf, count, type Explanation, type ExplanationLink, seconds } from './explanation.ts';
+import type { Diagnosis, Step } from './diagnosis.ts';
+import { chainOf } from './explanation.ts';
+import { duration, quantity } from './phrases.ts';
 import { type Change, type RecordedUpdate, type RunRecord, stateOf } from './record.ts';
 import { isSameSlot } from './slot.ts';
 import { explainStuck } from './stuck-update.ts';
@@ -17,8 +20,6 @@ import { explainStuck } from './stuck-update.ts';
 interface UpdateProgress {
   readonly seen: RecordedUpdate;
   readonly slots: number;
-  /** How many tasks it has created so far. */
-  readonly updated: number;
   readonly counted: number;
   /** The changes in which its tasks failed or were rejected, oldest first. */
   readonly crashes: readonly Change<'task'>[];
@@ -54,7 +55,7 @@ function taskOf(event: Change<'task'>['event']): Task {
  * Returns undefined if no updater was recorded for the service, or if it has no update status.
  * @param summary the start of the line, which says how many tasks are running
  */
-export function explainUpdate(record: RunRecord, service: Service, summary: string): Explanation | undefined {
+export function explainUpdate(record: RunRecord, service: Service, summary: Message): Diagnosis | undefined {
   const state = service.updateStatus?.state;
   const seen = updaterOf(record, service);
   if (seen === undefined || state === undefined) return undefined;
@@ -68,16 +69,16 @@ export function explainUpdate(record: RunRecord, service: Service, summary: stri
     case 'rollback_started': {
       // The rollback was requested by a command, not caused by failures.
       if (progress.counted === 0) return undefined;
-      const why = explainStopped(record, service, progress, `rolls ${service.spec.name} back`);
-      const past = `its last update failed (${progress.counted} of ${progress.updated} tasks) and was rolled back`;
-      return state === 'rollback_started' ? why : { ...why, line: `${summary}: ${past}.` };
+      const why = explainStopped(record, service, progress, msg('rollsBack', service.spec.name));
+      const past = msg('lastUpdateRolledBack', progress.counted, progress.slots);
+      return state === 'rollback_started' ? why : { ...why, line: msg('because', summary, past) };
     }
     default:
       return explainStopped(
         record,
         service,
         progress,
-        `pauses ${state === 'rollback_paused' ? 'the rollback of ' : ''}${service.spec.name}`,
+        msg(state === 'rollback_paused' ? 'pausesRollback' : 'pausesUpdate', service.spec.name),
       );
   }
 }
@@ -99,7 +100,6 @@ function progressOf(record: RunRecord, seen: RecordedUpdate): UpdateProgress {
   return {
     seen,
     slots,
-    updated: update.made.size,
     counted,
     crashes,
     ratio,
@@ -107,17 +107,17 @@ function progressOf(record: RunRecord, seen: RecordedUpdate): UpdateProgress {
   };
 }
 
-function comparison({ counted, slots, ratio, limit }: UpdateProgress): string {
+function comparison({ counted, slots, ratio, limit }: UpdateProgress): Message {
   const greater = Math.fround(ratio) > Math.fround(limit);
-  return `${counted} failed of ${count(slots, 'slot')} = ${ratio.toFixed(2)}, ${greater ? 'greater' : 'not greater'} than ${limit.toFixed(2)}`;
+  return msg('failureRatio', counted, quantity(slots, 'slot'), ratio.toFixed(2), greater, limit.toFixed(2));
 }
 
-function factsOf({ counted, slots, ratio, limit, crashes, seen }: UpdateProgress): ExplanationLink['facts'] {
+function factsOf({ counted, slots, ratio, limit, crashes, seen }: UpdateProgress): Step['facts'] {
   return { counted, slots, ratio, limit, crashes: crashes.length, monitor: seen.update.window };
 }
 
 /** The causes of the spec change that started the update. */
-function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly ExplanationLink[] {
+function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly Step[] {
   const began = record
     .changesOf('service')
     .findLast(
@@ -130,7 +130,7 @@ function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly Expla
 }
 
 /** The causes of the first task failure. */
-function crashLinks(record: RunRecord, crashes: readonly Change<'task'>[]): readonly ExplanationLink[] {
+function crashLinks(record: RunRecord, crashes: readonly Change<'task'>[]): readonly Step[] {
   const [first] = crashes;
   return first === undefined ? [] : causesOf(record, first);
 }
@@ -156,12 +156,7 @@ function lastCountedFailure(
   return { at: record.eventOf(event).at, event };
 }
 
-function updaterLink(
-  at: number,
-  event: number,
-  sentence: string,
-  facts: ExplanationLink['facts'],
-): ExplanationLink {
+function updaterLink(at: number, event: number, sentence: Message, facts: Step['facts']): Step {
   return { at, actor: 'updater', sentence, facts, event };
 }
 
@@ -169,52 +164,44 @@ function explainCompleted(
   record: RunRecord,
   service: Service,
   progress: UpdateProgress,
-  summary: string,
-): Explanation {
+  summary: Message,
+): Diagnosis {
   const { name } = service.spec;
   const { crashes, counted, slots, seen } = progress;
   const { window, config } = seen.update;
   const written = statusChange(record, service);
   const at = written?.at ?? seen.at;
   const event = written?.seq ?? seen.seq;
-  const monitor = seconds(window);
+  const monitor = duration(window);
   const facts = factsOf(progress);
   const late = crashes.length - counted;
   const counterfactual = late > 0 ? withLongerMonitor(record, service, progress) : undefined;
   const outcome =
     config.failureAction === 'continue' && crashes.length > 0
-      ? `its update counts no crashes, by failure action continue (${crashes.length} so far)`
+      ? msg('failuresIgnored', crashes.length)
       : counted > 0
-        ? `its update completed, for ${progress.ratio.toFixed(2)} is not greater than ${progress.limit.toFixed(2)}`
+        ? msg('completedWithinRatio', progress.ratio.toFixed(2), progress.limit.toFixed(2))
         : late > 0
-          ? `the ${late === 1 ? 'crash' : `${late} crashes`} came after the monitor period of its update`
-          : `its last update completed, ${count(slots, 'slot')} in all`;
+          ? msg('crashesAfterMonitor', late)
+          : msg('lastUpdateCompleted', quantity(slots, 'slot'));
   return {
     subject: name,
-    line: `${summary}: ${outcome}.`,
+    line: msg('because', summary, outcome),
     chain: chainOf([
       ...startLinks(record, progress).slice(0, 1),
       ...crashLinks(record, crashes),
-      updaterLink(
-        at,
-        event,
-        `The updater counts failures within its monitor period of ${monitor}: ${counted} of ${slots}.`,
-        facts,
-      ),
-      updaterLink(at, event, `The updater compares ${comparison(progress)}, and completes.`, facts),
+      updaterLink(at, event, msg('failuresInMonitor', monitor, counted, slots), facts),
+      updaterLink(at, event, msg('updaterCompletes', comparison(progress)), facts),
     ]),
     rule: {
-      text: 'Only failures before a task runs, or within the monitor period after, count.',
+      text: msg('ruleMonitor'),
       tag: 'src',
       reference: 'R-O85',
     },
-    next:
-      late > 0
-        ? 'The restart supervisor restarts what ends. The update is over and does not pause or roll back.'
-        : 'Nothing: the update is over.',
+    next: late > 0 ? msg('restartsAfterUpdate') : msg('updateOver'),
     ...(counterfactual !== undefined && { ifOnly: counterfactual }),
     ...(counterfactual !== undefined && {
-      youCan: 'Watch longer than the tasks take to end, with docker service update --update-monitor.',
+      youCan: [{ text: msg('lengthenMonitor') }],
     }),
   };
 }
@@ -227,7 +214,7 @@ function withLongerMonitor(
   record: RunRecord,
   service: Service,
   { seen, crashes }: UpdateProgress,
-): string | undefined {
+): Message | undefined {
   const { update } = seen;
   const [first] = crashes;
   const upAt = first && update.made.get(first.event.id)?.upAt;
@@ -249,8 +236,12 @@ function withLongerMonitor(
     (world) => isStopped(world, service.id),
   );
   if (!changed || !isStopped(other, service.id)) return undefined;
-  const verb = update.config.failureAction === 'pause' ? 'pauses' : 'rolls back';
-  return `With --update-monitor ${monitor / second}s the updater ${verb} at ${formatTime(other.now)}.`;
+  return msg(
+    'ifOnlyLongerMonitor',
+    monitor / second,
+    update.config.failureAction === 'pause',
+    formatTime(other.now),
+  );
 }
 
 /** Whether the failure action of an update has fired. */
@@ -259,11 +250,11 @@ function isStopped(world: SwarmWorld, serviceId: string): boolean {
   return state === 'paused' || state === 'rollback_started' || state === 'rollback_paused';
 }
 
-function explainUpdating(record: RunRecord, service: Service, progress: UpdateProgress): Explanation {
+function explainUpdating(record: RunRecord, service: Service, progress: UpdateProgress): Diagnosis {
   const stuck = explainStuck(record, service, progress.seen, startLinks(record, progress).slice(0, 1));
   if (stuck !== undefined) return stuck;
   const { name } = service.spec;
-  const { counted, slots, updated, seen, ratio, limit, crashes } = progress;
+  const { counted, slots, seen, ratio, limit, crashes } = progress;
   const { update } = seen;
   const dealt = update.next - update.lanes.size;
   const facts = { ...factsOf(progress), dealt };
@@ -272,47 +263,46 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
     const action = update.config.failureAction;
     return {
       subject: name,
-      line: `${counted} of ${updated} updated tasks failed; the updater goes on: ${ratio.toFixed(2)} is not greater than ${limit.toFixed(2)}.`,
+      line: msg('failuresTolerated', counted, slots, ratio.toFixed(2), limit.toFixed(2)),
       chain: chainOf([
         ...startLinks(record, progress).slice(0, 1),
         ...crashLinks(
           record,
           crashes.filter(({ event: { id } }) => update.failed.has(id)),
         ),
-        updaterLink(
-          at,
-          event,
-          `The updater counts it: within the monitor period of ${seconds(update.window)}.`,
-          facts,
-        ),
-        updaterLink(at, event, `The updater compares ${comparison(progress)}, and goes on.`, facts),
+        updaterLink(at, event, msg('failureCounted', duration(update.window)), facts),
+        updaterLink(at, event, msg('updaterContinues', comparison(progress)), facts),
       ]),
       rule: {
-        text: 'The failure action needs a ratio greater than the limit.',
+        text: msg('ruleRatioExceeded'),
         tag: 'src',
         reference: 'R-O88',
       },
-      next: `One more counted failure makes ${((counted + 1) / slots).toFixed(2)}${(counted + 1) / slots > limit ? ` and triggers ${action}` : ''}.`,
+      next: msg(
+        'oneMoreFailure',
+        ((counted + 1) / slots).toFixed(2),
+        (counted + 1) / slots > limit ? action : '',
+      ),
     };
   }
   return {
     subject: name,
-    line: `The updater of ${name} has dealt with ${dealt} of ${slots} slots, ${update.lanes.size} at work.`,
+    line: msg('updateProgress', name, dealt, slots, update.lanes.size),
     chain: chainOf([
       ...startLinks(record, progress),
       updaterLink(
         record.last.at,
         record.last.seq,
-        `The updater is ${update.phase}: ${update.lanes.size} at work, ${slots - update.next} to come.`,
+        msg('updaterProgress', update.lanes.size, slots - update.next),
         facts,
       ),
     ]),
     rule: {
-      text: 'The updater replaces so many slots at a time, and watches them for the monitor period.',
+      text: msg('ruleParallelism'),
       tag: 'docs',
       reference: 'R-O78',
     },
-    next: `The updater completes ${seconds(update.window)} after the last slot, if no more fail.`,
+    next: msg('completesAfterMonitor', duration(update.window)),
   };
 }
 
@@ -320,33 +310,34 @@ function explainStopped(
   record: RunRecord,
   service: Service,
   progress: UpdateProgress,
-  verb: string,
-): Explanation {
-  const { seen, crashes, ratio, limit, counted, updated } = progress;
+  action: Message,
+): Diagnosis {
+  const { seen, crashes, ratio, limit, counted, slots } = progress;
   const { update } = seen;
   const written = statusChange(record, service);
   const facts = factsOf(progress);
   const deciding = crashes.filter(({ event }) => update.failed.has(event.id)).at(-1);
   const { at, event } = lastCountedFailure(record, progress);
   const { name } = service.spec;
-  const paused = verb.startsWith('pauses');
+  const paused =
+    service.updateStatus?.state === 'paused' || service.updateStatus?.state === 'rollback_paused';
   const advice = paused ? rollbackAdvice(record, service) : undefined;
   return {
     subject: name,
-    line: `The updater ${verb}: ${counted} of ${updated} updated tasks failed, ${ratio.toFixed(2)} > ${limit.toFixed(2)}.`,
+    line: msg('updateStopped', action, counted, slots, percent(ratio), percent(limit)),
     chain: chainOf([
       ...startLinks(record, progress).slice(0, 1),
       ...(deciding === undefined ? [] : causesOf(record, deciding)),
       updaterLink(
         at,
         event,
-        `The updater compares ${comparison(progress)}: failure action ${update.config.failureAction}.`,
+        msg('failureActionFires', comparison(progress), update.config.failureAction),
         facts,
       ),
       ...(written === undefined ? [] : causesOf(record, written).slice(-1)),
     ]),
     rule: {
-      text: 'The failure action fires when failures in the slots of this update exceed the ratio.',
+      text: msg('ruleFailureAction'),
       tag: 'src',
       reference: 'R-O88',
     },
@@ -355,18 +346,11 @@ function explainStopped(
   };
 }
 
-/** Suggests a rollback, if the previous spec's tasks would run. */
-function rollbackAdvice(record: RunRecord, service: Service): string | undefined {
-  if (service.previousSpec === undefined) return undefined;
-  const { name } = service.spec;
-  const text = `Go back with docker service rollback ${name}, or update it to a version that works.`;
-  const rollback = changeService(record, text, service, (spec) => spec, true);
-  return rollback && verifiedAdvice(record, [rollback], runsNewTask(record, service.id));
+function nextOf({ updateStatus }: Service, paused: boolean): Message {
+  if (paused) return msg('untilServiceChange');
+  return updateStatus?.state === 'rollback_completed' ? msg('rollbackOver') : msg('rollbackContinues');
 }
 
-function nextOf({ updateStatus }: Service, paused: boolean): string {
-  if (paused) return 'Nothing, until you change the service: tasks that were updated stay as they are.';
-  return updateStatus?.state === 'rollback_completed'
-    ? 'Nothing: the rollback is over.'
-    : 'The updater brings every slot back to the previous spec.';
+function percent(ratio: number): string {
+  return `${Math.round(ratio * 1000) / 10}%`;
 }

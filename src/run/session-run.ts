@@ -4,6 +4,7 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import { explain } from '../explain/explain.ts';
 import { explanationText } from '../explain/text.ts';
+import { typedCommands } from '../explain/typed-commands.ts';
 import type { Outcome } from '../lab/scenario.ts';
 import type { Session } from '../session/session.ts';
 import type { RunOptions } from './scenario.ts';
@@ -43,7 +44,7 @@ export function outcomeOf({ beginning, properties, heldCount }: Session, exitCod
 export function printExplanation(session: Session, { explain: subject, out, err }: ScriptOptions): number {
   if (subject === undefined) return 0;
   try {
-    out(`\n${explanationText(explain(session.swarm.world, subject))}\n`);
+    out(`\n${explanationText(explain(session.swarm.world, subject, typedCommands(session.story)))}\n`);
     return 0;
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;

@@ -1,8 +1,10 @@
 // What the page and its worker say to each other. The worker has the world; the page draws, and asks.
 
+import type { Diagnosis } from '../explain/diagnosis.ts';
 import type { Explanation } from '../explain/explanation.ts';
 import type { Flight, MachinePicture, Picture, RequestLeg } from '../observe/view-model.ts';
 import type { Plan } from '../session/plan/plan.ts';
+import type { Fault } from '../sim/fault.ts';
 
 /** From the page. All times are virtual, in microseconds. */
 export type ToWorker =
@@ -72,7 +74,7 @@ export type Otherwise =
 
 export interface Answers {
   readonly completion: { readonly word: string; readonly candidates: readonly string[] };
-  readonly why: Explanation;
+  readonly why: Explained;
   readonly compare: Comparison;
   readonly 'what-if': { readonly branch: number };
   readonly file: { readonly text: string; readonly digest: string };
@@ -243,7 +245,7 @@ export type Happening = { readonly at: number } & (
   /** Every cut is mended. */
   | { readonly what: 'mended' }
   /** Any other fault, in the lab's words. */
-  | { readonly what: 'fault'; readonly text: string }
+  | { readonly what: 'fault'; readonly text: string; readonly fault: Fault }
   /** The managers believe something else of a machine. */
   | { readonly what: 'believed'; readonly machine: string; readonly belief: 'ready' | 'down' | 'unknown' }
   | { readonly what: 'asks'; readonly machine: string; readonly term: number }
@@ -316,3 +318,8 @@ export type Notice =
   | { readonly what: 'full' }
   /** A defect of swarmlab. */
   | { readonly what: 'broken'; readonly text: string };
+
+/** An explanation in English, with the messages from which other languages are rendered. */
+export interface Explained extends Explanation {
+  readonly diagnosis?: Diagnosis;
+}

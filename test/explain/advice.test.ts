@@ -17,13 +17,13 @@ test.each<[string, string, (lab: Lab) => void, string | undefined]>([
     'web.1',
     'a label that no node has',
     create('web', '--constraint node.labels.ssd==yes'),
-    'Label it with docker node update --label-add ssd=yes worker1.',
+    'Label the node: docker node update --label-add ssd=yes worker1.',
   ],
   [
     'web.1',
     'a machine that is not there',
     create('web', '--constraint node.hostname==elsewhere'),
-    "Ask for less with docker service update --constraint-rm 'node.hostname==elsewhere' web.",
+    "Remove the constraint: docker service update --constraint-rm 'node.hostname==elsewhere' web.",
   ],
   [
     'web.1',
@@ -32,7 +32,7 @@ test.each<[string, string, (lab: Lab) => void, string | undefined]>([
       lab.node.update('worker1', { availability: 'drain' });
       create('web', '--constraint node.role==worker')(lab);
     },
-    'Make it active with docker node update --availability active worker1.',
+    'Activate the node: docker node update --availability active worker1.',
   ],
   [
     'web.1',
@@ -42,13 +42,13 @@ test.each<[string, string, (lab: Lab) => void, string | undefined]>([
       lab.untilNode('worker1', 'down');
       create('web', '--constraint node.role==worker')(lab);
     },
-    'Turn worker1 on again.',
+    'Restart worker1.',
   ],
   [
     'web.2',
     'one task a node',
     create('web', '--replicas 2 --replicas-max-per-node 1 --constraint node.role==worker'),
-    'Allow more on a node with docker service update --replicas-max-per-node 2 web.',
+    'Allow more replicas per node: docker service update --replicas-max-per-node 2 web.',
   ],
   [
     'web.1',
@@ -57,9 +57,14 @@ test.each<[string, string, (lab: Lab) => void, string | undefined]>([
       create('other', '--mode global --publish mode=host,published=80,target=80')(lab);
       create('web', '--publish mode=host,published=80,target=80')(lab);
     },
-    'Publish another port with docker service update --publish-rm 80 --publish-add mode=host,published=81,target=80 web.',
+    'Publish another port: docker service update --publish-rm 80 --publish-add mode=host,published=81,target=80 web.',
   ],
-  ['web', 'scaled to nothing', create('web', '--replicas 0'), 'Scale it up with docker service scale web=1.'],
+  [
+    'web',
+    'scaled to nothing',
+    create('web', '--replicas 0'),
+    'Scale the service up: docker service scale web=1.',
+  ],
   [
     'web.1',
     'a port that is free on no node, of an image that does not start',
@@ -81,6 +86,6 @@ test('restoring a machine is advised only if that alone fixes the problem', () =
       lab.wait('2s');
     };
   const cluster = { managers: 3, workers: 1 };
-  expect(explained(cluster, crash('worker1'), 'worker1').youCan).toBe('Turn worker1 on again.');
+  expect(explained(cluster, crash('worker1'), 'worker1').youCan).toBe('Restart worker1.');
   expect(explained(cluster, crash('worker1', 'manager1', 'manager2'), 'worker1').youCan).toBeUndefined();
 });

@@ -125,11 +125,11 @@ const claims: readonly Claim[] = [
   claim(`${slotName} waits for a node`, (record, name) =>
     tasksOf(record, name).some(({ status }) => status.state === TaskState.Pending),
   ),
-  claim(String.raw`^(\S+) runs .*: nothing is left to do\.`, (record, name) => {
+  claim(String.raw`^(\S+) runs .*: it has converged\.`, (record, name) => {
     const mode = serviceOf(record, name)?.spec.mode;
     return mode?.kind !== 'replicated' || runningTasks(record, name).length === mode.replicas;
   }),
-  claim(String.raw`^(\S+) is no service any more`, (record, name) => serviceOf(record, name) === undefined),
+  claim(String.raw`^(\S+) no longer exists`, (record, name) => serviceOf(record, name) === undefined),
   claim(
     String.raw`^The updater pauses (\S+):`,
     (record, name) => serviceOf(record, name)?.updateStatus?.state === 'paused',
@@ -138,7 +138,7 @@ const claims: readonly Claim[] = [
     /^rollback_/.test(serviceOf(record, name)?.updateStatus?.state ?? ''),
   ),
   claim(
-    String.raw`^The updater of (\S+) has dealt with (\d+) of (\d+) slots, (\d+) at work`,
+    String.raw`^The updater of (\S+) has finished (\d+) of (\d+) slots, (\d+) in progress`,
     (record, name, done, all, now) =>
       serviceOf(record, name)?.updateStatus?.state === 'updating' &&
       Number(done) + Number(now) <= Number(all),
@@ -150,7 +150,7 @@ const claims: readonly Claim[] = [
       tasksOf(record, task).some(({ status }) => status.state === TaskState.Pending),
   ),
   // Tasks.
-  claim(`^${slotName} waits: `, (record, name) =>
+  claim(`^${slotName} is pending: `, (record, name) =>
     tasksOf(record, name).some(({ status }) => status.state === TaskState.Pending),
   ),
   claim(`^${slotName} is new: `, (record, name) =>
@@ -163,7 +163,7 @@ const claims: readonly Claim[] = [
     `^${slotName} does not run: ${host}`,
     (record, name, node) => !hostsThatRun(record, name).includes(node),
   ),
-  claim(`^${slotName} runs (?:on|for) `, (record, name) => hostsThatRun(record, name).length > 0),
+  claim(`^${slotName} (?:still runs|runs for)`, (record, name) => hostsThatRun(record, name).length > 0),
   claim(`^${slotName} runs twice: `, (record, name) => hostsThatRun(record, name).length > 1),
   claim(String.raw`^${slotName} is (\w+) on ${host}`, (record, name, state, node) => {
     const told = record
@@ -187,7 +187,7 @@ const claims: readonly Claim[] = [
           record.nodeName(event.after.nodeId) === node,
       ),
   ),
-  claim(String.raw`^${slotName} .*; it starts again in (\d+\.\d) s`, (record, name, left) => {
+  claim(String.raw`^${slotName} .*; it restarts in (\d+\.\d) s`, (record, name, left) => {
     if (!hasNormalTiming(record)) return true;
     const then = later(record, Number(left) + 0.5);
     const waits = (record.state()?.list('task') ?? []).filter(
@@ -197,10 +197,10 @@ const claims: readonly Claim[] = [
     return waits.some(({ id }) => (stateOf(then)?.get('task', id)?.desiredState ?? 0) >= TaskState.Running);
   }),
   // Machines.
-  claim(`${host}(?:, which led,|, which)? has lost power`, ({ world }, name) => !world.isUp(name)),
+  claim(`${host}(?:, which)? (?:has )?lost power`, ({ world }, name) => !world.isUp(name)),
   claim(`${host}(?:, which)? (?:is|has been) frozen`, ({ world }, name) => world.isPaused(name)),
   claim(
-    String.raw`${host} has (?:lost power,|had no engine for|been frozen for|been cut off for) (\d+\.\d) s`,
+    String.raw`${host} (?:lost power|has had no engine for|has been frozen for|has been cut off for) (\d+\.\d) s`,
     wasAgo,
   ),
   claim(
@@ -230,26 +230,29 @@ const claims: readonly Claim[] = [
     (record, name) => record.world.isUp(name) && nodeOf(record, name)?.status.state === 'ready',
   ),
   claim(`^${host} is ready and (?:stays )?empty`, (record, name) => meantFor(record, name).length === 0),
-  claim(`^${host} is no node of the swarm`, (record, name) => nodeOf(record, name) === undefined),
-  claim(String.raw`the swarm still calls it (\w+)`, (record, state) =>
+  claim(`^${host} is (?:not|no longer) in the swarm`, (record, name) => nodeOf(record, name) === undefined),
+  claim(String.raw`the swarm still lists it as (\w+)`, (record, state) =>
     (stateOf(record.world)?.list('node') ?? []).some(({ status }) => status.state === state),
   ),
   // Managers.
   claim(
-    String.raw`^${host} leads with a majority, (\d+) of (\d+) managers`,
+    String.raw`^${host} leads with (\d+) of (\d+) managers`,
     ({ world }, name, followers, members) =>
       leaderOf(world)?.[0] === name &&
       2 * Number(followers) > Number(members) &&
       managerOn(world, name)?.members.size === Number(members),
   ),
-  claim(`^${host} leads: it is the only`, ({ world }, name) => managerOn(world, name)?.members.size === 1),
   claim(
-    `^${host} still takes itself for the leader`,
+    `^${host} is the leader: it is the only`,
+    ({ world }, name) => managerOn(world, name)?.members.size === 1,
+  ),
+  claim(
+    `^${host} still acts as the leader`,
     ({ world }, name) => managerOn(world, name)?.leadership !== undefined,
   ),
-  claim('^No manager leads|no manager leads', ({ world }) => leaderOf(world) === undefined),
+  claim('[Tt]here is no leader', ({ world }) => leaderOf(world) === undefined),
   claim(
-    String.raw`(\d+) of (\d+) managers.*; (\d+) are needed`,
+    String.raw`(\d+) of (\d+) managers.*; a quorum needs (\d+)`,
     (_, there, members, needed) =>
       Number(needed) === Math.floor(Number(members) / 2) + 1 && Number(there) < Number(needed),
   ),
@@ -295,7 +298,7 @@ const eventClaims: readonly (readonly [
       ),
   ],
   [
-    /^The orchestrator orders (\S+) on \S+ to stop\.$/,
+    /^The orchestrator tells (\S+) on \S+ to stop\.$/,
     (record, changes, name) =>
       changes.some(
         ({ event }) =>

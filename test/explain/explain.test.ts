@@ -27,14 +27,22 @@ test('E1: a node is down three heartbeat periods after its last heartbeat', () =
   const crash = linkOf(explanation, /^worker1 loses power: an injected fault\.$/);
   expect(crash.root).toBe('fault');
   expect(since).toEqual({ at: crash.at, what: 'the crash' });
-  const heartbeat = linkOf(explanation, /^The dispatcher accepts a heartbeat of worker1\.$/);
-  const draw = linkOf(explanation, /^The dispatcher draws a period of \d\.\d\d s, from 4\.5 s to 5\.5 s\.$/);
-  expect(draw).toMatchObject({ root: 'draw', at: heartbeat.at, event: heartbeat.event });
+  expect(chain[0]).toBe(crash);
+  const draw = linkOf(
+    explanation,
+    /^The dispatcher uses a random heartbeat period of \d\.\d\d s, from 4\.5 s to 5\.5 s\.$/,
+  );
+  expect(draw.root).toBe('draw');
+  const heartbeat = RunRecord.of(swarm.world).eventOf(draw.event);
+  expect(heartbeat.body).toMatchObject({ call: { method: 'dispatcher.heartbeat' } });
   const period = Number(draw.facts.period);
   expect(period).toBeGreaterThanOrEqual(4.5 * second);
   expect(period).toBeLessThan(5.5 * second);
-  const timer = linkOf(explanation, /^The dispatcher's timer ends: 3 × \d\.\d\d s = \d\d\.\d\d s without/);
-  expect(timer.root).toBe('timer');
+  const timer = linkOf(
+    explanation,
+    /^The dispatcher's grace period ends: 3 × \d\.\d\d s = \d\d\.\d\d s without/,
+  );
+  expect(timer.root).toBeUndefined();
   expect(timer.at - heartbeat.at).toBe(3 * period);
   expect(timer.facts.limit).toBe(3 * period);
   const last = chain.at(-1);
@@ -72,7 +80,7 @@ test('E2: a task goes to the node with the fewest tasks of its service, then the
   );
   expect(explanation.chain[0]).toMatchObject({
     root: 'command',
-    sentence: 'The operator types "docker service scale web=3" on manager1.',
+    sentence: 'The operator runs the equivalent of "docker service scale web=3" on manager1.',
   });
   expect(linkOf(explanation, /^The scheduler rejects /).sentence).toMatch(/worker1 \(down\)/);
   expect(linkOf(explanation, /^The scheduler rejects /).sentence).toMatch(/manager1 \(drain\)/);
@@ -105,9 +113,9 @@ test('E2: total tasks break a tie, and the counterfactual is verified', () => {
   );
   expect(explanation.line).toContain('puts web.1 on worker1: fewest web tasks (0) among 2 nodes');
   expect(sentences(explanation)).toContain(
-    'The scheduler breaks the tie with worker2: worker1 has the fewest tasks in all, 1.',
+    'The scheduler breaks the tie with worker2: worker1 has the fewest tasks in total, 1.',
   );
-  expect(explanation.ifOnly).toBe('With 1 task in all, worker2 comes first.');
+  expect(explanation.ifOnly).toBe('With 1 task in total, worker2 ranks first.');
 });
 
 test('E3: a pending task lists every filter that blocks it, with numbers', () => {
@@ -123,15 +131,15 @@ test('E3: a pending task lists every filter that blocks it, with numbers', () =>
     'api.2',
   );
   expect(explanation.line).toBe(
-    'api.2 waits: no suitable node (scheduling constraints not satisfied on 3 nodes; insufficient resources on 1 node).',
+    'api.2 is pending: no suitable node (scheduling constraints not satisfied on 3 nodes; insufficient resources on 1 node).',
   );
   expect(sentences(explanation)).toContain(
     'The scheduler finds constraint "node.labels.rack==b" not met by manager1, worker1 and worker2.',
   );
   expect(sentences(explanation)).toContain('The scheduler finds 0.3 of 0.5 CPU unreserved on worker3.');
-  expect(sentences(explanation)).toContain('The scheduler counts what is reserved there: db.1, 0.7 CPU.');
-  expect(explanation.youCan).toBe('Label it with docker node update --label-add rack=b worker2.');
-  expect(explanation.next).toBe('Nothing, for ever, unless one of these happens.');
+  expect(sentences(explanation)).toContain('The scheduler counts the reservations there: db.1, 0.7 CPU.');
+  expect(explanation.youCan).toBe('Label the node: docker node update --label-add rack=b worker2.');
+  expect(explanation.next).toBe('Nothing, unless one of these happens.');
   expect(explanation.nodes?.find(({ node }) => node === 'worker3')?.rejected).toEqual([
     '0.3 of 0.5 CPU unreserved',
   ]);
@@ -154,7 +162,7 @@ test.each([
     'api.1',
   );
   expect(sentences(explanation)).toContain(`The scheduler finds ${short}.`);
-  expect(explanation.youCan).toBe(`Reserve less with docker service update ${help} api.`);
+  expect(explanation.youCan).toBe(`Lower the reservation: docker service update ${help} api.`);
 });
 
 test('the first task of a job is named after its node', () => {
@@ -167,7 +175,9 @@ test('the first task of a job is named after its node', () => {
     },
     'backup',
   );
-  expect(sentences(explanation)).toContain('backup.manager1 ends 2.0 s after its start.');
+  expect(sentences(explanation)).toContain(
+    'backup.manager1 runs image backup:1, which exits with code 0 after 2.0 s.',
+  );
 });
 
 test('E4: a node that returns stays empty, because nothing is left to place', () => {
@@ -189,11 +199,17 @@ test('E4: a node that returns stays empty, because nothing is left to place', ()
     root: 'fault',
     sentence: 'worker1 comes up again: an injected fault.',
   });
-  const compares = linkOf(explanation, /^The orchestrator compares wanted 6 with running 6 for web\.$/);
+  const compares = linkOf(
+    explanation,
+    /^The orchestrator compares 6 desired with 6 running tasks for web\.$/,
+  );
   expect(compares.facts).toEqual({ wanted: 6, running: 6 });
-  expect(sentences(explanation)).toContain('The scheduler has nothing to place: 0 tasks wait.');
-  expect(explanation.rule).toMatchObject({ text: 'Running tasks are not moved for balance.', tag: 'docs' });
-  expect(explanation.next).toBe('The next new task of web prefers worker1, which runs 0 of them.');
+  expect(sentences(explanation)).toContain('The scheduler has nothing to place: no task is pending.');
+  expect(explanation.rule).toMatchObject({
+    text: 'Swarm does not move running tasks to rebalance a service.',
+    tag: 'docs',
+  });
+  expect(explanation.next).toBe('The next new task of web prefers worker1, which runs none of them.');
   expect(explanation.youCan).toContain('docker service update --force web');
 });
 
@@ -233,9 +249,9 @@ test('E5: an update completes although all its tasks crash, because they crash a
     'app runs 0 of 5 tasks: the 5 crashes came after the monitor period of its update.',
   );
   expect(explanation.chain[0]?.sentence).toBe(
-    'The operator types "docker service update --image app:2 app" on manager1.',
+    'The operator runs the equivalent of "docker service update --image app:2 app" on manager1.',
   );
-  const ended = linkOf(explanation, /^app\.\d ends 10\.0 s after its start\.$/);
+  const ended = linkOf(explanation, /^app\.\d runs image app:2, which exits with code 10 after 10\.0 s\.$/);
   expect(ended).toMatchObject({ root: 'timer', facts: { ran: 10 * second } });
   const counts = linkOf(
     explanation,
@@ -274,11 +290,9 @@ test('E6: one failure in five is tolerated, because 0.20 is not greater than 0.2
     },
     'app',
   );
-  expect(explanation.line).toBe(
-    '1 of 5 updated tasks failed; the updater goes on: 0.20 is not greater than 0.20.',
-  );
+  expect(explanation.line).toBe('1 of 5 tasks failed; the updater continues: 0.20 is not greater than 0.20.');
   expect(
-    linkOf(explanation, /compares 1 failed of 5 slots = 0\.20, not greater than 0\.20, and goes on/).facts,
+    linkOf(explanation, /compares 1 failed of 5 slots = 0\.20, not greater than 0\.20, and continues/).facts,
   ).toMatchObject({ counted: 1, slots: 5, ratio: 0.2, limit: 0.2 });
   expect(sentences(explanation).some((each) => each.includes('"task: non-zero exit (1)"'))).toBe(true);
   expect(explanation.next).toBe('One more counted failure makes 0.40 and triggers rollback.');
@@ -294,7 +308,7 @@ test('E6: the second failure is one too many, and the updater rolls back', () =>
     'app',
   );
   expect(explanation.line).toBe(
-    'app runs 5 of 5 tasks: its last update failed (2 of 3 tasks) and was rolled back.',
+    'app runs 5 of 5 tasks: its last update failed (2 of 5 tasks) and was rolled back.',
   );
   expect(explanation.chain[0]?.root).toBe('command');
   expect(sentences(explanation)).toContain(
@@ -317,17 +331,17 @@ test('E7: without a majority there is no leader, and docker gives two kinds of e
   });
   const record = RunRecord.of(swarm.world);
   const explanation = explainIn(record, 'leader');
-  expect(explanation.line).toBe('No manager leads: manager1 alone is 1 of 3 managers; 2 are needed.');
+  expect(explanation.line).toBe('There is no leader: 1 of 3 managers is reachable; a quorum needs 2.');
   expect(explanation.chain[0]).toMatchObject({
     root: 'fault',
-    sentence: 'manager2 and manager3 fall silent: 2 injected faults.',
+    sentence: 'manager2 and manager3 become unreachable: 2 injected faults.',
   });
   const order = [
-    /^manager1 answers a list from its own copy/,
-    /^manager1 finds too few of 3 managers at its quorum check and steps down; 2 are needed\.$/,
+    /^manager1 answers a list request from its local store/,
+    /^manager1 fails its quorum check and steps down: it needs 2 of 3 managers\.$/,
     /^manager1 asks for votes (once|\d times) in vain, up to term \d+\.$/,
-    /^manager1 refuses a command: "context deadline exceeded"\.$/,
-    /^manager1 refuses a command: "The swarm does not have a leader\. .*"\.$/,
+    /^manager1 rejects a command: "context deadline exceeded"\.$/,
+    /^manager1 rejects a command: "The swarm does not have a leader\. .*"\.$/,
   ].map((pattern) => explanation.chain.indexOf(linkOf(explanation, pattern)));
   expect(order).toEqual([1, 2, 3, 4, 5]);
   const steps = linkOf(explanation, /steps down/);
@@ -337,7 +351,7 @@ test('E7: without a majority there is no leader, and docker gives two kinds of e
   expect(explanation.youCan).toContain('docker swarm init --force-new-cluster');
   // Without a leader, the state is reported as last recorded, not as fact.
   expect(explainIn(record, 'web').line).toBe(
-    'web stays as it is, for no manager leads: 2 of 2 ran by the last record.',
+    'web cannot change, because there is no leader: 2 of 2 tasks were last recorded as running.',
   );
   expect(explainIn(record, 'worker1').line).toMatch(
     /^The last record says worker1 is ready; no manager leads/,
@@ -357,14 +371,14 @@ test('E8: a partitioned manager returns with a higher term, and the leader steps
     },
     'election 2',
   );
-  const [, , up] = /^manager1 gives up term (\d+) for term (\d+); /.exec(explanation.line) ?? [];
+  const [, , up] = /^manager1 leaves term (\d+) for term (\d+); /.exec(explanation.line) ?? [];
   const alone = linkOf(
     explanation,
-    /^manager5 campaigns \d times in vain \(timers [\d, ]+ s\), up to term \d+\.$/,
+    /^manager5 starts an election \d times without winning \(timeouts [\d, ]+ s\), up to term \d+\.$/,
   );
   // Every campaign is one term.
   expect(Number(up)).toBe(2 + Number(alone.facts.campaigns));
-  const timers = (/timers ([\d, ]+) s/.exec(alone.sentence)?.[1] ?? '').split(', ').map(Number);
+  const timers = (/timeouts ([\d, ]+) s/.exec(alone.sentence)?.[1] ?? '').split(', ').map(Number);
   for (const timer of timers) {
     expect(timer).toBeGreaterThanOrEqual(10);
     expect(timer).toBeLessThanOrEqual(19);
@@ -372,11 +386,11 @@ test('E8: a partitioned manager returns with a higher term, and the leader steps
   expect(sentences(explanation)).toContain('The network cuts off manager5: an injected fault.');
   expect(sentences(explanation)).toContain('The network is healed: an injected fault.');
   expect(sentences(explanation)).toContain(
-    `manager1 gives up leadership of term 2: a message from manager5 comes with term ${up}.`,
+    `manager1 steps down in term 2: a message from manager5 has term ${up}.`,
   );
   const wins = linkOf(explanation, /wins the election of term \d+ with \d of 5 votes/);
   expect(Number(wins.facts.votes)).toBeGreaterThanOrEqual(3);
-  expect(linkOf(explanation, /election timer draws 1\d of 10–19 s/).root).toBe('draw');
+  expect(linkOf(explanation, /random election timeout of 1\d s, from 10–19 s/).root).toBe('draw');
 });
 
 test('E8: a leader that loses power is succeeded by the manager that times out first', () => {
@@ -390,19 +404,18 @@ test('E8: a leader that loses power is succeeded by the manager that times out f
     'leader',
   );
   const [, winner] =
-    /^(manager[23]) leads with a majority, 2 of 3 managers: after the crash of manager1 its timer ended first\.$/.exec(
+    /^(manager[23]) leads with 2 of 3 managers: it timed out first after the crash \(manager1\)\.$/.exec(
       explanation.line,
     ) ?? [];
   expect(winner).toBeDefined();
   expect(explanation.since?.what).toBe('the crash');
-  const heard = linkOf(explanation, /hears its leader manager1 for the last time/);
-  const asks = linkOf(explanation, /asks for votes in term 3/);
-  const draw = linkOf(explanation, /election timer draws/);
-  expect(asks.root).toBe('timer');
-  // The timer counts ticks of 1 s since the last contact with the leader, including the current tick.
-  const waited = (asks.at - heard.at) / second;
+  expect(explanation.chain[0]).toMatchObject({ root: 'fault', actor: 'manager1' });
+  const asks = linkOf(explanation, /requests votes in term 3/);
+  const draw = linkOf(explanation, /random election timeout/);
+  // The last heartbeat came up to one tick before the crash, and the timer counts the current tick.
+  const waited = (asks.at - Number(explanation.since?.at)) / second;
   expect(waited).toBeLessThanOrEqual(Number(draw.facts.drawn));
-  expect(waited).toBeGreaterThan(Number(draw.facts.drawn) - 1);
+  expect(waited).toBeGreaterThan(Number(draw.facts.drawn) - 2);
 });
 
 test('a demoted leader transfers leadership, and the chain begins at the command', () => {
@@ -416,15 +429,15 @@ test('a demoted leader transfers leadership, and the chain begins at the command
     'leader',
   );
   const [, winner] =
-    /^(manager[23]) leads with a majority, [23] of [23] managers: manager1 handed over to it\.$/.exec(
+    /^(manager[23]) leads with [23] of [23] managers: manager1 transferred leadership to it\.$/.exec(
       explanation.line,
     ) ?? [];
   expect(winner).toBeDefined();
   expect(explanation.chain[0]).toMatchObject({
     root: 'command',
-    sentence: 'The operator types "docker node update --role worker manager1" on manager1.',
+    sentence: 'The operator runs the equivalent of "docker node update --role worker manager1" on manager1.',
   });
-  expect(sentences(explanation)).toContain(`manager1 tells ${winner} to campaign at once.`);
+  expect(sentences(explanation)).toContain(`manager1 tells ${winner} to start an election immediately.`);
 });
 
 test('a task that fails repeatedly is explained by its latest attempt', () => {
@@ -451,7 +464,7 @@ test('a failed bind mount suggests the command that creates its directory', () =
     lab.wait('3s');
   });
   const { youCan } = explain(swarm.world, 'p.1');
-  expect(youCan).toBe('Make the directory: lab volume worker1 /srv/p KEY VALUE.');
+  expect(youCan).toBe('Create the directory: lab volume worker1 /srv/p KEY VALUE.');
 });
 
 test('a task that has failed a thousand times is traced to its root cause', () => {
@@ -463,7 +476,7 @@ test('a task that has failed a thousand times is traced to its root cause', () =
   const explanation = explain(swarm.world, 'p.1');
   expect(explanation.chain).toHaveLength(6);
   expect(explanation.chain[0]?.sentence).toBe(
-    'The operator types "docker service create --name p" on manager1.',
+    'The operator runs the equivalent of "docker service create --name p" on manager1.',
   );
 });
 
@@ -507,7 +520,7 @@ test('E9: an update waits for a pending task, even one that is no longer wanted'
   expect(waiting.chain[0]?.root).toBe('command');
   expect(sentences(waiting)).toContain('The scheduler finds 1 of 2 CPU unreserved on worker1.');
   expect(waiting.rule?.reference).toBe('R-O80');
-  expect(waiting.ifOnly).toBe('With 1 CPU more, worker1 takes agent.worker1.');
+  expect(waiting.ifOnly).toBe('With 1 CPU more, worker1 can run agent.worker1.');
   const drained = explained(
     small,
     (lab) => {
@@ -518,7 +531,7 @@ test('E9: an update waits for a pending task, even one that is no longer wanted'
     'agent',
   );
   expect(drained.line).toBe(
-    'The update of agent waits for agent.worker1, which nobody wants and no node takes.',
+    'The update of agent waits for agent.worker1, which is obsolete and fits on no node.',
   );
 });
 
@@ -536,13 +549,15 @@ test('E10: a partitioned machine keeps its container, and a second one runs else
   });
   const other = host === 'worker1' ? 'worker2' : 'worker1';
   const explanation = explain(swarm.world, 'counter.1');
-  expect(explanation.line).toBe(`counter.1 runs twice: ${host} cannot hear the managers and keeps its copy.`);
+  expect(explanation.line).toBe(
+    `counter.1 runs twice: ${host} cannot reach the managers and keeps its container.`,
+  );
   expect(sentences(explanation)).toEqual([
     `The network cuts off ${host}: an injected fault.`,
     `The dispatcher marks ${host} down.`,
     'The orchestrator creates counter.1 with counter:1.',
     `The agent of ${other} runs counter.1.`,
-    `The agent of ${host} still runs counter.1: its last orders say so.`,
+    `The agent of ${host} still runs counter.1: it is in the last assignments that it received.`,
   ]);
   expect(explanation.rule?.tag).toBe('docs');
 });
@@ -554,7 +569,7 @@ test('why-not reports that there is no leader (R-R3)', () => {
     lab.crash('manager2');
     lab.wait('1m');
   });
-  expect(explain(swarm.world, 'why-not manager1 for agent').line).toMatch(/, for no manager leads: /);
+  expect(explain(swarm.world, 'why-not manager1 for agent').line).toMatch(/, because there is no leader: /);
 });
 
 test('draining a volume stops its task, and the command is named', () => {
@@ -570,7 +585,7 @@ test('draining a volume stops its task, and the command is named', () => {
     lab.until('the task to be rejected', () => lab.tasks('db')[0]?.state === 'rejected');
   });
   expect(sentences(explain(swarm.world, 'db.1'))).toEqual([
-    'The operator types "docker volume update pg" on manager1.',
+    'The operator runs the equivalent of "docker volume update pg" on manager1.',
     'The volume enforcer rejects db.1: "attached to volume which is being drained".',
   ]);
 });
@@ -586,8 +601,9 @@ test('a task in its restart delay says how long it waits', () => {
     },
     'c.1',
   );
-  expect(explanation.line).toBe('c.1 has ended once: "task: non-zero exit (3)"; it starts again in 25.0 s.');
-  expect(explanation.chain[0]?.sentence).toBe('c.1 ends 1.0 s after its start.');
+  expect(explanation.line).toBe('c.1 has ended once: "task: non-zero exit (3)"; it restarts in 25.0 s.');
+  expect(explanation.chain[0]?.facts.command).toBe('docker service create --name c');
+  expect(linkOf(explanation, /exits with code 3 after 1\.0 s/).root).toBe('image');
 });
 
 test('explaining changes nothing, and past events are explained the same way later', () => {
@@ -648,6 +664,6 @@ test('a run stopped with more events due at the same time is replayed to the sam
 test('an unknown subject is rejected in one sentence that lists the known subjects', () => {
   const swarm = play({ managers: 1, workers: 1 }, webOnWorkers);
   expect(() => explain(swarm.world, 'wbe')).toThrow(
-    /nothing to explain is called "wbe"; there are leader, election, election 1, last, manager1, worker1, web, web\.1, .* and web\.6$/,
+    /there is nothing named "wbe" to explain; choose from leader, election, election 1, last, manager1, worker1, web, web\.1, .* and web\.6$/,
   );
 });

@@ -18,7 +18,7 @@ test("a worker is down because its manager's port is closed", () => {
   );
   const link = linkOf({ chain, subject: '', line }, closing);
   expect(link.root).toBe('fault');
-  expect(since).toEqual({ at: link.at, what: 'the closing' });
+  expect(since).toEqual({ at: link.at, what: 'the port closure' });
   expect(youCan).toBe('Open 2377/tcp again on manager1.');
 });
 
@@ -49,7 +49,7 @@ const others: readonly (readonly [what: string, script: (lab: Lab) => void, sinc
     },
     'the crash',
   ],
-  ['a port that stays closed', (lab) => lab.closePort('manager1', '2377'), 'the closing'],
+  ['a port that stays closed', (lab) => lab.closePort('manager1', '2377'), 'the port closure'],
 ];
 
 test.each(others)('a worker crashed, followed by %s', (_, script, since) => {
@@ -73,10 +73,10 @@ test('a leader with a closed port loses leadership and is marked down', () => {
   };
   const election = explained({ managers: 3 }, script, 'election');
   expect(linkOf(election, closing).root).toBe('fault');
-  expect(election.since?.what).toBe('the closing');
+  expect(election.since?.what).toBe('the port closure');
   const node = explained({ managers: 3 }, script, 'manager1');
   expect(node.line).toMatch(/^manager1 is down since /);
-  expect(node.since?.what).toBe('the closing');
+  expect(node.since?.what).toBe('the port closure');
 });
 
 test('reopening the port brings a higher term and causes an election', () => {
@@ -91,8 +91,8 @@ test('reopening the port brings a higher term and causes an election', () => {
     },
     'election',
   );
-  expect(line).toMatch(/^manager1 gives up term 2 for term \d+;/);
-  expect(since?.what).toBe('the opening');
+  expect(line).toMatch(/^manager1 leaves term 2 for term \d+;/);
+  expect(since?.what).toBe('the port opening');
   const sentences = chain.map(({ sentence }) => sentence);
   expect(sentences).toContain('The firewall of manager3 closes 2377/tcp: an injected fault.');
   expect(sentences).toContain('The firewall of manager3 opens 2377/tcp: an injected fault.');
@@ -108,6 +108,6 @@ test('no leader: a manager with a closed port does not count as reachable', () =
     },
     'leader',
   );
-  expect(explanation.line).toBe('No manager leads: manager3 alone is 1 of 3 managers; 2 are needed.');
-  expect(explanation.chain[0]?.sentence).toBe('manager1 and manager2 fall silent: 2 injected faults.');
+  expect(explanation.line).toBe('There is no leader: 1 of 3 managers is reachable; a quorum needs 2.');
+  expect(explanation.chain[0]?.sentence).toBe('manager1 and manager2 become unreachable: 2 injected faults.');
 });

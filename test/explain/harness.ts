@@ -4,7 +4,9 @@ import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import type { SwarmWorld } from '../../src/cluster/types.ts';
-import { explainIn as ask } from '../../src/explain/explain.ts';
+import { english } from '../../src/explain/catalogue/english.ts';
+import { localize } from '../../src/explain/diagnosis.ts';
+import { diagnose } from '../../src/explain/explain.ts';
 import type { Explanation, ExplanationLink } from '../../src/explain/explanation.ts';
 import { RunRecord } from '../../src/explain/record.ts';
 import type { ReplayableRun } from '../../src/explain/replay.ts';
@@ -57,11 +59,11 @@ export function reader({ world }: { readonly world: SwarmWorld }): Reader {
 /** Service options that restrict tasks to workers. */
 export const onWorkers = { constraints: ['node.role==worker'] };
 
-/** Explains a subject, and checks that the explanation has a Chinese translation. */
+/** Explains a subject, and checks its Chinese translation. */
 export function explainIn(record: RunRecord, subject: string): Explanation {
-  const explanation = ask(record, subject);
-  expect(translationErrors(record, explanation), subject).toEqual([]);
-  return explanation;
+  const diagnosis = diagnose(record, subject);
+  expect(translationErrors(record, diagnosis), subject).toEqual([]);
+  return localize(diagnosis, english);
 }
 
 export function explain(run: ReplayableRun, subject: string): Explanation {

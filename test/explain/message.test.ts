@@ -37,7 +37,7 @@ describe('a message', () => {
     expect(asked.chain.map(({ sentence }) => sentence)).toEqual([
       expect.stringMatching(/^Manager1 |^manager1 /),
       expect.stringMatching(
-        /^The election clock of manager\d runs out: it has heard no leader for 1\d\.\d s\.$/,
+        /^manager\d reaches its election timeout: no message from a leader for 1\d\.\d s\.$/,
       ),
       `${asked.from} asks ${asked.to} for its vote.`,
     ]);
@@ -61,8 +61,8 @@ test('a request is traced from machine to task and back', () => {
     const isThere = machine === record.nodeName(home);
     expect(line).toBe(
       isThere
-        ? `web.1 answers: it runs on ${machine}, which was asked.`
-        : `web.1 on ${record.nodeName(home)} answers, though ${machine} was asked.`,
+        ? `web.1 responds: it runs on ${machine}, which received the request.`
+        : `web.1 on ${record.nodeName(home)} responds, although ${machine} received the request.`,
     );
     expect(chain[0]?.root).toBe('command');
     expect(chain.length).toBe(isThere ? 3 : 5);

@@ -60,7 +60,7 @@ test('a closed port that does no harm is not mentioned', () => {
     lab.untilConverged();
     lab.closePort('worker1', '4789/udp');
   });
-  expect(explain(played, 'alone').line).toBe('alone runs 1 of 1 tasks: nothing is left to do.');
+  expect(explain(played, 'alone').line).toBe('alone runs 1 of 1 tasks: it has converged.');
 });
 
 test('small responses arrive and large ones hang: the MTU is too small', () => {
@@ -80,16 +80,16 @@ test('small responses arrive and large ones hang: the MTU is too small', () => {
   });
   const { line, rule, youCan } = explain(played, 'request');
   expect(line).toBe(
-    'The request to db timed out: answers over 1350 bytes get lost between worker1 and worker2.',
+    'The request to db timed out: responses over 1350 bytes are lost between worker1 and worker2.',
   );
   expect([rule?.reference, youCan]).toEqual([
     'R-N18',
-    'Let packets of 1500 bytes pass between worker1 and worker2.',
+    'Allow packets of 1500 bytes between worker1 and worker2.',
   ]);
   expect(explain(played, 'db').line).toBe(
-    'db runs 1 of 1 tasks, but answers over 1350 bytes get lost between worker1 and worker2.',
+    'db runs 1 of 1 tasks, but responses over 1350 bytes are lost between worker1 and worker2.',
   );
-  expect(explain(played, 'api').line).toBe('api runs 1 of 1 tasks: nothing is left to do.');
+  expect(explain(played, 'api').line).toBe('api runs 1 of 1 tasks: it has converged.');
 });
 
 test('the first query after 15 idle minutes finds its connection expired', () => {
@@ -105,7 +105,7 @@ test('the first query after 15 idle minutes finds its connection expired', () =>
   expect(explain(played, 'request')).toMatchObject({
     line: 'The request to db timed out: its connection had been idle for 16 minutes.',
     rule: { reference: 'R-N7' },
-    youCan: 'Send something on it every 14 minutes, as keepalives of TCP do.',
+    youCan: 'Send data on the connection every 14 minutes, for example with TCP keepalive.',
   });
 });
 
@@ -124,6 +124,6 @@ test('a request that failed for lack of tasks is explained by them, and says if 
     publish(lab);
   });
   expect(explain(once, 'request').line).toBe(
-    'The request to manager1:8080 was refused; sent now, it would be answered.',
+    'The request to manager1:8080 was refused; it would succeed now.',
   );
 });

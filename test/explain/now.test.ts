@@ -32,7 +32,7 @@ test('--force-new-cluster is not advised while a majority is up', () => {
   });
   const explanation = explain(world, 'leader');
   expect(explanation.line).toBe(
-    'manager1, which led, has lost power; 2 of 3 managers are left and elect another.',
+    'The leader manager1 has lost power; 2 of 3 managers remain and elect another.',
   );
   expect(explanation.youCan).toBeUndefined();
 });
@@ -43,16 +43,16 @@ test('without a majority, the advice for restoring a leader is verified', () => 
     lab.wait('30s');
   });
   expect(explain(world, 'leader').youCan).toBe(
-    'Turn manager2 and manager3 on again. If the others are lost for good, use docker swarm init --force-new-cluster on manager1.',
+    'Restart manager2 and manager3. If the other managers are lost permanently, recover the swarm: docker swarm init --force-new-cluster on manager1.',
   );
 });
 
 test("a leader's majority is the current one, not the one that elected it", () => {
   expect(explained({ managers: 3 }, () => {}, 'leader').line).toBe(
-    'manager1 leads with a majority, 3 of 3 managers: it was alone when it was elected.',
+    'manager1 leads with 3 of 3 managers: it was the only manager at the election.',
   );
   const frozen = explained({ managers: 3 }, (lab) => lab.pause('manager1'), 'leader');
-  expect(frozen.line).toBe('manager1 still takes itself for the leader, but is frozen.');
+  expect(frozen.line).toBe('manager1 still acts as the leader, but is frozen.');
 });
 
 test('a power loss is reported for the machine and for everything that ran on it', () => {
@@ -62,14 +62,14 @@ test('a power loss is reported for the machine and for everything that ran on it
     lab.wait('2s');
   });
   const node = explain(world, 'worker1');
-  expect(node.line).toBe('worker1 has lost power, 2.0 s ago; the swarm still calls it ready.');
-  expect(node.next).toMatch(/^The dispatcher marks it down in \d+\.\d s, when its grace ends\./);
+  expect(node.line).toBe('worker1 lost power 2.0 s ago; the swarm still lists it as ready.');
+  expect(node.next).toMatch(/^The dispatcher marks it down in \d+\.\d s, when its grace period ends\./);
   expect(explain(world, 'web').line).toMatch(
     /^web runs 1 of 2 tasks: web\.[12] is on worker1, which has lost power\.$/,
   );
   const [, lost = ''] = /(web\.\d)/.exec(explain(world, 'web').line) ?? [];
   expect(explain(world, lost).line).toBe(
-    `${lost} does not run: worker1 has lost power, 2.0 s ago, and the swarm has not noticed.`,
+    `${lost} does not run: worker1 lost power 2.0 s ago, and the swarm has not noticed.`,
   );
 });
 
@@ -84,7 +84,7 @@ test('faults with no effect are not causes: crashing a machine that is off, rest
   });
   world.inject({ kind: 'fault', fault: { kind: 'mend', from: ['worker1'], to: ['worker3'] } });
   world.runUntil(world.now + second);
-  expect(explain(world, 'worker1').line).toMatch(/^worker1 has lost power, 4\.0 s ago;/);
+  expect(explain(world, 'worker1').line).toMatch(/^worker1 lost power 4\.0 s ago;/);
   expect(explain(world, 'worker2').line).toMatch(/^worker2 has been frozen for 4\.0 s;/);
   expect(explain(world, 'worker3').line).toMatch(/^worker3 has been cut off for 4\.0 s;/);
 });
@@ -96,7 +96,7 @@ test('a new leader gives the longer grace period to a machine that it is waiting
     lab.wait('1s');
   });
   const { line, next = '', rule } = explain(world, 'worker1');
-  expect(line).toMatch(/the swarm still calls it unknown\.$/);
+  expect(line).toMatch(/the swarm still lists it as unknown\.$/);
   expect(rule?.text).toContain('six heartbeat periods');
   const left = Number(/marks it down in (\d+\.\d) s/.exec(next)?.[1]) * second;
   const stateIn = (time: number) => {
@@ -110,14 +110,18 @@ test('a new leader gives the longer grace period to a machine that it is waiting
 });
 
 test.each([
-  ['is cut off', isolate, /^counter\.1 runs twice: worker\d cannot hear the managers and keeps its copy\.$/],
+  [
+    'is cut off',
+    isolate,
+    /^counter\.1 runs twice: worker\d cannot reach the managers and keeps its container\.$/,
+  ],
   [
     'is back',
     (lab: Lab, host: string) => {
       isolate(lab, host);
       lab.heal();
     },
-    /^counter\.1 runs twice: worker\d has not heard the managers yet and keeps its copy\.$/,
+    /^counter\.1 runs twice: worker\d has not reconnected yet and keeps its container\.$/,
   ],
   ['is frozen, so that nothing runs there', freeze, /^The scheduler puts counter\.1 on worker\d/],
 ])('a task that was replaced on a machine that %s', (_, silence, line) => {
@@ -148,7 +152,7 @@ test.each([
     'worker1',
   );
   expect(line).toMatch(new RegExp(`^worker1 is ${word} since 00:\\d\\d\\.\\d{3}: .*, and has ${tasks}\\.$`));
-  expect(youCan).toBe('Make it active with docker node update --availability active worker1.');
+  expect(youCan).toBe('Activate the node: docker node update --availability active worker1.');
 });
 
 test("a node's state when it was passed over is in the past tense", () => {
@@ -192,7 +196,7 @@ test('a scaled-away task is explained by the scale command, and a removed servic
   expect(explain(world, 'web.3').line).toMatch(
     /^web\.3 is gone: web was scaled from 3 to 2 tasks at 00:\d\d\.\d{3}\.$/,
   );
-  expect(explain(world, 'db').line).toMatch(/^db is no service any more: it was removed at /);
+  expect(explain(world, 'db').line).toMatch(/^db no longer exists: it was removed at /);
 });
 
 test('a global service without tasks says that no node meets its constraints', () => {
@@ -234,7 +238,7 @@ test("the chain after a failover begins with the crash, not with the next leader
 test('a tie between nodes says that Docker Swarm picks any of them', () => {
   const { world } = play({ managers: 1, workers: 3 }, web(1));
   expect(explanationText(explain(world, 'web.1'))).toContain(
-    'Of equal nodes Docker Swarm takes any, by chance',
+    'Among equal nodes, Docker Swarm picks any at random',
   );
 });
 
@@ -252,10 +256,10 @@ test('ports that stay closed are reported as an engine bug, with the fixed versi
     },
     'web',
   );
-  expect(explanation.line).toMatch(/^A defect of Docker Engine 28 keeps the old ports of web on .*worker1/);
+  expect(explanation.line).toMatch(/^A bug in Docker Engine 28 keeps the old ports of web on .*worker1/);
   expect(explanation.rule).toMatchObject({ reference: 'R-N8', page: 'docs/rules/network.md#r-n8' });
   expect(explanation.rule?.text).toContain('29.7.0');
-  expect(explanation.youCan).toBe('Go around the defect with docker service update --force web.');
+  expect(explanation.youCan).toBe('Work around the bug: docker service update --force web.');
 });
 
 test('aliases from an update that no node knows are reported as an engine bug', () => {
@@ -268,6 +272,6 @@ test('aliases from an update that no node knows are reported as an engine bug', 
     lab.wait('10s');
   });
   const { line, rule } = explain(world, 'db');
-  expect(line).toMatch(/^A defect of Docker Engine 28 keeps the old aliases of db on /);
+  expect(line).toMatch(/^A bug in Docker Engine 28 keeps the old aliases of db on /);
   expect(rule?.text).toContain('29.5.0');
 });

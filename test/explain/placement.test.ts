@@ -111,7 +111,7 @@ describe('a pending task', () => {
     helps((lab) => lab.node.update('worker2', { addLabels: { zone: 'b' } }));
     helps((lab) => lab.service.remove('edge'));
     helps((lab) => lab.node.update('worker5', { availability: 'active' }));
-    expect(explanation.ifOnly).toMatch(/^With [^,]*, worker\d takes api\.1\.$/);
+    expect(explanation.ifOnly).toMatch(/^With [^,]*, worker\d can run api\.1\.$/);
   });
 
   test('shows the table, with a column for each filter that applies', () => {
@@ -167,7 +167,7 @@ describe('a task that has been placed', () => {
     expect(explanation.decidedBy).toBe('node ID');
     const chosen = explanation.nodes?.find((row) => row.chosen)?.node ?? '';
     const why = explain(swarm.world, 'why-not worker2 for web.1');
-    expect(why.line).toBe(`worker2 qualified for web.1, but ${chosen} came first: 0 tasks in all to 2.`);
+    expect(why.line).toBe(`worker2 qualified for web.1, but ${chosen} ranked first: 0 tasks in total to 2.`);
     expect(why.nodes?.map(({ node }) => node)).toEqual(['worker2', chosen]);
     expect(explain(swarm.world, `why-not ${chosen} for web.1`)).toEqual(explanation);
     // A service name selects its latest task.
@@ -215,7 +215,7 @@ describe('a task that has been placed', () => {
       outcome: 'comes first',
     });
     expect(sentences(explanation).at(-1)).toBe(
-      'The scheduler puts nodes with 5 failures of web in 5 minutes last: worker2 has fewer.',
+      'The scheduler ranks nodes with 5 failures of web in 5 minutes last: worker2 has fewer.',
     );
   });
 
@@ -312,7 +312,7 @@ describe('a global service', () => {
     expect(explanation.rule?.reference).toBe('R-S10');
     expect(explanation.ifOnly).toBeUndefined();
     expect(explain(global.world, 'why-not manager1 for g.worker1').line).toBe(
-      'The orchestrator made g.worker1 for worker1, and for no other node.',
+      'The orchestrator created g.worker1 for worker1, and for no other node.',
     );
   });
 
@@ -328,7 +328,7 @@ describe('a global service', () => {
       'The orchestrator keeps no task of agent on worker4: constraint node.labels.gpu==yes.',
     ]);
     const drained = explainIn(record, 'why-not worker2 for agent');
-    expect(drained.chain.at(-1)?.sentence).toBe('The orchestrator leaves worker2 out: drain.');
+    expect(drained.chain.at(-1)?.sentence).toBe('The orchestrator skips worker2: drain.');
     expect(drained.rule?.reference).toBe('R-O49');
     expect(rowOf(explainIn(record, 'why-not worker4 for agent'), 'worker4').ifOnly).toEqual({
       changes: ['label gpu=yes'],
@@ -338,7 +338,7 @@ describe('a global service', () => {
 
   test('lists its nodes, and a pending task says what its own node lacks', () => {
     expect(explainIn(record, 'placement agent').line).toBe(
-      'agent has tasks on 0 of 5 nodes; the orchestrator leaves 5 out.',
+      'agent has tasks on 0 of 5 nodes; the orchestrator skips 5.',
     );
     const waiting = explained(
       { managers: 1, workers: 2, nodes: { worker2: { cpus: 1 } } },
@@ -348,9 +348,9 @@ describe('a global service', () => {
       },
       'placement agent.worker2',
     );
-    expect(waiting.line).toBe('agent.worker2 waits: insufficient resources on 1 node.');
+    expect(waiting.line).toBe('agent.worker2 is pending: insufficient resources on 1 node.');
     expect(waiting.nodes?.map(({ node }) => node)).toEqual(['worker2']);
-    expect(waiting.ifOnly).toBe('With 1 CPU more, worker2 takes agent.worker2.');
+    expect(waiting.ifOnly).toBe('With 1 CPU more, worker2 can run agent.worker2.');
   });
 });
 
@@ -360,7 +360,7 @@ test('an unknown name is rejected', () => {
     lab.untilConverged();
   });
   for (const subject of ['placement web.9', 'why-not worker9 for web.1', 'why-not worker1 for wbe']) {
-    expect(() => explain(swarm.world, subject)).toThrow(/^at .*: nothing to explain is called /);
+    expect(() => explain(swarm.world, subject)).toThrow(/^at .*: there is nothing named /);
   }
 });
 
@@ -383,7 +383,7 @@ test('a cluster volume in use elsewhere is reported, and no change to the node i
     expect(row.ifOnly).toBeUndefined();
   }
   expect(sentences(explanation).at(-1)).toMatch(
-    /^The scheduler finds no cluster volume that fits on manager1, worker1 and worker2\.$/,
+    /^The scheduler finds no suitable cluster volume on manager1, worker1 and worker2\.$/,
   );
 });
 
@@ -406,10 +406,10 @@ describe('a job', () => {
         lab.wait(time);
       }).world;
     const [under, done] = ['18s', '2m'].map((time) => explain(swarm(time), 'job'));
-    expect(under?.line).toBe('job is under way: 2 of 5 tasks are complete, 2 under way of at most 2.');
+    expect(under?.line).toBe('job is running: 2 of 5 tasks are complete, 2 in progress of at most 2.');
     expect(done?.line).toBe('job is done: 5 of 5 tasks are complete.');
-    expect(done?.next).toBe('Nothing, until the job is updated: then all of it runs again.');
-    expect(explain(swarm('2m'), 'job.1').next).toBe('Nothing: it has done its part of the job.');
+    expect(done?.next).toBe('Nothing, until the job is updated: then all its tasks run again.');
+    expect(explain(swarm('2m'), 'job.1').next).toBe('Nothing: it has completed its part of the job.');
     // The first task has slot 0, and is placed like any other.
     expect(explain(swarm('18s'), 'placement job').decidedBy).not.toBe('preset');
   });
@@ -424,7 +424,7 @@ describe('a job', () => {
       },
       'job',
     );
-    expect(explanation.line).toBe('job stands still: 0 of 1 task is complete, and none is under way.');
+    expect(explanation.line).toBe('job is stalled: 0 of 1 task is complete, and none is in progress.');
   });
 
   test('in global mode skips inactive nodes until it is reconciled again', () => {
@@ -438,11 +438,11 @@ describe('a job', () => {
     });
     const explanation = explain(swarm.world, 'why-not worker2 for job');
     expect(explanation.line).toBe(
-      'The orchestrator keeps no task of job on worker2: it came after the job was looked at.',
+      'The orchestrator keeps no task of job on worker2: it joined after the job was reconciled.',
     );
     expect(explanation.rule?.reference).toBe('R-O65');
     expect(explain(swarm.world, 'placement job').line).toBe(
-      'job has tasks on 2 of 3 nodes; the orchestrator leaves 1 out.',
+      'job has tasks on 2 of 3 nodes, not on worker2 (it joined after the job was reconciled).',
     );
   });
 });

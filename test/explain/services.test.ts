@@ -12,7 +12,7 @@ test('a service with no restart attempts left stays down, and the attempts are c
     lab.service.create('c', { image: 'c:1', restart: { maxAttempts: 2, delay: '1s' } });
     lab.wait('60s');
   });
-  expect(explain(swarm.world, 'c.1').line).toBe('c.1 stays down: its 2 restart attempts of 2 are used up.');
+  expect(explain(swarm.world, 'c.1').line).toBe('c.1 stays down: it has used 2 of 2 restart attempts.');
   expect(explain(swarm.world, 'c').line).toBe('c runs 0 of 1 tasks: c.1 is not replaced.');
 });
 
@@ -31,7 +31,7 @@ test('a replaced task is not reported as staying down, whatever happened to the 
   for (const { id } of failed) {
     expect(explain(swarm.world, id)).toMatchObject({
       line: expect.stringMatching(/^c\.1 is failed on \w+: "task: non-zero exit \(3\)"\.$/),
-      next: 'Nothing: the task is history.',
+      next: 'Nothing: the task remains only in the task history.',
     });
   }
 });
@@ -51,7 +51,7 @@ test('a service with too many tasks names the slot with two, and an update trims
     lab.wait('60s');
   };
   const { line, next } = explain(play({ managers: 1, workers: 2 }, overfill).world, 'w');
-  expect(line).toMatch(/^w runs 4 tasks, for w\.[12] runs twice, and nobody trims it\.$/);
+  expect(line).toMatch(/^w runs 4 tasks, because w\.[12] runs twice and nothing removes the extra task\.$/);
   expect(next).toBe('Nothing, until the service is updated.');
   const under = play({ managers: 1, workers: 2 }, (lab) => {
     lab.service.create('w', {
@@ -73,7 +73,7 @@ test('a service with too many tasks names the slot with two, and an update trims
     lab.wait('60s');
   });
   expect(explain(trimmed.world, 'w').line).toMatch(
-    /^w runs 2 of 2 tasks: its last update completed, 2 slots in all\.$/,
+    /^w runs 2 of 2 tasks: its last update completed, 2 slots in total\.$/,
   );
   expect(
     reader(trimmed)
@@ -116,7 +116,7 @@ test('a drained node does not count as an empty slot', () => {
     lab.node.update('worker2', { availability: 'drain' });
     lab.wait('30s');
   });
-  expect(explain(swarm.world, 'g').line).toBe('g runs 1 of 1 tasks: nothing is left to do.');
+  expect(explain(swarm.world, 'g').line).toBe('g runs 1 of 1 tasks: it has converged.');
 });
 
 /**
@@ -138,9 +138,7 @@ function abandonTask(lab: Lab): void {
 test('an abandoned task is explained, even after a rollback; its name selects the task meant to run (R-S38)', () => {
   const swarm = play({ managers: 1, workers: 2 }, abandonTask);
   const { line, rule, nodes } = explain(swarm.world, 'w.1');
-  expect(line).toBe(
-    'w.1 waits, and nobody looks at it again: it was refused after an update of its service.',
-  );
+  expect(line).toBe('w.1 stays pending and is not retried: it found no node after its service was updated.');
   expect(rule?.reference).toBe('R-S38');
   expect(nodes?.some(({ rejected }) => rejected.length === 0)).toBe(true);
 });
@@ -160,7 +158,7 @@ test('a pending task that is meant to stop is reported as ignored by the next le
     .list('task')
     .find(({ status }) => status.state === TaskState.Pending);
   const { line, rule } = explain(swarm.world, waiting?.id ?? '');
-  expect(line).toBe('w.1 waits, and nobody looks at it: it was to stop when this manager took over.');
+  expect(line).toBe('w.1 stays pending: it was already due to stop when this leader took over.');
   expect(rule?.reference).toBe('R-S3');
 });
 
@@ -171,7 +169,7 @@ test('a running job is explained in 18 words, and its tasks are reported as star
     lab.wait('12s');
   });
   expect(explain(swarm.world, 'job').line).toBe(
-    'job is under way: 0 of 9 tasks are complete, 2 under way of at most 2.',
+    'job is running: 0 of 9 tasks are complete, 2 in progress of at most 2.',
   );
   const explanation = explain(swarm.world, 'job.1');
   linkOf(explanation, /^The restart supervisor lets job\.1 start\.$/);
@@ -192,7 +190,7 @@ test('a task that never had a node is shut down by the scheduler and has no plac
   for (const subject of [id, `placement ${id}`]) {
     const explanation = explain(swarm.world, subject);
     expect(explanation.decidedBy).toBeUndefined();
-    linkOf(explanation, /^The scheduler writes off w\.1: it is to stop and has no node\.$/);
+    linkOf(explanation, /^The scheduler shuts down w\.1: it should stop and has no node\.$/);
   }
 });
 
@@ -208,9 +206,12 @@ test('the control API orphans the tasks of a removed node, which is reported as 
     reader(swarm)
       .list('task')
       .find(({ status }) => status.state === TaskState.Orphaned) ?? {};
-  linkOf(explain(swarm.world, id), /^The control API gives up db\.1, for its node is removed\.$/);
+  linkOf(
+    explain(swarm.world, id),
+    /^The control API marks db\.1 as orphaned, because its node was removed\.$/,
+  );
   const absent = explain(swarm.world, 'why-not worker1 for agent');
-  expect(absent.line).toBe('worker1 is no node of the swarm, so agent has no task there.');
+  expect(absent.line).toBe('worker1 is not in the swarm, so agent has no task there.');
   linkOf(absent, /^The manager manager1 removes worker1\.$/);
   const gone = explain(swarm.world, 'agent.worker1');
   expect(gone.line).toBe('agent.worker1 is gone: it was deleted before it had ended.');

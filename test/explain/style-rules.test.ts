@@ -1,6 +1,8 @@
 // Tests that the style checks detect violations, and that long chains are shortened.
 
 import { expect, test } from 'vitest';
+import { chinese } from '../../src/explain/catalogue/chinese.ts';
+import { diagnose } from '../../src/explain/explain.ts';
 import { chainOf, type Explanation, type ExplanationLink } from '../../src/explain/explanation.ts';
 import { RunRecord } from '../../src/explain/record.ts';
 import { translationErrors } from './chinese.ts';
@@ -41,6 +43,12 @@ test.each<[string, Explanation]>([
     'the root is a command, not a fault',
     { ...good, chain: good.chain.map((link) => (link.root ? { ...link, root: 'fault' } : link)) },
   ],
+  ['does not start at the user', { ...good, chain: good.chain.slice(1) }],
+  ['a timer is no root', { ...good, chain: good.chain.map((link) => ({ ...link, root: 'timer' })) }],
+  [
+    'starts at another service',
+    { ...good, chain: good.chain.map((link) => ({ ...link, facts: { command: 'docker service rm db' } })) },
+  ],
   ['told before it happened', { ...good, chain: good.chain.map((link) => ({ ...link, at: 0 })) }],
   ['out of order', { ...good, chain: [...good.chain].reverse() }],
   ['7 links', { ...good, chain: Array.from({ length: 7 }, () => good.chain[0] ?? link(0)) }],
@@ -54,13 +62,13 @@ test.each<[string, Explanation]>([
 });
 
 test('detects gaps in the Chinese translation', () => {
-  expect(translationErrors(record, good)).toEqual([]);
-  expect(translationErrors(record, withSentence('The scheduler is tired of worker1.'))).toEqual([
-    'nobody has told it in Chinese: The scheduler is tired of worker1.',
-  ]);
-  expect(translationErrors(record, withSentence('web.1 waits: this is not so.'))).toEqual([
-    '"is" is left in Chinese: web.1 在等待：this is not so。',
-  ]);
+  const diagnosis = diagnose(record, 'web.1');
+  expect(translationErrors(record, diagnosis)).toEqual([]);
+  const errors = translationErrors(record, diagnosis, {
+    ...chinese,
+    placedBecause: () => '调度器 is 累了。',
+  });
+  expect(errors.join('\n')).toMatch(/^web\.1,.* is lost in Chinese.*\n"is" is left in Chinese/);
 });
 
 function link(at: number, root?: ExplanationLink['root']): ExplanationLink {
@@ -71,7 +79,7 @@ test('a long chain keeps its root and its end, and a short one keeps everything,
   const times = (chain: readonly ExplanationLink[]) => chain.map(({ at }) => at);
   const long = [1, 2, 3, 4, 5, 6, 7, 8].map((at) => link(at, at === 2 ? 'fault' : undefined));
   expect(times(chainOf(long))).toEqual([2, 4, 5, 6, 7, 8]);
-  const late = [1, 2, 3, 4, 5, 6, 7, 8].map((at) => link(at, at === 7 ? 'timer' : undefined));
-  expect(times(chainOf(late))).toEqual([3, 4, 5, 6, 7, 8]);
+  const late = [1, 2, 3, 4, 5, 6, 7, 8].map((at) => link(at, at === 7 ? 'command' : undefined));
+  expect(times(chainOf(late))).toEqual([7, 8]);
   expect(times(chainOf([link(3), link(1, 'command'), link(2), link(3)]))).toEqual([1, 2, 3]);
 });

@@ -1,6 +1,6 @@
 // The style rules for explanations, as checks. Each returns a list of violations.
 
-import type { Explanation } from '../../src/explain/explanation.ts';
+import { type Explanation, isUserCause } from '../../src/explain/explanation.ts';
 import type { RunRecord } from '../../src/explain/record.ts';
 
 const banned =
@@ -47,12 +47,26 @@ function chainViolations(record: RunRecord, { chain, nodes, subject }: Explanati
   const faults: string[] = [];
   if (chain.length > 6) faults.push(`${chain.length} links`);
   if (chain.every(({ root }) => root === undefined)) faults.push(`the chain of ${subject} has no root`);
+  const [first] = chain;
+  if (first !== undefined && !isUserCause(first))
+    faults.push(`does not start at the user: ${first.sentence}`);
+  const service = record.state()?.findByName('service', subject.split(' ').at(-1)?.split('.')[0] ?? '');
+  for (const { root, facts, sentence } of service === undefined ? [] : chain) {
+    const [, other] =
+      /^docker service (?:create --name|rm|scale|rollback|update.*) ([\w-]+)/.exec(`${facts.command}`) ?? [];
+    if (root === 'command' && other !== undefined && other !== service?.spec.name)
+      faults.push(`starts at another service: ${sentence}`);
+  }
   chain.forEach(({ at, event: seq, root, sentence }, i) => {
     const event = record.eventOf(seq);
     if (at < event.at) faults.push(`told before it happened: ${sentence}`);
     if (at < (chain[i - 1]?.at ?? 0)) faults.push(`out of order: ${sentence}`);
     if (root === 'draw') {
       if (record.draws.every((draw) => draw.seq !== seq)) faults.push(`nothing was drawn: ${sentence}`);
+    } else if (root === 'image') {
+      if (!/ image /.test(sentence)) faults.push(`no image is named: ${sentence}`);
+    } else if (root === 'timer') {
+      faults.push(`a timer is no root: ${sentence}`);
     } else if (root !== undefined && root !== event.kind) {
       faults.push(`the root is a ${event.kind}, not a ${root}: ${sentence}`);
     }

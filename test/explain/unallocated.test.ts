@@ -44,8 +44,8 @@ test('a port that another service has taken is named with its holder (R-A31, R-O
   );
   expect(explanation).toMatchObject({
     line: 'web.1 is new: the allocator has no port tcp/8080 for web, since other has it.',
-    next: 'Nothing, until other gives the port back.',
-    youCan: 'Publish another port with docker service update --publish-rm 8080:80 --publish-add 8081:80 web.',
+    next: 'Nothing, until other releases the port.',
+    youCan: 'Publish another port: docker service update --publish-rm 8080:80 --publish-add 8081:80 web.',
   });
   linkOf(explanation, /^The allocator needs tcp\/8080 for web, and other has tcp\/8080\.$/);
 });
@@ -80,7 +80,7 @@ test('a service without a virtual IP keeps its tasks waiting (R-A17)', () => {
 
 test('an exhausted dynamic port range is reported (R-A31)', () => {
   const explanation = explainAfter('web.1', 'service create -d --name web -p 1-2769 nginx');
-  linkOf(explanation, /^The allocator needs a port of 30000 to 32767 for web, and all are taken\.$/);
+  linkOf(explanation, /^The allocator needs a port from 30000 to 32767 for web, and all are taken\.$/);
 });
 
 test('a network with an overlapping subnet names the other network', () => {
@@ -90,7 +90,7 @@ test('a network with an overlapping subnet names the other network', () => {
     'service create -d --name web --network proxy nginx',
   );
   linkOf(explanation, /on proxy \(its subnet overlaps that of ingress\), and has none\.$/);
-  expect(explanation.next).toBe('Nothing, until the service uses a network with a subnet of its own.');
+  expect(explanation.next).toBe('Nothing, until the service uses a network with its own subnet.');
 });
 
 test('an ingress network that was never allocated is reported (R-A24)', () => {
@@ -117,8 +117,8 @@ describe('nodes without an address of their own (R-A53)', () => {
     expect(explanation).toMatchObject({
       line: 'web.1 is preparing: worker2 waits for an address on small, where none is left.',
       rule: { reference: 'R-A53' },
-      next: 'The agent of worker2 rejects web.1 when it has waited for 30 s.',
-      youCan: 'Scale web down with docker service scale web=2.',
+      next: 'The agent of worker2 rejects web.1 after waiting for 30 s.',
+      youCan: 'Scale the service down: docker service scale web=2.',
     });
     linkOf(
       explanation,
@@ -128,7 +128,7 @@ describe('nodes without an address of their own (R-A53)', () => {
 
   test('its service reports the same for all its tasks', () => {
     expect(explainAfterIn(swarm(), 'web', ...commands).line).toBe(
-      'web runs 0 of 4 tasks: 4 wait for addresses of their nodes on small.',
+      'web runs 0 of 4 tasks: 4 tasks wait for addresses of their nodes on small.',
     );
   });
 
@@ -141,6 +141,6 @@ describe('nodes without an address of their own (R-A53)', () => {
       'network create -d overlay roomy',
       'service create -d --name web --network roomy slow',
     );
-    expect(explanation.line).toMatch(/^web\.1 is preparing on \w+, and is to be running\.$/);
+    expect(explanation.line).toMatch(/^web\.1 is preparing on \w+; its desired state is running\.$/);
   });
 });

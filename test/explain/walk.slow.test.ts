@@ -42,15 +42,15 @@ test('a false claim is detected', () => {
   const record = RunRecord.of(play({ managers: 3, workers: 1 }, () => {}).world);
   const saying = (line: string, youCan?: string) =>
     falseClaims(record, { subject: '', line, chain: [], ...(youCan && { youCan }) });
-  expect(saying('manager1 leads with a majority, 3 of 3 managers: its timer ended first.')).toEqual([]);
+  expect(saying('manager1 leads with 3 of 3 managers: it timed out first.')).toEqual([]);
   for (const line of [
-    'manager1 leads: it is the only manager.',
-    'worker1 has lost power, 2.0 s ago; the swarm still calls it ready.',
+    'manager1 is the leader: it is the only manager.',
+    'worker1 lost power 2.0 s ago; the swarm still lists it as ready.',
     'worker1 is drained since 00:01.000: it gets no new tasks, and has 0.',
     'web runs 2 of 3 tasks: web.1 waits for a node.',
   ]) {
     expect(saying(line)).toContain(`not so: ${line}`);
   }
   expect(saying('', 'Use docker swarm init --force-new-cluster.')).toHaveLength(1);
-  expect(saying('', 'Turn worker7 on again.')).toEqual(['there is no worker7: Turn worker7 on again.']);
+  expect(saying('', 'Restart worker7.')).toEqual(['there is no worker7: Restart worker7.']);
 });

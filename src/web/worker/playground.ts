@@ -5,6 +5,7 @@ import { ScenarioFailure } from '../../base/failure.ts';
 import { formatTime } from '../../base/time.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
+import { typedCommands } from '../../explain/typed-commands.ts';
 import { hour } from '../../model/duration.ts';
 import { Photographer } from '../../observe/build-view-model.ts';
 import type { Picture } from '../../observe/view-model.ts';
@@ -388,8 +389,10 @@ export class Playground {
           const [candidates, word] = complete(question.line, run.session);
           return { word, candidates };
         }
-        case 'why':
-          return await this.#why(this.#worldOf(question), question.subject);
+        case 'why': {
+          const { story } = (this.#branches[question.branch ?? this.#shown]?.run ?? run).session;
+          return await this.#why(this.#worldOf(question), question.subject, typedCommands(story));
+        }
         case 'compare': {
           const [a, b] = [this.#branches[question.a], this.#branches[question.b]];
           if (a === undefined || b === undefined) return { refused: 'one of these branches is gone' };

@@ -125,7 +125,7 @@ export class Chronicle implements Watcher<SwarmTypes> {
     if (body.kind === 'crash') this.#crash(body.host);
     else if (body.kind === 'restart') this.#record({ what: 'power-back', machine: body.host });
     else if (body.kind === 'heal') this.#record({ what: 'mended' });
-    else this.#record(cutOff(body) ?? { what: 'fault', text: beginning(faultText(body)) });
+    else this.#record(cutOff(body) ?? { what: 'fault', text: beginning(faultText(body)), fault: body });
     this.#checksQuorum = true;
     this.#touchAll();
   }

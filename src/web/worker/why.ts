@@ -1,65 +1,80 @@
-// Looks for causes. That makes a whole run again, so a page does it in a thread of its own, while time goes on.
+// Computes explanations for the page. Each replays the whole run, so it runs in a separate thread while the
+// simulation continues.
 
 import { ScenarioFailure } from '../../base/failure.ts';
-import { explainIn } from '../../explain/explain.ts';
-import type { Explanation } from '../../explain/explanation.ts';
+import { english } from '../../explain/catalogue/english.ts';
+import { localize } from '../../explain/diagnosis.ts';
+import { diagnose } from '../../explain/explain.ts';
 import { RunRecord } from '../../explain/record.ts';
 import type { ReplayableRun } from '../../explain/replay.ts';
+import type { TypedCommand } from '../../explain/typed-commands.ts';
+import type { Explained } from '../protocol.ts';
 import { defectText } from './bug-text.ts';
 
-/** Explains something in a run as it is now. It fails with a `ScenarioFailure` when the run knows no such thing. */
-export type Why = (run: ReplayableRun, subject: string) => Promise<Explanation>;
+/** Explains a subject at the run's current time. Rejects with a `ScenarioFailure` if the subject is unknown. */
+export type Why = (run: ReplayableRun, subject: string, typed: readonly TypedCommand[]) => Promise<Explained>;
 
-/** A question for the other thread. */
+/** A request to the explainer thread. */
 export interface Inquiry {
   readonly id: number;
   readonly subject: string;
-  /** Its origin is sent once. */
+  readonly typed: readonly TypedCommand[];
+  /** The run's origin is large, so it is sent only when it changes. */
   readonly run: Omit<ReplayableRun, 'origin'> & { readonly origin: ReplayableRun['origin'] | 'as before' };
 }
 
 export type Finding = { readonly id: number } & (
-  | { readonly explanation: Explanation }
+  | { readonly explanation: Explained }
   | { readonly refused: string }
   | { readonly broken: string }
 );
 
-/** In this thread. */
-export async function whyHere(run: ReplayableRun, subject: string): Promise<Explanation> {
-  return explainIn(RunRecord.of(run), subject);
+/** Explains in the calling thread. */
+export async function whyHere(
+  run: ReplayableRun,
+  subject: string,
+  typed: readonly TypedCommand[],
+): Promise<Explained> {
+  return answerFrom(RunRecord.of(run, typed), subject);
 }
 
-/** Another thread, as far as it is asked. */
+function answerFrom(record: RunRecord, subject: string): Explained {
+  const diagnosis = diagnose(record, subject);
+  return { ...localize(diagnosis, english), diagnosis };
+}
+
+/** The sending side of the explainer thread. */
 export interface Thread {
   postMessage(question: Inquiry): void;
 }
 
-/** In another one, which starts with the first question. @param start is given what hears its answers */
-export function whyThere(start: (hear: (finding: Finding) => void) => Thread): Why {
+/** Explains in another thread. @param start starts it at the first request, with a callback for its responses */
+export function whyThere(start: (onFinding: (finding: Finding) => void) => Thread): Why {
   const waiting = new Map<number, (finding: Finding) => void>();
   let asked = 0;
-  let told: ReplayableRun['origin'];
+  let sentOrigin: ReplayableRun['origin'];
   let thread: Thread | undefined;
-  const hear = (finding: Finding): void => {
+  const onFinding = (finding: Finding): void => {
     waiting.get(finding.id)?.(finding);
     waiting.delete(finding.id);
   };
-  return async ({ seed, journal, handled, now, digest, origin }, subject) => {
+  return async ({ seed, journal, handled, now, digest, origin }, subject, typed) => {
     asked += 1;
     const inquiry: Inquiry = {
       id: asked,
       subject,
+      typed,
       run: {
         seed,
         journal,
         handled,
         now,
         digest,
-        origin: origin !== undefined && origin === told ? 'as before' : origin,
+        origin: origin !== undefined && origin === sentOrigin ? 'as before' : origin,
       },
     };
-    told = origin;
-    thread ??= start(hear);
+    sentOrigin = origin;
+    thread ??= start(onFinding);
     thread.postMessage(inquiry);
     const finding = await new Promise<Finding>((resolve) => waiting.set(inquiry.id, resolve));
     if ('refused' in finding) throw new ScenarioFailure(finding.refused);
@@ -68,27 +83,30 @@ export function whyThere(start: (hear: (finding: Finding) => void) => Thread): W
   };
 }
 
-/** What the other thread does. */
+/** Handles requests in the explainer thread. */
 export class Explainer {
   #origin: ReplayableRun['origin'];
-  /** The run that was asked about last: the next question is mostly about the same moment. */
+  /** Caches the last record, because the next request is usually about the same moment. */
   #last: { readonly key: string; readonly record: RunRecord } | undefined;
 
-  answer({ id, subject, run }: Inquiry): Finding {
+  answer({ id, subject, typed, run }: Inquiry): Finding {
     try {
       if (run.origin !== 'as before') this.#origin = run.origin;
-      return { id, explanation: explainIn(this.#recordOf({ ...run, origin: this.#origin }), subject) };
+      return {
+        id,
+        explanation: answerFrom(this.#recordOf({ ...run, origin: this.#origin }, typed), subject),
+      };
     } catch (error) {
       if (error instanceof ScenarioFailure) return { id, refused: error.message };
       return { id, broken: defectText(error) };
     }
   }
 
-  #recordOf(run: ReplayableRun): RunRecord {
+  #recordOf(run: ReplayableRun, typed: readonly TypedCommand[]): RunRecord {
     const key = [run.seed, run.digest, run.handled, run.now].join();
     if (this.#last?.key !== key) {
       this.#last = undefined;
-      this.#last = { key, record: RunRecord.of(run) };
+      this.#last = { key, record: RunRecord.of(run, typed) };
     }
     return this.#last.record;
   }

@@ -101,7 +101,7 @@ describePage('the page', 'test/web/page/vite.config.ts', (openPage) => {
       .click();
     await page.getByRole('heading', { name: '更新器暂停了 api 的更新：' }).waitFor();
     expect(await page.locator('main [lang="en"]').count()).toBe(0);
-    await page.getByRole('button', { name: '回滚，或更新到可用的版本' }).click();
+    await page.getByRole('button', { name: '回滚到上一个版本' }).click();
     expect(await page.evaluate(() => window.said.at(-1))).toMatchObject({
       kind: 'line',
       text: 'docker service rollback api',

@@ -1,6 +1,9 @@
 // Moments of swarms as a worker sends them: what the pictures of the design show. The page is developed and looked at with them.
 
-import type { Explanation } from '../../../src/explain/explanation.ts';
+import { english } from '../../../src/explain/catalogue/english.ts';
+import { msg } from '../../../src/explain/catalogue/message.ts';
+import { type Diagnosis, localize } from '../../../src/explain/diagnosis.ts';
+import { duration, quantity, quote } from '../../../src/explain/phrases.ts';
 import type {
   Flight,
   LogCopy,
@@ -12,7 +15,7 @@ import type {
   Stop,
   TaskPicture,
 } from '../../../src/observe/view-model.ts';
-import type { Branch, Comparison, Frame, LinkPicture, Marks } from '../../../src/web/protocol.ts';
+import type { Branch, Comparison, Explained, Frame, LinkPicture, Marks } from '../../../src/web/protocol.ts';
 
 const s = 1_000_000;
 
@@ -20,7 +23,7 @@ export interface Scene {
   readonly frame: Frame;
   readonly terminal: string;
   readonly branches?: readonly Branch[];
-  readonly why?: Explanation;
+  readonly why?: Explained;
   readonly comparison?: Comparison;
 }
 
@@ -400,14 +403,14 @@ overall progress: 1 out of 3 tasks
 3/3: running   [==================================================>]
 service update paused: update paused due to failure or early termination of task a3yf2ipo1t1y89s0ycjfdvuxa
 `,
-  why: {
+  why: explained({
     subject: 'api',
-    line: 'The updater pauses api: 1 of 1 updated tasks failed, 0.33 > 0.00.',
+    line: msg('updateStopped', msg('pausesUpdate', 'api'), 1, 3, '33.3%', '0%'),
     chain: [
       {
         at: 36.5 * s,
         actor: 'operator',
-        sentence: 'The operator types "docker service update --image shop/api:4.2 api" on manager1.',
+        sentence: msg('operatorTypes', quote('docker service update --image shop/api:4.2 api'), 'manager1'),
         facts: {},
         event: 1,
         root: 'command',
@@ -415,34 +418,44 @@ service update paused: update paused due to failure or early termination of task
       {
         at: 40.4 * s,
         actor: 'api.1',
-        sentence: 'api.1 ends 2.0 s after its start.',
+        sentence: msg('imageExits', 'api.1', 'shop/api:4.2', 1, duration(2 * s)),
         facts: {},
         event: 2,
-        root: 'timer',
+        root: 'image',
       },
       {
         at: 40.5 * s,
         actor: 'agent',
-        sentence: 'The agent of manager3 reports api.1 as failed: "task: non-zero exit (1)".',
+        sentence: msg(
+          'taskReported',
+          'manager3',
+          'api.1',
+          msg('state', 'failed'),
+          quote('task: non-zero exit (1)'),
+        ),
         facts: {},
         event: 3,
       },
       {
         at: 43.1 * s,
         actor: 'updater',
-        sentence: 'The updater compares 1 failed of 3 slots = 0.33, greater than 0.00: failure action pause.',
+        sentence: msg(
+          'failureActionFires',
+          msg('failureRatio', 1, quantity(3, 'slot'), '0.33', true, '0.00'),
+          'pause',
+        ),
         facts: {},
         event: 4,
       },
     ],
-    next: 'Nothing, until you change the service: tasks that were updated stay as they are.',
-    youCan: 'Go back with docker service rollback api, or update it to a version that works.',
+    next: msg('untilServiceChange'),
+    youCan: [{ text: msg('rollBack'), command: 'docker service rollback api' }],
     rule: {
-      text: 'The failure action fires when failures in the slots of this update exceed the ratio.',
+      text: msg('ruleFailureAction'),
       tag: 'src',
       reference: 'R-O88',
     },
-  },
+  }),
 };
 
 const cutLinks: LinkPicture[] = ['manager1', 'manager2'].map((from) => ({
@@ -696,3 +709,7 @@ export const many = crowd(7, 50, (i) => i === 23);
 export const map = crowd(7, 4_993, (i) => i >= 2_600 && i < 2_700);
 
 export const scenes = { rest, requests, election, update, cut, compare, many, map };
+
+function explained(diagnosis: Diagnosis): Explained {
+  return { ...localize(diagnosis, english), diagnosis };
+}

@@ -1,8 +1,10 @@
-// What the page works out without a browser.
+// Tests of the page's logic that need no browser.
 
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { marksOf } from '../../../src/web/page/diagram/service-colours.ts';
 import { applyKey, complete, type Draft, empty, keysOf } from '../../../src/web/page/terminal/line-editor.ts';
+import { ruleText } from '../../../src/web/page/texts/rule-text.ts';
 import { moment } from '../../../src/web/page/timeline/format-time.ts';
 import { layOut } from '../../../src/web/page/timeline/track-layout.ts';
 import type { Marks } from '../../../src/web/protocol.ts';
@@ -84,4 +86,14 @@ test('labels on the time line never touch: the newer keeps its words', () => {
       expect(from).toBeGreaterThanOrEqual(spans[i]?.[1] ?? 0);
     });
   }
+});
+
+test('every rule can be extracted from its page, without markup or source references', () => {
+  const folder = new URL('../../../docs/rules/', import.meta.url);
+  const pages = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), 'utf8'));
+  const rules = pages.flatMap((page) =>
+    [...page.matchAll(/<\/a>\*\*(R-[A-Z]\d+)\*\*/g)].map(([, reference = '']) => ruleText(page, reference)),
+  );
+  expect(rules).toContain("Raft's clock ticks once a second.");
+  expect(rules.filter((text) => !text || /<a id|<br>|\[swarmkit\//.test(text))).toEqual([]);
 });

@@ -9,11 +9,10 @@ import { other as compared, comparison, reasons } from '../state/comparison.ts';
 import { BranchBeside } from '../state/explanation.ts';
 import { typeLine } from '../state/typing.ts';
 import { beside, branches, machines, marks, now, shown, swarm } from '../state/world.ts';
-import { Told } from '../texts/engine-text.tsx';
 import { plain } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
 import { notableEvents } from '../timeline/notable-events.ts';
-import { Explained } from './why.tsx';
+import { ExplanationView } from './why.tsx';
 
 const letters = ['A', 'B'] as const;
 type Letter = (typeof letters)[number];
@@ -137,12 +136,7 @@ export function Comparing(): JSX.Element {
   const t = texts.value;
   const found = comparison.value;
   if (found === undefined) return <p class="soft">{t.thinking}</p>;
-  if ('refused' in found)
-    return (
-      <p class="soft">
-        <Told kind="refusal" words={found.refused} />
-      </p>
-    );
+  if ('refused' in found) return <p class="soft">{t.refusal(found.refused)}</p>;
   const differ = found.rows.filter(({ same }) => !same);
   const same = found.rows.filter((row) => row.same);
   return (
@@ -195,11 +189,9 @@ export function Comparing(): JSX.Element {
               <details>
                 <summary>
                   <Disc letter={branch === undefined ? 'A' : 'B'} />
-                  <span>
-                    <Told words={explanation.line} />
-                  </span>
+                  <span>{t.localize(explanation).line}</span>
                 </summary>
-                <Explained explanation={explanation} isHeaded={false} />
+                <ExplanationView explanation={explanation} isHeaded={false} />
               </details>
             </BranchBeside.Provider>
           ))}

@@ -13,7 +13,7 @@ function wordsOf(notice: PageNotice): readonly [what: string, more: string] {
     case 'copied':
       return [t.linkCopied, ''];
     case 'refused':
-      return [t.refused, t.told('refusal', notice.why) ?? notice.why];
+      return [t.refused, t.refusal(notice.why)];
     default:
       return t.notice(notice);
   }

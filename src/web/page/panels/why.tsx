@@ -1,17 +1,18 @@
-// Why something is as it is: one sentence, then its causes back to a root.
+// The Why panel: a summary line, then the chain of causes from the user's action to the outcome.
 
 import type { JSX } from 'preact';
-import type { Explanation, ExplanationLink, NodeRow } from '../../../explain/explanation.ts';
+import type { ExplanationLink, NodeRow } from '../../../explain/explanation.ts';
+import type { Explained } from '../../protocol.ts';
 import { UnderWay } from '../diagram/messages.tsx';
 import { BranchBeside, chosen, explain, explanation } from '../state/explanation.ts';
 import { seek } from '../state/seek.ts';
 import { branches, now } from '../state/world.ts';
-import { Told } from '../texts/engine-text.tsx';
 import { texts } from '../texts/texts.ts';
 import { moment, second } from '../timeline/format-time.ts';
 import { deedsOfTask } from './actions.ts';
 import { Advice } from './advice.tsx';
 import { DeedButton } from './menu.tsx';
+import { RuleLink } from './rule-link.tsx';
 import { WhatIfs, whatIfsOf } from './what-if.tsx';
 
 export function Why(): JSX.Element {
@@ -30,8 +31,9 @@ export function Why(): JSX.Element {
     return (
       <div class="stack">
         <h2>{chosen.value.name}</h2>
-        <p class="soft">
-          <Told kind="refusal" words={answer.refused} />
+        <p>{t.cannotExplain}</p>
+        <p class="soft" lang="en">
+          {answer.refused}
         </p>
       </div>
     );
@@ -52,7 +54,7 @@ export function Why(): JSX.Element {
           </button>
         </p>
       )}
-      <Explained explanation={answer} />
+      <ExplanationView explanation={answer} />
       {task !== undefined && answer.nodes === undefined && (
         <button type="button" class="quiet" onClick={() => void explain(subject, `placement ${task}`)}>
           {t.whereElse}
@@ -70,56 +72,49 @@ export function Why(): JSX.Element {
   );
 }
 
-export function Explained({
-  explanation: { line, chain, rule, next, ifOnly, youCan, nodes },
+export function ExplanationView({
+  explanation: explained,
   isHeaded = true,
 }: {
-  readonly explanation: Explanation;
-  /** Its line stands above it. */
+  readonly explanation: Explained;
+  /** Whether to show the summary line as a heading; default: true. */
   readonly isHeaded?: boolean;
 }): JSX.Element {
   const t = texts.value;
+  const { line, chain, rule, next, ifOnly, suggestions, nodes } = t.localize(explained);
   return (
     <div class="stack wide">
-      {isHeaded && (
-        <h2>
-          <Told words={line} />
-        </h2>
-      )}
+      {isHeaded && <h2>{line}</h2>}
       <Chain chain={chain} />
       <dl class="facts">
         {next !== undefined && (
           <>
             <dt>{t.nextFact}</dt>
-            <dd>
-              <Told words={next} />
-            </dd>
+            <dd>{next}</dd>
           </>
         )}
         {ifOnly !== undefined && (
           <>
             <dt>{t.ifOnly}</dt>
-            <dd>
-              <Told words={ifOnly} />
-            </dd>
+            <dd>{ifOnly}</dd>
           </>
         )}
         {rule !== undefined && (
           <>
             <dt>{t.rule}</dt>
             <dd>
-              <Told words={rule.text} /> <span class="die">{rule.reference}</span>
+              {rule.text} <RuleLink key={rule.reference} reference={rule.reference} />
             </dd>
           </>
         )}
       </dl>
-      {youCan !== undefined && <Advice text={youCan} />}
+      {suggestions !== undefined && <Advice suggestions={suggestions} />}
       {nodes !== undefined && nodes.length > 1 && <Nodes nodes={nodes} />}
     </div>
   );
 }
 
-/** What the scheduler found of each machine. Its name leads to the reasons why it was not chosen. */
+/** The scheduler's verdict on each node. Clicking a node explains why it was not chosen. */
 function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
   const t = texts.value;
   const subject = chosen.value;
@@ -143,16 +138,8 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
               )}
             </th>
             <td>
-              {rejected.length > 0 && !isHere ? (
-                <Told kind="reasons" words={rejected.join('; ')} />
-              ) : isHere ? (
-                t.chosenNode
-              ) : (
-                t.fits
-              )}
-              {ifOnly !== undefined && (
-                <span class="soft">{t.would[ifOnly.outcome](ifOnly.changes.join(', '))}</span>
-              )}
+              {rejected.length > 0 && !isHere ? rejected.join('; ') : isHere ? t.chosenNode : t.fits}
+              {ifOnly !== undefined && <span class="soft">{t.would[ifOnly.outcome](ifOnly.changes)}</span>}
             </td>
           </tr>
         ))}
@@ -161,11 +148,11 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
   );
 }
 
-/** Causes, the root first. Each leads to its moment. */
+/** The chain of causes, root first. Clicking a link seeks to its time. */
 function Chain({ chain }: { readonly chain: readonly ExplanationLink[] }): JSX.Element {
   const t = texts.value;
   const here = chain.findLastIndex(({ at }) => at <= now.value);
-  // What follows at once needs a finer clock.
+  // Links that are less than 0.1 s apart need times with more digits.
   const isQuick = chain.some(({ at }, i) => i > 0 && at - (chain[i - 1]?.at ?? 0) < second / 10);
   return (
     <ol class="why">
@@ -175,17 +162,11 @@ function Chain({ chain }: { readonly chain: readonly ExplanationLink[] }): JSX.E
           class={`${root === undefined ? '' : 'root'} ${i === here ? 'here' : ''}`}
         >
           <span class="who">
-            <span>{root === undefined ? <Told kind="part" words={actor} /> : t.roots[root]}</span>
+            <span>{root === undefined ? actor : t.roots[root]}</span>
             <time>{moment(at, isQuick ? 3 : 1)}</time>
           </span>
           <button type="button" class="go" onClick={() => seek(at)}>
-            {i === here ? (
-              <b>
-                <Told words={sentence} />
-              </b>
-            ) : (
-              <Told words={sentence} />
-            )}
+            {i === here ? <b>{sentence}</b> : sentence}
           </button>
         </li>
       ))}

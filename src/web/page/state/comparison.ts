@@ -1,8 +1,7 @@
 // The comparison of the branch that is shown with the one beside it.
 
 import { computed, effect, signal } from '@preact/signals';
-import type { Explanation } from '../../../explain/explanation.ts';
-import type { Comparison } from '../../protocol.ts';
+import type { Comparison, Explained } from '../../protocol.ts';
 import { tab } from './preferences.ts';
 import { askComparison, askWhy, type Refusal, tell } from './worker-link.ts';
 import { beside, marks, shown } from './world.ts';
@@ -14,7 +13,7 @@ export const comparison = signal<Comparison | Refusal | undefined>(undefined);
 interface Reason {
   /** The branch beside, if it is of that one. */
   readonly branch: number | undefined;
-  readonly explanation: Explanation;
+  readonly explanation: Explained;
 }
 
 /** Why the two differ. */

@@ -1,33 +1,32 @@
-// What was chosen to be explained, and the answer.
+// The subject that the user selected in the Why panel, and its explanation.
 
 import { signal } from '@preact/signals';
 import { createContext } from 'preact';
-import type { Explanation } from '../../../explain/explanation.ts';
 import type { Flight, RequestLeg } from '../../../observe/view-model.ts';
-import type { Happening } from '../../protocol.ts';
+import type { Explained, Happening } from '../../protocol.ts';
 import { part, phone, tab } from './preferences.ts';
 import { askWhy, type Refusal } from './worker-link.ts';
 
-/** What people ask about: the name that they know, and in the picture the ID of a task. */
+/** The subject of an explanation: its display name and, for a task card, the task's ID. */
 export interface Subject {
   readonly name: string;
   readonly task?: string;
-  /** The moment at which it was so, if that is not the one that is shown. */
+  /** The virtual time to explain, in microseconds; default: the time that is shown. */
   readonly at?: number;
-  /** The branch beside the one that is shown, if it is there. */
+  /** The comparison branch, if the subject belongs to it. */
   readonly branch?: number;
 }
 
-/** In the picture of the branch beside the one that is shown: which it is. */
+/** The ID of the comparison branch, for components that are rendered inside it. */
 export const BranchBeside = createContext<number | undefined>(undefined);
 
 export const chosen = signal<Subject | undefined>(undefined);
-export const explanation = signal<Explanation | Refusal | undefined>(undefined);
+export const explanation = signal<Explained | Refusal | undefined>(undefined);
 
-/** The question that was asked last: an older answer is not shown. */
+/** The latest question. Answers to earlier ones are dropped. */
 let asked = '';
 
-/** Asks why something is as it is. @param question where it is another one than its name */
+/** Opens the Why panel for a subject. @param question default: the subject's task ID or name */
 export async function explain(subject: Subject, question = subject.task ?? subject.name): Promise<void> {
   asked = question;
   chosen.value = subject;
@@ -40,12 +39,12 @@ export async function explain(subject: Subject, question = subject.task ?? subje
   if (asked === question) explanation.value = answer;
 }
 
-/** Asks what a message is for, and what led to it. */
+/** Explains a message between two machines. */
 export function explainFlight({ kind, event, from, to }: Flight): void {
   void explain({ name: `${from} → ${to}` }, `message ${kind} ${event} ${to}`);
 }
 
-/** Asks where a request went, or why it was lost. */
+/** Explains a request's route, or why it was lost. */
 export function explainLeg(leg: RequestLeg, branch: number | undefined): void {
   const isLost = leg.due === undefined || leg.kind === 'failure' || leg.kind === 'silence';
   void explain(
@@ -60,7 +59,7 @@ export function forget(): void {
   explanation.value = undefined;
 }
 
-/** Of what a line of the story tells; undefined if nothing can be asked about it. */
+/** The subject of a story event; undefined if the event has no explanation. */
 export function subjectOf(happening: Happening): string | undefined {
   switch (happening.what) {
     case 'created':

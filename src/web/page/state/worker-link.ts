@@ -1,7 +1,14 @@
 // The way to the worker, which has the world.
 
-import type { Explanation } from '../../../explain/explanation.ts';
-import type { Answers, Comparison, Otherwise, Question, ToPage, ToWorker } from '../../protocol.ts';
+import type {
+  Answers,
+  Comparison,
+  Explained,
+  Otherwise,
+  Question,
+  ToPage,
+  ToWorker,
+} from '../../protocol.ts';
 
 /** A worker, or what stands in for it. */
 export interface Post {
@@ -46,7 +53,7 @@ const noAnswer: Refusal = { refused: 'no answer' };
 export async function askWhy(
   subject: string,
   where: { readonly branch?: number; readonly at?: number } = {},
-): Promise<Explanation | Refusal> {
+): Promise<Explained | Refusal> {
   const answer = await ask({ about: 'why', subject, ...where });
   return 'chain' in answer || 'refused' in answer ? answer : noAnswer;
 }

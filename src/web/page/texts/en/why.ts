@@ -1,21 +1,22 @@
 // English texts of the Why panel.
 
+import type { Explanation } from '../../../../explain/explanation.ts';
+import type { Explained } from '../../../protocol.ts';
 import { moment } from '../../timeline/format-time.ts';
 
-/**
- * What the engine tells: sentences; who acts; why a machine gets no task; what was done to machines; why something cannot be done.
- */
-export type ToldWords = 'text' | 'part' | 'reasons' | 'fault' | 'refusal';
-
 export const whyTexts = {
-  nothingChosen: 'Click a task, a message or a line of the story to read why it is as it is.',
-  underWay: 'On their way',
+  nothingChosen: 'Click a task, a message or a line of the story to see what caused it.',
+  underWay: 'In flight',
   asOf: (at: number) => `At ${moment(at, 1)}`,
-  /** What the engine tells in English; undefined for what nobody has translated. */
-  told: (_kind: ToldWords, words: string): string | undefined => words,
+  /** An explanation in this language. */
+  localize: (explanation: Explained): Explanation => explanation,
+  /** The worker's reason for rejecting a request, in this language if a translation exists. */
+  refusal: (reason: string) => reason,
+  cannotExplain: 'There is no explanation for this at this time.',
   thinking: 'Looking for the causes …',
-  roots: { command: 'you', fault: 'a fault', timer: 'a timer', draw: 'chance' },
+  roots: { command: 'you', fault: 'a fault', image: 'the image', timer: 'a timer', draw: 'chance' },
   rule: 'Rule',
+  ruleUnavailable: 'The rule could not be loaded.',
   nextFact: 'Next',
   ifOnly: 'If only',
   youCan: 'You can',
@@ -24,7 +25,7 @@ export const whyTexts = {
   fits: 'fits',
   /** What would have to change for a machine to get a task. */
   would: {
-    qualifies: (changes: string) => `would fit with ${changes}`,
-    'comes first': (changes: string) => `would come first with ${changes}`,
+    qualifies: (changes: readonly string[]) => `would fit with ${changes.join(', ')}`,
+    'comes first': (changes: readonly string[]) => `would rank first with ${changes.join(', ')}`,
   },
 };

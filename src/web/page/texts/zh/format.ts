@@ -1,7 +1,6 @@
 // Numbers, lists and durations in Chinese.
 
 import { moment } from '../../timeline/format-time.ts';
-import { told } from '../reasons.zh.ts';
 
 export function list(names: readonly string[]): string {
   const shown = names.length > 3 ? [...names.slice(0, 2), `另外 ${names.length - 2} 个`] : names;
@@ -11,8 +10,4 @@ export function list(names: readonly string[]): string {
 export function seconds(microseconds: number): string {
   const value = microseconds / 1_000_000;
   return value < 100 ? `${value.toFixed(value < 10 ? 1 : 0)} 秒` : moment(microseconds);
-}
-
-export function faultIn(text: string): string {
-  return told('fault', text) ?? text;
 }

@@ -1,8 +1,9 @@
 // Chinese texts of the Story panel.
 
+import { faultText } from '../../../../explain/catalogue/zh/faults.ts';
 import type { storyTexts as english } from '../en/story.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
-import { faultIn, list } from './format.ts';
+import { list } from './format.ts';
 
 const beliefs = { ready: '就绪', down: '已下线', unknown: '未知', disconnected: '已断开' };
 
@@ -55,7 +56,7 @@ export const storyTexts: typeof english = {
       case 'mended':
         return say`网络已恢复。`;
       case 'fault':
-        return say`${faultIn(happening.text)}。`;
+        return say`${faultText(happening.fault)}。`;
       case 'believed':
         return say`管理节点认为 ${b(happening.machine)} ${beliefs[happening.belief]}。`;
       case 'asks':

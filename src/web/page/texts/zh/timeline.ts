@@ -1,8 +1,9 @@
 // Chinese texts of the timeline.
 
+import { faultText } from '../../../../explain/catalogue/zh/faults.ts';
 import { moment } from '../../timeline/format-time.ts';
 import type { timelineTexts as english } from '../en/timeline.ts';
-import { faultIn, seconds } from './format.ts';
+import { seconds } from './format.ts';
 
 export const timelineTexts: typeof english = {
   time: '时间',
@@ -45,7 +46,7 @@ export const timelineTexts: typeof english = {
       case 'mended':
         return '隔断已修复';
       case 'fault':
-        return faultIn(happening.text);
+        return faultText(happening.fault);
       default:
         return '';
     }

@@ -1,7 +1,7 @@
 // Chinese texts of what-if branches.
 
+import { faultText } from '../../../../explain/catalogue/zh/faults.ts';
 import type { whatIfTexts as english } from '../en/what-if.ts';
-import { faultIn } from './format.ts';
 
 export const whatIfTexts: typeof english = {
   whatIf: '如果',
@@ -24,7 +24,7 @@ export const whatIfTexts: typeof english = {
       case 'removed':
         return [`你没有移除 ${happening.service}？`, `${happening.service} 保留`];
       case 'fault':
-        return ['这件事没有发生？', `没有：${faultIn(happening.text)}`];
+        return ['这件事没有发生？', `没有：${faultText(happening.fault)}`];
       default:
         return undefined;
     }

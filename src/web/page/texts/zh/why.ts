@@ -1,22 +1,30 @@
 // Chinese texts of the Why panel.
 
+import { chinese } from '../../../../explain/catalogue/chinese.ts';
+import { zh } from '../../../../explain/catalogue/zh/spacing.ts';
+import { localize } from '../../../../explain/diagnosis.ts';
 import { moment } from '../../timeline/format-time.ts';
 import type { whyTexts as english } from '../en/why.ts';
-import { told } from '../reasons.zh.ts';
 
-function changesIn(text: string): string {
-  const words = told('changes', text) ?? text;
-  return /^[\w-]/.test(words) ? ` ${words}` : words;
-}
+const refusals: ReadonlyMap<string, string> = new Map([
+  [
+    'this swarm did not begin in this page, so its past can only be looked at',
+    '这个集群不是在本页面创建的，所以它的过去只能查看',
+  ],
+  ['one of these branches is gone', '其中一个分支已不存在'],
+]);
 
 export const whyTexts: typeof english = {
   nothingChosen: '点任务、消息或经过中的一行，就能看到它为什么是这样。',
   underWay: '正在途中',
   asOf: (at) => `${moment(at, 1)} 时`,
-  told,
+  localize: (explanation) => (explanation.diagnosis ? localize(explanation.diagnosis, chinese) : explanation),
+  refusal: (reason) => refusals.get(reason) ?? reason,
+  cannotExplain: '此刻没有关于它的解释。',
   thinking: '正在寻找原因……',
-  roots: { command: '你', fault: '故障', timer: '定时器', draw: '偶然' },
+  roots: { command: '你', fault: '故障', image: '镜像', timer: '定时器', draw: '偶然' },
   rule: '规则',
+  ruleUnavailable: '无法加载这条规则。',
   nextFact: '接下来',
   ifOnly: '如果',
   youCan: '你可以',
@@ -24,7 +32,7 @@ export const whyTexts: typeof english = {
   chosenNode: '选中',
   fits: '合适',
   would: {
-    qualifies: (changes) => `如果${changesIn(changes)}，就合适`,
-    'comes first': (changes) => `如果${changesIn(changes)}，就排在最前`,
+    qualifies: (changes) => zh`如果${changes.join('，并且')}，就合适`,
+    'comes first': (changes) => zh`如果${changes.join('，并且')}，就排在最前`,
   },
 };

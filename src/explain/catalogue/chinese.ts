@@ -1,0 +1,32 @@
+// The Chinese catalogue. Output of Docker and text from the user are not translated.
+
+import type { Catalogue } from './english.ts';
+import { advice } from './zh/advice.ts';
+import { allocator } from './zh/allocator.ts';
+import { causes } from './zh/causes.ts';
+import { common } from './zh/common.ts';
+import { filters } from './zh/filters.ts';
+import { messages } from './zh/messages.ts';
+import { network } from './zh/network.ts';
+import { nodes } from './zh/nodes.ts';
+import { raft } from './zh/raft.ts';
+import { scheduler } from './zh/scheduler.ts';
+import { services } from './zh/services.ts';
+import { tasks } from './zh/tasks.ts';
+import { updates } from './zh/updates.ts';
+
+export const chinese: Catalogue = {
+  ...advice,
+  ...allocator,
+  ...causes,
+  ...common,
+  ...filters,
+  ...messages,
+  ...network,
+  ...nodes,
+  ...raft,
+  ...scheduler,
+  ...services,
+  ...tasks,
+  ...updates,
+};

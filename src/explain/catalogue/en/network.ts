@@ -1,0 +1,62 @@
+// English messages for requests, DNS and network faults.
+
+export const network = {
+  noOverlayNetwork: () => 'no overlay network',
+  noSharedNetwork: (task: string, networks: string, service: string, serviceNetworks: string) =>
+    `${task} is on ${networks}, and ${service} is on ${serviceNetworks}: they share no network.`,
+  noSuchService: (task: string, name: string) => `${task} cannot resolve ${name}: no service has that name.`,
+  waitsForPeers: (task: string) =>
+    `${task} waits for its own peers: DNS lists only healthy tasks, and none of them listens yet.`,
+  noResponseYet: (task: string, service: string) => `${task} has had no response from ${service} yet.`,
+  waitsForDependency: (task: string, address: string) =>
+    `${task} does not listen yet: its program waits for ${address}.`,
+  retriesEverySecond: () => 'The program tries again every second.',
+  ruleNameResolution: () => 'A service name resolves only on networks that the client and the service share.',
+  engineBug: (what: 'ports' | 'aliases', service: string, hosts: string) =>
+    `A bug in Docker Engine 28 keeps the old ${what} of ${service} on ${hosts}.`,
+  loadBalancerStale: (host: string, what: 'ports' | 'aliases', service: string) =>
+    `The load balancer of ${host} has not applied the new ${what} of ${service}.`,
+  untilAnotherTask: () => 'Nothing changes there until another task of the service starts.',
+  untilNoTask: () => 'Nothing changes there until no task of the service is left.',
+  ruleStalePorts: () =>
+    'Published ports that change on a running service may stay closed. Docker Engine 29.7.0 fixes this.',
+  ruleStaleAliases: () =>
+    'A node keeps the aliases of the first task that it learned of. Docker Engine 29.5.0 fixes this.',
+  portClosed: (port: string, hosts: string) => `${port} is closed on ${hosts}`,
+  ruleGossipPort: () =>
+    'Nodes gossip about containers on port 7946, and drop peers that do not respond there.',
+  ruleVxlanPort: () => 'Overlay traffic between machines is sent in VXLAN packets to port 4789/udp.',
+  largeResponsesLost: (bytes: number, hosts: string) =>
+    `responses over ${bytes} bytes are lost between ${hosts}`,
+  ruleMtu: () =>
+    'Overlay packets have up to 1,500 bytes, unless the network sets com.docker.network.driver.mtu.',
+  managersSeeNoFault: () => 'Nothing: the managers use other ports and detect no fault.',
+  requestPending: (host: string) => `${host} has accepted a request, and there is no response yet.`,
+  servedLocally: (task: string, host: string) =>
+    `${task} responds: it runs on ${host}, which received the request.`,
+  servedRemotely: (task: string, host: string, entry: string) =>
+    `${task} on ${host} responds, although ${entry} received the request.`,
+  ruleRoutingMesh: () =>
+    'The routing mesh accepts requests at a published port on every node, and balances them over the tasks.',
+  nextRequestElsewhere: () => 'The next request to this machine goes to another task.',
+  requestAccepted: (host: string, port: number) => `${host} accepts the request on port ${port}.`,
+  requestForwarded: (from: string, task: string, to: string) => `${from} forwards it to ${task} on ${to}.`,
+  requestRefusedBy: (host: string) => `${host} refuses it.`,
+  taskResponds: (task: string) => `${task} responds.`,
+  responseForwarded: (host: string) => `${host} forwards the response.`,
+  requestTimedOut: () => 'timed out',
+  requestRefused: () => 'was refused',
+  requestAborted: () => 'was aborted when its container exited',
+  requestUnresolved: () => 'failed on name resolution',
+  requestAnswered: (task: string, status: number) => `was answered by ${task} with status ${status}`,
+  idleConnection: (address: string, minutes: number) =>
+    `The request to ${address} timed out: its connection had been idle for ${minutes} minutes.`,
+  ruleIdleConnection: () => 'A connection to a virtual IP is dropped silently after 900 s without a packet.',
+  clientReconnects: () => 'The client opens another connection for its next request.',
+  requestEnded: (address: string, outcome: string, elapsed: string) =>
+    `The request to ${address} ${outcome} after ${elapsed}.`,
+  requestOutcome: (address: string, outcome: string) => `The request to ${address} ${outcome}`,
+  shareNoNetwork: () => 'the two services share no network',
+  wouldSucceedNow: (outcome: string) => `${outcome}; it would succeed now.`,
+  wouldFailAgain: (outcome: string) => `${outcome}, and would fail again.`,
+};

@@ -1,0 +1,62 @@
+// English messages for node status and heartbeats.
+
+export const nodes = {
+  isFrozen: () => 'is frozen',
+  isCutOff: () => 'is cut off',
+  frozenFor: (elapsed: string) => `has been frozen for ${elapsed}`,
+  cutOffFor: (elapsed: string) => `has been cut off for ${elapsed}`,
+  hasNoEngine: () => 'has no engine running',
+  noEngineFor: (elapsed: string) => `has had no engine for ${elapsed}`,
+  hasLostPower: () => 'has lost power',
+  lostPowerAgo: (elapsed: string) => `lost power ${elapsed} ago`,
+  nodeWasRemoved: (node: string) => `${node} is no longer in the swarm: it was removed.`,
+  nodeStateWithoutLeader: (node: string, state: string) =>
+    `${node} was last recorded as ${state}; there is no leader to check it.`,
+  outageUnnoticed: (node: string, outage: string, hasLeader: boolean, state: string) =>
+    `${node} ${outage}; ${hasLeader ? 'the swarm still lists it as' : 'it was last recorded as'} ${state}.`,
+  markedDownIn: (left: string) =>
+    `The dispatcher marks it down in ${left}, when its grace period ends. Then its tasks are replaced.`,
+  markedDownOnceLeader: () =>
+    'The dispatcher marks it down once there is a leader and its grace period has ended.',
+  ruleGraceAfterElection: () =>
+    'After an election, a node has a grace period of six heartbeat periods to register with the new leader.',
+  ruleGrace: () => 'A node is marked down after three heartbeat periods without a heartbeat.',
+  heartbeatAccepted: (node: string) => `The dispatcher receives a heartbeat from ${node}.`,
+  gracePeriodStarts: (node: string) => `The dispatcher starts the grace period of ${node}.`,
+  heartbeatPeriod: (period: string, from: string, to: string) =>
+    `The dispatcher uses a random heartbeat period of ${period}, from ${from} to ${to}.`,
+  nodeDown: (node: string, time: string) => `${node} is down since ${time}.`,
+  gracePeriodEnds: (periods: number, period: string, limit: string) =>
+    `The dispatcher's grace period ends: ${periods} × ${period} = ${limit} without a heartbeat.`,
+  nodeDownAfterSilence: (node: string, time: string, silent: string, limit: string) =>
+    `${node} is down since ${time}: no heartbeat for ${silent}, limit ${limit}.`,
+  tasksReplaced: (node: string) =>
+    `The orchestrator replaces the tasks of ${node}. Containers that still run there are not stopped.`,
+  nodeAwaited: (leader: string, node: string, state: string) =>
+    `${leader} is the new leader and waits for ${node} to register: its state is ${state}.`,
+  readyOrDown: (node: string) =>
+    `The dispatcher marks ${node} ready when its agent registers, or down when the grace period ends.`,
+  nodeReady: (node: string, silent: string, limit: string) =>
+    `${node} is ready: its last heartbeat is ${silent} old, limit ${limit}.`,
+  nodeRegistered: (node: string) => `${node} is ready: its agent has registered.`,
+  nodeRunsTasks: (node: string, tasks: string) =>
+    `${node} runs ${tasks}; the dispatcher marks it down if its heartbeats stop.`,
+  nodeInactive: (node: string, isDrained: boolean, time: string, tasks: number) =>
+    `${node} is ${isDrained ? 'drained' : 'paused'} since ${time}: it gets no new tasks, and has ${tasks}.`,
+  ruleDrain: () =>
+    'The orchestrator stops the tasks of a drained node and places their replacements elsewhere.',
+  rulePause: () => 'A paused node keeps its tasks and gets no new ones.',
+  nodeStaysEmpty: (node: string, running: number, service: string) =>
+    `${node} is ready and stays empty: all ${running} ${service && `${service} `}tasks run elsewhere.`,
+  nodeEmpty: (node: string, running: number, desired: number) =>
+    `${node} is ready and empty: ${running} of ${desired} tasks run elsewhere.`,
+  orchestratorCompares: (desired: number, running: number, services: string) =>
+    `The orchestrator compares ${desired} desired with ${running} running tasks for ${services}.`,
+  nothingToSchedule: () => 'The scheduler has nothing to place: no task is pending.',
+  tasksNotRunning: (tasks: string) => `The scheduler has ${tasks} not running yet.`,
+  ruleNoRebalance: () => 'Swarm does not move running tasks to rebalance a service.',
+  nextTaskPrefers: (service: string, node: string) =>
+    `The next new task of ${service} prefers ${node}, which runs none of them.`,
+  agentReconnects: (node: string, attempts: number) =>
+    `The agent of ${node} is running but has lost its session. It retries ${attempts === 1 ? 'once' : `${attempts} times`} with random backoff and does not register in time.`,
+};

@@ -1,0 +1,102 @@
+// English messages for task placement.
+
+export const scheduler = {
+  globalTaskConfirmed: (task: string, node: string) =>
+    `The scheduler confirms ${task} on ${node}: a global service has one task per node.`,
+  preassignedNodeConfirmed: (service: string) =>
+    `The scheduler confirms the node that the orchestrator chose, because ${service} is global.`,
+  placedOnOnlyNode: (task: string, node: string) =>
+    `The scheduler puts ${task} on ${node}: no other node qualifies.`,
+  onlyNodePasses: (node: string) => `The scheduler picks ${node}: no other node passes all filters.`,
+  onlyNodeInGroup: (node: string) => `The scheduler picks ${node}: no other node in that group qualifies.`,
+  placedBySpread: (task: string, node: string, service: string, label: string) =>
+    `The scheduler puts ${task} on ${node}: it spreads ${service} over ${label}.`,
+  spreadCounts: (label: string, counts: string) =>
+    `The scheduler spreads tasks over ${label}: ${counts} before this one.`,
+  placedBecause: (task: string, node: string, reason: string) =>
+    `The scheduler puts ${task} on ${node}: ${reason}.`,
+  reasonRoundRobin: () => 'it assigns the batch round-robin',
+  comparesRoundRobin: (node: string) =>
+    `The scheduler assigns the tasks of a batch round-robin, and ${node} is next.`,
+  reasonFewestTasks: (service: string, tasks: number, nodes: number) =>
+    `fewest ${service} tasks (${tasks}) among ${nodes} ${nodes === 1 ? 'node that qualifies' : 'nodes that qualify'}`,
+  reasonFailures: (service: string, failures: number) =>
+    `${service} failed ${failures} times or more on the others`,
+  comparesFailures: (limit: number, service: string, node: string) =>
+    `The scheduler ranks nodes with ${limit} failures of ${service} in 5 minutes last: ${node} has fewer.`,
+  comparesServiceTasks: (node: string, tasks: number) =>
+    `The scheduler picks ${node}: no other node that qualifies has as few as ${tasks}.`,
+  comparesTotalTasks: (tied: string, node: string, tasks: number) =>
+    `The scheduler breaks the tie with ${tied}: ${node} has the fewest tasks in total, ${tasks}.`,
+  reasonLowestId: (nodes: number) => `of ${nodes} equal nodes it has the lowest ID`,
+  comparesIds: (node: string, tied: string) =>
+    `The scheduler finds ${node} equal to ${tied}, and picks the lower ID.`,
+  noLabelValue: () => 'no value',
+  pendingWithoutLeader: (task: string) => `${task} is pending: there is no leader, so no scheduler runs.`,
+  pendingNotLoaded: (task: string) =>
+    `${task} stays pending: it was already due to stop when this leader took over.`,
+  pendingOutdated: (task: string) =>
+    `${task} stays pending and is not retried: it found no node after its service was updated.`,
+  ruleNotLoaded: () => 'A new leader ignores pending tasks that are due to stop.',
+  ruleOutdated: () => 'A pending task with an outdated spec is retried only once.',
+  removedWithHistory: () => 'Nothing: it is deleted with the task history of its slot.',
+  untilReplaced: () => 'Nothing, until it is replaced or the leader changes.',
+  ifOnlyTakes: (changes: string, node: string, task: string) => `With ${changes}, ${node} can run ${task}.`,
+  pending: (task: string, reason: string) => `${task} is pending: ${reason}.`,
+  notScheduledYet: () => 'the scheduler has not processed it yet',
+  pendingOnAllNodes: (task: string, nodes: string) =>
+    `${task} is pending: each of ${nodes} fails a scheduler filter.`,
+  rulePending: () =>
+    'A task stays pending until a node changes, a reservation is released or the spec changes.',
+  untilOneOfThese: () => 'Nothing, unless one of these happens.',
+  blockerPlugin: () => 'a missing plugin',
+  blockerPlatform: () => 'an unsupported platform',
+  blockerVolume: () => 'no suitable cluster volume',
+  nodesSkipped: (nodes: string) => `The scheduler skips ${nodes}: not ready, or not active.`,
+  constraintsNotMet: (constraints: string, nodes: string) =>
+    `The scheduler finds ${constraints} not met by ${nodes}.`,
+  oneConstraint: (expression: string) => `constraint ${expression}`,
+  blockerOn: (blocker: string, nodes: string) => `The scheduler finds ${blocker} on ${nodes}.`,
+  reservationsThere: (holders: string) => `The scheduler counts the reservations there: ${holders}.`,
+  hostPortHeld: (port: string, holders: string) =>
+    `The scheduler finds host port ${port} held by ${holders}.`,
+  maxReplicasReached: (limit: number, nodes: string) =>
+    `The scheduler finds the limit of ${limit} per node reached on ${nodes}.`,
+  ifOnlyQualifies: (changes: string, node: string) => `With ${changes}, ${node} qualifies.`,
+  ifOnlyRanksFirst: (changes: string, node: string) => `With ${changes}, ${node} ranks first.`,
+  ifOnlyQualifiesFor: (changes: string, node: string, service: string) =>
+    `With ${changes}, ${node} qualifies for ${service}.`,
+  createdForOtherNode: (task: string, node: string) =>
+    `The orchestrator created ${task} for ${node}, and for no other node.`,
+  notInSwarmThen: (node: string, task: string) => `${node} was not in the swarm when ${task} was scheduled.`,
+  passedOver: (node: string, task: string, reasons: string) =>
+    `${node} was passed over for ${task}: ${reasons} then`,
+  qualifiesNow: (clause: string) => `${clause}, and it qualifies now.`,
+  passedOverByFilters: (node: string, task: string, filters: number) =>
+    `${node} was passed over for ${task}: ${filters} scheduler filters rejected it then.`,
+  doesNotQualify: (node: string, task: string, reasons: string) =>
+    `${node} does not qualify for ${task}: ${reasons}.`,
+  rejectedByFilters: (node: string, task: string, filters: number) =>
+    `${node} does not qualify for ${task}: ${filters} scheduler filters reject it.`,
+  qualifiesUnassigned: (node: string, task: string) =>
+    `${node} qualifies for ${task}, which has no node yet.`,
+  outranked: (node: string, task: string, winner: string, reason: string) =>
+    `${node} qualified for ${task}, but ${winner} ranked first: ${reason}.`,
+  leadBySpread: () => 'placement preferences apply before task counts',
+  leadByRoundRobin: () => 'the batch is assigned round-robin',
+  leadByFailures: (winner: number, other: number) => `${winner} failures to ${other}`,
+  leadByServiceTasks: (winner: number, other: number) => `${winner} of the service's tasks to ${other}`,
+  leadByTotalTasks: (winner: number, other: number) => `${winner} tasks in total to ${other}`,
+  leadById: () => 'it has the lower ID',
+  candidate: (node: string, service: string, serviceTasks: number, totalTasks: number) =>
+    `${node} (${service} ${serviceTasks}, all ${totalTasks})`,
+  nodesRejected: (nodes: string) => `The scheduler rejects ${nodes}.`,
+  nodesCompared: (nodes: string) => `The scheduler compares ${nodes}.`,
+  rulePreassigned: () => 'A task with a preassigned node is checked there, and never placed elsewhere.',
+  ruleTie: () =>
+    'Among equal nodes, Docker Swarm picks any at random; swarmlab picks the one with the lowest ID.',
+  ruleSpread: () =>
+    "Filters apply first. Tasks are then spread evenly over the label's values, and nodes are ranked within each.",
+  ruleRanking: () =>
+    'Filters apply first. Nodes are then ranked by recent failures, by tasks of the service, and by total tasks.',
+};

@@ -1,0 +1,69 @@
+// English messages for services and jobs.
+
+export const services = {
+  globalCoverage: (service: string, covered: number, nodes: number) =>
+    `${service} has tasks on ${covered} of ${nodes} nodes`,
+  notOn: (clause: string, nodes: string) => `${clause}, not on ${nodes}.`,
+  skipsNodes: (clause: string, skipped: number) => `${clause}; the orchestrator skips ${skipped}.`,
+  noGlobalTaskBecause: (service: string, node: string, reason: string) =>
+    `The orchestrator keeps no task of ${service} on ${node}: ${reason}.`,
+  noGlobalTask: (service: string, node: string) => `The orchestrator keeps no task of ${service} on ${node}.`,
+  nodeNotInSwarm: (node: string, service: string) =>
+    `${node} is not in the swarm, so ${service} has no task there.`,
+  untilJoin: () => 'Nothing, until the machine joins.',
+  untilConstraintsMet: (service: string) => `Nothing, until the node meets the constraints of ${service}.`,
+  jobReconciledLater: () =>
+    'The orchestrator reconciles the job when one of its tasks ends or it is updated.',
+  taskWhenUp: () => 'The orchestrator creates a task as soon as the node is up and not drained.',
+  taskWhenActive: () => 'The orchestrator creates a task when the node is active again.',
+  restartsNotAllowed: () => 'its last task ended and the restart policy allows no other',
+  joinedAfterJob: () => 'it joined after the job was reconciled',
+  notReconciledYet: () => 'the orchestrator has not reconciled it yet',
+  orchestratorCreatesTask: () => 'The orchestrator creates a task.',
+  nodeSkipped: (node: string, reason: string) => `The orchestrator skips ${node}: ${reason}.`,
+  ruleGlobalJob: () => 'A global job is reconciled when it is created or updated, or one of its tasks ends.',
+  ruleGlobalService: () =>
+    'A global service has one task on every node that is up, not drained, and meets its constraints.',
+  constraintsUnmet: () => 'constraint',
+  jobProgress: (complete: number, total: number) =>
+    `${complete} of ${total} ${total === 1 ? 'task is' : 'tasks are'} complete`,
+  jobDone: (job: string, progress: string) => `${job} is done: ${progress}.`,
+  jobStalled: (job: string, progress: string) => `${job} is stalled: ${progress}, and none is in progress.`,
+  jobRunning: (job: string, progress: string, active: number, maxConcurrent: number) =>
+    `${job} is running: ${progress}, ${active} in progress${maxConcurrent > 0 ? ` of at most ${maxConcurrent}` : ''}.`,
+  ruleJobComplete: () => "A job's task that has completed is not restarted.",
+  ruleJob: () => 'A job is reconciled when it is created or updated, or one of its tasks ends.',
+  untilJobRerun: () => 'Nothing, until the job is updated: then all its tasks run again.',
+  untilJobUpdate: () => 'Nothing, until the job is updated.',
+  jobContinues: () => 'The orchestrator creates the next task when one ends, if more are needed.',
+  serviceWithoutLeader: (service: string, running: number, desired: number) =>
+    `${service} cannot change, because there is no leader: ${running} of ${desired} tasks were last recorded as running.`,
+  serviceSummary: (service: string, running: number, desired: number) =>
+    `${service} runs ${running} of ${desired} tasks`,
+  taskNotReplaced: (summary: string, task: string) => `${summary}: ${task} is not replaced.`,
+  tasksOnUnavailableNode: (n: number, node: string, outage: string) =>
+    `${n === 1 ? 'is' : 'are'} on ${node}, which ${outage}`,
+  tasksEnded: (n: number) => `${n === 1 ? 'has' : 'have'} ended`,
+  tasksRestarting: (n: number) => `${n === 1 ? 'has ended and restarts' : 'have ended and restart'} soon`,
+  tasksAwaitAllocator: (n: number) => `${n === 1 ? 'waits' : 'wait'} for the allocator`,
+  tasksAwaitNode: (n: number) => `${n === 1 ? 'waits' : 'wait'} for a node`,
+  tasksAwaitAttachment: (n: number, network: string) =>
+    `${n === 1 ? 'waits for an address of its node' : 'wait for addresses of their nodes'} on ${network}`,
+  tasksInState: (n: number, state: string) => `${n === 1 ? 'is' : 'are'} ${state}`,
+  noEligibleNode: (summary: string, hasConstraints: boolean) =>
+    `${summary}: no node ${hasConstraints ? 'meets its constraints' : 'can run it'}.`,
+  scaledToZero: (summary: string) => `${summary}: it is scaled to 0.`,
+  untilScaledUp: () => 'Nothing, until it is scaled up.',
+  tasksNotCreated: (summary: string, tasks: string) =>
+    `${summary}: the orchestrator has not created ${tasks} yet.`,
+  missingTasksFollow: () =>
+    'The orchestrator creates the missing tasks, as long as the managers have a quorum.',
+  converged: (summary: string) => `${summary}: it has converged.`,
+  ruleReconcile: () =>
+    'The orchestrator compares the desired state with the actual state after every change.',
+  serviceGone: (service: string, time: string) => `${service} no longer exists: it was removed at ${time}.`,
+  containersStopped: () => 'Nothing. Its containers are stopped.',
+  duplicateSlot: (service: string, tasks: string, slot: string) =>
+    `${service} runs ${tasks}, because ${slot} runs twice and nothing removes the extra task.`,
+  ruleDuplicateSlot: () => 'The next update reduces a slot with several running tasks to one.',
+};

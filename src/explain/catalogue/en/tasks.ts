@@ -1,0 +1,60 @@
+// English messages for task lifecycles and restarts.
+
+export const tasks = {
+  endedOnItsOwn: (repeats: string) => `has ended ${repeats} on its own`,
+  endedWithError: (repeats: string, error: string) => `has ended ${repeats}: ${error}`,
+  endedRepeatedly: (repeats: string) => `has ended ${repeats}`,
+  crashLoop: (task: string, uptime: string, exits: string) =>
+    `${task} runs for ${uptime}, after it ${exits}.`,
+  ruleRestartPolicy: () => 'The restart policy of the ended task decides whether it is replaced.',
+  previousUptime: (uptime: string) =>
+    `The previous task ran for ${uptime}. If this one ends too, the restart supervisor replaces it.`,
+  exitUnreported: (task: string, node: string) =>
+    `${task} has ended on ${node}, and the managers do not know yet.`,
+  exitReportFollows: (node: string) =>
+    `The agent of ${node} reports it, and the orchestrator decides whether to replace it.`,
+  stillRuns: () => 'still runs',
+  doesNotRun: () => 'does not run',
+  onUnavailableNode: (task: string, status: string, node: string, outage: string) =>
+    `${task} ${status}: ${node} ${outage}.`,
+  onUnnoticedNode: (task: string, status: string, node: string, outage: string) =>
+    `${task} ${status}: ${node} ${outage}, and the swarm has not noticed.`,
+  replacedIfNeeded: () => 'The orchestrator replaces it, if the service still needs it.',
+  replacedWhileRunning: (node: string) =>
+    `The orchestrator replaces it when ${node} is marked down. This container keeps running.`,
+  replacedWhenDown: (node: string) => `The orchestrator replaces it when ${node} is marked down.`,
+  slotRemoved: (task: string, isGone: boolean, reason: string, time: string) =>
+    `${task} ${isGone ? 'is gone' : 'is being removed'}: ${reason} at ${time}.`,
+  noLongerNeeded: () => 'Nothing: it is no longer needed.',
+  removalOfService: (service: string) => `${service} was removed`,
+  removalByScaling: (service: string, from: number, tasks: string) =>
+    `${service} was scaled from ${from} to ${tasks}`,
+  taskDeletedEarly: (task: string) => `${task} is gone: it was deleted before it had ended.`,
+  taskInTransition: (task: string, state: string, node: string, desired: string) =>
+    `${task} is ${state}${node && ` on ${node}`}; its desired state is ${desired}.`,
+  taskEnded: (task: string, state: string, node: string) => `${task} is ${state} on ${node}`,
+  restartsExhausted: (task: string, attempts: number) =>
+    `${task} stays down: it has used ${attempts} of ${attempts} restart attempts.`,
+  attemptsCounted: (attempts: number, max: number) =>
+    `The restart supervisor counts ${attempts} of ${max} attempts, and stops restarting.`,
+  jobTaskDone: () => 'Nothing: it has completed its part of the job.',
+  restartCondition: (condition: string) => `Nothing: the restart condition is ${condition}.`,
+  replacedAfterDelay: () => 'The restart supervisor replaces it when its own restart delay is over.',
+  keptInHistory: () => 'Nothing: the task remains only in the task history.',
+  restartsIn: (left: string) => `it restarts in ${left}`,
+  restartsAfterStop: () => 'it restarts when the old task has stopped',
+  waitsForRestartDelay: (task: string, delay: string) =>
+    `${task} waits for its restart delay of ${delay}, or for its predecessor to stop.`,
+  restarting: (task: string, exits: string, restart: string) => `${task} ${exits}; ${restart}.`,
+  restartDelay: (delay: string) =>
+    `The restart supervisor waits ${delay} from the end of the old task to the start of the new.`,
+  ruleRestartDelay: () => 'A replacement starts when its delay is over and the old task has stopped.',
+  runsTwice: (task: string, node: string, isCutOff: boolean) =>
+    `${task} runs twice: ${node} ${isCutOff ? 'cannot reach the managers' : 'has not reconnected yet'} and keeps its container.`,
+  staleAssignment: (node: string, task: string) =>
+    `The agent of ${node} still runs ${task}: it is in the last assignments that it received.`,
+  ruleDuplicateContainers: () =>
+    'A slot may have two containers during a partition: guard unique work in the data store.',
+  stopsOnReconnect: (node: string, task: string) =>
+    `When it reconnects, the agent of ${node} gets assignments without ${task} and stops it.`,
+};

@@ -1,0 +1,73 @@
+// English messages for rolling updates and rollbacks.
+
+export const updates = {
+  updateBlocked: (service: string, task: string, error: string) =>
+    `The update of ${service} waits for ${task}: ${error}.`,
+  updateBlockedByObsoleteTask: (service: string, task: string) =>
+    `The update of ${service} waits for ${task}, which is obsolete and fits on no node.`,
+  updateBlockedByPendingTask: (service: string, task: string) =>
+    `The update of ${service} waits for ${task}, which waits for a node.`,
+  updaterWaits: (task: string) => `The updater waits until ${task} runs or has ended, with no time limit.`,
+  rulePendingUpdate: () =>
+    'Pending is not a failure, and the updater has no time limit: no failure action fires.',
+  untilTaskScheduled: (task: string) =>
+    `Nothing, unless ${task} gets a node or the service is updated again.`,
+  updateDeadlock: (service: string, task: string) =>
+    `The update of ${service} waits for ${task} (new), which waits for a port held by ${task} (old).`,
+  startFirst: (task: string) =>
+    `The updater uses start-first: it stops ${task} (old) only when ${task} (new) runs.`,
+  hostPortBusy: (port: string, holders: string) => `The scheduler finds host port ${port} busy: ${holders}.`,
+  oldTaskNeverStops: (task: string) =>
+    `The updater never stops ${task} (old), because ${task} (new) never runs.`,
+  untilPortFree: () => 'Nothing, unless a port becomes free.',
+  rollsBack: (service: string) => `rolls ${service} back`,
+  lastUpdateRolledBack: (failed: number, tasks: number) =>
+    `its last update failed (${failed} of ${tasks} tasks) and was rolled back`,
+  pausesUpdate: (service: string) => `pauses ${service}`,
+  pausesRollback: (service: string) => `pauses the rollback of ${service}`,
+  failureRatio: (failed: number, slots: string, ratio: string, isGreater: boolean, limit: string) =>
+    `${failed} failed of ${slots} = ${ratio}, ${isGreater ? 'greater' : 'not greater'} than ${limit}`,
+  failuresIgnored: (crashes: number) =>
+    `its update ignores crashes (${crashes} so far), with failure action continue`,
+  completedWithinRatio: (ratio: string, limit: string) =>
+    `its update completed, because ${ratio} is not greater than ${limit}`,
+  crashesAfterMonitor: (crashes: number) =>
+    `the ${crashes === 1 ? 'crash' : `${crashes} crashes`} came after the monitor period of its update`,
+  lastUpdateCompleted: (slots: string) => `its last update completed, ${slots} in total`,
+  failuresInMonitor: (monitor: string, failed: number, slots: number) =>
+    `The updater counts failures within its monitor period of ${monitor}: ${failed} of ${slots}.`,
+  updaterCompletes: (comparison: string) => `The updater compares ${comparison}, and completes.`,
+  ruleMonitor: () =>
+    'A failure counts only before a task runs, or within the monitor period after it starts.',
+  restartsAfterUpdate: () =>
+    'The restart supervisor restarts tasks that end. The update is over and does not pause or roll back.',
+  updateOver: () => 'Nothing: the update is over.',
+  ifOnlyLongerMonitor: (seconds: number, pauses: boolean, time: string) =>
+    `With --update-monitor ${seconds}s the updater ${pauses ? 'pauses' : 'rolls back'} at ${time}.`,
+  failuresTolerated: (failed: number, tasks: number, ratio: string, limit: string) =>
+    `${failed} of ${tasks} tasks failed; the updater continues: ${ratio} is not greater than ${limit}.`,
+  failureCounted: (monitor: string) =>
+    `The updater counts the failure: it is within the monitor period of ${monitor}.`,
+  updaterContinues: (comparison: string) => `The updater compares ${comparison}, and continues.`,
+  ruleRatioExceeded: () => 'The failure action needs a ratio greater than the limit.',
+  oneMoreFailure: (ratio: string, action: string) =>
+    `One more counted failure makes ${ratio}${action && ` and triggers ${action}`}.`,
+  updateProgress: (service: string, done: number, slots: number, active: number) =>
+    `The updater of ${service} has finished ${done} of ${slots} slots, ${active} in progress.`,
+  updaterProgress: (active: number, remaining: number) =>
+    `The updater has ${active} in progress and ${remaining} remaining.`,
+  ruleParallelism: () =>
+    'The updater replaces up to --update-parallelism slots at a time, and watches them for the monitor period.',
+  completesAfterMonitor: (monitor: string) =>
+    `The updater completes ${monitor} after the last slot, if no more fail.`,
+  updateStopped: (action: string, failed: number, tasks: number, ratio: string, limit: string) =>
+    `The updater ${action}: ${failed} of ${tasks} tasks failed (${ratio}), above the limit of ${limit}.`,
+  failureActionFires: (comparison: string, action: string) =>
+    `The updater compares ${comparison}: failure action ${action}.`,
+  ruleFailureAction: () =>
+    'The failure action fires when the share of failed tasks exceeds --update-max-failure-ratio.',
+  untilServiceChange: () =>
+    'Nothing, until you change the service: tasks that were updated stay as they are.',
+  rollbackOver: () => 'Nothing: the rollback is over.',
+  rollbackContinues: () => 'The updater returns every slot to the previous spec.',
+};

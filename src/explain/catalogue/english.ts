@@ -1,0 +1,34 @@
+// The English catalogue. It defines the ID and the parameters of every message.
+
+import { advice } from './en/advice.ts';
+import { allocator } from './en/allocator.ts';
+import { causes } from './en/causes.ts';
+import { common } from './en/common.ts';
+import { filters } from './en/filters.ts';
+import { messages } from './en/messages.ts';
+import { network } from './en/network.ts';
+import { nodes } from './en/nodes.ts';
+import { raft } from './en/raft.ts';
+import { scheduler } from './en/scheduler.ts';
+import { services } from './en/services.ts';
+import { tasks } from './en/tasks.ts';
+import { updates } from './en/updates.ts';
+
+export const english = {
+  ...advice,
+  ...allocator,
+  ...causes,
+  ...common,
+  ...filters,
+  ...messages,
+  ...network,
+  ...nodes,
+  ...raft,
+  ...scheduler,
+  ...services,
+  ...tasks,
+  ...updates,
+};
+
+/** The type of every language's catalogue. A missing or mistyped translation is a compile error. */
+export type Catalogue = typeof english;

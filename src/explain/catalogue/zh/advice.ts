@@ -1,0 +1,31 @@
+// Chinese messages for suggested fixes.
+
+import type { advice as english } from '../en/advice.ts';
+import { zh } from './spacing.ts';
+
+export const advice: typeof english = {
+  restartHosts: (hosts) => zh`重启 ${hosts}。`,
+  resumeHosts: (hosts) => zh`让 ${hosts} 恢复运行。`,
+  repairNetwork: () => '修复网络。',
+  openPort: (port, hosts) => zh`在 ${hosts} 上重新开放 ${port}。`,
+  forceNewCluster: () => '如果其他管理节点无法恢复，重建集群',
+  createDirectory: (template) => zh`创建目录：${template}。`,
+  forceUpdate: () => '强制更新',
+  rollBack: () => '回滚到上一个版本',
+  attachNetwork: () => '把服务连接到该网络',
+  workAroundBug: () => '绕过这个缺陷',
+  rebalance: () => '通过滚动重启重新均衡任务',
+  activateNode: () => '激活节点',
+  labelNode: () => '给节点设置标签',
+  removeConstraint: () => '移除约束',
+  lowerReservation: () => '减少资源预留',
+  publishOtherPort: () => '发布另一个端口',
+  raiseMaxReplicas: () => '允许每个节点运行更多副本',
+  scaleUp: () => '扩容服务',
+  updateService: () => '更新服务',
+  setUpdateOrder: () => '更改更新顺序',
+  scaleDown: () => '缩容服务',
+  lengthenMonitor: () => '把 --update-monitor 设为大于任务失败所需的时间。',
+  sendKeepalives: (minutes) => zh`每 ${minutes} 分钟在连接上发送数据，例如使用 TCP keepalive。`,
+  raiseMtu: (bytes, hosts) => zh`让 ${bytes} 字节的数据包能在 ${hosts} 之间通过。`,
+};

@@ -1,0 +1,53 @@
+// Chinese messages for node status and heartbeats.
+
+import type { nodes as english } from '../en/nodes.ts';
+import { zh } from './spacing.ts';
+
+export const nodes: typeof english = {
+  isFrozen: () => '已冻结',
+  isCutOff: () => '被网络隔离',
+  frozenFor: (elapsed) => zh`已冻结 ${elapsed}`,
+  cutOffFor: (elapsed) => zh`被网络隔离已有 ${elapsed}`,
+  hasNoEngine: () => '没有运行 Docker 引擎',
+  noEngineFor: (elapsed) => zh`已有 ${elapsed}没有运行 Docker 引擎`,
+  hasLostPower: () => '已断电',
+  lostPowerAgo: (elapsed) => zh`在 ${elapsed}前断电`,
+  nodeWasRemoved: (node) => zh`${node} 已不是集群的节点：它被移除了。`,
+  nodeStateWithoutLeader: (node, state) => zh`按最后的记录，${node} ${state}；现在没有领导者，所以无从得知。`,
+  outageUnnoticed: (node, outage, hasLeader, state) =>
+    zh`${node} ${outage}；${hasLeader ? '集群仍将它列为' : '最后记录的状态为'}${state}。`,
+  markedDownIn: (left) => zh`${left}后宽限期结束，分发器会将它标记为已下线。然后它的任务会被替换。`,
+  markedDownOnceLeader: () => '有了领导者且宽限期结束后，分发器会将它标记为已下线。',
+  ruleGraceAfterElection: () => '选举之后，节点有六个心跳周期的宽限期向新的领导者注册。',
+  ruleGrace: () => '节点连续三个心跳周期没有心跳，就会被标记为已下线。',
+  heartbeatAccepted: (node) => zh`分发器收到 ${node} 的心跳。`,
+  gracePeriodStarts: (node) => zh`分发器开始计算 ${node} 的宽限期。`,
+  heartbeatPeriod: (period, from, to) => zh`分发器在 ${from}到 ${to}之间随机取了 ${period}作为心跳周期。`,
+  nodeDown: (node, time) => zh`${node} 从 ${time} 起已下线。`,
+  gracePeriodEnds: (periods, period, limit) =>
+    zh`分发器的宽限期结束：${periods} × ${period} = ${limit}没有心跳。`,
+  nodeDownAfterSilence: (node, time, silent, limit) =>
+    zh`${node} 从 ${time} 起已下线：${silent}没有心跳，上限是 ${limit}。`,
+  tasksReplaced: (node) => zh`编排器替换 ${node} 的任务。仍在那里运行的容器不会被停止。`,
+  nodeAwaited: (leader, node, state) => zh`${leader} 是新的领导者，正在等待 ${node}：它的状态为 ${state}。`,
+  readyOrDown: (node) => zh`agent 注册后，分发器将 ${node} 标记为就绪；宽限期先结束，则标记为已下线。`,
+  nodeReady: (node, silent, limit) => zh`${node} 已就绪：上次心跳在 ${silent}前，上限是 ${limit}。`,
+  nodeRegistered: (node) => zh`${node} 已就绪：它的 agent 已注册。`,
+  nodeRunsTasks: (node, tasks) => zh`${node} 运行着 ${tasks}；心跳一旦中断，分发器会将它标记为已下线。`,
+  nodeInactive: (node, isDrained, time, tasks) =>
+    zh`${node} 从 ${time} 起${isDrained ? '被排空' : '暂停'}：它不再接受新任务，现有 ${tasks} 个。`,
+  ruleDrain: () => '编排器停止被排空节点上的任务，并在别处放置替代任务。',
+  rulePause: () => '暂停的节点保留已有任务，不接受新任务。',
+  nodeStaysEmpty: (node, running, service) =>
+    zh`${node} 已就绪，但仍然空闲：全部 ${running} 个${service && ` ${service} `}任务都在别处运行。`,
+  nodeEmpty: (node, running, desired) =>
+    zh`${node} 已就绪，但空闲：${desired} 个任务中有 ${running} 个在别处运行。`,
+  orchestratorCompares: (desired, running, services) =>
+    zh`编排器比较 ${services} 的任务数：需要 ${desired} 个，运行中 ${running} 个。`,
+  nothingToSchedule: () => '调度器没有任务需要调度：没有等待中的任务。',
+  tasksNotRunning: (tasks) => zh`调度器有 ${tasks}还没有运行。`,
+  ruleNoRebalance: () => '不会为了均衡而移动运行中的任务。',
+  nextTaskPrefers: (service, node) => zh`${service} 的下一个新任务会优先选择 ${node}，那里还没有它的任务。`,
+  agentReconnects: (node, attempts) =>
+    zh`${node} 的 agent 仍在运行，但会话已断开。它按随机退避重试了 ${attempts} 次，没能及时注册。`,
+};

@@ -1,0 +1,63 @@
+// Chinese messages for elections and quorum.
+
+import type { raft as english } from '../en/raft.ts';
+import { zh } from './spacing.ts';
+
+export const raft: typeof english = {
+  reachesFewManagers: (reached, members) => zh`只能联系到 ${members} 个管理节点中的 ${reached} 个`,
+  staleLeader: (host, reason) => zh`${host} 仍以为自己是领导者，但它 ${reason}。`,
+  ruleCheckQuorum: () => '领导者连续 10 个 1 秒的时钟周期没有得到多数管理节点的响应，就会卸任。',
+  stepsDownSoon: () => '它会卸任，或者其他管理节点在选举超时后选出新的领导者。',
+  onlyManager: (host) => zh`${host} 是领导者：它是唯一的管理节点。`,
+  leaderWithQuorum: (host, followers, members, reason) =>
+    zh`${host} 是领导者，得到多数支持（${members} 个管理节点中的 ${followers} 个）：${reason}。`,
+  electedAlone: () => '当选时只有它一个管理节点',
+  electedByTransfer: (from) => zh`${from} 把领导权交给了它`,
+  electedInTerm: (term) => zh`它赢得了任期 ${term} 的选举`,
+  electionWonWith: (host, term, votes, members, voters) =>
+    zh`${host} 在任期 ${term} 的选举中以 ${votes}/${members} 票获胜：${voters}。`,
+  otherTimeout: (host, seconds) => zh`${host} 为 ${seconds} 秒`,
+  electionTimeout: (host, seconds, range) => zh`${host} 的随机选举超时为 ${seconds} 秒（范围 ${range} 秒）。`,
+  electionTimeouts: (host, seconds, range, others) =>
+    zh`${host} 的随机选举超时为 ${seconds} 秒（范围 ${range} 秒）；${others}。`,
+  singleManagerElected: (host, term) => zh`${host} 在任期 ${term} 担任领导者：它是唯一的管理节点，立即当选。`,
+  ruleSingleManager: () => '成员列表里只有自己的管理节点会立即发起选举。',
+  wonByTransfer: (host, term, votes, members, from) =>
+    zh`${host} 以 ${votes}/${members} 票赢得任期 ${term}：${from} 把领导权交给了它。`,
+  timeoutNow: (from, to) => zh`${from} 让 ${to} 立即发起选举。`,
+  ruleTransfer: () => '领导者在不再担任管理节点之前，会先交出领导权。',
+  failedElections: (host, repeats, timeouts, term) =>
+    zh`${host} 发起选举 ${repeats}都没有成功（超时 ${timeouts} 秒），任期升到 ${term}。`,
+  deposedAndElected: (previous, term, higherTerm, winner, wonTerm, votes, members) =>
+    zh`${previous} 从任期 ${term} 转到任期 ${higherTerm}；${winner} 以 ${votes}/${members} 票赢得任期 ${wonTerm}。`,
+  steppedDownForTerm: (host, term, sender, higherTerm) =>
+    zh`${host} 在任期 ${term} 卸任：收到了${sender && ` ${sender} 发来的`}任期 ${higherTerm} 的消息。`,
+  ruleHigherTerm: () => '领导者见到更高的任期就会变成跟随者；swarm 的 Raft 没有预投票（pre-vote）。',
+  unavailableFor: (elapsed) => zh`${elapsed}内无法执行命令；已提交的数据没有丢失。`,
+  timedOutFirst: () => '它的选举超时最先到期',
+  timedOutFirstAfter: (previous, event) => zh`${previous} ${event}后，它的选举超时最先到期`,
+  lastLeaderContact: (host, leader) => zh`${host} 最后一次收到领导者 ${leader} 的消息。`,
+  electionStarts: (host, term) => zh`${host} 等待领导者超时，于是在任期 ${term} 请求投票。`,
+  wonByTimeout: (host, term, votes, members) =>
+    zh`${host} 以 ${votes}/${members} 票赢得任期 ${term}：它的选举超时最先到期。`,
+  ruleElectionTimeout: () => '跟随者在 10 到 19 个 1 秒的时钟周期内收不到领导者，就会请求投票；由多数选出。',
+  leadsUntil: (host) => zh`${host} 一直担任领导者，直到失去法定人数或见到更高的任期。`,
+  electionWon: (host, term) => zh`${host} 赢得任期 ${term} 的选举。`,
+  electionTimeoutExpires: (host, silent) => zh`${host} 选举超时：已有 ${silent}没有收到领导者的消息。`,
+  electionDue: (available, members) =>
+    zh`还没有领导者：${members} 个管理节点中有 ${available} 个在线，即将选举。`,
+  leaderLost: (host, outage, available, members) =>
+    zh`原来的领导者 ${host} ${outage}；${members} 个管理节点中剩下的 ${available} 个将选出新的领导者。`,
+  quorumLost: (available, members, needed) =>
+    zh`没有领导者：${members} 个管理节点中只有 ${available} 个可达；法定人数需要 ${needed} 个。`,
+  steppedDownWithoutQuorum: (host, members, needed) =>
+    zh`${host} 未通过法定人数检查，于是卸任：它需要 ${members} 个管理节点中的 ${needed} 个。`,
+  votesWithoutQuorum: (hosts, _candidates, repeats, term) =>
+    zh`${hosts} 请求投票 ${repeats}都没有成功，任期升到 ${term}。`,
+  electionFollows: () => '最先超时的管理节点会请求投票。容器继续运行。',
+  ruleQuorum: () => '所有更改和查询都要经过领导者，而领导者需要管理节点达到法定人数。',
+  withoutQuorum: () => '容器和已发布的端口继续工作。自愈、扩缩容和加入节点都无法进行。',
+  managersUnreachable: (hosts, causes) => zh`${hosts} 不可达：${causes}。`,
+  staleRead: (host) => zh`${host} 用自己的副本回答了列表请求：它仍以为自己是领导者。`,
+  commandRejected: (host, error) => zh`${host} 拒绝了一条命令：${error}。`,
+};

@@ -1,0 +1,82 @@
+// Chinese messages for task placement.
+
+import type { scheduler as english } from '../en/scheduler.ts';
+import { zh } from './spacing.ts';
+
+export const scheduler: typeof english = {
+  globalTaskConfirmed: (task, node) =>
+    zh`调度器确认 ${task} 在 ${node} 上：global 服务在每个节点上有一个任务。`,
+  preassignedNodeConfirmed: (service) => zh`调度器确认编排器选定的节点，因为 ${service} 是 global 服务。`,
+  placedOnOnlyNode: (task, node) => zh`调度器把 ${task} 放到 ${node} 上：只有它符合条件。`,
+  onlyNodePasses: (node) => zh`调度器选择 ${node}：只有它通过了全部过滤器。`,
+  onlyNodeInGroup: (node) => zh`调度器选择 ${node}：那里只有它符合条件。`,
+  placedBySpread: (task, node, service, label) =>
+    zh`调度器把 ${task} 放到 ${node} 上：它按 ${label} 分散 ${service}。`,
+  spreadCounts: (label, counts) => zh`调度器按 ${label} 分散任务，在此之前的任务数：${counts}。`,
+  placedBecause: (task, node, reason) => zh`调度器把 ${task} 放到 ${node} 上：${reason}。`,
+  reasonRoundRobin: () => '它把这一组任务轮流分配',
+  comparesRoundRobin: (node) => zh`调度器轮流分配同一批任务，这次轮到 ${node}。`,
+  reasonFewestTasks: (service, tasks, nodes) =>
+    zh`符合条件的 ${nodes} 个节点中，它的 ${service} 任务最少（${tasks} 个）`,
+  reasonFailures: (service, failures) => zh`${service} 在其他节点上失败了 ${failures} 次以上`,
+  comparesFailures: (limit, service, node) =>
+    zh`调度器把 5 分钟内 ${service} 失败 ${limit} 次的节点排在最后：${node} 的失败次数更少。`,
+  comparesServiceTasks: (node, tasks) => zh`调度器选择 ${node}：符合条件的其他节点都多于 ${tasks} 个。`,
+  comparesTotalTasks: (tied, node, tasks) =>
+    zh`调度器发现 ${node} 与 ${tied} 持平，再比较任务总数：${node} 最少，为 ${tasks} 个。`,
+  reasonLowestId: (nodes) => zh`${nodes} 个条件相同的节点中，它的 ID 最小`,
+  comparesIds: (node, tied) => zh`调度器发现 ${node} 与 ${tied} 条件相同，选择 ID 较小的。`,
+  noLabelValue: () => '无取值',
+  pendingWithoutLeader: (task) => zh`${task} 在等待：没有领导者，所以调度器没有运行。`,
+  pendingNotLoaded: (task) => zh`${task} 在等待，但没有谁处理它：这个管理节点接任时，它本应停止。`,
+  pendingOutdated: (task) => zh`${task} 在等待，但不会再有谁处理它：它的服务更新后，它被拒绝了。`,
+  ruleNotLoaded: () => '新领导者不处理那些在等待、又应当停止的任务。',
+  ruleOutdated: () => '旧配置的等待任务只会再尝试一次，之后不再尝试。',
+  removedWithHistory: () => '不会再有变化：它会随槽位的历史一起清除。',
+  untilReplaced: () => '在它被替换、或换了领导者之前，不会有变化。',
+  ifOnlyTakes: (changes, node, task) => zh`如果${changes}，${node} 就能运行 ${task}。`,
+  pending: (task, reason) => zh`${task} 在等待调度：${reason}。`,
+  notScheduledYet: () => '调度器还没有处理它',
+  pendingOnAllNodes: (task, nodes) => zh`${task} 在等待：${nodes} 都没有通过调度器的过滤器。`,
+  rulePending: () => '任务一直等待，直到节点有变化、预留被释放或配置被更改。',
+  untilOneOfThese: () => '永远不会有变化，除非发生其中一种情况。',
+  blockerPlugin: () => '缺少插件',
+  blockerPlatform: () => '平台不受支持',
+  blockerVolume: () => '没有合适的集群卷',
+  nodesSkipped: (nodes) => zh`调度器跳过 ${nodes}：未就绪，或不接受任务。`,
+  constraintsNotMet: (constraints, nodes) => zh`调度器发现 ${nodes} 不满足${constraints}。`,
+  oneConstraint: (expression) => zh`约束${expression}`,
+  blockerOn: (blocker, nodes) => zh`调度器发现 ${nodes} 上${blocker}。`,
+  reservationsThere: (holders) => zh`调度器统计了那里的预留：${holders}。`,
+  hostPortHeld: (port, holders) => zh`调度器发现主机端口 ${port} 被 ${holders} 占用。`,
+  maxReplicasReached: (limit, nodes) => zh`调度器发现 ${nodes} 已达到每个节点 ${limit} 个的上限。`,
+  ifOnlyQualifies: (changes, node) => zh`如果${changes}，${node} 就符合条件。`,
+  ifOnlyRanksFirst: (changes, node) => zh`如果${changes}，${node} 就排在最前。`,
+  ifOnlyQualifiesFor: (changes, node, service) => zh`如果${changes}，${node} 就符合 ${service} 的条件。`,
+  createdForOtherNode: (task, node) => zh`编排器专为 ${node} 创建了 ${task}，不为其他节点。`,
+  notInSwarmThen: (node, task) => zh`调度器处理 ${task} 时，${node} 还不是集群的节点。`,
+  passedOver: (node, task, reasons) => zh`${task} 没有调度到 ${node}：当时它${reasons}`,
+  qualifiesNow: (clause) => zh`${clause}，现在符合条件。`,
+  passedOverByFilters: (node, task, filters) =>
+    zh`${task} 没有放到 ${node}：当时调度器的 ${filters} 个过滤器排除了它。`,
+  doesNotQualify: (node, task, reasons) => zh`${node} 不符合 ${task} 的条件：${reasons}。`,
+  rejectedByFilters: (node, task, filters) =>
+    zh`${node} 不符合 ${task} 的条件：调度器的 ${filters} 个过滤器排除了它。`,
+  qualifiesUnassigned: (node, task) => zh`${node} 符合 ${task} 的条件，${task} 还没有节点。`,
+  outranked: (node, task, winner, reason) =>
+    zh`${node} 符合 ${task} 的条件，但 ${winner} 排在前面：${reason}。`,
+  leadBySpread: () => '先按放置偏好分散，再比较任务数',
+  leadByRoundRobin: () => '这一组任务轮流分配',
+  leadByFailures: (winner, other) => zh`失败次数 ${winner} 比 ${other}`,
+  leadByServiceTasks: (winner, other) => zh`该服务的任务数 ${winner} 比 ${other}`,
+  leadByTotalTasks: (winner, other) => zh`任务总数 ${winner} 比 ${other}`,
+  leadById: () => '它的 ID 较小',
+  candidate: (node, service, serviceTasks, totalTasks) =>
+    zh`${node}（${service} ${serviceTasks} 个，共 ${totalTasks} 个）`,
+  nodesRejected: (nodes) => zh`调度器排除 ${nodes}。`,
+  nodesCompared: (nodes) => zh`调度器比较 ${nodes}。`,
+  rulePreassigned: () => '已指定节点的任务只在该节点上检查，不会放到别处。',
+  ruleTie: () => '节点条件相同时，Docker Swarm 随机选择；swarmlab 选择 ID 最小的。',
+  ruleSpread: () => '先过滤；再让放置偏好的每个取值得到同样多的任务；最后在同一取值内比较节点。',
+  ruleRanking: () => '先过滤；再选该服务任务最少的节点（失败五次的排在后面）；最后选任务总数最少的。',
+};

@@ -1,0 +1,61 @@
+// Chinese messages for services and jobs.
+
+import type { services as english } from '../en/services.ts';
+import { zh } from './spacing.ts';
+
+export const services: typeof english = {
+  globalCoverage: (service, covered, nodes) => zh`${service} 在 ${nodes} 个节点中的 ${covered} 个上有任务`,
+  notOn: (clause, nodes) => zh`${clause}，没有任务的是 ${nodes}。`,
+  skipsNodes: (clause, skipped) => zh`${clause}；编排器跳过了 ${skipped} 个。`,
+  noGlobalTaskBecause: (service, node, reason) =>
+    zh`编排器不在 ${node} 上保留 ${service} 的任务：${reason}。`,
+  noGlobalTask: (service, node) => zh`编排器不在 ${node} 上保留 ${service} 的任务。`,
+  nodeNotInSwarm: (node, service) => zh`${node} 不是集群的节点，所以 ${service} 在那里没有任务。`,
+  untilJoin: () => '在这台机器加入之前不会有变化。',
+  untilConstraintsMet: (service) => zh`在节点满足 ${service} 的约束之前不会有变化。`,
+  jobReconciledLater: () => '作业的某个任务结束、或作业更新时，编排器会再次检查它。',
+  taskWhenUp: () => '节点在线且未被排空时，编排器会立即创建任务。',
+  taskWhenActive: () => '节点重新接受任务后，编排器会创建任务。',
+  restartsNotAllowed: () => '它的上一个任务已结束，重启策略不允许再启动',
+  joinedAfterJob: () => '它在作业检查之后才加入',
+  notReconciledYet: () => '编排器还没有检查',
+  orchestratorCreatesTask: () => '编排器会创建任务。',
+  nodeSkipped: (node, reason) => zh`编排器跳过 ${node}：${reason}。`,
+  ruleGlobalJob: () => 'global 作业只在创建、更新或某个任务结束时检查节点。',
+  ruleGlobalService: () => 'global 服务在每个在线、未被排空且满足约束的节点上有一个任务。',
+  constraintsUnmet: () => '不满足约束',
+  jobProgress: (complete, total) => zh`${total} 个任务中已完成 ${complete} 个`,
+  jobDone: (job, progress) => zh`${job} 已完成：${progress}。`,
+  jobStalled: (job, progress) => zh`${job} 停滞不前：${progress}，没有正在进行的。`,
+  jobRunning: (job, progress, active, maxConcurrent) =>
+    zh`${job} 正在运行：${progress}，进行中 ${active} 个${maxConcurrent > 0 ? `，最多同时 ${maxConcurrent} 个` : ''}。`,
+  ruleJobComplete: () => '作业中成功结束的任务不会重启。',
+  ruleJob: () => '作业只在创建、更新或某个任务结束时重新检查。',
+  untilJobRerun: () => '在作业更新之前不会有变化；更新后全部重新运行。',
+  untilJobUpdate: () => '在作业更新之前不会有变化。',
+  jobContinues: () => '如果还需要，一个任务结束后编排器会创建下一个。',
+  serviceWithoutLeader: (service, running, desired) =>
+    zh`${service} 保持原样，因为没有领导者：按最后的记录，${desired} 个任务中有 ${running} 个在运行。`,
+  serviceSummary: (service, running, desired) => zh`${service} 的 ${desired} 个任务中有 ${running} 个在运行`,
+  taskNotReplaced: (summary, task) => zh`${summary}：${task} 没有被替换。`,
+  tasksOnUnavailableNode: (_n, node, outage) => zh`在 ${node} 上，而该节点${outage}`,
+  tasksEnded: () => '已结束',
+  tasksRestarting: () => '已结束，即将重启',
+  tasksAwaitAllocator: () => '在等待分配器',
+  tasksAwaitNode: () => '在等待节点',
+  tasksAwaitAttachment: (_n, network) => zh`在等待其节点在 ${network} 上的地址`,
+  tasksInState: (_n, state) => zh`的状态为${state}`,
+  noEligibleNode: (summary, hasConstraints) =>
+    zh`${summary}：没有节点${hasConstraints ? '满足它的约束' : '可以运行它'}。`,
+  scaledToZero: (summary) => zh`${summary}：它的副本数为 0。`,
+  untilScaledUp: () => '在扩容之前不会有变化。',
+  tasksNotCreated: (summary, tasks) => zh`${summary}：编排器还有 ${tasks}没有创建。`,
+  missingTasksFollow: () => '只要多数管理节点写入，编排器就会创建缺少的任务。',
+  converged: (summary) => zh`${summary}：已达到期望状态。`,
+  ruleReconcile: () => '每次发生变化时，编排器都会比较期望状态与实际状态。',
+  serviceGone: (service, time) => zh`${service} 已不存在：它在 ${time} 被移除。`,
+  containersStopped: () => '不会再有变化。它的容器会停止。',
+  duplicateSlot: (service, tasks, slot) =>
+    zh`${service} 运行着 ${tasks}，因为 ${slot} 有两份，而没有谁来删掉多余的。`,
+  ruleDuplicateSlot: () => '槽位中有多个应当运行的任务时，下一次更新会把它们减到一个。',
+};

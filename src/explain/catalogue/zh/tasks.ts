@@ -1,0 +1,50 @@
+// Chinese messages for task lifecycles and restarts.
+
+import type { tasks as english } from '../en/tasks.ts';
+import { zh } from './spacing.ts';
+
+export const tasks: typeof english = {
+  endedOnItsOwn: (repeats) => zh`自行结束了 ${repeats}`,
+  endedWithError: (repeats, error) => zh`结束了 ${repeats}：${error}`,
+  endedRepeatedly: (repeats) => zh`结束了 ${repeats}`,
+  crashLoop: (task, uptime, exits) => zh`${task} 已运行 ${uptime}，此前它${exits}。`,
+  ruleRestartPolicy: () => '任务结束后是否由另一个接替，取决于它的重启策略。',
+  previousUptime: (uptime) => zh`上一个运行了 ${uptime}。如果这个也结束，重启管理器会替换它。`,
+  exitUnreported: (task, node) => zh`${task} 已在 ${node} 上结束，管理节点还不知道。`,
+  exitReportFollows: (node) => zh`${node} 的 agent 会报告它，由编排器决定是否由另一个接替。`,
+  stillRuns: () => '仍在运行',
+  doesNotRun: () => '没有运行',
+  onUnavailableNode: (task, status, node, outage) => zh`${task} ${status}：${node} ${outage}。`,
+  onUnnoticedNode: (task, status, node, outage) => zh`${task} ${status}：${node} ${outage}，集群还没有发现。`,
+  replacedIfNeeded: () => '如果服务仍然需要它，编排器会替换它。',
+  replacedWhileRunning: (node) => zh`${node} 被标记为已下线后，编排器会替换它。这里的容器继续运行。`,
+  replacedWhenDown: (node) => zh`${node} 被标记为已下线后，编排器会替换它。`,
+  slotRemoved: (task, isGone, reason, time) =>
+    zh`${task} ${isGone ? '已不存在' : '正在移除'}：${time} 时 ${reason}。`,
+  noLongerNeeded: () => '不会再有变化：已经不再需要它。',
+  removalOfService: (service) => zh`${service} 被移除`,
+  removalByScaling: (service, from, tasks) => zh`${service} 从 ${from} 个缩减为 ${tasks}`,
+  taskDeletedEarly: (task) => zh`${task} 已不存在：它在结束之前就被删除了。`,
+  taskInTransition: (task, state, node, desired) =>
+    zh`${task} ${node && `在 ${node} 上`}的状态为${state}，期望状态为${desired}。`,
+  taskEnded: (task, state, node) => zh`${task} 在 ${node} 上的状态为${state}`,
+  restartsExhausted: (task, attempts) => zh`${task} 不再启动：${attempts} 次重启机会已全部用完。`,
+  attemptsCounted: (attempts, max) => zh`重启管理器已尝试 ${attempts} 次，上限是 ${max} 次，不再重试。`,
+  jobTaskDone: () => '不会再有变化：它已完成自己在作业中的部分。',
+  restartCondition: (condition) => zh`不会再有变化：重启条件是 ${condition}。`,
+  replacedAfterDelay: () => '它自己的重启延迟结束后，重启管理器会替换它。',
+  keptInHistory: () => '不会再有变化：这个任务已成为历史。',
+  restartsIn: (left) => zh`${left}后重启`,
+  restartsAfterStop: () => '旧任务停止后重启',
+  waitsForRestartDelay: (task, delay) => zh`${task} 在等待 ${delay}的重启延迟结束，或前一个任务停止。`,
+  restarting: (task, exits, restart) => zh`${task} ${exits}；${restart}。`,
+  restartDelay: (delay) => zh`重启管理器在旧任务结束 ${delay}后才启动新任务。`,
+  ruleRestartDelay: () => '重启延迟结束、旧任务也已停止后，替代任务才启动。',
+  runsTwice: (task, node, isCutOff) =>
+    zh`${task} 运行了两份：${node} ${isCutOff ? '无法联系管理节点' : '还没有重新连接'}，保留着自己的容器。`,
+  staleAssignment: (node, task) => zh`${node} 的 agent 仍在运行 ${task}：这是它收到的最后一条指令。`,
+  ruleDuplicateContainers: () =>
+    '网络分区期间，一个槽位可能有两个容器：不能重复的工作要在数据存储中加以保护。',
+  stopsOnReconnect: (node, task) =>
+    zh`重新听到管理节点后，${node} 的 agent 会收到不含 ${task} 的任务列表，并停止它。`,
+};

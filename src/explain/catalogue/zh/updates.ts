@@ -1,0 +1,56 @@
+// Chinese messages for rolling updates and rollbacks.
+
+import type { updates as english } from '../en/updates.ts';
+import { zh } from './spacing.ts';
+
+export const updates: typeof english = {
+  updateBlocked: (service, task, error) => zh`${service} 的更新在等待 ${task}：${error}。`,
+  updateBlockedByObsoleteTask: (service, task) =>
+    zh`${service} 的更新在等待 ${task}，但没有谁需要它，也没有节点接受它。`,
+  updateBlockedByPendingTask: (service, task) => zh`${service} 的更新在等待 ${task}，而 ${task} 在等待节点。`,
+  updaterWaits: (task) => zh`更新器一直等到 ${task} 运行或结束，没有时限。`,
+  rulePendingUpdate: () => '等待中不算失败，更新器也没有时限：不会执行失败动作。',
+  untilTaskScheduled: (task) => zh`永远不会有变化，除非 ${task} 得到节点，或服务再次更新。`,
+  updateDeadlock: (service, task) =>
+    zh`${service} 的更新在等待 ${task}（新），而它需要的端口被 ${task}（旧）占用。`,
+  startFirst: (task) => zh`更新器按 start-first 进行：${task}（新）运行后才停止 ${task}（旧）。`,
+  hostPortBusy: (port, holders) => zh`调度器发现主机端口 ${port} 已被占用：${holders}。`,
+  oldTaskNeverStops: (task) => zh`更新器永远不会停止 ${task}（旧），因为 ${task}（新）永远无法运行。`,
+  untilPortFree: () => '永远不会有变化，除非有端口空出来。',
+  rollsBack: (service) => zh`回滚 ${service}`,
+  lastUpdateRolledBack: (failed, tasks) => zh`上次更新失败（${tasks} 个任务中有 ${failed} 个），已回滚`,
+  pausesUpdate: (service) => zh`暂停了 ${service} 的更新`,
+  pausesRollback: (service) => zh`暂停了 ${service} 的回滚`,
+  failureRatio: (failed, slots, ratio, isGreater, limit) =>
+    zh`${slots}中失败 ${failed} 个 = ${ratio}，${isGreater ? '大于' : '不大于'} ${limit}`,
+  failuresIgnored: (crashes) => zh`失败动作是 continue，所以更新不计入崩溃（目前 ${crashes} 次）`,
+  completedWithinRatio: (ratio, limit) => zh`更新已完成，因为 ${ratio} 不大于 ${limit}`,
+  crashesAfterMonitor: (crashes) => zh`${crashes} 次崩溃发生在更新的监控期之后`,
+  lastUpdateCompleted: (slots) => zh`上次更新已完成，共 ${slots}`,
+  failuresInMonitor: (monitor, failed, slots) =>
+    zh`更新器统计 ${monitor}监控期内的失败：${slots} 个中有 ${failed} 个。`,
+  updaterCompletes: (comparison) => zh`更新器比较：${comparison}，更新完成。`,
+  ruleMonitor: () => '只有任务运行之前、或运行后监控期内的失败才计入。',
+  restartsAfterUpdate: () => '重启管理器会重启结束的任务。更新已经结束，不会再暂停或回滚。',
+  updateOver: () => '不会再有变化：更新已经结束。',
+  ifOnlyLongerMonitor: (seconds, pauses, time) =>
+    zh`使用 --update-monitor ${seconds}s，更新器会在 ${time} ${pauses ? '暂停' : '回滚'}。`,
+  failuresTolerated: (failed, tasks, ratio, limit) =>
+    zh`${tasks} 个任务中有 ${failed} 个失败；更新器继续：${ratio} 不大于 ${limit}。`,
+  failureCounted: (monitor) => zh`更新器计入这次失败：它发生在 ${monitor}的监控期内。`,
+  updaterContinues: (comparison) => zh`更新器比较：${comparison}，继续更新。`,
+  ruleRatioExceeded: () => '失败比例大于上限时才执行失败动作。',
+  oneMoreFailure: (ratio, action) => zh`再计入一次失败，比例就是 ${ratio}${action && `，会触发 ${action}`}。`,
+  updateProgress: (service, done, slots, active) =>
+    zh`${service} 的更新器已处理 ${slots} 个槽位中的 ${done} 个，正在处理 ${active} 个。`,
+  updaterProgress: (active, remaining) => zh`更新器正在处理 ${active} 个，还剩 ${remaining} 个。`,
+  ruleParallelism: () => '更新器每次最多替换 --update-parallelism 个槽位，并在监控期内观察它们。',
+  completesAfterMonitor: (monitor) => zh`如果没有更多失败，更新器会在最后一个槽位之后 ${monitor}完成。`,
+  updateStopped: (action, failed, tasks, ratio, limit) =>
+    zh`更新器${action}：${tasks} 个任务中有 ${failed} 个失败（${ratio}），超过上限 ${limit}。`,
+  failureActionFires: (comparison, action) => zh`更新器比较：${comparison}，执行失败动作 ${action}。`,
+  ruleFailureAction: () => '失败任务的比例超过 --update-max-failure-ratio 时，执行失败动作。',
+  untilServiceChange: () => '在你更改服务之前不会有变化：已更新的任务保持原样。',
+  rollbackOver: () => '不会再有变化：回滚已经结束。',
+  rollbackContinues: () => '更新器把每个槽位恢复到以前的配置。',
+};

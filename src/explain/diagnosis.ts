@@ -1,0 +1,56 @@
+// An explanation before it is rendered in a language: the same structure, with messages instead of strings.
+
+import type { Catalogue } from './catalogue/english.ts';
+import { type Message, msg, render, type Text } from './catalogue/message.ts';
+import type { Explanation, ExplanationLink, NodeRow, Remedy, Rule, Suggestion } from './explanation.ts';
+
+export type Step = ExplanationLink<Message>;
+export type NodeFindings = NodeRow<Text>;
+export type NodeRemedy = Remedy<Text>;
+export type CitedRule = Rule<Message>;
+export type Fix = Suggestion<Message>;
+
+export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan' | 'suggestions'> {
+  readonly nodes?: readonly NodeFindings[];
+  /** Fixes that were verified by a trial. */
+  readonly youCan?: readonly Fix[];
+}
+
+/** Renders a diagnosis in the language of `catalogue`. */
+export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanation {
+  const { subject, line, chain, since, nodes, decidedBy, rule, next, ifOnly, youCan } = diagnosis;
+  const text = (value: Text) => render(value, catalogue);
+  return {
+    subject,
+    line: text(line),
+    chain: chain.map((step) => ({
+      ...step,
+      actor: catalogue.actor(step.actor),
+      sentence: text(step.sentence),
+    })),
+    ...(since && { since: { at: since.at, what: text(since.what) } }),
+    ...(nodes && { nodes: nodes.map((row) => localizeRow(row, text)) }),
+    ...(decidedBy && { decidedBy }),
+    ...(rule && { rule: { ...rule, text: text(rule.text) } }),
+    ...(next && { next: text(next) }),
+    ...(ifOnly && { ifOnly: text(ifOnly) }),
+    ...(youCan && {
+      youCan: text(msg('sentences', youCan.map(sentenceOf))),
+      suggestions: youCan.map((fix) => ({ ...fix, text: text(fix.text) })),
+    }),
+  };
+}
+
+function localizeRow({ ifOnly, ...row }: NodeFindings, text: (value: Text) => string): NodeRow {
+  return {
+    ...row,
+    checks: row.checks.map((check) => ({ ...check, finding: text(check.finding) })),
+    rejected: row.rejected.map(text),
+    ...(ifOnly && { ifOnly: { ...ifOnly, changes: ifOnly.changes.map(text) } }),
+  };
+}
+
+function sentenceOf({ text, command, host }: Fix): Message {
+  if (command === undefined) return text;
+  return host === undefined ? msg('suggestion', text, command) : msg('suggestionOn', text, command, host);
+}
