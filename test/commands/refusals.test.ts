@@ -152,10 +152,10 @@ describe('a failed command exits with 1', () => {
     ['random x', 'BOUND must be a positive integer, not "x"'],
     ['random 0', 'BOUND must be a positive integer, not "0"'],
     ["seed ''", 'the seed must not be empty'],
-    ['explain nosuch', 'nothing to explain is called "nosuch"; there are leader, election'],
+    ['explain nosuch', 'there is nothing named "nosuch" to explain; choose from leader, election'],
     ['why-not worker1', 'say what is not on worker1: `lab why-not worker1 web.1`'],
     ['why-not nosuch web.1', nosuch],
-    ['why-not worker1 nosuch', 'nothing to explain is called'],
+    ['why-not worker1 nosuch', 'there is nothing named'],
     ['load-world nosuch', 'open nosuch: no such file or directory'],
     ['save /nowhere/world', 'open /nowhere/world: no such file or directory'],
   ])('%s', (line, why) => {

@@ -252,7 +252,7 @@ test('E5: an update completes although all its tasks crash, because they crash a
     'The operator runs the equivalent of "docker service update --image app:2 app" on manager1.',
   );
   const ended = linkOf(explanation, /^app\.\d runs image app:2, which exits with code 10 after 10\.0 s\.$/);
-  expect(ended).toMatchObject({ root: 'timer', facts: { ran: 10 * second } });
+  expect(ended).toMatchObject({ root: 'image', facts: { ran: 10 * second } });
   const counts = linkOf(
     explanation,
     /^The updater counts failures within its monitor period of 5\.0 s: 0 of 5\.$/,
@@ -339,7 +339,7 @@ test('E7: without a majority there is no leader, and docker gives two kinds of e
   const order = [
     /^manager1 answers a list request from its local store/,
     /^manager1 fails its quorum check and steps down: it needs 2 of 3 managers\.$/,
-    /^manager1 asks for votes (once|\d times) in vain, up to term \d+\.$/,
+    /^manager1 requests votes (once|\d times) without winning, up to term \d+\.$/,
     /^manager1 rejects a command: "context deadline exceeded"\.$/,
     /^manager1 rejects a command: "The swarm does not have a leader\. .*"\.$/,
   ].map((pattern) => explanation.chain.indexOf(linkOf(explanation, pattern)));
