@@ -354,7 +354,7 @@ test('E7: without a majority there is no leader, and docker gives two kinds of e
     'web cannot change, because there is no leader: 2 of 2 tasks were last recorded as running.',
   );
   expect(explainIn(record, 'worker1').line).toMatch(
-    /^The last record says worker1 is ready; no manager leads/,
+    /^worker1 was last recorded as ready; there is no leader/,
   );
 });
 
