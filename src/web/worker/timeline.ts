@@ -3,6 +3,7 @@
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
+import { compareNatural } from '../../docker/format.ts';
 import { shortImage } from '../../docker/tasks.ts';
 import { isUnusable } from '../../manager/orchestrator/placement.ts';
 import { second } from '../../model/duration.ts';
@@ -176,7 +177,7 @@ export class Chronicle implements Watcher<SwarmTypes> {
         .findLast(({ description, status }) => description?.hostname === machine && status.state !== 'down');
       return node === undefined ? [] : state.tasksOfNode(node.id).filter(isReported).map(cardName);
     });
-    if (tasks.length > 0) this.#record({ what: 'tasks-lost', machine, tasks: tasks.sort() });
+    if (tasks.length > 0) this.#record({ what: 'tasks-lost', machine, tasks: tasks.sort(compareNatural) });
   }
 
   #campaign(host: string, term: number): void {
