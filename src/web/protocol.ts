@@ -1,4 +1,4 @@
-// What the page and its worker say to each other. The worker has the world; the page draws, and asks.
+// The messages between the page and its worker. The worker runs the world; the page draws it.
 
 import type { Diagnosis } from '../explain/diagnosis.ts';
 import type { Explanation } from '../explain/explanation.ts';
@@ -6,45 +6,45 @@ import type { Flight, MachinePicture, Picture, RequestLeg } from '../observe/vie
 import type { Plan } from '../session/plan/plan.ts';
 import type { Fault } from '../sim/fault.ts';
 
-/** From the page. All times are virtual, in microseconds. */
+/** Messages from the page. All times are virtual, in microseconds. */
 export type ToWorker =
   | { readonly kind: 'begin'; readonly world: WorldSource }
-  /** Somebody typed a line at a machine. In the past it begins a branch. */
+  /** The user typed a line at a machine. In the past, a line that is not read-only starts a branch. */
   | {
       readonly kind: 'line';
       readonly machine: string;
       readonly text: string;
-      /** A click typed it. */
+      /** Whether a click typed it. */
       readonly clicked: boolean;
-      /** Machines that would do as well, if a command runs there at the moment that is shown. */
+      /** Fallback machines, in case a command is running at `machine` at the moment that is shown. */
       readonly others?: readonly string[];
     }
   | { readonly kind: 'interrupt'; readonly machine: string }
-  /** 0.001 to 600 virtual seconds in a second; 0 stands still. */
+  /** Virtual seconds per second, 0.001 to 600; 0 pauses. */
   | { readonly kind: 'speed'; readonly speed: number }
   | { readonly kind: 'seek'; readonly to: number }
-  /** One event on or back, or on until something happens that the time line marks. */
+  /** Moves to the next or previous event, or to the next one that the timeline marks. */
   | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'happening' }
   /** Shows a branch, at its end. */
   | { readonly kind: 'branch'; readonly branch: number }
   | { readonly kind: 'rename'; readonly branch: number; readonly name: string }
-  /** Shows another branch beside this one, at the same moment; undefined ends that. */
+  /** Shows another branch beside this one, at the same moment; undefined ends the comparison. */
   | { readonly kind: 'beside'; readonly branch: number | undefined }
-  /** Whether elections slow time down by themselves. */
+  /** Whether elections are shown in slow motion. */
   | { readonly kind: 'slow-elections'; readonly on: boolean }
-  /** The other future that is being played is not wanted any more. */
-  | { readonly kind: 'stop-imagining' }
+  /** Cancels the what-if branch that is being computed. */
+  | { readonly kind: 'cancel-what-if' }
   /** Answered by `answer` with the same `id`. */
   | { readonly kind: 'ask'; readonly id: number; readonly question: Question };
 
 /** Where a world comes from. */
 export type WorldSource =
   | { readonly kind: 'plan'; readonly plan: Plan }
-  /** What stands after the `#` of an address. */
+  /** The fragment of a share link. */
   | { readonly kind: 'link'; readonly text: string }
-  /** The run of a server, which is followed. */
+  /** The live run of a server. */
   | { readonly kind: 'live'; readonly address: string }
-  /** The text of a file: a plan, a script, a saved session or what the page kept. */
+  /** A plan, a saved session, the output of `docker inspect`, or a stored page. */
   | { readonly kind: 'file'; readonly name: string; readonly text: string };
 
 export type Question =
@@ -52,16 +52,16 @@ export type Question =
   /** A task's ID, a service, a machine, `leader`, a message: whatever the lab explains. In the branch and at the moment that are shown, if it says nothing else. */
   | { readonly about: 'why'; readonly subject: string; readonly branch?: number; readonly at?: number }
   | { readonly about: 'compare'; readonly a: number; readonly b: number }
-  /** What would have become of the branch that is shown, or would become of it: another branch, up to the same moment. */
-  | { readonly about: 'what-if'; readonly name: string; readonly otherwise: Otherwise }
-  /** The text of a file to save, or the plan of the branch that is shown, with its digest. `page`: all branches, for a reload of the page. */
+  /** Computes a variation of the shown branch up to the shown moment, as a new branch. */
+  | { readonly about: 'what-if'; readonly name: string; readonly variation: Variation }
+  /** Exports the shown branch, with its digest. `page` exports all branches, for a reload. */
   | { readonly about: 'file'; readonly as: 'plan' | 'script' | 'link' | 'session' | 'page' };
 
-/** What is different in a branch from the one that it is compared with. */
-export type Otherwise =
+/** How a what-if branch differs from its parent. */
+export type Variation =
   /** This line is typed at the moment that is shown. */
   | { readonly kind: 'line'; readonly machine: string; readonly text: string }
-  /** A line that was typed is another one, or is not typed at all. */
+  /** A typed line is replaced by `text`, or left out. */
   | {
       readonly kind: 'instead';
       readonly at: number;
@@ -69,7 +69,7 @@ export type Otherwise =
       readonly line: string;
       readonly text?: string;
     }
-  /** The swarm has so many managers from its beginning. */
+  /** The swarm starts with this number of managers. */
   | { readonly kind: 'managers'; readonly managers: number };
 
 export interface Answers {
@@ -80,19 +80,20 @@ export interface Answers {
   readonly file: { readonly text: string; readonly digest: string };
 }
 
-/** To the page. */
+/** Messages to the page. */
 export type ToPage =
   | { readonly kind: 'frame'; readonly frame: Frame }
   /**
-   * What a terminal of the branch that is shown prints; `all`: instead of all it had. Lines that were typed are part of it, with the prompt
-   * before them: the page shows only the line that somebody is typing now. `clickMark` stands before the prompt of a line that a click typed.
+   * Terminal output of the shown branch. With `all` it replaces the earlier output. It includes submitted lines
+   * with their prompts, so the page adds only the line being typed. `clickMark` precedes the prompt of a line that
+   * a click typed.
    */
   | { readonly kind: 'output'; readonly machine: string; readonly text: string; readonly all: boolean }
-  /** A terminal waits for a line; undefined: a command runs there. */
+  /** A terminal's prompt; undefined while a command runs there. */
   | { readonly kind: 'prompt'; readonly machine: string; readonly prompt: string | undefined }
   /** The files in the folder that all machines share. */
   | { readonly kind: 'files'; readonly files: readonly UserFile[] }
-  /** At which machine a line was typed, if it is another one than was asked for. */
+  /** The line was typed at a fallback machine. */
   | { readonly kind: 'typed'; readonly machine: string }
   | { readonly kind: 'branches'; readonly branches: readonly Branch[]; readonly shown: number }
   | {
@@ -100,8 +101,8 @@ export type ToPage =
       readonly id: number;
       readonly answer: Answers[keyof Answers] | { readonly refused: string };
     }
-  /** How much of another future has been played, from 0 to 1. */
-  | { readonly kind: 'imagined'; readonly part: number }
+  /** The progress of a what-if branch, from 0 to 1. */
+  | { readonly kind: 'what-if-progress'; readonly part: number }
   | { readonly kind: 'notice'; readonly notice: Notice };
 
 export interface UserFile {
@@ -125,37 +126,36 @@ export type CheckProgress =
   | { readonly kind: 'report'; readonly report: string; readonly fixed: string }
   | { readonly kind: 'failed'; readonly reason: string };
 
-/** An escape sequence that terminals do not show. */
+/** An escape sequence that terminals do not display. */
 export const clickMark = '\u001b]7700;click\u0007';
 
-/** What the page draws. Sent some 30 times a second while something changes. */
+/** What the page draws. Sent about 30 times per second while something changes. */
 export interface Frame {
   readonly now: number;
   /** The last moment of the branch; `now` is less when the past is shown. */
   readonly end: number;
-  /** Virtual seconds in a second at which time runs now: 0 while it stands still. */
+  /** The current speed in virtual seconds per second; 0 while paused. */
   readonly speed: number;
-  /** Time cannot keep up with the speed that was chosen. */
+  /** The simulation cannot keep up with the chosen speed. */
   readonly behind: boolean;
   /** Everything but the machines; absent if nothing has changed. */
   readonly picture?: Omit<Picture, 'machines'>;
-  /** Machines that have changed, by their place in the row. */
+  /** Machines that have changed, with their indexes. */
   readonly machines?: readonly (readonly [place: number, machine: MachinePicture])[];
-  /** How many machines there are. */
   readonly machineCount: number;
   /** Messages that were sent since the last frame. */
   readonly flights: readonly Flight[];
-  /** What requests have done since then; absent if there were none. */
+  /** Request legs since the last frame; absent if there were none. */
   readonly requests?: readonly RequestLeg[];
   /** Links that are cut or slow. */
   readonly links?: readonly LinkPicture[];
-  /** What the time line shows of the branch; absent if nothing has changed. */
+  /** The timeline of the branch; absent if it has not changed. */
   readonly marks?: Marks;
   /** The branch that is shown beside this one, at the same moment. */
   readonly beside?: {
     readonly picture: Picture;
     readonly marks: Marks;
-    /** What its requests have done since the last frame; absent if there were none. */
+    /** Its request legs since the last frame; absent if there were none. */
     readonly requests?: readonly RequestLeg[];
   };
 }
@@ -166,9 +166,9 @@ export interface LinkPicture {
   readonly state: 'cut' | 'slow';
 }
 
-/** What the time line shows of a branch. */
+/** The timeline of a branch. */
 export interface Marks {
-  /** Terms with their leaders, oldest first. Between two of them nobody led. */
+  /** Terms with their leaders, oldest first. Between two terms there was no leader. */
   readonly terms: readonly {
     readonly from: number;
     readonly to?: number;
@@ -176,9 +176,9 @@ export interface Marks {
     readonly leader: string;
   }[];
   readonly happenings: readonly Happening[];
-  /** An update or the start of tasks is under way. */
+  /** Periods in which an update is in progress or tasks are starting. */
   readonly busy: readonly Span[];
-  /** Fewer tasks run than are wanted. */
+  /** Periods in which fewer tasks run than desired. */
   readonly missing: readonly Span[];
 }
 
@@ -187,7 +187,7 @@ export interface Span {
   readonly to?: number;
 }
 
-/** Something that the time line marks and the story tells, as facts: the page has the words. */
+/** An event for the timeline and the story. The page turns it into text. */
 export type Happening = { readonly at: number } & (
   | { readonly what: 'line'; readonly machine: string; readonly line: string; readonly clicked: boolean }
   | {
@@ -242,11 +242,11 @@ export type Happening = { readonly at: number } & (
     }
   | { readonly what: 'task-failed'; readonly task: string; readonly machine: string; readonly error: string }
   | { readonly what: 'power-lost' | 'power-back' | 'cut-off'; readonly machine: string }
-  /** Every cut is mended. */
+  /** All links are restored. */
   | { readonly what: 'mended' }
-  /** Any other fault, in the lab's words. */
+  /** Any other fault, as `lab` describes it. */
   | { readonly what: 'fault'; readonly text: string; readonly fault: Fault }
-  /** The managers believe something else of a machine. */
+  /** The managers' view of a node has changed. */
   | { readonly what: 'believed'; readonly machine: string; readonly belief: 'ready' | 'down' | 'unknown' }
   | { readonly what: 'asks'; readonly machine: string; readonly term: number }
   | { readonly what: 'leads'; readonly machine: string; readonly term: number }
@@ -256,22 +256,21 @@ export type Happening = { readonly at: number } & (
 export interface Branch {
   readonly id: number;
   readonly name: string;
-  /** Where it parted from its parent; absent for the first. */
+  /** The parent branch and the time of branching; absent for the first branch. */
   readonly parted?: { readonly from: number; readonly at: number };
-  /** Its first line of its own. */
+  /** The command that distinguishes it from its parent. */
   readonly line?: string;
   readonly end: number;
 }
 
-/** Two branches at the same moment: the later end of the shorter one. */
+/** Two branches at the same moment, at most the end of the shorter one. */
 export interface Comparison {
   readonly at: number;
   readonly parted: number;
-  /** The first line that was typed in one of them alone. Neither has one if they began differently. */
+  /** The first line that was typed in only one of them. Both are undefined if they started differently. */
   readonly lines: readonly [a: string | undefined, b: string | undefined];
-  /** `true`: both are the same. */
   readonly rows: readonly ComparisonRow[];
-  /** What to ask about in each, so that its causes say why they differ. */
+  /** The subject to explain in each branch, so that the causes show why they differ. */
   readonly subjects: readonly [a: string | undefined, b: string | undefined];
 }
 
@@ -287,12 +286,12 @@ export type ComparisonRow = { readonly same: boolean } & (
       readonly b: readonly [up: number, all: number];
     }
   | { readonly what: 'leader'; readonly a: Led | undefined; readonly b: Led | undefined }
-  /** Without a leader since they parted, microseconds. */
+  /** Time without a leader since branching, in microseconds. */
   | { readonly what: 'leaderless'; readonly a: number; readonly b: number }
-  /** From a loss of power to the managers' knowing it, microseconds. */
+  /** Time from a power loss until the managers detected it, in microseconds. */
   | { readonly what: 'noticed'; readonly a: Noticed; readonly b: Noticed }
   | { readonly what: 'moved'; readonly a: readonly string[]; readonly b: readonly string[] }
-  /** Since they parted. */
+  /** Counted since branching. */
   | {
       readonly what: 'requests';
       readonly a: readonly [lost: number, ended: number];
@@ -307,16 +306,16 @@ export interface Led {
   readonly term: number;
 }
 
-/** Something the visitor must know. What was there stays. */
+/** A problem to report to the user. The current world is kept. */
 export type Notice =
-  /** A link or file cannot be read; `reason` says where and what to do, in plain English. */
+  /** A link or file cannot be read. `reason` gives the place and the remedy, in English. */
   | { readonly what: 'damaged'; readonly reason: string }
   | { readonly what: 'newer'; readonly release: string }
-  /** This version plays the plan differently, from `at` on if that is known. */
+  /** This release replays the plan differently, starting at `at` if that is known. */
   | { readonly what: 'differs'; readonly release: string; readonly at?: number }
-  /** The world outgrows the memory that a tab has. */
+  /** The world is too large for the memory of a tab. */
   | { readonly what: 'full' }
-  /** A defect of swarmlab. */
+  /** A bug in swarmlab. */
   | { readonly what: 'broken'; readonly text: string };
 
 /** An explanation in English, with the messages from which other languages are rendered. */

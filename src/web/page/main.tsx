@@ -1,4 +1,4 @@
-// The page as visitors get it: the world runs in a worker.
+// The page's entry point. The world runs in a worker.
 
 import type { ToPage, WorldSource } from '../protocol.ts';
 import { start, take } from './start.tsx';
@@ -10,7 +10,7 @@ import { keepWorlds, lastWorld } from './state/storage.ts';
 import { tell } from './state/worker-link.ts';
 import { speed, swarm } from './state/world.ts';
 
-/** The world of the address. After that a reload brings back what the visitor made of it, so the address is plain again. */
+/** The world in the URL's fragment. The fragment is removed, so that a reload restores the user's later changes. */
 function worldOfAddress(): WorldSource | undefined {
   const { hash } = location;
   if (hash.length < 2) return undefined;
@@ -19,7 +19,7 @@ function worldOfAddress(): WorldSource | undefined {
 }
 
 async function firstOf({ open, live }: DOMStringMap): Promise<WorldSource> {
-  // A server that has a world of its own says so.
+  // A server names its own world in a data attribute.
   if (live !== undefined) return { kind: 'live', address: new URL(live, location.href).href };
   if (open !== undefined) {
     const name = decodeURIComponent(open.replace(/.*\//, ''));
@@ -30,12 +30,12 @@ async function firstOf({ open, live }: DOMStringMap): Promise<WorldSource> {
 }
 
 async function play(root: HTMLElement): Promise<void> {
-  /** How fast time ran before a link was opened: it goes on so if the link cannot be read. */
+  /** The speed before a link was opened. It is restored if the link cannot be read. */
   let before = 0;
   const worker = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' });
   worker.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
     take(data);
-    // What could not be opened at the start leaves nothing behind it.
+    // If the first world cannot be opened, start the default one.
     if (data.kind !== 'notice' || (data.notice.what !== 'damaged' && data.notice.what !== 'newer')) return;
     if (swarm.value === undefined) begin(firstWorld);
     if (before > 0) tell({ kind: 'speed', speed: before });
@@ -46,7 +46,7 @@ async function play(root: HTMLElement): Promise<void> {
   const linked = worldOfAddress();
   begin(linked ?? (await firstOf(root.dataset)));
   tell({ kind: 'slow-elections', on: slowElections.value });
-  // Who gets a link sees what was sent, to the last event.
+  // A link opens paused, at exactly the moment that was shared.
   if (linked !== undefined) before = pace.value;
   tell({ kind: 'speed', speed: linked === undefined ? pace.value : 0 });
   keepWorlds();

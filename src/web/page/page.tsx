@@ -1,4 +1,4 @@
-// The whole page: the picture left, words right, time under the picture, the terminal at the bottom.
+// The page layout: the diagram with the timeline and the terminal below it, and a side panel.
 
 import type { JSX } from 'preact';
 import { Stage } from './diagram/diagram.tsx';
@@ -10,7 +10,7 @@ import { Bar, Glance, Sheet } from './panels/phone.tsx';
 import { Side } from './panels/side.tsx';
 import { Definition } from './panels/term.tsx';
 import { Top } from './panels/top-bar.tsx';
-import { Imagining } from './panels/what-if.tsx';
+import { WhatIfProgress } from './panels/what-if.tsx';
 import { hidden } from './state/embedding.ts';
 import { part, phone } from './state/preferences.ts';
 import { beside, machines } from './state/world.ts';
@@ -45,7 +45,7 @@ function Wide(): JSX.Element {
   );
 }
 
-/** One part at a time; time and the way to the others stay at the thumb. */
+/** Shows one part at a time. The timeline and the navigation stay at the bottom. */
 function Phone(): JSX.Element {
   return (
     <div class={`phone ${hidden}`} data-part={part.value}>
@@ -69,12 +69,12 @@ function Phone(): JSX.Element {
   );
 }
 
-/** What lies over the page. */
+/** Notices, menus and dialogs. */
 function Layers(): JSX.Element {
   return (
     <>
       <div class="notices">
-        <Imagining />
+        <WhatIfProgress />
         <Notices />
       </div>
       <MenuLayer />
@@ -86,7 +86,7 @@ function Layers(): JSX.Element {
   );
 }
 
-/** Patterns that the drawings use. */
+/** Fill patterns for the SVG drawings. */
 function Hatches(): JSX.Element {
   const hatch = (id: string, colour: string, opacity: number) => (
     <pattern id={id} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">

@@ -1,4 +1,4 @@
-// Keys that work wherever nobody types.
+// Keyboard shortcuts. They are off in text fields, menus and dialogs.
 
 import { showKeys } from './panels/dialogs.tsx';
 import { edit } from './state/editor.ts';

@@ -1,4 +1,4 @@
-// Puts the page into a document and connects it with whoever has the world.
+// Renders the page and connects it to a worker.
 
 import './styles/index.css';
 import { effect } from '@preact/signals';
@@ -9,7 +9,7 @@ import { takeFlights } from './diagram/messages.tsx';
 import { takeMoment } from './diagram/motion.ts';
 import { takeRequests } from './diagram/requests.tsx';
 import { Page } from './page.tsx';
-import { takeImagined } from './panels/what-if.tsx';
+import { takeWhatIfProgress } from './panels/what-if.tsx';
 import { listenToKeys } from './shortcuts.ts';
 import { followComparison } from './state/comparison.ts';
 import { keepDraft } from './state/editor.ts';
@@ -32,7 +32,7 @@ export function start(root: HTMLElement, worker: Post): void {
   openDropped();
   openPasted();
   keepDraft();
-  // What is shown first is in the visitor's language.
+  // Load the user's language before the first render.
   void loadTexts().then(() => render(<Page />, root));
   effect(() => void loadTexts());
   effect(() => {
@@ -47,7 +47,7 @@ function takeMotion(frame: Frame): void {
   takeRequests(frame, at, isBack);
 }
 
-/** Takes what the worker says. */
+/** Handles a message from the worker. */
 export function take(message: ToPage): void {
   switch (message.kind) {
     case 'frame':
@@ -73,8 +73,8 @@ export function take(message: ToPage): void {
     case 'typed':
       terminal.value = message.machine;
       break;
-    case 'imagined':
-      takeImagined(message.part);
+    case 'what-if-progress':
+      takeWhatIfProgress(message.part);
       break;
     case 'notice':
       notify(message.notice);

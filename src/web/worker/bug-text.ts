@@ -1,4 +1,4 @@
-// What is told of an error that nobody expected.
+// The description of an unexpected error.
 
 export function defectText(error: unknown): string {
   return error instanceof Error ? `${error.message}\n${error.stack ?? ''}` : String(error);

@@ -3,14 +3,14 @@
 import { second } from '../../model/duration.ts';
 import { Photographer } from '../../observe/build-view-model.ts';
 import type { Frame } from '../protocol.ts';
-import { goOn } from './past.ts';
-import { type Look, lookAt } from './past-view.ts';
+import { replayTo } from './past.ts';
+import { type PastView, viewAt } from './past-view.ts';
 import type { Run } from './run.ts';
 
-export class Beside {
+export class ComparisonBranch {
   readonly run: Run;
-  /** The moment that is shown, if this branch has come further. */
-  #past: Look | undefined;
+  /** Set if this branch is ahead of the moment that is shown. */
+  #past: PastView | undefined;
 
   constructor(run: Run) {
     this.run = run;
@@ -37,10 +37,10 @@ export class Beside {
     const before = this.#past;
     const passed = now - (before?.world.now ?? Number.NEGATIVE_INFINITY);
     if (run.now <= now) {
-      // What it has sent until now was seen, or is over.
+      // Its requests up to now have been shown already, or are over.
       if (before !== undefined) run.requests.take();
       this.#past = undefined;
-    } else if (before === undefined || passed < 0 || passed > second) this.#past = lookAt(run, now);
-    else goOn(before.world, run.swarm.world, now);
+    } else if (before === undefined || passed < 0 || passed > second) this.#past = viewAt(run, now);
+    else replayTo(before.world, run.swarm.world, now);
   }
 }

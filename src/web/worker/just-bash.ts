@@ -1,4 +1,4 @@
-// just-bash for browsers. Its build for them has no `parse` and no `serialize`; a transformation does both.
+// just-bash for browsers. Its browser build exports neither `parse` nor `serialize`, so both use `transform`.
 
 import type { ScriptNode } from 'just-bash';
 import { Bash } from 'just-bash/browser';

@@ -1,4 +1,4 @@
-// Stands in for `node:zlib` in browsers. just-bash imports it for tools that are not used here.
+// Replaces `node:zlib` in browsers. just-bash imports it for tools that swarmlab does not use.
 
 function refuse(): never {
   throw new Error('gzip is not there in a browser');

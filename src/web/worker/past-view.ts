@@ -1,30 +1,30 @@
-// A look at a moment of a run's past, which can go on as the run did.
+// A view of a past moment of a run, from which the run can be replayed.
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
 import { second } from '../../model/duration.ts';
 import { Flights } from './messages.ts';
-import { goOn } from './past.ts';
+import { replayTo } from './past.ts';
 import { Requests } from './requests.ts';
 import type { Run } from './run.ts';
 
-/** What was sent earlier is no longer under way. */
-const longestFlight = second / 2;
+/** Messages that are older than this are no longer in flight. */
+const maxFlightTime = second / 2;
 
-export interface Look {
+export interface PastView {
   readonly world: SwarmWorld;
   readonly swarm: Swarm;
   readonly flights: Flights;
   readonly requests: Requests;
 }
 
-/** Shows a moment, and nothing that comes after it. */
-export function lookAt({ past, swarm }: Run, at: number): Look {
-  const world = past.at(swarm.world, Math.max(0, at - longestFlight));
+/** The view includes the messages and requests that were in flight at that moment. */
+export function viewAt({ past, swarm }: Run, at: number): PastView {
+  const world = past.at(swarm.world, Math.max(0, at - maxFlightTime));
   const flights = new Flights();
   const requests = new Requests(world);
   world.watch(flights);
   world.watch(requests);
-  goOn(world, swarm.world, at);
+  replayTo(world, swarm.world, at);
   return { world, swarm: swarm.at(world), flights, requests };
 }

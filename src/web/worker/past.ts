@@ -1,44 +1,44 @@
-// The past of a run: copies of its world, taken now and then, from which any moment is a short way. Between them the run's journal
-// says what was given to the world, so that it runs the same again.
+// The past of a run: periodic snapshots of its world. Any moment is reached by replaying the run's journal from
+// the nearest earlier snapshot.
 
 import type { SwarmWorld } from '../../cluster/types.ts';
 
-/** Events of each machine from one copy to the next. A copy costs about as much as two: so the past takes a tenth of the time. */
-const eventsOfMachine = 20;
-/** When there are more, every other one goes, and the next come half as often. */
-const mostCopies = 240;
+/** Events per machine between two snapshots. A snapshot costs about two events per machine, so the overhead is 10%. */
+const eventsPerMachine = 20;
+/** Above this number, every second snapshot is dropped and the interval is doubled. */
+const maxSnapshots = 240;
 
 export class Past {
-  #copies: SwarmWorld[];
+  #snapshots: SwarmWorld[];
   #factor = 1;
 
-  /** @param world at the beginning of its past */
+  /** @param world the earliest state that can be shown */
   constructor(world: SwarmWorld) {
-    this.#copies = [world.fork()];
+    this.#snapshots = [world.fork()];
   }
 
   get begins(): number {
-    return this.#copies[0]?.now ?? 0;
+    return this.#snapshots[0]?.now ?? 0;
   }
 
-  /** To be called between two events. */
+  /** Takes a snapshot if one is due. Call it between two events. */
   keep(world: SwarmWorld): void {
-    const spacing = this.#factor * eventsOfMachine * world.hostCount;
-    if (world.handled - (this.#copies.at(-1)?.handled ?? 0) < spacing) return;
-    this.#copies.push(world.fork());
-    if (this.#copies.length <= mostCopies) return;
-    this.#copies = this.#copies.filter((_, i) => i % 2 === 0);
+    const spacing = this.#factor * eventsPerMachine * world.hostCount;
+    if (world.handled - (this.#snapshots.at(-1)?.handled ?? 0) < spacing) return;
+    this.#snapshots.push(world.fork());
+    if (this.#snapshots.length <= maxSnapshots) return;
+    this.#snapshots = this.#snapshots.filter((_, i) => i % 2 === 0);
     this.#factor *= 2;
   }
 
-  /** The world of a run as it was when everything up to `time` had happened. */
+  /** A copy of the run's world after all events up to `time`. */
   at(run: SwarmWorld, time: number): SwarmWorld {
     const world = this.#before((copy) => copy.now <= time);
-    goOn(world, run, time);
+    replayTo(world, run, time);
     return world;
   }
 
-  /** The times at which something happened next to `time`: the last one before it, and the first one after it. */
+  /** The times of the last event before `time` and of the first event after it. */
   around(run: SwarmWorld, time: number): { readonly before: number; readonly after: number } {
     const earlier = this.#before((copy) => copy.now < time);
     let before = earlier.now;
@@ -55,14 +55,14 @@ export class Past {
   }
 
   #before(isEarly: (copy: SwarmWorld) => boolean): SwarmWorld {
-    const copy = this.#copies.findLast(isEarly) ?? this.#copies[0];
+    const copy = this.#snapshots.findLast(isEarly) ?? this.#snapshots[0];
     if (copy === undefined) throw new Error('a past has a beginning');
     return copy.fork();
   }
 }
 
-/** Lets the world of an earlier moment go on as the run did. */
-export function goOn(world: SwarmWorld, run: SwarmWorld, time: number): void {
+/** Advances an earlier copy of a world to `time`, with the inputs that the run had. */
+export function replayTo(world: SwarmWorld, run: SwarmWorld, time: number): void {
   for (const entry of run.journal.slice(world.journal.length)) {
     if (entry.given > time) break;
     world.repeat(entry);

@@ -1,5 +1,5 @@
-// The worlds behind a page: its branches, the moment that is shown, how fast time runs, and the frames that the page draws. Whoever has a clock
-// calls `turn` again and again.
+// The state behind the page: its branches, the moment that is shown, the speed, and the frames to draw. The caller
+// owns the clock and calls `turn` repeatedly.
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import { formatTime } from '../../base/time.ts';
@@ -16,93 +16,98 @@ import { clickMark } from '../protocol.ts';
 import { nameAfterFirstChange } from './branch-name.ts';
 import { defectText } from './bug-text.ts';
 import { compare } from './compare.ts';
-import { Beside } from './comparison-branch.ts';
+import { ComparisonBranch } from './comparison-branch.ts';
 import { linksOf } from './links.ts';
-import { goOn } from './past.ts';
-import { type Look, lookAt } from './past-view.ts';
+import { replayTo } from './past.ts';
+import { type PastView, viewAt } from './past-view.ts';
 import { query } from './query.ts';
 import { Run } from './run.ts';
 import { Told } from './sent-state.ts';
 import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
-import { beginOtherwise, type OtherRun, sameUntil } from './what-if.ts';
+import { type PreparedRun, prepareVariation, sameUntil } from './what-if.ts';
 import { type Why, whyHere } from './why.ts';
 import { openWorld, type PageBranch, saveWorld } from './worlds.ts';
 
 export { Explainer, whyThere } from './why.ts';
 
-/** Until something happens, virtual time: then nothing ever will. */
-const longest = hour;
-/** Between two frames, milliseconds. */
-const leastPause = 12;
-/** At which speed an election is watched. */
+/** How far "run until something happens" looks ahead, in virtual time. */
+const maxLookAhead = hour;
+/** The minimum time between two frames, in milliseconds. */
+const minFrameGap = 12;
+/** The speed during an election. */
 const slowMotion = 0.001;
 /** Below this speed, a read-only command is answered without waiting for virtual time. */
 const querySpeed = 0.1;
-/** So long an election is watched in slow motion at most, milliseconds of the visitor's time. */
-const mostSlowMotion = 15_000;
+/** The maximum duration of slow motion, in wall-clock milliseconds. */
+const maxSlowMotion = 15_000;
 
-/** Machines and tasks that fit into the memory of a tab, which no browser tells. */
-const mostThings = 60_000;
+/** An estimate of how many machines and tasks fit into the memory of a tab. Browsers do not report the limit. */
+const defaultMaxObjects = 60_000;
 
 type Line = Extract<ToWorker, { readonly kind: 'line' }>;
 
-/** Another future, or past, that is being played while time goes on. */
-interface Imagined {
+/** A what-if branch that is computed in slices while time continues. */
+interface PendingWhatIf {
   readonly name: string;
-  /** The branch from which it parts. */
+  /** The parent branch. */
   readonly from: number;
-  readonly other: OtherRun;
-  /** Up to when it is played. */
+  readonly other: PreparedRun;
+  /** The virtual time at which it is complete. */
   readonly until: number;
-  readonly pieces: ReturnType<Run['play']>;
+  readonly slices: ReturnType<Run['play']>;
   readonly answer: (answer: Answers['what-if'] | { readonly refused: string }) => void;
 }
 
 export class Playground {
   readonly #post: (message: ToPage) => void;
-  /** Milliseconds, and whether this turn may take longer. */
+  /** Wall-clock time in milliseconds. */
   readonly #clock: () => number;
   readonly #why: Why;
-  readonly #most: number;
+  readonly #maxObjects: number;
   #branches: PageBranch[] = [];
   #shown = 0;
-  /** The moment that is shown, if it is past. */
-  #past: Look | undefined;
-  #beside: Beside | undefined;
-  #imagined: Imagined | undefined;
-  /** Until when the piece of it lasts that is being played, by the visitor's clock. */
-  #pieceEnds = 0;
+  /** Set while a past moment is shown. */
+  #past: PastView | undefined;
+  #beside: ComparisonBranch | undefined;
+  #whatIf: PendingWhatIf | undefined;
+  /** The wall-clock time at which the current slice of the what-if branch ends. */
+  #sliceEnd = 0;
   #speed = 0;
   #slowElections = false;
-  /** Until when time runs slowly for an election. */
+  /** The wall-clock time at which slow motion ends. */
   #slowUntil = 0;
-  /** The campaigns that were seen, so that each is slowed down once. */
+  /** The number of elections seen, so that each is slowed down only once. */
   #campaigns = 0;
   #last: number;
-  /** What is due of virtual time and has not run yet: parts of a microsecond. */
-  #owed = 0;
+  /** Virtual time that is due but has not run yet: a fraction of a microsecond. */
+  #remainder = 0;
   #behind = false;
-  /** A picture of thousands of machines takes a while: time goes on between two of them. */
+  /** A frame of thousands of machines is slow to build, so the simulation gets as much time between two frames. */
   #nextFrame = 0;
-  #camera = new Photographer();
-  readonly #told = new Told();
+  #viewBuilder = new Photographer();
+  readonly #sent = new Told();
   readonly #terminals: TerminalFeed;
   /** The last replay up to a moment in the past. Queries and a new branch at that moment share it. */
   #replay: { readonly of: Run; readonly run: Run } | undefined;
 
-  constructor(post: (message: ToPage) => void, clock: () => number, why: Why = whyHere, most = mostThings) {
+  constructor(
+    post: (message: ToPage) => void,
+    clock: () => number,
+    why: Why = whyHere,
+    maxObjects = defaultMaxObjects,
+  ) {
     this.#post = post;
     this.#clock = clock;
     this.#why = why;
     this.#terminals = new TerminalFeed(post);
-    this.#most = most;
+    this.#maxObjects = maxObjects;
     this.#last = clock();
   }
 
   get #branch(): PageBranch {
     const branch = this.#branches[this.#shown];
-    assert(branch !== undefined, 'a world has begun');
+    assert(branch !== undefined, 'a world has started');
     return branch;
   }
 
@@ -115,7 +120,7 @@ export class Playground {
     return this.#past?.world.now ?? this.#run.now;
   }
 
-  /** At that moment. */
+  /** The swarm at that moment. */
   get #swarm(): Swarm {
     return this.#past?.swarm ?? this.#run.swarm;
   }
@@ -132,7 +137,7 @@ export class Playground {
       else await this.#begin(message.world);
       return;
     }
-    // How time is to run is said before there is a world.
+    // The speed may be set before there is a world.
     if (message.kind === 'speed') this.#speed = message.speed;
     if (message.kind === 'slow-elections') this.#slowElections = message.on;
     if (this.#branches.length === 0) return;
@@ -145,8 +150,8 @@ export class Playground {
         break;
       case 'speed':
         this.#slowUntil = 0;
-        // What goes on elsewhere does not stand still; what is shown of it does.
-        if (message.speed === 0 && this.#run.heard !== undefined) this.#past = lookAt(this.#run, this.#now);
+        // A served run cannot be paused, so the page stays at this moment.
+        if (message.speed === 0 && this.#run.served !== undefined) this.#past = viewAt(this.#run, this.#now);
         break;
       case 'slow-elections':
         break;
@@ -162,23 +167,23 @@ export class Playground {
       case 'rename': {
         const branch = this.#branches[message.branch];
         if (branch !== undefined) Object.assign(branch, { name: message.name, unchangedUntil: undefined });
-        this.#tellBranches();
+        this.#sendBranches();
         break;
       }
       case 'beside': {
         const branch = message.branch === undefined ? undefined : this.#branches[message.branch];
-        this.#beside = branch && new Beside(branch.run);
-        this.#told.forget();
+        this.#beside = branch && new ComparisonBranch(branch.run);
+        this.#sent.forget();
         break;
       }
-      case 'stop-imagining':
-        this.#stopImagining();
+      case 'cancel-what-if':
+        this.#cancelWhatIf();
         break;
       case 'ask': {
         const { id, question } = message;
         const answered = this.#answer(question).then((answer) => this.#post({ kind: 'answer', id, answer }));
-        // Causes are looked for, and other futures played, while time goes on.
-        if (question.about === 'why' || question.about === 'what-if') answered.catch(this.#break);
+        // Explanations and what-if branches are computed while time continues.
+        if (question.about === 'why' || question.about === 'what-if') answered.catch(this.#reportBug);
         else await answered;
         return;
       }
@@ -186,62 +191,65 @@ export class Playground {
     this.#frame();
   }
 
-  /** Lets time pass as it is due, for at most `most` milliseconds, and tells the page. */
-  async turn(most: number): Promise<void> {
-    const begun = this.#clock();
-    const elapsed = begun - this.#last;
-    this.#last = begun;
+  /** Advances virtual time by what is due, for at most `budget` milliseconds, and sends a frame. */
+  async turn(budget: number): Promise<void> {
+    const started = this.#clock();
+    const elapsed = started - this.#last;
+    this.#last = started;
     if (this.#branches.length === 0) return;
-    const { heard } = this.#run;
-    // Two branches that are compared go on together.
+    const { served } = this.#run;
+    // Compared branches advance together.
     const waits = this.#beside?.isBehind(this.#now) ?? false;
-    if (heard !== undefined) this.#run.follow(heard, () => this.#clock() - begun < most);
-    if (heard !== undefined && this.#past === undefined) {
-      // It is as fast as it is there.
+    if (served !== undefined) this.#run.follow(served, () => this.#clock() - started < budget);
+    if (served !== undefined && this.#past === undefined) {
+      // The server sets the speed.
     } else if (waits) {
       this.#behind = this.#speed > 0;
     } else if (this.#speed > 0) {
-      this.#owed += elapsed * 1_000 * this.#actualSpeed;
-      const due = Math.floor(this.#owed);
-      this.#owed -= due;
+      this.#remainder += elapsed * 1_000 * this.#actualSpeed;
+      const due = Math.floor(this.#remainder);
+      this.#remainder -= due;
       if (this.#past !== undefined) this.#playPast(this.#now + due);
       else {
         const run = this.#run;
         const limit = run.now + due;
-        const isDone = await run.advance(limit, () => this.#clock() - begun < most && !this.#seesElection());
-        // What was too much for one turn is not made up for.
-        this.#behind = !isDone && this.#clock() - begun >= most;
+        const isDone = await run.advance(
+          limit,
+          () => this.#clock() - started < budget && !this.#detectElection(),
+        );
+        // Time that did not fit into this turn is dropped.
+        this.#behind = !isDone && this.#clock() - started >= budget;
       }
     } else if (this.#past === undefined)
-      await this.#run.advance(this.#run.now, () => this.#clock() - begun < most);
-    await this.#followBeside(most);
-    await this.#imagine(most);
+      await this.#run.advance(this.#run.now, () => this.#clock() - started < budget);
+    await this.#followBeside(budget);
+    await this.#advanceWhatIf(budget);
     if (this.#clock() >= this.#nextFrame) this.#frame();
   }
 
-  /** Whether somebody has just asked for votes: from now on time runs slowly. */
-  #seesElection(): boolean {
+  /** Starts slow motion if an election has just started. @returns whether it did */
+  #detectElection(): boolean {
     const { campaigns, isLed } = this.#run.chronicle;
     const isNew = campaigns > this.#campaigns;
     this.#campaigns = campaigns;
     if (isLed) this.#slowUntil = 0;
     if (!isNew || !this.#slowElections || this.#speed <= slowMotion) return false;
-    this.#slowUntil = this.#clock() + mostSlowMotion;
-    this.#owed = 0;
+    this.#slowUntil = this.#clock() + maxSlowMotion;
+    this.#remainder = 0;
     return true;
   }
 
-  /** Shows the run of a server as it goes on there. */
+  /** Follows the live run of a server. */
   #follow(address: string): void {
-    const heard = follow(address, (news) => {
+    const served = follow(address, (news) => {
       const run = new Run(news.base);
-      run.heard = news;
-      this.#stopImagining();
+      run.served = news;
+      this.#cancelWhatIf();
       this.#branches = [{ name: 'live', run }];
       this.#beside = undefined;
       this.#show(0);
     });
-    heard.catch((error: unknown) => {
+    served.catch((error: unknown) => {
       const reason = error instanceof Error ? error.message : String(error);
       this.#post({ kind: 'notice', notice: { what: 'damaged', reason } });
     });
@@ -250,9 +258,9 @@ export class Playground {
   async #begin(source: Exclude<WorldSource, { kind: 'live' }>): Promise<void> {
     const { notice, branches, shown = 0 } = await openWorld(source);
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
-    // What was there stays when nothing comes instead.
+    // If nothing could be opened, the current world is kept.
     if (branches === undefined) return;
-    this.#stopImagining();
+    this.#cancelWhatIf();
     this.#branches = [...branches];
     this.#beside = undefined;
     this.#show(shown);
@@ -260,7 +268,7 @@ export class Playground {
   }
 
   async #type({ machine: requested, text, clicked, others = [] }: Line): Promise<void> {
-    const isPresent = this.#past === undefined && this.#run.heard === undefined;
+    const isPresent = this.#past === undefined && this.#run.served === undefined;
     const run = isPresent ? this.#run : await this.#replayToNow();
     const machine =
       [requested, ...others].find((name) => run.terminals.promptOf(name) !== undefined) ?? requested;
@@ -300,18 +308,18 @@ export class Playground {
     this.#shown = branch;
     this.#replay = undefined;
     this.#past = undefined;
-    this.#owed = 0;
+    this.#remainder = 0;
     this.#campaigns = this.#run.chronicle.campaigns;
-    this.#camera = new Photographer();
-    this.#told.forget();
-    this.#tellBranches();
+    this.#viewBuilder = new Photographer();
+    this.#sent.forget();
+    this.#sendBranches();
   }
 
   #seek(to: number): void {
     const run = this.#run;
     this.#terminals.dropQueries();
     if (to >= run.now) this.#past = undefined;
-    else this.#past = lookAt(run, Math.max(0, to));
+    else this.#past = viewAt(run, Math.max(0, to));
   }
 
   #playPast(to: number): void {
@@ -319,7 +327,7 @@ export class Playground {
     const { world } = this.#run.swarm;
     if (past === undefined) return;
     if (to >= world.now) this.#past = undefined;
-    else goOn(past.world, world, to);
+    else replayTo(past.world, world, to);
   }
 
   async #step(by: 'event' | 'event-back' | 'happening'): Promise<void> {
@@ -333,7 +341,7 @@ export class Playground {
       else {
         this.#past = undefined;
         const { happened } = run.chronicle;
-        await run.advance(run.now + longest, () => run.chronicle.happened === happened);
+        await run.advance(run.now + maxLookAhead, () => run.chronicle.happened === happened);
       }
       return;
     }
@@ -345,40 +353,40 @@ export class Playground {
     else this.#seek(run.past.around(world, this.#now).after);
   }
 
-  /** The branch beside goes on as far as the one that is shown. */
-  async #followBeside(most: number): Promise<void> {
-    const begun = this.#clock();
+  /** Advances the comparison branch to the moment that is shown. */
+  async #followBeside(budget: number): Promise<void> {
+    const started = this.#clock();
     if (this.#beside?.isBehind(this.#now))
-      await this.#beside.run.advance(this.#now, () => this.#clock() - begun < most);
+      await this.#beside.run.advance(this.#now, () => this.#clock() - started < budget);
   }
 
-  /** Plays a piece of another future. It has at least half of a turn. */
-  async #imagine(most: number): Promise<void> {
-    const imagined = this.#imagined;
-    if (imagined === undefined) return;
-    const { name, from, other, until, pieces, answer } = imagined;
-    this.#pieceEnds = this.#clock() + most / 2;
+  /** Computes one slice of the what-if branch, for half of a turn. */
+  async #advanceWhatIf(budget: number): Promise<void> {
+    const whatIf = this.#whatIf;
+    if (whatIf === undefined) return;
+    const { name, from, other, until, slices, answer } = whatIf;
+    this.#sliceEnd = this.#clock() + budget / 2;
     const { run, at, line } = other;
     try {
-      const { done } = await pieces.next();
+      const { done } = await slices.next();
       const { begins } = run.past;
-      this.#post({ kind: 'imagined', part: (run.now - begins) / Math.max(1, until - begins) });
+      this.#post({ kind: 'what-if-progress', part: (run.now - begins) / Math.max(1, until - begins) });
       if (done !== true) return;
     } catch (error) {
-      this.#imagined = undefined;
+      this.#whatIf = undefined;
       answer({ refused: error instanceof Error ? error.message : String(error) });
       if (error instanceof ScenarioFailure) return;
       throw error;
     }
-    this.#imagined = undefined;
+    this.#whatIf = undefined;
     this.#branches.push({ name, run, parted: { from, at }, ...(line !== undefined && { line }) });
-    this.#tellBranches();
+    this.#sendBranches();
     answer({ branch: this.#branches.length - 1 });
   }
 
-  #stopImagining(): void {
-    this.#imagined?.answer({ refused: 'it was stopped' });
-    this.#imagined = undefined;
+  #cancelWhatIf(): void {
+    this.#whatIf?.answer({ refused: 'it was stopped' });
+    this.#whatIf = undefined;
   }
 
   async #answer(question: Question): Promise<Answers[keyof Answers] | { readonly refused: string }> {
@@ -399,12 +407,12 @@ export class Playground {
           return compare(a.run, b.run, this.#now);
         }
         case 'what-if': {
-          this.#stopImagining();
+          this.#cancelWhatIf();
           const until = this.#now;
-          const other = beginOtherwise(run, until, this.#swarm, question.otherwise);
-          const pieces = other.run.play(other.lines, until, () => this.#clock() < this.#pieceEnds);
+          const other = prepareVariation(run, until, this.#swarm, question.variation);
+          const slices = other.run.play(other.lines, until, () => this.#clock() < this.#sliceEnd);
           return await new Promise((answer) => {
-            this.#imagined = { name: question.name, from: this.#shown, other, until, pieces, answer };
+            this.#whatIf = { name: question.name, from: this.#shown, other, until, slices, answer };
           });
         }
         case 'file':
@@ -422,12 +430,11 @@ export class Playground {
     return run.past.at(run.swarm.world, Math.min(at ?? this.#now, run.now));
   }
 
-  /** Tells of a defect. */
-  readonly #break = (error: unknown): void => {
+  readonly #reportBug = (error: unknown): void => {
     this.#post({ kind: 'notice', notice: { what: 'broken', text: defectText(error) } });
   };
 
-  #tellBranches(): void {
+  #sendBranches(): void {
     const branches = this.#branches.map(
       ({ name, run, parted, line }, id): Branch => ({
         id,
@@ -441,13 +448,13 @@ export class Playground {
   }
 
   #frame(): void {
-    const begun = this.#clock();
+    const started = this.#clock();
     const run = this.#run;
     const swarm = this.#swarm;
-    if (nameAfterFirstChange(this.#branch)) this.#tellBranches();
+    if (nameAfterFirstChange(this.#branch)) this.#sendBranches();
     this.#terminals.update(run, this.#now);
-    const { machines, ...picture } = this.#camera.take(swarm);
-    if (this.#past === undefined && this.#speed > 0 && thingsIn(machines, picture) > this.#most) {
+    const { machines, ...picture } = this.#viewBuilder.take(swarm);
+    if (this.#past === undefined && this.#speed > 0 && objectCount(machines, picture) > this.#maxObjects) {
       this.#speed = 0;
       this.#post({ kind: 'notice', notice: { what: 'full' } });
     }
@@ -458,18 +465,18 @@ export class Playground {
       end: run.now,
       speed: this.#actualSpeed,
       behind: this.#behind,
-      ...this.#told.news(swarm.world, picture, machines, run.chronicle.marks, linksOf(swarm)),
+      ...this.#sent.news(swarm.world, picture, machines, run.chronicle.marks, linksOf(swarm)),
       machineCount: machines.length,
       flights: flights.take(),
       ...(legs.length > 0 && { requests: legs }),
       ...(this.#beside && { beside: this.#beside.frameAt(this.#now) }),
     };
-    if (this.#told.isNew(frame)) this.#post({ kind: 'frame', frame });
+    if (this.#sent.isNew(frame)) this.#post({ kind: 'frame', frame });
     const end = this.#clock();
-    this.#nextFrame = end + Math.max(leastPause, end - begun);
+    this.#nextFrame = end + Math.max(minFrameGap, end - started);
   }
 }
 
-function thingsIn(machines: Picture['machines'], { waiting }: Pick<Picture, 'waiting'>): number {
+function objectCount(machines: Picture['machines'], { waiting }: Pick<Picture, 'waiting'>): number {
   return machines.reduce((sum, { tasks }) => sum + 1 + tasks.length, waiting.length);
 }

@@ -19,7 +19,7 @@ import { type Run, screen } from './run.ts';
 
 /** Commands that leave the shell unchanged. Changes to the swarm or to files are detected while they run. */
 const readers = new Set(
-  'docker lab help cat ls pwd echo date hostname whoami grep egrep fgrep head tail wc sort uniq cut tr column sed awk jq diff'.split(
+  'docker lab help clear cat ls pwd echo date hostname whoami grep egrep fgrep head tail wc sort uniq cut tr column sed awk jq diff'.split(
     ' ',
   ),
 );
@@ -44,8 +44,11 @@ export function query(run: Run, machine: string, line: string): string | undefin
     typing: { keyboard, promptOf: promptAt },
   });
   const files = lab.filesOf(host);
+  const programs = files.find('/usr/bin');
   for (const [name, node] of userFiles(run.terminals.filesOf(host)))
     files.root.entries.set(name, clone(node));
+  // The original lacks the interactive programs until its first terminal has been opened.
+  if (programs !== undefined) files.put('/usr/bin', programs);
   const filesBefore = fingerprint(files);
 
   let output = '';

@@ -1,4 +1,4 @@
-// One branch of time: a session, the terminals at its machines, what was typed there, and its past.
+// One branch: a session, its terminals, the lines typed there, and its past.
 
 import type { Screen } from '../../base/screen.ts';
 import { quoted } from '../../base/shell-words.ts';
@@ -13,17 +13,17 @@ import { Flights } from './messages.ts';
 import { Past } from './past.ts';
 import { Tally } from './request-counts.ts';
 import { Requests } from './requests.ts';
-import type { Heard } from './server-run.ts';
+import type { ServerRun } from './server-run.ts';
 import { Chronicle } from './timeline.ts';
 import { Transcript } from './transcript.ts';
 
-/** What a run begins with. */
+/** The starting point of a run. */
 export type Base =
   | { readonly kind: 'cluster'; readonly beginning: Beginning }
   /** The text of a saved session. */
   | { readonly kind: 'session'; readonly text: string };
 
-/** A line that was typed, virtual time in microseconds. */
+/** A typed line. `at` is virtual time in microseconds. */
 export interface TypedLine {
   readonly at: number;
   readonly machine: string;
@@ -32,10 +32,10 @@ export interface TypedLine {
 }
 
 const runsScript = /^\s*(?:(?:bash|sh|source|\.)\s+\S|\.\/)/;
-/** With what follows in the same line. */
+/** Captures the rest of the line. */
 const loadsWorld = /\blab\s+load-world\s+\S+\s*(?:;|&&)(.*)$/s;
 
-/** The same on every page, whatever its width: a run gives the same texts everywhere. */
+/** Independent of the page's width, so that a run has the same output everywhere. */
 export const screen: Screen = { columns: () => 120, rows: () => 24, paint: (_colour, text) => text };
 
 export class Run {
@@ -46,10 +46,10 @@ export class Run {
   readonly flights = new Flights();
   base: Base;
   lines: TypedLine[] = [];
-  /** What is heard of a run that goes on elsewhere: this one only follows it. */
-  heard: Heard | undefined;
-  /** Inputs that its world had before anything was heard. */
-  #told: number | undefined;
+  /** Set if this run only mirrors the run of a server. */
+  served: ServerRun | undefined;
+  /** The length of the world's journal before the server's first input. */
+  #journalOffset: number | undefined;
   chronicle: Chronicle;
   requests: Requests;
   tally: Tally;
@@ -65,8 +65,8 @@ export class Run {
       print: (machine, text) => this.print(machine, text),
       screen,
     });
-    [this.chronicle, this.requests, this.tally, this.past] = this.#begin();
-    // `lab cluster` and its like go on in another world, whose time begins anew.
+    [this.chronicle, this.requests, this.tally, this.past] = this.#observe();
+    // `lab cluster` and similar commands switch to another world, whose time starts again.
     this.session.onWorld(() => {
       const { session } = this;
       this.base =
@@ -75,13 +75,14 @@ export class Run {
           : { kind: 'session', text: session.save() };
       this.lines = [...this.#linesThatWriteFiles(), ...this.#restOfLine()];
       for (const transcript of this.transcripts.values()) transcript.restartClock();
-      [this.chronicle, this.requests, this.tally, this.past] = this.#begin();
+      [this.chronicle, this.requests, this.tally, this.past] = this.#observe();
     });
   }
 
   /**
-   * What is still to come of the line that has begun this world. `lab cluster 5; docker node ls` is typed again whole: it begins the same world and
-   * goes on. What stood before a saved world was loaded cannot be done again.
+   * The lines that replay the rest of the command that started this world. `lab cluster 5; docker node ls` is
+   * typed again in full: it starts the same world and continues. What preceded `lab load-world` cannot be
+   * replayed.
    */
   #restOfLine(): TypedLine[] {
     const { now } = this;
@@ -136,22 +137,22 @@ export class Run {
     this.terminals.type(machine, text);
   }
 
-  /** Lets time pass to `limit`, or until `mayGoOn` is false. @returns true once it is `limit` */
-  advance(limit: number, mayGoOn: () => boolean = () => true): Promise<boolean> {
+  /** Advances to `limit`, or until `shouldContinue` returns false. @returns whether `limit` was reached */
+  advance(limit: number, shouldContinue: () => boolean = () => true): Promise<boolean> {
     return this.terminals.advance(limit, () => {
       this.past.keep(this.session.swarm.world);
-      return mayGoOn();
+      return shouldContinue();
     });
   }
 
-  /** Goes on as far as the run has that this one follows, or until `mayGoOn` is false. */
-  follow({ base, entries, machines, now }: Heard, mayGoOn: () => boolean): void {
+  /** Catches up with the server's run, or stops when `shouldContinue` returns false. */
+  follow({ base, entries, machines, now }: ServerRun, shouldContinue: () => boolean): void {
     const { swarm } = this.session;
     const { world } = swarm;
-    this.#told ??= base.kind === 'cluster' ? 0 : world.journal.length;
+    this.#journalOffset ??= base.kind === 'cluster' ? 0 : world.journal.length;
     swarm.registerMachines(machines);
-    while (mayGoOn()) {
-      const entry = entries[world.journal.length - this.#told];
+    while (shouldContinue()) {
+      const entry = entries[world.journal.length - this.#journalOffset];
       if (entry !== undefined) world.repeat(entry);
       else if (!world.step(now)) {
         world.runUntil(now);
@@ -161,27 +162,27 @@ export class Run {
     }
   }
 
-  /** Types lines at their times, and goes on to `end`. */
+  /** Types lines at their times and advances to `end`. */
   async repeat(lines: readonly TypedLine[], end: number): Promise<void> {
     await this.play(lines, end, () => true).next();
   }
 
-  /** The same in pieces: each ends when `mayGoOn` is false. */
+  /** Like `repeat`, but yields whenever `shouldContinue` returns false. */
   async *play(
     lines: readonly TypedLine[],
     end: number,
-    mayGoOn: () => boolean,
+    shouldContinue: () => boolean,
   ): AsyncGenerator<undefined, void, void> {
     for (const { at, machine, text, clicked } of lines) {
       if (at > end) break;
-      while (!(await this.advance(at, mayGoOn))) yield;
+      while (!(await this.advance(at, shouldContinue))) yield;
       this.type(machine, text, clicked);
     }
-    while (!(await this.advance(end, mayGoOn))) yield;
+    while (!(await this.advance(end, shouldContinue))) yield;
   }
 
-  /** Watches the world that the session has just entered. */
-  #begin(): readonly [Chronicle, Requests, Tally, Past] {
+  /** Attaches the observers to the world that the session has just entered. */
+  #observe(): readonly [Chronicle, Requests, Tally, Past] {
     const { swarm } = this.session;
     const watchers = [new Chronicle(swarm), new Requests(swarm.world), new Tally(swarm.world)] as const;
     for (const watcher of [...watchers, this.flights]) swarm.watch(watcher);

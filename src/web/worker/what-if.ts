@@ -1,12 +1,15 @@
-// Another run that has begun like one that is there: up to a moment, or with something different in it.
+// Derives a run from an existing one: the same up to a moment, or with a variation.
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import { resized } from '../../lab/cluster.ts';
-import type { Otherwise } from '../protocol.ts';
+import type { Variation } from '../protocol.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 
-/** A run that was the same up to a moment. @param swarm as it was then, of a run that is only followed: what others did there cannot be typed again */
+/**
+ * Replays a run up to a moment. @param swarm the swarm at that moment. A served run starts from it, because other
+ * clients' commands cannot be typed again.
+ */
 export async function sameUntil(run: Run, at: number, swarm: Swarm): Promise<Run> {
   const same = beginSame(run, at, swarm);
   await same.repeat(run.lines, at);
@@ -15,38 +18,38 @@ export async function sameUntil(run: Run, at: number, swarm: Swarm): Promise<Run
 
 function beginSame(run: Run, at: number, swarm: Swarm): Run {
   const base: Base =
-    run.heard === undefined ? run.base : { kind: 'session', text: run.session.saveAt(swarm) };
+    run.served === undefined ? run.base : { kind: 'session', text: run.session.saveAt(swarm) };
   const same = new Run(base);
-  if (run.heard !== undefined) same.chronicle.recall(run.chronicle.marks, at);
+  if (run.served !== undefined) same.chronicle.recall(run.chronicle.marks, at);
   return same;
 }
 
-/** A run to be played, with something different in it. */
-export interface OtherRun {
+/** A run with a variation that has not been replayed yet. */
+export interface PreparedRun {
   readonly run: Run;
-  /** What is typed in it. */
+  /** The lines to type. */
   readonly lines: readonly TypedLine[];
-  /** When it parts from the first. */
+  /** The time at which it starts to differ. */
   readonly at: number;
-  /** Its own line. */
+  /** The line that only this run has. */
   readonly line?: string;
 }
 
-/** Begins a run that is to be played up to `now` with something different in it. @throws ScenarioFailure when nobody knows how it began */
-export function beginOtherwise(run: Run, now: number, swarm: Swarm, otherwise: Otherwise): OtherRun {
-  if (otherwise.kind === 'line') {
-    const { machine, text } = otherwise;
+/** Prepares a variation of a run, to be replayed up to `now`. @throws ScenarioFailure if the run's start is unknown */
+export function prepareVariation(run: Run, now: number, swarm: Swarm, variation: Variation): PreparedRun {
+  if (variation.kind === 'line') {
+    const { machine, text } = variation;
     const lines = run.lines.filter(({ at }) => at <= now);
     const own = { at: now, machine, text, clicked: true };
     return { run: beginSame(run, now, swarm), lines: [...lines, own], at: now, line: text };
   }
-  if (run.heard !== undefined || (otherwise.kind === 'managers' && run.base.kind === 'session')) {
+  if (run.served !== undefined || (variation.kind === 'managers' && run.base.kind === 'session')) {
     throw new ScenarioFailure('this swarm did not begin in this page, so its past can only be looked at');
   }
-  if (otherwise.kind === 'managers') {
-    return { run: new Run(withManagers(run.base, otherwise.managers)), lines: [...run.lines], at: 0 };
+  if (variation.kind === 'managers') {
+    return { run: new Run(withManagers(run.base, variation.managers)), lines: [...run.lines], at: 0 };
   }
-  const { at, machine, line, text } = otherwise;
+  const { at, machine, line, text } = variation;
   const isIt = (typed: TypedLine): boolean =>
     typed.at === at && typed.machine === machine && typed.text === line;
   const lines = run.lines.flatMap((typed): readonly TypedLine[] => {

@@ -1,4 +1,4 @@
-// The world of a page, in a thread of its own: takes what the page says, and lets time pass by the visitor's clock.
+// The worker's entry point. It handles the page's messages and advances virtual time by the wall clock.
 
 import {
   type CheckProgress,
@@ -12,14 +12,14 @@ import { firstFrame } from './first-frame.ts';
 import type { Playground } from './playground.ts';
 import type { Finding, Inquiry, Thread } from './why.ts';
 
-/** How long a turn may take before the page is heard again, milliseconds. */
-const mostTurn = 14;
+/** The time after which a turn yields to the page's messages, in milliseconds. */
+const turnBudget = 14;
 
 const waiting: ToWorker[] = [];
 let isRunning = false;
-/** After a defect time stands still until the visitor does something. */
+/** After a bug, time stays paused until the user does something. */
 let isBroken = false;
-/** What engines say when a program wants more memory than there is. */
+/** The messages of JavaScript engines when memory runs out. */
 const noMemory =
   /allocation failed|out of memory|invalid (?:typed )?array length|invalid string length|maximum size exceeded/i;
 
@@ -27,7 +27,7 @@ function post(message: ToPage): void {
   self.postMessage(message);
 }
 
-/** The name of the thread that looks for causes: it runs this very file, so a page loads nothing more for it. */
+/** The name of the worker that computes explanations. It runs this same file, so nothing more is downloaded. */
 const explainerName = 'explainer';
 
 function startExplainer(hear: (finding: Finding) => void): Thread {
@@ -61,7 +61,7 @@ async function runCheck({ data }: MessageEvent<CheckRequest>): Promise<void> {
 function play(): void {
   self.addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
     waiting.push(data);
-    if (!isRunning) run().catch(tellDefect);
+    if (!isRunning) run().catch(reportBug);
   });
 }
 
@@ -77,7 +77,7 @@ async function run(): Promise<void> {
       post({ kind: 'frame', frame: firstFrame(first.world.plan) });
     }
   } catch {
-    // Whoever opens the world says what is wrong with it.
+    // `Playground` reports the error when it opens the world.
   }
   const { Playground, whyThere } = await import('./playground.ts');
   const playground = new Playground(post, () => performance.now(), whyThere(startExplainer));
@@ -87,22 +87,22 @@ async function run(): Promise<void> {
   }
 }
 
-/** One thing after the other: whoever types waits until the line before has been read. */
+/** Handles messages in order, each to completion, and then advances time. */
 async function turn(open: Playground): Promise<void> {
   try {
     for (let message = waiting.shift(); message !== undefined; message = waiting.shift()) {
-      // The page asks for the world now and then to keep it.
+      // Periodic requests to store the world are not user actions.
       if (message.kind !== 'ask') isBroken = false;
       await open.take(message);
     }
-    if (!isBroken) await open.turn(mostTurn);
+    if (!isBroken) await open.turn(turnBudget);
   } catch (error) {
     isBroken = true;
-    tellDefect(error);
+    reportBug(error);
   }
 }
 
-function tellDefect(error: unknown): void {
+function reportBug(error: unknown): void {
   const text = defectText(error);
   post({ kind: 'notice', notice: noMemory.test(text) ? { what: 'full' } : { what: 'broken', text } });
 }

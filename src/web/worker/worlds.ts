@@ -1,4 +1,4 @@
-// Where the worlds of a page come from and go to: plans, saved sessions, and all branches of a page together.
+// Opens and saves worlds: plans, links, sessions, and all branches of a page.
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
@@ -13,7 +13,7 @@ import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../session
 import type { Answers, Notice, Question, WorldSource } from '../protocol.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 
-/** A branch of time, with what the visitor knows of it. */
+/** A run with its name and origin. */
 export interface PageBranch {
   name: string;
   readonly run: Run;
@@ -23,7 +23,7 @@ export interface PageBranch {
   unchangedUntil?: number | undefined;
 }
 
-/** All branches of a page, as text. */
+/** All branches of a page, as they are stored for a reload. */
 interface SavedPage {
   readonly swarmlab: 'page';
   readonly version: 1;
@@ -101,7 +101,7 @@ async function openPage({ branches, shown }: SavedPage): Promise<Opened> {
   return { branches: opened, shown };
 }
 
-/** The page wrote it itself, into the browser's own store: what is there has its form, or is of another version. */
+/** The page wrote this text to the browser's storage, so checking the version is enough. */
 function pageIn(text: string): SavedPage | undefined {
   if (!text.startsWith('{"swarmlab":"page"')) return undefined;
   try {
@@ -159,7 +159,7 @@ function savedPage(branches: readonly PageBranch[], shown: number): SavedPage {
   };
 }
 
-/** @throws ScenarioFailure when the run began with a saved session, which no plan can hold */
+/** @throws ScenarioFailure if the run started from a saved session, which a plan cannot contain */
 function planOf({ base, lines, now }: Run): Plan {
   if (base.kind === 'session') {
     throw new ScenarioFailure(

@@ -1,4 +1,4 @@
-// A browser for tests of the page, and a server for the built files on a port of this machine.
+// Finds a browser for the page's tests, and serves the built files on a local port.
 
 import { accessSync, constants, readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
@@ -28,7 +28,7 @@ const types: Record<string, string> = {
   '.svg': 'image/svg+xml',
 };
 
-/** Serves a folder, as any web host does. */
+/** Serves a folder as static files. */
 export async function serveFolder(
   folder: string,
 ): Promise<{ readonly address: string; readonly server: Server }> {

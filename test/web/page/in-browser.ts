@@ -1,4 +1,4 @@
-// Tests of the page in a browser: builds it, serves it, and opens it as often as they want.
+// The harness of the browser tests: it builds the page, serves it, and opens it in Chromium.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
@@ -17,7 +17,10 @@ declare global {
   }
 }
 
-/** Opens the page in a window of its own. @param at what follows its address, or a whole address @param before runs in the page first */
+/**
+ * Opens the page in a new browser context. @param at a relative or absolute URL @param before runs in the page
+ * first
+ */
 export type Open = (at: string, options?: BrowserContextOptions, before?: () => void) => Promise<Page>;
 
 export const phone: BrowserContextOptions = {
@@ -26,19 +29,23 @@ export const phone: BrowserContextOptions = {
   hasTouch: true,
 };
 
-const most = 120_000;
+const timeout = 120_000;
 
 const executablePath = findChromium();
 const hasBrowser = isInstalled('chromium (on the path, or named in CHROMIUM)', executablePath !== undefined);
 
-/** Whatever these tests do, the page has no errors and asks no other origin. */
-export function describePage(name: string, configFile: string, tests: (open: Open) => void): void {
+/** A suite of browser tests. Each test also fails if the page logs an error or requests another origin. */
+export function describePage(
+  name: string,
+  configFile: string,
+  tests: (open: Open, folder: string) => void,
+): void {
   describe.skipIf(!hasBrowser)(name, () => {
     const folder = mkdtempSync(join(tmpdir(), 'page-'));
     let browser: Browser;
     let server: Server;
     let address: string;
-    const complaints: string[] = [];
+    const errors: string[] = [];
 
     beforeAll(async () => {
       await build({ configFile, logLevel: 'error', build: { outDir: folder, emptyOutDir: true } });
@@ -48,7 +55,7 @@ export function describePage(name: string, configFile: string, tests: (open: Ope
 
     afterEach(async () => {
       await Promise.all(browser.contexts().map((context) => context.close()));
-      expect(complaints.splice(0)).toEqual([]);
+      expect(errors.splice(0)).toEqual([]);
     });
 
     afterAll(async () => {
@@ -64,27 +71,27 @@ export function describePage(name: string, configFile: string, tests: (open: Ope
         permissions: ['clipboard-read', 'clipboard-write'],
         ...options,
       });
-      // Machines differ and are busy: only what never comes takes so long.
-      context.setDefaultTimeout(most);
+      // The timeout is generous, because CI machines can be very slow.
+      context.setDefaultTimeout(timeout);
       const page = await context.newPage();
       page.on('request', (request) => {
         const url = request.url();
-        if (!/^(?:data|blob):/.test(url) && !url.startsWith(address)) complaints.push(url);
+        if (!/^(?:data|blob):/.test(url) && !url.startsWith(address)) errors.push(url);
       });
-      page.on('pageerror', ({ message }) => complaints.push(message));
+      page.on('pageerror', ({ message }) => errors.push(message));
       page.on('console', (message) => {
-        if (message.type() === 'error') complaints.push(message.text());
+        if (message.type() === 'error') errors.push(message.text());
       });
       await page.addInitScript(before);
       await page.goto(new URL(at, address).href);
       return page;
-    });
+    }, folder);
   });
 }
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** What axe finds on the page as it is now. */
+/** The accessibility violations that axe-core finds on the page. */
 export async function barriers(page: Page): Promise<readonly string[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe);
   const violations = await page.evaluate(

@@ -1,5 +1,5 @@
-// A visit to the playground as it is built, with its world in a worker: from the first service to two futures and a link, by visitors with
-// different hands, screens and languages. `SHOTS=folder` keeps a picture of each stage.
+// An end-to-end visit to the built playground, from the first service to two branches and a share link, with
+// different input devices, screens and languages. `SHOTS=folder` keeps a screenshot of each stage.
 
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -64,7 +64,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
       await headline(whole(['manager1']));
       await look('4 replaced');
 
-      // Time stands still there, or the crash would come again.
+      // Pause, or the crash would be replayed.
       await visitor.press(button(t.pause));
       await visitor.dragTo(page, before);
       await headline(whole([]));
@@ -92,7 +92,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
 
   test('every program of the shell prints the same as in Node.js', () => compareAllPrograms(open));
 
-  /** Who gets a link sees the same machines with the same tasks. */
+  /** The recipient of a link sees the same machines and tasks. */
   async function seesTheSame(page: Page, other: Page, { texts: t }: Visitor): Promise<void> {
     const machines = (of: Page) => of.getByRole('region', { name: t.machines }).textContent();
     await other.getByRole('article', { name: 'worker1' }).getByText(t.noPower).waitFor();
@@ -100,7 +100,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
   }
 });
 
-/** Node.js plays a link to the digest that the page had, or it would say from which release it differs. */
+/** Node.js replays a link to the same digest. Otherwise there would be a notice. */
 async function expectSameDigest(link: string): Promise<void> {
   const heard: ToPage[] = [];
   const beside = new Playground(

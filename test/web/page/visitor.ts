@@ -1,4 +1,4 @@
-// A visitor of the page: the language they read, the screen they have, and the hands they use. What they do is in `visit.slow.test.ts`.
+// Kinds of user: a language, a screen and an input device. `visit.slow.test.ts` has what they do.
 
 import type { BrowserContextOptions, CDPSession, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
@@ -13,11 +13,11 @@ export interface Visitor {
   readonly texts: Texts;
   readonly options: BrowserContextOptions;
   press(thing: Locator): Promise<void>;
-  /** Goes to a part of the page: a phone shows one at a time. */
+  /** Opens a part of the page. A phone shows one at a time. */
   turnTo(page: Page, part: Part): Promise<void>;
-  /** Goes to the line that is typed at the open terminal. */
+  /** Focuses the open terminal. */
   typeAt(page: Page): Promise<void>;
-  /** Drags time to a second. */
+  /** Drags the timeline to a time in seconds. */
   dragTo(page: Page, second: number): Promise<void>;
 }
 
@@ -38,7 +38,7 @@ export const mouse: Visitor = {
 
 export const chinese: Visitor = { ...mouse, texts: zh, options: { locale: 'zh-CN' } };
 
-/** Somebody who has no pointer, and sees where the focus is. */
+/** A keyboard user, who needs a visible focus. */
 export const keyboard: Visitor = {
   texts: en,
   options: {},
@@ -77,7 +77,7 @@ export const thumb: Visitor = {
   async dragTo(page, second) {
     const [from, to] = await way(page, second);
     const fingers = await page.context().newCDPSession(page);
-    // A finger takes its time. After a flick the browser takes the next tap for one that stops the page.
+    // The touch events are backdated: after a fast flick, the browser would use the next tap to stop scrolling.
     const ago = [0.8, 0.6, 0.4, 0.2, 0.1];
     await touch(fingers, 'touchStart', [from], 1);
     for (const [i, part] of [0.25, 0.5, 0.75, 1, 1].entries())
@@ -91,7 +91,7 @@ interface Point {
   readonly y: number;
 }
 
-/** @param ago how many seconds ago it was */
+/** @param ago the age of the event, in seconds */
 function touch(
   fingers: CDPSession,
   type: 'touchStart' | 'touchMove' | 'touchEnd',
@@ -101,7 +101,7 @@ function touch(
   return fingers.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: Date.now() / 1000 - ago });
 }
 
-/** From where the knob is to where a second is. */
+/** The positions of the knob and of a time in seconds. */
 async function way(page: Page, second: number): Promise<readonly [from: Point, to: Point]> {
   const slider = page.getByRole('slider');
   const box = await slider.boundingBox();
@@ -113,14 +113,14 @@ async function way(page: Page, second: number): Promise<readonly [from: Point, t
   return [at(now), at(second)];
 }
 
-/** Nobody goes further than this for one thing. */
-const mostKeys = 120;
+/** The maximum number of key presses to reach an element. */
+const maxKeys = 120;
 
-/** Goes on with a key until a thing has the focus. On the way, whatever has it is in sight and looks focused. */
+/** Presses a key until an element has the focus, and checks that the focus is visible at each step. */
 async function tabTo(thing: Locator, key: 'Tab' | 'ArrowDown'): Promise<void> {
   await thing.waitFor({ state: 'attached' });
   const page = thing.page();
-  for (let keys = 0; keys < mostKeys; keys++) {
+  for (let keys = 0; keys < maxKeys; keys++) {
     if (await thing.evaluate((element) => element === document.activeElement)) return;
     await page.keyboard.press(key);
     expect(await page.evaluate(hiddenFocus)).toBeUndefined();
@@ -128,7 +128,7 @@ async function tabTo(thing: Locator, key: 'Tab' | 'ArrowDown'): Promise<void> {
   throw new Error(`no key leads to ${thing}`);
 }
 
-/** What has the focus, if a visitor could not see that. */
+/** The focused element's HTML if its focus is not visible. */
 function hiddenFocus(): string | undefined {
   const focused = document.activeElement;
   if (focused === null || focused === document.body) return undefined;

@@ -1,4 +1,4 @@
-// The worlds behind a page, driven as a page drives them, by a clock of its own.
+// Drives `Playground` as the page does, with a fake clock.
 
 import { assert, expect, test } from 'vitest';
 import { release } from '../../../src/base/release.ts';
@@ -6,36 +6,36 @@ import { second } from '../../../src/model/duration.ts';
 import type { RequestLeg } from '../../../src/observe/view-model.ts';
 import { linkText } from '../../../src/session/plan/link.ts';
 import { firstWorld } from '../../../src/web/page/state/first-world.ts';
-import type { Answers, Comparison, Frame, Otherwise, ToPage, ToWorker } from '../../../src/web/protocol.ts';
+import type { Answers, Comparison, Frame, ToPage, ToWorker, Variation } from '../../../src/web/protocol.ts';
 import { Playground } from '../../../src/web/worker/playground.ts';
 
 type Question = Extract<ToWorker, { kind: 'ask' }>['question'];
 
-/** A page that remembers what it was told. */
+/** A fake page that records the messages it receives. */
 class Visitor {
   readonly #playground: Playground;
   #clock = 0;
-  /** So long a look at the clock takes, milliseconds: then there is not time for everything in one turn. */
-  #look = 0;
+  /** The milliseconds that each reading of the clock takes, to simulate a slow machine. */
+  #tick = 0;
   #asked = 0;
   frame: Partial<Frame> = {};
   readonly requests: RequestLeg[] = [];
-  /** Of the branch beside the one that is shown. */
+  /** The request legs of the comparison branch. */
   readonly requestsBeside: RequestLeg[] = [];
   readonly machines = new Map<number, NonNullable<Frame['machines']>[number][1]>();
   readonly screens = new Map<string, string>();
   readonly notices: unknown[] = [];
-  /** How much of another future had been played, each time it was told. */
-  readonly imagined: number[] = [];
+  /** Each reported progress of a what-if branch. */
+  readonly progress: number[] = [];
   readonly waiting = new Map<number, (answer: unknown) => void>();
   typedAt: string | undefined;
   branches: Extract<ToPage, { kind: 'branches' }> = { kind: 'branches', branches: [], shown: 0 };
 
   constructor(most?: number) {
     this.#playground = new Playground(
-      (message) => this.#hear(message),
+      (message) => this.#receive(message),
       () => {
-        this.#clock += this.#look;
+        this.#clock += this.#tick;
         return this.#clock;
       },
       undefined,
@@ -43,7 +43,7 @@ class Visitor {
     );
   }
 
-  #hear(message: ToPage): void {
+  #receive(message: ToPage): void {
     if (message.kind === 'frame') {
       this.frame = { ...this.frame, ...message.frame };
       this.requests.push(...(message.frame.requests ?? []));
@@ -55,7 +55,7 @@ class Visitor {
       const before = message.all ? '' : (this.screens.get(message.machine) ?? '');
       this.screens.set(message.machine, before + message.text);
     } else if (message.kind === 'notice') this.notices.push(message.notice);
-    else if (message.kind === 'imagined') this.imagined.push(message.part);
+    else if (message.kind === 'what-if-progress') this.progress.push(message.part);
     else if (message.kind === 'answer') this.waiting.get(message.id)?.(message.answer);
     else if (message.kind === 'branches') this.branches = message;
     else if (message.kind === 'typed') this.typedAt = message.machine;
@@ -69,7 +69,7 @@ class Visitor {
     await this.tell({ kind: 'line', machine, text, clicked: false });
   }
 
-  /** Lets so many seconds of the visitor's time pass, some 60 turns in each. */
+  /** Advances the wall clock by a number of seconds, at 60 turns per second. */
   async wait(seconds: number): Promise<void> {
     for (let i = 0; i < seconds * 60; i++) {
       this.#clock += 1000 / 60;
@@ -92,11 +92,11 @@ class Visitor {
     return answer;
   }
 
-  /** Short turns on a slow machine, until something is so. */
-  async turnUntil(isSo: () => boolean): Promise<void> {
-    this.#look = 1;
-    while (!isSo()) await this.#playground.turn(14);
-    this.#look = 0;
+  /** Runs short turns on a slow machine until a condition is true. */
+  async turnUntil(isDone: () => boolean): Promise<void> {
+    this.#tick = 1;
+    while (!isDone()) await this.#playground.turn(14);
+    this.#tick = 0;
   }
 
   tasks(): readonly string[] {
@@ -124,7 +124,7 @@ async function visit(most?: number): Promise<Visitor> {
   return visitor;
 }
 
-test('a service that is typed comes up, and its machine that loses power is shown as it is and as the swarm says', async () => {
+test('a service starts, and a crashed machine is shown with its real state and the managers’ view', async () => {
   const visitor = await visit();
   expect(visitor.tasks().filter((task) => task.includes('running'))).toHaveLength(4);
   expect(visitor.frame.picture?.services).toMatchObject([{ name: 'web', running: 4, wanted: 4 }]);
@@ -220,14 +220,14 @@ test('requests are followed through the routing mesh, in each of two branches th
   expect(requests.b[0]).toBeGreaterThan(5);
 });
 
-test('other pasts and futures are branches that are compared with the one that is shown', async () => {
+test('what-if branches are compared with the shown branch', async () => {
   const visitor = await visit();
   const at = visitor.frame.now ?? 0;
   const before = visitor.tasks();
   await visitor.type('lab crash worker1');
   await visitor.wait(30);
-  const imagine = async (otherwise: Otherwise) => {
-    const { branch } = await visitor.ask({ about: 'what-if', name: 'otherwise', otherwise });
+  const imagine = async (variation: Variation) => {
+    const { branch } = await visitor.ask({ about: 'what-if', name: 'variation', variation });
     expect(visitor.branches).toMatchObject({ shown: 0 });
     return visitor.ask({ about: 'compare', a: 0, b: branch });
   };
@@ -247,27 +247,27 @@ test('other pasts and futures are branches that are compared with the one that i
   expect(later).toMatchObject({ parted: at - 1, lines: ['lab crash worker1', 'lab crash manager1'] });
 });
 
-test('another future is played while time goes on and lines are typed, and can be stopped', async () => {
+test('a what-if branch is computed while time continues and lines are typed, and can be cancelled', async () => {
   const visitor = await visit();
   await visitor.wait(30);
-  const managers: Question = { about: 'what-if', name: 'five', otherwise: { kind: 'managers', managers: 5 } };
+  const managers: Question = { about: 'what-if', name: 'five', variation: { kind: 'managers', managers: 5 } };
   const { now = 0 } = visitor.frame;
   const answer = visitor.begin(managers);
-  await visitor.turnUntil(() => (visitor.imagined.at(-1) ?? 0) > 0.3);
+  await visitor.turnUntil(() => (visitor.progress.at(-1) ?? 0) > 0.3);
   expect(visitor.frame.now).toBeGreaterThan(now);
   await visitor.type('echo meanwhile');
   expect(visitor.screens.get('manager1')).toContain('\nmeanwhile\n');
   await visitor.turnUntil(() => visitor.branches.branches.length > 1);
   expect(await answer).toEqual({ branch: 1 });
-  expect(visitor.imagined).toEqual([...visitor.imagined].sort((a, b) => a - b));
-  expect(visitor.imagined.at(-1)).toBe(1);
-  // Beside each other, neither runs away from the other.
+  expect(visitor.progress).toEqual([...visitor.progress].sort((a, b) => a - b));
+  expect(visitor.progress.at(-1)).toBe(1);
+  // Compared branches advance together.
   await visitor.tell({ kind: 'beside', branch: 1 });
   await visitor.turnUntil(() => visitor.frame.behind === false);
-  visitor.imagined.length = 0;
+  visitor.progress.length = 0;
   const other = visitor.begin(managers);
-  await visitor.turnUntil(() => visitor.imagined.length > 2);
-  await visitor.tell({ kind: 'stop-imagining' });
+  await visitor.turnUntil(() => visitor.progress.length > 2);
+  await visitor.tell({ kind: 'cancel-what-if' });
   expect(await other).toEqual({ refused: 'it was stopped' });
   await visitor.wait(1);
   expect(visitor.branches.branches).toHaveLength(2);
@@ -285,7 +285,7 @@ test('a click in the past types at a machine where no command ran then', async (
   expect(visitor.machines.get(3)).toMatchObject({ name: 'worker1', truth: 'off' });
 });
 
-test('a plan gives the same run, down to the digest, whatever was looked at', async () => {
+test('a plan gives the same run, down to the digest, whatever was viewed', async () => {
   const visitor = await visit();
   await visitor.tell({ kind: 'seek', to: 5 * second });
   await visitor.wait(1);
@@ -307,7 +307,7 @@ test('a plan gives the same run, down to the digest, whatever was looked at', as
 test.each([
   'lab cluster --managers 1 --workers 2; docker service create -d --name late nginx',
   'lab fork a; lab crash worker1; lab load-world a; docker service create -d --name late nginx',
-])('what stands behind a command that begins another world is played again: %s', async (line) => {
+])('the rest of a line that starts another world is replayed: %s', async (line) => {
   const visitor = await visit();
   await visitor.type(line);
   await visitor.wait(10);
@@ -319,7 +319,7 @@ test.each([
   expect((await other.ask({ about: 'file', as: 'page' })).digest).toBe(digest);
 });
 
-test('a world that outgrows the memory of a tab stands still, and its past can be looked at and saved', async () => {
+test('a world that is too large for a tab is paused, and can still be rewound and saved', async () => {
   const visitor = await visit(12);
   expect(visitor.notices).toEqual([]);
   await visitor.type('docker service scale -d web=9');

@@ -53,8 +53,27 @@ export function CheckReport({ file }: { readonly file: UserFile }): JSX.Element 
       {state.kind === 'trial' && <progress aria-label={t.checking} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard. */}
       <pre lang="en" tabIndex={0}>
-        {state.kind === 'trial' ? state.trial : state.kind === 'report' ? state.report : state.reason}
+        {state.kind === 'trial' ? (
+          state.trial
+        ) : state.kind === 'report' ? (
+          <ReportLines text={state.report} />
+        ) : (
+          state.reason
+        )}
       </pre>
     </section>
+  );
+}
+
+/** Sentences wrap. Tables, whose rows have several gaps, scroll sideways. */
+function ReportLines({ text }: { readonly text: string }): JSX.Element {
+  return (
+    <>
+      {text.split(/(?<=\n)/).map((line, i) => (
+        <span key={i} class={line.trim().split(/ {2,}/).length > 3 ? 'table-row' : ''}>
+          {line}
+        </span>
+      ))}
+    </>
   );
 }

@@ -1,10 +1,11 @@
-// What opens over the page: the keys, a link to copy, a name to give. Esc closes each.
+// Modal dialogs: the shortcuts, a link to copy, renaming a branch, and starting over. Esc closes them.
 
 import { signal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Branch, WorldSource } from '../../protocol.ts';
 import { begin } from '../state/begin.ts';
+import { pace } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
 import { branches, files, marks } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -33,7 +34,12 @@ export function renameBranch(branch: Branch): void {
 export function startOver(world: WorldSource): void {
   const hasWork = branches.value.length > 1 || files.value.length > 0 || marks.value.happenings.length > 0;
   if (hasWork) dialog.value = { what: 'start over', world };
-  else begin(world);
+  else beginRunning(world);
+}
+
+function beginRunning(world: WorldSource): void {
+  begin(world);
+  tell({ kind: 'speed', speed: pace.value });
 }
 
 function close(): void {
@@ -107,7 +113,7 @@ function StartOver({ world }: { readonly world: WorldSource }): JSX.Element {
         class="button"
         onClick={() => {
           close();
-          begin(world);
+          beginRunning(world);
         }}
       >
         {t.discardSwarm}

@@ -3,7 +3,7 @@
 import type { JSX } from 'preact';
 import { edit } from '../state/editor.ts';
 import { bareMachines } from '../state/first-world.ts';
-import { typeLine } from '../state/typing.ts';
+import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { startOver } from './dialogs.tsx';
 import { Term } from './term.tsx';
@@ -24,17 +24,16 @@ export function Intro(): JSX.Element {
           ),
         )}
       </p>
-      <div class="row">
-        <button type="button" class="button second" onClick={() => startOver(bareMachines)}>
-          {t.buildSwarm}
-        </button>
-        <button type="button" class="button second" onClick={() => edit()}>
-          {t.deployStack}
-        </button>
-        <button type="button" class="button second" onClick={() => typeLine('help')}>
-          {t.help}
-        </button>
-      </div>
+      {machines.value.some(({ role }) => role !== 'none') && (
+        <div class="row">
+          <button type="button" class="button second" onClick={() => startOver(bareMachines)}>
+            {t.buildSwarm}
+          </button>
+          <button type="button" class="button second" onClick={() => edit()}>
+            {t.deployStack}
+          </button>
+        </div>
+      )}
     </section>
   );
 }

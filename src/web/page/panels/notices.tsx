@@ -1,4 +1,4 @@
-// Words from the page itself: what is the matter, what still works, one thing to do. They never replace the picture.
+// Notices above the diagram: what went wrong, what still works, and what to do.
 
 import type { JSX } from 'preact';
 import { saveSession } from '../state/files.ts';

@@ -1,4 +1,4 @@
-// What only a phone has: the way to the parts of the page, a glance at the picture over the terminal, and reasons as a sheet.
+// Phone-only parts: the navigation bar, a summary above the terminal, and the Why sheet.
 
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
@@ -52,7 +52,7 @@ export function Bar(): JSX.Element {
   );
 }
 
-/** The headline and the machines in one line; a tap leads to the picture. */
+/** The headline and the machines in one line. A tap opens the diagram. */
 export function Glance(): JSX.Element {
   const [head, more] = headline.value;
   return (
@@ -77,7 +77,7 @@ export function Glance(): JSX.Element {
   );
 }
 
-/** The first thing to try. */
+/** The first suggestion. */
 export function OneToTry(): JSX.Element | null {
   const [deed] = suggestions.value;
   return deed === undefined ? null : (
@@ -87,7 +87,7 @@ export function OneToTry(): JSX.Element | null {
   );
 }
 
-/** Reasons over the lower part of the picture; what they are about stays in sight. */
+/** The Why panel as a bottom sheet. Its subject stays visible above it. */
 export function Sheet(): JSX.Element | null {
   const t = texts.value;
   const subject = chosen.value;

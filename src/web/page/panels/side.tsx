@@ -1,4 +1,4 @@
-// Words at the right: the story, an explanation, a comparison.
+// The side panel: Story, Why and Compare.
 
 import type { JSX } from 'preact';
 import { maxInline, ServiceTable } from '../diagram/services.tsx';

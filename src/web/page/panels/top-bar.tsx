@@ -1,4 +1,4 @@
-// The bar at the top: the branch that is shown, and what concerns the whole page.
+// The top bar: the branch menu and page-wide actions.
 
 import type { JSX } from 'preact';
 import { compareWith, other } from '../state/comparison.ts';
@@ -38,7 +38,7 @@ function Arrow(): JSX.Element {
   );
 }
 
-/** The branch that is shown, and beside it the one that it is compared with. */
+/** The shown branch, and the one it is compared with. */
 function Branches(): JSX.Element | null {
   const t = texts.value;
   const all = branches.value;

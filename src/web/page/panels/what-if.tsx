@@ -1,9 +1,9 @@
-// Other futures, or pasts: each is played in a branch of its own, and shown beside the one that is there.
+// What-if questions. Each is computed as a new branch and compared with the shown one.
 
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { Explanation } from '../../../explain/explanation.ts';
-import type { Happening, Otherwise } from '../../protocol.ts';
+import type { Happening, Variation } from '../../protocol.ts';
 import { compareWith } from '../state/comparison.ts';
 import { notify } from '../state/notices.ts';
 import { calm, pace } from '../state/preferences.ts';
@@ -14,48 +14,48 @@ import { second } from '../timeline/format-time.ts';
 import type { Choice } from './menu.tsx';
 
 export interface WhatIf {
-  /** What stands after "What if". */
+  /** The text after "What if". */
   readonly question: string;
-  /** Of the branch. */
+  /** The name of the new branch. */
   readonly name: string;
-  /** The line that is typed, or that is not. */
+  /** The command that is added, changed or left out. */
   readonly line?: string;
   readonly isLeftOut?: boolean;
-  readonly otherwise: Otherwise;
+  readonly variation: Variation;
 }
 
-/** What is being played. */
-const imagined = signal<{ readonly name: string } | undefined>(undefined);
-/** How much of it has been, from 0 to 1. */
-const played = signal(0);
+/** The what-if branch that is being computed. */
+const pending = signal<{ readonly name: string } | undefined>(undefined);
+/** Its progress, from 0 to 1. */
+const progress = signal(0);
 
-export function takeImagined(part: number): void {
-  played.value = part;
+export function takeWhatIfProgress(part: number): void {
+  progress.value = part;
 }
 
-/** Plays it while time goes on, and compares. */
-async function imagine({ name, otherwise }: WhatIf): Promise<void> {
-  if (imagined.value !== undefined) return;
+/** Computes the branch while time continues, then compares it. */
+async function compute({ name, variation }: WhatIf): Promise<void> {
+  if (pending.value !== undefined) return;
   const mine = { name };
-  imagined.value = mine;
-  played.value = 0;
-  const answer = await askWhatIf(name, otherwise);
-  if (imagined.value !== mine) return;
-  imagined.value = undefined;
+  pending.value = mine;
+  progress.value = 0;
+  const answer = await askWhatIf(name, variation);
+  if (pending.value !== mine) return;
+  pending.value = undefined;
   if ('refused' in answer) {
     notify({ what: 'refused', why: answer.refused });
     return;
   }
   compareWith(answer.branch);
-  // What begins now is seen only when time goes on.
-  if (otherwise.kind === 'line' && speed.value === 0 && !calm.value) {
+  // A command typed now has a visible effect only if time runs.
+  if (variation.kind === 'line' && speed.value === 0 && !calm.value) {
     tell({ kind: 'speed', speed: pace.value });
   }
 }
 
 type Line = Extract<Happening, { readonly what: 'line' }>;
 
-/** The line that somebody typed just before a moment, and what it did. */
+/** The command typed just before a moment, and its effect. */
 function lineBefore(at: number): { readonly line: Line; readonly did: Happening | undefined } | undefined {
   const all = marks.value.happenings;
   const i = all.findLastIndex((each) => each.what === 'line' && each.at <= at && at - each.at < second);
@@ -65,7 +65,7 @@ function lineBefore(at: number): { readonly line: Line; readonly did: Happening 
   return { line, did: did !== undefined && did.at - line.at < second ? did : undefined };
 }
 
-/** A line that was typed, undone or typed otherwise. */
+/** Variations that leave out or change a typed command. */
 function otherLines(at: number): readonly WhatIf[] {
   const t = texts.value;
   const { line, did } = lineBefore(at) ?? {};
@@ -80,7 +80,7 @@ function otherLines(at: number): readonly WhatIf[] {
             question,
             name,
             line: text.slice(text.indexOf('docker service update')),
-            otherwise: { ...typed, text },
+            variation: { ...typed, text },
           },
         ];
   };
@@ -94,7 +94,7 @@ function otherLines(at: number): readonly WhatIf[] {
       : []),
     ...(undone === undefined
       ? []
-      : [{ question: undone[0], name: undone[1], line: line.line, isLeftOut: true, otherwise: typed }]),
+      : [{ question: undone[0], name: undone[1], line: line.line, isLeftOut: true, variation: typed }]),
   ];
 }
 
@@ -103,32 +103,32 @@ function moreManagers(): readonly WhatIf[] {
   const more = count < 3 ? 3 : count < 5 ? 5 : 7;
   if (count === 0 || count >= more) return [];
   const [question, name] = texts.value.moreManagers(more);
-  return [{ question, name, otherwise: { kind: 'managers', managers: more } }];
+  return [{ question, name, variation: { kind: 'managers', managers: more } }];
 }
 
 function typedNow([question, name]: readonly [string, string], machine: string, line: string): WhatIf {
-  return { question, name, line, otherwise: { kind: 'line', machine, text: line } };
+  return { question, name, line, variation: { kind: 'line', machine, text: line } };
 }
 
-/** What could be otherwise about a machine: its loss or return of power now, and whatever befell it last. */
+/** What-ifs for a machine: a crash or restart now, and undoing its last fault. */
 export function whatIfsOfMachine(name: string): readonly WhatIf[] {
   const t = texts.value;
   const machine = machines.value.find((each) => each.name === name);
   if (machine === undefined) return [];
   const { truth, role } = machine;
-  const befell = marks.value.happenings.findLast(
+  const lastFault = marks.value.happenings.findLast(
     (each) => (each.what === 'power-lost' || each.what === 'cut-off') && each.machine === name,
   );
   const terminal = machines.value.find((each) => each.truth === 'on' && each.name !== name)?.name ?? name;
   return [
     ...(truth === 'on' ? [typedNow(t.losesPower(name), terminal, `lab crash ${name}`)] : []),
     ...(truth === 'off' ? [typedNow(t.comesBack(name), terminal, `lab restart ${name}`)] : []),
-    ...(truth !== 'on' && befell !== undefined ? otherLines(befell.at) : []),
+    ...(truth !== 'on' && lastFault !== undefined ? otherLines(lastFault.at) : []),
     ...(role === 'manager' ? moreManagers() : []),
   ];
 }
 
-/** What could be otherwise about something that was explained: first the roots of its causes. */
+/** What-ifs for an explanation, starting with its root causes. */
 export function whatIfsOf({ subject, chain }: Explanation, task: string | undefined): readonly WhatIf[] {
   const roots = chain.filter(({ root }) => root === 'command' || root === 'fault');
   const place = machines.value.find(
@@ -140,40 +140,40 @@ export function whatIfsOf({ subject, chain }: Explanation, task: string | undefi
     ...(place === undefined ? [] : whatIfsOfMachine(place.name)),
     ...(isOfManagers ? moreManagers() : []),
   ];
-  return all.filter(({ name }, i) => all.findIndex((each) => each.name === name) === i).slice(0, most);
+  return all.filter(({ name }, i) => all.findIndex((each) => each.name === name) === i).slice(0, maxWhatIfs);
 }
 
-const most = 4;
+const maxWhatIfs = 4;
 
-/** For a menu. */
+/** What-ifs as menu entries. */
 export function choicesOf(whatIfs: readonly WhatIf[]): readonly Choice[] {
   const t = texts.value;
   return whatIfs.map((whatIf) => ({
     what: `${t.whatIf} ${whatIf.question}`,
     more: t.whatIfMore,
-    choose: () => void imagine(whatIf),
+    choose: () => void compute(whatIf),
   }));
 }
 
 function stop(): void {
-  imagined.value = undefined;
-  tell({ kind: 'stop-imagining' });
+  pending.value = undefined;
+  tell({ kind: 'cancel-what-if' });
 }
 
-/** How far the other future has come, and the way out. */
-export function Imagining(): JSX.Element | null {
+/** The progress of a what-if branch, with a button to cancel it. */
+export function WhatIfProgress(): JSX.Element | null {
   const t = texts.value;
-  if (imagined.value === undefined) return null;
+  if (pending.value === undefined) return null;
   return (
     <div class="notice imagining">
       <div role="status">
-        <b>{imagined.value.name}</b>
-        <p>{t.imagines}</p>
+        <b>{pending.value.name}</b>
+        <p>{t.computingWhatIf}</p>
       </div>
       <button type="button" class="button second" onClick={stop}>
-        {t.stopImagining}
+        {t.cancelWhatIf}
       </button>
-      <progress aria-label={t.imagines} value={played.value} />
+      <progress aria-label={t.computingWhatIf} value={progress.value} />
     </div>
   );
 }
@@ -186,7 +186,7 @@ export function WhatIfs({ whatIfs }: { readonly whatIfs: readonly WhatIf[] }): J
       <h3 class="label">{t.whatIf}</h3>
       <div>
         {whatIfs.map((whatIf) => (
-          <button key={whatIf.name} type="button" class="try" onClick={() => void imagine(whatIf)}>
+          <button key={whatIf.name} type="button" class="try" onClick={() => void compute(whatIf)}>
             <b>{whatIf.question}</b>
             {whatIf.line !== undefined && (
               <code>{whatIf.isLeftOut === true ? <s>{whatIf.line}</s> : whatIf.line}</code>

@@ -11,7 +11,7 @@ export const other = signal<number | undefined>(undefined);
 export const comparison = signal<Comparison | Refusal | undefined>(undefined);
 
 interface Reason {
-  /** The branch beside, if it is of that one. */
+  /** The comparison branch, if the explanation belongs to it. */
   readonly branch: number | undefined;
   readonly explanation: Explained;
 }
@@ -19,11 +19,11 @@ interface Reason {
 /** Why the two differ. */
 export const reasons = signal<readonly Reason[]>([]);
 
-/** How much has happened in the other branch. */
+/** The number of events in the comparison branch. */
 const happenedBeside = computed(() => beside.value?.marks.happenings.length);
 
-/** How long after a happening the branches are compared anew, milliseconds. */
-const pause = 400;
+/** The delay between an event and the next comparison, in milliseconds. */
+const delay = 400;
 
 export function compareWith(branch: number | undefined): void {
   other.value = branch;
@@ -51,14 +51,14 @@ async function compare(a: number, b: number): Promise<void> {
   ];
 }
 
-/** Compares again when something has happened. */
+/** Repeats the comparison after each event. */
 export function followComparison(): void {
   let timer = 0;
   let isBusy = false;
-  const look = async (a: number, b: number): Promise<void> => {
-    // One after the other, for causes take a while: the next is always about what is there then.
+  const refresh = async (a: number, b: number): Promise<void> => {
+    // Explanations are slow, so only one comparison runs at a time.
     if (isBusy) {
-      timer = window.setTimeout(look, pause, a, b);
+      timer = window.setTimeout(refresh, delay, a, b);
       return;
     }
     isBusy = true;
@@ -70,6 +70,7 @@ export function followComparison(): void {
     marks.value;
     happenedBeside.value;
     clearTimeout(timer);
-    if (b !== undefined) timer = window.setTimeout(look, comparison.peek() === undefined ? 0 : pause, a, b);
+    if (b !== undefined)
+      timer = window.setTimeout(refresh, comparison.peek() === undefined ? 0 : delay, a, b);
   });
 }

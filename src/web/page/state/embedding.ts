@@ -1,8 +1,8 @@
-// A page that embeds this one hides what it does not need: `?hide=top,words,time,terminal`.
+// An embedding page can hide parts: `?hide=top,words,time,terminal`.
 
 const parts = ['top', 'words', 'time', 'terminal'];
 
-/** Classes of the page for what is hidden. */
+/** CSS classes for the hidden parts. */
 export const hidden = (new URLSearchParams(location.search).get('hide') ?? '')
   .split(',')
   .filter((part) => parts.includes(part))

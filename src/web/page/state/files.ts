@@ -1,4 +1,4 @@
-// Saving the world and opening it again.
+// Saving, sharing and opening worlds and files.
 
 import { fileText } from '../../../base/file-text.ts';
 import { maxFileLength, type UserFile } from '../../protocol.ts';
@@ -12,10 +12,10 @@ import { terminal } from './preferences.ts';
 import { isIdle } from './terminals.ts';
 import { askFile } from './worker-link.ts';
 
-/** Larger files are none of ours, megabytes. */
+/** Larger files are not read. */
 const maxMegabytes = 200;
 
-const endings = { plan: 'json', script: 'sh', session: 'session' } as const;
+const extensions = { plan: 'json', script: 'sh', session: 'session' } as const;
 
 function download(name: string, content: Blob): void {
   const link = document.createElement('a');
@@ -25,10 +25,10 @@ function download(name: string, content: Blob): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
 }
 
-export async function save(as: keyof typeof endings): Promise<void> {
+export async function save(as: keyof typeof extensions): Promise<void> {
   const file = await askFile(as);
   if ('refused' in file) notify({ what: 'refused', why: file.refused });
-  else download(`swarm.${endings[as]}`, new Blob([file.text], { type: 'text/plain' }));
+  else download(`swarm.${extensions[as]}`, new Blob([file.text], { type: 'text/plain' }));
 }
 
 export function saveSession(): Promise<void> {
@@ -53,7 +53,7 @@ export async function share(): Promise<void> {
     await navigator.clipboard.writeText(link);
     notify({ what: 'copied' });
   } catch {
-    // The page may be embedded, or not be served securely: then the visitor copies it.
+    // The clipboard is not available in some frames or without HTTPS, so the user copies the link.
     showLink(link);
   }
 }
@@ -105,7 +105,7 @@ export function openPasted(): void {
   addEventListener('paste', onPaste, { capture: true });
 }
 
-/** Opens what is dropped on the page. */
+/** Opens files that are dropped on the page. */
 export function openDropped(): void {
   const over = (isOver: boolean) => {
     document.documentElement.classList.toggle('dropping', isOver);

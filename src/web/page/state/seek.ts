@@ -1,35 +1,35 @@
-// Going to another moment: while one is under way, only the last wish waits.
+// Seeks to another moment. While one seek is in flight, only the latest target is queued.
 
 import { effect } from '@preact/signals';
 import { tell } from './worker-link.ts';
 import { end, now } from './world.ts';
 
-let wish: number | undefined;
-let isUnderWay = false;
-/** A moment that looks like the one before brings no frame: then the next wish goes after this time, milliseconds. */
-const longest = 250;
+let target: number | undefined;
+let isInFlight = false;
+/** A seek that changes nothing produces no frame, so the next one is sent after this many milliseconds. */
+const timeout = 250;
 let timer = 0;
 
 export function seek(to: number): void {
-  wish = Math.round(Math.max(0, Math.min(end.peek(), to)));
-  go();
+  target = Math.round(Math.max(0, Math.min(end.peek(), to)));
+  send();
 }
 
-function go(): void {
-  if (isUnderWay || wish === undefined || wish === now.peek()) return;
-  isUnderWay = true;
-  tell({ kind: 'seek', to: wish });
-  wish = undefined;
+function send(): void {
+  if (isInFlight || target === undefined || target === now.peek()) return;
+  isInFlight = true;
+  tell({ kind: 'seek', to: target });
+  target = undefined;
   clearTimeout(timer);
-  timer = window.setTimeout(arrive, longest);
+  timer = window.setTimeout(arrive, timeout);
 }
 
 function arrive(): void {
-  isUnderWay = false;
-  go();
+  isInFlight = false;
+  send();
 }
 
-/** The next frame shows the moment that was asked for. */
+/** A frame with a new time completes the seek. */
 export function followSeeks(): void {
   effect(() => {
     now.value;

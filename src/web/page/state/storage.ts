@@ -1,5 +1,5 @@
-// Keeps the world and its branches for a reload, in IndexedDB: a session may have more than the 5 MB that localStorage takes, and writing
-// there would stop the page. Each tab has its own; a new tab begins with the newest.
+// Stores the world and its branches for a reload. It uses IndexedDB, because localStorage blocks the page and
+// holds only 5 MB. Each tab has its own world; a new tab starts with the newest.
 
 import { effect } from '@preact/signals';
 import { askFile } from './worker-link.ts';
@@ -7,12 +7,12 @@ import { branches, end, files, marks } from './world.ts';
 
 const database = 'swarmlab';
 const store = 'worlds';
-/** Worlds of so many tabs are kept. */
-const most = 8;
-/** How often the world is kept while something happens, milliseconds. */
-const pause = 4_000;
+/** The number of tabs whose worlds are kept. */
+const maxWorlds = 8;
+/** The interval between saves while something changes, in milliseconds. */
+const saveInterval = 4_000;
 
-interface Kept {
+interface StoredWorld {
   readonly tab: string;
   readonly at: number;
   readonly text: string;
@@ -33,15 +33,15 @@ function done<T>(request: IDBRequest<T>): Promise<T> {
   });
 }
 
-/** The name of this tab, which outlives a reload. */
+/** The ID of this tab. It survives a reload. */
 function tab(): string {
   const name = sessionStorage.getItem('swarmlab.tab') ?? crypto.randomUUID();
   sessionStorage.setItem('swarmlab.tab', name);
   return name;
 }
 
-async function allKept(db: IDBDatabase): Promise<readonly Kept[]> {
-  const all: readonly Kept[] = await done(db.transaction(store).objectStore(store).getAll());
+async function allStored(db: IDBDatabase): Promise<readonly StoredWorld[]> {
+  const all: readonly StoredWorld[] = await done(db.transaction(store).objectStore(store).getAll());
   return [...all].sort((a, b) => b.at - a.at);
 }
 
@@ -58,27 +58,27 @@ export function restartFresh(): void {
   location.reload();
 }
 
-/** The text of the world that this tab had, or that any had last; undefined if there is none, or nothing may be kept. */
+/** The stored world of this tab, or else the newest one; undefined if there is none or storage is not available. */
 export async function lastWorld(): Promise<string | undefined> {
   try {
     if (sessionStorage.getItem(freshKey) !== null) return undefined;
-    const all = await allKept(await opened());
+    const all = await allStored(await opened());
     return (all.find((each) => each.tab === tab()) ?? all[0])?.text;
   } catch {
     return undefined;
   }
 }
 
-async function keep(text: string): Promise<void> {
+async function write(text: string): Promise<void> {
   const db = await opened();
-  const old = (await allKept(db)).slice(most);
+  const old = (await allStored(db)).slice(maxWorlds);
   const worlds = db.transaction(store, 'readwrite').objectStore(store);
   for (const each of old) worlds.delete(each.tab);
-  await done(worlds.put({ tab: tab(), at: Date.now(), text } satisfies Kept));
+  await done(worlds.put({ tab: tab(), at: Date.now(), text } satisfies StoredWorld));
   sessionStorage.removeItem(freshKey);
 }
 
-/** Keeps the world from now on: soon after a change, and when the page is left. */
+/** Stores the world soon after each change, and when the page is hidden. */
 export function keepWorlds(): void {
   let timer = 0;
   const save = async () => {
@@ -86,7 +86,7 @@ export function keepWorlds(): void {
     timer = 0;
     try {
       const file = await askFile('page');
-      if ('text' in file) await keep(file.text);
+      if ('text' in file) await write(file.text);
     } catch {
       // Storage is not available, as in some private windows. The page works without it.
     }
@@ -100,7 +100,7 @@ export function keepWorlds(): void {
     branches.value;
     marks.value;
     end.value;
-    if (timer === 0 && end.peek() > 0) timer = window.setTimeout(queueSave, pause);
+    if (timer === 0 && end.peek() > 0) timer = window.setTimeout(queueSave, saveInterval);
   });
   // An edited file is stored immediately.
   effect(() => {

@@ -1,16 +1,16 @@
-// The way to the worker, which has the world.
+// Sends messages and questions to the worker.
 
 import type {
   Answers,
   Comparison,
   Explained,
-  Otherwise,
   Question,
   ToPage,
   ToWorker,
+  Variation,
 } from '../../protocol.ts';
 
-/** A worker, or what stands in for it. */
+/** A worker, or a test double. */
 export interface Post {
   postMessage(message: ToWorker): void;
 }
@@ -49,7 +49,7 @@ function ask(question: Question): Promise<Answer> {
 
 const noAnswer: Refusal = { refused: 'no answer' };
 
-/** @param where another branch or moment than the one that is shown */
+/** @param where default: the branch and moment that are shown */
 export async function askWhy(
   subject: string,
   where: { readonly branch?: number; readonly at?: number } = {},
@@ -68,8 +68,8 @@ export async function askComparison(a: number, b: number): Promise<Comparison | 
   return 'rows' in answer || 'refused' in answer ? answer : noAnswer;
 }
 
-export async function askWhatIf(name: string, otherwise: Otherwise): Promise<Answers['what-if'] | Refusal> {
-  const answer = await ask({ about: 'what-if', name, otherwise });
+export async function askWhatIf(name: string, variation: Variation): Promise<Answers['what-if'] | Refusal> {
+  const answer = await ask({ about: 'what-if', name, variation });
   return 'branch' in answer || 'refused' in answer ? answer : noAnswer;
 }
 

@@ -1,4 +1,4 @@
-// What the page knows of the world: signals that the worker's messages set. Parts of the page that read one are drawn anew when it changes.
+// The page's view of the world: signals that the worker's messages set.
 
 import { batch, signal } from '@preact/signals';
 import type { MachinePicture, Picture } from '../../../observe/view-model.ts';
@@ -10,7 +10,7 @@ const noMarks: Marks = { terms: [], happenings: [], busy: [], missing: [] };
 
 export const now = signal(0);
 export const end = signal(0);
-/** At which time runs now; 0 while it stands still. */
+/** Virtual seconds per second; 0 while paused. */
 export const speed = signal(0);
 export const behind = signal(false);
 /** Undefined until the first frame. */
@@ -38,7 +38,7 @@ export function takeFrame(frame: Frame): void {
   });
 }
 
-/** The machines after a frame; those that did not change stay the same objects. */
+/** The machines after a frame. Unchanged machines keep their identity. */
 function changed(before: readonly MachinePicture[], frame: Frame): readonly MachinePicture[] {
   const news = frame.machines ?? [];
   if (news.length === 0 && before.length === frame.machineCount) return before;

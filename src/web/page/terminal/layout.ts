@@ -1,6 +1,7 @@
 // Measures and wraps terminal text.
 
 import { wrapped } from '../../../base/wrap.ts';
+import { clickMark } from '../../protocol.ts';
 
 const wide =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\u{1f300}-\u{1f64f}\u{20000}-\u{3fffd}]/u;
@@ -49,8 +50,11 @@ export function breakRows(
 /** Wraps commands and sentences. Table rows, and progress lines that are redrawn in place, stay whole. */
 export function wrapProse(output: string, width: number): string {
   const staysWhole = (line: string) => /\S {2,}\S|\r/.test(line) || line.includes('\u001b[');
+  // The click mark takes no room.
+  const wrap = (line: string) =>
+    (line.startsWith(clickMark) ? clickMark : '') + wrapped(line.replace(clickMark, ''), width);
   return output
     .split('\n')
-    .map((line) => (staysWhole(line) ? line : wrapped(line, width)))
+    .map((line) => (staysWhole(line) ? line : wrap(line)))
     .join('\n');
 }

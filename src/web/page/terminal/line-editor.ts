@@ -1,21 +1,21 @@
-// A line that somebody is typing, and what keys do to it.
+// Line editing with the keys of bash.
 
 export interface Draft {
   readonly text: string;
-  /** Where the cursor is, in characters. */
+  /** The cursor position, in code points. */
   readonly at: number;
 }
 
 export const empty: Draft = { text: '', at: 0 };
 
-/** Everything that typing can lead to. */
+/** The effect of a key. */
 export type KeyResult =
   | { readonly what: 'draft'; readonly draft: Draft }
   | { readonly what: 'enter' | 'interrupt' | 'end' | 'complete' | 'older' | 'newer' | 'clear' };
 
 const escapes = '\u001b';
 
-/** Splits what a terminal sends into keys: an escape sequence, or one letter. */
+/** Splits terminal input into keys: escape sequences and single characters. */
 export function keysOf(data: string): readonly string[] {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals send them.
   return data.replaceAll('\r\n', '\r').match(/\u001b\[[\d;]*[A-Za-z~]|\u001bO[A-Z]|\u001b.|[\s\S]/gu) ?? [];
@@ -108,7 +108,7 @@ function wordAfter(characters: readonly string[], at: number): number {
   return to;
 }
 
-/** What a line becomes when its last word is completed, and the candidates to show if there are several. */
+/** Completes the word before the cursor. `show` lists the candidates if they are ambiguous. */
 export function complete(
   { text, at }: Draft,
   { word, candidates }: { readonly word: string; readonly candidates: readonly string[] },

@@ -1,4 +1,4 @@
-// Sentences with names in them, which stand out. Whatever users chose comes in as a value, and is always text.
+// Sentences with highlighted names. User-chosen names are passed as values and are always rendered as text.
 
 import type { JSX } from 'preact';
 

@@ -77,7 +77,6 @@ export const pageTexts = {
     '. Everything is simulated in this tab, so you can break whatever you like.',
   ] as readonly IntroPart[],
   deployStack: 'Deploy a stack',
-  help: 'Help',
 
   // Separators between clauses and between sentences.
   comma: ', ',

@@ -54,7 +54,6 @@ export const pageTexts: typeof english = {
     '，失败的任务就会被替换。一切都在这个标签页里模拟，可以放心破坏。',
   ],
   deployStack: '部署堆栈',
-  help: '帮助',
   wentOn: '照原样继续',
   firstBranch: '从头开始',
   savePlan: '计划',

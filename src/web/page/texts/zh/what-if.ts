@@ -6,8 +6,8 @@ import type { whatIfTexts as english } from '../en/what-if.ts';
 export const whatIfTexts: typeof english = {
   whatIf: '如果',
   whatIfMore: '在旁边播放另一种未来',
-  imagines: '正在播放另一种未来……',
-  stopImagining: '停止',
+  computingWhatIf: '正在播放另一种未来……',
+  cancelWhatIf: '停止',
   undone: (happening) => {
     switch (happening.what) {
       case 'power-lost':

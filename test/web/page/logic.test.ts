@@ -3,11 +3,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { marksOf } from '../../../src/web/page/diagram/service-colours.ts';
+import { breakRows, wrapProse } from '../../../src/web/page/terminal/layout.ts';
 import { applyKey, complete, type Draft, empty, keysOf } from '../../../src/web/page/terminal/line-editor.ts';
 import { ruleText } from '../../../src/web/page/texts/rule-text.ts';
 import { moment } from '../../../src/web/page/timeline/format-time.ts';
 import { layOut } from '../../../src/web/page/timeline/track-layout.ts';
-import type { Marks } from '../../../src/web/protocol.ts';
+import { clickMark, type Marks } from '../../../src/web/protocol.ts';
 import { rest } from './scenes.ts';
 
 function typed(keys: string, from: Draft = empty): Draft {
@@ -33,6 +34,20 @@ test('a word is completed as far as all candidates agree', () => {
     text: 'docker service  | wc',
     at: 15,
   });
+});
+
+test('the line being typed breaks before the last column, also with wide characters', () => {
+  expect(breakRows('abcd一二三', { row: 0, column: 2 }, 6)).toEqual({
+    text: 'abc\r\nd一二\r\n三',
+    end: { row: 2, column: 2 },
+  });
+});
+
+test('on a narrow screen sentences and commands wrap, and tables do not', () => {
+  const table = 'ID   NAME   MODE   REPLICAS';
+  expect(wrapProse(`${clickMark}$ docker service ls\n${table}\n`, 16)).toBe(
+    `${clickMark}$ docker service\nls\n${table}\n`,
+  );
 });
 
 test('moments are never rounded up', () => {

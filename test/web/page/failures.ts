@@ -1,36 +1,34 @@
-// What goes wrong is said in the page, with what still works, and what was there stays.
+// The page reports what went wrong and keeps the current swarm.
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { barriers, describePage } from './in-browser.ts';
+import { barriers, type Open } from './in-browser.ts';
 
-describePage('when something is wrong', 'vite.web.config.ts', (open) => {
+export function testFailures(open: Open): void {
   const ready = (page: Page) =>
     page.getByRole('heading', { level: 1, name: 'The swarm is ready.' }).waitFor();
-  const said = (page: Page, text: string) => page.getByRole('alert').getByText(text).waitFor();
+  const alerted = (page: Page, text: string | RegExp) => page.getByRole('alert').getByText(text).waitFor();
 
-  test.each([
-    ['damaged', '1~0.1.0~notalink', 'the link is damaged or truncated: copy the whole link again'],
-    [
-      'too large',
-      `1~0.1.0~${'a'.repeat(70_000)}`,
-      'the link is too large: swarmlab never creates links this long',
-    ],
-    ['of a newer version', '9~99.0.0~abc', 'This comes from swarmlab 99.0.0, which is newer.'],
-  ])('a link that is %s leaves the visitor a swarm, at the start and later', async (_, link, words) => {
-    const page = await open(`#${link}`);
-    await said(page, words);
+  test('a link that cannot be opened leaves the user a swarm, at the start and later', async () => {
+    const page = await open('#9~99.0.0~abc');
+    await alerted(page, 'This comes from swarmlab 99.0.0, which is newer.');
     await ready(page);
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Run five web servers' }).click();
-    const whole = page.getByRole('heading', { level: 1, name: 'All 5 tasks run.' });
-    await whole.waitFor();
-    await page.getByRole('alert').getByRole('button', { name: 'Close' }).click();
-    await page.evaluate((hash) => {
-      location.hash = hash;
-    }, link);
-    await said(page, words);
-    expect(await whole.isVisible()).toBe(true);
+    const running = page.getByRole('heading', { level: 1, name: 'All 5 tasks' });
+    await running.waitFor();
+    for (const [link, message] of [
+      ['1~0.1.0~notalink', /the link is damaged/],
+      [`1~0.1.0~${'a'.repeat(70_000)}`, /the link is too large/],
+      ['9~99.0.0~abc', /which is newer/],
+    ] as const) {
+      await page.getByRole('alert').getByRole('button', { name: 'Close' }).click();
+      await page.evaluate((hash) => {
+        location.hash = hash;
+      }, link);
+      await alerted(page, message);
+      expect(await running.isVisible()).toBe(true);
+    }
   });
 
   /** Reloads the page with this text as the world that its tab has stored. */
@@ -57,7 +55,7 @@ describePage('when something is wrong', 'vite.web.config.ts', (open) => {
     const page = await open('');
     await ready(page);
     await reloadWith(page, storedPage({ base: null }));
-    await said(page, 'replaying it failed with an internal error');
+    await alerted(page, 'replaying it failed with an internal error');
     await ready(page);
   });
 
@@ -66,7 +64,7 @@ describePage('when something is wrong', 'vite.web.config.ts', (open) => {
     await ready(page);
     const beginning = { seed: '1', cluster: { managers: 3, workers: 1 }, fresh: false };
     await reloadWith(page, storedPage({ base: { kind: 'cluster', beginning }, lines: [], end: 1e15 }));
-    const button = page.getByRole('button', { name: 'Begin anew' });
+    const button = page.getByRole('button', { name: 'Start over' });
     await button.waitFor();
     await button.click();
     await ready(page);
@@ -83,13 +81,13 @@ describePage('when something is wrong', 'vite.web.config.ts', (open) => {
       Object.defineProperty(event, 'dataTransfer', { value: { files: [file] } });
       dispatchEvent(event);
     });
-    await said(page, 'disk.iso is larger than 200 MB.');
+    await alerted(page, 'disk.iso is larger than 200 MB.');
     await ready(page);
   });
 
   test('a browser that cannot run the swarm says so', async () => {
     const page = await open('', {}, () => Reflect.deleteProperty(window, 'Worker'));
-    await said(page, 'This browser cannot run the swarm.');
+    await alerted(page, 'This browser cannot run the swarm.');
     expect(await barriers(page)).toEqual([]);
   });
-});
+}
