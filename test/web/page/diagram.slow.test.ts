@@ -206,10 +206,14 @@ describePage('the diagram', 'test/web/page/vite.config.ts', (open) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  const screens = { 1366: laptop, 1440: { viewport: { width: 1440, height: 900 } }, 390: phone };
   test.runIf(shots !== undefined).each(Object.entries(plans))('screenshots of %s', async (name, plan) => {
-    for (const [width, options] of Object.entries(screens)) {
-      const { page } = await show(plan, options);
+    const { page } = await show(plan);
+    for (const [width, height] of [
+      [1366, 768],
+      [1440, 900],
+      [390, 844],
+    ] as const) {
+      await page.setViewportSize({ width, height });
       for (const colorScheme of ['light', 'dark'] as const) {
         await page.emulateMedia({ colorScheme });
         await page.screenshot({ path: join(shots ?? '', `${name}-${width}-${colorScheme}.png`) });
