@@ -117,6 +117,7 @@ describePage('the diagram', 'test/web/page/vite.config.ts', (open) => {
       'Tasks of myshop_database are pending: no node fits.',
       'The managers mark worker2 as down.',
     ]);
+    expect(await clipped(page, '.task, .volume b')).toEqual([]);
     expect((await page.locator('.story li').nth(2).boundingBox())?.y).toBeLessThan(700);
     expect(await textsOf(suggestions(page).first().locator('code'))).toEqual(['lab restart worker2']);
     expect(await barriers(page)).toEqual([]);

@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import { type MachinePicture, type Picture, swarmsOf, totalTasks } from '../../../observe/view-model.ts';
 import type { ComparisonRow, Marks } from '../../protocol.ts';
 import { Machine } from '../diagram/machines.tsx';
+import { Pending } from '../diagram/pending.tsx';
 import { Requests } from '../diagram/requests.tsx';
 import { other as compared, comparison, reasons } from '../state/comparison.ts';
 import { BranchBeside } from '../state/explanation.ts';
@@ -98,6 +99,7 @@ function Future({ letter, picture, other, told }: FutureProps): JSX.Element {
         <h2>{first === undefined || isAnswer ? goesOn : plain(t.happening(first)).replace(/[.。]$/, '')}</h2>
         <p>{t.tasksRun(running, wanted)}</p>
       </header>
+      <Pending swarm={picture} />
       <div class="nodes">
         {picture.machines.map((machine) => (
           <Machine
