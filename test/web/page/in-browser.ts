@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { build } from 'vite';
-import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, vi } from 'vitest';
 import { isInstalled } from '../../installed.ts';
 import { findChromium, serveFolder } from './browser.ts';
 
@@ -48,7 +48,10 @@ export function describePage(
     const errors: string[] = [];
 
     beforeAll(async () => {
+      // Vitest sets NODE_ENV to `test`, which would select the development builds of libraries.
+      vi.stubEnv('NODE_ENV', 'production');
       await build({ configFile, logLevel: 'error', build: { outDir: folder, emptyOutDir: true } });
+      vi.unstubAllEnvs();
       ({ address, server } = await serveFolder(folder));
       browser = await chromium.launch({ ...(executablePath !== undefined && { executablePath }) });
     }, 120_000);

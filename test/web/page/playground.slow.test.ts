@@ -55,7 +55,7 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     await run.repeat(typed, seconds * 1e6);
     const plan: Plan = { swarmlab: 'plan', version: 1, ...beginning, lines, until: `${seconds}s` };
     const link = await linkText({ plan, digest: run.swarm.world.digest, release });
-    const page = await open(`#${link}`, { ...options, reducedMotion: 'reduce' });
+    const page = await open(`#${link}`, { reducedMotion: 'reduce', ...options });
     await page.getByRole('button', { name: `${t.branch} main` }).waitFor();
     return page;
   }
@@ -113,7 +113,7 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
   });
 
   test('a stack file is opened, edited, checked and deployed, and is kept by a reload and a link', async () => {
-    const page = await openPaused([], 4, { ...laptop, colorScheme: 'dark' });
+    const page = await openPaused([], 4, { ...laptop, colorScheme: 'dark', reducedMotion: 'no-preference' });
     const content = (of: Page) => of.getByRole('textbox', { name: t.fileContent });
     const chooser = page.waitForEvent('filechooser');
     await button(page, t.open).click();
@@ -129,7 +129,10 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     await content(page).fill(shop);
     await button(page, t.deploy).click();
     await button(page, t.play).click();
-    await shows(page, /docker stack deploy -d -c 'My Shop.yml' my-shop[\s\S]*Creating service my-shop_web/);
+    await shows(
+      page,
+      /docker stack deploy -d -c 'My Shop.yml' my-shop[\s\S]*Creating service my-shop_web\nmanager1:~\$/,
+    );
     await button(page, t.pause).click();
     await button(page, t.share).click();
     await page.getByText(t.linkCopied).waitFor();

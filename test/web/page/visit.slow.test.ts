@@ -8,7 +8,7 @@ import type { ToPage } from '../../../src/web/protocol.ts';
 import { Playground } from '../../../src/web/worker/playground.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { compareAllPrograms } from './programs.ts';
-import { chinese, keyboard, mouse, thumb, type Visitor } from './visitor.ts';
+import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
 
 const { SHOTS: shots } = process.env;
 
@@ -16,8 +16,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
   test.each([
     ['by mouse', mouse],
     ['by keyboard alone', keyboard],
-    ['on a phone', thumb],
-    ['in Chinese', chinese],
+    ['on a phone, in Chinese', thumb],
   ])(
     '%s',
     async (how, visitor) => {

@@ -36,8 +36,6 @@ export const mouse: Visitor = {
   },
 };
 
-export const chinese: Visitor = { ...mouse, texts: zh, options: { locale: 'zh-CN' } };
-
 /** A keyboard user, who needs a visible focus. */
 export const keyboard: Visitor = {
   texts: en,
@@ -67,11 +65,11 @@ export const keyboard: Visitor = {
 };
 
 export const thumb: Visitor = {
-  texts: en,
-  options: phone,
+  texts: zh,
+  options: { ...phone, locale: 'zh-CN' },
   press: (thing) => thing.tap(),
   async turnTo(page, part) {
-    await page.getByRole('navigation', { name: en.parts }).getByRole('button', { name: en[part] }).tap();
+    await page.getByRole('navigation', { name: zh.parts }).getByRole('button', { name: zh[part] }).tap();
   },
   typeAt: (page) => page.locator('.screen').tap(),
   async dragTo(page, second) {

@@ -70,6 +70,11 @@ function connect(opened: Screen, element: HTMLElement): () => void {
       });
     }),
     effect(() => {
+      // A suggestion that disappears under the pointer gets no leave event.
+      suggestions.value;
+      ghost.value = '';
+    }),
+    effect(() => {
       theme.value;
       opened.applyTheme();
     }),
