@@ -218,16 +218,29 @@ export function runsNewTask(record: RunRecord, serviceId: string): (world: Swarm
 
 /** Suggests a rollback, if the previous spec's tasks would run. */
 export function rollbackAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
-  if (service.previousSpec === undefined) return undefined;
-  const { name } = service.spec;
-  const fix = { text: msg('rollBack'), command: `docker service rollback ${name}` };
-  const rollback = changeService(record, fix, service, (spec) => spec, true);
-  return rollback && verifiedAdvice(record, [rollback], runsNewTask(record, service.id));
+  const { id, previousSpec, spec } = service;
+  if (previousSpec === undefined) return undefined;
+  const fix = { text: msg('rollBack'), command: `docker service rollback ${spec.name}` };
+  const rollback = changeService(record, fix, service, (unchanged) => unchanged, true);
+  // A task in a crash loop also runs for a moment, so only new tasks of the previous spec count.
+  const known = new Set(
+    record
+      .state()
+      ?.tasksOfService(id)
+      .map((task) => task.id),
+  );
+  const runsPreviousSpec = (world: SwarmWorld) =>
+    runningTasks(world, id).some((task) => !known.has(task.id) && equalData(task.spec, previousSpec.task));
+  return rollback && verifiedAdvice(record, [rollback], runsPreviousSpec);
 }
 
-/** Suggests a rollback if the task belongs to an update that failures have paused. */
+/** Suggests a rollback if the task belongs to a paused update, or has failed during an update. */
 export function failedUpdateAdvice(record: RunRecord, task: Task): readonly Fix[] | undefined {
   const service = record.state()?.get('service', task.serviceId);
-  if (service?.updateStatus?.state !== 'paused' || !equalData(service.spec.task, task.spec)) return undefined;
-  return rollbackAdvice(record, service);
+  if (service === undefined || !equalData(service.spec.task, task.spec)) return undefined;
+  const update = service.updateStatus?.state;
+  const hasFailed = task.status.state === TaskState.Failed || task.status.state === TaskState.Rejected;
+  return update === 'paused' || (update === 'updating' && hasFailed)
+    ? rollbackAdvice(record, service)
+    : undefined;
 }

@@ -98,6 +98,17 @@ test('a deploy that is rolled back quotes docker stack deploy and names the imag
   ]);
 });
 
+test('a paused update whose tasks keep crashing suggests the rollback, for the service and for a task', async () => {
+  const script = `docker service create --name web --replicas 3 nginx:1; lab image nginx:2 --exit 1 --after 2s
+    docker service update -d --image nginx:2 web; sleep 20`;
+  const service = await explainAfter(script, 'web');
+  expect(service.line).toBe('The updater pauses web: 1 of 3 tasks failed (33.3%), above the limit of 0%.');
+  const task = await explainAfter(script, service.chain.find(({ root }) => root === 'image')?.actor ?? '');
+  for (const { suggestions } of [service, task]) {
+    expect(suggestions?.map(({ command }) => command)).toEqual(['docker service rollback web']);
+  }
+});
+
 test('a healthy worker that is marked down is traced to the crash of the leader', async () => {
   const why = await explainAfter(
     `lab cluster --managers 3 --workers 3 --seed playground; lab wait to 9.162737s

@@ -11,7 +11,7 @@ import type { RunRecord } from '../../src/explain/record.ts';
 const englishWords =
   /\b(the|of|is|are|was|has|have|had|and|or|to|in|on|it|its|for|with|not|no|than|that|which)\b/i;
 /** Service names in tests that are also ordinary words in sentences. */
-const ordinary = new Set(['job', 'other', 'old']);
+const ordinary = new Set(['job', 'other', 'old', 'free']);
 /** Text that is not translated: quotations and command lines. */
 const kept = [/“[^”]*”|"[^"]*"/g, /\b(docker|lab) [^。，]*/g];
 

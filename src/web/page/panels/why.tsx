@@ -86,6 +86,7 @@ export function ExplanationView({
     <div class="stack wide">
       {isHeaded && <h2>{line}</h2>}
       <Chain chain={chain} />
+      {suggestions !== undefined && <Advice suggestions={suggestions} />}
       <dl class="facts">
         {next !== undefined && (
           <>
@@ -108,7 +109,6 @@ export function ExplanationView({
           </>
         )}
       </dl>
-      {suggestions !== undefined && <Advice suggestions={suggestions} />}
       {nodes !== undefined && nodes.length > 1 && <Nodes nodes={nodes} />}
     </div>
   );
