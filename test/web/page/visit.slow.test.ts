@@ -76,8 +76,10 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
       await visitor.press(button(t.stopComparing));
       await page.getByRole('region', { name: 'B', exact: true }).waitFor({ state: 'detached' });
 
-      await visitor.press(machine('worker2').getByRole('button', { name: t.taskStates.running }));
-      await page.getByRole('heading', { level: 2, name: /\.4/ }).waitFor();
+      const card = machine('worker2').getByRole('button', { name: t.taskStates.running });
+      const task = await card.locator('.name').innerText();
+      await visitor.press(card);
+      await page.getByRole('heading', { level: 2, name: task.replace(/\s/g, '') }).waitFor();
       await look('6 why');
 
       await visitor.press(button(t.share));
