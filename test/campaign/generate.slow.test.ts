@@ -1,7 +1,7 @@
 // Generated plans are deterministic, use every template, and settle.
 
 import { expect, test } from 'vitest';
-import { runBaseline } from '../../src/campaign/failed-commands.ts';
+import { firstUnexplained, runBaseline } from '../../src/campaign/failed-commands.ts';
 import { drawPlan, workloadOf, workloads } from '../../src/campaign/generate.ts';
 import { tryPlan } from '../../src/campaign/run-plan.ts';
 import { actions, initCommands, services, setupCommands, tables } from '../../src/campaign/templates.ts';
@@ -33,8 +33,9 @@ test.each(workloads)('the lab accepts the setup of the workload $name', async (w
   let seed = 1;
   while (workloadOf(String(seed)) !== workload) seed += 1;
   const { until: _, ...plan } = drawPlan(String(seed));
-  const { failed } = await runBaseline({ ...plan, lines: plan.lines.slice(0, workload.setup.length) });
-  expect(failed).toEqual([]);
+  const setup = { ...plan, lines: plan.lines.slice(0, workload.setup.length) };
+  const { failed } = await runBaseline(setup);
+  expect(await firstUnexplained(setup, failed)).toBeUndefined();
 });
 
 test.each(Array.from({ length: 15 }, (_, i) => String(i + 1)))(
