@@ -139,7 +139,7 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     const link = await page.evaluate(() => navigator.clipboard.readText());
 
     await page.reload();
-    await shows(page, /manager1:~\$/);
+    await shows(page, /Creating service my-shop_web\nmanager1:~\$/);
     await paste(page, 'vi other.yml\n');
     await button(page, 'My Shop.yml').click();
     expect(await content(page).inputValue()).toBe(shop);

@@ -11,11 +11,15 @@ import { files } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { CheckReport } from './check-report.tsx';
 
-/** Saves the draft unless that would only create an empty file. */
+/** A new file that is still empty does not count as changed. */
+function isChanged(file: UserFile): boolean {
+  return !isSaved(file) && (file.text !== '' || files.value.some(({ name }) => name === file.name));
+}
+
 function save(): void {
   const file = draft.value;
-  if (file === undefined || file.name === '' || isSaved(file)) return;
-  if (file.text !== '' || files.value.some(({ name }) => name === file.name)) write(file);
+  if (file !== undefined && isChanged(file))
+    write({ ...file, name: file.name || unusedName('stack', 'yml') });
 }
 
 function close(): void {
@@ -42,7 +46,7 @@ export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
     <Modal
       title={t.files}
       class="editor"
-      closeLabel={isSaved(file) ? t.close : t.saveAndClose}
+      closeLabel={isChanged(file) ? t.saveAndClose : t.close}
       onClose={saveAndClose}
     >
       <div class="row file-row">
@@ -109,7 +113,7 @@ export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
           </button>
         )}
         {command !== undefined && <code class="command">$ {command}</code>}
-        {!isSaved(file) && (
+        {isChanged(file) && (
           <button type="button" class="quiet discard" onClick={close}>
             {t.discard}
           </button>
