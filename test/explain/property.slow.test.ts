@@ -1,5 +1,5 @@
-// Properties of every explanation of every run: it follows the style rules, and its chain has a command,
-// fault, timer or random draw as its root.
+// Properties of every explanation of every run: it follows the style rules, and its chain starts at a command,
+// a fault or the behaviour of an image.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

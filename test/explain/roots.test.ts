@@ -4,11 +4,16 @@
 import process from 'node:process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { SwarmWorld } from '../../src/cluster/types.ts';
 import { causesOf } from '../../src/explain/causes.ts';
 import { chainOf } from '../../src/explain/explanation.ts';
 import { type Change, RunRecord } from '../../src/explain/record.ts';
 import { perform, setUpTrial } from '../cluster/run-trial.ts';
 import { trials } from '../cluster/trial.ts';
+import { play } from './harness.ts';
+
+/** The most changes to trace per run. */
+const maxChanges = 150;
 
 /** The name of the service that a change of a task or service belongs to. */
 function serviceChanged(record: RunRecord, { event }: Change): string | undefined {
@@ -25,22 +30,57 @@ function serviceAddressed(record: RunRecord, seq: number): string | undefined {
   return 'serviceId' in body.call ? record.nameOf('service', body.call.serviceId) : undefined;
 }
 
-test('every change is traced to a command or a fault, and not to another service', () => {
+function expectOwnRoots(world: SwarmWorld): void {
+  const record = RunRecord.of(world);
+  const stride = Math.ceil(record.changes.length / maxChanges);
+  for (const change of record.changes.filter(({ index }) => index % stride === 0)) {
+    const [root] = chainOf(causesOf(record, change));
+    const place = `change ${change.index}: ${JSON.stringify(root)}`;
+    expect(root?.root, place).toMatch(/^(?:command|fault)$/);
+    const changed = serviceChanged(record, change);
+    if (changed !== undefined)
+      expect(serviceAddressed(record, root?.event ?? 0) ?? changed, place).toBe(changed);
+  }
+}
+
+const numRuns = Number(process.env.WALKS ?? 6);
+
+test('after random faults and commands, every change is traced to one of them', () => {
   fc.assert(
     fc.property(trials, (trial) => {
       const swarm = setUpTrial(trial);
       perform(swarm, trial);
-      const record = RunRecord.of(swarm.world);
-      const stride = Math.ceil(record.changes.length / 100);
-      for (const change of record.changes.filter(({ index }) => index % stride === 0)) {
-        const [root] = chainOf(causesOf(record, change));
-        const place = `change ${change.index}: ${JSON.stringify(root)}`;
-        expect(root?.root, place).toMatch(/^(?:command|fault)$/);
-        const changed = serviceChanged(record, change);
-        if (changed !== undefined)
-          expect(serviceAddressed(record, root?.event ?? 0) ?? changed, place).toBe(changed);
-      }
+      expectOwnRoots(swarm.world);
     }),
-    { numRuns: Number(process.env.WALKS ?? 8) },
+    { numRuns },
+  );
+});
+
+test('when services come and go in quick succession, none is traced to another', () => {
+  const step = fc.record({
+    name: fc.constantFrom('web', 'db', 'log'),
+    replicas: fc.nat(4),
+    pause: fc.constantFrom('1ms', '20ms', '2s'),
+  });
+  fc.assert(
+    fc.property(fc.array(step, { minLength: 6, maxLength: 10 }), (steps) => {
+      const { world } = play({ managers: 1, workers: 1 }, (lab) => {
+        const existing = new Set<string>();
+        for (const { name, replicas, pause } of steps) {
+          if (!existing.has(name)) {
+            existing.add(name);
+            lab.service.create(name, { image: 'nginx', replicas: replicas + 1 });
+          } else if (replicas > 0) lab.service.scale(name, replicas);
+          else {
+            existing.delete(name);
+            lab.service.remove(name);
+          }
+          lab.wait(pause);
+        }
+        lab.wait('10s');
+      });
+      expectOwnRoots(world);
+    }),
+    { numRuns },
   );
 });
