@@ -77,7 +77,8 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
       await page.getByRole('region', { name: 'B', exact: true }).waitFor({ state: 'detached' });
 
       const card = machine('worker2').getByRole('button', { name: t.taskStates.running });
-      const task = await card.locator('.name').innerText();
+      await card.waitFor();
+      const [task = 'no card'] = await card.locator('.name').allTextContents();
       await visitor.press(card);
       await page.getByRole('heading', { level: 2, name: task.replace(/\s/g, '') }).waitFor();
       await look('6 why');
