@@ -106,9 +106,7 @@ async function firstRender(browser: Browser): Promise<BenchRow[]> {
       await opened.goto(address, { waitUntil: 'commit' });
       await opened.waitForFunction(() => document.querySelector('.node') !== null);
       times.push(await opened.evaluate(() => performance.now()));
-      early = kilobytes(
-        requested.filter((name) => !/(?:playground|terminals|screen)-/.test(name)),
-      );
+      early = kilobytes(requested.filter((name) => !/(?:playground|terminals|screen)-/.test(name)));
     });
   }
   const all = kilobytes([
