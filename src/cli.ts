@@ -13,7 +13,7 @@ import type { CheckFlags, Shard } from './cli/check.ts';
 import type { PlayFlags } from './cli/play.ts';
 import type { RunFlags } from './cli/run-common.ts';
 import type { ServeFlags } from './cli/serve.ts';
-import { kindOf } from './io/file-kind.ts';
+import { fileKindOf } from './io/file-kind.ts';
 import type { Speed } from './serve/pacer.ts';
 
 interface ShellFlags {
@@ -153,7 +153,7 @@ program
   .option('--json', 'print the event log and the outcome as lines of JSON')
   .option('--quiet', 'print only the outcome')
   .action(async (file: string, flags: RunFlags, command: Command) => {
-    const kind = kindOf(file);
+    const kind = fileKindOf(file);
     if (kind === 'script') {
       const { scriptCommand } = await withoutHeaders(() => import('./cli/run-script.ts'));
       exitCode = await scriptCommand(file, flags);

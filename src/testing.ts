@@ -7,7 +7,7 @@ import { addFaultCounts, type FaultCounts, noFaults } from './campaign/fault-cou
 import type { FaultKind } from './campaign/fault-rounds.ts';
 import type { FaultOptions } from './campaign/generators.ts';
 import { reportOf } from './campaign/report.ts';
-import { tryPlan } from './campaign/run-plan.ts';
+import { runAndCheck } from './campaign/run-plan.ts';
 import { parseProperty } from './session/conditions/parse.ts';
 import type { Plan } from './session/plan/plan.ts';
 import { verdictText } from './session/properties/failure.ts';
@@ -61,10 +61,10 @@ export function holds(...properties: readonly (string | LabProperty)[]): PlanPre
     const whole = withProperties(plan, lines);
     let linesRun = 0;
     let failed: readonly FailedCommand[] = [];
-    const { broken, faults } = await tryPlan(whole, {
+    const { broken, faults } = await runAndCheck(whole, {
       properties: custom,
       onEnd: (session, _, failedCommands) => {
-        linesRun = session.typed?.until(session.swarm.world.now).length ?? 0;
+        linesRun = session.history?.until(session.swarm.world.now).length ?? 0;
         failed = failedCommands;
       },
     });

@@ -5,11 +5,11 @@ import type { Swarm } from '../cluster/swarm.ts';
 import { type Fiber, sleepUntil, type Wait } from '../engine/fiber.ts';
 
 /** The value that a fiber returned, or the error that it threw. */
-export type End<R> = { readonly result: R } | { readonly error: unknown };
+export type FiberEnd<R> = { readonly result: R } | { readonly error: unknown };
 
 /** A handle on a started fiber. `end` is undefined until the fiber finishes. */
-export interface Task<R> {
-  readonly end: End<R> | undefined;
+export interface FiberHandle<R> {
+  readonly end: FiberEnd<R> | undefined;
   /** Stops a waiting fiber. Its `finally` blocks run, and it produces no result. */
   cancel(): void;
 }
@@ -26,7 +26,7 @@ export class Fibers {
    * Starts a fiber and runs it until its first wait.
    * @param onEnd called when the fiber finishes, unless it is cancelled
    */
-  start<R>(fiber: Fiber<R>, onEnd?: (end: End<R>) => void): Task<R> {
+  start<R>(fiber: Fiber<R>, onEnd?: (end: FiberEnd<R>) => void): FiberHandle<R> {
     const task = new RunningFiber(fiber, onEnd);
     this.#running.add(task);
     task.onCancel = () => this.#running.delete(task);
@@ -40,8 +40,8 @@ export class Fibers {
   }
 
   /** Ends every waiting fiber with a `WorldReplaced` error. Call it when another world replaces this one. */
-  leave(): void {
-    for (const task of [...this.#running]) task.leave();
+  abortAll(): void {
+    for (const task of [...this.#running]) task.abort();
   }
 
   /** The earliest deadline of any fiber, in microseconds of virtual time. Infinity if none has a deadline. */
@@ -89,20 +89,20 @@ export class Fibers {
 }
 
 /** The scheduler's view of a fiber, independent of its result type. */
-interface ScheduledFiber extends Task<unknown> {
+interface ScheduledFiber extends FiberHandle<unknown> {
   readonly wait: Wait | undefined;
   advance(): void;
-  leave(): void;
+  abort(): void;
 }
 
-class RunningFiber<R> implements Task<R>, ScheduledFiber {
+class RunningFiber<R> implements FiberHandle<R>, ScheduledFiber {
   readonly #fiber: Fiber<R>;
-  readonly #onEnd: ((end: End<R>) => void) | undefined;
-  end: End<R> | undefined;
+  readonly #onEnd: ((end: FiberEnd<R>) => void) | undefined;
+  end: FiberEnd<R> | undefined;
   wait: Wait | undefined;
   onCancel: () => void = () => {};
 
-  constructor(fiber: Fiber<R>, onEnd: ((end: End<R>) => void) | undefined) {
+  constructor(fiber: Fiber<R>, onEnd: ((end: FiberEnd<R>) => void) | undefined) {
     this.#fiber = fiber;
     this.#onEnd = onEnd;
   }
@@ -122,11 +122,11 @@ class RunningFiber<R> implements Task<R>, ScheduledFiber {
     this.#onEnd?.(this.end);
   }
 
-  leave(): void {
+  abort(): void {
     // The fiber that is replacing the world is running, not waiting. It continues.
     if (this.wait === undefined) return;
     this.cancel();
-    this.end = { error: new WorldLeft() };
+    this.end = { error: new WorldReplaced() };
     this.#onEnd?.(this.end);
   }
 
@@ -141,8 +141,8 @@ class RunningFiber<R> implements Task<R>, ScheduledFiber {
 }
 
 /** A fiber was aborted because another world replaced its own. */
-export class WorldLeft extends Error {
-  override readonly name = 'WorldLeft';
+export class WorldReplaced extends Error {
+  override readonly name = 'WorldReplaced';
 
   constructor() {
     super('the world was replaced');
@@ -150,8 +150,8 @@ export class WorldLeft extends Error {
 }
 
 /** A fiber was aborted because the world reached its time or event limit. */
-export class OutOfTime extends Error {
-  override readonly name = 'OutOfTime';
+export class LimitReached extends Error {
+  override readonly name = 'LimitReached';
 }
 
 /** Upper bounds on a run. */
@@ -161,7 +161,7 @@ export interface Limits {
   readonly events: number;
 }
 
-export const endless: Limits = { time: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
+export const noLimits: Limits = { time: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
 
 /**
  * Runs the world until a fiber finishes.
@@ -171,7 +171,7 @@ export const endless: Limits = { time: Number.MAX_SAFE_INTEGER, events: Number.M
 export function drive<R>(
   swarm: Swarm,
   fiber: Fiber<R>,
-  { time, events }: Limits = endless,
+  { time, events }: Limits = noLimits,
   wake?: number,
 ): R {
   const fibers = new Fibers(swarm);
@@ -181,7 +181,7 @@ export function drive<R>(
     const withinLimits = fibers.step(time) && swarm.world.handled < events;
     if (!withinLimits && task.end === undefined) {
       task.cancel();
-      throw new OutOfTime('the command did not finish within the limits of the run');
+      throw new LimitReached('the command did not finish within the limits of the run');
     }
   }
   if ('error' in task.end) throw task.end.error;

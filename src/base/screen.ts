@@ -17,10 +17,10 @@ export type Colour = keyof typeof colourCodes;
 export type Paint = (colour: Colour | undefined, text: string) => string;
 
 /** For output that is not a terminal. */
-export const unpainted: Paint = (_colour, text) => text;
+export const noColour: Paint = (_colour, text) => text;
 
 /** The prompt for the next line of an incomplete command. */
-export const unfinishedPrompt = '> ';
+export const continuationPrompt = '> ';
 
 export interface Screen {
   /** Functions, because the user can resize the window. */

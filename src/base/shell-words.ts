@@ -3,7 +3,7 @@
 import { ScenarioFailure } from './failure.ts';
 
 /** @throws ScenarioFailure for an unterminated quote */
-export function lineWords(line: string): readonly string[] {
+export function splitCommandLine(line: string): readonly string[] {
   const words: string[] = [];
   let word: string | undefined;
   let rest = line;

@@ -34,7 +34,7 @@ export function object(checks: ReadonlyMap<string, Check>): Check {
 /**
  * Rejects a key that resembles a known one. Other unknown keys are allowed: they are the author's own data.
  */
-export function refuseMisspelt(what: string, value: object, known: readonly string[]): void {
+export function rejectMisspelt(what: string, value: object, known: readonly string[]): void {
   for (const key of Object.keys(value)) {
     if (!known.includes(key) && nearestWord(key, known) !== undefined) {
       throw new ScenarioFailure(unknownText(what, key, known));
@@ -59,7 +59,7 @@ export function list(check: Check): Check {
 
 export const text: Check = kind('string', 'a string');
 export const number: Check = kind('number', 'a number');
-export const truth: Check = kind('boolean', 'true or false');
+export const boolean: Check = kind('boolean', 'true or false');
 export const callback: Check = kind('function', 'a function');
 
 function kind(type: 'string' | 'number' | 'boolean' | 'function', words: string): Check {
@@ -71,7 +71,7 @@ function kind(type: 'string' | 'number' | 'boolean' | 'function', words: string)
 export const time: Check = (what, value) => void duration(what, value);
 
 /** Accepts a string that `parse` accepts, and reports the parser's message otherwise. */
-export function readable(parse: (text: string) => unknown): Check {
+export function parsable(parse: (text: string) => unknown): Check {
   return (what, value) => {
     if (typeof value !== 'string') throw invalid(what, 'a string', value);
     parsed(what, value, parse);
@@ -166,6 +166,6 @@ function distance(from: string, to: string): number {
 }
 
 /** Whether a string is a non-negative integer that a number holds exactly. */
-export function isWhole(text: string): boolean {
+export function isNonNegativeInteger(text: string): boolean {
   return /^(?:0|[1-9]\d{0,14})$/.test(text);
 }

@@ -1,11 +1,11 @@
 // Shell arithmetic: 64-bit integers, variables by name, and assignments.
 
-export class ArithmeticProblem extends Error {
-  override readonly name = 'ArithmeticProblem';
+export class ArithmeticError extends Error {
+  override readonly name = 'ArithmeticError';
 }
 
 /** Access to variables. The implementation evaluates the subscript. */
-export interface Names {
+export interface VariableAccess {
   readonly get: (name: string, subscript: string | undefined) => string;
   readonly set: (name: string, subscript: string | undefined, value: string) => void;
 }
@@ -44,9 +44,9 @@ interface Target {
 const maxDepth = 64;
 
 /** @throws ArithmeticProblem */
-export function evaluate(text: string, names: Names, depth = 0): bigint {
+export function evaluate(text: string, names: VariableAccess, depth = 0): bigint {
   if (depth > maxDepth)
-    throw new ArithmeticProblem(`${text}: expression recursion level exceeded (error token is "${text}")`);
+    throw new ArithmeticError(`${text}: expression recursion level exceeded (error token is "${text}")`);
   if (/^\s*$/.test(text)) return 0n;
   return new Evaluator(text, names, depth).run();
 }
@@ -57,14 +57,14 @@ const maxCached = 1_000;
 
 class Evaluator {
   readonly #text: string;
-  readonly #names: Names;
+  readonly #names: VariableAccess;
   readonly #depth: number;
   readonly #tokens: readonly Token[];
   #next = 0;
   /** Positive in a short-circuited branch, where assignments and division by zero have no effect. */
   #skipping = 0;
 
-  constructor(text: string, names: Names, depth: number) {
+  constructor(text: string, names: VariableAccess, depth: number) {
     this.#text = text;
     this.#names = names;
     this.#depth = depth;
@@ -90,9 +90,9 @@ class Evaluator {
     return found;
   }
 
-  #problem(what: string, at = this.#tokens[this.#next]?.at ?? this.#text.length): ArithmeticProblem {
+  #problem(what: string, at = this.#tokens[this.#next]?.at ?? this.#text.length): ArithmeticError {
     const rest = this.#text.slice(at).trimStart();
-    return new ArithmeticProblem(`${this.#text.trimStart()}: ${what} (error token is "${rest}")`);
+    return new ArithmeticError(`${this.#text.trimStart()}: ${what} (error token is "${rest}")`);
   }
 
   run(): bigint {

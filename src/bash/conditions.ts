@@ -1,16 +1,16 @@
 // Conditional expressions: `[[ $x == a* ]]`, `test` and `[`.
 
 import type { Fiber } from '../engine/fiber.ts';
-import { Mistake } from './errors.ts';
+import { ShellError } from './errors.ts';
 import { patternOf, piecesOf, textOf } from './expand.ts';
 import { trace } from './interpreter.ts';
-import { calculate } from './names.ts';
-import { fits } from './pattern.ts';
-import { shownWord } from './quote.ts';
+import { matchesShellPattern } from './pattern.ts';
+import { quoteIfNeeded } from './quote.ts';
 import type { Shell } from './shell.ts';
 import { Input } from './streams.ts';
 import type { Condition, WordNode } from './syntax.ts';
-import { Items } from './variables.ts';
+import { evaluateArithmetic } from './variable-access.ts';
+import { ShellArray } from './variables.ts';
 
 export function* conditionHolds(shell: Shell, condition: Condition): Fiber<boolean> {
   switch (condition.type) {
@@ -30,7 +30,7 @@ export function* conditionHolds(shell: Shell, condition: Condition): Fiber<boole
       return (yield* textOf(shell, condition.word)) !== '';
     case 'CondUnary': {
       const operand = yield* textOf(shell, condition.operand);
-      yield* trace(shell, `[[ ${condition.operator} ${shownWord(operand)} ]]`);
+      yield* trace(shell, `[[ ${condition.operator} ${quoteIfNeeded(operand)} ]]`);
       return unaryTest(shell, condition.operator, operand);
     }
     case 'CondBinary': {
@@ -40,7 +40,7 @@ export function* conditionHolds(shell: Shell, condition: Condition): Fiber<boole
       if (operator === '==' || operator === '=' || operator === '!=') {
         const pattern = yield* patternOf(shell, condition.right);
         yield* trace(shell, `[[ ${left} ${operator} ${pattern} ]]`);
-        return fits(left, pattern, shell.options.has('nocasematch')) !== (operator === '!=');
+        return matchesShellPattern(left, pattern, shell.options.has('nocasematch')) !== (operator === '!=');
       }
       return binaryTest(shell, left, operator, yield* textOf(shell, condition.right), true);
     }
@@ -61,9 +61,11 @@ function* matches(shell: Shell, text: string, word: WordNode): Fiber<boolean> {
   try {
     found = new RegExp(regex, shell.options.has('nocasematch') ? 'i' : '').exec(text);
   } catch {
-    throw new Mistake(`[[: invalid regular expression \`${source}'`);
+    throw new ShellError(`[[: invalid regular expression \`${source}'`);
   }
-  shell.variables.demand('BASH_REMATCH').value = Items.list([...(found ?? [])].map((each) => each ?? ''));
+  shell.variables.findOrCreate('BASH_REMATCH').value = ShellArray.list(
+    [...(found ?? [])].map((each) => each ?? ''),
+  );
   return found !== null;
 }
 
@@ -117,7 +119,7 @@ function unaryTest(shell: Shell, operator: string, operand: string): boolean {
     case '-v': {
       const [, name = operand, key] = /^(\w+)\[(.*)\]$/s.exec(operand) ?? [];
       const value = shell.variables.find(name)?.value;
-      return value instanceof Items ? value.get(key ?? '0') !== undefined : value !== undefined;
+      return value instanceof ShellArray ? value.get(key ?? '0') !== undefined : value !== undefined;
     }
     case '-o':
       return shell.options.has(operand);
@@ -141,8 +143,8 @@ function binaryTest(
   isArithmetic: boolean,
 ): boolean {
   const number = (text: string): bigint => {
-    if (isArithmetic) return calculate(shell, text);
-    if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new Mistake(`${text}: integer expression expected`);
+    if (isArithmetic) return evaluateArithmetic(shell, text);
+    if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new ShellError(`${text}: integer expression expected`);
     return BigInt(text.trim().replace(/^\+/, ''));
   };
   const time = (text: string): number => shell.files.find(shell.path(text))?.time ?? Number.NEGATIVE_INFINITY;
@@ -173,9 +175,9 @@ function binaryTest(
     case '-ot':
       return time(left) < time(right);
     case '-ef':
-      return shell.files.real(shell.path(left)) === shell.files.real(shell.path(right));
+      return shell.files.realPath(shell.path(left)) === shell.files.realPath(shell.path(right));
     default:
-      throw new Mistake(`${operator}: binary operator expected`);
+      throw new ShellError(`${operator}: binary operator expected`);
   }
 }
 
@@ -184,11 +186,11 @@ const binary: ReadonlySet<string> = new Set('= == != < > -eq -ne -lt -le -gt -ge
 export function* test(shell: Shell, name: string, args: readonly string[]): Fiber<number> {
   const words = name === '[' ? args.slice(0, -1) : args;
   try {
-    if (name === '[' && args.at(-1) !== ']') throw new Mistake("missing `]'");
+    if (name === '[' && args.at(-1) !== ']') throw new ShellError("missing `]'");
     return Number(!new TestExpression(shell, words).evaluate());
   } catch (error) {
-    if (!(error instanceof Mistake)) throw error;
-    yield* shell.complain(`${name}: ${error.message}`);
+    if (!(error instanceof ShellError)) throw error;
+    yield* shell.printError(`${name}: ${error.message}`);
     return 2;
   }
 }
@@ -213,13 +215,13 @@ class TestExpression {
         return first !== '';
       case 2:
         if (first === '!') return second === '';
-        if (!/^-[a-zA-Z]$/.test(first)) throw new Mistake(`${first}: unary operator expected`);
+        if (!/^-[a-zA-Z]$/.test(first)) throw new ShellError(`${first}: unary operator expected`);
         return unaryTest(this.#shell, first, second);
       case 3:
         if (binary.has(second)) return binaryTest(this.#shell, first, second, third, false);
     }
     const result = this.#or();
-    if (this.#next < this.#words.length) throw new Mistake('too many arguments');
+    if (this.#next < this.#words.length) throw new ShellError('too many arguments');
     return result;
   }
 
@@ -243,7 +245,7 @@ class TestExpression {
 
   #primary(): boolean {
     const [first, second = '', third] = this.#words.slice(this.#next);
-    if (first === undefined) throw new Mistake('argument expected');
+    if (first === undefined) throw new ShellError('argument expected');
     if (third !== undefined && binary.has(second)) {
       this.#next += 3;
       return binaryTest(this.#shell, first, second, third, false);
@@ -251,7 +253,7 @@ class TestExpression {
     if (this.#accept('!')) return !this.#primary();
     if (this.#accept('(')) {
       const result = this.#or();
-      if (!this.#accept(')')) throw new Mistake("`)' expected");
+      if (!this.#accept(')')) throw new ShellError("`)' expected");
       return result;
     }
     if (/^-[a-zA-Z]$/.test(first) && this.#next + 1 < this.#words.length) {

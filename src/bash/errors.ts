@@ -23,14 +23,14 @@ export class Return extends Error {
 }
 
 /** `break` and `continue`, with the number of enclosing loops. */
-export class Leave extends Error {
-  override readonly name = 'Leave';
-  readonly how: 'break' | 'continue';
+export class LoopControl extends Error {
+  override readonly name = 'LoopControl';
+  readonly keyword: 'break' | 'continue';
   readonly loops: number;
 
   constructor(how: 'break' | 'continue', loops: number) {
     super();
-    this.how = how;
+    this.keyword = how;
     this.loops = loops;
   }
 }
@@ -38,18 +38,18 @@ export class Leave extends Error {
 /**
  * An error in a command, such as a bad substitution. The message is that of bash, without the file and line.
  */
-export class Mistake extends Error {
-  override readonly name = 'Mistake';
+export class ShellError extends Error {
+  override readonly name = 'ShellError';
   /** What the error aborts. In an interactive shell it is always only the line. */
-  readonly ends: 'line' | 'shell';
+  readonly aborts: 'line' | 'shell';
 
   constructor(message: string, ends: 'line' | 'shell' = 'line') {
     super(message);
-    this.ends = ends;
+    this.aborts = ends;
   }
 }
 
 /** Aborts the whole run, which would never end or would exhaust memory. */
-export class Endless extends Error {
-  override readonly name = 'Endless';
+export class LimitExceeded extends Error {
+  override readonly name = 'LimitExceeded';
 }

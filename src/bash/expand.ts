@@ -1,13 +1,13 @@
 // Word expansion: braces, tildes, parameters, commands and arithmetic, then field splitting and globbing.
 
 import type { Fiber } from '../engine/fiber.ts';
-import { Mistake } from './errors.ts';
-import { calculateText } from './names.ts';
+import { ShellError } from './errors.ts';
 import { expandParameter } from './parameters.ts';
-import { escaped, isPattern, pathsLike } from './pattern.ts';
+import { escaped, expandGlob, isPattern } from './pattern.ts';
 import type { Shell } from './shell.ts';
 import { substituteCommand, substituteProcess } from './substitute.ts';
 import type { Part, PartOf, WordNode } from './syntax.ts';
+import { expandArithmetic } from './variable-access.ts';
 
 /** A part of an expanded word, or `next` for a field boundary. */
 export type Piece =
@@ -81,7 +81,7 @@ function* expandPart(shell: Shell, part: Part, isQuoted: boolean): Fiber<readonl
     case 'CommandSubstitution':
       return found(yield* substituteCommand(shell, part.body));
     case 'ArithmeticExpansion':
-      return found(String(yield* calculateText(shell, part.expression.originalText ?? '')));
+      return found(String(yield* expandArithmetic(shell, part.expression.originalText ?? '')));
     case 'ProcessSubstitution':
       return [quoted(yield* substituteProcess(shell, part))];
     case 'TildeExpansion':
@@ -129,7 +129,7 @@ const maxWords = 1_000_000;
 /** @throws Mistake with the message of bash */
 function checkCount(count: number): void {
   if (count > maxWords) {
-    throw new Mistake(`brace expansion: failed to allocate memory for ${count} elements`);
+    throw new ShellError(`brace expansion: failed to allocate memory for ${count} elements`);
   }
 }
 
@@ -237,7 +237,7 @@ function* fieldsIn(
 function fileNames(shell: Shell, text: string, pattern: string): readonly string[] {
   const { options, files, cwd } = shell;
   if (options.has('noglob') || !isPattern(pattern)) return [text];
-  const found = pathsLike(pattern, cwd, files, options);
-  if (found.length === 0 && options.has('failglob')) throw new Mistake(`no match: ${text}`);
+  const found = expandGlob(pattern, cwd, files, options);
+  if (found.length === 0 && options.has('failglob')) throw new ShellError(`no match: ${text}`);
   return found.length > 0 || options.has('nullglob') ? found : [text];
 }

@@ -37,13 +37,13 @@ export class FileNode {
 
   /** @throws FileProblem */
   set text(text: string) {
-    if (text.length > mostCharacters) throw new FileProblem('No space left on device');
+    if (text.length > maxFileLength) throw new FileSystemError('No space left on device');
     this.#text = text;
   }
 }
 
 /** The maximum length of a file, which is held in memory. */
-export const mostCharacters = 64 * 1024 * 1024;
+export const maxFileLength = 64 * 1024 * 1024;
 
 /** A directory entry that scripts may not open. Reading it, or any path below it, fails with the reason. */
 export class Inaccessible extends FileNode {
@@ -51,7 +51,7 @@ export class Inaccessible extends FileNode {
 
   constructor(reason: string, time: number) {
     const read = (): never => {
-      throw new FileProblem(reason);
+      throw new FileSystemError(reason);
     };
     super({ size: 0, read }, 0o777, time);
     this.reason = reason;
@@ -110,15 +110,15 @@ export class Link {
 export type Node = FileNode | Folder | Link;
 
 /** A file system error, worded as in libc. */
-export class FileProblem extends Error {
-  override readonly name = 'FileProblem';
+export class FileSystemError extends Error {
+  override readonly name = 'FileSystemError';
 }
 
 const missing = 'No such file or directory';
 const maxLinks = 40;
 
 /** The error message for a path that was expected to be a folder. */
-export function whyNoFolder(node: Node | undefined): string {
+export function notAFolderMessage(node: Node | undefined): string {
   if (node === undefined) return missing;
   return node instanceof Inaccessible ? node.reason : 'Not a directory';
 }
@@ -154,7 +154,7 @@ export class FileTree {
   }
 
   /** The path with all symbolic links resolved. */
-  real(path: string): string | undefined {
+  realPath(path: string): string | undefined {
     const found = this.#walk(path, true, 0);
     return found?.node === undefined ? undefined : found.path;
   }
@@ -164,7 +164,7 @@ export class FileTree {
     follow: boolean,
     links: number,
   ): { readonly path: string; readonly node: Node | undefined } | undefined {
-    if (links > maxLinks) throw new FileProblem('Too many levels of symbolic links');
+    if (links > maxLinks) throw new FileSystemError('Too many levels of symbolic links');
     const parts = path.split('/').filter((part) => part !== '');
     let node: Node | undefined = this.root;
     let place = '';
@@ -186,8 +186,8 @@ export class FileTree {
   /** @throws FileProblem */
   read(path: string): string {
     const node = this.find(path);
-    if (node === undefined) throw new FileProblem(missing);
-    if (node.kind !== 'file') throw new FileProblem('Is a directory');
+    if (node === undefined) throw new FileSystemError(missing);
+    if (node.kind !== 'file') throw new FileSystemError('Is a directory');
     return node.text;
   }
 
@@ -195,22 +195,22 @@ export class FileTree {
    * Returns the file at a path, and creates it if necessary.
    * @throws FileProblem
    */
-  demand(path: string): FileNode {
+  findOrCreate(path: string): FileNode {
     const place = this.#walk(path, true, 0);
     const node = place?.node;
-    if (node instanceof Inaccessible) throw new FileProblem(node.reason);
+    if (node instanceof Inaccessible) throw new FileSystemError(node.reason);
     if (node?.kind === 'file') {
       node.time = this.#now();
       return node;
     }
-    if (node !== undefined) throw new FileProblem('Is a directory');
+    if (node !== undefined) throw new FileSystemError('Is a directory');
     const created = new FileNode('', 0o644, this.#now());
     this.put(place?.path ?? path, created);
     return created;
   }
 
   write(path: string, text: string): void {
-    this.demand(path).text = text;
+    this.findOrCreate(path).text = text;
   }
 
   /**
@@ -226,7 +226,7 @@ export class FileTree {
   #parentOf(path: string): readonly [folder: Folder, name: string] {
     const at = path.lastIndexOf('/');
     const folder = this.find(path.slice(0, at) || '/');
-    if (folder?.kind !== 'folder') throw new FileProblem(whyNoFolder(folder));
+    if (folder?.kind !== 'folder') throw new FileSystemError(notAFolderMessage(folder));
     return [folder, path.slice(at + 1)];
   }
 
@@ -238,7 +238,7 @@ export class FileTree {
     const node = this.find(path);
     if (node !== undefined) {
       if (parents && node.kind === 'folder') return;
-      throw new FileProblem('File exists');
+      throw new FileSystemError('File exists');
     }
     if (parents) this.makeFolder(absolute(`${path}/..`, '/'), true);
     this.put(path, new Folder(this.#now()));
@@ -248,18 +248,18 @@ export class FileTree {
   /** Names, sorted. @throws FileProblem */
   list(path: string): readonly string[] {
     const node = this.find(path);
-    if (node?.kind !== 'folder') throw new FileProblem(whyNoFolder(node));
+    if (node?.kind !== 'folder') throw new FileSystemError(notAFolderMessage(node));
     return [...node.entries.keys()].sort((a, b) => (a < b ? -1 : 1));
   }
 
   /** @throws FileProblem */
   remove(path: string): void {
     const [folder, name] = this.#parentOf(path);
-    if (!folder.entries.delete(name)) throw new FileProblem(missing);
+    if (!folder.entries.delete(name)) throw new FileSystemError(missing);
   }
 
   link(target: string, path: string): void {
-    if (this.find(path, false) !== undefined) throw new FileProblem('File exists');
+    if (this.find(path, false) !== undefined) throw new FileSystemError('File exists');
     this.put(path, new Link(target, this.#now()));
   }
 

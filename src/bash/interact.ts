@@ -1,13 +1,13 @@
 // The read-eval loop of an interactive shell.
 
-import { unfinishedPrompt } from '../base/screen.ts';
+import { continuationPrompt } from '../base/screen.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { showEnded } from './builtins/jobs.ts';
-import { Endless, Exit, Leave, Mistake, Return } from './errors.ts';
+import { reportEndedJobs } from './builtins/jobs.ts';
+import { Exit, LimitExceeded, LoopControl, Return, ShellError } from './errors.ts';
 import { Killed, until } from './processes.ts';
 import type { Shell } from './shell.ts';
 import { Input } from './streams.ts';
-import { openHeredoc, read, SyntaxProblem } from './syntax.ts';
+import { openHeredoc, parseBash, ShellSyntaxError } from './syntax.ts';
 
 /** The user's response to a prompt. */
 export type Answer =
@@ -41,7 +41,7 @@ export class Keyboard extends Input {
   }
 
   /** Reads a line for a program, without a prompt. */
-  protected *more(): Fiber<string> {
+  protected *readChunk(): Fiber<string> {
     const answer = yield* this.ask('');
     if (answer.kind === 'dropped') throw new Killed('INT');
     return answer.kind === 'line' ? `${answer.text}\n` : '';
@@ -58,11 +58,11 @@ export function* interact(
   promptOf: (shell: Shell) => string,
 ): Fiber<number> {
   for (;;) {
-    yield* showEnded(shell);
+    yield* reportEndedJobs(shell);
     const text = yield* readCommand(keyboard, promptOf(shell));
     if (text === undefined) return shell.status;
     try {
-      if (text !== '') shell.status = yield* shell.system.evaluate(shell, read(text));
+      if (text !== '') shell.status = yield* shell.system.evaluate(shell, parseBash(text));
     } catch (error) {
       if (error instanceof Exit) {
         if (error.status !== 0) shell.reportFailure({ status: error.status });
@@ -76,13 +76,14 @@ export function* interact(
 /** Handles an error that aborts the line but not the shell, and returns the line's status. */
 function* statusAfter(shell: Shell, error: unknown): Fiber<number> {
   shell.loops = 0;
-  shell.tested = 0;
-  shell.handled = 0;
+  shell.conditionDepth = 0;
+  shell.handledDepth = 0;
   if (error instanceof Killed && error.signal === 'INT') return interrupted;
-  if (error instanceof Leave || error instanceof Return) return 0;
-  if (!(error instanceof Mistake || error instanceof Endless || error instanceof SyntaxProblem)) throw error;
-  yield* shell.complain(error.message);
-  const status = error instanceof SyntaxProblem ? 2 : 1;
+  if (error instanceof LoopControl || error instanceof Return) return 0;
+  if (!(error instanceof ShellError || error instanceof LimitExceeded || error instanceof ShellSyntaxError))
+    throw error;
+  yield* shell.printError(error.message);
+  const status = error instanceof ShellSyntaxError ? 2 : 1;
   shell.reportFailure({ status, message: error.message });
   return status;
 }
@@ -90,7 +91,7 @@ function* statusAfter(shell: Shell, error: unknown): Fiber<number> {
 /** Reads a complete command, which may span lines; undefined at the end of the input. */
 function* readCommand(keyboard: Keyboard, prompt: string): Fiber<string | undefined> {
   const buffer = new LineBuffer();
-  for (let asked = prompt; ; asked = unfinishedPrompt) {
+  for (let asked = prompt; ; asked = continuationPrompt) {
     const answer = yield* keyboard.ask(asked);
     if (answer.kind === 'dropped') return '';
     // Return an incomplete command too, so that the parser reports what is missing.
@@ -125,9 +126,9 @@ export function isUnfinished(text: string): boolean {
   if (/(?:^|[^|])(?:\||\|\||&&)\s*$/.test(text)) return true;
   if (openHeredoc(text) !== undefined) return true;
   try {
-    read(text);
+    parseBash(text);
     return false;
   } catch (error) {
-    return error instanceof SyntaxProblem && error.atEnd;
+    return error instanceof ShellSyntaxError && error.atEnd;
   }
 }

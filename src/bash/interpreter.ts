@@ -2,30 +2,30 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import { conditionHolds } from './conditions.ts';
-import { Exit, Leave, Mistake } from './errors.ts';
+import { Exit, LoopControl, ShellError } from './errors.ts';
 import { fieldsOf, patternOf, textOf } from './expand.ts';
-import { FileProblem } from './files.ts';
-import { live, runTrap, runWaiting, startShell } from './lifecycle.ts';
-import { calculateText, elapsed } from './names.ts';
-import { fits } from './pattern.ts';
+import { FileSystemError } from './files.ts';
+import { runPendingTraps, runShellToExit, runTrap, startShell } from './lifecycle.ts';
+import { matchesShellPattern } from './pattern.ts';
 import { Killed, type Process, turn, until } from './processes.ts';
-import { shownWord } from './quote.ts';
+import { quoteIfNeeded } from './quote.ts';
 import { inputOf, redirected } from './redirect.ts';
 import type { Shell } from './shell.ts';
-import { runSimple } from './simple.ts';
+import { runSimple } from './simple-command.ts';
 import { Pipe, TextInput } from './streams.ts';
-import { closeOpened } from './substitute.ts';
+import { closeProcessSubstitutions } from './substitute.ts';
 import {
   type Command,
   type CommandNode,
   misreadArithmetic,
   type PipelineNode,
   type ScriptNode,
+  ShellSyntaxError,
   type StatementNode,
-  SyntaxProblem,
   selectMark,
   sourceOf,
 } from './syntax.ts';
+import { expandArithmetic, formatElapsed } from './variable-access.ts';
 
 /** Runs a script in a shell, and returns its status. */
 export function* evaluate(shell: Shell, { statements }: ScriptNode): Fiber<number> {
@@ -37,9 +37,9 @@ export function* evaluate(shell: Shell, { statements }: ScriptNode): Fiber<numbe
     try {
       status = yield* runStatement(shell, statement);
     } catch (error) {
-      const abortsLine = error instanceof Mistake && (error.ends === 'line' || shell.isInteractive);
+      const abortsLine = error instanceof ShellError && (error.aborts === 'line' || shell.isInteractive);
       if (!abortsLine || (shell.options.has('errexit') && !shell.isInteractive)) throw error;
-      yield* shell.complain(error.message);
+      yield* shell.printError(error.message);
       shell.reportFailure({ status: 1, message: error.message });
       status = 1;
       shell.status = status;
@@ -61,7 +61,7 @@ export function* runStatements(shell: Shell, statements: readonly StatementNode[
 
 function* runStatement(shell: Shell, statement: StatementNode): Fiber<number> {
   if (statement.deferredError !== undefined) {
-    throw new SyntaxProblem(statement.deferredError.message, statement.line ?? shell.line, false);
+    throw new ShellSyntaxError(statement.deferredError.message, statement.line ?? shell.line, false);
   }
   if (shell.options.has('noexec')) return 0;
   if (statement.background) return yield* startJob(shell, statement);
@@ -77,24 +77,24 @@ function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<
     const isLast = i === pipelines.length - 1;
     status = isLast
       ? yield* runPipeline(shell, pipeline)
-      : yield* tested(shell, () => runPipeline(shell, pipeline), operators.includes('||', i));
+      : yield* runAsCondition(shell, () => runPipeline(shell, pipeline), operators.includes('||', i));
     shell.status = status;
     if (status !== 0 && isLast && !pipeline.negated && countsFailures(pipeline))
       yield* onUntestedFailure(shell);
-    if (shell.waiting.length > 0) yield* runWaiting(shell);
+    if (shell.pendingSignals.length > 0) yield* runPendingTraps(shell);
   }
   return status;
 }
 
 /** Runs a command as a condition: its failure does not trigger `set -e` or the ERR trap. */
-export function* tested(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
-  shell.tested += 1;
-  if (isHandled) shell.handled += 1;
+export function* runAsCondition(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
+  shell.conditionDepth += 1;
+  if (isHandled) shell.handledDepth += 1;
   try {
     return yield* run();
   } finally {
-    shell.tested -= 1;
-    if (isHandled) shell.handled -= 1;
+    shell.conditionDepth -= 1;
+    if (isHandled) shell.handledDepth -= 1;
   }
 }
 
@@ -115,7 +115,7 @@ function countsFailures({ commands }: PipelineNode): boolean {
  * @throws Exit under `set -e`
  */
 function* onUntestedFailure(shell: Shell): Fiber<void> {
-  if (shell.tested > 0) return;
+  if (shell.conditionDepth > 0) return;
   const { status } = shell;
   shell.reportFailure({ status });
   if (!shell.isInFunction || shell.options.has('errtrace')) yield* runTrap(shell, 'ERR');
@@ -131,9 +131,9 @@ function* runPipeline(shell: Shell, pipeline: PipelineNode): Fiber<number> {
   }
   const began = shell.system.now();
   const run = () => (next === undefined && only ? runAlone(shell, only) : runStages(shell, pipeline));
-  const status = yield* pipeline.negated ? tested(shell, run) : run();
+  const status = yield* pipeline.negated ? runAsCondition(shell, run) : run();
   if (pipeline.timed === true) {
-    const real = elapsed(shell.system.now() - began);
+    const real = formatElapsed(shell.system.now() - began);
     yield* shell.write(2, `\nreal\t${real}\nuser\t0m0.000s\nsys\t0m0.000s\n`);
   }
   return pipeline.negated ? Number(status === 0) : status;
@@ -213,7 +213,7 @@ export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
   const line = command.type === 'Subshell' ? lineOf(command.body[0]) : command.line;
   if (line !== undefined && line > 0) shell.line = line + shell.lineOffset;
   system.at = shell;
-  const opened = shell.opened.length;
+  const opened = shell.substitutionDescriptors.length;
   try {
     if (command.type === 'SimpleCommand') return yield* runSimple(shell, command);
     if (command.type === 'FunctionDef') {
@@ -224,11 +224,11 @@ export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
     return yield* redirected(shell, command.redirections, () => runCompound(shell, command));
   } catch (error) {
     // A file error that the command does not report itself fails only that command.
-    if (!(error instanceof FileProblem)) throw error;
-    yield* shell.complain(error.message);
+    if (!(error instanceof FileSystemError)) throw error;
+    yield* shell.printError(error.message);
     return 1;
   } finally {
-    if (shell.opened.length > opened) closeOpened(shell, opened);
+    if (shell.substitutionDescriptors.length > opened) closeProcessSubstitutions(shell, opened);
   }
 }
 
@@ -241,9 +241,9 @@ function* runCompound(
       return yield* runStatements(shell, command.body);
     case 'Subshell': {
       const text = misreadArithmetic(command);
-      if (text !== undefined) return Number((yield* calculateText(shell, text)) === 0n);
+      if (text !== undefined) return Number((yield* expandArithmetic(shell, text)) === 0n);
       const inner = shell.copy(shell.proc);
-      return yield* live(inner, () => runStatements(inner, command.body));
+      return yield* runShellToExit(inner, () => runStatements(inner, command.body));
     }
     case 'If':
       return yield* runIf(shell, command);
@@ -261,7 +261,7 @@ function* runCompound(
     case 'ArithmeticCommand': {
       const text = command.expression.originalText ?? '';
       if (shell.options.has('xtrace')) yield* trace(shell, `(( ${text.trim()} ))`);
-      return Number((yield* calculateText(shell, text)) === 0n);
+      return Number((yield* expandArithmetic(shell, text)) === 0n);
     }
     case 'ConditionalCommand':
       return Number(!(yield* conditionHolds(shell, command.expression)));
@@ -275,7 +275,7 @@ export function* trace(shell: Shell, text: string): Fiber<void> {
 
 function* runIf(shell: Shell, { clauses, elseBody }: Command<'If'>): Fiber<number> {
   for (const { condition, body } of clauses) {
-    const status = yield* tested(shell, () => runStatements(shell, condition));
+    const status = yield* runAsCondition(shell, () => runStatements(shell, condition));
     if (status === 0) return yield* runStatements(shell, body);
   }
   return elseBody === null ? 0 : yield* runStatements(shell, elseBody);
@@ -291,10 +291,10 @@ function* runIteration(shell: Shell, body: readonly StatementNode[]): Fiber<bool
     shell.status = yield* runStatements(shell, body);
     return true;
   } catch (error) {
-    if (!(error instanceof Leave)) throw error;
+    if (!(error instanceof LoopControl)) throw error;
     shell.status = 0;
-    if (error.loops > 1 && shell.loops > 1) throw new Leave(error.how, error.loops - 1);
-    return error.how === 'continue';
+    if (error.loops > 1 && shell.loops > 1) throw new LoopControl(error.keyword, error.loops - 1);
+    return error.keyword === 'continue';
   } finally {
     shell.loops -= 1;
   }
@@ -305,7 +305,7 @@ function* runFor(shell: Shell, { variable, words, body }: Command<'For'>): Fiber
   shell.status = 0;
   for (const value of values) {
     if (shell.options.has('xtrace')) {
-      yield* trace(shell, `for ${variable} in ${values.map(shownWord).join(' ')}`);
+      yield* trace(shell, `for ${variable} in ${values.map(quoteIfNeeded).join(' ')}`);
     }
     shell.assign(variable, value);
     if (!(yield* runIteration(shell, body))) break;
@@ -338,7 +338,7 @@ function* runArithmeticFor(
   shell: Shell,
   { init, condition, update, body }: Command<'CStyleFor'>,
 ): Fiber<number> {
-  const calculate = (part: typeof init): Fiber<bigint> => calculateText(shell, part?.originalText ?? '1');
+  const calculate = (part: typeof init): Fiber<bigint> => expandArithmetic(shell, part?.originalText ?? '1');
   yield* calculate(init);
   shell.status = 0;
   while ((yield* calculate(condition)) !== 0n) {
@@ -352,7 +352,7 @@ function* runWhile(shell: Shell, { type, condition, body }: Command<'While' | 'U
   let status = 0;
   for (;;) {
     shell.loops += 1;
-    const answer = yield* tested(shell, () => runStatements(shell, condition));
+    const answer = yield* runAsCondition(shell, () => runStatements(shell, condition));
     shell.loops -= 1;
     if ((answer === 0) !== (type === 'While')) return status;
     const continues = yield* runIteration(shell, body);
@@ -363,13 +363,13 @@ function* runWhile(shell: Shell, { type, condition, body }: Command<'While' | 'U
 
 function* runCase(shell: Shell, { word, items }: Command<'Case'>): Fiber<number> {
   const text = yield* textOf(shell, word);
-  yield* trace(shell, `case ${shownWord(text)} in`);
+  yield* trace(shell, `case ${quoteIfNeeded(text)} in`);
   const ignoreCase = shell.options.has('nocasematch');
   let status = 0;
   let isMatched = false;
   for (const { patterns, body, terminator } of items) {
     for (const pattern of isMatched ? [] : patterns) {
-      isMatched ||= fits(text, yield* patternOf(shell, pattern), ignoreCase);
+      isMatched ||= matchesShellPattern(text, yield* patternOf(shell, pattern), ignoreCase);
     }
     if (!isMatched) continue;
     status = yield* runStatements(shell, body);

@@ -1,18 +1,18 @@
 // The lifecycle of a shell: subshells, nesting limits, traps and cleanup.
 
 import type { Fiber } from '../engine/fiber.ts';
-import { Endless, Exit, Leave, Mistake, Return } from './errors.ts';
+import { Exit, LimitExceeded, LoopControl, Return, ShellError } from './errors.ts';
 import { Killed, onNewStack, type Process } from './processes.ts';
 import type { Shell } from './shell.ts';
-import { read, SyntaxProblem } from './syntax.ts';
+import { parseBash, ShellSyntaxError } from './syntax.ts';
 
 /** Runs a shell's body and its EXIT trap, closes its descriptors, and returns its status. */
-export function* live(shell: Shell, body: () => Fiber<number>): Fiber<number> {
+export function* runShellToExit(shell: Shell, body: () => Fiber<number>): Fiber<number> {
   const { proc } = shell;
   const outerHandler = proc.onSignal;
   proc.onSignal = (signal) => {
     if (!shell.traps.has(signal)) return outerHandler?.(signal) ?? false;
-    if (shell.traps.get(signal) !== '') shell.waiting.push(signal);
+    if (shell.traps.get(signal) !== '') shell.pendingSignals.push(signal);
     return true;
   };
   try {
@@ -47,8 +47,8 @@ export function* nested<R>(
   run: () => Fiber<R>,
 ): Fiber<R> {
   if (shell.depth >= maxNesting) {
-    if (kind === 'shell') throw new Endless(`stopped: shells are nested ${maxNesting} deep`);
-    throw new Mistake(`${name}: maximum ${kind} nesting level exceeded (${maxNesting})`);
+    if (kind === 'shell') throw new LimitExceeded(`stopped: shells are nested ${maxNesting} deep`);
+    throw new ShellError(`${name}: maximum ${kind} nesting level exceeded (${maxNesting})`);
   }
   shell.depth += 1;
   try {
@@ -60,7 +60,7 @@ export function* nested<R>(
 }
 
 /** Runs a function or a sourced file to its end or its `return`, and then the RETURN trap. @returns its status */
-export function* returning(shell: Shell, run: () => Fiber<number>): Fiber<number> {
+export function* runUntilReturn(shell: Shell, run: () => Fiber<number>): Fiber<number> {
   let status: number;
   try {
     status = yield* run();
@@ -82,7 +82,7 @@ export function startShell(
   return shell.system.processes.start((proc) => {
     const inner = shell.copy(proc, descriptors, system);
     proc.onEnd = () => inner.descriptors.closeAll();
-    return live(inner, () => run(inner));
+    return runShellToExit(inner, () => run(inner));
   });
 }
 
@@ -91,15 +91,15 @@ function* runToExit(shell: Shell, body: () => Fiber<number>): Fiber<number> {
     return yield* body();
   } catch (error) {
     if (error instanceof Exit || error instanceof Return) return error.status;
-    if (error instanceof Leave) return 0;
+    if (error instanceof LoopControl) return 0;
     // In an interactive shell this ends only the command.
-    if (error instanceof Endless && shell.isInteractive) {
-      yield* shell.complain(error.message);
+    if (error instanceof LimitExceeded && shell.isInteractive) {
+      yield* shell.printError(error.message);
       return 1;
     }
-    if (!(error instanceof Mistake)) throw error;
-    yield* shell.complain(error.message);
-    return error.ends === 'shell' && shell.name === 'bash' && !/readonly/.test(error.message) ? 127 : 1;
+    if (!(error instanceof ShellError)) throw error;
+    yield* shell.printError(error.message);
+    return error.aborts === 'shell' && shell.name === 'bash' && !/readonly/.test(error.message) ? 127 : 1;
   }
 }
 
@@ -124,8 +124,12 @@ export function* runTrap(shell: Shell, name: string): Fiber<void> {
 }
 
 /** Runs the traps of pending signals. */
-export function* runWaiting(shell: Shell): Fiber<void> {
-  for (let signal = shell.waiting.shift(); signal !== undefined; signal = shell.waiting.shift()) {
+export function* runPendingTraps(shell: Shell): Fiber<void> {
+  for (
+    let signal = shell.pendingSignals.shift();
+    signal !== undefined;
+    signal = shell.pendingSignals.shift()
+  ) {
     yield* runTrap(shell, signal);
   }
 }
@@ -135,11 +139,11 @@ export function* evaluateText(shell: Shell, text: string): Fiber<number> {
   const { lineOffset } = shell;
   shell.lineOffset = shell.line - 1;
   try {
-    return yield* nested(shell, 'eval', 'eval', () => shell.system.evaluate(shell, read(text)));
+    return yield* nested(shell, 'eval', 'eval', () => shell.system.evaluate(shell, parseBash(text)));
   } catch (error) {
-    if (!(error instanceof SyntaxProblem)) throw error;
+    if (!(error instanceof ShellSyntaxError)) throw error;
     shell.line = error.line + shell.lineOffset;
-    yield* shell.complain(error.message);
+    yield* shell.printError(error.message);
     return 2;
   } finally {
     shell.lineOffset = lineOffset;

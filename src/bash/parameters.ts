@@ -1,14 +1,14 @@
 // Parameter expansion: `$x`, `${x:-y}`, `${a[@]/b/c}` and so on.
 
 import type { Fiber } from '../engine/fiber.ts';
-import { Mistake } from './errors.ts';
+import { ShellError } from './errors.ts';
 import { type Piece, patternOf, piecesOf, quoted, separators, textOf } from './expand.ts';
-import { calculateText, keyOf, lookUp, parted, setVariable } from './names.ts';
-import { regexOf, without } from './pattern.ts';
+import { regexOf, stripPattern } from './pattern.ts';
 import { quotedWord } from './quote.ts';
 import type { Shell } from './shell.ts';
 import type { PartOf } from './syntax.ts';
-import { Items, type Variable } from './variables.ts';
+import { expandArithmetic, keyOf, lookUp, setVariable, splitSubscript } from './variable-access.ts';
+import { ShellArray, type Variable } from './variables.ts';
 
 type Parameter = PartOf<'ParameterExpansion'>;
 type Operation = NonNullable<Parameter['operation']>;
@@ -32,7 +32,7 @@ export function* expandParameter(
     case 'ArrayKeys': {
       const value = lookUp(shell, operation.array);
       const keys =
-        value instanceof Items ? value.entries.map(([key]) => key) : value === undefined ? [] : ['0'];
+        value instanceof ShellArray ? value.entries.map(([key]) => key) : value === undefined ? [] : ['0'];
       return pieces({ values: keys, list: operation.star ? '*' : '@' });
     }
     case 'VarNamePrefix': {
@@ -45,7 +45,7 @@ export function* expandParameter(
       const name = shell.variables.find(parameter)?.reference
         ? parameter
         : (yield* readParameter(shell, parameter)).values?.[0];
-      if (name === undefined || name === '') throw new Mistake(`${parameter}: invalid indirect expansion`);
+      if (name === undefined || name === '') throw new ShellError(`${parameter}: invalid indirect expansion`);
       return yield* expandParameter(
         shell,
         { type: 'ParameterExpansion', parameter: name, operation: operation.innerOp ?? null },
@@ -53,9 +53,9 @@ export function* expandParameter(
       );
     }
     case 'BadSubstitution':
-      throw new Mistake(`\${${operation.text}}: bad substitution`, 'shell');
+      throw new ShellError(`\${${operation.text}}: bad substitution`, 'shell');
     case 'LengthSliceError':
-      throw new Mistake(`\${#${parameter}}: bad substitution`, 'shell');
+      throw new ShellError(`\${#${parameter}}: bad substitution`, 'shell');
     case 'DefaultValue':
     case 'AssignDefault':
     case 'ErrorIfUnset':
@@ -81,7 +81,7 @@ function piecesIn(shell: Shell, { values = [], list }: Value, isQuoted: boolean)
 /** @throws Mistake for an unset parameter under `set -u` */
 function checkSet(shell: Shell, parameter: string, found: Value): Value {
   if (found.values === undefined && shell.options.has('nounset')) {
-    throw new Mistake(`${parameter}: unbound variable`, 'shell');
+    throw new ShellError(`${parameter}: unbound variable`, 'shell');
   }
   return found;
 }
@@ -94,15 +94,15 @@ function* readParameter(shell: Shell, parameter: string): Fiber<Value> {
   }
   const special = specials.get(parameter);
   if (special !== undefined) return one(special(shell));
-  const [name, subscript] = parted(parameter);
+  const [name, subscript] = splitSubscript(parameter);
   const value = lookUp(shell, name);
   if (subscript === '@' || subscript === '*') {
-    const values = value instanceof Items ? value.values : value === undefined ? [] : [value];
+    const values = value instanceof ShellArray ? value.values : value === undefined ? [] : [value];
     return { values, list: subscript };
   }
-  if (subscript === undefined) return one(value instanceof Items ? value.get('0') : value);
+  if (subscript === undefined) return one(value instanceof ShellArray ? value.get('0') : value);
   const key = yield* keyOf(shell, name, subscript);
-  return one(value instanceof Items ? value.get(key) : key === '0' ? value : undefined);
+  return one(value instanceof ShellArray ? value.get(key) : key === '0' ? value : undefined);
 }
 
 const specials: ReadonlyMap<string, (shell: Shell) => string | undefined> = new Map([
@@ -158,9 +158,10 @@ function* expandDefault(
   const text = operation.word === null ? '' : yield* textOf(shell, operation.word);
   if (operation.type === 'ErrorIfUnset') {
     const why = text || (operation.checkEmpty ? 'parameter null or not set' : 'parameter not set');
-    throw new Mistake(`${parameter}: ${why}`, 'shell');
+    throw new ShellError(`${parameter}: ${why}`, 'shell');
   }
-  if (!/^[A-Za-z_]/.test(parameter)) throw new Mistake(`$${parameter}: cannot assign in this way`, 'shell');
+  if (!/^[A-Za-z_]/.test(parameter))
+    throw new ShellError(`$${parameter}: cannot assign in this way`, 'shell');
   yield* setVariable(shell, parameter, text);
   return piecesIn(shell, { values: [text] }, isQuoted);
 }
@@ -184,7 +185,7 @@ function* applyOperation(shell: Shell, parameter: string, operation: StringOpera
       return yield* substring(shell, parameter, found, operation);
     case 'PatternRemoval': {
       const pattern = yield* patternOf(shell, operation.pattern);
-      return each((value) => without(value, pattern, operation.side, operation.greedy));
+      return each((value) => stripPattern(value, pattern, operation.side, operation.greedy));
     }
     case 'PatternReplacement':
       return each(yield* replacing(shell, operation));
@@ -210,13 +211,14 @@ function* substring(
   { values = [], list }: Value,
   { offset, length }: OperationOf<'Substring'>,
 ): Fiber<Value> {
-  const from = Number(yield* calculateText(shell, offset.originalText ?? ''));
-  const count = length === null ? undefined : Number(yield* calculateText(shell, length.originalText ?? ''));
+  const from = Number(yield* expandArithmetic(shell, offset.originalText ?? ''));
+  const count =
+    length === null ? undefined : Number(yield* expandArithmetic(shell, length.originalText ?? ''));
   const whole: readonly string[] =
     list === undefined ? [...(values[0] ?? '')] : /^[@*]$/.test(parameter) ? [shell.name, ...values] : values;
   const begin = from < 0 ? whole.length + from : from;
   if (count !== undefined && count < 0 && (list !== undefined || whole.length + count < begin)) {
-    throw new Mistake(`${count}: substring expression < 0`);
+    throw new ShellError(`${count}: substring expression < 0`);
   }
   const end = count === undefined ? whole.length : count < 0 ? whole.length + count : begin + count;
   const part = begin < 0 ? [] : whole.slice(begin, end);
@@ -241,7 +243,7 @@ function transformed(
   { operator }: OperationOf<'Transform'>,
   found: Value,
 ): Value {
-  const [name] = parted(parameter);
+  const [name] = splitSubscript(parameter);
   const variable = shell.variables.find(name);
   const each = (change: (value: string) => string): Value => ({
     ...found,
@@ -266,7 +268,7 @@ function transformed(
     case 'K':
     case 'k': {
       const { value } = variable ?? {};
-      if (!(value instanceof Items)) return each(quotedWord);
+      if (!(value instanceof ShellArray)) return each(quotedWord);
       return { values: [value.entries.map(([key, item]) => `${key} ${JSON.stringify(item)}`).join(' ')] };
     }
     default:
@@ -279,7 +281,7 @@ export function attributes(variable: Variable | undefined): string {
   if (variable === undefined) return '';
   const { value, integer, reference, readonly, exported, letters } = variable;
   return [
-    value instanceof Items && (value.isTable ? 'A' : 'a'),
+    value instanceof ShellArray && (value.isAssociative ? 'A' : 'a'),
     integer && 'i',
     letters === 'lower' && 'l',
     reference && 'n',

@@ -112,7 +112,7 @@ function hasGroups(pattern: string): boolean {
   return /[?*+@!]\(/.test(pattern);
 }
 
-export function fits(text: string, pattern: string, ignoreCase = false): boolean {
+export function matchesShellPattern(text: string, pattern: string, ignoreCase = false): boolean {
   const flags = ignoreCase ? 'i' : '';
   if (hasGroups(pattern)) return new RegExp(`^(?:${regexOf(pattern)})$`, flags).test(text);
   // Match each part between stars at its first occurrence. A single regular expression would backtrack over
@@ -132,7 +132,12 @@ function after(text: string, regex: RegExp): string | undefined {
 }
 
 /** Removes the longest or shortest matching prefix or suffix. */
-export function without(text: string, pattern: string, side: 'prefix' | 'suffix', longest: boolean): string {
+export function stripPattern(
+  text: string,
+  pattern: string,
+  side: 'prefix' | 'suffix',
+  longest: boolean,
+): string {
   if (hasGroups(pattern)) return stripByTrial(text, pattern, side, longest);
   if (side === 'prefix') {
     return after(text, new RegExp(`^${regexOf(pattern, '[^]', longest ? '[^]*' : '[^]*?')}`)) ?? text;
@@ -152,7 +157,7 @@ function stripByTrial(text: string, pattern: string, side: 'prefix' | 'suffix', 
 }
 
 /** Expands a glob to sorted paths. Hidden files match only a pattern that starts with a dot. */
-export function pathsLike(
+export function expandGlob(
   pattern: string,
   cwd: string,
   files: FileTree,

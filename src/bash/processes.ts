@@ -2,7 +2,7 @@
 // they were started, so a seed always gives the same run. The caller advances time when none is ready.
 
 import type { Fiber, Wait } from '../engine/fiber.ts';
-import { Endless } from './errors.ts';
+import { LimitExceeded } from './errors.ts';
 
 export const signals = {
   HUP: 1,
@@ -117,7 +117,7 @@ export class Processes {
 
   start(body: (self: Process) => Fiber<number>): Process {
     if (this.#running.size >= maxProcesses) {
-      throw new Endless(`stopped: ${maxProcesses} processes are running at the same time`);
+      throw new LimitExceeded(`stopped: ${maxProcesses} processes are running at the same time`);
     }
     const proc = new Process(this.newId(), body);
     this.#running.set(proc.pid, proc);

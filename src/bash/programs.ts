@@ -2,13 +2,13 @@
 
 import { decodeFile } from '../base/file-text.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { live } from './lifecycle.ts';
+import { runShellToExit } from './lifecycle.ts';
 import type { Process } from './processes.ts';
 import type { Call, Program, Shell, System } from './shell.ts';
 import { Shell as NewShell } from './shell.ts';
 import { Input, Output, TextInput } from './streams.ts';
-import { withOpened } from './substitute.ts';
-import { read, SyntaxProblem } from './syntax.ts';
+import { withProcessSubstitutions } from './substitute.ts';
+import { parseBash, ShellSyntaxError } from './syntax.ts';
 
 type Lookup =
   | { readonly path: string; readonly program: Program | undefined }
@@ -25,13 +25,13 @@ export function locate(shell: Shell, name: string): Lookup {
     if (node === undefined) return { problem: 'No such file or directory', status: 127 };
     if (node.kind !== 'file') return { problem: 'Is a directory', status: 126 };
     if ((node.mode & 0o111) === 0) return { problem: 'Permission denied', status: 126 };
-    return { path, program: programAt(system, files.real(path) ?? path) };
+    return { path, program: programAt(system, files.realPath(path) ?? path) };
   }
   for (const folder of (shell.variables.text('PATH') ?? defaultPath).split(':')) {
     const path = shell.path(`${folder || '.'}/${name}`);
     const node = files.find(path);
     if (node?.kind === 'file' && (node.mode & 0o111) !== 0) {
-      return { path, program: programAt(system, files.real(path) ?? path) };
+      return { path, program: programAt(system, files.realPath(path) ?? path) };
     }
   }
   return { problem: 'command not found', status: 127 };
@@ -51,13 +51,13 @@ export function* runProgram(shell: Shell, name: string, args: readonly string[])
   const found = locate(shell, name);
   if ('problem' in found) {
     const message = `${name}: ${found.problem}`;
-    yield* shell.complain(message);
+    yield* shell.printError(message);
     shell.reportFailure({ status: found.status, words: [name, ...args], message });
     return found.status;
   }
   const { path, program } = found;
   shell.system.commands += programCost;
-  return yield* withOpened(shell, args, () =>
+  return yield* withProcessSubstitutions(shell, args, () =>
     program === undefined ? runFile(shell, name, path, args) : program(callOf(shell, args)),
   );
 }
@@ -89,7 +89,7 @@ function* runFile(shell: Shell, name: string, path: string, args: readonly strin
   const text = decodeFile(shell.files.read(path));
   const interpreter = interpreterOf(text);
   if (interpreter !== undefined && !shells.test(interpreter)) {
-    yield* shell.complain(`${name}: ${interpreter}: bad interpreter: the lab has no ${interpreter}`);
+    yield* shell.printError(`${name}: ${interpreter}: bad interpreter: the lab has no ${interpreter}`);
     return 126;
   }
   return yield* runScript(shell, text, { name, positional: args });
@@ -130,10 +130,12 @@ export function* runScript(shell: Shell, text: string, start: ScriptStart): Fibe
     if (body !== undefined) inner.functions.set(name, body);
     inner.exportedFunctions.add(name);
   }
-  inner.handled = shell.handled;
+  inner.handledDepth = shell.handledDepth;
   inner.depth = shell.depth;
   inner.descriptors = shell.descriptors.copy();
-  return yield* live(inner, () => runText(inner, savedByEditor.test(text) ? decodeFile(text) : text));
+  return yield* runShellToExit(inner, () =>
+    runText(inner, savedByEditor.test(text) ? decodeFile(text) : text),
+  );
 }
 
 /**
@@ -152,10 +154,10 @@ export function createShell(
   const { name, host, cwd, env, positional = [], options = [], isInteractive = false } = start;
   const shell = new NewShell(system, proc, { name, host, cwd, isInteractive, ...ids(system, proc) });
   for (const [variable, value] of env)
-    Object.assign(shell.variables.demand(variable), { value, exported: true });
+    Object.assign(shell.variables.findOrCreate(variable), { value, exported: true });
   const set = (variable: string, value: string) => shell.variables.set(variable, value);
-  shell.variables.demand('HOSTNAME').value = host;
-  shell.variables.demand('PWD').exported = true;
+  shell.variables.findOrCreate('HOSTNAME').value = host;
+  shell.variables.findOrCreate('PWD').exported = true;
   set('PWD', cwd);
   set('IFS', ' \t\n');
   set('OPTIND', '1');
@@ -183,9 +185,9 @@ function ids(system: System, proc: Process): { readonly id: number; readonly mai
  */
 export function* runText(shell: Shell, text: string): Fiber<number> {
   try {
-    return yield* shell.system.evaluate(shell, read(text));
+    return yield* shell.system.evaluate(shell, parseBash(text));
   } catch (error) {
-    if (!(error instanceof SyntaxProblem)) throw error;
+    if (!(error instanceof ShellSyntaxError)) throw error;
     yield* shell.write(2, `${shell.source}: line ${error.line}: ${error.message}\n`);
     return 2;
   }

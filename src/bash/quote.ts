@@ -7,7 +7,7 @@ export function quotedWord(text: string): string {
 }
 
 /** Quotes a word only if necessary. */
-export function shownWord(text: string): string {
+export function quoteIfNeeded(text: string): string {
   return text !== '' && /^[\w%+,./:=@^~\u0080-\uffff-]+$/.test(text) && !text.startsWith('~')
     ? text
     : quotedWord(text);

@@ -1,9 +1,9 @@
 // Redirections: `> file`, `2>&1`, `<<< text`.
 
 import type { Fiber } from '../engine/fiber.ts';
-import { Mistake } from './errors.ts';
+import { ShellError } from './errors.ts';
 import { fieldsOf, textOf } from './expand.ts';
-import { FileProblem } from './files.ts';
+import { FileSystemError } from './files.ts';
 import type { Shell } from './shell.ts';
 import { type Descriptors, FileOutput, Input, Output, type Stream, TextInput } from './streams.ts';
 import type { Redirection } from './syntax.ts';
@@ -26,7 +26,7 @@ export function* redirected(
       const problem = yield* redirect(shell, redirection);
       if (problem === undefined) continue;
       shell.descriptors = outer;
-      yield* shell.complain(problem);
+      yield* shell.printError(problem);
       return 1;
     }
     return yield* run();
@@ -75,7 +75,7 @@ export function* redirect(shell: Shell, redirection: Redirection): Fiber<string 
       descriptors.set(2, stream);
     return undefined;
   } catch (error) {
-    if (error instanceof FileProblem) return `${word}: ${error.message}`;
+    if (error instanceof FileSystemError) return `${word}: ${error.message}`;
     throw error;
   }
 }
@@ -102,7 +102,7 @@ function device(shell: Shell, path: string): Stream | undefined {
   const descriptor =
     number === undefined ? ['stdin', 'stdout', 'stderr'].indexOf(name ?? '') : Number(number);
   const stream = shell.descriptors.get(descriptor);
-  if (stream === undefined) throw new FileProblem('No such file or directory');
+  if (stream === undefined) throw new FileSystemError('No such file or directory');
   return stream;
 }
 
@@ -111,7 +111,7 @@ export function openInput(shell: Shell, word: string): Input {
   const path = shell.path(word);
   const stream = device(shell, path);
   if (stream instanceof Input) return stream;
-  if (stream !== undefined) throw new FileProblem('Permission denied');
+  if (stream !== undefined) throw new FileSystemError('Permission denied');
   return new TextInput(shell.files.read(path));
 }
 
@@ -120,12 +120,12 @@ export function openOutput(shell: Shell, word: string, operator: string): Output
   const path = shell.path(word);
   const stream = device(shell, path);
   if (stream instanceof Output) return stream;
-  if (stream !== undefined) throw new FileProblem('Permission denied');
+  if (stream !== undefined) throw new FileSystemError('Permission denied');
   const exists = shell.files.find(path)?.kind === 'file';
   if (operator === '>' && exists && shell.options.has('noclobber') && path !== '/dev/null') {
-    throw new FileProblem('cannot overwrite existing file');
+    throw new FileSystemError('cannot overwrite existing file');
   }
-  const file = shell.files.demand(path);
+  const file = shell.files.findOrCreate(path);
   if (!operator.endsWith('>>') && operator !== '<>') file.text = '';
   return new FileOutput(file);
 }
@@ -138,5 +138,5 @@ export function inputOf(shell: Shell, descriptor = 0): Input {
   const stream = shell.descriptors.get(descriptor);
   if (stream instanceof Input) return stream;
   if (descriptor === 0) return new TextInput('');
-  throw new Mistake(`${descriptor}: invalid file descriptor: Bad file descriptor`);
+  throw new ShellError(`${descriptor}: invalid file descriptor: Bad file descriptor`);
 }

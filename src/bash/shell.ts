@@ -16,7 +16,7 @@ export interface System {
   at?: Shell;
   readonly filesOf: (host: string) => FileTree;
   /** The machine that a shell on `host` is now on: `host` may be gone after another world is loaded. */
-  readonly machineNow: (host: string) => string;
+  readonly resolveHost: (host: string) => string;
   /** Microseconds since 1970. */
   readonly now: () => number;
   /** A seeded random integer in [0, bound). */
@@ -33,7 +33,7 @@ export interface System {
    * Set while a condition is evaluated, when programs must be read-only. Called with the reason if one is
    * rejected.
    */
-  readonly onlyLooks?: (reason: string) => void;
+  readonly rejectWrite?: (reason: string) => void;
   /** Receives each failure that the script does not handle with `||`, `!`, `if`, `while` or `until`. */
   readonly onFailure?: ((failure: CommandFailure) => void) | undefined;
 }
@@ -102,17 +102,17 @@ export class Shell {
   readonly aliases: Map<string, string>;
   /** Trap commands by signal name: `EXIT`, `ERR`, `TERM` ... */
   readonly traps: Map<string, string>;
-  readonly waiting: Signal[] = [];
+  readonly pendingSignals: Signal[] = [];
   readonly jobs: Job[] = [];
   lastJob: Process | undefined;
   status = 0;
   pipeStatus: readonly number[] = [0];
   /** The status of the current command's last command substitution. */
-  substituted: number | undefined;
+  substitutionStatus: number | undefined;
   /** The nesting depth of conditions, in which `set -e` ignores a failure. */
-  tested = 0;
+  conditionDepth = 0;
   /** Like `tested`, but inherited by child shells, and without `a && b`, which does not handle a failure of `a`. */
-  handled = 0;
+  handledDepth = 0;
   loops = 0;
   line = 1;
   /** The number of lines before the running text, when it is part of a larger script. */
@@ -121,20 +121,20 @@ export class Shell {
   /** The nesting depth of scripts, functions and subshells. */
   depth = 0;
   /** Descriptors opened by the current command's process substitutions. */
-  readonly opened: number[] = [];
+  readonly substitutionDescriptors: number[] = [];
   lastArgument = '';
   /** `$BASH_COMMAND`: the simple command that is running, or that triggered the running trap. */
   command: Command<'SimpleCommand'> | undefined;
   isInTrap = false;
   readonly isInteractive: boolean;
   /** The start time, in microseconds since 1970. */
-  began: number;
+  startedAt: number;
   /** The position of `getopts` within a group of letters such as `-abc`. */
   optionLetter = 0;
   /** The index of the argument that `getopts` is reading. */
   optionWord = 1;
   /** The directory stack of `pushd`. */
-  readonly places: string[] = [];
+  readonly directoryStack: string[] = [];
 
   constructor(system: System, proc: Process, options: ShellOptions) {
     const { host, name, cwd, isInteractive = false, id = proc.pid, mainId = proc.pid } = options;
@@ -152,7 +152,7 @@ export class Shell {
     this.options = new Set(isInteractive ? ['braceexpand', 'expand_aliases'] : ['braceexpand']);
     this.aliases = new Map();
     this.traps = new Map();
-    this.began = system.now();
+    this.startedAt = system.now();
   }
 
   /** Creates a subshell. The caller must close its descriptors. */
@@ -172,19 +172,19 @@ export class Shell {
     copy.positional = this.positional;
     copy.status = this.status;
     copy.pipeStatus = this.pipeStatus;
-    copy.tested = this.tested;
-    copy.handled = this.handled;
+    copy.conditionDepth = this.conditionDepth;
+    copy.handledDepth = this.handledDepth;
     copy.line = this.line;
     copy.lineOffset = this.lineOffset;
     copy.frames = this.frames;
     copy.lastJob = this.lastJob;
     copy.depth = proc === this.proc ? this.depth : 0;
-    copy.began = this.began;
+    copy.startedAt = this.startedAt;
     return copy;
   }
 
   get host(): string {
-    return this.system.machineNow(this.#host);
+    return this.system.resolveHost(this.#host);
   }
 
   get files(): FileTree {
@@ -199,11 +199,11 @@ export class Shell {
   /** Assigns a variable as the script itself does: `set -a` exports it. @throws Mistake if it is read-only */
   assign(name: string, value: string): void {
     this.variables.set(name, value);
-    if (this.options.has('allexport')) this.variables.demand(name).exported = true;
+    if (this.options.has('allexport')) this.variables.findOrCreate(name).exported = true;
   }
 
   /** Prints an error as bash does, with the file and line. */
-  *complain(message: string): Fiber<void> {
+  *printError(message: string): Fiber<void> {
     const place = this.isInteractive ? 'bash' : `${this.source}: line ${this.line}`;
     yield* this.write(2, `${place}: ${message}\n`);
   }
@@ -221,7 +221,7 @@ export class Shell {
 
   /** Reports a failure to the system, unless the script handles it. */
   reportFailure(failure: CommandFailure): void {
-    if (this.handled === 0 && this.system.onlyLooks === undefined) this.system.onFailure?.(failure);
+    if (this.handledDepth === 0 && this.system.rejectWrite === undefined) this.system.onFailure?.(failure);
   }
 
   get isInFunction(): boolean {

@@ -1,6 +1,6 @@
 // A lenient parser for single-letter options: `-rn 5`, `-n5`, `--`. For strict parsing see tools/options.ts.
 
-export interface Letters {
+export interface ShortOptions {
   /** The options without a value. */
   readonly letters: ReadonlySet<string>;
   /** The last value of each option that takes one. */
@@ -15,7 +15,11 @@ export interface Letters {
  * @param withValue the letters that take a value
  * @param switches the letters that take none
  */
-export function readLetters(args: readonly string[], withValue: string, switches: string): Letters {
+export function parseShortOptions(
+  args: readonly string[],
+  withValue: string,
+  switches: string,
+): ShortOptions {
   const letters = new Set<string>();
   const values = new Map<string, string>();
   let unknown: string | undefined;

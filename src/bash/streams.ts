@@ -3,8 +3,8 @@
 
 import type { Screen } from '../base/screen.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { Mistake } from './errors.ts';
-import { type FileNode, FileProblem } from './files.ts';
+import { ShellError } from './errors.ts';
+import { type FileNode, FileSystemError } from './files.ts';
 import { Killed, until } from './processes.ts';
 
 export abstract class Stream {
@@ -49,10 +49,10 @@ export abstract class Input extends Stream {
   readonly isTerminal: boolean = false;
 
   /** Reads the next chunk; empty at the end of the input. */
-  protected abstract more(): Fiber<string>;
+  protected abstract readChunk(): Fiber<string>;
 
   *#fill(): Fiber<boolean> {
-    const text = yield* this.more();
+    const text = yield* this.readChunk();
     if (text === '') return false;
     this.#buffer = this.#buffer.slice(this.#at) + text;
     this.#at = 0;
@@ -60,7 +60,7 @@ export abstract class Input extends Stream {
   }
 
   /** Reads what is available, at least one character; empty at the end of the input. */
-  *some(): Fiber<string> {
+  *readAvailable(): Fiber<string> {
     if (this.#at === this.#buffer.length && !(yield* this.#fill())) return '';
     return this.#take(this.#buffer.length);
   }
@@ -105,7 +105,7 @@ export class TextInput extends Input {
     this.#text = text;
   }
 
-  protected *more(): Fiber<string> {
+  protected *readChunk(): Fiber<string> {
     yield* [];
     const text = this.#text;
     this.#text = '';
@@ -125,8 +125,8 @@ export class FileOutput extends Output {
     try {
       this.#node.text += text;
     } catch (error) {
-      if (!(error instanceof FileProblem)) throw error;
-      throw new Mistake(`write error: ${error.message}`, 'shell');
+      if (!(error instanceof FileSystemError)) throw error;
+      throw new ShellError(`write error: ${error.message}`, 'shell');
     }
   }
 }
@@ -169,7 +169,7 @@ export class Pipe {
   constructor() {
     const pipe = this;
     this.input = new (class extends Input {
-      protected *more(): Fiber<string> {
+      protected *readChunk(): Fiber<string> {
         if (pipe.#buffer === '') yield until(() => pipe.#buffer !== '' || !pipe.#hasWriter);
         const text = pipe.#buffer;
         pipe.#buffer = '';

@@ -2,10 +2,10 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import { bytesOfText, textOfBytes } from '../model/bytes.ts';
-import { live, startShell } from './lifecycle.ts';
+import { runShellToExit, startShell } from './lifecycle.ts';
 import { until } from './processes.ts';
 import type { Shell } from './shell.ts';
-import { runWords } from './simple.ts';
+import { runWords } from './simple-command.ts';
 import { Capture, Input, Output, Pipe } from './streams.ts';
 import { literal, type PartOf, type ScriptNode } from './syntax.ts';
 
@@ -19,7 +19,7 @@ export function substituteCommand(shell: Shell, body: ScriptNode): Fiber<string>
 }
 
 /** Runs a command from its expanded words, and returns its output. */
-export function captured(shell: Shell, words: readonly string[]): Fiber<string> {
+export function captureOutput(shell: Shell, words: readonly string[]): Fiber<string> {
   return outputOf(shell, (inner) => runWords(inner, words, true));
 }
 
@@ -28,10 +28,10 @@ function* outputOf(shell: Shell, run: (inner: Shell) => Fiber<number>): Fiber<st
   const inner = shell.copy(shell.proc);
   inner.descriptors.set(1, capture);
   if (!shell.options.has('inherit_errexit')) inner.options.delete('errexit');
-  shell.substituted = yield* live(inner, () => run(inner));
+  shell.substitutionStatus = yield* runShellToExit(inner, () => run(inner));
   // A background job may still write to it.
   if (capture.isOpen) yield until(() => !capture.isOpen);
-  shell.status = shell.substituted;
+  shell.status = shell.substitutionStatus;
   return decodeBytes(capture.text).replaceAll('\0', '').replace(/\n+$/, '');
 }
 
@@ -71,7 +71,7 @@ export function* substituteProcess(
   // Reserve the descriptor number.
   shell.files.write(pathOf(descriptor), '');
   shell.descriptors.set(descriptor, isRead ? pipe.input : pipe.output);
-  shell.opened.push(descriptor);
+  shell.substitutionDescriptors.push(descriptor);
   return pathOf(descriptor);
 }
 
@@ -82,8 +82,8 @@ function pathOf(descriptor: number): string {
 }
 
 /** Closes the pipes of process substitutions, from index `since` of `shell.opened`. */
-export function closeOpened(shell: Shell, since: number): void {
-  for (const descriptor of shell.opened.splice(since)) {
+export function closeProcessSubstitutions(shell: Shell, since: number): void {
+  for (const descriptor of shell.substitutionDescriptors.splice(since)) {
     shell.descriptors.close(descriptor);
     if (shell.files.find(pathOf(descriptor)) !== undefined) shell.files.remove(pathOf(descriptor));
   }
@@ -93,8 +93,14 @@ export function closeOpened(shell: Shell, since: number): void {
  * Runs a program whose arguments may name process substitutions. Each appears to it as a file: input is
  * copied in before it starts, and output is sent to the pipe when it ends.
  */
-export function* withOpened<R>(shell: Shell, args: readonly string[], run: () => Fiber<R>): Fiber<R> {
-  const used = shell.opened.filter((descriptor) => args.some((arg) => arg.includes(pathOf(descriptor))));
+export function* withProcessSubstitutions<R>(
+  shell: Shell,
+  args: readonly string[],
+  run: () => Fiber<R>,
+): Fiber<R> {
+  const used = shell.substitutionDescriptors.filter((descriptor) =>
+    args.some((arg) => arg.includes(pathOf(descriptor))),
+  );
   for (const descriptor of used) {
     const stream = shell.descriptors.get(descriptor);
     if (stream instanceof Input) shell.files.write(pathOf(descriptor), yield* stream.all());

@@ -17,8 +17,8 @@ export type PartOf<Type extends Part['type']> = Extract<Part, { type: Type }>;
 export const selectMark = '__select__';
 
 /** A syntax error, worded as in bash. */
-export class SyntaxProblem extends Error {
-  override readonly name = 'SyntaxProblem';
+export class ShellSyntaxError extends Error {
+  override readonly name = 'ShellSyntaxError';
   readonly line: number;
   /** The input ended in the middle of a command. */
   readonly atEnd: boolean;
@@ -31,11 +31,11 @@ export class SyntaxProblem extends Error {
 }
 
 /** @throws SyntaxProblem */
-export function read(text: string): ScriptNode {
+export function parseBash(text: string): ScriptNode {
   // Normalise Windows line endings.
   let source = text.replaceAll('\r\n', '\n');
   // The parser loops forever on such a word, which is invalid in bash too.
-  if (/\}\S*\$\{\[/.test(source)) throw new SyntaxProblem('bad substitution', 1, false);
+  if (/\}\S*\$\{\[/.test(source)) throw new ShellSyntaxError('bad substitution', 1, false);
   for (;;) {
     try {
       return parse(source);
@@ -73,17 +73,17 @@ function withoutLoneGroup(source: string, message: string): string | undefined {
   return lines.join('\n');
 }
 
-function problem(message: string, source: string): SyntaxProblem {
+function problem(message: string, source: string): ShellSyntaxError {
   const last = source.split('\n').length + (source.endsWith('\n') ? 0 : 1);
   const [, row, column, detail = message] =
     /^(?:Parse error at |line )(\d+)(?::(\d+))?: (.*)$/s.exec(message) ?? [];
   const line = Number(row ?? last);
   if (/got EOF|unexpected end of/i.test(detail)) {
-    return new SyntaxProblem('syntax error: unexpected end of file', last, true);
+    return new ShellSyntaxError('syntax error: unexpected end of file', last, true);
   }
   const [, token] = /got (\w+)/.exec(detail) ?? [];
   if (token !== undefined) {
-    return new SyntaxProblem(`syntax error near unexpected token \`${token.toLowerCase()}'`, line, false);
+    return new ShellSyntaxError(`syntax error near unexpected token \`${token.toLowerCase()}'`, line, false);
   }
   // If nothing follows the error's position, the command's body is still to come.
   const rest = source
@@ -92,16 +92,16 @@ function problem(message: string, source: string): SyntaxProblem {
     .join('\n')
     .slice(Number(column ?? 1) - 1);
   const isAtEnd = column !== undefined && rest.trim() === '';
-  return new SyntaxProblem(detail, line, isAtEnd || /unexpected EOF|unterminated/i.test(detail));
+  return new ShellSyntaxError(detail, line, isAtEnd || /unexpected EOF|unterminated/i.test(detail));
 }
 
 /** The delimiter of a here-document that the text leaves open; undefined if there is none, or if the text does not parse. */
 export function openHeredoc(text: string): string | undefined {
   if (!text.includes('<<')) return undefined;
   try {
-    return openHeredocIn(read(`${text}\n`));
+    return openHeredocIn(parseBash(`${text}\n`));
   } catch (error) {
-    if (error instanceof SyntaxProblem) return undefined;
+    if (error instanceof ShellSyntaxError) return undefined;
     throw error;
   }
 }
@@ -120,13 +120,13 @@ const parsedTexts = new Map<string, WordNode>();
  * Parses text as in a here-document or in arithmetic: variables and commands are expanded, and quotes are
  * literal.
  */
-export function readText(text: string): WordNode {
+export function parseExpandableText(text: string): WordNode {
   const known = parsedTexts.get(text);
   if (known !== undefined) return known;
   const [statement] = parse(`: <<__text__\n${text}\n__text__`).statements;
   const [command] = statement?.pipelines[0]?.commands ?? [];
   const target = command?.type === 'SimpleCommand' ? command.redirections[0]?.target : undefined;
-  if (target?.type !== 'HereDoc') throw new SyntaxProblem('bad substitution', 1, false);
+  if (target?.type !== 'HereDoc') throw new ShellSyntaxError('bad substitution', 1, false);
   const parts = [...target.content.parts];
   const last = parts.pop();
   // Drop the newline before the here-document's delimiter.

@@ -1,23 +1,23 @@
 // Shell variables: strings, indexed and associative arrays, and their attributes. Scoping is dynamic: a
 // function's locals hide those of its callers.
 
-import { Endless, Mistake } from './errors.ts';
+import { LimitExceeded, ShellError } from './errors.ts';
 
 /** An indexed array, or an associative one if `isTable` is true. */
-export class Items {
-  readonly isTable: boolean;
+export class ShellArray {
+  readonly isAssociative: boolean;
   readonly #items = new Map<string, string>();
   /** For an indexed array: the highest index plus one, and whether the items were inserted in order. */
   #end = 0;
   #isSorted = true;
 
   constructor(isTable: boolean, items: Iterable<readonly [string, string]> = []) {
-    this.isTable = isTable;
+    this.isAssociative = isTable;
     for (const [key, value] of items) this.set(key, value);
   }
 
-  static list(values: readonly string[]): Items {
-    return new Items(
+  static list(values: readonly string[]): ShellArray {
+    return new ShellArray(
       false,
       values.map((value, i) => [String(i), value]),
     );
@@ -28,7 +28,7 @@ export class Items {
   }
 
   set(key: string, value: string): void {
-    if (!this.isTable) {
+    if (!this.isAssociative) {
       const number = Number(key);
       if (number >= this.#end) this.#end = number + 1;
       else if (!this.#items.has(key)) this.#isSorted = false;
@@ -47,7 +47,7 @@ export class Items {
   /** An indexed array is sorted by index. */
   get entries(): readonly (readonly [key: string, value: string])[] {
     const entries = [...this.#items];
-    return this.isTable || this.#isSorted ? entries : entries.sort(([a], [b]) => Number(a) - Number(b));
+    return this.isAssociative || this.#isSorted ? entries : entries.sort(([a], [b]) => Number(a) - Number(b));
   }
 
   get values(): readonly string[] {
@@ -59,13 +59,13 @@ export class Items {
     return this.#end;
   }
 
-  copy(): Items {
-    return new Items(this.isTable, this.#items);
+  copy(): ShellArray {
+    return new ShellArray(this.isAssociative, this.#items);
   }
 }
 
 export interface Variable {
-  value: string | Items | undefined;
+  value: string | ShellArray | undefined;
   exported?: boolean;
   readonly?: boolean;
   integer?: boolean;
@@ -104,14 +104,14 @@ export class Variables {
   /** The value of a variable; for an array, element 0. */
   text(name: string): string | undefined {
     const value = this.find(name)?.value;
-    return value instanceof Items ? value.get('0') : value;
+    return value instanceof ShellArray ? value.get('0') : value;
   }
 
   /** Returns a variable, and creates it globally if it does not exist. */
-  demand(name: string): Variable {
+  findOrCreate(name: string): Variable {
     const own = this.#own(name);
     if (own?.reference === true && typeof own.value === 'string' && own.value !== '')
-      return this.demand(own.value);
+      return this.findOrCreate(own.value);
     return own ?? this.#create(name, 0);
   }
 
@@ -129,7 +129,7 @@ export class Variables {
 
   /** @throws Mistake if the variable is read-only */
   set(name: string, value: string): void {
-    assign(name, this.demand(name), value);
+    assign(name, this.findOrCreate(name), value);
   }
 
   /** @throws Mistake if the variable is read-only */
@@ -137,18 +137,18 @@ export class Variables {
     for (let i = this.#scopes.length - 1; i >= 0; i--) {
       const found = this.#scopes[i]?.get(name);
       if (found === undefined) continue;
-      if (found.readonly === true) throw new Mistake(`${name}: cannot unset: readonly variable`);
+      if (found.readonly === true) throw new ShellError(`${name}: cannot unset: readonly variable`);
       this.#scopes[i]?.delete(name);
       return;
     }
   }
 
   /** Starts a new local scope. */
-  enter(): void {
+  pushScope(): void {
     this.#scopes.push(new Map());
   }
 
-  leave(): void {
+  popScope(): void {
     this.#scopes.pop();
   }
 
@@ -177,7 +177,7 @@ export class Variables {
               name,
               {
                 ...variable,
-                value: variable.value instanceof Items ? variable.value.copy() : variable.value,
+                value: variable.value instanceof ShellArray ? variable.value.copy() : variable.value,
               },
             ]),
           ),
@@ -187,16 +187,16 @@ export class Variables {
 }
 
 /** @throws Mistake if the variable is read-only */
-export function assign(name: string, variable: Variable, value: string | Items): void {
-  if (variable.readonly === true) throw new Mistake(`${name}: readonly variable`, 'shell');
+export function assign(name: string, variable: Variable, value: string | ShellArray): void {
+  if (variable.readonly === true) throw new ShellError(`${name}: readonly variable`, 'shell');
   if (typeof value === 'string' && value.length > maxLength) {
-    throw new Endless(`stopped: ${name} grows beyond ${maxLength / 2 ** 20} MiB`);
+    throw new LimitExceeded(`stopped: ${name} grows beyond ${maxLength / 2 ** 20} MiB`);
   }
-  if (value instanceof Items) variable.value = value;
-  else if (variable.value instanceof Items) variable.value.set('0', inLetters(value, variable));
-  else variable.value = inLetters(value, variable);
+  if (value instanceof ShellArray) variable.value = value;
+  else if (variable.value instanceof ShellArray) variable.value.set('0', withCaseAttribute(value, variable));
+  else variable.value = withCaseAttribute(value, variable);
 }
 
-export function inLetters(value: string, { letters }: Variable): string {
+export function withCaseAttribute(value: string, { letters }: Variable): string {
   return letters === 'upper' ? value.toUpperCase() : letters === 'lower' ? value.toLowerCase() : value;
 }

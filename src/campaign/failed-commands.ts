@@ -119,7 +119,7 @@ export async function runBaseline(
   const { seed, cluster, fresh = false } = plan;
   const session = new Session({ seed, cluster, fresh });
   const counter = new FaultCounter(session.swarm);
-  session.onWorld(() => counter.enter(session.swarm));
+  session.onWorldReplaced(() => counter.enter(session.swarm));
   const { hooks, list } = new FailedCommands(session, counter);
   try {
     await play(plan, session, new Terminals({ session, ...hooks, skipsLab: ([name]) => skips(name) }));

@@ -45,7 +45,7 @@ type OnPick = (template: LineTemplate | Template) => void;
 const manualOdds = 8;
 
 /** @param onPick called with each template that is picked */
-export function drawPlan(seed: string, onPick: OnPick = () => {}): Plan {
+export function generatePlan(seed: string, onPick: OnPick = () => {}): Plan {
   const streams = new Streams(seed, () => {});
   const shape = streams.stream('shape');
   const workload = workloadOf(seed);

@@ -3,7 +3,7 @@
 import { formatTime } from '../base/time.ts';
 import { explain } from '../explain/explain.ts';
 import { explanationText } from '../explain/text.ts';
-import { teller } from '../observe/story-text.ts';
+import { storyFormatter } from '../observe/story-text.ts';
 import { scriptText } from '../session/export/script-text.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import type { PropertyFailure } from '../session/properties/failure.ts';
@@ -26,7 +26,7 @@ export function failureReport(
   const script = indented(scriptText(plan));
   if (verdict === 'not tested')
     return `${promise}: not tested: ${found}\n\nThe script:\n\n${script}\n\nRun it again:\n\n    ${replay}`;
-  const story = session.story.slice(-storyLines).map(teller((_, text) => text));
+  const story = session.story.slice(-storyLines).map(storyFormatter((_, text) => text));
   const why = explained(session, subject);
   return [
     `${promise}: violated at ${formatTime(at)}: ${found}`,

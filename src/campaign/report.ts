@@ -14,7 +14,7 @@ import type { Plan } from '../session/plan/plan.ts';
 import { isSameFailure, type PropertyFailure } from '../session/properties/failure.ts';
 import type { CustomProperty } from '../session/properties/properties.ts';
 import { failureReport } from './report-text.ts';
-import { tryPlan } from './run-plan.ts';
+import { runAndCheck } from './run-plan.ts';
 
 /**
  * @param run how the reader of the report calls `swarmlab run`
@@ -28,7 +28,7 @@ export async function reportOf(
 ): Promise<string | undefined> {
   const { promise } = failure;
   let text: string | undefined;
-  await tryPlan(plan, {
+  await runAndCheck(plan, {
     properties,
     onEnd: (session, broken) => {
       if (broken === undefined || !isSameFailure(broken, failure)) return;

@@ -29,7 +29,7 @@ export interface RunPlanOptions {
 }
 
 /** Runs a plan until it ends or a violation stops it. Errors during the run are reported in the result. */
-export async function tryPlan(plan: Plan, options: RunPlanOptions = {}): Promise<Result> {
+export async function runAndCheck(plan: Plan, options: RunPlanOptions = {}): Promise<Result> {
   const { invariants = true, properties = [], maxEvents, onEnd } = options;
   const { seed, cluster, fresh = false } = plan;
   let session: Session;
@@ -41,9 +41,9 @@ export async function tryPlan(plan: Plan, options: RunPlanOptions = {}): Promise
     return { plan, broken: failureOf(error, 0), time: 0, events: 0, digest: '', faults: noFaults, marks: [] };
   }
   const marks = new CoverageTracker(session.swarm);
-  session.onWorld(() => marks.enter(session.swarm));
+  session.onWorldReplaced(() => marks.enter(session.swarm));
   const faults = new FaultCounter(session.swarm);
-  session.onWorld(() => faults.enter(session.swarm));
+  session.onWorldReplaced(() => faults.enter(session.swarm));
   if (maxEvents !== undefined) stopAfter(session, maxEvents);
   for (const property of properties) session.properties.add(property, true);
   const failed = new FailedCommands(session, faults);
@@ -75,7 +75,7 @@ function stopAfter(session: Session, events: number): void {
     if (session.swarm.world.handled > events) throw new TooLong();
   };
   session.swarm.watch({ handled });
-  session.onWorld(() => session.swarm.watch({ handled }));
+  session.onWorldReplaced(() => session.swarm.watch({ handled }));
 }
 
 class TooLong extends Error {}

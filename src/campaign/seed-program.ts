@@ -3,10 +3,10 @@
 import process from 'node:process';
 import type { Plan } from '../session/plan/plan.ts';
 import { outcomeOf } from './outcome.ts';
-import { tryAndVary } from './vary.ts';
+import { runWithVariations } from './vary.ts';
 
 process.on('message', async (plan: Plan) => {
-  const outcome = outcomeOf(plan.seed, await tryAndVary(plan));
+  const outcome = outcomeOf(plan.seed, await runWithVariations(plan));
   // The parent process may be gone.
   if (process.connected) process.send?.(outcome);
 });

@@ -2,16 +2,16 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { listOf } from '../explain/explanation.ts';
-import { kindOf } from '../io/file-kind.ts';
-import { readWorld } from '../run/record-file.ts';
+import { fileKindOf } from '../io/file-kind.ts';
+import { recordFile } from '../run/record-file.ts';
 import { checkProperty } from '../session/conditions/parse.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { isPlan, readPlan } from '../session/plan/read.ts';
 import { statesProperty, withProperties } from '../session/properties/lines.ts';
 import { Session } from '../session/session.ts';
 import { failedCommandText, firstUnexplained, runBaseline } from './failed-commands.ts';
-import { drawPlan } from './generate.ts';
-import { tryPlan } from './run-plan.ts';
+import { generatePlan } from './generate.ts';
+import { runAndCheck } from './run-plan.ts';
 import { withFaults } from './seed-plan.ts';
 
 /**
@@ -26,20 +26,20 @@ export async function plansOf(
   onWarning: (text: string) => void,
 ): Promise<(seed: string) => Plan> {
   for (const line of properties) checkProperty('--property', line);
-  if (file === undefined) return (seed) => withProperties(drawPlan(seed), [...properties, 'all settled']);
+  if (file === undefined) return (seed) => withProperties(generatePlan(seed), [...properties, 'all settled']);
   const setup = await planOf(file, onWarning);
   const hasProperty = properties.length > 0 || setup.lines.some(({ type }) => statesProperty(type));
   return (seed) => withProperties(withFaults(setup, seed), hasProperty ? properties : ['all converged']);
 }
 
 async function planOf(file: string, onWarning: (text: string) => void): Promise<Plan> {
-  const { text, hasFailed } = await readWorld(file);
+  const { text, hasFailed } = await recordFile(file);
   const { plan, saved } = planIn(file, text);
   // A property that is violated even without faults is a finding. Any other failure is an error in the file.
-  if (hasFailed && (await tryPlan(plan)).broken?.verdict !== 'violated')
+  if (hasFailed && (await runAndCheck(plan)).broken?.verdict !== 'violated')
     throw new ScenarioFailure(`${file} fails even without faults, for the reason above: fix that first`);
   // A scenario throws when a command fails, unless it expects that.
-  if (kindOf(file) === 'scenario') return plan;
+  if (fileKindOf(file) === 'scenario') return plan;
   const { failed, session } = await runBaseline(plan);
   const untyped = servicesIn(saved).filter((name) => !servicesIn(session).includes(name));
   if (untyped.length > 0) {

@@ -4,14 +4,14 @@ import { writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { formatTime } from '../base/time.ts';
-import { complain, Progress, painter, print } from '../io/output.ts';
+import { Progress, painter, print, printError } from '../io/output.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { coveragePoints } from './coverage.ts';
 import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './fault-counts.ts';
 import { findings, junitText, type Problem, type SeedOutcome } from './outcome.ts';
 import { reportOf } from './report.ts';
 import type { Result } from './result.ts';
-import { type RunPlanOptions, tryPlan } from './run-plan.ts';
+import { type RunPlanOptions, runAndCheck } from './run-plan.ts';
 import { type RunRecord, seedsText } from './shard.ts';
 import { shrink } from './shrink.ts';
 
@@ -50,7 +50,7 @@ const noFaultProblem: Problem = {
  * Prints the report, and writes it as JUnit XML if the flags ask for that.
  * @returns the exit code
  */
-export async function conclude(result: CampaignResult, { json, junit }: ReportFlags): Promise<number> {
+export async function printSummary(result: CampaignResult, { json, junit }: ReportFlags): Promise<number> {
   const { outcomes, run, wall } = result;
   const failed = outcomes.filter(({ passed }) => !passed);
   const faults = outcomes.reduce((all, outcome) => addFaultCounts(all, outcome.faults ?? noFaults), noFaults);
@@ -84,7 +84,7 @@ export async function conclude(result: CampaignResult, { json, junit }: ReportFl
     print(`${seedCount(outcomes.length)}: ${painted} (${facts})`);
     printCoverage(outcomes, faults);
   }
-  for (const { message } of problems) complain(message);
+  for (const { message } of problems) printError(message);
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
 
@@ -123,7 +123,7 @@ async function findingText(
   const progress = new Progress(1);
   const mayContinue = (): boolean => {
     const share = (performance.now() - start) / shrinkTime;
-    progress.tell(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
+    progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
     return share < 1 && !isInterrupted();
   };
   // Shrinking would remove the setup, in which a reader looks for the misspelled name.
@@ -147,5 +147,5 @@ function sum<T>(items: readonly T[], number: (item: T) => number): number {
 async function runCandidate(plan: Plan, options: RunPlanOptions): Promise<Result> {
   // Lets the event loop deliver Ctrl-C.
   await new Promise(setImmediate);
-  return await tryPlan(plan, options);
+  return await runAndCheck(plan, options);
 }

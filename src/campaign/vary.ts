@@ -6,20 +6,20 @@ import { statesProperty, withProperties } from '../session/properties/lines.ts';
 import { addFaultCounts } from './fault-counts.ts';
 import { generateVariation } from './generate.ts';
 import type { Result } from './result.ts';
-import { tryPlan } from './run-plan.ts';
+import { runAndCheck } from './run-plan.ts';
 
 /** How many other continuations are tried. */
 const variations = 3;
 
 /** @returns the first run with a violation, or else the sum of all runs */
-export async function tryAndVary(plan: Plan): Promise<Result> {
-  const first = await tryPlan(plan);
+export async function runWithVariations(plan: Plan): Promise<Result> {
+  const first = await runAndCheck(plan);
   if (first.rarest === undefined || first.broken !== undefined || !onlyMustSettle(plan)) return first;
   const [, ...lines] = plan.lines;
   let all = first;
   for (let i = 1; i <= variations; i++) {
     const variation = generateVariation({ ...plan, lines }, first.rarest, `${plan.seed}/${i}`);
-    const next = await tryPlan(withProperties(variation, ['all settled']));
+    const next = await runAndCheck(withProperties(variation, ['all settled']));
     const marks = [...new Set([...all.marks, ...next.marks])];
     if (next.broken !== undefined) return { ...next, marks };
     const faults = addFaultCounts(all.faults, next.faults);

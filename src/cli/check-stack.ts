@@ -7,20 +7,20 @@ import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import { quoted } from '../base/shell-words.ts';
-import { complain, Progress, painter, print } from '../io/output.ts';
-import { checkSavePlace } from '../io/session-file.ts';
+import { Progress, painter, print, printError } from '../io/output.ts';
+import { checkWritable } from '../io/session-file.ts';
 import { clusterFromFile } from '../io/swarm-file.ts';
 import { checkProperty } from '../session/conditions/parse.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../stack-check/check.ts';
-import { checkAndMend, checkAndMendSwarm, unaccepted } from '../stack-check/check-with-fixes.ts';
+import { checkAndFix, checkAndFixSwarm, unaccepted } from '../stack-check/check-with-fixes.ts';
 import { inSwarm } from '../stack-check/existing-swarm.ts';
-import type { MendedResult } from '../stack-check/fixed-result.ts';
+import type { ResultWithFixes } from '../stack-check/fixed-result.ts';
 import { reportJunit } from '../stack-check/report-junit.ts';
 import { reportMarkdown } from '../stack-check/report-markdown.ts';
 import { reportText } from '../stack-check/report-text.ts';
 import type { StackResult } from '../stack-check/result.ts';
 import { noSettings, readSettings, type Settings } from '../stack-check/settings.ts';
-import { tellStory } from '../stack-check/show.ts';
+import { showFinding } from '../stack-check/show.ts';
 import type { StackFile } from '../stack-check/stack-file.ts';
 
 /** Recognizes a stack file by its extension, or else by a top-level `services` key. */
@@ -82,7 +82,7 @@ export async function swarmCommand(from: string, flags: StackFlags): Promise<num
     return {
       args: `--swarm ${from}`,
       check: (settings) => checkSwarm(cluster, settings),
-      mend: (settings) => checkAndMendSwarm(cluster, settings),
+      mend: (settings) => checkAndFixSwarm(cluster, settings),
     };
   });
 }
@@ -96,7 +96,7 @@ export async function stackCommand(file: string, flags: StackFlags): Promise<num
     return {
       args: flags.swarm === undefined ? file : `${file} --swarm ${flags.swarm}`,
       check: (settings) => checkStack(stack, { ...settings, ...swarmSettings }),
-      mend: (settings) => checkAndMend(stack, { ...settings, ...swarmSettings }),
+      mend: (settings) => checkAndFix(stack, { ...settings, ...swarmSettings }),
     };
   });
 }
@@ -106,7 +106,7 @@ interface Subject {
   /** The arguments that name it on the command line. */
   readonly args: string;
   check(settings: CheckSettings): Promise<StackResult>;
-  mend(settings: CheckSettings): Promise<MendedResult>;
+  mend(settings: CheckSettings): Promise<ResultWithFixes>;
 }
 
 /**
@@ -121,19 +121,19 @@ async function runCheck(
   read: () => Subject,
 ): Promise<number> {
   let progress: Progress | undefined;
-  const told = (_name: string, number: number, of: number): void => {
+  const onTrial = (_name: string, number: number, of: number): void => {
     progress ??= new Progress(of);
     progress.show(number - 1, 0);
   };
   try {
-    if (flags.junit !== undefined) checkSavePlace(flags.junit, '--junit');
-    if (flags.fixed !== undefined) checkSavePlace(flags.fixed, '--fixed');
+    if (flags.junit !== undefined) checkWritable(flags.junit, '--junit');
+    if (flags.fixed !== undefined) checkWritable(flags.fixed, '--fixed');
     const { args, check, mend } = read();
-    const settings = { ...settingsFor(file, flags), told };
+    const settings = { ...settingsFor(file, flags), onTrial };
     if (flags.show !== undefined) {
       const found = await check(settings);
       progress?.end();
-      await tellStory(
+      await showFinding(
         { ...found, weaknesses: unaccepted(found, settings.accept) },
         flags.show,
         painter(process.stdout),
@@ -157,7 +157,7 @@ async function runCheck(
   } catch (error) {
     progress?.end();
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(prefix + error.message);
+    printError(prefix + error.message);
     return exitCodes.failed;
   }
 }
@@ -167,5 +167,9 @@ function settingsFor(file: string, { property = [], survive = [] }: StackFlags):
   for (const line of property) checkProperty('--property', line);
   const path = join(dirname(file), 'swarmlab.yml');
   const saved = existsSync(path) ? readSettings(fileText(readFileSync(path)), path) : noSettings;
-  return { ...saved, promises: [...saved.promises, ...property], survive: [...saved.survive, ...survive] };
+  return {
+    ...saved,
+    properties: [...saved.properties, ...property],
+    survive: [...saved.survive, ...survive],
+  };
 }

@@ -12,10 +12,10 @@ import type { Campaign } from '../campaign/queue/campaign.ts';
 import { runInProcesses } from '../campaign/seed-process.ts';
 import { plansOf } from '../campaign/setup.ts';
 import { type RunRecord, type Shard, seedSetOf, seedsOfShard, wholeCampaign } from '../campaign/shard.ts';
-import { conclude, type ReportFlags } from '../campaign/summary.ts';
-import { tryAndVary } from '../campaign/vary.ts';
-import { complain, Progress, print } from '../io/output.ts';
-import { checkSavePlace } from '../io/session-file.ts';
+import { printSummary, type ReportFlags } from '../campaign/summary.ts';
+import { runWithVariations } from '../campaign/vary.ts';
+import { Progress, print, printError } from '../io/output.ts';
+import { checkWritable } from '../io/session-file.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { isStackFile, type StackFlags, stackCommand, swarmCommand } from './check-stack.ts';
 
@@ -45,11 +45,11 @@ export async function checkCommand(file: string | undefined, flags: CheckFlags):
   if (file !== undefined && isStackFile(file)) return await stackCommand(file, flags);
   let planOf: (seed: string) => Plan;
   try {
-    if (flags.junit !== undefined) checkSavePlace(flags.junit, '--junit');
-    planOf = await plansOf(file, flags.property ?? [], complain);
+    if (flags.junit !== undefined) checkWritable(flags.junit, '--junit');
+    planOf = await plansOf(file, flags.property ?? [], printError);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(error.message);
+    printError(error.message);
     return exitCodes.failed;
   }
   return await runCampaign(file, planOf, flags);
@@ -77,18 +77,18 @@ async function runCampaign(
     else {
       tally.add(outcome);
       const wall = performance.now() - start;
-      progress.tell(time === undefined ? outcomes.length / seeds.length : wall / time, tally.text(wall));
+      progress.draw(time === undefined ? outcomes.length / seeds.length : wall / time, tally.text(wall));
     }
   };
   const say = (text: string): void => {
     progress.end();
-    complain(text);
+    printError(text);
   };
   const stop = createStopControl(time);
   const problems: string[] = [];
   try {
     const plans = plansFor(time === undefined ? seeds : endlessSeeds(shard), planOf);
-    await runPlans({ plans, hear, say, stop: stop.signal }, flags);
+    await runPlans({ plans, onOutcome: hear, onMessage: say, stop: stop.signal }, flags);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     problems.push(error.message);
@@ -111,7 +111,7 @@ async function runCampaign(
     shard,
     finished: problems.length === 0 && outcomes.length > 0,
   };
-  return await conclude(
+  return await printSummary(
     {
       outcomes,
       problems: problems.map((message) => ({ subject, message })),
@@ -126,15 +126,15 @@ async function runCampaign(
 
 /** @throws ScenarioFailure when seeds are lost */
 async function runPlans(campaign: Campaign, { queue, workers }: CheckFlags): Promise<void> {
-  const { plans, hear, stop } = campaign;
+  const { plans, onOutcome, stop } = campaign;
   if (queue !== undefined) {
     const { runOnQueue } = await import('../campaign/queue/campaign.ts');
     await runOnQueue(queue, campaign);
-  } else if (workers > 1) await runInProcesses(workers, plans, hear, stop);
+  } else if (workers > 1) await runInProcesses(workers, plans, onOutcome, stop);
   else {
     for (const plan of plans) {
       if (stop.aborted) break;
-      hear(outcomeOf(plan.seed, await tryAndVary(plan)));
+      onOutcome(outcomeOf(plan.seed, await runWithVariations(plan)));
       // Lets the event loop deliver signals.
       await new Promise(setImmediate);
     }

@@ -7,9 +7,9 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import { hasNoCampaign, problemsOf, type ShardFile } from '../campaign/completeness.ts';
 import { type Problem, readOutput, type SeedOutcome } from '../campaign/outcome.ts';
-import { conclude, type ReportFlags } from '../campaign/summary.ts';
-import { complain } from '../io/output.ts';
-import { checkSavePlace, messageOf } from '../io/session-file.ts';
+import { printSummary, type ReportFlags } from '../campaign/summary.ts';
+import { printError } from '../io/output.ts';
+import { checkWritable, messageOf } from '../io/session-file.ts';
 
 /**
  * @param paths result files, or folders that contain them
@@ -17,10 +17,10 @@ import { checkSavePlace, messageOf } from '../io/session-file.ts';
  */
 export async function mergeCommand(paths: readonly string[], { junit }: ReportFlags): Promise<number> {
   try {
-    if (junit !== undefined) checkSavePlace(junit, '--junit');
+    if (junit !== undefined) checkWritable(junit, '--junit');
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(error.message);
+    printError(error.message);
     return exitCodes.failed;
   }
   const files: ShardFile[] = [];
@@ -34,11 +34,11 @@ export async function mergeCommand(paths: readonly string[], { junit }: ReportFl
   }
   for (const { name, outcomes } of files) {
     if (outcomes.some(hasNoCampaign))
-      complain(
+      printError(
         `note: ${name} is from an earlier release, so merge cannot tell whether other shards are missing`,
       );
   }
-  return await conclude(
+  return await printSummary(
     {
       outcomes: distinct(files.flatMap(({ outcomes }) => outcomes)),
       problems: [...unreadable, ...problemsOf(files)],

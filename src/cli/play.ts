@@ -5,9 +5,9 @@ import { createServer } from 'node:http';
 import { basename } from 'node:path';
 import process from 'node:process';
 import { ScenarioFailure } from '../base/failure.ts';
-import { complain, print } from '../io/output.ts';
-import { readWorld } from '../run/record-file.ts';
-import { refusal } from '../serve/guard.ts';
+import { print, printError } from '../io/output.ts';
+import { recordFile } from '../run/record-file.ts';
+import { rejectionReason } from '../serve/guard.ts';
 import { checkPage, servePage } from '../serve/page-files.ts';
 
 export interface PlayFlags {
@@ -24,15 +24,15 @@ export async function playCommand(file: string | undefined, { port, open }: Play
   let world: string | undefined;
   try {
     checkPage();
-    if (file !== undefined) world = (await readWorld(file)).text;
+    if (file !== undefined) world = (await recordFile(file)).text;
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(error.message);
+    printError(error.message);
     return 1;
   }
   const opened = file === undefined ? undefined : `.${worldAddress}${encodeURIComponent(basename(file))}`;
   const server = createServer((request, response) => {
-    const rejection = refusal(request.headers.host, request.headers.origin);
+    const rejection = rejectionReason(request.headers.host, request.headers.origin);
     const path = (request.url ?? '/').replace(/[?#].*/, '');
     const isRead = request.method === 'GET' || request.method === 'HEAD';
     if (rejection !== undefined)
@@ -51,7 +51,7 @@ export async function playCommand(file: string | undefined, { port, open }: Play
     });
   } catch (error) {
     const isInUse = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
-    complain(isInUse ? `port ${port} is already in use: choose another with --port` : String(error));
+    printError(isInUse ? `port ${port} is already in use: choose another with --port` : String(error));
     return 1;
   }
   const bound = server.address();

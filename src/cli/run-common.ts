@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { complain, painter, print } from '../io/output.ts';
+import { painter, print, printError } from '../io/output.ts';
 import type { RunOptions } from '../run/scenario.ts';
 
 export interface RunFlags {
@@ -50,7 +50,7 @@ function openTrace(path: string): number {
 }
 
 export function printReplayCommand(file: string, seed: string, { invariants }: RunFlags): void {
-  complain(`  replay: swarmlab run ${file} --seed ${seed}${invariants === true ? ' --invariants' : ''}`);
+  printError(`  replay: swarmlab run ${file} --seed ${seed}${invariants === true ? ' --invariants' : ''}`);
 }
 
 /** The result of `--seeds`, as `--json` prints it. */

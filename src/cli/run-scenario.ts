@@ -10,12 +10,12 @@ import { explain } from '../explain/explain.ts';
 import type { Explanation } from '../explain/explanation.ts';
 import { explanationText } from '../explain/text.ts';
 import { loadScenarios } from '../io/load-scenario.ts';
-import { complain, outcomeText, Progress, painter, print } from '../io/output.ts';
+import { outcomeText, Progress, painter, print, printError } from '../io/output.ts';
 import { withLocation } from '../io/source-location.ts';
 import { watchScenarioFile } from '../io/watchdog.ts';
 import type { Outcome, Scenario } from '../lab/scenario.ts';
 import type { StoryLine } from '../observe/story.ts';
-import { teller } from '../observe/story-text.ts';
+import { storyFormatter } from '../observe/story-text.ts';
 import { type RunOptions, runScenario } from '../run/scenario.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { printReplayCommand, printSeedsSummary, type RunFlags, withRunOptions } from './run-common.ts';
@@ -45,7 +45,7 @@ export async function runCommand(file: string, flags: RunFlags): Promise<number>
     return await withRunOptions(flags, (options) => runOnce(file, entries, flags, options));
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(error.message);
+    printError(error.message);
     return exitCodes.failed;
   }
 }
@@ -82,7 +82,7 @@ async function runEntry(
   options: RunOptions,
 ): Promise<boolean> {
   const paint = painter(process.stdout);
-  const lineText = teller(paint);
+  const lineText = storyFormatter(paint);
   // A pipe has no width, and some terminals do not report theirs.
   const columns = process.stdout.columns || Number.POSITIVE_INFINITY;
   const onLine = (line: StoryLine) => print(json ? JSON.stringify(line) : wrapped(lineText(line), columns));
@@ -106,8 +106,8 @@ async function runEntry(
   if (json) {
     print(JSON.stringify({ ...summary(file, scenario, outcome), wallMilliseconds: Math.round(wall) }));
   } else print(outcomeText(name, outcome, wall, paint));
-  if (!outcome.passed) complain(painter(process.stderr)('red', failureText(file, outcome)));
-  if (explanation instanceof Error) complain(`--explain ${subject}: ${explanation.message}`);
+  if (!outcome.passed) printError(painter(process.stderr)('red', failureText(file, outcome)));
+  if (explanation instanceof Error) printError(`--explain ${subject}: ${explanation.message}`);
   else if (explanation !== undefined) {
     print(json ? JSON.stringify({ explanation }) : `\n${explanationText(explanation)}`);
   }
@@ -156,11 +156,11 @@ function runSeeds(
   progress.end();
   if (!json) {
     for (const { entry, outcome } of failures.slice(0, maxDetailedFailures)) {
-      complain(`${entry.name}, seed ${outcome.seed}: ${failureText(file, outcome)}`);
+      printError(`${entry.name}, seed ${outcome.seed}: ${failureText(file, outcome)}`);
       printReplayCommand(file, outcome.seed, flags);
     }
     const rest = failures.slice(maxDetailedFailures).map(({ outcome }) => outcome.seed);
-    if (rest.length > 0) complain(`and ${rest.length} more, with seeds ${[...new Set(rest)].join(',')}`);
+    if (rest.length > 0) printError(`and ${rest.length} more, with seeds ${[...new Set(rest)].join(',')}`);
   }
   const passed = runs - failures.length;
   const failed = failures.map(({ entry, outcome }) => summary(file, entry.scenario, outcome));

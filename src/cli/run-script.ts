@@ -6,7 +6,7 @@ import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { listOf } from '../explain/explanation.ts';
-import { complain, outcomeText, Progress, painter, print, StreamWriter } from '../io/output.ts';
+import { outcomeText, Progress, painter, print, printError, StreamWriter } from '../io/output.ts';
 import { writePlan } from '../io/write-plan.ts';
 import { runScript } from '../run/script.ts';
 import type { ScriptOptions, ScriptOutcome } from '../run/session-run.ts';
@@ -25,7 +25,7 @@ export async function reportingFailure(file: string, command: () => Promise<numb
     return await command();
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(error.message.startsWith(`${file}:`) ? error.message : `${file}: ${error.message}`);
+    printError(error.message.startsWith(`${file}:`) ? error.message : `${file}: ${error.message}`);
     return exitCodes.failed;
   }
 }
@@ -52,7 +52,7 @@ async function runOnce(file: string, flags: RunFlags, run: Runner): Promise<numb
   const wall = performance.now() - start;
   writer.endLine();
   if (json) print(JSON.stringify({ file, ...outcome, wallMilliseconds: Math.round(wall) }));
-  else complain(outcomeText(basename(file), outcome, wall, painter(process.stderr)));
+  else printError(outcomeText(basename(file), outcome, wall, painter(process.stderr)));
   return exitCode;
 }
 
@@ -85,7 +85,7 @@ async function runSeeds(
     if (!outcome.passed && !failed.includes(outcome.seed)) {
       failed.push(outcome.seed);
       if (!json) {
-        complain(`${basename(file)}, seed ${outcome.seed}: ${outcome.failure}\n${stderr.trimEnd()}`);
+        printError(`${basename(file)}, seed ${outcome.seed}: ${outcome.failure}\n${stderr.trimEnd()}`);
         printReplayCommand(file, seed, flags);
       }
     }
@@ -94,7 +94,7 @@ async function runSeeds(
   progress.end();
   const wallMilliseconds = Math.round(performance.now() - start);
   if (ran.size < new Set(seeds).size) {
-    complain(
+    printError(
       `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf([...ran], 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
     );
   }

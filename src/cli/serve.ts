@@ -3,14 +3,14 @@
 import type { AddressInfo } from 'node:net';
 import process from 'node:process';
 import { ScenarioFailure } from '../base/failure.ts';
-import { complain, print } from '../io/output.ts';
-import { checkSavePlace, loadSession, messageOf, saveSession } from '../io/session-file.ts';
+import { print, printError } from '../io/output.ts';
+import { checkWritable, loadSession, messageOf, saveSession } from '../io/session-file.ts';
 import { clusterFromFile } from '../io/swarm-file.ts';
-import { ShownDates } from '../serve/clock.ts';
+import { ClientClock } from '../serve/clock.ts';
 import { Pacer, type Speed } from '../serve/pacer.ts';
 import { createEngineServer } from '../serve/server.ts';
 import { engineAddress, Session } from '../session/session.ts';
-import { brokenText } from '../session/simulator-error.ts';
+import { simulatorErrorText } from '../session/simulator-error.ts';
 
 export interface ServeFlags {
   readonly port: number;
@@ -29,14 +29,14 @@ export interface ServeFlags {
 
 /** Serves until SIGINT or SIGTERM, and returns the exit code. */
 export async function serveCommand(flags: ServeFlags): Promise<number> {
-  const dates = new ShownDates();
+  const dates = new ClientClock();
   let session: Session;
   try {
-    if (flags.save !== undefined) checkSavePlace(flags.save);
+    if (flags.save !== undefined) checkWritable(flags.save);
     session = openSession(flags, dates);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(error.message);
+    printError(error.message);
     return 1;
   }
   const pacer = new Pacer(session, flags.speed);
@@ -48,7 +48,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   try {
     await listening;
   } catch (error) {
-    complain(listenFailure(flags, error));
+    printError(listenFailure(flags, error));
     return 1;
   }
   announce(session, server.address(), flags);
@@ -60,8 +60,8 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   try {
     await Promise.race([pacer.run(), interrupted]);
   } catch (error) {
-    complain(
-      brokenText(error, session) ?? `internal error, which is a bug in swarmlab: ${messageOf(error)}`,
+    printError(
+      simulatorErrorText(error, session) ?? `internal error, which is a bug in swarmlab: ${messageOf(error)}`,
     );
     exitCode = 1;
   }
@@ -77,7 +77,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
 
 function openSession(
   { seed, managers, workers, from, fresh = false, load }: ServeFlags,
-  dates: ShownDates,
+  dates: ClientClock,
 ): Session {
   const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
   const session = new Session({ seed, cluster, fresh }, { epoch: (now) => dates.epoch(now) });

@@ -5,17 +5,17 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { wrapped } from '../base/wrap.ts';
 import { mirrorFolder } from '../io/folder.ts';
 import { HistoryFile } from '../io/history-file.ts';
-import { complain } from '../io/output.ts';
+import { printError } from '../io/output.ts';
 import { PipedConsole } from '../io/piped-console.ts';
-import { inOwnFolder } from '../io/save-folder.ts';
-import { checkSavePlace, loadSession, saveSession } from '../io/session-file.ts';
+import { withRealFolder } from '../io/save-folder.ts';
+import { checkWritable, loadSession, saveSession } from '../io/session-file.ts';
 import { clusterFromFile } from '../io/swarm-file.ts';
 import { TerminalConsole } from '../io/terminal-console.ts';
 import { writePlan } from '../io/write-plan.ts';
 import { propertyFailureText } from '../session/properties/failure.ts';
 import { type Beginning, Session } from '../session/session.ts';
 import { greeting } from '../shell/greeting.ts';
-import { Shell } from '../shell/shell-loop.ts';
+import { InteractiveShell } from '../shell/shell-loop.ts';
 
 export interface ShellFlags {
   /** Virtual seconds per real second; Infinity for no limit. */
@@ -40,22 +40,22 @@ export async function runShell(
   let session: Session;
   try {
     session = new Session(from === undefined ? beginning : { ...beginning, cluster: clusterFromFile(from) });
-    if (save !== undefined) checkSavePlace(save);
+    if (save !== undefined) checkWritable(save);
     if (load !== undefined) loadSession(session, load);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(error.message);
+    printError(error.message);
     return 1;
   }
   const console = process.stdin.isTTY
     ? new TerminalConsole((line) => shell.complete(line), new HistoryFile())
     : new PipedConsole();
   const folder = process.cwd();
-  const shell = new Shell({
+  const shell = new InteractiveShell({
     session,
     console,
     rate,
-    withRealFiles: (terminal) => inOwnFolder(terminal, folder),
+    withRealFiles: (terminal) => withRealFolder(terminal, folder),
     fill: mirrorFolder(folder),
   });
   if (console.screen !== undefined)
@@ -71,7 +71,7 @@ export async function runShell(
 /** Prints the properties that did not hold, and returns whether all held. */
 function reportProperties({ properties }: Session, exitCode: number): boolean {
   if (exitCode === 0) properties.finish();
-  for (const failure of properties.failures) complain(propertyFailureText(failure));
+  for (const failure of properties.failures) printError(propertyFailureText(failure));
   return !properties.hasFailed;
 }
 
@@ -82,7 +82,7 @@ function tryWritePlan(file: string, session: Session): boolean {
     return true;
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(error.message);
+    printError(error.message);
     return false;
   }
 }

@@ -30,10 +30,10 @@ ${conditionHelp}`,
   *run(call) {
     const { session, terminal } = call;
     // Inside `lab wait until`, a failure only means that the wait continues.
-    const counts = terminal.onlyLooks === undefined;
+    const counts = terminal.rejectWrite === undefined;
     try {
       const description = yield* assertCondition(call);
-      if (counts) session.tell('kept', '', description);
+      if (counts) session.addStoryLine('kept', '', description);
     } catch (error) {
       if (counts && error instanceof ScenarioFailure) session.failedAssertions.push(error.message);
       throw error;

@@ -10,11 +10,11 @@ import { RunRecord } from '../explain/record.ts';
 import { localizedText } from '../explain/text.ts';
 import { typedCommands } from '../explain/typed-commands.ts';
 import type { LabCall, LabCommand } from './command.ts';
-import { word } from './flag-types.ts';
+import { oneOf } from './flag-types.ts';
 
 const flags: readonly Flag[] = [
   { name: 'json', kind: bool, usage: 'Print JSON, with virtual times in microseconds' },
-  { name: 'lang', kind: word('en', 'zh'), usage: 'Language: en or zh (default: zh if LANG starts with zh)' },
+  { name: 'lang', kind: oneOf('en', 'zh'), usage: 'Language: en or zh (default: zh if LANG starts with zh)' },
 ];
 
 export const explainCommand: LabCommand = {

@@ -4,9 +4,9 @@ import { ScenarioFailure } from '../base/failure.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { atLeast, exactly, noArguments } from '../docker/command.ts';
 import type { LinkOptions } from '../lab/link.ts';
-import { mend } from '../lab/repair.ts';
+import { clearFaults } from '../lab/repair.ts';
 import { argument, checkPort, group, type LabCall, type LabCommand } from './command.ts';
-import { clockSpeed, percent, shift, time, whole } from './flag-types.ts';
+import { clockSpeed, integerRange, percent, signedDuration, time } from './flag-types.ts';
 
 type MachineAction = 'crash' | 'restart' | 'pause' | 'resume' | 'wipe' | 'isolate';
 
@@ -117,7 +117,7 @@ export const faults: readonly LabCommand[] = [
     short: 'Clear all faults: machines, network, clocks, firewalls, registry',
     long: 'Changes made by an operator, such as draining a node, are not undone. Wiped disks stay empty.',
     arity: noArguments,
-    run: ({ session }) => mend(session.swarm),
+    run: ({ session }) => clearFaults(session.swarm),
   },
   {
     name: 'close-port',
@@ -147,7 +147,7 @@ export const faults: readonly LabCommand[] = [
       { name: 'reorder', kind: percent, usage: 'Percentage of messages that arrive out of order' },
       {
         name: 'mtu',
-        kind: whole(68, 65_535),
+        kind: integerRange(68, 65_535),
         usage: 'Maximum packet size in bytes; with 1400, large responses are lost',
       },
     ],
@@ -177,7 +177,12 @@ export const faults: readonly LabCommand[] = [
         usage: 'Clock rate; 200 is twice the normal rate',
         defaultValue: '100',
       },
-      { name: 'offset', kind: shift, usage: 'One-time jump; negative for backwards', defaultValue: '0s' },
+      {
+        name: 'offset',
+        kind: signedDuration,
+        usage: 'One-time jump; negative for backwards',
+        defaultValue: '0s',
+      },
     ],
     run: (call) => {
       const { flags, session } = call;

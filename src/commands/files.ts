@@ -8,11 +8,11 @@ import type { Terminal } from '../session/terminal.ts';
 
 /** @throws ScenarioFailure if the file cannot be read */
 export function readFrom(name: string, terminal: Terminal): string {
-  return fileDo(() => fileText(bytesOfText(terminal.readFile(name))));
+  return withFileErrors(() => fileText(bytesOfText(terminal.readFile(name))));
 }
 
 /** Runs `act`, converting a FileError to a ScenarioFailure. */
-export function fileDo<R>(act: () => R): R {
+export function withFileErrors<R>(act: () => R): R {
   try {
     return act();
   } catch (error) {

@@ -1,23 +1,23 @@
 // Value types for `lab` flags. Values are validated during parsing, before the world is changed.
 
-import { isWhole } from '../base/validate.ts';
+import { isNonNegativeInteger } from '../base/validate.ts';
 import type { FlagType } from '../docker/flag.ts';
 import { parseDuration } from '../model/duration.ts';
 import { ParseFailure } from '../model/failure.ts';
 
 /** An integer from `from` to `to`, inclusive. */
-export function whole(from: number, to: number): FlagType {
+export function integerRange(from: number, to: number): FlagType {
   return {
     name: 'int',
     check: (given) => {
-      if (!isWhole(given) || Number(given) < from || Number(given) > to)
+      if (!isNonNegativeInteger(given) || Number(given) < from || Number(given) > to)
         throw new ParseFailure(`must be an integer from ${from} to ${to}`);
     },
   };
 }
 
 /** One of a few words. */
-export function word(...words: readonly string[]): FlagType {
+export function oneOf(...words: readonly string[]): FlagType {
   return {
     name: 'string',
     check: (given) => {
@@ -49,10 +49,13 @@ export const clockSpeed: FlagType = {
 export const time: FlagType = { name: 'duration', check: (given) => checkDuration(given, 0) };
 
 /** A positive duration. */
-export const someTime: FlagType = { name: 'duration', check: (given) => checkDuration(given, 1) };
+export const positiveDuration: FlagType = { name: 'duration', check: (given) => checkDuration(given, 1) };
 
 /** A duration that may be negative. */
-export const shift: FlagType = { name: 'duration', check: (given) => checkDuration(given, -maxDuration) };
+export const signedDuration: FlagType = {
+  name: 'duration',
+  check: (given) => checkDuration(given, -maxDuration),
+};
 
 /** 1,000 days, in microseconds. A larger value is almost certainly a typo. */
 const maxDuration = 86_400_000_000_000;

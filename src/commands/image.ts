@@ -8,7 +8,7 @@ import type { ImageScript } from '../lab/image.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { parseImage } from '../model/image.ts';
 import { argument, type LabCall, type LabCommand } from './command.ts';
-import { percent, stopTime, time, whole, word } from './flag-types.ts';
+import { integerRange, oneOf, percent, stopTime, time } from './flag-types.ts';
 
 export const image: LabCommand = {
   name: 'image',
@@ -29,7 +29,7 @@ export const image: LabCommand = {
     { name: 'pull', kind: time, usage: 'Time to pull the image' },
     { name: 'start', kind: time, usage: 'Time to start a container' },
     { name: 'start-error', kind: string, usage: 'Containers fail to start with this error message' },
-    { name: 'exit', kind: whole(0, 255), usage: 'The program exits with this code' },
+    { name: 'exit', kind: integerRange(0, 255), usage: 'The program exits with this code' },
     { name: 'out-of-memory', kind: bool, usage: 'The program is OOM-killed' },
     { name: 'after', kind: time, usage: 'Run time before --exit or --out-of-memory', defaultValue: '0s' },
     { name: 'unhealthy', kind: bool, usage: 'Add a health check that never passes' },
@@ -57,7 +57,7 @@ export const image: LabCommand = {
     {
       name: 'if-unavailable',
       aliases: ['without'],
-      kind: word('exits', 'waits'),
+      kind: oneOf('exits', 'waits'),
       usage: 'What the program does if a dependency is unavailable at startup: exits or waits',
       defaultValue: 'exits',
     },

@@ -5,11 +5,11 @@ import { between, noArguments } from '../docker/command.ts';
 import { bool } from '../docker/flag.ts';
 import { alignColumns, listStyle } from '../docker/table.ts';
 import { runsOn } from '../observe/running.ts';
-import { storyLines, teller } from '../observe/story-text.ts';
+import { storyFormatter, storyLines } from '../observe/story-text.ts';
 import { expect } from './checks.ts';
 import type { LabCommand } from './command.ts';
 import { explainCommand, whyNot } from './explain.ts';
-import { whole } from './flag-types.ts';
+import { integerRange } from './flag-types.ts';
 
 const status: LabCommand = {
   name: 'status',
@@ -65,7 +65,7 @@ const story: LabCommand = {
     {
       name: 'last',
       shorthand: 'n',
-      kind: whole(0, 1_000_000),
+      kind: integerRange(0, 1_000_000),
       usage: 'Number of lines to show',
       defaultValue: '20',
     },
@@ -77,7 +77,7 @@ const story: LabCommand = {
     const { screen } = terminal;
     if (screen === undefined) terminal.out(storyLines(lines));
     else {
-      const tell = teller(screen.paint, session.introduced);
+      const tell = storyFormatter(screen.paint, session.introduced);
       terminal.out(lines.map((line) => `${tell(line)}\n`).join(''));
     }
   },
@@ -93,7 +93,7 @@ const log: LabCommand = {
     {
       name: 'last',
       shorthand: 'n',
-      kind: whole(0, 1_000_000),
+      kind: integerRange(0, 1_000_000),
       usage: 'Number of entries to show',
       defaultValue: '20',
     },
@@ -127,4 +127,4 @@ const log: LabCommand = {
 /** The maximum number of lines per entry. A transaction can have hundreds of changes. */
 const maxChangeLines = 6;
 
-export const look: readonly LabCommand[] = [status, story, log, explainCommand, whyNot, expect];
+export const readOnlyCommands: readonly LabCommand[] = [status, story, log, explainCommand, whyNot, expect];

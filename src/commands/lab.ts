@@ -1,7 +1,7 @@
 // Entry point of the `lab` command: parses a command line, runs it and reports errors.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { lineWords } from '../base/shell-words.ts';
+import { splitCommandLine } from '../base/shell-words.ts';
 import type { Command } from '../docker/command.ts';
 import { readFlags } from '../docker/flags.ts';
 import { helpText, usageLine } from '../docker/help.ts';
@@ -14,22 +14,22 @@ import { expect, property } from './checks.ts';
 import { asHelp, type LabCommand, type LabFlag } from './command.ts';
 import { faults } from './faults.ts';
 import { image } from './image.ts';
-import { look } from './inspect.ts';
+import { readOnlyCommands } from './inspect.ts';
 import { load } from './load.ts';
-import { dockerLook } from './read-only-docker.ts';
-import { stage } from './setup.ts';
+import { readOnlyDocker } from './read-only-docker.ts';
+import { setupCommands } from './setup.ts';
 import { wait } from './wait.ts';
 import { worlds } from './worlds.ts';
 
 /** All commands, sorted by name. */
 export const labCommands: readonly LabCommand[] = [
-  ...stage,
+  ...setupCommands,
   image,
   wait,
   property,
   load,
   ...faults,
-  ...look,
+  ...readOnlyCommands,
   ...worlds,
 ].sort((a, b) => (a.name < b.name ? -1 : 1));
 
@@ -76,14 +76,15 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   if (usageProblem !== undefined) {
     // A check that never ran must not let the run pass.
     if (command === property) session.properties.reject(rest.join(' '), usageProblem);
-    if (command === expect && !terminal.onlyLooks) session.failedAssertions.push(`${path}: ${usageProblem}`);
+    if (command === expect && !terminal.rejectWrite)
+      session.failedAssertions.push(`${path}: ${usageProblem}`);
     terminal.err(`${path}: ${usageProblem}\nUsage:  ${usageLine(path, asHelp(command))}\n`);
     return usageError;
   }
   try {
     const { args, given } = parsed;
-    if (terminal.onlyLooks && !look.includes(command)) {
-      terminal.onlyLooks(`a condition must be read-only, and \`${path}\` is not`);
+    if (terminal.rejectWrite && !readOnlyCommands.includes(command)) {
+      terminal.rejectWrite(`a condition must be read-only, and \`${path}\` is not`);
       return 1;
     }
     const attempt = terminal.attempt ?? ((line: string) => attemptWithoutShell(line, session, terminal));
@@ -112,7 +113,7 @@ function parseWithAliases(words: readonly string[], flags: readonly LabFlag[], h
 
 /** Runs a condition where there is no shell. It must be a single `docker` or `lab` command. */
 function* attemptWithoutShell(line: string, session: Session, terminal: Terminal): Fiber<Attempt> {
-  const [program, ...words] = lineWords(line);
+  const [program, ...words] = splitCommandLine(line);
   let complaint = '';
   let rejection: string | undefined;
   const { attempt: _, ...rest } = terminal;
@@ -122,15 +123,15 @@ function* attemptWithoutShell(line: string, session: Session, terminal: Terminal
     err: (text) => {
       complaint += text;
     },
-    onlyLooks: (why) => {
+    rejectWrite: (why) => {
       rejection = why;
     },
   };
   let status = 1;
-  if (program === 'docker') status = yield* dockerLook(words, dockerHost(session, quiet), quiet);
+  if (program === 'docker') status = yield* readOnlyDocker(words, dockerHost(session, quiet), quiet);
   else if (program === 'lab') status = yield* lab(words, session, quiet);
   else rejection = `outside swarmlab's shell, a condition must be a docker or lab command, not ${program}`;
-  return { status, complaint: rejection ?? complaint.trim(), isHopeless: rejection !== undefined };
+  return { status, errorText: rejection ?? complaint.trim(), isFatal: rejection !== undefined };
 }
 
 const usageError = 2;

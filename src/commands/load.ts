@@ -7,7 +7,7 @@ import { bool, string } from '../docker/flag.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import type { Traffic } from '../lab/traffic.ts';
 import { checkPort, type LabCall, type LabCommand } from './command.ts';
-import { someTime, whole } from './flag-types.ts';
+import { integerRange, positiveDuration } from './flag-types.ts';
 
 export const load: LabCommand = {
   name: 'load',
@@ -16,20 +16,25 @@ export const load: LabCommand = {
   long: `TARGET is a published port, such as worker2:8080. From a container it can also be a service name, such as db or tasks.db:5432. Multiple targets are loaded concurrently, each at the given rate, and reported separately.`,
   arity: atLeast(1),
   flags: [
-    { name: 'rate', kind: whole(1, 10_000), usage: 'Requests per second', defaultValue: '10' },
-    { name: 'every', kind: someTime, usage: 'Time between requests, instead of --rate' },
+    { name: 'rate', kind: integerRange(1, 10_000), usage: 'Requests per second', defaultValue: '10' },
+    { name: 'every', kind: positiveDuration, usage: 'Time between requests, instead of --rate' },
     { name: 'keep-alive', kind: bool, usage: 'Reuse one connection until it fails' },
-    { name: 'for', kind: someTime, usage: 'How long to send requests', defaultValue: '10s' },
+    { name: 'for', kind: positiveDuration, usage: 'How long to send requests', defaultValue: '10s' },
     {
       name: 'from',
       kind: string,
       usage: 'Send from a machine, a task (web.1) or a service (default: from outside the swarm)',
     },
-    { name: 'timeout', kind: someTime, usage: 'Maximum time to wait for a response', defaultValue: '1s' },
+    {
+      name: 'timeout',
+      kind: positiveDuration,
+      usage: 'Maximum time to wait for a response',
+      defaultValue: '1s',
+    },
     {
       name: 'max-failed',
       aliases: ['most-failed'],
-      kind: whole(0, 1_000_000_000),
+      kind: integerRange(0, 1_000_000_000),
       usage: 'Fail if more than this number of requests fail',
     },
   ],

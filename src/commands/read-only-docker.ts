@@ -7,16 +7,16 @@ import { ReadOnlyViolation } from '../engine/node.ts';
 import type { Terminal } from '../session/terminal.ts';
 
 /** Runs a docker command. One that would change state is rejected with exit code 1. */
-export function* dockerLook(
+export function* readOnlyDocker(
   words: readonly string[],
   host: DockerHost,
-  { onlyLooks }: Terminal,
+  { rejectWrite }: Terminal,
 ): Fiber<number> {
   try {
     return yield* docker(words, host);
   } catch (error) {
     if (!(error instanceof ReadOnlyViolation)) throw error;
-    onlyLooks?.(`a condition must be read-only, and \`docker ${words.join(' ')}\` is not`);
+    rejectWrite?.(`a condition must be read-only, and \`docker ${words.join(' ')}\` is not`);
     return 1;
   }
 }

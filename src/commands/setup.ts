@@ -1,7 +1,7 @@
 // Commands that set up the world: machines, the registry, volumes, load balancers and the seed.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { isWhole } from '../base/validate.ts';
+import { isNonNegativeInteger } from '../base/validate.ts';
 import { retryPolicies } from '../cluster/retries.ts';
 import { atLeast, atMost, between, exactly, noArguments } from '../docker/command.ts';
 import { bool, string, strings } from '../docker/flag.ts';
@@ -14,7 +14,7 @@ import { flagLimits } from '../session/export/cluster-line.ts';
 import type { Terminal } from '../session/terminal.ts';
 import { argument, checkPort, type LabCall, type LabCommand } from './command.ts';
 import { readFrom } from './files.ts';
-import { seedText, someTime, whole, word } from './flag-types.ts';
+import { integerRange, oneOf, positiveDuration, seedText } from './flag-types.ts';
 
 const cluster: LabCommand = {
   name: 'cluster',
@@ -30,13 +30,13 @@ const cluster: LabCommand = {
     },
     {
       name: 'managers',
-      kind: whole(1, flagLimits.managers),
+      kind: integerRange(1, flagLimits.managers),
       usage: 'Number of managers, named manager1, manager2 ...',
       defaultValue: '3',
     },
     {
       name: 'workers',
-      kind: whole(0, flagLimits.workers),
+      kind: integerRange(0, flagLimits.workers),
       usage: 'Number of workers, named worker1, worker2 ...',
       defaultValue: '3',
     },
@@ -55,7 +55,7 @@ const cluster: LabCommand = {
     const file = flags.ifGiven('from', flags.text);
     const { cluster, notes } =
       file === undefined ? { cluster: clusterOf(flags), notes: [] } : realSwarm(file, flags, terminal);
-    session.begin({
+    session.reset({
       seed: flags.ifGiven('seed', flags.text) ?? session.beginning.seed,
       cluster,
       fresh: flags.on('fresh'),
@@ -96,7 +96,7 @@ function clusterOf(flags: Flags): ClusterRequest {
   }
   for (const text of flags.slice('cpus')) {
     const [name, cpus] = pair('--cpus', text, 'worker1=8');
-    if (!isWhole(cpus) || Number(cpus) < 1 || Number(cpus) > flagLimits.cpus) {
+    if (!isNonNegativeInteger(cpus) || Number(cpus) < 1 || Number(cpus) > flagLimits.cpus) {
       throw new ScenarioFailure(
         `--cpus must be like worker1=8, at most ${flagLimits.cpus}, not ${JSON.stringify(text)}`,
       );
@@ -274,7 +274,7 @@ const seed: LabCommand = {
     const [newSeed] = args;
     if (newSeed === undefined) terminal.out(`${session.beginning.seed}\n`);
     else if (newSeed === '') throw new ScenarioFailure('the seed must not be empty');
-    else session.begin({ ...session.beginning, seed: newSeed });
+    else session.reset({ ...session.beginning, seed: newSeed });
   },
 };
 
@@ -285,35 +285,40 @@ const balancer: LabCommand = {
   long: 'The load balancer runs health checks on its backends. It listens on NAME:80 by default.',
   arity: atLeast(2),
   flags: [
-    { name: 'port', kind: whole(1, 65_535), usage: 'Port to listen on', defaultValue: '80' },
+    { name: 'port', kind: integerRange(1, 65_535), usage: 'Port to listen on', defaultValue: '80' },
     {
       name: 'health-interval',
       aliases: ['health-every'],
-      kind: someTime,
+      kind: positiveDuration,
       usage: 'Time between health checks',
       defaultValue: '2s',
     },
-    { name: 'timeout', kind: someTime, usage: 'Maximum time to wait for a response', defaultValue: '1s' },
+    {
+      name: 'timeout',
+      kind: positiveDuration,
+      usage: 'Maximum time to wait for a response',
+      defaultValue: '1s',
+    },
     {
       name: 'connect-timeout',
-      kind: someTime,
+      kind: positiveDuration,
       usage: 'Timeout for each connection attempt (default a quarter of --timeout)',
     },
     {
       name: 'rise',
-      kind: whole(1, 1_000),
+      kind: integerRange(1, 1_000),
       usage: 'Consecutive successful health checks before a backend is marked up',
       defaultValue: '2',
     },
     {
       name: 'fall',
-      kind: whole(1, 1_000),
+      kind: integerRange(1, 1_000),
       usage: 'Consecutive failed health checks before a backend is marked down',
       defaultValue: '3',
     },
     {
       name: 'retries',
-      kind: word(...retryPolicies),
+      kind: oneOf(...retryPolicies),
       usage:
         'Retry policy: "same" retries a failed connection to the same backend three times, like HAProxy; "next" sends a failed request to the next backend, like nginx; "none" does not retry',
       defaultValue: 'same',
@@ -344,10 +349,10 @@ const random: LabCommand = {
   arity: exactly(1),
   run: (call) => {
     const text = argument(call, 0);
-    const bound = isWhole(text) ? Number(text) : 0;
+    const bound = isNonNegativeInteger(text) ? Number(text) : 0;
     if (bound < 1) throw new ScenarioFailure(`BOUND must be a positive integer, not ${JSON.stringify(text)}`);
     call.terminal.out(`${call.session.lab.random('script', bound)}\n`);
   },
 };
 
-export const stage: readonly LabCommand[] = [cluster, node, registry, volume, balancer, seed, random];
+export const setupCommands: readonly LabCommand[] = [cluster, node, registry, volume, balancer, seed, random];

@@ -5,7 +5,7 @@ import { duration } from '../base/validate.ts';
 import { atLeast } from '../docker/command.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { second } from '../model/duration.ts';
-import { atChanges } from '../observe/blockers.ts';
+import { cachedUntilChange } from '../observe/blockers.ts';
 import { commandProbe, withSampler } from '../session/conditions/in-command.ts';
 import { conditionHelp, rejectExtra } from '../session/conditions/parse.ts';
 import { isTrue, whyFalse } from '../session/conditions/probe.ts';
@@ -57,8 +57,8 @@ function* untilCondition({ args, flags, session, terminal }: LabCall): Fiber<voi
   const { swarm, fibers, properties, lab } = session;
   const probe = commandProbe(args, session);
   const timeout = flags.text('timeout');
-  const impossible = atChanges(swarm, () => probe.impossible?.());
-  const stuck = atChanges(swarm, () => probe.stuck?.());
+  const impossible = cachedUntilChange(swarm, () => probe.impossible?.());
+  const stuck = cachedUntilChange(swarm, () => probe.stuck?.());
   // Another terminal or a background job may still step in.
   const isAlone = () => terminal.isShared !== true && fibers.size - properties.fiberCount === 1;
   const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
@@ -88,9 +88,9 @@ function* untilCommand(
   const deadline = swarm.world.now + duration('--timeout', timeout);
   for (;;) {
     const { changes } = swarm;
-    const { status, complaint, isHopeless } = yield* attempt(line, deadline);
+    const { status, errorText, isFatal } = yield* attempt(line, deadline);
     if (status === 0 || terminal.interrupted()) return;
-    if (isHopeless) throw new ScenarioFailure(complaint);
+    if (isFatal) throw new ScenarioFailure(errorText);
     const next = Math.min(swarm.world.now + pollInterval, deadline);
     yield { until: () => swarm.changes !== changes || terminal.interrupted(), deadline: next };
     if (swarm.world.now >= deadline)
@@ -98,7 +98,7 @@ function* untilCommand(
         session.lab.time,
         `\`${line}\` to succeed`,
         timeout,
-        complaint || `its exit code is ${status}`,
+        errorText || `its exit code is ${status}`,
       );
   }
 }

@@ -6,7 +6,7 @@ import { textFor } from '../session/export/plan-file.ts';
 import { scriptText } from '../session/export/script-text.ts';
 import { planText } from '../session/plan/read.ts';
 import { argument, type LabCommand } from './command.ts';
-import { fileDo, readFrom } from './files.ts';
+import { readFrom, withFileErrors } from './files.ts';
 
 export const worlds: readonly LabCommand[] = [
   {
@@ -18,7 +18,7 @@ export const worlds: readonly LabCommand[] = [
     flags: [{ name: 'script', kind: bool, usage: 'Print a script instead of a plan' }],
     run: ({ args: [path], flags, session: { plan }, terminal }) => {
       if (path === undefined) terminal.out(flags.on('script') ? scriptText(plan) : planText(plan));
-      else fileDo(() => terminal.writeFile(path, textFor(path, plan)));
+      else withFileErrors(() => terminal.writeFile(path, textFor(path, plan)));
     },
   },
   {
@@ -28,7 +28,7 @@ export const worlds: readonly LabCommand[] = [
     arity: exactly(1),
     run: (call) => {
       const path = argument(call, 0);
-      fileDo(() => call.terminal.writeFile(path, call.session.save()));
+      withFileErrors(() => call.terminal.writeFile(path, call.session.save()));
     },
   },
   {

@@ -5,7 +5,7 @@ import { isJob } from '../model/job.ts';
 import { setLabel } from '../model/labels.ts';
 import type { Service, Task } from '../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../model/state.ts';
-import { seatsOf, wantedCount } from '../observe/converged.ts';
+import { desiredTaskCount, eligibleNodesOf } from '../observe/converged.ts';
 import { assert } from '../sim/assert.ts';
 import { changeService, runsMoreSlots, verifiedAdvice } from './advice.ts';
 import { currentOutage, isContainerRunning } from './availability.ts';
@@ -33,7 +33,7 @@ export function explainService(record: RunRecord, service: Service): Diagnosis {
   const tasks = [...(state?.tasksOfService(service.id) ?? [])].filter(
     ({ desiredState }) => desiredState <= TaskState.Running,
   );
-  const wanted = state === undefined || isJob(mode) ? tasks.length : wantedCount(state, service);
+  const wanted = state === undefined || isJob(mode) ? tasks.length : desiredTaskCount(state, service);
   const reported = tasks.filter(({ status }) => status.state === TaskState.Running);
   if (record.leader() === undefined) {
     return {
@@ -284,7 +284,7 @@ function unreplacedTask(record: RunRecord, service: Service): Task | undefined {
   if (state === undefined) return undefined;
   const stored = state.tasksOfService(service.id);
   const isGlobal = service.spec.mode.kind === 'global';
-  const eligibleNodes = new Set(isGlobal ? seatsOf(state, service).map(({ id }) => id) : []);
+  const eligibleNodes = new Set(isGlobal ? eligibleNodesOf(state, service).map(({ id }) => id) : []);
   const slotOf = ({ slot, nodeId }: Task) => (isGlobal ? nodeId : slot);
   const filled = new Set(stored.filter(isWantedTask).map(slotOf));
   return stored

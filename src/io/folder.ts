@@ -14,15 +14,15 @@ import {
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import {
   FileNode,
-  FileProblem,
+  FileSystemError,
   type FileTree,
   Folder,
   Inaccessible,
   Link,
-  mostCharacters,
+  maxFileLength,
   type Node,
 } from '../bash/files.ts';
-import { place } from '../shell/machine-files.ts';
+import { scriptFolder } from '../shell/machine-files.ts';
 
 /**
  * Returns a function that puts the folder's content at `/lab`. Each later call updates what has been listed
@@ -31,7 +31,7 @@ import { place } from '../shell/machine-files.ts';
 export function mirrorFolder(folder: string): (files: FileTree) => void {
   let mirror: Mirror | undefined;
   return (files) => {
-    const target = files.find(place);
+    const target = files.find(scriptFolder);
     if (target?.kind !== 'folder') return;
     if (mirror?.folder !== target) {
       const root = realPathOf(folder);
@@ -100,13 +100,15 @@ class Mirror {
 
 function fileOf(path: string, { size, mode, mtime }: Stats): FileNode {
   const read = (): Uint8Array => {
-    if (size > mostCharacters) {
-      throw new FileProblem(`File too large: scripts can read files of up to ${mostCharacters} bytes`);
+    if (size > maxFileLength) {
+      throw new FileSystemError(`File too large: scripts can read files of up to ${maxFileLength} bytes`);
     }
     try {
       return readFileSync(path);
     } catch {
-      throw new FileProblem(statsOf(path) === undefined ? 'No such file or directory' : 'Permission denied');
+      throw new FileSystemError(
+        statsOf(path) === undefined ? 'No such file or directory' : 'Permission denied',
+      );
     }
   };
   return new FileNode({ size, read }, mode & 0o777, mtime.getTime() * 1_000);

@@ -4,7 +4,7 @@ import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import process from 'node:process';
-import { type History, remembered } from '../shell/history.ts';
+import { type History, withHistoryLine } from '../shell/history.ts';
 
 /** Follows the XDG Base Directory Specification. */
 function historyPath(): string {
@@ -26,7 +26,7 @@ export class HistoryFile {
       return [];
     }
     const lines = text.split('\n').filter((line) => line !== '');
-    const history = lines.reduce<History>(remembered, []);
+    const history = lines.reduce<History>(withHistoryLine, []);
     if (lines.length > 2 * history.length) {
       this.#try(() => writeFileSync(this.#path, `${[...history].reverse().join('\n')}\n`, { mode: 0o600 }));
     }

@@ -1,12 +1,12 @@
 // Formats results as JUnit XML.
 
-export interface Case {
+export interface TestCase {
   readonly name: string;
   /** Absent if the case passed. */
   readonly failure?: string;
 }
 
-export function suiteText(cases: readonly Case[]): string {
+export function suiteText(cases: readonly TestCase[]): string {
   const failed = cases.filter(({ failure }) => failure !== undefined).length;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
@@ -19,7 +19,7 @@ export function suiteText(cases: readonly Case[]): string {
   ].join('\n');
 }
 
-function caseText({ name, failure }: Case): string {
+function caseText({ name, failure }: TestCase): string {
   const openTag = `    <testcase classname="swarmlab" name="${escaped(name)}"`;
   return failure === undefined
     ? `${openTag}/>`

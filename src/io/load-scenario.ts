@@ -5,7 +5,7 @@ import { createRequire, Module } from 'node:module';
 import { resolve } from 'node:path';
 import { ScenarioFailure } from '../base/failure.ts';
 import type { Scenario } from '../lab/scenario.ts';
-import { placeIn } from './source-location.ts';
+import { locationIn } from './source-location.ts';
 
 /** @throws ScenarioFailure if the file is missing, fails to load, or exports no scenario */
 export function loadScenarios(file: string): readonly Scenario[] {
@@ -83,7 +83,7 @@ function loadFailure(file: string, path: string, error: unknown): string {
   const [first = '', ...others] = (error instanceof Error ? error.message : String(error)).split('\n');
   // esbuild reports a syntax error as PATH:LINE:COLUMN: ERROR: TEXT.
   const [, syntaxLocation, syntax] = /:(\d+:\d+): ERROR: (.*)$/.exec(others[0] ?? '') ?? [];
-  const location = syntaxLocation ?? (error instanceof Error ? placeIn(path, error.stack) : undefined);
+  const location = syntaxLocation ?? (error instanceof Error ? locationIn(path, error.stack) : undefined);
   return `${file}${location === undefined ? '' : `:${location}`}: cannot be loaded: ${syntax ?? first}`;
 }
 

@@ -63,14 +63,14 @@ export class Progress {
   }
 
   show(done: number, failed: number): void {
-    this.tell(done / this.#total, `${done}/${this.#total}${failed > 0 ? `, ${failed} failed` : ''}`);
+    this.draw(done / this.#total, `${done}/${this.#total}${failed > 0 ? `, ${failed} failed` : ''}`);
   }
 
   /**
    * @param share the completed fraction, from 0 to 1
    * @param text shown beside the bar, cut to the width of the terminal
    */
-  tell(share: number, text: string): void {
+  draw(share: number, text: string): void {
     if (this.#stream.isTTY !== true) return;
     const width = 20;
     const full = Math.round(width * Math.min(share, 1));
@@ -87,6 +87,6 @@ export function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-export function complain(text: string): void {
+export function printError(text: string): void {
   process.stderr.write(`${text}\n`);
 }

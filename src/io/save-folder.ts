@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { absolute } from '../bash/files.ts';
 import { FileError } from '../docker/process.ts';
 import type { Terminal } from '../session/terminal.ts';
-import { place } from '../shell/machine-files.ts';
+import { scriptFolder } from '../shell/machine-files.ts';
 import { messageOf, readSessionFile, writeSessionFile } from './session-file.ts';
 
 /** Go's messages for system errors. */
@@ -16,10 +16,10 @@ const goMessages: ReadonlyMap<unknown, string> = new Map([
 ]);
 
 /** Wraps a terminal so that its files under `/lab` are read from and written to `folder`. */
-export function inOwnFolder(terminal: Terminal, folder: string): Terminal {
+export function withRealFolder(terminal: Terminal, folder: string): Terminal {
   const realPath = (path: string): string | undefined => {
     const at = absolute(path, terminal.cwd);
-    return at.startsWith(`${place}/`) ? join(folder, at.slice(place.length)) : undefined;
+    return at.startsWith(`${scriptFolder}/`) ? join(folder, at.slice(scriptFolder.length)) : undefined;
   };
   return {
     ...terminal,

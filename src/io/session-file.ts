@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import type { Session } from '../session/session.ts';
-import { complain, print } from './output.ts';
+import { print, printError } from './output.ts';
 
 /** Also reads a file that was gzipped, or saved in another encoding by an editor. */
 export function readSessionFile(path: string): string {
@@ -33,7 +33,7 @@ export function writeSessionFile(path: string, text: string): void {
  * @param flag the flag that names the file
  * @throws ScenarioFailure if it cannot be written
  */
-export function checkSavePlace(path: string, flag = '--save'): void {
+export function checkWritable(path: string, flag = '--save'): void {
   const folder = dirname(path);
   try {
     accessSync(folder, constants.W_OK);
@@ -70,7 +70,7 @@ export function saveSession(session: Session, path: string, command: 'serve' | '
   try {
     writeSessionFile(path, session.save());
   } catch (error) {
-    complain(`--save ${path}: ${messageOf(error)}`);
+    printError(`--save ${path}: ${messageOf(error)}`);
     return false;
   }
   print(`saved to ${path}; resume with swarmlab ${command} --load ${path}`);

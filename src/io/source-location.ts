@@ -4,12 +4,12 @@ import { resolve } from 'node:path';
 
 /** `file:line:column` if the stack has a frame in the file, otherwise `file`. */
 export function withLocation(file: string, stack: string | undefined): string {
-  const location = placeIn(resolve(file), stack);
+  const location = locationIn(resolve(file), stack);
   return location === undefined ? file : `${file}:${location}`;
 }
 
 /** `line:column` of the innermost frame of `stack` that is in the file at `path`; undefined if none is. */
-export function placeIn(path: string, stack: string | undefined): string | undefined {
+export function locationIn(path: string, stack: string | undefined): string | undefined {
   // Stacks name ES modules by their URL.
   const url = encodeURI(path.replaceAll('\\', '/')).replaceAll('#', '%23').replaceAll('?', '%3F');
   for (const line of stack?.split('\n') ?? []) {

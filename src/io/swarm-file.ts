@@ -3,7 +3,7 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
 import { readRealSwarm } from '../lab/real-swarm/cluster.ts';
-import { complain } from './output.ts';
+import { printError } from './output.ts';
 import { messageOf, readSessionFile } from './session-file.ts';
 
 /**
@@ -20,7 +20,7 @@ export function clusterFromFile(path: string, flag = '--from'): ClusterRequest {
   }
   try {
     const { cluster, notes } = readRealSwarm(text);
-    for (const note of notes) complain(`note: ${note}`);
+    for (const note of notes) printError(`note: ${note}`);
     return cluster;
   } catch (error) {
     if (error instanceof ScenarioFailure) throw new ScenarioFailure(`${flag} ${path}: ${error.message}`);

@@ -14,11 +14,11 @@ import {
   type Recall,
   recall,
   recalled,
-  remembered,
   type Search,
   searchFor,
-  searchOn,
+  searchOlder,
   searchPrompt,
+  withHistoryLine,
 } from '../shell/history.ts';
 import type { HistoryFile } from './history-file.ts';
 import { painter } from './output.ts';
@@ -131,7 +131,7 @@ export class TerminalConsole implements Console {
     else if (ctrl && name === 'd' && line === '') this.#sendEndOfInput();
     else if (isCommand && ctrl && name === 'r') this.#showSearch(beginSearch(line));
     else if (isCommand && (isOlder || isNewer)) {
-      const from = this.#recall ?? { draft: line, place: -1 };
+      const from = this.#recall ?? { draft: line, index: -1 };
       this.#recall = recall(this.history, from, isOlder ? 'older' : 'newer');
       this.#replace(recalled(this.history, this.#recall));
     } else {
@@ -142,11 +142,11 @@ export class TerminalConsole implements Console {
 
   /** @returns whether the key was consumed; any other key ends the search and has its usual effect */
   #onSearchKey(search: Search, text: string | undefined, { name, ctrl = false, meta = false }: Key): boolean {
-    if (ctrl && name === 'r') this.#showSearch(searchOn(this.history, search));
+    if (ctrl && name === 'r') this.#showSearch(searchOlder(this.history, search));
     else if (name === 'backspace')
-      this.#showSearch(searchFor(this.history, search, [...search.letters].slice(0, -1).join('')));
+      this.#showSearch(searchFor(this.history, search, [...search.query].slice(0, -1).join('')));
     else if (text !== undefined && !ctrl && !meta && /^[^\p{Cc}]+$/u.test(text))
-      this.#showSearch(searchFor(this.history, search, search.letters + text));
+      this.#showSearch(searchFor(this.history, search, search.query + text));
     else {
       this.#search = undefined;
       this.#line.setPrompt(this.#pending?.prompt ?? '');
@@ -197,7 +197,7 @@ export class TerminalConsole implements Console {
   }
 
   #remember(text: string): void {
-    const history = remembered(this.history, text);
+    const history = withHistoryLine(this.history, text);
     if (history !== this.history) this.#file.add(text);
     this.history = history;
     this.#recall = undefined;

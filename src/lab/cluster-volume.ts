@@ -39,7 +39,7 @@ export interface VolumeView {
  * Parses a topology such as `zone=east,rack=1` into its segments.
  * @throws ScenarioFailure if it is malformed
  */
-export function parsePlace(text: string): Labels {
+export function parseTopology(text: string): Labels {
   const segments = text.split(',').map((segment): readonly [string, string] => {
     const at = segment.indexOf('=');
     if (at <= 0)

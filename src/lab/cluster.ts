@@ -1,13 +1,13 @@
 // The `cluster` option of a scenario: its types, its validation, and its conversion to machines.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { isRecord, list, mapOf, number, oneOf, options, parsed, text, truth } from '../base/validate.ts';
+import { boolean, isRecord, list, mapOf, number, oneOf, options, parsed, text } from '../base/validate.ts';
 import { type ClusterShape, type MachineShape, registryHost } from '../cluster/shape.ts';
 import { parseGenericResources } from '../model/generic-resources.ts';
 import { makeLabels } from '../model/labels.ts';
 import { parseBytes } from '../model/size.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
-import { parsePlace } from './cluster-volume.ts';
+import { parseTopology } from './cluster-volume.ts';
 
 /** The settings in which one machine differs from the defaults. */
 export interface MachineRequest {
@@ -73,7 +73,7 @@ export interface ClusterRequest {
 const check = options<ClusterRequest>({
   managers: number,
   workers: number,
-  preVote: truth,
+  preVote: boolean,
   nodes: mapOf(
     options<MachineRequest>({
       labels: mapOf(text),
@@ -86,7 +86,7 @@ const check = options<ClusterRequest>({
       availability: oneOf('active', 'pause', 'drain'),
       engine: text,
       plugins: list(text),
-      off: truth,
+      off: boolean,
     }),
   ),
   names: options<NonNullable<ClusterRequest['names']>>({ managers: list(text), workers: list(text) }),
@@ -162,21 +162,21 @@ export function resized(cluster: ClusterRequest, managers: number, workers: numb
 }
 
 /** Names reserved for machines outside the swarm. */
-export const takenNames: readonly string[] = [registryHost, clientName];
+export const reservedNames: readonly string[] = [registryHost, clientName];
 
 function checkNames(names: readonly string[]): void {
   const wrong = names.find((name, i) => !isMachineName(name) || names.indexOf(name) !== i);
   if (wrong === undefined) return;
   const why = isMachineName(wrong)
     ? 'two machines cannot have one name'
-    : takenNames.includes(wrong)
+    : reservedNames.includes(wrong)
       ? 'that name is taken'
       : 'a name is letters, digits, dots, dashes and underscores';
   throw new ScenarioFailure(`cluster.names has ${JSON.stringify(wrong)}: ${why}`);
 }
 
 export function isMachineName(name: string): boolean {
-  return /^[A-Za-z0-9][\w.-]*$/.test(name) && !takenNames.includes(name);
+  return /^[A-Za-z0-9][\w.-]*$/.test(name) && !reservedNames.includes(name);
 }
 
 function machineShape(name: string, requests: ReadonlyMap<string, MachineRequest>): Partial<MachineShape> {
@@ -202,7 +202,7 @@ function machineShape(name: string, requests: ReadonlyMap<string, MachineRequest
     ...(csi && {
       csi: Object.entries(csi)
         .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([plugin, place]) => ({ plugin, topology: parsePlace(place) })),
+        .map(([plugin, place]) => ({ plugin, topology: parseTopology(place) })),
     }),
     ...(platform !== undefined && { platform: { os, architecture } }),
     ...(availability !== undefined && { availability }),

@@ -4,7 +4,7 @@
 
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import { drive, type Limits } from '../base/fibers.ts';
-import { lineWords, quoted } from '../base/shell-words.ts';
+import { quoted, splitCommandLine } from '../base/shell-words.ts';
 import { formatTime, standardEpoch } from '../base/time.ts';
 import { noDaemonMessage, type Swarm } from '../cluster/swarm.ts';
 import { defaultAddress } from '../docker/address.ts';
@@ -20,7 +20,7 @@ import { ReadOnlyViolation } from '../engine/node.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { attempt, ParseFailure } from '../model/failure.ts';
 import { connect } from './connect.ts';
-import type { Audience } from './listener.ts';
+import type { LabListener } from './listener.ts';
 
 /** The startup time of the docker client. It spaces a script's commands as a shell would. */
 const clientStartupTime = 50 * millisecond;
@@ -45,7 +45,7 @@ export interface Output {
 
 export class DockerClients {
   readonly swarm: Swarm;
-  readonly #listener: Audience;
+  readonly #listener: LabListener;
   readonly #limits: Limits;
   readonly #checkLimits: () => void;
   readonly #engines = new Map<string, Endpoint>();
@@ -54,7 +54,7 @@ export class DockerClients {
   #isReadOnly = false;
 
   /** @param checkLimits throws if the scenario has reached its time or event limit */
-  constructor(swarm: Swarm, listener: Audience, limits: Limits, checkLimits: () => void) {
+  constructor(swarm: Swarm, listener: LabListener, limits: Limits, checkLimits: () => void) {
     this.swarm = swarm;
     this.#listener = listener;
     this.#limits = limits;
@@ -70,7 +70,7 @@ export class DockerClients {
   }
 
   /** Runs a function during which docker commands are read-only. */
-  look(wait: () => boolean): boolean {
+  readOnly(wait: () => boolean): boolean {
     const before = this.#isReadOnly;
     this.#isReadOnly = true;
     try {
@@ -90,7 +90,7 @@ export class DockerClients {
       const { exitCode, stdout, stderr } = this.#output(host, wordsOf(line), input);
       const errorOutput = trimNewlines(stderr);
       if (exitCode !== 0) throw new Rejection(errorOutput || `docker exited with code ${exitCode}`);
-      if (errorOutput !== '') this.#listener.refused(host, errorOutput);
+      if (errorOutput !== '') this.#listener.onStderr(host, errorOutput);
       return trimNewlines(stdout);
     });
   }
@@ -99,7 +99,7 @@ export class DockerClients {
    * Runs a streaming command, and returns stdout and stderr interleaved.
    * @throws Rejection if it fails before the stream starts
    */
-  print(host: string, line: readonly string[], input?: Input): string {
+  stream(host: string, line: readonly string[], input?: Input): string {
     return this.#command(host, textOf(line), undefined, () => {
       const { exitCode, stderr, both } = this.#output(host, wordsOf(line), input);
       const isCut = /^error from daemon in stream: /m.test(stderr);
@@ -138,14 +138,14 @@ export class DockerClients {
   #command<R>(host: string, line: string, stdin: string | undefined, act: () => R): R {
     if (this.#isReadOnly) return this.#readOnlyCommand(host, line, act);
     const isFrozen = () => this.swarm.world.isPaused(host);
-    this.#listener.typed(host, line, stdin ?? '');
+    this.#listener.onCommand(host, line, stdin ?? '');
     this.swarm.advance(clientStartupTime);
     try {
       if (isFrozen() && !this.swarm.runUntil(() => !isFrozen(), frozenHostTimeout))
         throw new Rejection(noDaemonMessage);
       return act();
     } catch (error) {
-      if (error instanceof Rejection) this.#listener.refused(host, error.message);
+      if (error instanceof Rejection) this.#listener.onStderr(host, error.message);
       throw error;
     } finally {
       this.#checkLimits();
@@ -211,7 +211,7 @@ export class DockerClients {
 
 function wordsOf(line: string | readonly string[]): readonly string[] {
   if (typeof line !== 'string') return line;
-  const words = lineWords(line);
+  const words = splitCommandLine(line);
   return words[0] === 'docker' ? words.slice(1) : words;
 }
 

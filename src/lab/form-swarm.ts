@@ -19,7 +19,7 @@ import { encodeBase64 } from '../model/base64.ts';
 import { minute, second } from '../model/duration.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { tryParseImage } from '../model/image.ts';
-import { areAllConverged, Blocking } from '../observe/converged.ts';
+import { areAllConverged, ConvergenceCache } from '../observe/converged.ts';
 import type { ApiObject, ClusterRequest, SwarmContent } from './cluster.ts';
 
 /** The content of secrets and configs, whose real content is unknown. */
@@ -40,7 +40,7 @@ export function formSwarm(swarm: Swarm, { content, nodes = {} }: ClusterRequest)
   const services = (content.services ?? []).map(readSpec);
   scriptJobImages(swarm, services);
   drive(swarm, createContent(clientOf(swarm), content, services));
-  const blocking = new Blocking();
+  const blocking = new ConvergenceCache();
   swarm.runUntil(() => {
     const state = swarm.state();
     return state !== undefined && areAllConverged(swarm.world, state, blocking);

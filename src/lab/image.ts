@@ -2,7 +2,7 @@
 // faults.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { duration, list, number, oneOf, options, text, time, truth } from '../base/validate.ts';
+import { boolean, duration, list, number, oneOf, options, text, time } from '../base/validate.ts';
 import { second } from '../model/duration.ts';
 import type { ImageBehaviour, ScriptedLine } from '../model/image-behaviour.ts';
 import { parseBytes } from '../model/size.ts';
@@ -89,7 +89,7 @@ const check = options<ImageScript>({
   platforms: list(text),
   start: time,
   startError: text,
-  exits: options<Exits>({ after: time, code: number, outOfMemory: truth }),
+  exits: options<Exits>({ after: time, code: number, outOfMemory: boolean }),
   health: (what, value) => (value === 'never' ? undefined : checkHealth(what, value)),
   stop: text,
   serves: options<NonNullable<ImageScript['serves']>>({

@@ -10,30 +10,30 @@ import type { Explanation } from '../explain/explanation.ts';
 import { explanationText } from '../explain/text.ts';
 import type { NodeState, UpdateState } from '../model/state.ts';
 import {
-  atChanges,
-  neverAgain,
-  neverBecomes,
-  neverConverges,
-  neverLed,
-  neverNode,
-  whatIsLacking,
+  blockingTaskError,
+  cachedUntilChange,
+  convergenceBlocker,
+  finishedUpdateBlocker,
+  leaderBlocker,
+  nodeBlocker,
+  pausedUpdateBlocker,
 } from '../observe/blockers.ts';
-import { Sight } from '../observe/inspector.ts';
+import { Inspector } from '../observe/inspector.ts';
 import { nodeStates, updateStates } from '../observe/views.ts';
 import type { Fault } from '../sim/fault.ts';
 import { Streams } from '../sim/random.ts';
 import { DockerClients } from './docker-clients.ts';
 import { type ImageScript, imageBehaviour } from './image.ts';
 import { type LinkOptions, linkSettings } from './link.ts';
-import type { Audience } from './listener.ts';
+import type { LabListener } from './listener.ts';
 import { balancerConfig, LoadBalancer, type LoadBalancerOptions } from './load-balancer.ts';
 import { type LineOptions, Operator } from './operator.ts';
 import { RaftHarness, type RaftHarnessOptions, type RaftNode } from './raft-harness.ts';
 import {
   firewallPorts,
-  Outside,
   type Reply,
   type RequestOptions,
+  RequestSender,
   type Traffic,
   type TrafficOptions,
 } from './traffic.ts';
@@ -57,24 +57,24 @@ interface WaitDiagnostics {
 }
 
 /** Runs commands, injects faults, advances virtual time and checks assertions in one simulated swarm. */
-export class Lab extends Sight {
+export class Lab extends Inspector {
   readonly #swarm: Swarm;
   readonly #limits: Limits;
-  readonly #listener: Audience;
+  readonly #listener: LabListener;
   readonly #operators = new Map<string, Operator>();
   readonly #clients: DockerClients;
-  readonly #requests: Outside;
+  readonly #requests: RequestSender;
   /** The script's random streams. They are outside the world, which records only what the script does. */
   readonly #random: Streams;
 
-  constructor(swarm: Swarm, limits: Limits, listener: Audience) {
+  constructor(swarm: Swarm, limits: Limits, listener: LabListener) {
     super(swarm);
     this.#swarm = swarm;
     this.#limits = limits;
     this.#listener = listener;
     this.#random = new Streams(swarm.world.seed, () => {});
     this.#clients = new DockerClients(swarm, listener, limits, () => this.#checkLimits());
-    this.#requests = new Outside(swarm, listener, (what, condition, limit) =>
+    this.#requests = new RequestSender(swarm, listener, (what, condition, limit) =>
       this.until(what, condition, limit),
     );
   }
@@ -85,7 +85,7 @@ export class Lab extends Sight {
    * @internal
    */
   static readOnly(lab: Lab, condition: () => boolean): boolean {
-    return lab.#clients.look(condition);
+    return lab.#clients.readOnly(condition);
   }
 
   // Commands.
@@ -201,17 +201,17 @@ export class Lab extends Sight {
     limit: string,
     { never, lacking }: WaitDiagnostics = {},
   ): void {
-    const blocker = atChanges(this.#swarm, () => never?.());
+    const blocker = cachedUntilChange(this.#swarm, () => never?.());
     const isOver = () => condition() || blocker() !== undefined;
-    this.#clients.look(() => this.#run(isOver, duration('until', limit)));
-    if (this.#clients.look(condition)) return;
+    this.#clients.readOnly(() => this.#run(isOver, duration('until', limit)));
+    if (this.#clients.readOnly(condition)) return;
     const early = blocker();
     throw new WaitFailure(this.time, what, early === undefined ? limit : undefined, early ?? lacking?.());
   }
 
   /** Waits until there is a leader, and returns its name. */
   untilLeader(limit = '60s'): string {
-    const never = () => neverLed(this.#swarm);
+    const never = () => leaderBlocker(this.#swarm);
     this.#until('a leader', () => this.leader() !== undefined, limit, { never });
     return this.leader() ?? '';
   }
@@ -220,8 +220,8 @@ export class Lab extends Sight {
   untilConverged(service?: string, limit = '5m'): void {
     const is = () => this.converged(service);
     this.#until(`${service ?? 'every service'} to converge`, is, limit, {
-      never: () => neverConverges(this.#swarm, service),
-      lacking: () => whatIsLacking(this.#swarm, service, (name) => this.converged(name)),
+      never: () => convergenceBlocker(this.#swarm, service),
+      lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
     });
   }
 
@@ -230,7 +230,7 @@ export class Lab extends Sight {
     this.check([name]);
     checkNodeState('the state of a node', status);
     const is = () => this.nodes().find((node) => node.name === name)?.status === status;
-    const never = () => neverNode(this.#swarm, name, status);
+    const never = () => nodeBlocker(this.#swarm, name, status);
     this.#until(`node ${name} to be ${status}`, is, limit, { never });
   }
 
@@ -239,7 +239,9 @@ export class Lab extends Sight {
     checkUpdateState('the state of an update', state);
     const now = () => this.updateStatus(service)?.state;
     const never = () =>
-      neverLed(this.#swarm) ?? neverBecomes(this.inspect(service), state) ?? neverAgain(now(), state);
+      leaderBlocker(this.#swarm) ??
+      pausedUpdateBlocker(this.inspect(service), state) ??
+      finishedUpdateBlocker(now(), state);
     this.#until(`the update of ${service} to be ${state}`, () => now() === state, limit, { never });
   }
 
@@ -484,13 +486,13 @@ export class Lab extends Sight {
    */
   explain(subject: string): Explanation {
     const explanation = explain(this.#swarm.world, subject);
-    this.#listener.say(explanationText(explanation));
+    this.#listener.onSay(explanationText(explanation));
     return explanation;
   }
 
   /** Adds a line to the story. */
   say(text: string): void {
-    this.#listener.say(text);
+    this.#listener.onSay(text);
   }
 
   /**
@@ -499,7 +501,7 @@ export class Lab extends Sight {
    */
   expect(description: string, holds: boolean): void {
     if (!holds) throw new ScenarioFailure(`at ${this.time}: expected that ${description}`);
-    this.#listener.kept(description);
+    this.#listener.onAssertion(description);
   }
 
   /**
@@ -512,6 +514,6 @@ export class Lab extends Sight {
     if (foundText !== expectedText) {
       throw new ScenarioFailure(`at ${this.time}: ${what}: expected ${expectedText}, found ${foundText}`);
     }
-    this.#listener.kept(`${what}: ${expectedText}`);
+    this.#listener.onAssertion(`${what}: ${expectedText}`);
   }
 }

@@ -2,19 +2,19 @@
 
 import type { ImageScript } from './image.ts';
 
-export interface Audience {
+export interface LabListener {
   /** The script added a line to the story. */
-  say(text: string): void;
+  onSay(text: string): void;
   /** A node of a `RaftHarness` did something. */
-  told(who: string, text: string): void;
+  onRaft(who: string, text: string): void;
   /** Requests were started, or have a result. */
-  requested(who: string, text: string): void;
+  onRequest(who: string, text: string): void;
   /** An assertion passed. */
-  kept(description: string): void;
+  onAssertion(description: string): void;
   /** A command is about to run on a machine, with this standard input. */
-  typed(host: string, command: string, stdin: string): void;
+  onCommand(host: string, command: string, stdin: string): void;
   /** The behaviour of an image was set. */
   onImage?(name: string, script: ImageScript, on: string | undefined): void;
   /** A docker command printed an error or a warning. */
-  refused(host: string, text: string): void;
+  onStderr(host: string, text: string): void;
 }

@@ -1,7 +1,7 @@
 // The options of `lab.service.logs`, and their conversion to flags of `docker service logs`.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { number, options, time, truth } from '../base/validate.ts';
+import { boolean, number, options, time } from '../base/validate.ts';
 
 export interface LogOptions {
   /** Show only the last N lines of each task. Default: all. */
@@ -24,9 +24,9 @@ const check = options<LogOptions>({
     }
   },
   since: time,
-  timestamps: truth,
+  timestamps: boolean,
   follow: time,
-  details: truth,
+  details: boolean,
 });
 
 /** @throws ScenarioFailure for an invalid option */

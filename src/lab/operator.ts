@@ -2,7 +2,7 @@
 // shorthands that build one.
 
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
-import { duration, list, mapOf, number, oneOf, options, text, truth } from '../base/validate.ts';
+import { boolean, duration, list, mapOf, number, oneOf, options, text } from '../base/validate.ts';
 import type { Client } from '../docker/client.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
@@ -12,7 +12,7 @@ import type { DockerClients, Input } from './docker-clients.ts';
 import * as listings from './listings.ts';
 import { type LogOptions, logFlags } from './logs.ts';
 import type { ServiceOptions } from './options.ts';
-import { nothing, serviceFlags } from './service-flags.ts';
+import { emptyServiceSpec, serviceFlags } from './service-flags.ts';
 
 export interface NodeOptions {
   readonly availability?: Availability;
@@ -30,14 +30,14 @@ interface Force {
 }
 
 const checkLine = options<LineOptions>({ stdin: text });
-const checkForce = options<Force>({ force: truth });
+const checkForce = options<Force>({ force: boolean });
 const checkSubnet = options<{ readonly subnet?: string }>({ subnet: text });
 const checkNode = options<NodeOptions>({
   availability: oneOf(...availabilities),
   addLabels: mapOf(text),
   removeLabels: list(text),
 });
-const checkInit = options<{ readonly forceNewCluster?: boolean }>({ forceNewCluster: truth });
+const checkInit = options<{ readonly forceNewCluster?: boolean }>({ forceNewCluster: boolean });
 const checkRole = oneOf('worker', 'manager');
 
 export class Operator {
@@ -79,7 +79,7 @@ export class Operator {
     },
     /** `docker service update --detach NAME ...`. Omitted options keep their values. */
     update: (name: string, given: ServiceOptions): void => {
-      const before = this.#clients.swarm.state()?.findByName('service', name)?.spec ?? nothing;
+      const before = this.#clients.swarm.state()?.findByName('service', name)?.spec ?? emptyServiceSpec;
       const flags = serviceFlags('service.update', given, before);
       if (given.mode !== undefined) {
         throw new ScenarioFailure(`service ${name}: docker service update cannot change the mode`);
@@ -117,7 +117,7 @@ export class Operator {
       const line = ['service', 'logs', ...logFlags(given), name];
       const { follow } = given;
       const input = follow === undefined ? {} : { interruptAfter: duration('service.logs.follow', follow) };
-      const printed = this.#clients.print(this.host, line, input);
+      const printed = this.#clients.stream(this.host, line, input);
       return printed === '' ? [] : printed.split('\n');
     },
   };

@@ -3,7 +3,7 @@
 // without pre-vote or leases.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { list, number, options, text, truth } from '../base/validate.ts';
+import { boolean, list, number, options, text } from '../base/validate.ts';
 import {
   advance,
   campaign,
@@ -23,7 +23,7 @@ import {
   votersOnly,
 } from '../raft/index.ts';
 import { assert } from '../sim/assert.ts';
-import type { Audience } from './listener.ts';
+import type { LabListener } from './listener.ts';
 
 /** The initial state of a node. */
 export interface RaftNode {
@@ -42,7 +42,7 @@ export interface RaftHarnessOptions {
 }
 
 const checkNodes = list(options<RaftNode>({ name: text, log: list(number), commit: number, term: number }));
-const checkOptions = options<RaftHarnessOptions>({ oneByOne: truth });
+const checkOptions = options<RaftHarnessOptions>({ oneByOne: boolean });
 
 type Raft = RaftState<null, null>;
 
@@ -64,11 +64,11 @@ const environment: Environment<null> = { random: () => 0, sizeOf: () => 0 };
 export class RaftHarness {
   readonly #nodes = new Map<string, HarnessNode>();
   readonly #names = new Map<number, string>();
-  readonly #listener: Audience;
+  readonly #listener: LabListener;
   readonly #oneByOne: boolean;
   #inFlight: Message<null, null>[] = [];
 
-  constructor(nodes: readonly RaftNode[], given: RaftHarnessOptions, listener: Audience) {
+  constructor(nodes: readonly RaftNode[], given: RaftHarnessOptions, listener: LabListener) {
     checkNodes('raft', nodes);
     checkOptions('raft', given);
     this.#listener = listener;
@@ -247,7 +247,7 @@ export class RaftHarness {
   }
 
   #report(who: string, text: string): void {
-    this.#listener.told(who, text);
+    this.#listener.onRaft(who, text);
   }
 }
 

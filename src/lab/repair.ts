@@ -8,7 +8,7 @@ import type { Fault } from '../sim/fault.ts';
 import { defaultSyncLatency } from '../sim/host.ts';
 import { localNetwork } from '../sim/network.ts';
 
-export function mend(swarm: Swarm): void {
+export function clearFaults(swarm: Swarm): void {
   const repairs = new Map<string, Fault | undefined>();
   for (const { input } of swarm.world.journal) {
     if (input.kind === 'fault')

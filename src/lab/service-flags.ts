@@ -2,6 +2,7 @@
 // `--replicas 4`. One table gives each option's validation and its flag.
 
 import {
+  boolean,
   type Check,
   isRecord,
   list,
@@ -9,10 +10,9 @@ import {
   number,
   object,
   oneOf,
-  readable,
+  parsable,
   text,
   time,
-  truth,
 } from '../base/validate.ts';
 import { parsePublish } from '../docker/service/publish.ts';
 import { parseFileRequest } from '../docker/service/references.ts';
@@ -90,7 +90,7 @@ const serviceOptions: Options<ServiceOptions> = {
   }),
   maxReplicasPerNode: flag('--replicas-max-per-node', number),
   reserveCpus: flag('--reserve-cpu', number),
-  reserveMemory: flag('--reserve-memory', readable(parseBytes)),
+  reserveMemory: flag('--reserve-memory', parsable(parseBytes)),
   genericResources: flags(
     '--generic-resource',
     ({ task }) => task.reservations.generic.map(resourceText),
@@ -99,7 +99,7 @@ const serviceOptions: Options<ServiceOptions> = {
   networks: flags('--network', () => []),
   endpointMode: flag('--endpoint-mode', oneOf('vip', 'dnsrr')),
   publish: flags('--publish', ({ endpoint }) => (endpoint?.ports ?? []).map(portText), {
-    check: list(readable((port) => parsePublish(portFlag(port)))),
+    check: list(parsable((port) => parsePublish(portFlag(port)))),
     read: portFlag,
   }),
   stopGracePeriod: flag('--stop-grace-period', time),
@@ -107,8 +107,8 @@ const serviceOptions: Options<ServiceOptions> = {
   restart: group(restartOptions),
   update: group(updateOptions('update')),
   rollback: group(updateOptions('rollback')),
-  withRegistryAuth: { check: truth, words: (on) => (on === true ? ['--with-registry-auth'] : []) },
-  force: { check: truth, words: (on, before) => (on === true && before !== undefined ? ['--force'] : []) },
+  withRegistryAuth: { check: boolean, words: (on) => (on === true ? ['--with-registry-auth'] : []) },
+  force: { check: boolean, words: (on, before) => (on === true && before !== undefined ? ['--force'] : []) },
 };
 
 function updateOptions(prefix: 'update' | 'rollback'): Options<UpdateOptions> {
@@ -125,7 +125,7 @@ function updateOptions(prefix: 'update' | 'rollback'): Options<UpdateOptions> {
 /** Secrets and configs are removed by their names. */
 function file(kind: 'secret' | 'config'): ListRules {
   const parse = (request: string) => parseFileRequest(kind, request);
-  return { check: list(readable(parse)), removed: (request) => parse(request).name };
+  return { check: list(parsable(parse)), removed: (request) => parse(request).name };
 }
 
 const checkOptions = checkOf(serviceOptions);
@@ -146,7 +146,7 @@ export function serviceFlags(
 }
 
 /** Stands in for the spec of a service that does not exist, so that docker itself reports the error. */
-export const nothing: ServiceSpec = {
+export const emptyServiceSpec: ServiceSpec = {
   name: '',
   labels: noLabels,
   task: taskSpec({ container: containerSpec({ image: '' }) }),

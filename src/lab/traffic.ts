@@ -2,13 +2,13 @@
 // messages.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { duration, number, options, type Shape, text, time, truth } from '../base/validate.ts';
+import { boolean, duration, number, options, type Shape, text, time } from '../base/validate.ts';
 import type { RequestOutcome, RequestsNote, Target } from '../cluster/requests.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { containersOn } from '../observe/views.ts';
 import { clientName } from './cluster.ts';
-import type { Audience } from './listener.ts';
+import type { LabListener } from './listener.ts';
 
 export interface RequestOptions {
   /**
@@ -55,7 +55,7 @@ const checkTraffic = options<TrafficOptions>({
   to: text,
   every: time,
   perSecond: number,
-  keepAlive: truth,
+  keepAlive: boolean,
 });
 
 const defaultTimeout = '1s';
@@ -67,12 +67,12 @@ const unlimited = Number.MAX_SAFE_INTEGER;
 type Until = (what: string, condition: () => boolean, limit: string) => void;
 
 /** Sends single requests and streams of requests. */
-export class Outside {
+export class RequestSender {
   readonly #swarm: Swarm;
-  readonly #listener: Audience;
+  readonly #listener: LabListener;
   readonly #until: Until;
 
-  constructor(swarm: Swarm, listener: Audience, until: Until) {
+  constructor(swarm: Swarm, listener: LabListener, until: Until) {
     this.#swarm = swarm;
     this.#listener = listener;
     this.#until = until;
@@ -90,10 +90,10 @@ export class Outside {
       () => this.#swarm.hasRequestsInFlight(origin.host, started),
       () => {
         this.#until(`the requests to ${to} to end`, () => traffic.ended, '1h');
-        this.#listener.requested(from ?? clientName, traffic.summary());
+        this.#listener.onRequest(from ?? clientName, traffic.summary());
       },
     );
-    this.#listener.requested(
+    this.#listener.onRequest(
       from ?? clientName,
       `sends a request to ${to} every ${interval / millisecond} ms`,
     );
@@ -109,7 +109,7 @@ export class Outside {
     if (reply === undefined) throw new Error('a request that has ended has a reply');
     const answered = `is answered by ${reply.task === '' ? reply.node : `${reply.task} on ${reply.node}`}`;
     const text = reply.error === '' ? answered : reply.error;
-    this.#listener.requested(options.from ?? clientName, `asks ${to}: ${text}`);
+    this.#listener.onRequest(options.from ?? clientName, `asks ${to}: ${text}`);
     return reply;
   }
 

@@ -2,7 +2,7 @@
 
 import type { ClusterRequest } from './cluster.ts';
 
-export interface Beginning {
+export interface WorldSetup {
   readonly seed: string;
   readonly cluster: ClusterRequest;
   /** If true, the machines start without a swarm. */

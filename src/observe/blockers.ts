@@ -7,10 +7,10 @@ import { isTerminal, type NodeState, taskStateName, type UpdateState } from '../
 import { taskName } from '../model/task-name.ts';
 import { majority } from '../raft/quorum.ts';
 import type { Reader } from '../store/reader.ts';
-import { shouldRun, wantedCount } from './converged.ts';
+import { desiredTaskCount, shouldRun } from './converged.ts';
 
 /** Caches the result of `compute` until the swarm changes. */
-export function atChanges<R>(swarm: Swarm, compute: () => R): () => R {
+export function cachedUntilChange<R>(swarm: Swarm, compute: () => R): () => R {
   let last: { readonly changes: number; readonly found: R } | undefined;
   return () => {
     if (last?.changes !== swarm.changes) last = { changes: swarm.changes, found: compute() };
@@ -28,7 +28,7 @@ export function isAbleToVote(swarm: Swarm, host: string): boolean {
 }
 
 /** Why no leader can be elected: too few managers are running. */
-export function neverLed(swarm: Swarm): string | undefined {
+export function leaderBlocker(swarm: Swarm): string | undefined {
   if (swarm.hasScheduledInputs) return undefined;
   const managers = swarm.managers();
   if (managers.length === 0) return 'no manager runs';
@@ -48,7 +48,7 @@ export function neverLed(swarm: Swarm): string | undefined {
  */
 export function areRolesChanging(swarm: Swarm): boolean {
   if (swarm.hasScheduledInputs) return true;
-  if (neverLed(swarm) !== undefined) return false;
+  if (leaderBlocker(swarm) !== undefined) return false;
   const state = swarm.state();
   return swarm.machines.some(({ name }) => {
     const memory = swarm.memoryOf(name);
@@ -60,16 +60,16 @@ export function areRolesChanging(swarm: Swarm): boolean {
 }
 
 /** Why a node cannot reach a state. */
-export function neverNode(swarm: Swarm, name: string, wanted: NodeState): string | undefined {
+export function nodeBlocker(swarm: Swarm, name: string, wanted: NodeState): string | undefined {
   const { world } = swarm;
   if (swarm.hasScheduledInputs) return undefined;
   if (wanted === 'ready' && !world.isUp(name)) return `${name} is off`;
   if (wanted === 'ready' && world.isPaused(name)) return `${name} is frozen`;
-  return neverLed(swarm);
+  return leaderBlocker(swarm);
 }
 
 /** Why a paused update cannot reach a state: only a command resumes it. */
-export function neverBecomes({ updateStatus, spec }: Service, wanted: string): string | undefined {
+export function pausedUpdateBlocker({ updateStatus, spec }: Service, wanted: string): string | undefined {
   const now = updateStatus?.state;
   // A rollback that was to be rolled back is paused only until its updater ends (R-O91).
   const paused =
@@ -78,20 +78,20 @@ export function neverBecomes({ updateStatus, spec }: Service, wanted: string): s
 }
 
 /** Why a finished update cannot reach a state, unless another update starts. */
-export function neverAgain(now: UpdateState | undefined, wanted: string): string | undefined {
+export function finishedUpdateBlocker(now: UpdateState | undefined, wanted: string): string | undefined {
   const over = now === 'completed' || now === 'rollback_completed';
   return over && now !== wanted ? `it is ${now}` : undefined;
 }
 
 /** Why a service, or any service if no name is given, cannot converge. */
-export function neverConverges(swarm: Swarm, name?: string): string | undefined {
+export function convergenceBlocker(swarm: Swarm, name?: string): string | undefined {
   if (swarm.hasScheduledInputs) return undefined;
   const state = swarm.state();
   const services = (state?.list('service') ?? []).filter(
     ({ spec }) => name === undefined || spec.name === name,
   );
   return (
-    neverLed(swarm) ??
+    leaderBlocker(swarm) ??
     (state && services.map((each) => abandonedSlot(swarm, state, each)).find((why) => why !== undefined))
   );
 }
@@ -110,7 +110,7 @@ function abandonedSlot(swarm: Swarm, state: Reader, service: Service): string | 
   // Fast path: most services have no terminal task, and this runs after every change.
   if (!tasks.some(({ status }) => isTerminal(status.state))) return undefined;
   const served = new Set(tasks.filter(shouldRun).map(({ slot }) => slot));
-  if (served.size >= wantedCount(state, service)) return undefined;
+  if (served.size >= desiredTaskCount(state, service)) return undefined;
   const ended = newest(tasks.filter(({ slot, status }) => !served.has(slot) && isTerminal(status.state)));
   return ended && `${taskText(state, ended)}, and its restart policy allows no other`;
 }
@@ -120,7 +120,7 @@ function abandonedSlot(swarm: Swarm, state: Reader, service: Service): string | 
  * none.
  * @param converged whether a service has converged, by its name
  */
-export function whatIsLacking(
+export function blockingTaskError(
   swarm: Swarm,
   name: string | undefined,
   converged: (name: string) => boolean,

@@ -15,7 +15,7 @@ import { managerViews } from './raft-view.ts';
 import { type StoredService, serviceView, storedService } from './service-view.ts';
 import { type StoppedMachine, StoppedMachines } from './stopped-machines.ts';
 import { shouldRun, taskView, wholeSeconds } from './task-view.ts';
-import type { LogEntryPicture, MachinePicture, Picture, SwarmView } from './view-model.ts';
+import type { LogEntryViewModel, MachineViewModel, SwarmView, ViewModel } from './view-model.ts';
 
 /** The number of log entries in a view model. */
 const shownEntries = 6;
@@ -52,19 +52,19 @@ class Memo<V> {
 interface Placement {
   /** Largest first. */
   readonly groups: readonly RaftGroup[];
-  readonly machines: readonly MachinePicture[];
+  readonly machines: readonly MachineViewModel[];
   /** For each group. */
   readonly workloads: readonly Pick<SwarmView, 'services' | 'waiting'>[];
 }
 
-export class Photographer {
+export class ViewModelBuilder {
   readonly #placement = new Memo<Placement>();
-  readonly #machines = new Memo<MachinePicture>();
+  readonly #machines = new Memo<MachineViewModel>();
   readonly #services = new Memo<StoredService>();
   readonly #stopped = new StoppedMachines();
   readonly #summaries = new WeakMap<object, string>();
 
-  take(swarm: Swarm): Picture {
+  take(swarm: Swarm): ViewModel {
     const { world } = swarm;
     const stopped = this.#stopped.of(swarm);
     const onDisk = [...stopped].flatMap(([host, { memory }]) =>
@@ -146,7 +146,7 @@ export class Photographer {
   #workload(
     state: Reader,
     nodes: readonly (Node | undefined)[],
-    machines: readonly MachinePicture[],
+    machines: readonly MachineViewModel[],
   ): Pick<SwarmView, 'services' | 'waiting'> {
     const services = state.list('service').map((service) => this.#service(state, service));
     const running = new Map(services.map(({ view }): [string, string[]] => [view.id, []]));
@@ -173,7 +173,7 @@ export class Photographer {
     return this.#services.get(service.id, key, () => storedService(state, service));
   }
 
-  #entry(entry: Entry<EntryData>, state: Reader): LogEntryPicture {
+  #entry(entry: Entry<EntryData>, state: Reader): LogEntryViewModel {
     let text = this.#summaries.get(entry);
     if (text === undefined) {
       text = summarizeEntry(entry, (id) => state.get('node', id)?.description?.hostname ?? 'node');
@@ -241,7 +241,7 @@ class HostnameIndex {
 }
 
 /** For a machine with power. @param managers the running managers of its swarm */
-function truthOf(world: SwarmWorld, name: string, managers: readonly string[]): MachinePicture['truth'] {
+function truthOf(world: SwarmWorld, name: string, managers: readonly string[]): MachineViewModel['truth'] {
   if (world.isPaused(name)) return 'frozen';
   const isCut = (host: string) => host === name || world.isCut(name, host) || world.isCut(host, name);
   return managers.every(isCut) && managers.some((host) => host !== name) ? 'cut' : 'on';

@@ -11,7 +11,7 @@ import { runsOn } from './running.ts';
 /**
  * Caches what last prevented convergence. Checking that first usually avoids a full scan after each event.
  */
-export class Blocking {
+export class ConvergenceCache {
   serviceId = '';
   /** By service. */
   readonly taskIds = new Map<string, string>();
@@ -19,7 +19,7 @@ export class Blocking {
   readonly undone = new WeakMap<Service, readonly Task[]>();
 }
 
-export function areAllConverged(world: SwarmWorld, state: Reader, blocking: Blocking): boolean {
+export function areAllConverged(world: SwarmWorld, state: Reader, blocking: ConvergenceCache): boolean {
   const lags = (service: Service): boolean => !isConverged(world, state, service, blocking);
   const last = state.get('service', blocking.serviceId);
   if (last !== undefined && lags(last)) return false;
@@ -31,7 +31,12 @@ export function areAllConverged(world: SwarmWorld, state: Reader, blocking: Bloc
  * Whether a job has completed, or a service runs the desired number of containers on ready nodes with no
  * update in progress. A powered-off machine runs nothing, even if the managers have not detected it yet.
  */
-export function isConverged(world: SwarmWorld, state: Reader, service: Service, blocking: Blocking): boolean {
+export function isConverged(
+  world: SwarmWorld,
+  state: Reader,
+  service: Service,
+  blocking: ConvergenceCache,
+): boolean {
   if (service.jobStatus !== undefined) {
     const tasks = state.tasksOfService(service.id);
     if (blocking.undone.get(service) !== tasks && isDone(service, tasks)) return true;
@@ -44,7 +49,7 @@ export function isConverged(world: SwarmWorld, state: Reader, service: Service, 
   if (last !== undefined && shouldRun(last) && !isSettled(world, state, service, last)) return false;
   const wanted = state.tasksOfService(service.id).filter(shouldRun);
   const waiting = wanted.findLast((task) => !isSettled(world, state, service, task));
-  if (waiting === undefined) return wanted.length === wantedCount(state, service);
+  if (waiting === undefined) return wanted.length === desiredTaskCount(state, service);
   blocking.taskIds.set(service.id, waiting.id);
   return false;
 }
@@ -68,13 +73,13 @@ function isSettled(world: SwarmWorld, state: Reader, service: Service, task: Tas
 }
 
 /** The desired number of tasks of a replicated or global service. */
-export function wantedCount(state: Reader, service: Service): number {
+export function desiredTaskCount(state: Reader, service: Service): number {
   const { mode } = service.spec;
-  return mode.kind === 'replicated' ? mode.replicas : seatsOf(state, service).length;
+  return mode.kind === 'replicated' ? mode.replicas : eligibleNodesOf(state, service).length;
 }
 
 /** The nodes on which a global service should have a task. */
-export function seatsOf(state: Reader, { spec }: Service): readonly Node[] {
+export function eligibleNodesOf(state: Reader, { spec }: Service): readonly Node[] {
   const { constraints } = spec.task.placement;
   return state.list('node').filter((node) => !isUnusable(node) && meetsConstraints(constraints, node));
 }

@@ -4,7 +4,7 @@ import { formatDuration } from '../model/duration.ts';
 import type { Fault } from '../sim/fault.ts';
 
 /** Capitalizes a fault description, unless it starts with a machine's name. */
-export function beginning(text: string): string {
+export function capitalizeFaultText(text: string): string {
   return /^(the|nothing) /.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 

@@ -11,7 +11,7 @@ import { second } from '../model/duration.ts';
 import type { Service, UpdateStatus } from '../model/objects.ts';
 import type { ServiceSpec } from '../model/spec.ts';
 import type { Reader } from '../store/reader.ts';
-import { areAllConverged, Blocking, isConverged } from './converged.ts';
+import { areAllConverged, ConvergenceCache, isConverged } from './converged.ts';
 import { NodeViews } from './node-views.ts';
 import { type LogEntryView, raftLog } from './raft-log.ts';
 import {
@@ -27,9 +27,9 @@ import { Volume } from './volume.ts';
 /** More queries than this at one instant mean that the script is in a busy loop. */
 const maxQueries = 200_000;
 
-export class Sight {
+export class Inspector {
   readonly #swarm: Swarm;
-  readonly #blocking = new Blocking();
+  readonly #blocking = new ConvergenceCache();
   readonly #nodes = new NodeViews();
   /** The number of queries since the world last advanced. */
   readonly #queries = { times: 0, handled: 0, now: 0 };

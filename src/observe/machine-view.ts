@@ -5,9 +5,9 @@ import type { Node, Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { runsOn } from './running.ts';
 import { isShown, taskView } from './task-view.ts';
-import type { MachinePicture, TaskPicture, VolumePicture } from './view-model.ts';
+import type { MachineViewModel, TaskViewModel, VolumeViewModel } from './view-model.ts';
 
-export interface MachineFacts extends Pick<MachinePicture, 'name' | 'swarm' | 'leads' | 'truth'> {
+export interface MachineFacts extends Pick<MachineViewModel, 'name' | 'swarm' | 'leads' | 'truth'> {
   readonly node: Node | undefined;
   /** The tasks that the managers have stored for its node. */
   readonly stored: readonly Task[];
@@ -34,7 +34,7 @@ export function machineKey(
   return [swarm, leads, truth, node, stored.length === 0 ? 0 : stored, roleOf(node, memory), hash];
 }
 
-export function machineView(world: SwarmWorld, facts: MachineFacts): MachinePicture {
+export function machineView(world: SwarmWorld, facts: MachineFacts): MachineViewModel {
   const { name, swarm, leads, truth, node, stored, memory } = facts;
   const labels = (node?.spec.labels ?? []).map(([key, value]) => (value === '' ? key : `${key}=${value}`));
   const reserved = reservedOn(node, stored);
@@ -54,14 +54,14 @@ export function machineView(world: SwarmWorld, facts: MachineFacts): MachinePict
   };
 }
 
-function roleOf(node: Node | undefined, memory: NodeMemory | undefined): MachinePicture['role'] {
+function roleOf(node: Node | undefined, memory: NodeMemory | undefined): MachineViewModel['role'] {
   return node?.role ?? memory?.identity?.role ?? (memory?.locked === undefined ? 'none' : 'manager');
 }
 
 function tasksOn(
   world: SwarmWorld,
   { name, truth, node, stored, memory }: MachineFacts,
-): readonly TaskPicture[] {
+): readonly TaskViewModel[] {
   const local = truth === 'off' ? undefined : memory?.agent?.tasks;
   // The agent knows a status before the managers do, and for as long as they have no quorum.
   const known = stored.map((task) => {
@@ -82,7 +82,7 @@ function tasksOn(
 }
 
 /** As the scheduler counts: a task holds its reservation until it has ended. */
-function reservedOn(node: Node | undefined, tasks: readonly Task[]): MachinePicture['reserved'] {
+function reservedOn(node: Node | undefined, tasks: readonly Task[]): MachineViewModel['reserved'] {
   const total = node?.description?.resources;
   const active = tasks.filter(({ status }) => !isTerminal(status.state)).map(({ spec }) => spec.reservations);
   const nanoCpus = active.reduce((sum, each) => sum + each.nanoCpus, 0);
@@ -91,7 +91,7 @@ function reservedOn(node: Node | undefined, tasks: readonly Task[]): MachinePict
   return { nanoCpus: [nanoCpus, total.nanoCpus], memoryBytes: [memoryBytes, total.memoryBytes] };
 }
 
-function volumesOn(world: SwarmWorld, { name: host, memory }: MachineFacts): readonly VolumePicture[] {
+function volumesOn(world: SwarmWorld, { name: host, memory }: MachineFacts): readonly VolumeViewModel[] {
   if (memory === undefined || memory.volumes.size === 0) return [];
   const running = [...(memory.agent?.containers.values() ?? [])].filter(({ taskId }) =>
     runsOn(world, host, taskId),

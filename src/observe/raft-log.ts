@@ -35,7 +35,7 @@ export function raftLog(swarm: Swarm, host: string, last: number): readonly LogE
     return found === undefined ? [] : [[name, found] as const];
   });
   const holdersAmong = (managers: readonly (readonly [string, ManagerState])[], entry: Entry<EntryData>) =>
-    managers.flatMap(([name, other]) => (holds(other, entry) ? [name] : []));
+    managers.flatMap(([name, other]) => (hasEntry(other, entry) ? [name] : []));
   return log.entries.slice(-last).map((entry) => {
     const { index, term } = entry;
     return {
@@ -59,7 +59,7 @@ export function managerOnDisk({ world }: Swarm, host: string): ManagerState | un
   return state?.role === 'node' ? state.manager : undefined;
 }
 
-export function holds({ raft: { log } }: ManagerState, { index, term }: Entry<EntryData>): boolean {
+export function hasEntry({ raft: { log } }: ManagerState, { index, term }: Entry<EntryData>): boolean {
   // What has been compacted was committed, and is in the snapshot.
   return index <= log.baseIndex || termAt(log, index) === term;
 }

@@ -7,9 +7,9 @@ import { second } from '../model/duration.ts';
 import { type Entry, lastIndex } from '../raft/index.ts';
 import { majority } from '../raft/quorum.ts';
 import type { RaftGroup } from './raft-groups.ts';
-import { holds } from './raft-log.ts';
+import { hasEntry } from './raft-log.ts';
 import type { StoppedMachine } from './stopped-machines.ts';
-import type { LogCopy, ManagerPicture } from './view-model.ts';
+import type { LogCopy, ManagerViewModel } from './view-model.ts';
 
 /** The members of a Raft group, in the order of their machines. */
 export function managerViews(
@@ -17,14 +17,14 @@ export function managerViews(
   { source, managers }: RaftGroup,
   stopped: ReadonlyMap<string, StoppedMachine>,
   entries: readonly Entry<EntryData>[],
-): readonly ManagerPicture[] {
+): readonly ManagerViewModel[] {
   const members = new Map(
     [source.self, ...source.members.values()].map(({ host, nodeId }) => [host, nodeId]),
   );
   const all = (copy: LogCopy) => entries.map(() => copy);
   return swarm.machines
     .filter(({ name }) => members.has(name))
-    .map(({ name }): ManagerPicture => {
+    .map(({ name }): ManagerViewModel => {
       const manager = managers.get(name);
       const off = stopped.get(name);
       if (off === undefined && manager !== undefined) return runningManager(name, manager, entries);
@@ -43,7 +43,7 @@ export function managerViews(
         memory !== undefined && memory.locked === undefined && memory.identity?.nodeId !== members.get(name);
       if (hasLeft) return { name, state: 'left', term: 0, copies: all('absent') };
       const copies = entries.map((entry) =>
-        manager !== undefined && holds(manager, entry) ? 'disk' : 'absent',
+        manager !== undefined && hasEntry(manager, entry) ? 'disk' : 'absent',
       );
       const { since } = off;
       return {
@@ -60,11 +60,11 @@ function runningManager(
   name: string,
   manager: ManagerState,
   entries: readonly Entry<EntryData>[],
-): ManagerPicture {
+): ManagerViewModel {
   const { raft } = manager;
   const { log, role, term, configuration } = raft;
   const copies = entries.map((entry): LogCopy => {
-    if (entry.index > lastIndex(log) || !holds(manager, entry)) return 'absent';
+    if (entry.index > lastIndex(log) || !hasEntry(manager, entry)) return 'absent';
     return entry.index <= log.committed ? 'agreed' : 'written';
   });
   if (role === 'leader') return { name, state: 'leads', term, copies };

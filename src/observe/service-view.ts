@@ -9,7 +9,7 @@ import { countTasks } from '../model/service-counts.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import type { Reader } from '../store/reader.ts';
 import { shouldRun, taskView } from './task-view.ts';
-import type { Remedy, ServicePicture, Share, TaskPicture } from './view-model.ts';
+import type { Remedy, ServiceViewModel, Share, TaskViewModel } from './view-model.ts';
 
 /** The states of a task that has ended without being told to. */
 const exitStates: readonly TaskState[] = [TaskState.Complete, TaskState.Failed, TaskState.Rejected];
@@ -19,10 +19,10 @@ const maxUnscheduled = 50;
 
 /** What follows from the managers' records alone. */
 export interface StoredService {
-  readonly view: Omit<ServicePicture, 'running' | 'believed' | 'updated'>;
+  readonly view: Omit<ServiceViewModel, 'running' | 'believed' | 'updated'>;
   readonly believed: Share;
   /** Its first tasks that have no node. */
-  readonly unscheduled: readonly TaskPicture[];
+  readonly unscheduled: readonly TaskViewModel[];
   /** The tasks with the new spec, while an update or rollback is in progress or paused. */
   readonly updatedTasks: ReadonlySet<string> | undefined;
 }
@@ -42,7 +42,7 @@ export function isUnschedulable(task: Task): boolean {
 export function serviceView(
   { view, believed, updatedTasks }: StoredService,
   running: readonly string[],
-): ServicePicture {
+): ServiceViewModel {
   const differs = believed[0] !== running.length || believed[1] !== view.wanted;
   return {
     ...view,
@@ -98,7 +98,7 @@ function upToDate(state: Reader, service: Service, tasks: readonly Task[]): Read
   return new Set(tasks.filter(({ specVersion }) => versions.includes(specVersion)).map(({ id }) => id));
 }
 
-function endedOf({ jobStatus, spec: { mode } }: Service, tasks: readonly Task[]): ServicePicture['ended'] {
+function endedOf({ jobStatus, spec: { mode } }: Service, tasks: readonly Task[]): ServiceViewModel['ended'] {
   if (jobStatus !== undefined) return undefined;
   const slotOf = ({ slot, nodeId }: Task) => (slot === 0 ? nodeId : slot);
   const lastEnded = new Map<string | number, Task>();
@@ -121,7 +121,7 @@ function endedOf({ jobStatus, spec: { mode } }: Service, tasks: readonly Task[])
   return isShort && replacements.includes(undefined) ? 'for good' : undefined;
 }
 
-function pendingOf(state: Reader, service: Service, active: readonly Task[]): ServicePicture['pending'] {
+function pendingOf(state: Reader, service: Service, active: readonly Task[]): ServiceViewModel['pending'] {
   const pending = active.filter(isUnschedulable);
   const [first] = pending;
   if (first === undefined) return undefined;

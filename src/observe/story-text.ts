@@ -1,6 +1,6 @@
 // Formats story lines as text, with or without colours.
 
-import { type Colour, type Paint, unpainted } from '../base/screen.ts';
+import { type Colour, noColour, type Paint } from '../base/screen.ts';
 import { formatTime } from '../base/time.ts';
 import type { StoryKind, StoryLine } from './story.ts';
 
@@ -42,7 +42,7 @@ const components: ReadonlyMap<string, string> = new Map([
  * Returns a line formatter that describes each leader component the first time it appears.
  * @param introduced the components that were already described; the formatter adds to it
  */
-export function teller(paint: Paint, introduced = new Set<string>()): (line: StoryLine) => string {
+export function storyFormatter(paint: Paint, introduced = new Set<string>()): (line: StoryLine) => string {
   return (line) => {
     const component = components.get(line.who);
     if (component === undefined || introduced.has(line.who)) return storyText(line, paint);
@@ -54,5 +54,5 @@ export function teller(paint: Paint, introduced = new Set<string>()): (line: Sto
 
 /** Formats lines without colours, as the output of a command. */
 export function storyLines(lines: readonly StoryLine[]): string {
-  return lines.map((line) => `${storyText(line, unpainted)}\n`).join('');
+  return lines.map((line) => `${storyText(line, noColour)}\n`).join('');
 }

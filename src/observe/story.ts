@@ -74,13 +74,13 @@ export class Story implements Watcher<SwarmTypes> {
   }
 
   /** Adds a line that does not come from the world, such as a script's command or comment. */
-  tell(at: number, kind: StoryKind, who: string, text: string): void {
+  addLine(at: number, kind: StoryKind, who: string, text: string): void {
     if (kind === 'command') this.#hasRunCommand = true;
     this.#onLine({ at, kind, who, text });
   }
 
   /** Reads the names of the nodes and tasks that existed before this story started. */
-  meet(state: Reader): void {
+  loadNames(state: Reader): void {
     for (const node of state.list('node')) this.#names.set(node.id, nodeName(node));
     for (const task of state.list('task')) this.#taskNames.set(task.id, taskName(task, this.#nodeOf(task)));
   }

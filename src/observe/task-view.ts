@@ -5,7 +5,7 @@ import { defaultRestartDelay } from '../model/defaults.ts';
 import { second } from '../model/duration.ts';
 import type { Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
-import type { TaskPicture, TaskStateWord } from './view-model.ts';
+import type { TaskStateWord, TaskViewModel } from './view-model.ts';
 
 /** How long a task is shown after it has ended. */
 const shownAfterEnd = 30 * second;
@@ -34,7 +34,7 @@ export function cardName({ serviceAnnotations: { name }, slot }: Task): string {
 }
 
 /** @param container `unreachable`: it runs on a machine that the managers cannot tell to stop it */
-export function taskView(task: Task, container: 'runs' | 'unreachable' | 'none'): TaskPicture {
+export function taskView(task: Task, container: 'runs' | 'unreachable' | 'none'): TaskViewModel {
   const { id, serviceId, desiredState, status, spec, meta } = task;
   const wanted = shouldRun(task) ? 'run' : 'stop';
   const isDelayed = status.state === TaskState.Ready && desiredState === TaskState.Ready;

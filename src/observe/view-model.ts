@@ -2,38 +2,38 @@
 // All times are virtual, in microseconds.
 
 /** The whole world. The inherited fields describe the swarm with the most machines, and are empty if there is none. */
-export interface Picture extends SwarmView {
+export interface ViewModel extends SwarmView {
   readonly now: number;
   /** The number of events handled so far. */
   readonly events: number;
   readonly otherSwarms: readonly SwarmView[];
   /** All machines, in a swarm or not. */
-  readonly machines: readonly MachinePicture[];
+  readonly machines: readonly MachineViewModel[];
 }
 
 /** One Raft group and the cluster state that it stores. */
 export interface SwarmView {
   /** The leader's machine; undefined while there is no leader. */
   readonly leader: string | undefined;
-  readonly managers: readonly ManagerPicture[];
+  readonly managers: readonly ManagerViewModel[];
   /** The most managers that run and can reach one of them, and how many make a quorum. */
   readonly quorum: { readonly reachable: number; readonly needed: number };
   /** The newest entries of the Raft log, oldest first. */
-  readonly log: readonly LogEntryPicture[];
-  readonly services: readonly ServicePicture[];
+  readonly log: readonly LogEntryViewModel[];
+  readonly services: readonly ServiceViewModel[];
   /** Tasks that are on no machine: not scheduled yet, or assigned to a node that has left. See `ServicePicture.unlisted`. */
-  readonly waiting: readonly TaskPicture[];
+  readonly waiting: readonly TaskViewModel[];
   /** The arguments of `docker swarm join`; absent without a leader. */
   readonly join?: { readonly address: string; readonly worker: string; readonly manager: string };
 }
 
 /** All swarms, largest first. `MachinePicture.swarm` is an index into this list. */
-export function swarmsOf(picture: Omit<Picture, 'machines'> | undefined): readonly SwarmView[] {
+export function swarmsOf(picture: Omit<ViewModel, 'machines'> | undefined): readonly SwarmView[] {
   return picture === undefined || picture.managers.length === 0 ? [] : [picture, ...picture.otherSwarms];
 }
 
 /** The running and wanted tasks of all swarms. Jobs are left out, because their tasks are meant to end. */
-export function totalTasks(picture: Omit<Picture, 'machines'>): { running: number; wanted: number } {
+export function totalTasks(picture: Omit<ViewModel, 'machines'>): { running: number; wanted: number } {
   const services = swarmsOf(picture).flatMap((swarm) =>
     swarm.services.filter(({ completed }) => completed === undefined),
   );
@@ -60,7 +60,7 @@ export type ManagerState =
   /** Has left the swarm without being demoted, so it still counts towards the quorum. */
   | 'left';
 
-export interface ManagerPicture {
+export interface ManagerViewModel {
   readonly name: string;
   readonly state: ManagerState;
   readonly term: number;
@@ -77,13 +77,13 @@ export interface ManagerPicture {
 /** `disk`: on the disk of a manager that does not run. */
 export type LogCopy = 'agreed' | 'written' | 'absent' | 'disk';
 
-export interface LogEntryPicture {
+export interface LogEntryViewModel {
   readonly index: number;
   /** A summary such as `task web.1: running`. */
   readonly text: string;
 }
 
-export interface MachinePicture {
+export interface MachineViewModel {
   readonly name: string;
   /** The index of its swarm in `swarmsOf`; undefined if no manager knows it. */
   readonly swarm: number | undefined;
@@ -100,14 +100,14 @@ export interface MachinePicture {
   /** What its tasks reserve; absent if they reserve nothing. */
   readonly reserved?: { readonly nanoCpus: Share; readonly memoryBytes: Share };
   /** The named volumes on its disk; absent if there are none. */
-  readonly volumes?: readonly VolumePicture[];
+  readonly volumes?: readonly VolumeViewModel[];
   /** Oldest first. Tasks that ended long ago are left out. */
-  readonly tasks: readonly TaskPicture[];
+  readonly tasks: readonly TaskViewModel[];
 }
 
 export type Share = readonly [used: number, total: number];
 
-export interface VolumePicture {
+export interface VolumeViewModel {
   readonly name: string;
   /** Whether a container that runs here mounts it. */
   readonly inUse: boolean;
@@ -115,7 +115,7 @@ export interface VolumePicture {
   readonly hasData: boolean;
 }
 
-export interface TaskPicture {
+export interface TaskViewModel {
   readonly id: string;
   /** `web.1`, or `web` for a global service. */
   readonly name: string;
@@ -155,7 +155,7 @@ export type TaskStateWord =
   | 'remove'
   | 'orphaned';
 
-export interface ServicePicture {
+export interface ServiceViewModel {
   readonly id: string;
   readonly name: string;
   /** The stack that it was deployed with. */

@@ -5,7 +5,7 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import { mirrorFolder } from '../io/folder.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import { mostCharacters, readPlan } from '../session/plan/read.ts';
+import { maxPlanLength, readPlan } from '../session/plan/read.ts';
 import { runPlan } from './plan.ts';
 import type { ScriptOptions, ScriptOutcome } from './session-run.ts';
 
@@ -14,7 +14,7 @@ export function readPlanFile(file: string): Plan {
   const stat = statSync(file, { throwIfNoEntry: false });
   if (stat?.isFile() !== true) throw new ScenarioFailure('there is no such file');
   // UTF-16 has two bytes per character.
-  if (stat.size > 2 * mostCharacters) throw new ScenarioFailure('the file is too large for a plan');
+  if (stat.size > 2 * maxPlanLength) throw new ScenarioFailure('the file is too large for a plan');
   return readPlan(fileText(readFileSync(file)));
 }
 

@@ -4,10 +4,10 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { formatDuration, parseDuration } from '../model/duration.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import { lastMoment, timedLines } from '../session/plan/read.ts';
+import { maxPlanTime, timedLines } from '../session/plan/read.ts';
 import { propertyFailureText } from '../session/properties/failure.ts';
 import { Session } from '../session/session.ts';
-import { brokenText } from '../session/simulator-error.ts';
+import { simulatorErrorText } from '../session/simulator-error.ts';
 import { type TerminalOptions, Terminals } from '../shell/terminals.ts';
 import { outcomeOf, printExplanation, type ScriptOptions, type ScriptOutcome } from './session-run.ts';
 
@@ -22,7 +22,7 @@ export async function runPlan(plan: Plan, options: PlanOptions): Promise<ScriptO
   try {
     await play(plan, session, terminals);
   } catch (error) {
-    const why = error instanceof ScenarioFailure ? error.message : brokenText(error, session);
+    const why = error instanceof ScenarioFailure ? error.message : simulatorErrorText(error, session);
     if (why === undefined) throw error;
     err(`at ${formatTime(session.swarm.world.now)}: ${why}\n`);
     return outcomeOf(session, 1);
@@ -54,7 +54,7 @@ function withEndOf(source: Plan, recorded: Plan): Plan {
  * @throws ScenarioFailure if a line cannot be run or does not end
  */
 export async function play(plan: Plan, session: Session, terminals: Terminals): Promise<void> {
-  const end = plan.until === undefined ? lastMoment : parseDuration(plan.until);
+  const end = plan.until === undefined ? maxPlanTime : parseDuration(plan.until);
   const { properties } = session;
   const mayContinue = () => !properties.hasFailed;
   for (const { at, on, type } of timedLines(plan, session.swarm.machines[0]?.name ?? '')) {
@@ -72,7 +72,7 @@ export async function play(plan: Plan, session: Session, terminals: Terminals): 
     }
   } else if (await terminals.advance(end, () => mayContinue() && terminals.isBusy)) {
     throw new ScenarioFailure(
-      `stopped: a command is still running after ${formatDuration(lastMoment)}; give the plan an "until"`,
+      `stopped: a command is still running after ${formatDuration(maxPlanTime)}; give the plan an "until"`,
     );
   }
   properties.finish();

@@ -3,9 +3,9 @@
 
 import { statSync } from 'node:fs';
 import { ScenarioFailure } from '../base/failure.ts';
-import { kindOf } from '../io/file-kind.ts';
+import { fileKindOf } from '../io/file-kind.ts';
 import { loadScenarios } from '../io/load-scenario.ts';
-import { complain, StreamWriter } from '../io/output.ts';
+import { printError, StreamWriter } from '../io/output.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';
 import { withLocation } from '../io/source-location.ts';
 import { watchScenarioFile } from '../io/watchdog.ts';
@@ -15,7 +15,7 @@ import { planText } from '../session/plan/read.ts';
 import { runScenario } from './scenario.ts';
 import { runScript } from './script.ts';
 
-export interface WorldFile {
+export interface RecordedFile {
   /** The text of a plan or saved session. For a script or scenario, the plan of its run. */
   readonly text: string;
   /** Whether the script or scenario failed. The reason has been printed. */
@@ -25,16 +25,16 @@ export interface WorldFile {
 const seed = '1';
 
 /** @throws ScenarioFailure if the file cannot be read, or fails before a plan is recorded */
-export async function readWorld(file: string): Promise<WorldFile> {
+export async function recordFile(file: string): Promise<RecordedFile> {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true)
     throw new ScenarioFailure(`${file}: there is no such file`);
   try {
-    const kind = kindOf(file);
+    const kind = fileKindOf(file);
     if (kind === 'plan') return { text: readSessionFile(file), hasFailed: false };
     const plans: Plan[] = [];
     const record = kind === 'script' ? recordScript : recordScenario;
     const outcome = await record(file, (plan) => plans.push(plan));
-    if (!outcome.passed) complain(`${withLocation(file, outcome.stack)}: ${outcome.failure}`);
+    if (!outcome.passed) printError(`${withLocation(file, outcome.stack)}: ${outcome.failure}`);
     const [plan] = plans;
     if (plan === undefined) throw new ScenarioFailure('no plan was recorded because of the error above');
     return { text: planText(plan), hasFailed: !outcome.passed };

@@ -3,7 +3,16 @@
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import type { Limits } from '../base/fibers.ts';
 import { formatTime } from '../base/time.ts';
-import { callback, duration, number, options, refuseMisspelt, text, time, truth } from '../base/validate.ts';
+import {
+  boolean,
+  callback,
+  duration,
+  number,
+  options,
+  rejectMisspelt,
+  text,
+  time,
+} from '../base/validate.ts';
 import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { BrokenInvariant } from '../invariants/harness/invariant.ts';
@@ -45,7 +54,7 @@ export interface RunOptions {
 const checkRun = options<RunOptions>({
   // JavaScript callers may pass a number.
   seed: (what, value) => (typeof value === 'number' ? undefined : text(what, value)),
-  invariants: truth,
+  invariants: boolean,
   onLine: callback,
   trace: callback,
   onStart: callback,
@@ -80,7 +89,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
   });
   try {
     checkRun('runScenario', given);
-    refuseMisspelt('the scenario', scenario, ['title', 'cluster', 'script', 'limits']);
+    rejectMisspelt('the scenario', scenario, ['title', 'cluster', 'script', 'limits']);
     checkLimits('limits', scenario.limits ?? {});
     const limits: Limits = {
       time: duration('limits.time', scenario.limits?.time ?? defaultTimeLimit),
@@ -98,22 +107,22 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     const recorder = onPlan && new ScenarioRecorder(world);
     emitPlan = () => {
       const { cluster } = scenario;
-      if (recorder) onPlan?.(recorder.typed.plan({ seed: given.seed, cluster, fresh: false }, world.now));
+      if (recorder) onPlan?.(recorder.history.plan({ seed: given.seed, cluster, fresh: false }, world.now));
     };
     const lab = new Lab(swarm, limits, {
-      say: (text) => story?.tell(world.now, 'say', '', text),
-      told: (who, text) => story?.tell(world.now, 'raft', who, text),
-      requested: (who, text) => story?.tell(world.now, 'request', who, text),
-      kept: (description) => {
+      onSay: (text) => story?.addLine(world.now, 'say', '', text),
+      onRaft: (who, text) => story?.addLine(world.now, 'raft', who, text),
+      onRequest: (who, text) => story?.addLine(world.now, 'request', who, text),
+      onAssertion: (description) => {
         promises += 1;
-        story?.tell(world.now, 'kept', '', description);
+        story?.addLine(world.now, 'kept', '', description);
       },
-      typed: (host, command, stdin) => {
-        story?.tell(world.now, 'command', 'operator', `on ${host}: ${command}`);
+      onCommand: (host, command, stdin) => {
+        story?.addLine(world.now, 'command', 'operator', `on ${host}: ${command}`);
         recorder?.docker(host, command, stdin);
       },
       ...(recorder && { onImage: (name, script, on) => recorder.image(name, script, on) }),
-      refused: (host, text) => story?.tell(world.now, 'trouble', host, text),
+      onStderr: (host, text) => story?.addLine(world.now, 'trouble', host, text),
     });
     const result: unknown = scenario.script(lab);
     if (isThenable(result)) {

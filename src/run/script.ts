@@ -3,11 +3,11 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { ScenarioFailure } from '../base/failure.ts';
-import { OutOfTime } from '../base/fibers.ts';
+import { LimitReached } from '../base/fibers.ts';
 import { fileText } from '../base/file-text.ts';
 import { formatTime } from '../base/time.ts';
-import { Endless } from '../bash/errors.ts';
-import { live } from '../bash/lifecycle.ts';
+import { LimitExceeded } from '../bash/errors.ts';
+import { runShellToExit } from '../bash/lifecycle.ts';
 import type { Process } from '../bash/processes.ts';
 import { createShell } from '../bash/programs.ts';
 import { Printer, TextInput } from '../bash/streams.ts';
@@ -20,9 +20,9 @@ import type { Plan } from '../session/plan/plan.ts';
 import { readPlan } from '../session/plan/read.ts';
 import { propertyFailureText } from '../session/properties/failure.ts';
 import { type Beginning, Session } from '../session/session.ts';
-import { brokenText } from '../session/simulator-error.ts';
+import { simulatorErrorText } from '../session/simulator-error.ts';
 import { runMainScript } from '../shell/line-by-line.ts';
-import { place } from '../shell/machine-files.ts';
+import { scriptFolder } from '../shell/machine-files.ts';
 import { Interrupt } from '../shell/program-context.ts';
 import { Recorder } from '../shell/recorder.ts';
 import { stopOnFailedSetup } from '../shell/setup-guard.ts';
@@ -72,13 +72,13 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
       print(text);
     });
   const main = system.processes.start((proc) => {
-    const start = { name: basename(path), host, cwd: place, env: loginEnvironment };
+    const start = { name: basename(path), host, cwd: scriptFolder, env: loginEnvironment };
     const started = createShell(system, proc, start);
     stopOnFailedSetup(system, started);
     started.descriptors.set(0, new TextInput(''));
     started.descriptors.set(1, printer(out));
     started.descriptors.set(2, printer(err));
-    return live(started, () => runMainScript(started, text, session));
+    return runShellToExit(started, () => runMainScript(started, text, session));
   });
   if (options.watchdog === true) {
     watchScript(text, {
@@ -92,7 +92,7 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
     drive(session, system, tools, main);
     exitCode = main.status ?? 0;
     // The plan ends with the last command, because a replay evaluates the properties again.
-    plan = session.typed && session.plan;
+    plan = session.history && session.plan;
     if (exitCode === 0) session.properties.finish();
     for (const failure of session.properties.failures) err(`${propertyFailureText(failure)}\n`);
     if (exitCode === 0 && session.properties.hasFailed) exitCode = 1;
@@ -123,14 +123,14 @@ function drive(session: Session, system: LabSystem, tools: Tools, main: Process)
     const { now } = session.swarm.world;
     if (now - lastActiveAt >= minPause) commandsAtPause = system.commands;
     if (system.commands - commandsAtPause > maxCommandsWithoutPause) {
-      throw new Endless(
+      throw new LimitExceeded(
         'stopped: the script is in a busy loop; a loop that waits needs `sleep 1` or `lab wait`',
       );
     }
     if (system.commands - lastChange.commands > pollingLimit.commands) {
       const version = versionOf(session);
       if (version === lastChange.version && now - lastChange.at > pollingLimit.time) {
-        throw new Endless(
+        throw new LimitExceeded(
           'stopped: the script has polled an unchanged swarm for an hour; give the loop a limit, such as `timeout 10m`',
         );
       }
@@ -147,7 +147,7 @@ function drive(session: Session, system: LabSystem, tools: Tools, main: Process)
     // may be waiting for.
     if ((session.swarm.world.nextAt ?? timeLimit) <= now && now < timeLimit) session.fibers.step(now);
     else if (!session.fibers.step(timeLimit)) {
-      throw new OutOfTime('stopped: the script has reached the limit of 24 hours of virtual time');
+      throw new LimitReached('stopped: the script has reached the limit of 24 hours of virtual time');
     }
   }
 }
@@ -164,10 +164,10 @@ function locationOf(file: string, { at }: LabSystem): string {
 }
 
 function failureText(error: unknown, session: Session): string {
-  if (error instanceof Endless) return error.message;
+  if (error instanceof LimitExceeded) return error.message;
   if (error instanceof RangeError) return `stopped: the script exceeded a resource limit: ${error.message}`;
-  if (error instanceof OutOfTime) return `at ${formatTime(session.swarm.world.now)}: ${error.message}`;
-  const text = brokenText(error, session);
+  if (error instanceof LimitReached) return `at ${formatTime(session.swarm.world.now)}: ${error.message}`;
+  const text = simulatorErrorText(error, session);
   if (text === undefined) throw error;
   return text;
 }

@@ -6,7 +6,7 @@ import { second } from '../model/duration.ts';
 /** The offset is reset only when it drifts by more than this, so that dates are stable between requests. */
 const tolerance = second;
 
-export class ShownDates {
+export class ClientClock {
   readonly #now: () => number;
   #offset = Number.NaN;
 

@@ -2,7 +2,7 @@
 // if its name resolves to this machine (DNS rebinding), it still sends that name.
 
 /** Returns the reason to reject a request with these headers, or undefined if it is allowed. */
-export function refusal(host: string | undefined, origin: string | undefined): string | undefined {
+export function rejectionReason(host: string | undefined, origin: string | undefined): string | undefined {
   if (host === undefined || !isAllowedHost(host)) {
     return `the Host header ${JSON.stringify(host ?? '')} is refused: use localhost or an IP address`;
   }

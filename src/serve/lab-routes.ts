@@ -3,26 +3,26 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ScenarioFailure } from '../base/failure.ts';
-import { unpainted } from '../base/screen.ts';
-import { lineWords, quoted } from '../base/shell-words.ts';
+import { noColour } from '../base/screen.ts';
+import { quoted, splitCommandLine } from '../base/shell-words.ts';
 import { lab } from '../commands/lab.ts';
 import { FileError } from '../docker/process.ts';
 import type { StoryLine } from '../observe/story.ts';
 import { storyText } from '../observe/story-text.ts';
 import type { Session } from '../session/session.ts';
 import type { Terminal } from '../session/terminal.ts';
-import type { Clockwork } from './pacer.ts';
+import type { FiberRunner } from './pacer.ts';
 
 /** The response header that carries the exit code of a command. */
 export const exitCodeHeader = 'lab-exit-code';
 
 export class LabRoutes {
   readonly #session: Session;
-  readonly #clockwork: Clockwork;
+  readonly #clockwork: FiberRunner;
   /** Files that commands wrote. They stay in memory, because no request may touch the disk. */
   readonly #files = new Map<string, string>();
 
-  constructor(session: Session, clockwork: Clockwork) {
+  constructor(session: Session, clockwork: FiberRunner) {
     this.#session = session;
     this.#clockwork = clockwork;
   }
@@ -43,7 +43,7 @@ export class LabRoutes {
     };
     let words: readonly string[];
     try {
-      words = lineWords(line);
+      words = splitCommandLine(line);
     } catch (error) {
       if (!(error instanceof ScenarioFailure)) throw error;
       print(`lab: ${error.message}\n`);
@@ -51,9 +51,9 @@ export class LabRoutes {
       return;
     }
     const command = words[0] === 'lab' ? words.slice(1) : words;
-    const { swarm, typed } = this.#session;
+    const { swarm, history } = this.#session;
     if (!unrecordedCommands.has(command[0] ?? '')) {
-      typed?.add(swarm.world.now, swarm.machines[0]?.name ?? '', ['lab', ...command.map(quoted)].join(' '));
+      history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', ['lab', ...command.map(quoted)].join(' '));
     }
     const task = this.#clockwork.start(lab(command, this.#session, this.#terminal(print)), (ended) => {
       if ('result' in ended) end(ended.result);
@@ -74,7 +74,7 @@ export class LabRoutes {
     const send = (line: StoryLine): void => {
       // Disconnect a client that stops reading, instead of buffering without limit.
       if (response.writableLength > maxBufferedBytes) response.destroy();
-      else response.write(`${json ? JSON.stringify(line) : storyText(line, unpainted)}\n`);
+      else response.write(`${json ? JSON.stringify(line) : storyText(line, noColour)}\n`);
     };
     response.flushHeaders();
     for (const line of this.#session.story) send(line);

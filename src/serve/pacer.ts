@@ -1,11 +1,11 @@
 // Advances a session's virtual time with the wall clock, at a given speed, and runs its fibers.
 
-import type { End, Task } from '../base/fibers.ts';
+import type { FiberEnd, FiberHandle } from '../base/fibers.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { hour, second } from '../model/duration.ts';
 import type { Session } from '../session/session.ts';
-import { isBroken } from '../session/simulator-error.ts';
+import { isSimulatorError } from '../session/simulator-error.ts';
 
 /** Virtual seconds per real second. `max` is as fast as possible, up to an hour per second. */
 export type Speed = number | 'max';
@@ -16,31 +16,31 @@ const timeSlice = 10;
 const tickInterval = 10;
 
 /** Runs fibers, and decides how virtual time passes for them. */
-export interface Clockwork {
+export interface FiberRunner {
   /** Starts a fiber at the current time. */
-  start<R>(fiber: Fiber<R>, onEnd: (end: End<R>) => void): Task<R>;
+  start<R>(fiber: Fiber<R>, onEnd: (end: FiberEnd<R>) => void): FiberHandle<R>;
 }
 
 /** The wall clock and its timers. */
-export interface Wall {
+export interface WallClock {
   /** Monotonic milliseconds. */
   readonly now: () => number;
   /** Calls `callback` after `delay` milliseconds. The returned function cancels the call. */
-  readonly later: (callback: () => void, delay: number) => () => void;
+  readonly schedule: (callback: () => void, delay: number) => () => void;
 }
 
-const realWall: Wall = {
+const realWall: WallClock = {
   now: () => performance.now(),
-  later: (callback, delay) => {
+  schedule: (callback, delay) => {
     const timer = setTimeout(callback, delay);
     return () => clearTimeout(timer);
   },
 };
 
-export class Pacer implements Clockwork {
+export class Pacer implements FiberRunner {
   readonly #session: Session;
   readonly #rate: number;
-  readonly #wallClock: Wall;
+  readonly #wallClock: WallClock;
   /** The swarm at the last tick, to detect that the session has replaced its world. */
   #swarm: Swarm;
   /** The last point at which virtual time and wall-clock time (milliseconds) were synchronized. */
@@ -62,7 +62,7 @@ export class Pacer implements Clockwork {
 
   /** Starts the clock. The promise rejects if the simulator fails, and time then stops. */
   run(): Promise<never> {
-    this.#cancelTick = this.#wallClock.later(() => this.#tick(), tickInterval);
+    this.#cancelTick = this.#wallClock.schedule(() => this.#tick(), tickInterval);
     return new Promise((_, reject) => {
       this.#onFailure = reject;
       if (typeof this.#end === 'object') reject(this.#end.error);
@@ -74,10 +74,10 @@ export class Pacer implements Clockwork {
     this.#cancelTick();
   }
 
-  start<R>(fiber: Fiber<R>, onEnd: (end: End<R>) => void): Task<R> {
+  start<R>(fiber: Fiber<R>, onEnd: (end: FiberEnd<R>) => void): FiberHandle<R> {
     this.#catchUp();
     const task = this.#session.fibers.start(fiber, (end) => {
-      if ('error' in end && isBroken(end.error)) this.#fail(end.error);
+      if ('error' in end && isSimulatorError(end.error)) this.#fail(end.error);
       onEnd(end);
     });
     // A fiber that needs no virtual time finishes before this call returns.
@@ -87,7 +87,8 @@ export class Pacer implements Clockwork {
 
   #tick(): void {
     this.#catchUp();
-    if (this.#end === undefined) this.#cancelTick = this.#wallClock.later(() => this.#tick(), tickInterval);
+    if (this.#end === undefined)
+      this.#cancelTick = this.#wallClock.schedule(() => this.#tick(), tickInterval);
   }
 
   /** Advances the world to the time that is due, or as far as one time slice allows. */

@@ -5,14 +5,14 @@ import type { ServerResponse } from 'node:http';
 import type { MachineShape } from '../cluster/shape.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
-import type { Beginning } from '../lab/world-setup.ts';
+import type { WorldSetup } from '../lab/world-setup.ts';
 import type { Session } from '../session/session.ts';
 import { type EncodedGraph, encodeGraph } from '../sim/codec.ts';
 import type { JournalEntry } from '../sim/event.ts';
 
 /** One line of the response. */
 export type RunLine =
-  | { readonly kind: 'begins'; readonly beginning: Beginning }
+  | { readonly kind: 'begins'; readonly beginning: WorldSetup }
   /** Sent instead of `begins` if the world was loaded from a file, or is too old to replay quickly. */
   | { readonly kind: 'continues'; readonly session: string }
   | {
@@ -30,7 +30,7 @@ const maxReplayedEvents = 150_000;
 /** A client that falls this many bytes behind is disconnected. */
 const maxBufferedBytes = 64 * 1024 * 1024;
 
-export function tellRun(session: Session, response: ServerResponse): void {
+export function streamRun(session: Session, response: ServerResponse): void {
   response.writeHead(200, { 'content-type': 'application/x-ndjson', 'cache-control': 'no-cache' });
   let streamedSwarm: Swarm | undefined;
   let entries = 0;

@@ -2,15 +2,15 @@
 // of worker1, and a path without a machine name goes to the first machine.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { WorldLeft } from '../base/fibers.ts';
+import { WorldReplaced } from '../base/fibers.ts';
 import { ConnectionLost, type Request, type Stream } from '../engine/http.ts';
 import { recordedEngine } from '../session/plan/request-line.ts';
 import type { Session } from '../session/session.ts';
-import { refusal } from './guard.ts';
+import { rejectionReason } from './guard.ts';
 import { LabRoutes } from './lab-routes.ts';
-import type { Clockwork } from './pacer.ts';
+import type { FiberRunner } from './pacer.ts';
 import { servePage } from './page-files.ts';
-import { tellRun } from './run-stream.ts';
+import { streamRun } from './run-stream.ts';
 
 /** In bytes. Enough for a config of 1,000 KB in base64, with its JSON envelope. */
 const maxBodyBytes = 4 * 1024 * 1024;
@@ -19,7 +19,7 @@ const requestTimeout = 30_000;
 const maxConnections = 1_000;
 
 /** Creates the server. The caller makes it listen. */
-export function createEngineServer(session: Session, clockwork: Clockwork): Server {
+export function createEngineServer(session: Session, clockwork: FiberRunner): Server {
   const labRoutes = new LabRoutes(session, clockwork);
   const server = createServer({
     requestTimeout,
@@ -30,7 +30,7 @@ export function createEngineServer(session: Session, clockwork: Clockwork): Serv
   });
   server.maxConnections = maxConnections;
   server.on('request', (request: IncomingMessage, response: ServerResponse) => {
-    const rejection = refusal(request.headers.host, request.headers.origin);
+    const rejection = rejectionReason(request.headers.host, request.headers.origin);
     if (rejection !== undefined) {
       refuse(response, 403, rejection);
       return;
@@ -61,7 +61,7 @@ export function createEngineServer(session: Session, clockwork: Clockwork): Serv
 
 function route(
   session: Session,
-  clockwork: Clockwork,
+  clockwork: FiberRunner,
   labRoutes: LabRoutes,
   request: IncomingMessage,
   body: string,
@@ -79,7 +79,7 @@ function route(
     return;
   }
   if (path === '/lab/run' && method === 'GET') {
-    tellRun(session, response);
+    streamRun(session, response);
     return;
   }
   if (method === 'GET' && servePage(path, { live: './lab/run' }, response)) return;
@@ -101,7 +101,7 @@ function machineOf({ swarm }: Session, url: string): readonly [machine: string, 
 
 function serveEngine(
   session: Session,
-  clockwork: Clockwork,
+  clockwork: FiberRunner,
   machine: string,
   request: Request,
   response: ServerResponse,
@@ -110,7 +110,7 @@ function serveEngine(
     if (response.destroyed) return;
     if ('error' in end) {
       // A machine that is off refuses connections. This one is already accepted, so it is dropped.
-      if (end.error instanceof ConnectionLost || end.error instanceof WorldLeft) response.destroy();
+      if (end.error instanceof ConnectionLost || end.error instanceof WorldReplaced) response.destroy();
       else refuse(response, 500, `a bug in swarmlab: ${messageOf(end.error)}`);
       return;
     }
@@ -123,7 +123,7 @@ function serveEngine(
 }
 
 /** Streams a response body, with backpressure. */
-function pump(session: Session, clockwork: Clockwork, stream: Stream, response: ServerResponse): void {
+function pump(session: Session, clockwork: FiberRunner, stream: Stream, response: ServerResponse): void {
   response.flushHeaders();
   const { swarm } = session;
   let open = true;

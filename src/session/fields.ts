@@ -1,4 +1,4 @@
-// Typed accessors for untrusted data. Each throws `MissingPart` if the field is absent or has the wrong type.
+// Typed accessors for untrusted data. Each throws `MissingField` if the field is absent or has the wrong type.
 
 export type Fields = Record<string, unknown>;
 
@@ -6,7 +6,7 @@ export function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-export class MissingPart extends Error {}
+export class MissingField extends Error {}
 
 export function fieldsOf(fields: Fields, key: string): Fields {
   const value = fields[key];
@@ -39,11 +39,11 @@ export function numberOf(fields: Fields, key: string): number {
   return typeof value === 'number' ? value : missing(key);
 }
 
-export function flagOf(fields: Fields, key: string): boolean {
+export function booleanOf(fields: Fields, key: string): boolean {
   const value = fields[key];
   return typeof value === 'boolean' ? value : missing(key);
 }
 
 function missing(key: string): never {
-  throw new MissingPart(`its part "${key}" is missing`);
+  throw new MissingField(`its part "${key}" is missing`);
 }

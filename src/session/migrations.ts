@@ -2,9 +2,9 @@
 // world as plain data, and modifies it in place. A released migration must never change.
 
 import {
+  booleanOf,
   type Fields,
   fieldsOf,
-  flagOf,
   isFields,
   listOf,
   mapOf,
@@ -59,7 +59,7 @@ function splitWorld(session: Fields): void {
     memoryForm: 'format 1',
     world: { lasting, memory: { programs: [], queue: [], resumed: [], cancelled: [] } },
     shape: rowsOf(swarm, 'shape'),
-    preVote: flagOf(swarm, 'preVote'),
+    preVote: booleanOf(swarm, 'preVote'),
     lastCommand: numberOf(swarm, 'lastCommand'),
   };
 }
@@ -69,13 +69,13 @@ function renameSlowDisk(fault: Fields): void {
 }
 
 function durableHost(host: Fields): Fields {
-  const up = flagOf(host, 'up');
+  const up = booleanOf(host, 'up');
   const disk = fieldsOf(host, 'disk');
   return {
     name: textOf(host, 'name'),
     config: fieldsOf(host, 'config'),
     up,
-    paused: flagOf(host, 'paused'),
+    paused: booleanOf(host, 'paused'),
     boots: numberOf(host, 'boots'),
     clock: fieldsOf(host, 'clock'),
     closed: host.closed,

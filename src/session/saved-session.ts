@@ -3,17 +3,17 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import { release } from '../base/release.ts';
 import { type SavedSwarm, Swarm } from '../cluster/swarm.ts';
-import type { Beginning } from '../lab/world-setup.ts';
+import type { WorldSetup } from '../lab/world-setup.ts';
 import { second } from '../model/duration.ts';
 import { sha256 } from '../model/sha256.ts';
 import type { StoryLine } from '../observe/story.ts';
 import { decodeGraph, type EncodedGraph, encodeGraph, isCompleteGraph } from '../sim/codec.ts';
-import { type Fields, fieldsOf, isFields, MissingPart } from './fields.ts';
+import { type Fields, fieldsOf, isFields, MissingField } from './fields.ts';
 import { migrations } from './migrations.ts';
 import type { PlanLine } from './plan/plan.ts';
 
 export interface SessionContent {
-  readonly beginning: Beginning;
+  readonly beginning: WorldSetup;
   readonly story: readonly StoryLine[];
   readonly swarm: SavedSwarm;
   /** The commands run in this world; absent in format 1. */
@@ -52,12 +52,12 @@ export function openSession(text: string): OpenSession {
   }
   try {
     const session = migrated(content, version);
-    if (!isContent(session)) throw new MissingPart('its beginning, its story or its swarm is missing');
+    if (!isContent(session)) throw new MissingField('its beginning, its story or its swarm is missing');
     // Without a checksum, only a trial run shows whether the state is complete.
     if (version === 1) Swarm.load(session.swarm).advance(30 * second);
     return { ...session, swarm: Swarm.load(session.swarm) };
   } catch (error) {
-    if (error instanceof MissingPart) {
+    if (error instanceof MissingField) {
       throw new ScenarioFailure(`this saved session is damaged: ${error.message}`);
     }
     if (version === 1) {
@@ -93,7 +93,7 @@ function migrated(content: unknown, version: number): unknown {
   if (version === formatVersion) return content;
   const session = { ...fieldsOf({ content }, 'content') };
   const { world } = fieldsOf(session, 'swarm');
-  if (!isGraph(world) || !isCompleteGraph(world)) throw new MissingPart('parts of its world are missing');
+  if (!isGraph(world) || !isCompleteGraph(world)) throw new MissingField('parts of its world are missing');
   const data = decodeGraph(world, (decoded) => {
     session.swarm = { ...fieldsOf(session, 'swarm'), world: decoded };
     for (const migrate of migrations.slice(version - 1)) migrate(session);
@@ -115,7 +115,7 @@ function isContent(value: unknown): value is SessionContent {
 }
 
 /** Checks the fields that `lab seed` needs to recreate the world. */
-function isBeginning(value: unknown): value is Beginning {
+function isBeginning(value: unknown): value is WorldSetup {
   return (
     isFields(value) &&
     typeof value.seed === 'string' &&

@@ -2,7 +2,7 @@
 // and the fibers running in it. The world can be replaced by a new or saved one, which cancels those fibers.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { endless, Fibers } from '../base/fibers.ts';
+import { Fibers, noLimits } from '../base/fibers.ts';
 import { standardEpoch } from '../base/time.ts';
 import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
@@ -15,20 +15,20 @@ import { watchInvariants } from '../invariants/harness/watch.ts';
 import { clusterShape } from '../lab/cluster.ts';
 import { formSwarm } from '../lab/form-swarm.ts';
 import { Lab } from '../lab/lab.ts';
-import type { Audience } from '../lab/listener.ts';
-import { Outside } from '../lab/traffic.ts';
-import type { Beginning } from '../lab/world-setup.ts';
+import type { LabListener } from '../lab/listener.ts';
+import { RequestSender } from '../lab/traffic.ts';
+import type { WorldSetup } from '../lab/world-setup.ts';
 import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
 import { assert } from '../sim/assert.ts';
 import { createTrace } from '../sim/trace.ts';
 import type { Watcher } from '../sim/world.ts';
 import { Subjects } from './conditions/subjects.ts';
+import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
-import { TypedLines } from './plan/typed-lines.ts';
 import { Properties } from './properties/properties.ts';
 import { openSession, sessionText } from './saved-session.ts';
 
-export type { Beginning } from '../lab/world-setup.ts';
+export type { WorldSetup as Beginning } from '../lab/world-setup.ts';
 
 export interface SessionOptions {
   /**
@@ -48,15 +48,15 @@ export class Session {
   readonly #trace: ((line: string) => void) | undefined;
   readonly #listeners = new Set<(line: StoryLine) => void>();
   readonly #worldListeners: (() => void)[] = [];
-  #beginning: Beginning;
+  #beginning: WorldSetup;
   #swarm: Swarm;
   #lab: Lab;
-  #outside: Outside;
+  #outside: RequestSender;
   #fibers: Fibers;
   #subjects: Subjects;
   #story = new Story((line) => this.#onStoryLine(line));
   #storyLines: StoryLine[] = [];
-  #typed: TypedLines | undefined = new TypedLines();
+  #typed: CommandHistory | undefined = new CommandHistory();
   /** The engines of each world, by machine. They start with the world, so that they record all its events. */
   readonly #engines = new WeakMap<Swarm, Map<string, Endpoint>>();
   /** The worlds saved by `lab fork`, serialized, by name. */
@@ -65,7 +65,7 @@ export class Session {
   readonly docker: DockerConfig = emptyConfig();
 
   constructor(
-    beginning: Beginning,
+    beginning: WorldSetup,
     { epoch = () => standardEpoch, invariants = false, trace }: SessionOptions = {},
   ) {
     this.#epoch = epoch;
@@ -89,7 +89,7 @@ export class Session {
   }
 
   /** Sends client requests to services. Its blocking methods must not be used in a session. */
-  get outside(): Outside {
+  get outside(): RequestSender {
     return this.#outside;
   }
 
@@ -102,7 +102,7 @@ export class Session {
     return this.#subjects;
   }
 
-  get beginning(): Beginning {
+  get beginning(): WorldSetup {
     return this.#beginning;
   }
 
@@ -122,7 +122,7 @@ export class Session {
   }
 
   /** A read-only engine for conditions. Where possible, it responds without advancing virtual time. */
-  look(host: string): Endpoint {
+  readOnlyEngine(host: string): Endpoint {
     const engine = this.engine(host);
     const epoch = () => this.#epoch(this.#swarm.world.now);
     const readOnly = createReadOnlyEngine(this.#swarm, host, { epoch });
@@ -160,7 +160,7 @@ export class Session {
   }
 
   /** Replaces the world with a new one. */
-  begin(beginning: Beginning): void {
+  reset(beginning: WorldSetup): void {
     const [storyLines, story] = [this.#storyLines, this.#story];
     let swarm: Swarm;
     try {
@@ -171,12 +171,12 @@ export class Session {
       throw error;
     }
     this.#beginning = beginning;
-    this.#typed = this.#typed?.inNewWorld() ?? new TypedLines();
+    this.#typed = this.#typed?.inNewWorld() ?? new CommandHistory();
     this.#enter(swarm);
   }
 
   /** Registers a listener that is called after the world is replaced. */
-  onWorld(listener: () => void): void {
+  onWorldReplaced(listener: () => void): void {
     this.#worldListeners.push(listener);
   }
 
@@ -199,10 +199,10 @@ export class Session {
   load(text: string): void {
     const { beginning, story, swarm, lines } = openSession(text);
     this.#beginning = beginning;
-    this.#typed = lines && new TypedLines(lines);
+    this.#typed = lines && new CommandHistory(lines);
     for (const watcher of this.#watchers(story)) swarm.watch(watcher);
     const state = swarm.state();
-    if (state !== undefined) this.#story.meet(state);
+    if (state !== undefined) this.#story.loadNames(state);
     this.#story.resume(swarm);
     if (this.#invariants) watchInvariants(swarm);
     this.#enter(swarm);
@@ -212,7 +212,7 @@ export class Session {
   copy(other: Session): void {
     const swarm = other.swarm.at(other.swarm.world.fork());
     this.#beginning = other.#beginning;
-    this.#typed = other.#typed && new TypedLines(other.#typed.until(swarm.world.now));
+    this.#typed = other.#typed && new CommandHistory(other.#typed.until(swarm.world.now));
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.resume(swarm);
     if (this.#invariants) watchInvariants(swarm);
@@ -222,7 +222,7 @@ export class Session {
   // Command history.
 
   /** The commands run in this world; undefined if it was saved without them. */
-  get typed(): TypedLines | undefined {
+  get history(): CommandHistory | undefined {
     return this.#typed;
   }
 
@@ -261,8 +261,8 @@ export class Session {
   }
 
   /** Adds a story line that does not come from a world event. */
-  tell(kind: StoryKind, who: string, text: string): void {
-    this.#story.tell(this.#swarm.world.now, kind, who, text);
+  addStoryLine(kind: StoryKind, who: string, text: string): void {
+    this.#story.addLine(this.#swarm.world.now, kind, who, text);
   }
 
   #onStoryLine(line: StoryLine): void {
@@ -274,7 +274,7 @@ export class Session {
     for (const listener of this.#listeners) listener(line);
   }
 
-  #create({ seed, cluster, fresh }: Beginning): Swarm {
+  #create({ seed, cluster, fresh }: WorldSetup): Swarm {
     const shape = clusterShape(cluster);
     const swarm = Swarm.create(seed, shape, this.#watchers());
     if (this.#invariants) watchInvariants(swarm);
@@ -294,7 +294,7 @@ export class Session {
   }
 
   #enter(swarm: Swarm): void {
-    this.#fibers.leave();
+    this.#fibers.abortAll();
     this.#swarm = swarm;
     this.#lab = this.#labOf(swarm);
     this.#outside = this.#outsideOf(swarm);
@@ -305,24 +305,24 @@ export class Session {
   }
 
   #labOf(swarm: Swarm): Lab {
-    return new Lab(swarm, endless, this.#labListener());
+    return new Lab(swarm, noLimits, this.#labListener());
   }
 
-  #outsideOf(swarm: Swarm): Outside {
-    return new Outside(swarm, this.#labListener(), () => {
+  #outsideOf(swarm: Swarm): RequestSender {
+    return new RequestSender(swarm, this.#labListener(), () => {
       throw new Error('a session must wait in a fiber, not block');
     });
   }
 
-  #labListener(): Audience {
-    const tell = (kind: StoryKind) => (who: string, text: string) => this.tell(kind, who, text);
+  #labListener(): LabListener {
+    const tell = (kind: StoryKind) => (who: string, text: string) => this.addStoryLine(kind, who, text);
     return {
-      say: (text) => this.tell('say', '', text),
-      told: tell('raft'),
-      requested: tell('request'),
-      kept: (promise) => this.tell('kept', '', promise),
-      typed: (host, command) => this.tell('command', 'operator', `on ${host}: ${command}`),
-      refused: tell('trouble'),
+      onSay: (text) => this.addStoryLine('say', '', text),
+      onRaft: tell('raft'),
+      onRequest: tell('request'),
+      onAssertion: (promise) => this.addStoryLine('kept', '', promise),
+      onCommand: (host, command) => this.addStoryLine('command', 'operator', `on ${host}: ${command}`),
+      onStderr: tell('trouble'),
     };
   }
 

@@ -6,12 +6,12 @@ import { WorldError } from '../sim/world.ts';
 import type { Session } from './session.ts';
 
 /** Whether the error leaves the world unusable. */
-export function isBroken(error: unknown): boolean {
+export function isSimulatorError(error: unknown): boolean {
   return error instanceof BrokenInvariant || error instanceof WorldError;
 }
 
 /** The message for a simulator error, with the causal chain for an invariant violation; otherwise undefined. */
-export function brokenText(error: unknown, { swarm: { world } }: Session): string | undefined {
+export function simulatorErrorText(error: unknown, { swarm: { world } }: Session): string | undefined {
   if (error instanceof BrokenInvariant) {
     const causes = world.lastCauses.map((cause) => `\n  ${cause}`).join('');
     return `at ${formatTime(world.now)}: an invariant was violated, which is a bug in swarmlab: ${error.invariant}: ${error.details}${causes}`;

@@ -30,7 +30,7 @@ export interface Terminal {
    * Set while a condition is evaluated, when commands must be read-only and add nothing to the story. Called
    * with the reason if a command is rejected.
    */
-  readonly onlyLooks?: (refused: string) => void;
+  readonly rejectWrite?: (refused: string) => void;
   /** Runs a shell command line as a condition, stopping at `deadline`. Absent where there is no shell. */
   readonly attempt?: (line: string, deadline: number) => Fiber<Attempt>;
 }
@@ -39,9 +39,9 @@ export interface Terminal {
 export interface Attempt {
   readonly status: number;
   /** Its standard error, or the reason it was rejected; empty if there is neither. */
-  readonly complaint: string;
+  readonly errorText: string;
   /** Retrying cannot succeed. */
-  readonly isHopeless: boolean;
+  readonly isFatal: boolean;
 }
 
 /** The machine that a terminal is logged in to, from `HOSTNAME`. Default: the first machine. */
@@ -54,9 +54,9 @@ export function machineAt({ env }: Pick<Terminal, 'env'>, session: Session): str
  * @throws ScenarioFailure if the terminal's machine does not exist
  */
 export function dockerHost(session: Session, terminal: Terminal): DockerHost {
-  const { out, err, screen, stdin, readFile, env, cwd, interrupted, onlyLooks } = terminal;
+  const { out, err, screen, stdin, readFile, env, cwd, interrupted, rejectWrite } = terminal;
   const { swarm } = session;
-  const engine = (host: string) => (onlyLooks ? session.look(host) : session.engine(host));
+  const engine = (host: string) => (rejectWrite ? session.readOnlyEngine(host) : session.engine(host));
   return {
     endpoint: engine(machineAt(terminal, session)),
     connect: (address) => connect({ swarm, engine }, address),

@@ -1,8 +1,8 @@
 // `curl` for scripts: sends requests to published ports through the routing mesh, and to the machines'
 // engines. Containers serve no pages, so a response names its task: `web.1 on worker2`.
 
-import { lineWords } from '../base/shell-words.ts';
-import { readLetters } from '../bash/short-options.ts';
+import { splitCommandLine } from '../base/shell-words.ts';
+import { parseShortOptions } from '../bash/short-options.ts';
 import { lab } from '../commands/lab.ts';
 import { type Fiber, sleepUntil } from '../engine/fiber.ts';
 import { ConnectionLost } from '../engine/http.ts';
@@ -164,7 +164,7 @@ function* requestLab(path: string, line: string, session: Session, terminal: Ter
   const print = (text: string): void => {
     body += text;
   };
-  const words = lineWords(line);
+  const words = splitCommandLine(line);
   const [first] = words;
   const code = yield* lab(first === 'lab' ? words.slice(1) : words, session, {
     ...terminal,
@@ -302,7 +302,7 @@ function optionsOf(args: readonly string[]): Options | string {
 
 /** Translates the arguments of `wget -qO- URL` to those of curl. Other options are ignored. */
 export function curlArguments(args: readonly string[]): readonly string[] {
-  const { letters, values, rest } = readLetters(
+  const { letters, values, rest } = parseShortOptions(
     args.filter((arg) => !arg.startsWith('--')),
     'OTtUw',
     'qSncv46',

@@ -4,7 +4,7 @@ import { LineBuffer } from '../bash/interact.ts';
 import { turn, until } from '../bash/processes.ts';
 import { runText } from '../bash/programs.ts';
 import type { Shell } from '../bash/shell.ts';
-import { read, SyntaxProblem } from '../bash/syntax.ts';
+import { parseBash, ShellSyntaxError } from '../bash/syntax.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { lineByLine } from '../session/export/script-text.ts';
 import type { Session } from '../session/session.ts';
@@ -33,10 +33,10 @@ export function* runMainScript(shell: Shell, text: string, session: Session): Fi
 /** A script with a syntax error is rejected as a whole, before any line runs. */
 function isValid(text: string): boolean {
   try {
-    read(text);
+    parseBash(text);
     return true;
   } catch (error) {
-    if (error instanceof SyntaxProblem) return false;
+    if (error instanceof ShellSyntaxError) return false;
     throw error;
   }
 }

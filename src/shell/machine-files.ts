@@ -5,7 +5,7 @@ import { Device, FileNode, FileTree, Folder } from '../bash/files.ts';
 import type { Session } from '../session/session.ts';
 
 /** Where the script's folder is mounted on every machine. */
-export const place = '/lab';
+export const scriptFolder = '/lab';
 
 /** Folders that exist on every Linux machine. */
 const usualFolders =
@@ -47,7 +47,7 @@ export class MachineFiles {
   #createTree(host: string): FileTree {
     const tree = new FileTree(() => this.#session.date);
     for (const path of usualFolders.split(' ')) tree.makeFolder(path, true);
-    tree.put(place, this.#shared);
+    tree.put(scriptFolder, this.#shared);
     tree.put('/usr/bin', this.#binaries);
     tree.link('/usr/bin', '/bin');
     tree.write('/etc/hostname', `${host}\n`);
@@ -79,13 +79,13 @@ export class MachineFiles {
   /** Registers a new folder with its machine, so that tasks can bind-mount it. */
   #registerFolder(host: string, path: string): void {
     const { swarm } = this.#session;
-    if (path.startsWith(`${place}/`) || !swarm.world.isUp(host)) return;
+    if (path.startsWith(`${scriptFolder}/`) || !swarm.world.isUp(host)) return;
     if (swarm.memoryOf(host)?.volumes.has(path) === true) return;
     swarm.postCommand(host, { kind: 'node.make-volume', name: path, options: [], labels: [] });
   }
 
   /** Registers a path with every running machine that has it, so that tasks can bind-mount it. */
-  showFolder(path: string): void {
+  registerMountSource(path: string): void {
     const { swarm } = this.#session;
     for (const { name } of swarm.machines) {
       if (!swarm.world.isUp(name) || swarm.memoryOf(name)?.volumes.has(path) === true) continue;

@@ -1,6 +1,6 @@
 // What the programs of a simulated machine (`docker`, `lab`, `ssh`, `sleep` ...) need from the shell's host.
 
-import { WorldLeft } from '../base/fibers.ts';
+import { WorldReplaced } from '../base/fibers.ts';
 import type { Keyboard } from '../bash/interact.ts';
 import { until } from '../bash/processes.ts';
 import type { Shell, System } from '../bash/shell.ts';
@@ -24,7 +24,7 @@ export class Interrupt {
   }
 }
 
-export interface Surroundings {
+export interface ProgramContext {
   readonly session: Session;
   readonly tools: Tools;
   readonly interrupt: Interrupt;
@@ -53,7 +53,7 @@ export function* inWorld<R>(session: Session, fiber: Fiber<R>): Fiber<R> {
   } finally {
     task.cancel();
   }
-  if (task.end === undefined) throw new WorldLeft();
+  if (task.end === undefined) throw new WorldReplaced();
   if ('error' in task.end) throw task.end.error;
   return task.end.result;
 }

@@ -6,7 +6,7 @@ import type { Call, CommandFailure, Program } from '../bash/shell.ts';
 import { Input } from '../bash/streams.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { isDeed } from '../session/plan/changes.ts';
+import { isMutation } from '../session/plan/changes.ts';
 import { quotedForTerminal, withInput } from '../session/plan/input.ts';
 import { statesProperty } from '../session/properties/lines.ts';
 import type { Session } from '../session/session.ts';
@@ -38,7 +38,7 @@ export class Recorder {
     if (!mutatingPrograms.has(name)) return program;
     const [session, recordLine] = [this.#session, this.#record.bind(this)];
     return function* (call) {
-      const { typed, swarm } = session;
+      const { history, swarm } = session;
       const { journal, now } = swarm.world;
       const before = journal.length;
       const input = new RecordingInput(call.input);
@@ -50,13 +50,13 @@ export class Recorder {
       } finally {
         const hasActed =
           session.swarm === swarm && journal.slice(before).some((entry) => isChange(entry, name));
-        const isHandled = call.shell.handled > 0 || call.shell.system.onlyLooks !== undefined;
+        const isHandled = call.shell.handledDepth > 0 || call.shell.system.rejectWrite !== undefined;
         // A campaign has to know of the script's properties, and of a setup command that failed.
         const matters =
           status === 0
             ? statesProperty(`${name} ${call.args[0]}`)
             : !isHandled && (name === 'docker' || name === 'lab');
-        if ((hasActed || matters) && typed !== undefined) {
+        if ((hasActed || matters) && history !== undefined) {
           const line = lineOf(name, call, files, input.recorded);
           recordLine(
             now,
@@ -72,8 +72,8 @@ export class Recorder {
   /** Records a misspelled command, which starts no program. */
   readonly onFailure = ({ status, words }: CommandFailure): void => {
     if (status !== notFound || words === undefined) return;
-    const { typed, swarm } = this.#session;
-    typed?.add(swarm.world.now, swarm.machines[0]?.name ?? '', words.map(quotedForTerminal).join(' '));
+    const { history, swarm } = this.#session;
+    history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', words.map(quotedForTerminal).join(' '));
   };
 
   #record(
@@ -83,19 +83,19 @@ export class Recorder {
     line: string,
   ): void {
     if (readOnlyLine.test(line)) return;
-    const { typed } = this.#session;
+    const { history } = this.#session;
     for (const [path, text] of files) {
       const key = `${host}:${path}`;
       if (this.#written.get(key) === text) continue;
       this.#written.set(key, text);
       const folder = path.slice(0, path.lastIndexOf('/'));
-      typed?.add(
+      history?.add(
         at,
         host,
         `mkdir -p ${quotedForTerminal(folder)}; ${withInput(`cat > ${quotedForTerminal(path)}`, text)}`,
       );
     }
-    typed?.add(at, host, files.size === 0 ? line : `cd ${quotedForTerminal(cwd)}; ${line}`);
+    history?.add(at, host, files.size === 0 ? line : `cd ${quotedForTerminal(cwd)}; ${line}`);
   }
 }
 
@@ -111,7 +111,7 @@ class RecordingInput extends Input {
     this.isTerminal = input.isTerminal;
   }
 
-  protected *more(): Fiber<string> {
+  protected *readChunk(): Fiber<string> {
     const text = yield* this.#input.line();
     this.recorded += text;
     return text;
@@ -120,7 +120,7 @@ class RecordingInput extends Input {
 
 function isChange({ input }: JournalEntry<SwarmTypes>, name: string): boolean {
   if (input.kind === 'fault') return true;
-  return isDeed(input.body) || (name === 'lab' && input.body.kind === 'requests.start');
+  return isMutation(input.body) || (name === 'lab' && input.body.kind === 'requests.start');
 }
 
 /** The content of the files that a command's arguments name, and of the files that those name, by path. */

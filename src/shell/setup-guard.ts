@@ -1,6 +1,6 @@
 // Stops a script when a command that selects its world fails. Otherwise it would continue in the default swarm, and could pass there.
 
-import { Endless, Exit } from '../bash/errors.ts';
+import { Exit, LimitExceeded } from '../bash/errors.ts';
 import type { Program, Shell } from '../bash/shell.ts';
 import type { LabSystem } from './system.ts';
 
@@ -16,10 +16,10 @@ export function stopOnFailedSetup(system: LabSystem, main: Shell): void {
       const status = yield* lab(call);
       const [command = ''] = call.args;
       const { shell } = call;
-      if (status === 0 || shell.tested > 0 || !setupCommands.has(command)) return status;
+      if (status === 0 || shell.conditionDepth > 0 || !setupCommands.has(command)) return status;
       const message = `stopped, because \`lab ${command}\` failed and the script would continue in the wrong swarm`;
-      if (shell !== main) throw new Endless(message);
-      yield* shell.complain(message);
+      if (shell !== main) throw new LimitExceeded(message);
+      yield* shell.printError(message);
       throw new Exit(status);
     };
   const { program } = system;

@@ -1,33 +1,33 @@
 // The event loop of the interactive shell: reads lines from the console, and advances virtual time while a
 // command waits. Waits for the user and for the wall clock.
 
-import { unpainted } from '../base/screen.ts';
+import { noColour } from '../base/screen.ts';
 import type { FileTree } from '../bash/files.ts';
 import { type Answer, interact, Keyboard } from '../bash/interact.ts';
-import { live } from '../bash/lifecycle.ts';
+import { runShellToExit } from '../bash/lifecycle.ts';
 import type { Process } from '../bash/processes.ts';
 import { createShell } from '../bash/programs.ts';
 import type { Shell as BashShell } from '../bash/shell.ts';
 import { Printer } from '../bash/streams.ts';
 import { Tools } from '../bash/tools/tools.ts';
 import { second } from '../model/duration.ts';
-import { endLine, interruptLine } from '../session/plan/typed-lines.ts';
+import { endLine, interruptLine } from '../session/plan/command-history.ts';
 import type { Session } from '../session/session.ts';
-import { brokenText } from '../session/simulator-error.ts';
+import { simulatorErrorText } from '../session/simulator-error.ts';
 import { complete } from './completion.ts';
 import type { Console } from './console.ts';
-import { place } from './machine-files.ts';
-import { Interrupt, type Surroundings } from './program-context.ts';
+import { scriptFolder } from './machine-files.ts';
+import { Interrupt, type ProgramContext } from './program-context.ts';
 import { LabSystem, loginEnvironment, promptAt } from './system.ts';
 
 /** The wall clock. `pause` yields to the event loop, so that the console can handle input. */
-export interface Wall {
+export interface WallClock {
   /** Milliseconds. */
   readonly now: () => number;
   readonly pause: () => Promise<void>;
 }
 
-export const realWall: Wall = {
+export const realWallClock: WallClock = {
   now: () => performance.now(),
   pause: () => new Promise((resolve) => setTimeout(resolve, 5)),
 };
@@ -47,15 +47,15 @@ export interface ShellOptions {
   readonly rate: number;
   /** Refreshes the files of the shell's folder. Called before every line, because the user may edit them. */
   readonly fill: (files: FileTree) => void;
-  readonly withRealFiles?: Surroundings['withRealFiles'];
-  readonly wall?: Wall;
+  readonly withRealFiles?: ProgramContext['withRealFiles'];
+  readonly wall?: WallClock;
 }
 
-export class Shell {
+export class InteractiveShell {
   readonly #session: Session;
   readonly #console: Console;
   readonly #rate: number;
-  readonly #wall: Wall;
+  readonly #wall: WallClock;
   readonly #tools = new Tools();
   readonly #keyboard = new Keyboard();
   readonly #system: LabSystem;
@@ -64,7 +64,7 @@ export class Shell {
   /** The shell that showed the last prompt. */
   #currentShell: BashShell | undefined;
 
-  constructor({ session, console, rate, fill, withRealFiles, wall = realWall }: ShellOptions) {
+  constructor({ session, console, rate, fill, withRealFiles, wall = realWallClock }: ShellOptions) {
     this.#session = session;
     this.#console = console;
     this.#rate = rate;
@@ -90,18 +90,18 @@ export class Shell {
     const { out, err, screen } = this.#console;
     const main = this.#system.processes.start((proc) => {
       const host = this.#session.swarm.machines[0]?.name ?? '';
-      const start = { name: 'bash', host, cwd: place, env: loginEnvironment, isInteractive: true };
+      const start = { name: 'bash', host, cwd: scriptFolder, env: loginEnvironment, isInteractive: true };
       const shell = createShell(this.#system, proc, start);
       shell.descriptors.set(0, this.#keyboard);
       shell.descriptors.set(1, new Printer(out, screen));
       shell.descriptors.set(2, new Printer(err, screen));
-      return live(shell, () => interact(shell, this.#keyboard, (each) => this.#promptOf(each)));
+      return runShellToExit(shell, () => interact(shell, this.#keyboard, (each) => this.#promptOf(each)));
     });
     try {
       await this.#drive(main);
       return main.status ?? 0;
     } catch (error) {
-      const text = brokenText(error, this.#session);
+      const text = simulatorErrorText(error, this.#session);
       if (text === undefined) throw error;
       err(`${text}\n`);
       return 1;
@@ -130,7 +130,7 @@ export class Shell {
 
   #promptOf(shell: BashShell): string {
     this.#currentShell = shell;
-    const { paint = unpainted } = this.#console.screen ?? {};
+    const { paint = noColour } = this.#console.screen ?? {};
     const [, host = '', rest = ''] = /^([^:]*)(.*)$/s.exec(promptAt(shell)) ?? [];
     return `${paint('dim', this.#session.lab.time)} ${paint('cyan', host)}${rest}`;
   }
@@ -169,10 +169,10 @@ export class Shell {
 
   /** Records the input, so that the session can be exported as a plan. */
   #record(prompt: string, answer: Answer): void {
-    const { typed, swarm } = this.#session;
+    const { history: typed, swarm } = this.#session;
     const keys = { dropped: interruptLine, end: endLine };
     const text = answer.kind === 'line' ? answer.text : keys[answer.kind];
-    typed?.answer(swarm.world.now, swarm.machines[0]?.name ?? '', prompt, text);
+    typed?.addAtPrompt(swarm.world.now, swarm.machines[0]?.name ?? '', prompt, text);
   }
 
   /** Whether a process can run, or a command is waiting for input. */

@@ -1,17 +1,17 @@
 // Connects bash to a session: gives its shells the world, the machines' files and the programs.
 
-import { WorldLeft } from '../base/fibers.ts';
+import { WorldReplaced } from '../base/fibers.ts';
 import type { FileTree } from '../bash/files.ts';
 import { evaluate } from '../bash/interpreter.ts';
 import { Processes } from '../bash/processes.ts';
 import type { Program, Shell, System } from '../bash/shell.ts';
-import { starters } from '../bash/tools/launchers.ts';
+import { launcherPrograms } from '../bash/tools/launchers.ts';
 import { filePrograms } from '../bash/tools/small-tools.ts';
 import type { Session } from '../session/session.ts';
-import { MachineFiles, place } from './machine-files.ts';
-import type { Interrupt, Surroundings } from './program-context.ts';
-import { dockerProgram, downloadProgram, labProgram, requestProgram } from './programs/docker.ts';
-import { typistPrograms } from './programs/interactive.ts';
+import { MachineFiles, scriptFolder } from './machine-files.ts';
+import type { Interrupt, ProgramContext } from './program-context.ts';
+import { curlProgram, dockerProgram, labProgram, wgetProgram } from './programs/docker.ts';
+import { interactivePrograms } from './programs/interactive.ts';
 import { machinePrograms } from './programs/machines.ts';
 import { remotePrograms } from './programs/remote.ts';
 import { timePrograms } from './programs/time.ts';
@@ -30,7 +30,12 @@ export const loginEnvironment: ReadonlyMap<string, string> = new Map([
 
 /** The prompt, such as `manager1:~$ `. */
 export function promptAt({ host, cwd }: Pick<Shell, 'host' | 'cwd'>): string {
-  const shown = cwd === place ? '~' : cwd.startsWith(`${place}/`) ? `~${cwd.slice(place.length)}` : cwd;
+  const shown =
+    cwd === scriptFolder
+      ? '~'
+      : cwd.startsWith(`${scriptFolder}/`)
+        ? `~${cwd.slice(scriptFolder.length)}`
+        : cwd;
   return `${host}:${shown}$ `;
 }
 
@@ -50,7 +55,7 @@ export class LabSystem implements System {
   /**
    * @param sibling the system of another terminal of the session, whose processes and files this one shares
    */
-  constructor(surroundings: Surroundings, sibling?: LabSystem) {
+  constructor(surroundings: ProgramContext, sibling?: LabSystem) {
     const { session, tools, interrupt, history = () => [] } = surroundings;
     this.#history = history;
     this.session = session;
@@ -61,16 +66,16 @@ export class LabSystem implements System {
     const programs: readonly (readonly [string, Program])[] = [
       ['docker', dockerProgram(surroundings, this)],
       ['lab', labProgram(surroundings)],
-      ['curl', requestProgram(surroundings)],
-      ['wget', downloadProgram(surroundings)],
+      ['curl', curlProgram(surroundings)],
+      ['wget', wgetProgram(surroundings)],
       ...tools.programs,
       ...filePrograms,
       ...machinePrograms(surroundings),
       ...remotePrograms(surroundings),
-      ...starters,
+      ...launcherPrograms,
       ...timePrograms(surroundings),
       ['watch', watchProgram(surroundings)],
-      ...(surroundings.typing ? typistPrograms : []),
+      ...(surroundings.typing ? interactivePrograms : []),
     ];
     this.#programs = new Map(programs.map(([name, program]) => [name, endingWithWorld(program)]));
     this.files = sibling?.files ?? new MachineFiles(session);
@@ -91,7 +96,7 @@ export class LabSystem implements System {
   };
 
   /** After another world is loaded, a shell whose machine no longer exists moves to the first machine. */
-  machineNow = (host: string): string => {
+  resolveHost = (host: string): string => {
     const { machines } = this.session.swarm;
     return machines.some(({ name }) => name === host) ? host : (machines[0]?.name ?? host);
   };
@@ -128,7 +133,7 @@ function endingWithWorld(program: Program): Program {
     try {
       return yield* program(call);
     } catch (error) {
-      if (error instanceof WorldLeft) return 1;
+      if (error instanceof WorldReplaced) return 1;
       throw error;
     }
   };

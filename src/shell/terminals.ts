@@ -1,12 +1,12 @@
 // The terminals of a session, one login shell per machine. The plan runner and the playground send lines to
 // them, and control how time advances.
 
-import type { Task } from '../base/fibers.ts';
+import type { FiberHandle } from '../base/fibers.ts';
 import type { Screen } from '../base/screen.ts';
 import { formatTime } from '../base/time.ts';
 import type { FileTree } from '../bash/files.ts';
 import { interact, Keyboard } from '../bash/interact.ts';
-import { live } from '../bash/lifecycle.ts';
+import { runShellToExit } from '../bash/lifecycle.ts';
 import type { Process } from '../bash/processes.ts';
 import { createShell } from '../bash/programs.ts';
 import type { CommandFailure, Shell } from '../bash/shell.ts';
@@ -14,10 +14,10 @@ import { Printer } from '../bash/streams.ts';
 import { Tools } from '../bash/tools/tools.ts';
 import { sleepUntil } from '../engine/fiber.ts';
 import { second } from '../model/duration.ts';
-import { endLine, interruptLine } from '../session/plan/typed-lines.ts';
+import { endLine, interruptLine } from '../session/plan/command-history.ts';
 import type { Session } from '../session/session.ts';
-import { place } from './machine-files.ts';
-import { Interrupt, type Surroundings } from './program-context.ts';
+import { scriptFolder } from './machine-files.ts';
+import { Interrupt, type ProgramContext } from './program-context.ts';
 import { LabSystem, loginEnvironment, promptAt } from './system.ts';
 
 export interface TerminalOptions {
@@ -28,7 +28,7 @@ export interface TerminalOptions {
   readonly screen?: Screen;
   /** Receives each failure that a line does not handle itself. */
   readonly onFailure?: (machine: string, failure: CommandFailure) => void;
-  readonly skipsLab?: Surroundings['skipsLab'];
+  readonly skipsLab?: ProgramContext['skipsLab'];
   /** Adds files to the folder in which every shell starts. */
   readonly fill?: (files: FileTree) => void;
 }
@@ -73,7 +73,7 @@ export class Terminals {
       interrupt: new Interrupt(),
       withoutEngine: this.#withoutEngine,
     });
-    session.onWorld(() => this.#onWorldReplaced());
+    session.onWorldReplaced(() => this.#onWorldReplaced());
     fill?.(this.#system.filesOf(session.swarm.machines[0]?.name ?? ''));
   }
 
@@ -93,7 +93,7 @@ export class Terminals {
    */
   promptOf(machine: string): string | undefined {
     const terminal = this.#terminals.get(machine);
-    return terminal?.isOpen ? terminal.keyboard.prompt : promptAt({ host: machine, cwd: place });
+    return terminal?.isOpen ? terminal.keyboard.prompt : promptAt({ host: machine, cwd: scriptFolder });
   }
 
   /** The shell that last prompted at a machine's terminal; undefined before the first line is typed there. */
@@ -212,7 +212,7 @@ class Terminal {
   readonly #printer: Printer;
   #login: Process | undefined;
   /** The grace period of the running command after Ctrl-C. */
-  #graceTimer: Task<void> | undefined;
+  #graceTimer: FiberHandle<void> | undefined;
   /** The command count at the start of the current microsecond. */
   #moment = { at: -1, commands: 0, isStopped: false };
 
@@ -220,7 +220,7 @@ class Terminal {
     machine: string,
     sibling: LabSystem,
     { print, screen }: Display,
-    surroundings: Pick<Surroundings, 'session' | 'tools' | 'withoutEngine' | 'onFailure' | 'skipsLab'>,
+    surroundings: Pick<ProgramContext, 'session' | 'tools' | 'withoutEngine' | 'onFailure' | 'skipsLab'>,
   ) {
     this.#machine = machine;
     this.#session = surroundings.session;
@@ -243,7 +243,7 @@ class Terminal {
       const start = {
         name: 'bash',
         host: this.#machine,
-        cwd: place,
+        cwd: scriptFolder,
         env: loginEnvironment,
         isInteractive: true,
       };
@@ -251,7 +251,7 @@ class Terminal {
       shell.descriptors.set(0, this.keyboard);
       shell.descriptors.set(1, this.#printer);
       shell.descriptors.set(2, this.#printer);
-      return live(shell, () => interact(shell, this.keyboard, this.#promptOf));
+      return runShellToExit(shell, () => interact(shell, this.keyboard, this.#promptOf));
     });
   }
 
@@ -269,12 +269,12 @@ class Terminal {
 
   /** Records the input, so that the session can be exported as a plan. */
   #record(text: string): void {
-    const { typed, swarm } = this.#session;
-    typed?.answer(swarm.world.now, this.#machine, this.keyboard.prompt ?? '', text);
+    const { history, swarm } = this.#session;
+    history?.addAtPrompt(swarm.world.now, this.#machine, this.keyboard.prompt ?? '', text);
   }
 
   #echo(text: string): void {
-    const { prompt = promptAt({ host: this.#machine, cwd: place }) } = this.keyboard;
+    const { prompt = promptAt({ host: this.#machine, cwd: scriptFolder }) } = this.keyboard;
     const time = prompt.endsWith('$ ') ? `${formatTime(this.#session.swarm.world.now)} ` : '';
     this.#print(this.#machine, `${time}${prompt}${text}\n`, true);
   }

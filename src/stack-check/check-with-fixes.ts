@@ -6,7 +6,7 @@ import { type ClusterRequest, namesOf } from '../lab/cluster.ts';
 import { type CheckSettings, checkStack, checkSwarm } from './check.ts';
 import { applyChanges } from './edit-file.ts';
 import { withFixes } from './find-fixes.ts';
-import type { AcceptedFinding, MendedResult } from './fixed-result.ts';
+import type { AcceptedFinding, ResultWithFixes } from './fixed-result.ts';
 import { type Fix, type FixTarget, fixesFor, moreManagers } from './fixes.ts';
 import { ImageProfiles } from './images.ts';
 import type { Finding, StackResult } from './result.ts';
@@ -16,7 +16,7 @@ import type { Acceptance } from './settings.ts';
 import { type OpenStack, openStack, type StackFile } from './stack-file.ts';
 import { updateLine } from './update-line.ts';
 
-export async function checkAndMend(file: StackFile, settings: CheckSettings): Promise<MendedResult> {
+export async function checkAndFix(file: StackFile, settings: CheckSettings): Promise<ResultWithFixes> {
   const { accept = [] } = settings;
   const stack = openStack(file);
   const result = await checkStack(file, settings);
@@ -46,10 +46,10 @@ export async function checkAndMend(file: StackFile, settings: CheckSettings): Pr
 }
 
 /** Checks the services of an existing swarm. There is no stack file, so the fixes are docker commands. */
-export async function checkAndMendSwarm(
+export async function checkAndFixSwarm(
   cluster: ClusterRequest,
   settings: CheckSettings,
-): Promise<MendedResult> {
+): Promise<ResultWithFixes> {
   const { accept = [] } = settings;
   const result = await checkSwarm(cluster, settings);
   const { services } = await importSwarm(

@@ -25,7 +25,7 @@ export interface CheckSettings extends Partial<Settings> {
   /** The nodes and objects of an existing swarm. Default: a swarm generated for the stack. */
   readonly cluster?: ClusterRequest;
   /** Called before each trial. `number` starts at 1. */
-  readonly told?: (name: string, number: number, of: number) => void;
+  readonly onTrial?: (name: string, number: number, of: number) => void;
 }
 
 const defaults = { ...noSettings, managers: 3, workers: 3, seed: '1' };
@@ -62,7 +62,7 @@ export async function checkSwarm(
   return await runTrials(base, { ...defaults, ...settings, name: 'the swarm', made: [], profiles });
 }
 
-interface CheckContext extends Settings, Pick<CheckSettings, 'told'> {
+interface CheckContext extends Settings, Pick<CheckSettings, 'onTrial'> {
   /** The name of the stack in the report. */
   readonly name: string;
   readonly made: readonly string[];
@@ -70,7 +70,7 @@ interface CheckContext extends Settings, Pick<CheckSettings, 'told'> {
 }
 
 async function runTrials(base: SettledSwarm, context: CheckContext): Promise<StackResult> {
-  const { promises, survive, told, name, made, profiles } = context;
+  const { properties, survive, onTrial, name, made, profiles } = context;
   const { session, services, failedServices, after } = base;
   const { machines } = session.swarm;
   const topology: Topology = {
@@ -81,12 +81,12 @@ async function runTrials(base: SettledSwarm, context: CheckContext): Promise<Sta
   };
   const { nodes } = session.beginning.cluster;
   const trials = [...trialsOf(topology), ...survive.flatMap((line) => survivalTrials(line, topology, nodes))];
-  const userProperties = new UserProperties(promises, services);
-  if (promises.length > 0)
+  const userProperties = new UserProperties(properties, services);
+  if (properties.length > 0)
     userProperties.checkBaseline(await runTrial(baselineTrial, base, userProperties.properties));
   const results: TrialResult[] = [];
   for (const [i, trial] of (services.length === 0 ? [] : trials).entries()) {
-    told?.(trial.name, i + 1, trials.length);
+    onTrial?.(trial.name, i + 1, trials.length);
     const run = await runTrial(trial, base, userProperties.properties);
     userProperties.record(trial, run);
     results.push(resultOf(trial, run));

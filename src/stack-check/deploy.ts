@@ -2,7 +2,7 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { mappingsAt, stringAt } from '../docker/compose/read.ts';
-import type { Beginning } from '../lab/world-setup.ts';
+import type { WorldSetup } from '../lab/world-setup.ts';
 import type { PlanLine } from '../session/plan/plan.ts';
 import { Session } from '../session/session.ts';
 import { Terminals } from '../shell/terminals.ts';
@@ -21,7 +21,7 @@ export async function deploy(
   seed: string,
   profileOf: (image: string) => ImageProfile,
 ): Promise<SettledSwarm> {
-  const beginning: Beginning = { seed, cluster: setup.cluster, fresh: false };
+  const beginning: WorldSetup = { seed, cluster: setup.cluster, fresh: false };
   const session = new Session(beginning);
   const machines = session.swarm.machines.map(({ name }) => name);
   const mounted = mountedBy(stack);

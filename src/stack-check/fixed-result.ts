@@ -16,7 +16,7 @@ export interface AcceptedFinding {
   readonly reason: string;
 }
 
-export interface MendedResult extends StackResult {
+export interface ResultWithFixes extends StackResult {
   readonly weaknesses: readonly FindingWithFix[];
   readonly accepted: readonly AcceptedFinding[];
   /** The stack file with all fixes applied. */

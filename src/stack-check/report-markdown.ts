@@ -1,10 +1,10 @@
 // The report of a check as Markdown, for a merge request or a ticket.
 
 import { changedParts } from './fix-text.ts';
-import type { FindingWithFix, MendedResult } from './fixed-result.ts';
+import type { FindingWithFix, ResultWithFixes } from './fixed-result.ts';
 import { headline, otherParts, summaryRows, summaryTitle } from './report-text.ts';
 
-export function reportMarkdown(result: MendedResult): string {
+export function reportMarkdown(result: ResultWithFixes): string {
   const [heading, ...rows] = summaryRows(result.held);
   return [
     `## ${headline(result).split('\n').map(escaped).join('\n\n')}`,

@@ -4,7 +4,7 @@ import type { Paint } from '../base/screen.ts';
 import { alignColumns } from '../docker/table.ts';
 import { count, listOf } from '../explain/explanation.ts';
 import { changedParts } from './fix-text.ts';
-import type { FindingWithFix, MendedResult } from './fixed-result.ts';
+import type { FindingWithFix, ResultWithFixes } from './fixed-result.ts';
 import type { ServiceSummary, TrialGroup } from './result.ts';
 
 /** The column headings of the summary table. */
@@ -19,7 +19,7 @@ const columns: ReadonlyMap<TrialGroup, string> = new Map([
 ]);
 
 /** @param file the stack file as given on the command line */
-export function reportText(result: MendedResult, file: string, paint: Paint): string {
+export function reportText(result: ResultWithFixes, file: string, paint: Paint): string {
   const { weaknesses, held } = result;
   const rows = summaryRows(held).map((cells) => cells.join('\t'));
   return [
@@ -48,7 +48,7 @@ export function otherParts({
   assumed,
   made,
   untried,
-}: MendedResult): readonly { readonly title: string; readonly lines: readonly string[] }[] {
+}: ResultWithFixes): readonly { readonly title: string; readonly lines: readonly string[] }[] {
   return [
     { title: 'Good to know', lines: facts.map(({ text }) => text) },
     {
@@ -66,7 +66,7 @@ export function otherParts({
   ].filter(({ lines }) => lines.length > 0);
 }
 
-export function headline({ stack, managers, workers, tried, comesUp, weaknesses }: MendedResult): string {
+export function headline({ stack, managers, workers, tried, comesUp, weaknesses }: ResultWithFixes): string {
   const swarm = `${stack}, simulated on ${count(managers, 'manager')} and ${count(workers, 'worker')}; nothing of yours was touched.`;
   if ('not' in comesUp)
     return `${swarm}\nIt does not come up, even without a failure. After ${Math.round(comesUp.waited)} s: ${comesUp.not}`;

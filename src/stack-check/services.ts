@@ -3,7 +3,7 @@
 import type { Swarm } from '../cluster/swarm.ts';
 import { hasPath } from '../cluster/volumes.ts';
 import type { Mount, PortConfig, ServiceSpec } from '../model/spec.ts';
-import { wantedCount } from '../observe/converged.ts';
+import { desiredTaskCount } from '../observe/converged.ts';
 import { runningOn } from './containers.ts';
 import { dependenciesIn } from './dependencies.ts';
 import type { ImageProfile } from './images.ts';
@@ -55,7 +55,7 @@ export function servicesOf(
     const port = endpoint?.ports.find(
       ({ protocol, publishedPort }) => protocol === 'tcp' && publishedPort > 0,
     );
-    const replicas = wantedCount(state, service);
+    const replicas = desiredTaskCount(state, service);
     const binds = spec.task.container.mounts.filter(({ type }) => type === 'bind');
     return [
       {

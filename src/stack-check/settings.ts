@@ -13,7 +13,7 @@ export interface Settings {
   readonly workers?: number;
   /** By image name without tag, as the stack file has it. */
   readonly images: ReadonlyMap<string, ImageSettings>;
-  readonly promises: readonly string[];
+  readonly properties: readonly string[];
   readonly accept: readonly Acceptance[];
   readonly survive: readonly string[];
 }
@@ -79,7 +79,7 @@ const check = options<SettingsYaml>({
   survive: list(text),
 });
 
-export const noSettings: Settings = { images: new Map(), promises: [], accept: [], survive: [] };
+export const noSettings: Settings = { images: new Map(), properties: [], accept: [], survive: [] };
 
 /**
  * @param file the file name, for error messages
@@ -97,7 +97,7 @@ export function readSettings(content: string, file: string): Settings {
     images: new Map(
       Object.entries(images).map(([name, image]) => [name, imageSettingsOf(`${file}.images.${name}`, image)]),
     ),
-    promises: [...properties, ...promises],
+    properties: [...properties, ...promises],
     accept: accept.map((entry, i) => acceptanceOf(`${file}.accept[${i}]`, entry)),
     survive,
   };

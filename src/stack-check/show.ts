@@ -5,7 +5,7 @@ import type { Paint } from '../base/screen.ts';
 import { print } from '../io/output.ts';
 import { parseDuration } from '../model/duration.ts';
 import type { StoryLine } from '../observe/story.ts';
-import { teller } from '../observe/story-text.ts';
+import { storyFormatter } from '../observe/story-text.ts';
 import { play } from '../run/plan.ts';
 import { Session } from '../session/session.ts';
 import { Terminals } from '../shell/terminals.ts';
@@ -15,7 +15,7 @@ import type { StackResult } from './result.ts';
  * @param number starts at 1
  * @throws ScenarioFailure if there is no such finding
  */
-export async function tellStory(
+export async function showFinding(
   { stack, weaknesses }: StackResult,
   number: number,
   paint: Paint,
@@ -32,7 +32,7 @@ export async function tellStory(
   // Skip the events of the deployment.
   const deployed = plan.lines.findLastIndex(({ type }) => type.startsWith('docker stack deploy'));
   const from = parseDuration(plan.lines[deployed + 1]?.at ?? '0s');
-  const tell = teller(paint);
+  const tell = storyFormatter(paint);
   // Skip the events of other services.
   const isOther = ({ who, text }: StoryLine): boolean => {
     const all = `${who} ${text}`;

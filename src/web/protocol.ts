@@ -2,7 +2,7 @@
 
 import type { Diagnosis } from '../explain/diagnosis.ts';
 import type { Explanation } from '../explain/explanation.ts';
-import type { Flight, MachinePicture, Picture, RequestLeg } from '../observe/view-model.ts';
+import type { Flight, MachineViewModel, RequestLeg, ViewModel } from '../observe/view-model.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import type { Fault } from '../sim/fault.ts';
 
@@ -24,7 +24,7 @@ export type ToWorker =
   | { readonly kind: 'speed'; readonly speed: number }
   | { readonly kind: 'seek'; readonly to: number }
   /** Moves to the next or previous event, or to the next one that the timeline marks. */
-  | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'happening' }
+  | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'timelineEvent' }
   /** Shows a branch, at its end. */
   | { readonly kind: 'branch'; readonly branch: number }
   | { readonly kind: 'rename'; readonly branch: number; readonly name: string }
@@ -74,7 +74,7 @@ export type Variation =
 
 export interface Answers {
   readonly completion: { readonly word: string; readonly candidates: readonly string[] };
-  readonly why: Explained;
+  readonly why: PageExplanation;
   readonly compare: Comparison;
   readonly 'what-if': { readonly branch: number };
   readonly file: { readonly text: string; readonly digest: string };
@@ -139,28 +139,28 @@ export interface Frame {
   /** The simulation cannot keep up with the chosen speed. */
   readonly behind: boolean;
   /** Everything but the machines; absent if nothing has changed. */
-  readonly picture?: Omit<Picture, 'machines'>;
+  readonly picture?: Omit<ViewModel, 'machines'>;
   /** Machines that have changed, with their indexes. */
-  readonly machines?: readonly (readonly [place: number, machine: MachinePicture])[];
+  readonly machines?: readonly (readonly [place: number, machine: MachineViewModel])[];
   readonly machineCount: number;
   /** Messages that were sent since the last frame. */
   readonly flights: readonly Flight[];
   /** Request legs since the last frame; absent if there were none. */
   readonly requests?: readonly RequestLeg[];
   /** Links that are cut or slow. */
-  readonly links?: readonly LinkPicture[];
+  readonly links?: readonly LinkViewModel[];
   /** The timeline of the branch; absent if it has not changed. */
   readonly marks?: Marks;
   /** The branch that is shown beside this one, at the same moment. */
   readonly beside?: {
-    readonly picture: Picture;
+    readonly picture: ViewModel;
     readonly marks: Marks;
     /** Its request legs since the last frame; absent if there were none. */
     readonly requests?: readonly RequestLeg[];
   };
 }
 
-export interface LinkPicture {
+export interface LinkViewModel {
   readonly from: string;
   readonly to: string;
   readonly state: 'cut' | 'slow';
@@ -175,7 +175,7 @@ export interface Marks {
     readonly term: number;
     readonly leader: string;
   }[];
-  readonly happenings: readonly Happening[];
+  readonly timelineEvents: readonly TimelineEvent[];
   /** Periods in which an update is in progress or tasks are starting. */
   readonly busy: readonly Span[];
   /** Periods in which fewer tasks run than desired. */
@@ -188,7 +188,7 @@ export interface Span {
 }
 
 /** An event for the timeline and the story. The page turns it into text. */
-export type Happening = { readonly at: number } & (
+export type TimelineEvent = { readonly at: number } & (
   | { readonly what: 'line'; readonly machine: string; readonly line: string; readonly clicked: boolean }
   | {
       readonly what: 'created' | 'removed';
@@ -220,7 +220,7 @@ export type Happening = { readonly at: number } & (
   | {
       readonly what: 'availability';
       readonly machine: string;
-      readonly availability: MachinePicture['availability'];
+      readonly availability: MachineViewModel['availability'];
     }
   | { readonly what: 'role'; readonly machine: string; readonly role: 'manager' | 'worker' }
   | { readonly what: 'labels'; readonly machine: string; readonly labels: readonly string[] }
@@ -285,11 +285,15 @@ export type ComparisonRow = { readonly same: boolean } & (
       readonly a: readonly [up: number, all: number];
       readonly b: readonly [up: number, all: number];
     }
-  | { readonly what: 'leader'; readonly a: Led | undefined; readonly b: Led | undefined }
+  | {
+      readonly what: 'leader';
+      readonly a: LeadershipSummary | undefined;
+      readonly b: LeadershipSummary | undefined;
+    }
   /** Time without a leader since branching, in microseconds. */
   | { readonly what: 'leaderless'; readonly a: number; readonly b: number }
   /** Time from a power loss until the managers detected it, in microseconds. */
-  | { readonly what: 'noticed'; readonly a: Noticed; readonly b: Noticed }
+  | { readonly what: 'noticed'; readonly a: DetectionTime; readonly b: DetectionTime }
   | { readonly what: 'moved'; readonly a: readonly string[]; readonly b: readonly string[] }
   /** Counted since branching. */
   | {
@@ -299,9 +303,9 @@ export type ComparisonRow = { readonly same: boolean } & (
     }
 );
 
-export type Noticed = number | 'not yet' | 'no loss';
+export type DetectionTime = number | 'not yet' | 'no loss';
 
-export interface Led {
+export interface LeadershipSummary {
   readonly machine: string;
   readonly term: number;
 }
@@ -319,6 +323,6 @@ export type Notice =
   | { readonly what: 'broken'; readonly text: string };
 
 /** An explanation in English, with the messages from which other languages are rendered. */
-export interface Explained extends Explanation {
+export interface PageExplanation extends Explanation {
   readonly diagnosis?: Diagnosis;
 }

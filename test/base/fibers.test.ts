@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { drive, endless, Fibers, OutOfTime, WorldLeft } from '../../src/base/fibers.ts';
+import { drive, Fibers, LimitReached, noLimits, WorldReplaced } from '../../src/base/fibers.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../src/engine/fiber.ts';
 import { second } from '../../src/model/duration.ts';
@@ -70,9 +70,9 @@ test('replacing the world aborts its waiting fibers', () => {
   const said: string[] = [];
   const ended: unknown[] = [];
   fibers.start(after(swarm, 3, said, 'it'), (end) => ended.push(end));
-  fibers.leave();
+  fibers.abortAll();
   expect(said).toEqual(['it is over']);
-  expect(ended).toEqual([{ error: new WorldLeft() }]);
+  expect(ended).toEqual([{ error: new WorldReplaced() }]);
 });
 
 test('drive returns the result, rethrows errors, and stops at its limit', () => {
@@ -84,8 +84,8 @@ test('drive returns the result, rethrows errors, and stops at its limit', () => 
   }
   expect(() => drive(swarm, fails())).toThrow('no');
   const said: string[] = [];
-  expect(() => drive(swarm, after(swarm, 100, said, 'it'), { ...endless, time: 10 * second })).toThrow(
-    OutOfTime,
+  expect(() => drive(swarm, after(swarm, 100, said, 'it'), { ...noLimits, time: 10 * second })).toThrow(
+    LimitReached,
   );
   expect(said).toEqual(['it is over']);
   expect(swarm.world.now).toBe(10 * second);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { lineWords, quoted } from '../../src/base/shell-words.ts';
+import { quoted, splitCommandLine } from '../../src/base/shell-words.ts';
 
 test.each([
   ['', []],
@@ -8,17 +8,17 @@ test.each([
   [`say 'a b' "c \\" d" e\\ f g'h'i ''`, ['say', 'a b', 'c " d', 'e f', 'ghi', '']],
   ['a\tb\nc', ['a', 'b', 'c']],
 ])('%s', (line, words) => {
-  expect(lineWords(line)).toEqual(words);
+  expect(splitCommandLine(line)).toEqual(words);
 });
 
 test('rejects an unterminated quote', () => {
-  expect(() => lineWords("say 'half")).toThrow('an unterminated quote');
+  expect(() => splitCommandLine("say 'half")).toThrow('an unterminated quote');
 });
 
 test('quoted words are read back unchanged', () => {
   fc.assert(
     fc.property(fc.array(fc.string()), (words) => {
-      expect(lineWords(words.map(quoted).join(' '))).toEqual(words);
+      expect(splitCommandLine(words.map(quoted).join(' '))).toEqual(words);
     }),
   );
 });

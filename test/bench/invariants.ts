@@ -3,8 +3,8 @@
 // alternate, so that machine load affects both equally.
 
 import randomFaults from '../../sim-scenarios/random-faults.ts';
-import { drawPlan } from '../../src/campaign/generate.ts';
-import { tryPlan } from '../../src/campaign/run-plan.ts';
+import { generatePlan } from '../../src/campaign/generate.ts';
+import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { runScenario } from '../../src/index.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
 import type { BenchRow } from './heap.ts';
@@ -46,7 +46,7 @@ export async function benchInvariants(): Promise<BenchRow[]> {
   return [
     await rowOf('random-faults', (seed, invariants) => runScenario(randomFaults, { seed, invariants })),
     await rowOf('drawn swarms', (seed, invariants) =>
-      tryPlan(withProperties(drawPlan(seed), ['all at rest']), { invariants }),
+      runAndCheck(withProperties(generatePlan(seed), ['all at rest']), { invariants }),
     ),
   ];
 }

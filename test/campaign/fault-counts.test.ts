@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { addFaultCounts, faultCountsText, noFaults } from '../../src/campaign/fault-counts.ts';
 import { planOf } from '../../src/campaign/generators.ts';
-import { tryPlan } from '../../src/campaign/run-plan.ts';
+import { runAndCheck } from '../../src/campaign/run-plan.ts';
 
 const drain = (machine: string) => `docker node update --availability drain ${machine}`;
 
@@ -28,7 +28,7 @@ test.each([
   ['docker service create --name web --mode global nginx; docker kill $(docker ps -q)', { container: 1 }, 0],
   ['lab crash worker1; lab fork a; lab load-world a; lab pause worker2', { crash: 1, pause: 1 }, 0],
 ])('%s', async (line, byKind, leader) => {
-  const { faults } = await tryPlan(planOf({ managers: 3, workers: 2 }, '1', line.split('; ')));
+  const { faults } = await runAndCheck(planOf({ managers: 3, workers: 2 }, '1', line.split('; ')));
   const total = Object.values<number>(byKind).reduce((sum, count) => sum + count, 0);
   expect(faults).toEqual({ total, byKind, leader });
 });

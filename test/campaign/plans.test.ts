@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { tryPlan } from '../../src/campaign/run-plan.ts';
+import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { readPlan } from '../../src/session/plan/read.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
 
@@ -11,6 +11,6 @@ const folder = new URL('plans/', import.meta.url);
 
 test.each(readdirSync(folder))('%s', async (file) => {
   const plan = readPlan(readFileSync(new URL(file, folder), 'utf8'));
-  const { broken } = await tryPlan(withProperties(plan, ['all at rest']));
+  const { broken } = await runAndCheck(withProperties(plan, ['all at rest']));
   expect(broken).toBeUndefined();
 });

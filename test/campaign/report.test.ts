@@ -14,7 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { lineWords } from '../../src/base/shell-words.ts';
+import { splitCommandLine } from '../../src/base/shell-words.ts';
 import { customProperty } from '../../src/campaign/custom-property.ts';
 import { planOf } from '../../src/campaign/generators.ts';
 import { reportOf } from '../../src/campaign/report.ts';
@@ -40,7 +40,7 @@ const report = (property: string, seed = '1') =>
 
 /** The argument of the printed command, as a shell reads it. */
 function fileOf(text = ''): string {
-  const [, , file = '', ...more] = lineWords(text.split('\n').at(-1) ?? '');
+  const [, , file = '', ...more] = splitCommandLine(text.split('\n').at(-1) ?? '');
   expect(more).toEqual([]);
   return file;
 }

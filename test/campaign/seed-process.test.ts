@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { expect, test, vi } from 'vitest';
-import { drawPlan } from '../../src/campaign/generate.ts';
+import { generatePlan } from '../../src/campaign/generate.ts';
 import type { SeedOutcome } from '../../src/campaign/outcome.ts';
 import { runInProcesses } from '../../src/campaign/seed-process.ts';
 
@@ -13,7 +13,7 @@ const children = () =>
     .map((line) => Number.parseInt(line, 10));
 
 test('the seed whose process is killed is named, and the others have their outcomes', async () => {
-  const plans = ['1', '2', '3'].map((seed) => drawPlan(seed));
+  const plans = ['1', '2', '3'].map((seed) => generatePlan(seed));
   const heard: string[] = [];
   const hear = ({ seed }: SeedOutcome) => {
     heard.push(seed);

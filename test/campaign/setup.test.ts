@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { tryPlan } from '../../src/campaign/run-plan.ts';
+import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { plansOf } from '../../src/campaign/setup.ts';
 import { second } from '../../src/model/duration.ts';
 import { Session } from '../../src/session/session.ts';
@@ -96,7 +96,7 @@ test.each([
   writeFileSync(file, plan(...lines));
   const planOf = await plansOf(file, ['managers 9'], () => {});
   const onEnd = vi.fn();
-  const { broken } = await tryPlan(planOf('3'), { onEnd });
+  const { broken } = await runAndCheck(planOf('3'), { onEnd });
   expect(onEnd.mock.calls[0]?.[0].beginning).toMatchObject({
     seed: '3',
     cluster: { managers: 1, workers: 2 },

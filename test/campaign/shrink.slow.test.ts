@@ -1,7 +1,7 @@
 // The shrinking passes, and the counterexamples that they produce.
 
 import { expect, test } from 'vitest';
-import { tryPlan } from '../../src/campaign/run-plan.ts';
+import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { shrink } from '../../src/campaign/shrink.ts';
 import { smaller } from '../../src/campaign/shrink-passes.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
@@ -49,10 +49,10 @@ test('removed machines appear in no line', () => {
 });
 
 test('only the lines that violate the property remain, with round times', async () => {
-  const found = await tryPlan(eventful);
+  const found = await runAndCheck(eventful);
   expect(found.broken).toMatchObject({ promise: 'web.running >= 3' });
   let runs = 0;
-  const { plan, broken } = await shrink(found, tryPlan, () => runs++ < 400);
+  const { plan, broken } = await shrink(found, runAndCheck, () => runs++ < 400);
   expect(broken).toMatchObject({ promise: 'web.running >= 3' });
   expect(plan.lines.map(({ type }) => type)).toEqual([
     "lab promise 'web.running >= 3'",
@@ -68,7 +68,7 @@ test('a shorter plan that would run for a day is given up early, and the search 
     "lab promise 'in the end web.running >= 2 within 5s'",
     'docker service create --name web app',
   ].map((type) => ({ at: '0s', type }));
-  const found = await tryPlan({
+  const found = await runAndCheck({
     swarmlab: 'plan',
     version: 1,
     seed: '1',
@@ -82,7 +82,7 @@ test('a shorter plan that would run for a day is given up early, and the search 
     async (plan, limit) => {
       // Each line is needed here, so that the plan is also tried without its end.
       if (JSON.stringify(plan.lines) !== JSON.stringify(lines)) return { ...found, broken: undefined };
-      const result = await tryPlan(plan, limit);
+      const result = await runAndCheck(plan, limit);
       if (result.broken?.promise === 'the run ends') stopped.push(result.events);
       return result;
     },

@@ -1,14 +1,14 @@
 // The cache of manager hosts must always agree with a scan of all machines.
 
 import { expect, test } from 'vitest';
-import { Stage } from '../commands/stage.ts';
+import { CommandHarness } from '../commands/harness.ts';
 
 test.each([
   ['after each event', 'handled', 1],
   ['before each event', 'event', 1],
   ['now and then', 'handled', 7],
 ])('managers that come and go are found %s', (_, hook, every) => {
-  const stage = new Stage(3, 2);
+  const stage = new CommandHarness(3, 2);
   const { swarm } = stage.session;
   const found: string[] = [];
   const searched: string[] = [];

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { asHelp } from '../../src/commands/command.ts';
 import { labCommands } from '../../src/commands/lab.ts';
 import { flagsOf } from '../../src/docker/command.ts';
-import { Stage } from './stage.ts';
+import { CommandHarness } from './harness.ts';
 
 /** Runs a command, then uses the service, and returns everything that the command may have affected. */
 function outcomeOf(line: string) {
-  const stage = new Stage(1, 1);
+  const stage = new CommandHarness(1, 1);
   stage.docker('service create -d --name web -p 8080:80 nginx');
   stage.lab('wait converged web');
   stage.lab('link manager1 worker1 --mtu 1400');

@@ -1,9 +1,9 @@
 // The effect and the output of each `lab` command.
 
 import { beforeEach, describe, expect, test } from 'vitest';
-import { Stage } from './stage.ts';
+import { CommandHarness } from './harness.ts';
 
-let stage: Stage;
+let stage: CommandHarness;
 const fine = { exitCode: 0, out: '', err: '' };
 
 /** Runs commands that must succeed without output. */
@@ -21,7 +21,7 @@ const time = () => world().now;
 
 describe('machines', () => {
   beforeEach(() => {
-    stage = new Stage(3, 2);
+    stage = new CommandHarness(3, 2);
   });
 
   test('crash, restart', () => {
@@ -150,7 +150,7 @@ describe('machines', () => {
 
 describe('setup', () => {
   beforeEach(() => {
-    stage = new Stage(1, 2);
+    stage = new CommandHarness(1, 2);
   });
 
   test('cluster', () => {
@@ -346,7 +346,7 @@ describe('setup', () => {
 
 describe('time', () => {
   beforeEach(() => {
-    stage = new Stage(3, 1);
+    stage = new CommandHarness(3, 1);
   });
 
   test('wait for a duration', () => {
@@ -391,7 +391,7 @@ describe('time', () => {
 
 describe('inspection', () => {
   beforeEach(() => {
-    stage = new Stage(1, 1);
+    stage = new CommandHarness(1, 1);
     webOnPort8080(2);
   });
 
@@ -483,7 +483,7 @@ describe('inspection', () => {
 
 describe('worlds', () => {
   beforeEach(() => {
-    stage = new Stage(1, 1);
+    stage = new CommandHarness(1, 1);
   });
 
   test.each([

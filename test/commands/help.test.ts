@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import type { LabCommand } from '../../src/commands/command.ts';
 import { labCommands } from '../../src/commands/lab.ts';
-import { Stage } from './stage.ts';
+import { CommandHarness } from './harness.ts';
 
-const stage = new Stage(1, 0);
+const stage = new CommandHarness(1, 0);
 
 function paths(commands: readonly LabCommand[], before = ''): readonly (readonly [string, LabCommand])[] {
   return commands.flatMap((command) => {

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ScenarioFailure } from '../../src/base/failure.ts';
-import { ArithmeticProblem, evaluate } from '../../src/bash/arithmetic.ts';
-import { read, SyntaxProblem } from '../../src/bash/syntax.ts';
+import { ArithmeticError, evaluate } from '../../src/bash/arithmetic.ts';
+import { parseBash, ShellSyntaxError } from '../../src/bash/syntax.ts';
 import { parseTemplate, TemplateError } from '../../src/docker/template/parse.ts';
 import { ConstraintError, parseConstraints } from '../../src/model/constraint.ts';
 import { parseDuration } from '../../src/model/duration.ts';
@@ -55,14 +55,14 @@ test.each<readonly [name: string, pieces: string, reader: (text: string) => unkn
     [
       'scripts',
       `if then fi for x in do done { } ( ) (( )) [[ ]] $( $(( $ { } " ' \` ; & | && || < > << <<E E \\ = a=( case esac ;; select # ! function`,
-      read,
-      SyntaxProblem,
+      parseBash,
+      ShellSyntaxError,
     ],
     [
       'arithmetic',
       '1 0 x y[ ] + ++ - -- * ** / % << >> < <= == = += ( ) ? : , && || ! ~ 08 0x 16#ff',
       (text) => evaluate(text, names),
-      ArithmeticProblem,
+      ArithmeticError,
     ],
   ],
 )('%s', (_name, pieces, reader, errorClass) => {

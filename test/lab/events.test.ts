@@ -33,6 +33,6 @@ test('an added machine has an engine, and a replaced world has new engines', () 
   session.lab.addMachine('late');
   session.machinesChanged();
   expect(events(session, 'late')).toEqual([]);
-  session.begin({ seed: '2', cluster: { managers: 3 }, fresh: false });
+  session.reset({ seed: '2', cluster: { managers: 3 }, fresh: false });
   expect(events(session, 'manager1')).toContain('node create ');
 });

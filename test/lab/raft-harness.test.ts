@@ -7,15 +7,15 @@ import { RaftHarness, type RaftNode } from '../../src/lab/raft-harness.ts';
 
 function setUp(nodes: readonly RaftNode[], oneByOne = false): { harness: RaftHarness; told: string[] } {
   const told: string[] = [];
-  const audience = {
-    say() {},
-    kept() {},
-    typed() {},
-    refused() {},
-    requested() {},
-    told: (who: string, text: string) => void told.push(`${who} ${text}`),
+  const listener = {
+    onSay() {},
+    onAssertion() {},
+    onCommand() {},
+    onStderr() {},
+    onRequest() {},
+    onRaft: (who: string, text: string) => void told.push(`${who} ${text}`),
   };
-  return { harness: new RaftHarness(nodes, { oneByOne }, audience), told };
+  return { harness: new RaftHarness(nodes, { oneByOne }, listener), told };
 }
 
 const three: readonly RaftNode[] = ['A', 'B', 'C'].map((name) => ({ name, log: [1], commit: 1 }));

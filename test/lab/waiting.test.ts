@@ -6,7 +6,7 @@ import { docker } from '../../src/docker/docker.ts';
 import type { Lab } from '../../src/lab/lab.ts';
 import { runScenario } from '../../src/run/scenario.ts';
 import { dockerHost } from '../../src/session/terminal.ts';
-import { Stage } from '../commands/stage.ts';
+import { CommandHarness } from '../commands/harness.ts';
 import { quietTerminal } from './terminal.ts';
 
 const onWorkers = { constraints: ['node.role==worker'] };
@@ -74,7 +74,7 @@ test.each<[string, (lab: Lab) => void]>([
 });
 
 test('lab wait and lab expect know how an update ended, failures, images and managers', () => {
-  const stage = new Stage(3, 1);
+  const stage = new CommandHarness(3, 1);
   const lab = (line: string) => expect(stage.lab(line), line).toMatchObject({ exitCode: 0, err: '' });
   lab('expect managers 3');
   stage.docker('service create -d --name web nginx:1');
@@ -91,7 +91,7 @@ test('lab wait and lab expect know how an update ended, failures, images and man
 
 test('a blocked docker command polls again only after a change', () => {
   const events = (detach: string) => {
-    const stage = new Stage(1, 1);
+    const stage = new CommandHarness(1, 1);
     stage.interruptAt = 1_800_000_000;
     stage.docker(`service create ${detach} --name web --constraint node.labels.ssd==yes nginx`);
     stage.lab('wait 30m');
@@ -108,7 +108,7 @@ test.each([
   ['image web nginx:3', 'image nginx:2 --start-error no', 'its spec has the image nginx:2'],
   ['managers 4', 'pause worker1', '3 managers run'],
 ])('wait %s ends immediately when it cannot succeed', (condition, trouble, why) => {
-  const stage = new Stage(3, 1);
+  const stage = new CommandHarness(3, 1);
   stage.docker('service create -d --name web nginx:1');
   stage.lab('wait converged web');
   stage.lab(trouble);
@@ -121,7 +121,7 @@ test.each([
 });
 
 test('a wait for a task that will not be replaced, or for a removed service, ends with the reason', () => {
-  const stage = new Stage(1, 1);
+  const stage = new CommandHarness(1, 1);
   stage.lab('image once --exit 0 --after 5s');
   stage.docker('service create -d --name once --restart-condition none once');
   stage.lab('wait 20s');
@@ -138,7 +138,7 @@ test('a wait for a task that will not be replaced, or for a removed service, end
 });
 
 test('a wait continues if another client can still satisfy it', () => {
-  const stage = new Stage(3, 0);
+  const stage = new CommandHarness(3, 0);
   stage.lab('crash manager2 manager3');
   stage.lab('wait 30s');
   stage.session.fibers.start(
@@ -151,7 +151,7 @@ test('a wait continues if another client can still satisfy it', () => {
 });
 
 test('lab wait until takes any docker or lab command, and reports why one can never succeed', () => {
-  const stage = new Stage(1, 1);
+  const stage = new CommandHarness(1, 1);
   stage.docker('service create -d --name web --replicas 2 nginx');
   const told = stage.session.story.filter(({ kind }) => kind === 'command' || kind === 'kept').length;
   expect(stage.lab("wait until 'lab expect tasks web 2'")).toMatchObject({ exitCode: 0, out: '', err: '' });
@@ -170,7 +170,7 @@ test('lab wait until takes any docker or lab command, and reports why one can ne
 });
 
 test('lab log shows the disk of a powered-off manager, and lab status shows unreachable managers', () => {
-  const stage = new Stage(3, 1);
+  const stage = new CommandHarness(3, 1);
   stage.docker('service create -d --name web nginx');
   stage.lab('wait 5s');
   const before = stage.session.lab.log('manager3', 100).map(({ index, changes }) => [index, changes]);
@@ -187,7 +187,7 @@ test('lab log shows the disk of a powered-off manager, and lab status shows unre
 
 test('skipping unchanged polls does not change the output or the timing of a docker command', () => {
   const told = (knowsChanges: boolean) => {
-    const { session } = new Stage(1, 1);
+    const { session } = new CommandHarness(1, 1);
     const lines: (readonly [milliseconds: number, text: string])[] = [];
     const { changes, ...host } = dockerHost(
       session,
@@ -228,7 +228,7 @@ test('a wait for a service continues through an election', () => {
 test.each([1, 3])(
   'a wait goes on while one of %i managers is joined by another, and while that leaves',
   (managers) => {
-    const stage = new Stage(managers, 1);
+    const stage = new CommandHarness(managers, 1);
     stage.docker('node promote worker1');
     expect(stage.lab(`wait managers ${managers + 1}`)).toMatchObject({ exitCode: 0, err: '' });
     stage.lab('wait 10s');
@@ -238,14 +238,14 @@ test.each([1, 3])(
 );
 
 test('a wait for managers continues while one of them boots', () => {
-  const stage = new Stage(3, 0);
+  const stage = new CommandHarness(3, 0);
   stage.lab('crash manager3');
   stage.session.lab.boot('30s', 'manager3');
   expect(stage.lab('wait managers 3')).toMatchObject({ exitCode: 0, err: '' });
 });
 
 test('a wait for a service continues while the second manager joins', () => {
-  const stage = new Stage(1, 1);
+  const stage = new CommandHarness(1, 1);
   stage.lab('image nginx --pull 1m');
   stage.docker('service create -d --name web nginx');
   stage.docker('node promote worker1');
@@ -256,7 +256,7 @@ test.each([
   ['rollback', ''],
   ['pause', 'it is rollback_paused\n'],
 ])('R-O91: a wait for the end of a failed rollback with the action %s', (action, why) => {
-  const stage = new Stage(1, 0);
+  const stage = new CommandHarness(1, 0);
   stage.docker(`service create --name web --rollback-failure-action ${action} app:1`);
   stage.docker('service update --image app:2 web');
   stage.lab('image app:1 --start-error no');
@@ -265,7 +265,7 @@ test.each([
 });
 
 test('R-O92: a wait for an image continues while a paused update restarts its only task with it', () => {
-  const stage = new Stage(1, 0);
+  const stage = new CommandHarness(1, 0);
   stage.docker('service create --name web app:1');
   stage.lab('image app:2 --start-error no');
   stage.docker('service update -d --image app:2 web');

@@ -7,21 +7,21 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { build } from 'vite';
 import { readOutcomes } from '../../src/campaign/outcome.ts';
-import { type Mutant, plant } from './mutant.ts';
+import { applyMutant, type Mutant } from './mutant.ts';
 import { root } from './tests.ts';
 
 /** The first seed that failed. */
-export interface Broken {
+export interface SeedFailure {
   readonly seed: string;
   readonly promise: string;
   readonly found: string;
 }
 
 /** The result for one mutant. */
-export interface Checked {
+export interface CheckResult {
   readonly mutant: Mutant;
   /** Undefined when all seeds have passed. */
-  readonly broken: Broken | undefined;
+  readonly broken: SeedFailure | undefined;
   /** The number of commands in the shrunk counterexample. */
   readonly lines: number;
 }
@@ -38,9 +38,9 @@ export async function check(
   mutants: readonly Mutant[],
   seeds: number,
   known: ReadonlyMap<string, string>,
-  onResult: (checked: Checked) => void,
-): Promise<Checked[]> {
-  const results: Checked[] = [];
+  onResult: (checked: CheckResult) => void,
+): Promise<CheckResult[]> {
+  const results: CheckResult[] = [];
   try {
     for (const mutant of mutants) {
       await buildWith(mutant);
@@ -83,7 +83,7 @@ async function buildWith(mutant: Mutant | undefined): Promise<void> {
         enforce: 'pre',
         load(id) {
           if (mutant === undefined || id !== join(root, mutant.file)) return undefined;
-          return plant(mutant, readFileSync(id, 'utf8'));
+          return applyMutant(mutant, readFileSync(id, 'utf8'));
         },
       },
     ],
@@ -102,7 +102,7 @@ function shrunkLength(seed: string): number {
   return script.split('\n').filter((line) => !boilerplate.test(line.trim())).length;
 }
 
-async function firstFailure(seeds: string): Promise<Broken | undefined> {
+async function firstFailure(seeds: string): Promise<SeedFailure | undefined> {
   const child = spawn(process.execPath, [...command, seeds, '--json'], { stdio: ['ignore', 'pipe', 'pipe'] });
   const ended = new Promise<number | null>((resolve) => child.once('close', resolve));
   let stderr = '';

@@ -4,12 +4,12 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { type Checked, check } from './checked.ts';
+import { type CheckResult, check } from './checked.ts';
 import type { Mutant } from './mutant.ts';
 import { type Cells, type Column, caughtCells, checkedCells, seedsIn, withCells } from './page.ts';
 import { raftMutants } from './raft.ts';
 import { serviceMutants } from './services.ts';
-import { checkAnchors, judge, type Result, sample } from './suite.ts';
+import { checkAnchors, type Result, runMutants, sample } from './suite.ts';
 
 const catalogues: ReadonlyMap<string, readonly Mutant[]> = new Map([
   ['raft', raftMutants],
@@ -91,7 +91,7 @@ function printResult({ mutant, finding }: Result): void {
   printMutant(mutant, finding && `${finding.file}: ${finding.test}`);
 }
 
-function printCheckResult({ mutant, broken, lines }: Checked): void {
+function printCheckResult({ mutant, broken, lines }: CheckResult): void {
   printMutant(mutant, broken && `seed ${broken.seed}, ${lines} lines: ${broken.promise}: ${broken.found}`);
 }
 
@@ -114,7 +114,7 @@ async function run(options: Options): Promise<boolean> {
     survived = results.filter(({ broken }) => broken === undefined).length;
     if (write) writePage(options, '`swarmlab check`', checkedCells(results));
   } else {
-    const results = await judge(mutants, printResult);
+    const results = await runMutants(mutants, printResult);
     survived = results.filter(({ finding }) => finding === undefined).length;
     passed = survived === 0;
     if (write) writePage(options, 'caught by', caughtCells(results));

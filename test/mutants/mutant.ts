@@ -19,7 +19,7 @@ export interface Mutant {
 }
 
 /** @throws Error when the anchor is not in the source exactly once */
-export function plant(mutant: Mutant, source: string): string {
+export function applyMutant(mutant: Mutant, source: string): string {
   const parts = source.split(mutant.anchor);
   if (parts.length !== 2) {
     throw new Error(

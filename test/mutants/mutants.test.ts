@@ -4,11 +4,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Mutant } from './mutant.ts';
-import { plant } from './mutant.ts';
+import { applyMutant } from './mutant.ts';
 import { seedsIn, withCells } from './page.ts';
 import { raftMutants } from './raft.ts';
 import { serviceMutants } from './services.ts';
-import { checkAnchors, judge, sample } from './suite.ts';
+import { checkAnchors, runMutants, sample } from './suite.ts';
 import { root, testsOf } from './tests.ts';
 
 const allMutants = [...raftMutants, ...serviceMutants];
@@ -31,15 +31,15 @@ test('every mutant has tests, and their files exist', () => {
 test('a missing or duplicate anchor is an error', () => {
   const [mutant] = mutants('M-10');
   if (mutant === undefined) throw new Error('no mutant');
-  expect(() => plant(mutant, 'nothing')).toThrow('M-10: its anchor occurs 0 times');
-  expect(() => plant(mutant, mutant.anchor.repeat(2))).toThrow('M-10: its anchor occurs 2 times');
-  expect(plant(mutant, `(${mutant.anchor})`)).toBe(`(${mutant.replacement})`);
+  expect(() => applyMutant(mutant, 'nothing')).toThrow('M-10: its anchor occurs 0 times');
+  expect(() => applyMutant(mutant, mutant.anchor.repeat(2))).toThrow('M-10: its anchor occurs 2 times');
+  expect(applyMutant(mutant, `(${mutant.anchor})`)).toBe(`(${mutant.replacement})`);
 });
 
 test('a mutant is caught, and an edit that changes nothing is not', async () => {
   const [mutant] = mutants('M-57');
   if (mutant === undefined) throw new Error('no mutant');
-  const results = await judge([mutant, { ...mutant, replacement: mutant.anchor }], () => {});
+  const results = await runMutants([mutant, { ...mutant, replacement: mutant.anchor }], () => {});
   expect(results.map(({ finding }) => finding?.file)).toEqual([
     'test/manager/membership/quorum.test.ts',
     undefined,
@@ -49,7 +49,7 @@ test('a mutant is caught, and an edit that changes nothing is not', async () => 
 test('a mutant that cannot run is an error, not a catch', async () => {
   const [mutant] = mutants('M-57');
   if (mutant === undefined) throw new Error('no mutant');
-  await expect(judge([{ ...mutant, replacement: 'thereIsNoSuchName' }], () => {})).rejects.toThrow(
+  await expect(runMutants([{ ...mutant, replacement: 'thereIsNoSuchName' }], () => {})).rejects.toThrow(
     'M-57 cannot run: ReferenceError: thereIsNoSuchName',
   );
 });

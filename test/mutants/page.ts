@@ -1,6 +1,6 @@
 // Generates the tables of `docs/mutants.md`: one per catalogue, one row per mutant. Each run fills one column.
 
-import type { Checked } from './checked.ts';
+import type { CheckResult } from './checked.ts';
 import type { Mutant } from './mutant.ts';
 import type { Result } from './suite.ts';
 
@@ -21,7 +21,7 @@ export function caughtCells(results: readonly Result[]): Cells {
   );
 }
 
-export function checkedCells(results: readonly Checked[]): Cells {
+export function checkedCells(results: readonly CheckResult[]): Cells {
   return new Map(
     results.map(({ mutant: { id }, broken, lines }) => [
       id,

@@ -3,8 +3,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type Mutant, plant } from './mutant.ts';
-import { type Finding, Planting } from './planting.ts';
+import { applyMutant, type Mutant } from './mutant.ts';
+import { type Finding, MutantRunner } from './runner.ts';
 import { root, testsOf } from './tests.ts';
 
 /** The result for one mutant. */
@@ -16,7 +16,7 @@ export interface Result {
 
 /** @throws Error when an anchor is not in its file exactly once */
 export function checkAnchors(mutants: readonly Mutant[]): void {
-  for (const mutant of mutants) plant(mutant, readFileSync(resolve(root, mutant.file), 'utf8'));
+  for (const mutant of mutants) applyMutant(mutant, readFileSync(resolve(root, mutant.file), 'utf8'));
 }
 
 /** A pseudo-random sample of `count` mutants, seeded by `text`. */
@@ -30,11 +30,11 @@ export function sample(mutants: readonly Mutant[], count: number, text: string):
  * Runs the tests against each mutant in turn.
  * @throws Error if a mutant cannot run, or if the failing test also fails without it
  */
-export async function judge(
+export async function runMutants(
   mutants: readonly Mutant[],
   onResult: (result: Result) => void,
 ): Promise<Result[]> {
-  const planting = await Planting.open();
+  const planting = await MutantRunner.open();
   /** Test files known to pass on the unmodified sources. */
   const passing = new Set<string>();
   try {
@@ -63,7 +63,7 @@ function checkFinding({ id }: Mutant, { test, error, message }: Finding): void {
   }
 }
 
-async function checkTest(planting: Planting, file: string): Promise<void> {
+async function checkTest(planting: MutantRunner, file: string): Promise<void> {
   const finding = await planting.run([file], undefined);
   if (finding !== undefined)
     throw new Error(`${file} fails without a mutant: ${finding.test}: ${finding.message}`);

@@ -2,13 +2,13 @@
 
 import { beforeEach, expect, test } from 'vitest';
 import type { Lab } from '../../src/lab/lab.ts';
-import { Stage } from '../commands/stage.ts';
+import { CommandHarness } from '../commands/harness.ts';
 
-let stage: Stage;
+let stage: CommandHarness;
 let lab: Lab;
 
 beforeEach(() => {
-  stage = new Stage(3, 1);
+  stage = new CommandHarness(3, 1);
   ({ lab } = stage.session);
 });
 

@@ -1,10 +1,10 @@
 // The story of a run. Lines are compared in full where their exact wording matters.
 
 import { expect, test } from 'vitest';
-import { unpainted } from '../../src/base/screen.ts';
+import { noColour } from '../../src/base/screen.ts';
 import type { ClusterRequest } from '../../src/lab/cluster.ts';
 import type { Lab } from '../../src/lab/lab.ts';
-import { teller } from '../../src/observe/story-text.ts';
+import { storyFormatter } from '../../src/observe/story-text.ts';
 import { runScenario } from '../../src/run/scenario.ts';
 import { passes } from '../lab/play.ts';
 
@@ -378,7 +378,7 @@ test('every fault has a description', () => {
 });
 
 test('each leader component is described when it first acts', () => {
-  const tell = teller(unpainted);
+  const tell = storyFormatter(noColour);
   const line = { at: 0, kind: 'task', who: 'scheduler', text: 'places web.1 on worker1' } as const;
   expect([tell(line), tell(line), tell({ ...line, who: 'worker1' })]).toEqual([
     `00:00.000  scheduler    places web.1 on worker1\n${' '.repeat(24)}(the leader component that chooses a node for each task)`,

@@ -6,8 +6,8 @@ import type { Swarm } from '../../src/cluster/swarm.ts';
 import { second } from '../../src/model/duration.ts';
 import { countTasks } from '../../src/model/service-counts.ts';
 import { isTerminal, TaskState } from '../../src/model/state.ts';
-import { Photographer } from '../../src/observe/build-view-model.ts';
-import { type Picture, swarmsOf } from '../../src/observe/view-model.ts';
+import { ViewModelBuilder } from '../../src/observe/build-view-model.ts';
+import { swarmsOf, type ViewModel } from '../../src/observe/view-model.ts';
 import { reader } from '../../src/store/store.ts';
 import { type Headline, headlineOf } from '../../src/web/page/diagram/headline.ts';
 import { Run } from '../../src/web/worker/run.ts';
@@ -58,7 +58,7 @@ function containersOn(swarm: Swarm, name: string): readonly string[] {
   return containers.filter(({ phase }) => phase === 'running').map(({ taskId }) => taskId);
 }
 
-function check(swarm: Swarm, picture: Picture): Headline {
+function check(swarm: Swarm, picture: ViewModel): Headline {
   const { world } = swarm;
   const running = new Set(machines.flatMap((name) => containersOn(swarm, name)));
   for (const { name, tasks, truth } of picture.machines) {
@@ -200,7 +200,7 @@ test('every count and headline matches the world, and no task is missing', async
         beginning: { seed: String(seed), cluster: { managers: 3, workers: 2 }, fresh: false },
       });
       // One builder for the whole run, so that a stale cache would show.
-      const builder = new Photographer();
+      const builder = new ViewModelBuilder();
       for (const [line, on] of [[setup.join('; ')] as const, ...steps.flat()]) {
         const { swarm } = run;
         const free = [swarm.leader() ?? [], machines]
@@ -211,7 +211,7 @@ test('every count and headline matches the world, and no task is missing', async
           await run.advance(run.now + seconds * second);
           const picture = builder.take(swarm);
           seen.add(check(swarm, picture).what);
-          if (seconds < 1) expect(picture).toEqual(new Photographer().take(swarm));
+          if (seconds < 1) expect(picture).toEqual(new ViewModelBuilder().take(swarm));
         }
       }
     }),
@@ -233,7 +233,7 @@ test('every count and headline matches the world, and no task is missing', async
 });
 
 /** The view model and headline 45 s after the last of these commands. */
-async function after(...steps: readonly Step[]): Promise<{ picture: Picture; headline: Headline }> {
+async function after(...steps: readonly Step[]): Promise<{ picture: ViewModel; headline: Headline }> {
   const run = new Run({
     kind: 'cluster',
     beginning: { seed: '1', cluster: { managers: 3, workers: 2 }, fresh: false },
@@ -242,7 +242,7 @@ async function after(...steps: readonly Step[]): Promise<{ picture: Picture; hea
     run.type(on, line, false);
     await run.advance(run.now + 45 * second);
   }
-  const picture = new Photographer().take(run.swarm);
+  const picture = new ViewModelBuilder().take(run.swarm);
   return { picture, headline: headlineOf(picture, picture.machines, { terms: [] }, run.now) };
 }
 

@@ -1,6 +1,6 @@
 // Types lines into a session, as a user of its shell would.
 
-import { lineWords } from '../../src/base/shell-words.ts';
+import { splitCommandLine } from '../../src/base/shell-words.ts';
 import { lab } from '../../src/commands/lab.ts';
 import { docker } from '../../src/docker/docker.ts';
 import { minute } from '../../src/model/duration.ts';
@@ -18,7 +18,7 @@ export function type(session: Session, line: string, stdin = ''): string {
     said += text;
   };
   const terminal = quietTerminal({ out: say, err: say, stdin: () => stdin });
-  const [program, ...words] = lineWords(line);
+  const [program, ...words] = splitCommandLine(line);
   const task = session.fibers.start(
     program === 'lab' ? lab(words, session, terminal) : docker(words, dockerHost(session, terminal)),
   );

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { kindOf } from '../../src/io/file-kind.ts';
+import { fileKindOf } from '../../src/io/file-kind.ts';
 import { runPlan } from '../../src/run/plan.ts';
 import { readPlan } from '../../src/session/plan/read.ts';
 
@@ -99,6 +99,6 @@ describe('a file', () => {
     ['a.ts', 'export default {}', 'scenario'],
   ])('is recognized by its content: %s', (name, content, kind) => {
     writeFileSync(join(folder, name), content);
-    expect(kindOf(join(folder, name))).toBe(kind);
+    expect(fileKindOf(join(folder, name))).toBe(kind);
   });
 });

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readWorld } from '../../src/run/record-file.ts';
+import { recordFile } from '../../src/run/record-file.ts';
 import { readPlan } from '../../src/session/plan/read.ts';
 import { captured } from '../cli/captured.ts';
 
@@ -23,7 +23,7 @@ test.each([
   const file = join(folder, name);
   writeFileSync(file, content);
   const { code, out, err } = await captured(async () => {
-    const { text, hasFailed } = await readWorld(file);
+    const { text, hasFailed } = await recordFile(file);
     expect(readPlan(text).lines.map(({ type }) => type)).toContain('lab crash worker1');
     return Number(hasFailed);
   });

@@ -17,7 +17,7 @@ import { planText, readPlan } from '../../src/session/plan/read.ts';
 import { recordedEngine } from '../../src/session/plan/request-line.ts';
 import { Session } from '../../src/session/session.ts';
 import { dockerHost } from '../../src/session/terminal.ts';
-import { Shell } from '../../src/shell/shell-loop.ts';
+import { InteractiveShell } from '../../src/shell/shell-loop.ts';
 import { quietTerminal } from '../lab/terminal.ts';
 import { FakeConsole } from '../shell/fake-console.ts';
 
@@ -128,7 +128,7 @@ test('the shell: Ctrl-C ends the same command at the same time', async () => {
     ],
     10,
   );
-  await new Shell({ session, console, rate: 60, fill: () => {}, wall: console }).run();
+  await new InteractiveShell({ session, console, rate: 60, fill: () => {}, wall: console }).run();
   const { plan } = session;
   expect(plan.lines.filter(({ type }) => type === '^C')).toHaveLength(2);
   expect((await play(plan)).digest).toBe(session.swarm.world.digest);
@@ -144,7 +144,7 @@ test('the shell: `lab plan` prints what was typed there', async () => {
   ];
   const console = new FakeConsole([...typed, 'lab plan']);
   const rate = Number.POSITIVE_INFINITY;
-  await new Shell({ session, console, rate, fill: () => {}, wall: console }).run();
+  await new InteractiveShell({ session, console, rate, fill: () => {}, wall: console }).run();
   const plan = readPlan(/^\{\n[\s\S]*?^\}$/m.exec(console.seen)?.[0] ?? '');
   expect(plan.lines.map(({ type }) => type)).toEqual([...typed.slice(0, 2), `${typed[2]}\n${typed[3]}`]);
   expect((await play(plan)).digest).toBe(session.swarm.world.digest);

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { kindOf } from '../../src/io/file-kind.ts';
+import { fileKindOf } from '../../src/io/file-kind.ts';
 import { runScript } from '../../src/run/script.ts';
 import { runWith } from '../shell/run.ts';
 
@@ -283,8 +283,8 @@ test.each(['#!/bin/sh', '#!/usr/bin/env bash', '#! /usr/bin/env -S bash -eu', '\
   (first) => {
     const file = join(folder, 'deploy');
     writeFileSync(file, `${first}\necho hello\n`);
-    expect(kindOf(file)).toBe('script');
+    expect(fileKindOf(file)).toBe('script');
     writeFileSync(file, `#!/usr/bin/env node\nconsole.log('bash')\n`);
-    expect(kindOf(file)).toBe('scenario');
+    expect(fileKindOf(file)).toBe('scenario');
   },
 );

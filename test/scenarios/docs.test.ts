@@ -8,7 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import tour from '../../sim-scenarios/tour.ts';
 import { loadScenarios } from '../../src/io/load-scenario.ts';
 import { Lab } from '../../src/lab/lab.ts';
-import { Sight } from '../../src/observe/inspector.ts';
+import { Inspector } from '../../src/observe/inspector.ts';
 import type { StoryLine } from '../../src/observe/story.ts';
 import { storyText } from '../../src/observe/story-text.ts';
 import { runScenario } from '../../src/run/scenario.ts';
@@ -45,7 +45,7 @@ test.each(whole.map((code, i) => [i + 1, code] as const))('example %i passes', (
 
 test('the docs mention every method of the lab object', () => {
   const deprecated = ['refusal', 'draw'];
-  const methods = [Lab.prototype, Sight.prototype]
+  const methods = [Lab.prototype, Inspector.prototype]
     .flatMap((prototype) => Object.getOwnPropertyNames(prototype))
     .filter((name) => name !== 'constructor' && name !== 'check' && !deprecated.includes(name));
   expect(methods.filter((name) => !docs.includes(`lab.${name}`))).toEqual([]);

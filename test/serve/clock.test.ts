@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { minute, second } from '../../src/model/duration.ts';
-import { ShownDates } from '../../src/serve/clock.ts';
+import { ClientClock } from '../../src/serve/clock.ts';
 
 function dates() {
   let wall = 1_000_000;
-  const shown = new ShownDates(() => wall);
+  const shown = new ClientClock(() => wall);
   return {
     /** The date of a past event as seen now. Takes virtual times, returns milliseconds since 1970. */
     at: (happened: number, now = happened) => (shown.epoch(now) + happened) / 1_000,

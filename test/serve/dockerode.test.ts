@@ -2,7 +2,7 @@
 
 import Docker from 'dockerode';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openServer } from './at-once.ts';
+import { openServer } from './instant-runner.ts';
 
 let served: Awaited<ReturnType<typeof openServer>>;
 let docker: Docker;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { refusal } from '../../src/serve/guard.ts';
+import { rejectionReason } from '../../src/serve/guard.ts';
 
 test.each([
   ['localhost', undefined],
@@ -8,7 +8,7 @@ test.each([
   ['[::1]:2375', undefined],
   ['127.0.0.1:2375', 'http://127.0.0.1:2375'],
 ])('%s is let in (origin %s)', (host, origin) => {
-  expect(refusal(host, origin)).toBeUndefined();
+  expect(rejectionReason(host, origin)).toBeUndefined();
 });
 
 test.each([
@@ -21,5 +21,5 @@ test.each([
   ['127.0.0.1:2375', 'https://127.0.0.1:2375'],
   ['127.0.0.1:2375', 'null'],
 ])('%s is refused (origin %s)', (host, origin) => {
-  expect(refusal(host, origin)).toMatch(/refused/);
+  expect(rejectionReason(host, origin)).toMatch(/refused/);
 });

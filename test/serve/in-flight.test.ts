@@ -2,7 +2,7 @@
 
 import { get, request } from 'node:http';
 import { afterEach, expect, test } from 'vitest';
-import type { Clockwork } from '../../src/serve/pacer.ts';
+import type { FiberRunner } from '../../src/serve/pacer.ts';
 import { createEngineServer } from '../../src/serve/server.ts';
 import { Session } from '../../src/session/session.ts';
 
@@ -10,7 +10,7 @@ let close: () => void = () => {};
 afterEach(() => close());
 
 /** Starts a server and returns its port. By default, virtual time stands still. */
-async function serve(clockwork: (session: Session) => Clockwork): Promise<number> {
+async function serve(clockwork: (session: Session) => FiberRunner): Promise<number> {
   const session = new Session({ seed: '1', cluster: { managers: 1, workers: 1 }, fresh: false });
   const server = createEngineServer(session, clockwork(session));
   await new Promise<void>((resolve) => {
@@ -24,7 +24,7 @@ async function serve(clockwork: (session: Session) => Clockwork): Promise<number
   return typeof address === 'object' && address !== null ? address.port : 0;
 }
 
-const still = (session: Session): Clockwork => ({
+const still = (session: Session): FiberRunner => ({
   start: (fiber, ended) => session.fibers.start(fiber, ended),
 });
 

@@ -1,15 +1,15 @@
 // Pacing virtual time, with a fake wall clock.
 
 import { expect, test } from 'vitest';
-import type { End } from '../../src/base/fibers.ts';
+import type { FiberEnd } from '../../src/base/fibers.ts';
 import { type Fiber, sleepUntil } from '../../src/engine/fiber.ts';
 import { hour, minute, second } from '../../src/model/duration.ts';
-import { Pacer, type Speed, type Wall } from '../../src/serve/pacer.ts';
+import { Pacer, type Speed, type WallClock } from '../../src/serve/pacer.ts';
 import { Session } from '../../src/session/session.ts';
 import { WorldError } from '../../src/sim/world.ts';
 
 /** A wall clock with timers that advances only when the test moves it. */
-class FakeWall implements Wall {
+class FakeWall implements WallClock {
   #time = 0;
   #due: { readonly at: number; readonly act: () => void }[] = [];
   /** Milliseconds that each read of the clock takes, to simulate a slow host. */
@@ -20,7 +20,7 @@ class FakeWall implements Wall {
     return this.#time;
   };
 
-  later = (act: () => void, delay: number): (() => void) => {
+  schedule = (act: () => void, delay: number): (() => void) => {
     const entry = { at: this.#time + delay, act };
     this.#due.push(entry);
     return () => {
@@ -80,7 +80,7 @@ test.each<[Speed, number]>([
 
 test('a request runs at the current time, and one that takes time is answered when that has passed', () => {
   const { session, wall, pacer } = paced(1);
-  const ended: End<number>[] = [];
+  const ended: FiberEnd<number>[] = [];
   function* request(time: number): Fiber<number> {
     if (time > 0) yield* sleepUntil(session.swarm.world.now + time);
     return session.swarm.world.now;
@@ -112,7 +112,7 @@ test('on a slow host virtual time slows down, and does not catch up later', () =
 test('a new world continues from its own time', () => {
   const { session, wall } = paced(1);
   wall.pass(60_000);
-  session.begin({ ...session.beginning, seed: '2' });
+  session.reset({ ...session.beginning, seed: '2' });
   const begun = session.swarm.world.now;
   wall.pass(1_000);
   expect(session.swarm.world.now - begun).toBeLessThanOrEqual(second);
@@ -133,7 +133,7 @@ test('a simulator failure stops the pacer, even during a request', async () => {
     yield* sleepUntil(session.swarm.world.now + second);
     throw new WorldError('all is lost', []);
   }
-  const ended: End<void>[] = [];
+  const ended: FiberEnd<void>[] = [];
   pacer.start(breaks(), (end) => ended.push(end));
   wall.pass(5_000);
   await broken;
@@ -145,7 +145,7 @@ test('a simulator failure stops the pacer, even during a request', async () => {
 
 test('an error that leaves the world intact fails only its request', () => {
   const { wall, pacer, passed, failure } = paced(1);
-  const ended: End<void>[] = [];
+  const ended: FiberEnd<void>[] = [];
   function* defective(): Fiber<void> {
     yield* sleepUntil(0);
     throw new TypeError('no such thing');

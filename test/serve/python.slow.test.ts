@@ -4,7 +4,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { isInstalled } from '../installed.ts';
-import { openServer } from './at-once.ts';
+import { openServer } from './instant-runner.ts';
 
 const program = fileURLToPath(new URL('python/client.py', import.meta.url));
 /** Debian's own Python, for which there is a package, or another that has the library. */

@@ -10,7 +10,7 @@ import { clusterFromFile } from '../../src/io/swarm-file.ts';
 import { checkSwarm } from '../../src/stack-check/check.ts';
 import { isInstalled } from '../installed.ts';
 import { type } from '../released/typist.ts';
-import { openServer } from './at-once.ts';
+import { openServer } from './instant-runner.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,7 +4,7 @@ import { request } from 'node:http';
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openServer } from './at-once.ts';
+import { openServer } from './instant-runner.ts';
 
 let served: Awaited<ReturnType<typeof openServer>>;
 beforeAll(async () => {

@@ -98,6 +98,6 @@ test('fibers are cancelled when their world is replaced', () => {
   const session = new Session(beginning);
   const ended: unknown[] = [];
   session.fibers.start(lab(['wait', '1h'], session, quietTerminal()), (end) => ended.push(end));
-  session.begin({ ...beginning, seed: '8' });
+  session.reset({ ...beginning, seed: '8' });
   expect(ended).toMatchObject([{ error: { name: 'WorldLeft' } }]);
 });

@@ -3,9 +3,9 @@
 
 import type { Answer } from '../../src/bash/interact.ts';
 import type { Console } from '../../src/shell/console.ts';
-import type { Wall } from '../../src/shell/shell-loop.ts';
+import type { WallClock } from '../../src/shell/shell-loop.ts';
 
-export class FakeConsole implements Console, Wall {
+export class FakeConsole implements Console, WallClock {
   readonly screen = undefined;
   readonly history = ['newer', 'older'];
   /** All output, as a user would see it. */

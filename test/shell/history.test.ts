@@ -6,21 +6,21 @@ import {
   type History,
   recall,
   recalled,
-  remembered,
   searchFor,
-  searchOn,
+  searchOlder,
   searchPrompt,
+  withHistoryLine,
 } from '../../src/shell/history.ts';
 
 const lines = ['docker node ls', 'lab status', ' secret', 'docker ps', 'docker ps', ''];
-const history = lines.reduce<History>(remembered, []);
+const history = lines.reduce<History>(withHistoryLine, []);
 
 test('lines that start with a space, empty lines and repeats are not kept', () => {
   expect(history).toEqual(['docker ps', 'lab status', 'docker node ls']);
 });
 
 test('Up recalls older lines with the same prefix, and Down returns to the draft', () => {
-  const draft = { draft: 'doc', place: -1 };
+  const draft = { draft: 'doc', index: -1 };
   const once = recall(history, draft, 'older');
   const twice = recall(history, once, 'older');
   expect([once, twice, recall(history, twice, 'older')].map((each) => recalled(history, each))).toEqual([
@@ -34,7 +34,7 @@ test('Up recalls older lines with the same prefix, and Down returns to the draft
 test('Ctrl-R finds the newest match, then older ones, and reports when there is none', () => {
   const first = searchFor(history, beginSearch('typed'), 's');
   expect(recalled(history, first)).toBe('docker ps');
-  const next = searchOn(history, first);
+  const next = searchOlder(history, first);
   expect(recalled(history, next)).toBe('lab status');
   expect(recalled(history, searchFor(history, next, 'st'))).toBe('lab status');
   const none = searchFor(history, next, 'sx');

@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import type { FileTree } from '../../src/bash/files.ts';
 import { Session } from '../../src/session/session.ts';
-import { wishes } from '../../src/shell/programs/interactive.ts';
-import { Shell } from '../../src/shell/shell-loop.ts';
+import { helpExamples } from '../../src/shell/programs/interactive.ts';
+import { InteractiveShell } from '../../src/shell/shell-loop.ts';
 import { FakeConsole } from './fake-console.ts';
 
 interface Typed {
@@ -17,7 +17,7 @@ async function type(lines: readonly string[], { rate = 60, patience }: Typed = {
   const session = new Session({ seed: '1', cluster: { managers: 1, workers: 2 }, fresh: false });
   const console = new FakeConsole(lines, patience);
   const fill = (files: FileTree) => files.write('/lab/notes.txt', 'a note\n');
-  const exitCode = await new Shell({ session, console, rate, fill, wall: console }).run();
+  const exitCode = await new InteractiveShell({ session, console, rate, fill, wall: console }).run();
   // Remove the prompt's time, which these tests do not check.
   const seen = console.seen.replace(/^(?:\d+:)?\d\d:\d\d\.\d{3} /gm, '').split('\n');
   return { session, exitCode, seen };
@@ -254,7 +254,7 @@ test('the shell continues after the world is replaced', async () => {
 
 test('the commands in help work in the listed order', async () => {
   const { seen: help } = await type(['help', 'help docker node ls']);
-  const lines = wishes.map(([, line]) => line);
+  const lines = helpExamples.map(([, line]) => line);
   for (const line of lines)
     expect(
       help.some((each) => each.endsWith(`  ${line}`)),
@@ -264,7 +264,7 @@ test('the commands in help work in the listed order', async () => {
   const session = new Session({ seed: '1', cluster: { managers: 3, workers: 3 }, fresh: false });
   const typed = lines.flatMap((line) => [line.replace(/^watch /, 'timeout 5s watch '), 'echo "status $?"']);
   const console = new FakeConsole(typed);
-  await new Shell({ session, console, rate: 60, fill: () => {}, wall: console }).run();
+  await new InteractiveShell({ session, console, rate: 60, fill: () => {}, wall: console }).run();
   const statuses = console.seen.match(/^status \d+/gm);
   expect(statuses).toEqual(lines.map((line) => (line.startsWith('watch') ? 'status 124' : 'status 0')));
 });

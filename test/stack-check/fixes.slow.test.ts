@@ -1,9 +1,9 @@
 // Fixes are verified: with all proposed fixes applied, a stack has no findings.
 
 import { expect, test } from 'vitest';
-import { unpainted } from '../../src/base/screen.ts';
+import { noColour } from '../../src/base/screen.ts';
 import { checkStack } from '../../src/stack-check/check.ts';
-import { checkAndMend } from '../../src/stack-check/check-with-fixes.ts';
+import { checkAndFix } from '../../src/stack-check/check-with-fixes.ts';
 import { applyChanges } from '../../src/stack-check/edit-file.ts';
 import { reportText } from '../../src/stack-check/report-text.ts';
 
@@ -24,7 +24,7 @@ volumes:
 const stack = { stack: 'shop', text, env: new Map() };
 
 test('each finding has a fix, and none is left with all fixes applied', async () => {
-  const result = await checkAndMend(stack, {});
+  const result = await checkAndFix(stack, {});
   expect(result.weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual([
     'data-not-in-volume db',
     'update-loses web',
@@ -35,14 +35,14 @@ test('each finding has a fix, and none is left with all fixes applied', async ()
   expect(mended).toContain('- data:/var/lib/postgresql\n');
   expect(mended).not.toContain('box7');
   expect((await checkStack({ ...stack, text: mended }, {})).weaknesses).toEqual([]);
-  const report = reportText(result, 'shop.yml', unpainted);
+  const report = reportText(result, 'shop.yml', noColour);
   expect(report).toContain('docker node update --label-add db=yes NODE');
   expect(report).toContain('below web in the file, in the place of the same keys:');
 });
 
 test('an accepted finding is listed apart, and gets no fix', async () => {
   const reason = 'it can be filled again';
-  const { weaknesses, accepted } = await checkAndMend(stack, {
+  const { weaknesses, accepted } = await checkAndFix(stack, {
     accept: [
       { finding: 'data-not-in-volume', service: 'db', reason },
       { finding: 'machine-tied', reason },
@@ -54,8 +54,8 @@ test('an accepted finding is listed apart, and gets no fix', async () => {
 });
 
 test('a user property is checked in every trial', async () => {
-  const { weaknesses } = await checkStack(stack, { promises: ['web answers within 5s'] });
+  const { weaknesses } = await checkStack(stack, { properties: ['web answers within 5s'] });
   expect(weaknesses[0]).toMatchObject({ name: 'promise-broken', when: 'it gets a new image' });
-  const missing = checkStack(stack, { promises: ['wbe answers'] });
+  const missing = checkStack(stack, { properties: ['wbe answers'] });
   await expect(missing).rejects.toThrow('is about wbe, and the services that run are: db, web');
 });

@@ -19,7 +19,7 @@ accept:
     images: new Map([
       ['shop/api', { respondsAfter: '12s', stopsIn: 'ignores', writer: 'single', data: ['/data'] }],
     ]),
-    promises: [],
+    properties: [],
     accept: [{ finding: 'data-left-behind', service: 'cache', reason: 'it fills again' }],
     survive: [],
   });
@@ -69,7 +69,7 @@ test('the example of docs/checking.md can be copied', () => {
   expect(read(example)).toMatchObject({
     workers: 5,
     survive: ['any 2 workers'],
-    promises: ['api responds within 5s'],
+    properties: ['api responds within 5s'],
     accept: [{ finding: 'data-left-behind', service: 'cache' }],
   });
 });

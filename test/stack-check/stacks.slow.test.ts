@@ -4,9 +4,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { unpainted } from '../../src/base/screen.ts';
+import { noColour } from '../../src/base/screen.ts';
 import { checkStack } from '../../src/stack-check/check.ts';
-import { checkAndMend } from '../../src/stack-check/check-with-fixes.ts';
+import { checkAndFix } from '../../src/stack-check/check-with-fixes.ts';
 import { reportText } from '../../src/stack-check/report-text.ts';
 
 const filesIn = (folder: string) => {
@@ -24,10 +24,10 @@ const weaknessesOf = async (text: string) => {
 
 test.each(filesIn('weak'))('%s has the expected findings, each with a fix', async (_, text) => {
   const [, expected = ''] = /^# (.*)/.exec(text) ?? [];
-  const result = await checkAndMend({ stack: 'shop', text, env: new Map() }, {});
+  const result = await checkAndFix({ stack: 'shop', text, env: new Map() }, {});
   expect(result.weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual(expected.split(', '));
   expect(result.weaknesses.filter(({ mend }) => mend === undefined)).toEqual([]);
-  expect(reportText(result, 'shop.yml', unpainted)).not.toMatch(/undefined|NaN|check again/);
+  expect(reportText(result, 'shop.yml', noColour)).not.toMatch(/undefined|NaN|check again/);
 });
 
 test.each(filesIn('sound'))('%s has no findings', async (_, text) => {

@@ -2,9 +2,9 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { test } from '../conditions.ts';
-import { calculateText } from '../names.ts';
 import type { Shell } from '../shell.ts';
-import { declareTexts, unset } from './declare.ts';
+import { expandArithmetic } from '../variable-access.ts';
+import { declareBuiltin, unset } from './declare.ts';
 import { cd, dirs, popd, pushd, pwd } from './directories.ts';
 import {
   command,
@@ -12,8 +12,8 @@ import {
   exec,
   exit,
   hash,
-  leaveFunction,
-  leaveLoop,
+  loopControlBuiltin,
+  returnBuiltin,
   source,
   trapSignals,
   type,
@@ -34,7 +34,7 @@ function constantStatus(status: number): Builtin {
 
 function* calculate(shell: Shell, args: readonly string[]): Fiber<number> {
   let value = 0n;
-  for (const arg of args) value = yield* calculateText(shell, arg);
+  for (const arg of args) value = yield* expandArithmetic(shell, arg);
   return Number(value === 0n);
 }
 
@@ -73,15 +73,15 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['alias', alias],
   ['unalias', unalias],
   ['bg', constantStatus(0)],
-  ['break', leaveLoop('break')],
+  ['break', loopControlBuiltin('break')],
   [
     'builtin',
     (shell, [name = '', ...args]) => builtins.get(name)?.(shell, args) ?? command(shell, [name, ...args]),
   ],
   ['cd', cd],
   ['command', command],
-  ['continue', leaveLoop('continue')],
-  ['declare', declareTexts('declare')],
+  ['continue', loopControlBuiltin('continue')],
+  ['declare', declareBuiltin('declare')],
   ['dirs', dirs],
   ['disown', constantStatus(0)],
   ['echo', echo],
@@ -89,7 +89,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['eval', evalWords],
   ['exec', exec],
   ['exit', exit],
-  ['export', declareTexts('export')],
+  ['export', declareBuiltin('export')],
   ['fg', foreground],
   ['getopts', getopts],
   ['hash', hash],
@@ -97,7 +97,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['jobs', jobs],
   ['kill', kill],
   ['let', calculate],
-  ['local', declareTexts('local')],
+  ['local', declareBuiltin('local')],
   ['logout', exit],
   ['mapfile', mapFile],
   ['popd', popd],
@@ -106,15 +106,15 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['pwd', pwd],
   ['read', readLine],
   ['readarray', mapFile],
-  ['readonly', declareTexts('readonly')],
-  ['return', leaveFunction],
+  ['readonly', declareBuiltin('readonly')],
+  ['return', returnBuiltin],
   ['set', set],
   ['shift', shift],
   ['shopt', shopt],
   ['times', constantStatus(0)],
   ['trap', trapSignals],
   ['type', type],
-  ['typeset', declareTexts('typeset')],
+  ['typeset', declareBuiltin('typeset')],
   ['ulimit', printLimit],
   ['umask', printUmask],
   ['unset', unset],

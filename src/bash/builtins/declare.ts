@@ -2,16 +2,16 @@
 // assignments.
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { assignmentIn, assignTo } from '../arrays.ts';
-import { Mistake } from '../errors.ts';
+import { assignmentIn, assignTo } from '../assignments.ts';
+import { ShellError } from '../errors.ts';
 import { fieldsOf, textOf } from '../expand.ts';
 import { trace } from '../interpreter.ts';
-import { keyOf } from '../names.ts';
 import { attributes } from '../parameters.ts';
-import { shownWord } from '../quote.ts';
+import { quoteIfNeeded } from '../quote.ts';
 import type { Shell } from '../shell.ts';
-import { type Assignment, commandText, read, type WordNode } from '../syntax.ts';
-import { Items, type Variable } from '../variables.ts';
+import { type Assignment, commandText, parseBash, type WordNode } from '../syntax.ts';
+import { keyOf } from '../variable-access.ts';
+import { ShellArray, type Variable } from '../variables.ts';
 
 const names: ReadonlySet<string> = new Set(['declare', 'typeset', 'local', 'export', 'readonly']);
 
@@ -29,7 +29,7 @@ export function* declareWords(shell: Shell, name: string, args: readonly WordNod
     else given.push({ ...assignment, value: quotedText(yield* textOf(shell, assignment.value)) });
   }
   const shown = given.map((each) =>
-    shownWord(
+    quoteIfNeeded(
       typeof each === 'string' ? each : `${each.name}=${each.value ? plainText(each.value) : '(...)'}`,
     ),
   );
@@ -46,7 +46,7 @@ function plainText({ parts }: WordNode): string {
 }
 
 /** The same builtins, for arguments that are already expanded. */
-export function declareTexts(name: string): (shell: Shell, args: readonly string[]) => Fiber<number> {
+export function declareBuiltin(name: string): (shell: Shell, args: readonly string[]) => Fiber<number> {
   return (shell, args) => declare(shell, name, args);
 }
 
@@ -55,7 +55,7 @@ function expandedAssignment(text: string, isArray: boolean): Assignment | undefi
   const [, name, plus, value = ''] = /^([A-Za-z_]\w*(?:\[[^\]]*\])?)(\+?)=(.*)$/s.exec(text) ?? [];
   if (name === undefined) return undefined;
   if (isArray && /^\(.*\)$/s.test(value)) {
-    const [command] = read(text).statements[0]?.pipelines[0]?.commands ?? [];
+    const [command] = parseBash(text).statements[0]?.pipelines[0]?.commands ?? [];
     if (command?.type === 'SimpleCommand') return command.assignments[0];
   }
   return { type: 'Assignment', name, append: plus === '+', value: quotedText(value), array: null };
@@ -73,7 +73,7 @@ function* declare(shell: Shell, name: string, given: readonly (Assignment | stri
   if (name === 'export') set.add(set.has('n') ? 'X' : 'x');
   if (name === 'export' && set.has('n')) set.delete('n');
   if (name === 'readonly') set.add('r');
-  if (name === 'local' && !shell.isInFunction) throw new Mistake('local: can only be used in a function');
+  if (name === 'local' && !shell.isInFunction) throw new ShellError('local: can only be used in a function');
   if (set.has('f') || set.has('F')) return yield* functions(shell, name, set, rest);
   if (set.has('p') || rest.length === 0) return yield* show(shell, name, set, rest);
   let status = 0;
@@ -83,7 +83,7 @@ function* declare(shell: Shell, name: string, given: readonly (Assignment | stri
     const target = typeof each === 'string' ? each : each.name;
     const base = target.replace(/\[.*\]$/s, '');
     if (!/^[A-Za-z_]\w*$/.test(base)) {
-      yield* shell.complain(`${name}: \`${target}': not a valid identifier`);
+      yield* shell.printError(`${name}: \`${target}': not a valid identifier`);
       status = 1;
       continue;
     }
@@ -91,13 +91,14 @@ function* declare(shell: Shell, name: string, given: readonly (Assignment | stri
     const variable = isLocal && !set.has('g') ? shell.variables.local(base) : variableOf(shell, base, set);
     if (variable.readonly === true && typeof each !== 'string') {
       const prefix = name === 'export' || name === 'readonly' ? '' : `${name}: `;
-      yield* shell.complain(`${prefix}${base}: readonly variable`);
+      yield* shell.printError(`${prefix}${base}: readonly variable`);
       status = 1;
       continue;
     }
-    if (set.has('A') && !(variable.value instanceof Items)) variable.value = new Items(true);
-    if (set.has('a') && !(variable.value instanceof Items)) {
-      variable.value = variable.value === undefined ? new Items(false) : Items.list([variable.value]);
+    if (set.has('A') && !(variable.value instanceof ShellArray)) variable.value = new ShellArray(true);
+    if (set.has('a') && !(variable.value instanceof ShellArray)) {
+      variable.value =
+        variable.value === undefined ? new ShellArray(false) : ShellArray.list([variable.value]);
     }
     mark(variable, set, unset);
     if (typeof each !== 'string') yield* assignTo(shell, each, variable);
@@ -109,7 +110,7 @@ function* declare(shell: Shell, name: string, given: readonly (Assignment | stri
 
 /** With `-n`, the nameref itself changes, not its target. */
 function variableOf(shell: Shell, name: string, set: ReadonlySet<string>): Variable {
-  return set.has('n') ? shell.variables.local(name) : shell.variables.demand(name);
+  return set.has('n') ? shell.variables.local(name) : shell.variables.findOrCreate(name);
 }
 
 function mark(variable: Variable, set: ReadonlySet<string>, unset: ReadonlySet<string>): void {
@@ -134,7 +135,7 @@ function* functions(
   for (const each of wanted) {
     const body = shell.functions.get(each);
     if (body === undefined) {
-      if (name === 'export') yield* shell.complain(`export: ${each}: not a function`);
+      if (name === 'export') yield* shell.printError(`export: ${each}: not a function`);
       status = 1;
     } else if (name === 'export') shell.exportedFunctions.add(each);
     else if (set.has('F')) yield* shell.write(1, given.length === 0 ? `declare -f ${each}\n` : `${each}\n`);
@@ -162,7 +163,7 @@ function* show(
   for (const each of wanted) {
     const variable = shell.variables.find(each);
     if (variable === undefined) {
-      yield* shell.complain(`${name}: ${each}: not found`);
+      yield* shell.printError(`${name}: ${each}: not found`);
       status = 1;
     } else yield* shell.write(1, `declare -${attributes(variable) || '-'} ${each}${valueText(variable)}\n`);
   }
@@ -171,11 +172,11 @@ function* show(
 
 function valueText({ value }: Variable): string {
   const text = (item: string): string =>
-    /\p{Cc}/u.test(item) ? shownWord(item) : `"${item.replace(/["\\$`]/g, '\\$&')}"`;
+    /\p{Cc}/u.test(item) ? quoteIfNeeded(item) : `"${item.replace(/["\\$`]/g, '\\$&')}"`;
   if (value === undefined) return '';
   if (typeof value === 'string') return `=${text(value)}`;
-  const items = value.entries.map(([key, item]) => `[${shownWord(key)}]=${text(item)}`);
-  return `=(${items.join(' ')}${value.isTable && items.length > 0 ? ' ' : ''})`;
+  const items = value.entries.map(([key, item]) => `[${quoteIfNeeded(key)}]=${text(item)}`);
+  return `=(${items.join(' ')}${value.isAssociative && items.length > 0 ? ' ' : ''})`;
 }
 
 export function* unset(shell: Shell, args: readonly string[]): Fiber<number> {
@@ -187,7 +188,7 @@ export function* unset(shell: Shell, args: readonly string[]): Fiber<number> {
     else if (isFunction || (shell.variables.find(name) === undefined && args[0] !== '-v'))
       shell.functions.delete(name);
     else if (shell.variables.find(name)?.readonly === true) {
-      yield* shell.complain(`unset: ${name}: cannot unset: readonly variable`);
+      yield* shell.printError(`unset: ${name}: cannot unset: readonly variable`);
       status = 1;
     } else shell.variables.unset(name);
   }
@@ -196,7 +197,7 @@ export function* unset(shell: Shell, args: readonly string[]): Fiber<number> {
 
 function* unsetItem(shell: Shell, name: string, subscript: string): Fiber<void> {
   const value = shell.variables.find(name)?.value;
-  if (!(value instanceof Items)) return;
+  if (!(value instanceof ShellArray)) return;
   if (subscript === '@' || subscript === '*') return shell.variables.unset(name);
   value.delete(yield* keyOf(shell, name, subscript));
 }

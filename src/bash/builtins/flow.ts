@@ -3,21 +3,21 @@
 
 import { decodeFile } from '../../base/file-text.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { Exit, Leave, Mistake, Return } from '../errors.ts';
-import { FileProblem } from '../files.ts';
-import { evaluateText, nested, returning } from '../lifecycle.ts';
+import { Exit, LoopControl, Return, ShellError } from '../errors.ts';
+import { FileSystemError } from '../files.ts';
+import { evaluateText, nested, runUntilReturn } from '../lifecycle.ts';
 import { signals } from '../processes.ts';
 import { locate, runText } from '../programs.ts';
 import { quotedWord } from '../quote.ts';
 import { openInput } from '../redirect.ts';
 import type { Shell } from '../shell.ts';
-import { runWords } from '../simple.ts';
+import { runWords } from '../simple-command.ts';
 import { commandText } from '../syntax.ts';
 import { builtins } from './builtins.ts';
 
 function statusOf(shell: Shell, name: string, text: string | undefined): number {
   if (text === undefined) return shell.status;
-  if (!/^[-+]?\d+$/.test(text)) throw new Mistake(`${name}: ${text}: numeric argument required`, 'shell');
+  if (!/^[-+]?\d+$/.test(text)) throw new ShellError(`${name}: ${text}: numeric argument required`, 'shell');
   return Number(text);
 }
 
@@ -26,23 +26,23 @@ export function* exit(shell: Shell, [status]: readonly string[]): Fiber<number> 
   throw new Exit(statusOf(shell, 'exit', status));
 }
 
-export function* leaveFunction(shell: Shell, [status]: readonly string[]): Fiber<number> {
+export function* returnBuiltin(shell: Shell, [status]: readonly string[]): Fiber<number> {
   yield* [];
   if (shell.frames.length === 0) {
-    throw new Mistake("return: can only `return' from a function or sourced script");
+    throw new ShellError("return: can only `return' from a function or sourced script");
   }
   throw new Return(statusOf(shell, 'return', status));
 }
 
-export function leaveLoop(
+export function loopControlBuiltin(
   how: 'break' | 'continue',
 ): (shell: Shell, args: readonly string[]) => Fiber<number> {
   return function* (shell, [count = '1']) {
     if (shell.loops === 0) {
-      yield* shell.complain(`${how}: only meaningful in a \`for', \`while', or \`until' loop`);
+      yield* shell.printError(`${how}: only meaningful in a \`for', \`while', or \`until' loop`);
       return 0;
     }
-    throw new Leave(how, Math.max(1, Number(count)));
+    throw new LoopControl(how, Math.max(1, Number(count)));
   };
 }
 
@@ -52,22 +52,22 @@ export function* evalWords(shell: Shell, args: readonly string[]): Fiber<number>
 
 export function* source(shell: Shell, args: readonly string[]): Fiber<number> {
   const [file, ...positional] = args[0] === '--' ? args.slice(1) : args;
-  if (file === undefined) throw new Mistake('source: filename argument required');
+  if (file === undefined) throw new ShellError('source: filename argument required');
   const { frames, name, positional: before, lineOffset } = shell;
   let text: string;
   try {
     const found = file.includes('/') ? undefined : locate(shell, file);
     text = yield* openInput(shell, found !== undefined && 'path' in found ? found.path : file).all();
   } catch (error) {
-    if (!(error instanceof FileProblem)) throw error;
-    yield* shell.complain(`${file}: ${error.message}`);
+    if (!(error instanceof FileSystemError)) throw error;
+    yield* shell.printError(`${file}: ${error.message}`);
     return 1;
   }
   shell.frames = [{ name: 'source', source: file, line: shell.line }, ...frames];
   shell.lineOffset = 0;
   if (positional.length > 0) shell.positional = positional;
   try {
-    return yield* returning(shell, () =>
+    return yield* runUntilReturn(shell, () =>
       nested(shell, 'source', 'source', () => runText(shell, decodeFile(text))),
     );
   } finally {
@@ -111,11 +111,11 @@ export function* trapSignals(shell: Shell, args: readonly string[]): Fiber<numbe
   for (const name of names) {
     const signal = signalName(name);
     if (signal === undefined) {
-      yield* shell.complain(`trap: ${name}: invalid signal specification`);
+      yield* shell.printError(`trap: ${name}: invalid signal specification`);
       return 1;
     }
     if (signal === 'DEBUG' && text !== '-' && text !== '') {
-      yield* shell.complain('trap: DEBUG: not supported by swarmlab');
+      yield* shell.printError('trap: DEBUG: not supported by swarmlab');
       return 1;
     }
     if (text === '-') shell.traps.delete(signal);
@@ -169,12 +169,12 @@ export function* hash(shell: Shell, args: readonly string[]): Fiber<number> {
   const missing = args.filter(
     (name) => !name.startsWith('-') && !name.includes('/') && kindOf(shell, name) === undefined,
   );
-  for (const name of missing) yield* shell.complain(`hash: ${name}: not found`);
+  for (const name of missing) yield* shell.printError(`hash: ${name}: not found`);
   return Number(missing.length > 0);
 }
 
 function* describe(shell: Shell, name: string, found: ReturnType<typeof kindOf>): Fiber<void> {
-  if (found === undefined) return yield* shell.complain(`type: ${name}: not found`);
+  if (found === undefined) return yield* shell.printError(`type: ${name}: not found`);
   const body = shell.functions.get(name);
   const what = new Map([
     ['alias', `${name} is aliased to \`${found.text}'`],

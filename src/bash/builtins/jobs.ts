@@ -24,7 +24,7 @@ export function* wait(shell: Shell, args: readonly string[]): Fiber<number> {
   const named = words.map((word) => find(shell, word));
   const all = words.length === 0 ? shell.jobs.map(({ proc }) => proc) : named;
   if (isAny && all.length > 0) {
-    yield until(() => shell.waiting.length > 0 || all.some((proc) => proc?.status !== undefined));
+    yield until(() => shell.pendingSignals.length > 0 || all.some((proc) => proc?.status !== undefined));
     const done = all.find((proc) => proc?.status !== undefined);
     if (done !== undefined) forget(shell, done);
     return done?.status ?? 127;
@@ -32,13 +32,13 @@ export function* wait(shell: Shell, args: readonly string[]): Fiber<number> {
   let status = isAny ? 127 : 0;
   for (const [i, proc] of all.entries()) {
     if (proc === undefined) {
-      yield* shell.complain(`wait: pid ${words[i]} is not a child of this shell`);
+      yield* shell.printError(`wait: pid ${words[i]} is not a child of this shell`);
       status = 127;
       continue;
     }
-    yield until(() => shell.waiting.length > 0 || proc.status !== undefined);
+    yield until(() => shell.pendingSignals.length > 0 || proc.status !== undefined);
     // A trapped signal interrupts the wait.
-    const [signal] = shell.waiting;
+    const [signal] = shell.pendingSignals;
     if (proc.status === undefined && signal !== undefined) return 128 + signals[signal];
     if (words.length > 0) status = proc.status ?? 0;
     forget(shell, proc);
@@ -58,14 +58,14 @@ export function* kill(shell: Shell, args: readonly string[]): Fiber<number> {
   else if (/^-\w+$/.test(first)) signal = first === '-0' ? '0' : signalName((rest.shift() ?? '').slice(1));
   if (first === '-0') rest.shift();
   if (signal === undefined) {
-    yield* shell.complain(`kill: ${first.slice(1)}: invalid signal specification`);
+    yield* shell.printError(`kill: ${first.slice(1)}: invalid signal specification`);
     return 1;
   }
   let status = 0;
   for (const word of rest.filter((each) => each !== '--')) {
     const proc = word === String(shell.mainId) ? shell.proc : find(shell, word);
     if (proc === undefined || (proc.status !== undefined && proc !== shell.proc)) {
-      yield* shell.complain(`kill: (${word}) - No such proc`);
+      yield* shell.printError(`kill: (${word}) - No such proc`);
       status = 1;
     } else if (isSignal(signal)) proc.kill(signal);
   }
@@ -100,7 +100,7 @@ export function* jobs(shell: Shell, args: readonly string[]): Fiber<number> {
 }
 
 /** Reports the jobs that have ended since the last prompt. */
-export function* showEnded(shell: Shell): Fiber<void> {
+export function* reportEndedJobs(shell: Shell): Fiber<void> {
   for (const job of shell.jobs.filter(({ proc }) => proc.status !== undefined)) {
     yield* shell.write(2, lineOf(job, shell));
     forget(shell, job.proc);
@@ -111,7 +111,7 @@ export function* showEnded(shell: Shell): Fiber<void> {
 export function* foreground(shell: Shell, [word = '%%']: readonly string[]): Fiber<number> {
   const proc = find(shell, word);
   if (proc === undefined) {
-    yield* shell.complain(`fg: ${word === '%%' ? 'current' : word}: no such job`);
+    yield* shell.printError(`fg: ${word === '%%' ? 'current' : word}: no such job`);
     return 1;
   }
   try {

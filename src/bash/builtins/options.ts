@@ -1,10 +1,10 @@
 // Shell options, positional parameters and aliases: `set`, `shopt`, `shift`, `getopts`, `alias`.
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { setVariable } from '../names.ts';
 import { optionLetters } from '../parameters.ts';
-import { quotedWord, shownWord } from '../quote.ts';
+import { quotedWord, quoteIfNeeded } from '../quote.ts';
 import type { Shell } from '../shell.ts';
+import { setVariable } from '../variable-access.ts';
 
 const longOptions: ReadonlySet<string> = new Set([
   ...optionLetters.values(),
@@ -25,7 +25,7 @@ const longOptions: ReadonlySet<string> = new Set([
 export function* set(shell: Shell, args: readonly string[]): Fiber<number> {
   if (args.length === 0) {
     for (const [name, { value }] of shell.variables.all) {
-      if (typeof value === 'string') yield* shell.write(1, `${name}=${shownWord(value)}\n`);
+      if (typeof value === 'string') yield* shell.write(1, `${name}=${quoteIfNeeded(value)}\n`);
     }
     return 0;
   }
@@ -40,7 +40,7 @@ export function* set(shell: Shell, args: readonly string[]): Fiber<number> {
         return 0;
       }
       if (option === undefined || !longOptions.has(option)) {
-        yield* shell.complain(
+        yield* shell.printError(
           `set: ${option === undefined ? `-${letter}: invalid option` : `${option}: invalid option name`}`,
         );
         return 2;
@@ -79,7 +79,7 @@ export function* shopt(shell: Shell, args: readonly string[]): Fiber<number> {
   const known = letters.includes('o') ? longOptions : shellOptions;
   for (const name of names) {
     if (known.has(name)) continue;
-    yield* shell.complain(`shopt: ${name}: invalid shell option name`);
+    yield* shell.printError(`shopt: ${name}: invalid shell option name`);
     return 1;
   }
   if (/[su]/.test(letters)) {
@@ -154,7 +154,7 @@ export function* alias(shell: Shell, args: readonly string[]): Fiber<number> {
     if (at > 0) shell.aliases.set(word.slice(0, at), word.slice(at + 1));
     else if (text !== undefined) yield* shell.write(1, `alias ${word}=${quotedWord(text)}\n`);
     else {
-      yield* shell.complain(`alias: ${word}: not found`);
+      yield* shell.printError(`alias: ${word}: not found`);
       return 1;
     }
   }

@@ -1,10 +1,10 @@
 // `echo` and `printf`.
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { calculate, setVariable } from '../names.ts';
 import { backslashed, readEscapes } from '../quote.ts';
 import type { Shell } from '../shell.ts';
-import { captured } from '../substitute.ts';
+import { captureOutput } from '../substitute.ts';
+import { evaluateArithmetic, setVariable } from '../variable-access.ts';
 
 export function* echo(shell: Shell, args: readonly string[]): Fiber<number> {
   let [addsNewline, escapes] = [true, shell.options.has('xpg_echo')];
@@ -30,13 +30,13 @@ export function* printf(shell: Shell, given: readonly string[]): Fiber<number> {
     given[0] === '--' ? 1 : 0,
   );
   if (format === undefined) {
-    yield* shell.complain('printf: usage: printf [-v var] format [arguments]');
+    yield* shell.printError('printf: usage: printf [-v var] format [arguments]');
     return 2;
   }
   const { text, problems } = yield* formatted(shell, format, args);
   if (variable === undefined) yield* shell.write(1, text);
   else yield* setVariable(shell, variable, text);
-  for (const problem of problems) yield* shell.complain(`printf: ${problem}`);
+  for (const problem of problems) yield* shell.printError(`printf: ${problem}`);
   return problems.length === 0 ? 0 : 1;
 }
 
@@ -51,7 +51,8 @@ function* formatted(
   let isEnd = false;
   const number = (word: string): bigint => {
     if (/^["']/.test(word)) return BigInt(word.codePointAt(1) ?? 0);
-    if (/^\s*[-+]?(?:0[xX][\da-fA-F]+|\d+)$/.test(word) || word === '') return calculate(shell, word);
+    if (/^\s*[-+]?(?:0[xX][\da-fA-F]+|\d+)$/.test(word) || word === '')
+      return evaluateArithmetic(shell, word);
     problems.push(`${word}: invalid number`);
     return BigInt(/^[-+]?\d+/.exec(word)?.[0] ?? 0);
   };
@@ -79,7 +80,7 @@ function* formatted(
         if (isEnd) return { text, problems };
       } else if (conversion === 'T' && dateFormat !== undefined) {
         const moment = word === '' || word === '-1' ? 'now' : `@${word}`;
-        text += yield* captured(shell, ['date', '-d', moment, `+${dateFormat || '%X'}`]);
+        text += yield* captureOutput(shell, ['date', '-d', moment, `+${dateFormat || '%X'}`]);
       } else text += formatArgument(conversion, flags, width, precision, word, number, problems);
     }
     text += readEscapes(format.slice(at), '\\').text;

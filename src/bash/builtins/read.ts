@@ -2,14 +2,14 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { separators } from '../expand.ts';
-import { setVariable } from '../names.ts';
 import { inputOf } from '../redirect.ts';
 import type { Shell } from '../shell.ts';
-import { readLetters } from '../short-options.ts';
-import { Items } from '../variables.ts';
+import { parseShortOptions } from '../short-options.ts';
+import { setVariable } from '../variable-access.ts';
+import { ShellArray } from '../variables.ts';
 
 export function* readLine(shell: Shell, args: readonly string[]): Fiber<number> {
-  const { letters, values, rest: names } = readLetters(args, 'adinNptu', 'ers');
+  const { letters, values, rest: names } = parseShortOptions(args, 'adinNptu', 'ers');
   const input = inputOf(shell, Number(values.get('u') ?? 0));
   const delimiter = values.has('d') ? values.get('d') || '\0' : '\n';
   const limit = values.get('N') ?? values.get('n');
@@ -27,7 +27,9 @@ export function* readLine(shell: Shell, args: readonly string[]): Fiber<number> 
   const list = values.get('a');
   const ifs = separators(shell);
   if (list !== undefined) {
-    shell.variables.demand(list).value = Items.list(splitFields(line, ifs, Number.POSITIVE_INFINITY, isRaw));
+    shell.variables.findOrCreate(list).value = ShellArray.list(
+      splitFields(line, ifs, Number.POSITIVE_INFINITY, isRaw),
+    );
   } else if (names.length === 0) yield* setVariable(shell, 'REPLY', isRaw ? line : unescaped(line));
   else {
     const fields = values.has('N') ? [line] : splitFields(line, ifs, names.length, isRaw);
@@ -67,7 +69,7 @@ function splitFields(line: string, ifs: string, limit: number, isRaw: boolean): 
 }
 
 export function* mapFile(shell: Shell, args: readonly string[]): Fiber<number> {
-  const { letters, values, rest } = readLetters(args, 'dnOsuCc', 't');
+  const { letters, values, rest } = parseShortOptions(args, 'dnOsuCc', 't');
   const input = inputOf(shell, Number(values.get('u') ?? 0));
   const delimiter = values.has('d') ? values.get('d') || '\0' : '\n';
   const skipped = Number(values.get('s') ?? 0);
@@ -78,6 +80,6 @@ export function* mapFile(shell: Shell, args: readonly string[]): Fiber<number> {
     if (line === '') break;
     if (count >= skipped) lines.push(letters.has('t') && line.endsWith(delimiter) ? line.slice(0, -1) : line);
   }
-  shell.variables.demand(rest[0] ?? 'MAPFILE').value = Items.list(lines);
+  shell.variables.findOrCreate(rest[0] ?? 'MAPFILE').value = ShellArray.list(lines);
   return 0;
 }

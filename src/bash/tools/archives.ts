@@ -2,7 +2,7 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { absolute, FileNode, Folder, Link, type Node } from '../files.ts';
-import { fits } from '../pattern.ts';
+import { matchesShellPattern } from '../pattern.ts';
 import { openOutput } from '../redirect.ts';
 import { microsecondsPerSecond, strftime } from './calendar.ts';
 import { ToolFailure, unsupported } from './failure.ts';
@@ -95,7 +95,7 @@ function* unpack(archive: string): Generator<readonly [name: string, node: Node]
 /** A pattern may match any run of whole path components. */
 function isExcluded({ options }: ToolCall, name: string): boolean {
   const path = `/${name.replace(/\/$/, '')}/`;
-  return options.values('exclude').some((pattern) => fits(path, `*/${pattern}/*`));
+  return options.values('exclude').some((pattern) => matchesShellPattern(path, `*/${pattern}/*`));
 }
 
 /** The directory of `-C`. */

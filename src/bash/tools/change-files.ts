@@ -1,6 +1,6 @@
 // Tools that create, copy, move and remove files.
 
-import { FileProblem, Folder, Link, type Node, whyNoFolder } from '../files.ts';
+import { FileSystemError, Folder, Link, type Node, notAFolderMessage } from '../files.ts';
 import type { Shell } from '../shell.ts';
 import { ToolFailure } from './failure.ts';
 import { instantTool, type Tool, type ToolCall } from './tool.ts';
@@ -53,7 +53,7 @@ const mkdir = instantTool('mkdir', { options: 'p,parents m,mode= v,verbose', ope
   const { shell, options } = call;
   const make = (path: string): string => {
     if (options.has('p') && path !== '' && shell.files.find(shell.path(path))?.kind === 'folder') return '';
-    if (path === '') throw new FileProblem('No such file or directory');
+    if (path === '') throw new FileSystemError('No such file or directory');
     const parents = options.has('p') && directoryName(path) !== path ? make(directoryName(path)) : '';
     shell.files.makeFolder(shell.path(path), options.has('p'));
     return `${parents}mkdir: created directory '${path}'\n`;
@@ -74,7 +74,7 @@ const rmdir = instantTool(
     const remove = (path: string): string => {
       if (shell.files.list(shell.path(path)).length > 0) {
         if (options.has('ignore-fail-on-non-empty')) return '';
-        throw new FileProblem('Directory not empty');
+        throw new FileSystemError('Directory not empty');
       }
       shell.files.remove(shell.path(path));
       const parent = directoryName(path);
@@ -96,10 +96,10 @@ const rm = instantTool('rm', { options: 'f,force r,R,recursive d,dir v,verbose' 
       return '';
     const node = nodeAt(shell, path, false);
     if (node.kind === 'folder' && !options.has('r')) {
-      if (!options.has('d')) throw new FileProblem('Is a directory');
-      if (node.entries.size > 0) throw new FileProblem('Directory not empty');
+      if (!options.has('d')) throw new FileSystemError('Is a directory');
+      if (node.entries.size > 0) throw new FileSystemError('Directory not empty');
     }
-    if (/^(?:\.\.?|\/)$/.test(baseName(path))) throw new FileProblem('Invalid argument');
+    if (/^(?:\.\.?|\/)$/.test(baseName(path))) throw new FileSystemError('Invalid argument');
     const text = options.has('v') ? listing(path, node) : '';
     shell.files.remove(shell.path(path));
     return text;
@@ -121,18 +121,19 @@ function forEachPair(
   const isInto = node?.kind === 'folder' && !options.has('T');
   const needsDirectory = sources.length > 1 || options.has('t');
   if (target === '' || (!isInto && needsDirectory))
-    throw new ToolFailure(`target '${target}': ${whyNoFolder(node)}`);
+    throw new ToolFailure(`target '${target}': ${notAFolderMessage(node)}`);
   return forEach(call, sources, failure, (source) => {
     if (!isInto && target.endsWith('/') && nodeAt(shell, source).kind !== 'folder')
-      throw new FileProblem('Not a directory');
+      throw new FileSystemError('Not a directory');
     return operation(source, isInto ? joinPath(target, baseName(source)) : target);
   });
 }
 
 function checkDistinct(shell: Shell, source: string, target: string): void {
-  if (shell.path(source) === shell.path(target)) throw new FileProblem(`it is the same file as '${target}'`);
+  if (shell.path(source) === shell.path(target))
+    throw new FileSystemError(`it is the same file as '${target}'`);
   if (shell.path(target).startsWith(`${shell.path(source)}/`))
-    throw new FileProblem(`'${target}' is inside it`);
+    throw new FileSystemError(`'${target}' is inside it`);
 }
 
 const pairOptions = 'f,force v,verbose t,target-directory= T,no-target-directory';
@@ -149,7 +150,7 @@ const cp = instantTool(
       const line = `'${source}' -> '${target}'\n`;
       if (node.kind === 'folder') {
         if (existing === undefined) files.put(path, new Folder(shell.system.now()));
-        else if (existing.kind !== 'folder') throw new FileProblem('Not a directory');
+        else if (existing.kind !== 'folder') throw new FileSystemError('Not a directory');
         const children = childrenOf(shell, { path: source, node, depth: 0 });
         const lines = children.map((entry) =>
           copy(entry.path, entry.node, joinPath(target, baseName(entry.path))),
@@ -167,7 +168,7 @@ const cp = instantTool(
     return forEachPair(call, 'cannot copy', (source, target) => {
       const node = nodeAt(shell, source, !options.has('r', 'a'));
       if (node.kind === 'folder' && !options.has('r', 'a'))
-        throw new FileProblem('-r not specified; omitting directory');
+        throw new FileSystemError('-r not specified; omitting directory');
       checkDistinct(shell, source, target);
       return copy(source, node, target);
     });
@@ -181,10 +182,10 @@ const mv = instantTool('mv', { options: `${pairOptions} n,no-clobber`, operands:
     const existing = shell.files.find(shell.path(target), false);
     if (existing !== undefined && options.last('n', 'f') === 'n') return '';
     checkDistinct(shell, source, target);
-    if (existing?.kind === 'folder' && node.kind !== 'folder') throw new FileProblem('Is a directory');
+    if (existing?.kind === 'folder' && node.kind !== 'folder') throw new FileSystemError('Is a directory');
     if (existing?.kind === 'folder' && existing.entries.size > 0)
-      throw new FileProblem('Directory not empty');
-    if (existing?.kind === 'file' && node.kind === 'folder') throw new FileProblem('Not a directory');
+      throw new FileSystemError('Directory not empty');
+    if (existing?.kind === 'file' && node.kind === 'folder') throw new FileSystemError('Not a directory');
     shell.files.put(shell.path(target), node);
     shell.files.remove(shell.path(source));
     return `renamed '${source}' -> '${target}'\n`;
@@ -201,9 +202,9 @@ const ln = instantTool(
       const path = shell.path(target);
       const existing = shell.files.find(path, false);
       if (existing !== undefined && (!options.has('f') || existing.kind === 'folder'))
-        throw new FileProblem('File exists');
+        throw new FileSystemError('File exists');
       const node = options.has('s') ? new Link(source, shell.system.now()) : nodeAt(shell, source, false);
-      if (node.kind === 'folder') throw new FileProblem('hard link not allowed for directory');
+      if (node.kind === 'folder') throw new FileSystemError('hard link not allowed for directory');
       shell.files.put(path, node);
       return `'${target}' ${options.has('s') ? '->' : '=>'} '${source}'\n`;
     });

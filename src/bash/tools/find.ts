@@ -1,10 +1,10 @@
 // GNU find. Directories are listed in the order of their names.
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { FileProblem } from '../files.ts';
-import { fits } from '../pattern.ts';
+import { FileSystemError } from '../files.ts';
+import { matchesShellPattern } from '../pattern.ts';
 import { readEscapes } from '../quote.ts';
-import { runWords } from '../simple.ts';
+import { runWords } from '../simple-command.ts';
 import { microsecondsPerSecond } from './calendar.ts';
 import { ToolFailure, unsupported } from './failure.ts';
 import { type ToolCall, tool } from './tool.ts';
@@ -128,7 +128,7 @@ class Finder {
       case '-ipath': {
         const pattern = this.#argument(name);
         return ({ path }) =>
-          fits(name.endsWith('name') ? baseName(path) : path, pattern, name.startsWith('-i'));
+          matchesShellPattern(name.endsWith('name') ? baseName(path) : path, pattern, name.startsWith('-i'));
       }
       case '-type': {
         const types = this.#argument(name);
@@ -205,7 +205,7 @@ class Finder {
     return ({ path, node }) =>
       call.attempt(`cannot delete '${path}'`, () => {
         if (path === '.') return true;
-        if (node.kind === 'folder' && node.entries.size > 0) throw new FileProblem('Directory not empty');
+        if (node.kind === 'folder' && node.entries.size > 0) throw new FileSystemError('Directory not empty');
         call.shell.files.remove(call.shell.path(path));
         return true;
       }) ?? false;

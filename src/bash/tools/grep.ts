@@ -1,8 +1,8 @@
 // GNU grep, and the programs that are grep with other defaults.
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { FileProblem } from '../files.ts';
-import { fits } from '../pattern.ts';
+import { FileSystemError } from '../files.ts';
+import { matchesShellPattern } from '../pattern.ts';
 import type { Input } from '../streams.ts';
 import { ToolFailure, unsupported } from './failure.ts';
 import type { Options } from './options.ts';
@@ -132,7 +132,7 @@ class Search {
 /** The files to search for one operand. */
 function filesOf({ options, shell }: ToolCall, path: string): readonly string[] {
   const matches = (option: string, entry: string): boolean =>
-    options.values(option).some((glob) => fits(baseName(entry), glob));
+    options.values(option).some((glob) => matchesShellPattern(baseName(entry), glob));
   const isWanted = (file: string): boolean =>
     !matches('exclude', file) && (!options.has('include') || matches('include', file));
   const node = path === '-' ? undefined : shell.files.find(shell.path(path));
@@ -171,7 +171,7 @@ function* grep(call: ToolCall): Fiber<void> {
       try {
         yield* search.run(call.open(file), name, showsName);
       } catch (error) {
-        if (!(error instanceof FileProblem)) throw error;
+        if (!(error instanceof FileSystemError)) throw error;
         if (options.has('s')) call.status = 2;
         else call.report(`${file}: ${error.message}`);
       }

@@ -67,7 +67,7 @@ export const tail = tool('tail', { options, rewrite: withCount(/^[-+]\d+$/) }, (
     if (inBytes)
       return yield* call.output.write(fromBytes(toBytes(yield* input.all()).slice(Math.max(0, count - 1))));
     for (let skipped = 1; skipped < count; skipped++) if ((yield* input.line()) === '') return;
-    for (let text = yield* input.some(); text !== ''; text = yield* input.some())
+    for (let text = yield* input.readAvailable(); text !== ''; text = yield* input.readAvailable())
       yield* call.output.write(text);
   }),
 );

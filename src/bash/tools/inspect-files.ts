@@ -1,7 +1,7 @@
 // Tools that print names and properties of files.
 
 import { escapedByte } from '../../model/bytes.ts';
-import { absolute, FileProblem, type Node } from '../files.ts';
+import { absolute, FileSystemError, type Node } from '../files.ts';
 import { readEscapes } from '../quote.ts';
 import type { Shell } from '../shell.ts';
 import { microsecondsPerSecond, strftime } from './calendar.ts';
@@ -42,9 +42,9 @@ const dirname = instantTool('dirname', { options: '', operands: [1] }, ({ operan
 
 /** The absolute path without links. @param mayMiss how many parts at its end need not exist @throws FileProblem */
 export function canonicalPath(shell: Shell, path: string, mayMiss: number): string {
-  const real = shell.files.real(shell.path(path));
+  const real = shell.files.realPath(shell.path(path));
   if (real !== undefined) return real;
-  if (mayMiss === 0) throw new FileProblem('No such file or directory');
+  if (mayMiss === 0) throw new FileSystemError('No such file or directory');
   const parent = canonicalPath(shell, directoryName(shell.path(path)), mayMiss - 1);
   const node = shell.files.find(shell.path(path), false);
   if (node?.kind === 'link') return canonicalPath(shell, absolute(node.target, parent), mayMiss);
@@ -61,14 +61,14 @@ const readlink = instantTool('readlink', { options: readlinkOptions, operands: [
     if (mode !== undefined)
       return canonicalPath(shell, path, mode === 'e' ? 0 : mode === 'f' ? 1 : Number.POSITIVE_INFINITY);
     const node = nodeAt(shell, path, false);
-    if (node.kind !== 'link') throw new FileProblem('Invalid argument');
+    if (node.kind !== 'link') throw new FileSystemError('Invalid argument');
     return node.target;
   };
   const targets = call.operands.flatMap((path) => {
     try {
       return [resolve(path)];
     } catch (error) {
-      if (!(error instanceof FileProblem)) throw error;
+      if (!(error instanceof FileSystemError)) throw error;
       call.status = 1;
       return [];
     }

@@ -1,12 +1,12 @@
 // Programs that run other programs: `bash`, `env`, `sudo`, `nice`, `xargs`.
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { FileProblem } from '../files.ts';
-import { live } from '../lifecycle.ts';
+import { FileSystemError } from '../files.ts';
+import { runShellToExit } from '../lifecycle.ts';
 import { optionLetters } from '../parameters.ts';
 import { createShell, runProgram, runScript } from '../programs.ts';
 import type { Program, Shell } from '../shell.ts';
-import { runWords } from '../simple.ts';
+import { runWords } from '../simple-command.ts';
 import { type Tool, type ToolSyntax, tool } from './tool.ts';
 import { xargs } from './xargs.ts';
 
@@ -42,7 +42,7 @@ export function shellProgram(name: string): Program {
       const text = file === '/dev/stdin' ? yield* input.all() : shell.files.read(shell.path(file));
       return yield* runScript(shell, text, { ...start, name: file, positional });
     } catch (error) {
-      if (!(error instanceof FileProblem)) throw error;
+      if (!(error instanceof FileSystemError)) throw error;
       errors.print(`${name}: ${file}: ${error.message}\n`);
       return error.message === 'Is a directory' ? 126 : 127;
     }
@@ -54,9 +54,9 @@ function* runWith(shell: Shell, env: ReadonlyMap<string, string>, words: readonl
   const { system, proc, host, cwd, name } = shell;
   const inner = createShell(system, proc, { env, host, cwd, name });
   inner.line = shell.line;
-  inner.handled = shell.handled;
+  inner.handledDepth = shell.handledDepth;
   inner.descriptors = shell.descriptors.copy();
-  return yield* live(inner, () => runWords(inner, words, true));
+  return yield* runShellToExit(inner, () => runWords(inner, words, true));
 }
 
 const envOptions = 'i,ignore-environment u,unset= 0,null';
@@ -123,7 +123,7 @@ function* doNothing(): Fiber<number> {
   return 0;
 }
 
-export const starters: readonly (readonly [string, Program])[] = [
+export const launcherPrograms: readonly (readonly [string, Program])[] = [
   ...['bash', 'sh', 'dash'].map((name) => [name, shellProgram(name)] as const),
   ...builtins.map((name): readonly [string, Program] => [
     name,

@@ -44,7 +44,7 @@ const cat = tool('cat', { options: catOptions }, function* (call) {
     return isNumbered ? `${String(++number).padStart(6)}\t${text}` : text;
   };
   for (const [input] of call.inputs()) {
-    const read = () => (isPlain ? input.some() : input.line());
+    const read = () => (isPlain ? input.readAvailable() : input.line());
     for (let text = yield* read(); text !== ''; text = yield* read()) {
       yield* call.output.write(isPlain ? text : decorate(text));
     }
@@ -56,7 +56,7 @@ const tee = tool('tee', { options: 'a,append i,ignore-interrupts p' }, function*
   const files = call.operands.flatMap(
     (file) => call.attempt(file, () => openOutput(call.shell, file, mode)) ?? [],
   );
-  for (let text = yield* call.input.some(); text !== ''; text = yield* call.input.some()) {
+  for (let text = yield* call.input.readAvailable(); text !== ''; text = yield* call.input.readAvailable()) {
     for (const output of [call.output, ...files]) yield* output.write(text);
   }
 });
@@ -153,7 +153,8 @@ const touch = instantTool(
     for (const file of call.operands) {
       call.attempt(`cannot touch '${file}'`, () => {
         const path = shell.path(file);
-        const node = shell.files.find(path) ?? (options.has('c') ? undefined : shell.files.demand(path));
+        const node =
+          shell.files.find(path) ?? (options.has('c') ? undefined : shell.files.findOrCreate(path));
         // Files have no access time.
         if (node !== undefined && (options.has('m') || !options.has('a'))) node.time = time;
       });

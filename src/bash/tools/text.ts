@@ -49,7 +49,7 @@ export class LineReader {
   /** @returns false if the end was already known */
   *#fill(): Fiber<boolean> {
     if (this.#hasEnded) return false;
-    const chunk = yield* this.#input.some();
+    const chunk = yield* this.#input.readAvailable();
     this.#hasEnded = chunk === '';
     this.#buffer = this.#buffer.slice(this.#at) + chunk;
     this.#at = 0;

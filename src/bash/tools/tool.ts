@@ -1,7 +1,7 @@
 // What all tools share: option parsing, opening their inputs, and reporting errors.
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { FileProblem } from '../files.ts';
+import { FileSystemError } from '../files.ts';
 import { turn } from '../processes.ts';
 import { openInput } from '../redirect.ts';
 import type { Call, Program, Shell } from '../shell.ts';
@@ -71,7 +71,7 @@ export class ToolCall implements Call {
     try {
       return operation();
     } catch (error) {
-      if (!(error instanceof FileProblem)) throw error;
+      if (!(error instanceof FileSystemError)) throw error;
       this.report(`${context}: ${error.message}`);
       return undefined;
     }
@@ -79,7 +79,7 @@ export class ToolCall implements Call {
 
   /** Opens a file, or standard input for `-`. @throws FileProblem */
   open(file: string): Input {
-    if (file === '') throw new FileProblem('No such file or directory');
+    if (file === '') throw new FileSystemError('No such file or directory');
     if (file === '-') return this.input;
     // Before a program starts, the shell copies the output of `<(...)` from its pipe into a file.
     const copy = file.startsWith('/dev/fd/') ? this.shell.files.find(file) : undefined;
@@ -99,7 +99,7 @@ export class ToolCall implements Call {
     try {
       return yield* this.open(file).all();
     } catch (error) {
-      if (!(error instanceof FileProblem)) throw error;
+      if (!(error instanceof FileSystemError)) throw error;
       throw new ToolFailure(`${file}: ${error.message}`);
     }
   }
@@ -131,7 +131,7 @@ export function tool(name: string, syntax: ToolSyntax, run: (call: ToolCall) => 
       yield* run(call);
     } catch (error) {
       if (error instanceof ToolFailure) call.report(error.message, error.status);
-      else if (error instanceof FileProblem) call.report(error.message);
+      else if (error instanceof FileSystemError) call.report(error.message);
       else throw error;
     }
     return call.status;

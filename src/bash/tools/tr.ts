@@ -64,7 +64,7 @@ export const tr = tool('tr', { options: table, stopAtOperand: true, operands: [1
   const mapping = new Map([...from].map((byte, i) => [byte, deletes ? '' : (to[i] ?? padding ?? byte)]));
   const squeezed = new Set(squeezes ? to : '');
   let previous = '';
-  for (let chunk = yield* input.some(); chunk !== ''; chunk = yield* input.some()) {
+  for (let chunk = yield* input.readAvailable(); chunk !== ''; chunk = yield* input.readAvailable()) {
     let result = '';
     for (const byte of toBytes(chunk)) {
       const mapped = mapping.get(byte) ?? byte;

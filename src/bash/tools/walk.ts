@@ -1,6 +1,6 @@
 // Paths, and walking a directory tree.
 
-import { FileProblem, type Node } from '../files.ts';
+import { FileSystemError, type Node } from '../files.ts';
 import type { Shell } from '../shell.ts';
 
 export interface Entry {
@@ -14,7 +14,7 @@ export interface Entry {
 /** @param follow follow a symbolic link at the end of the path @throws FileProblem */
 export function nodeAt(shell: Shell, path: string, follow = true): Node {
   const node = path === '' ? undefined : shell.files.find(shell.path(path), follow);
-  if (node === undefined) throw new FileProblem('No such file or directory');
+  if (node === undefined) throw new FileSystemError('No such file or directory');
   return node;
 }
 

@@ -4,7 +4,7 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { startShell } from '../lifecycle.ts';
 import { type Process, until } from '../processes.ts';
 import { readEscapes } from '../quote.ts';
-import { runWords } from '../simple.ts';
+import { runWords } from '../simple-command.ts';
 import { TextInput } from '../streams.ts';
 import { ToolFailure } from './failure.ts';
 import type { Options } from './options.ts';

@@ -36,9 +36,9 @@ export interface Shard {
 
 export interface Campaign extends LinkOptions {
   readonly plans: Iterable<Plan>;
-  readonly hear: (outcome: SeedOutcome) => void;
+  readonly onOutcome: (outcome: SeedOutcome) => void;
   /** Gets messages about the state of the queue. */
-  readonly say: (text: string) => void;
+  readonly onMessage: (text: string) => void;
   /** Stops the campaign, and removes the shards that no worker has started. */
   readonly stop: AbortSignal;
   /** How long a stopped campaign waits for the shards in progress, milliseconds. Default: 10 seconds. */
@@ -50,7 +50,7 @@ export interface Campaign extends LinkOptions {
  * @throws ScenarioFailure when some of them have no outcome
  */
 export async function runOnQueue(address: string, campaign: Campaign): Promise<void> {
-  const link = await openLink(address, campaign.say, campaign);
+  const link = await openLink(address, campaign.onMessage, campaign);
   try {
     await new QueuedCampaign(link, campaign).run();
   } finally {
@@ -141,7 +141,7 @@ class QueuedCampaign {
 
   /** Resolves when every shard has ended. It may wait forever for a Redis that does not answer. */
   async #start(): Promise<undefined> {
-    await checkWorkers(this.#link, this.#campaign.say);
+    await checkWorkers(this.#link, this.#campaign.onMessage);
     this.#events = await this.#listen();
     await Promise.race([this.#work(), this.#events.run()]);
   }
@@ -172,7 +172,7 @@ class QueuedCampaign {
     this.#pending.delete(id);
     const outcomes = outcomesIn(text);
     const lost = plans.filter(({ seed }) => !outcomes.some((outcome) => outcome.seed === seed));
-    outcomes.forEach(this.#campaign.hear);
+    outcomes.forEach(this.#campaign.onOutcome);
     if (lost.length === 0) return;
     const seeds = lost.map(({ seed }) => seed).join();
     this.#errors.push(`${this.#link.place}: ${reason}: run again with --seeds ${seeds}`);

@@ -4,7 +4,7 @@ import process from 'node:process';
 import { exitCodes } from '../../base/exit-codes.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
-import { complain, print } from '../../io/output.ts';
+import { print, printError } from '../../io/output.ts';
 import { checkPlan } from '../../session/plan/read.ts';
 import { assert } from '../../sim/assert.ts';
 import { SeedProcess } from '../seed-process.ts';
@@ -28,11 +28,11 @@ export async function workerCommand({ queue, workers }: WorkerFlags): Promise<nu
   // `docker stop` sends SIGTERM.
   process.once('SIGINT', () => stop.abort()).once('SIGTERM', () => stop.abort());
   try {
-    await runWorker(queue, { workers, stop: stop.signal, onReady: print, onMessage: complain });
+    await runWorker(queue, { workers, stop: stop.signal, onReady: print, onMessage: printError });
     return exitCodes.passed;
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    complain(error.message);
+    printError(error.message);
     return exitCodes.failed;
   }
 }

@@ -5,9 +5,9 @@ import { isRecord } from '../../base/validate.ts';
 import { describeMachine, engineVersion } from '../../cluster/shape.ts';
 import type * as api from '../../engine/api.ts';
 import { listOf } from '../../explain/explanation.ts';
-import { type ClusterRequest, clusterShape, type MachineRequest, takenNames } from '../cluster.ts';
+import { type ClusterRequest, clusterShape, type MachineRequest, reservedNames } from '../cluster.ts';
 import { contentOf } from './content.ts';
-import { howToCollect, type Inspected, readInspected } from './read.ts';
+import { howToCollect, type InspectOutput, readInspectOutput } from './read.ts';
 
 export interface RealSwarm {
   readonly cluster: ClusterRequest;
@@ -24,7 +24,7 @@ export interface RealSwarm {
 export function readRealSwarm(text: string): RealSwarm {
   const own = parseClusterRequest(text);
   if (own !== undefined) return { cluster: own, notes: [] };
-  const inspected = readInspected(text);
+  const inspected = readInspectOutput(text);
   const notes: string[] = [];
   const names = machineNames(inspected, notes);
   const machines = inspected.nodes.length === 0 ? defaultCluster : machinesOf(inspected.nodes, names);
@@ -63,7 +63,7 @@ const hostname = ({ Description, ID }: api.Node) => Description.Hostname || ID;
 /**
  * The simulated machine's name for each node ID. A down node whose host name another node uses is omitted.
  */
-function machineNames({ nodes }: Inspected, notes: string[]): ReadonlyMap<string, string> {
+function machineNames({ nodes }: InspectOutput, notes: string[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   for (const node of nodes) {
     const own = hostname(node);
@@ -85,7 +85,7 @@ function machineNames({ nodes }: Inspected, notes: string[]): ReadonlyMap<string
 }
 
 function freeName(wanted: string, taken: ReadonlySet<string>): string {
-  const isFree = (name: string) => name !== '' && !taken.has(name) && !takenNames.includes(name);
+  const isFree = (name: string) => name !== '' && !taken.has(name) && !reservedNames.includes(name);
   if (isFree(wanted)) return wanted;
   for (let i = 2; ; i++) if (isFree(`${wanted || 'machine'}-${i}`)) return `${wanted || 'machine'}-${i}`;
 }

@@ -7,14 +7,14 @@ import { encodeAs } from '../../engine/json.ts';
 import { listOf } from '../../explain/explanation.ts';
 import type { ApiObject, SwarmContent } from '../cluster.ts';
 import { networksOf } from './networks.ts';
-import type { Inspected } from './read.ts';
+import type { InspectOutput } from './read.ts';
 
 /**
  * @param machines the simulated machine's name for each node ID
  * @returns undefined if the swarm has no services or networks
  */
 export function contentOf(
-  { nodes, services, networks: saved }: Inspected,
+  { nodes, services, networks: saved }: InspectOutput,
   machines: ReadonlyMap<string, string>,
   notes: string[],
 ): SwarmContent | undefined {

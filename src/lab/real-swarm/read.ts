@@ -9,7 +9,7 @@ import type * as api from '../../engine/api.ts';
 import { JsonSyntaxError, type Parsed, parseJsonStream } from '../../engine/parse.ts';
 import { ParseFailure } from '../../model/failure.ts';
 
-export interface Inspected {
+export interface InspectOutput {
   readonly nodes: readonly api.Node[];
   readonly services: readonly api.Service[];
   readonly networks: readonly api.Network[];
@@ -21,13 +21,13 @@ export const howToCollect =
 type Fields = ReadonlyMap<string, Parsed>;
 
 /** Whether a string looks like the inspect output of nodes or services. */
-export function isInspected(text: string): boolean {
+export function isInspectOutput(text: string): boolean {
   if (!/^\s*[[{]/.test(text) || /^\s*\{[^{}[\]]*"swarmlab"/.test(text)) return false;
   return /"(?:Hostname|TaskTemplate)"\s*:/.test(text);
 }
 
 /** @throws ScenarioFailure if the text is truncated or has another format */
-export function readInspected(text: string): Inspected {
+export function readInspectOutput(text: string): InspectOutput {
   const objects = [...objectsIn(valuesOf(text))];
   const nodes = objects.filter((each) => has(each, 'Description') && has(each, 'Spec'));
   const services = objects.filter((each) => has(fieldsOf(each, 'Spec'), 'TaskTemplate'));

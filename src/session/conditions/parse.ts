@@ -1,7 +1,7 @@
 // The parser of conditions and properties. It checks the syntax only: a service or node may be created later.
 
 import { ScenarioFailure } from '../../base/failure.ts';
-import { duration, isWhole, nearestWord } from '../../base/validate.ts';
+import { duration, isNonNegativeInteger, nearestWord } from '../../base/validate.ts';
 import { nodeStates, updateStates } from '../../observe/views.ts';
 import type { Comparison, Condition, Property } from './condition.ts';
 
@@ -231,7 +231,7 @@ function parseForm(keyword: string, args: readonly string[]): Condition | undefi
 }
 
 function parseCount(word: string, usage: string): number {
-  if (isWhole(word)) return Number(word);
+  if (isNonNegativeInteger(word)) return Number(word);
   throw new ScenarioFailure(`${usage}: a count is a whole number, not ${JSON.stringify(word)}`);
 }
 

@@ -2,7 +2,12 @@
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import { second } from '../../model/duration.ts';
-import { areRolesChanging, neverConverges, neverLed, whatIsLacking } from '../../observe/blockers.ts';
+import {
+  areRolesChanging,
+  blockingTaskError,
+  convergenceBlocker,
+  leaderBlocker,
+} from '../../observe/blockers.ts';
 import type { Session } from '../session.ts';
 import type { Comparison, Condition, ConditionOf } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe } from './keeps-data.ts';
@@ -73,8 +78,8 @@ function convergedProbe(service: string | undefined, session: Session): Probe {
       if (service !== undefined) return `${service} has ${holds() ? '' : 'not '}converged`;
       return `${holds() ? 'every' : 'not every'} service has converged`;
     },
-    stuck: () => neverConverges(swarm, service),
-    blocker: () => whatIsLacking(swarm, service, (name) => lab.converged(name)),
+    stuck: () => convergenceBlocker(swarm, service),
+    blocker: () => blockingTaskError(swarm, service, (name) => lab.converged(name)),
   };
   return service === undefined ? probe : serviceProbe(service, swarm, probe);
 }
@@ -109,14 +114,14 @@ function whyLeaderIsBusy(swarm: Swarm): string | undefined {
   const leadership = swarm.leadership();
   const isBusy =
     leadership !== undefined && (leadership.inFlight !== undefined || leadership.queue.length > 0);
-  return isBusy && neverLed(swarm) === undefined ? 'the leader has changes to write' : undefined;
+  return isBusy && leaderBlocker(swarm) === undefined ? 'the leader has changes to write' : undefined;
 }
 
 function leaderProbe(node: string | undefined, swarm: Swarm): Probe {
   return {
     holds: () => swarm.leader() !== undefined && (node === undefined || swarm.leader() === node),
     found: () => (swarm.leader() === undefined ? 'there is no leader' : `the leader is ${swarm.leader()}`),
-    stuck: () => neverLed(swarm),
+    stuck: () => leaderBlocker(swarm),
   };
 }
 

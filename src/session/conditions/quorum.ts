@@ -2,16 +2,16 @@
 
 import { managersPort } from '../../cluster/ports.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
-import { atChanges, isAbleToVote, neverLed } from '../../observe/blockers.ts';
+import { cachedUntilChange, isAbleToVote, leaderBlocker } from '../../observe/blockers.ts';
 import { majority } from '../../raft/quorum.ts';
 import type { Probe } from './probe.ts';
 
 export function quorumProbe(swarm: Swarm): Probe {
-  const reason = atChanges(swarm, () => neverLed(swarm) ?? whyNoQuorum(swarm));
+  const reason = cachedUntilChange(swarm, () => leaderBlocker(swarm) ?? whyNoQuorum(swarm));
   return {
     holds: () => reason() === undefined,
     found: () => reason() ?? 'the leader reaches a majority',
-    stuck: () => neverLed(swarm),
+    stuck: () => leaderBlocker(swarm),
   };
 }
 

@@ -1,7 +1,13 @@
 // Probes of what the managers have recorded in their store. That can lag behind what really runs.
 
 import type { Swarm } from '../../cluster/swarm.ts';
-import { atChanges, neverAgain, neverBecomes, neverLed, neverNode } from '../../observe/blockers.ts';
+import {
+  cachedUntilChange,
+  finishedUpdateBlocker,
+  leaderBlocker,
+  nodeBlocker,
+  pausedUpdateBlocker,
+} from '../../observe/blockers.ts';
 import type { Session } from '../session.ts';
 import type { ConditionOf } from './condition.ts';
 import type { Probe } from './probe.ts';
@@ -9,17 +15,17 @@ import type { Probe } from './probe.ts';
 const noManager = 'no manager runs';
 
 export function nodeProbe({ node, state }: ConditionOf<'node'>, { lab, swarm }: Session): Probe {
-  const status = atChanges(swarm, () => lab.nodes().find(({ name }) => name === node)?.status);
+  const status = cachedUntilChange(swarm, () => lab.nodes().find(({ name }) => name === node)?.status);
   return {
     unavailable: () => (swarm.state() === undefined ? noManager : undefined),
     holds: () => status() === state,
     found: () => `${node} is ${status() ?? 'not in the swarm'}`,
-    stuck: () => neverNode(swarm, node, state),
+    stuck: () => nodeBlocker(swarm, node, state),
   };
 }
 
 export function tasksProbe({ service, count, node }: ConditionOf<'tasks'>, { lab, swarm }: Session): Probe {
-  const running = atChanges(
+  const running = cachedUntilChange(
     swarm,
     () => lab.running(service).filter((task) => node === undefined || task.node === node).length,
   );
@@ -36,13 +42,13 @@ export function updateProbe({ service, state }: ConditionOf<'update'>, { lab, sw
   return serviceProbe(service, swarm, {
     holds: state === 'ended' ? hasEnded : () => current() === state,
     found: () => (current() === undefined ? `${service} has no update` : `the update is ${current()}`),
-    impossible: () => neverBecomes(lab.inspect(service), state),
-    stuck: () => neverAgain(current(), state),
+    impossible: () => pausedUpdateBlocker(lab.inspect(service), state),
+    stuck: () => finishedUpdateBlocker(current(), state),
   });
 }
 
 export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: Session): Probe {
-  const failed = atChanges(swarm, () =>
+  const failed = cachedUntilChange(swarm, () =>
     lab.tasks(service).find(({ state }) => state === 'failed' || state === 'rejected'),
   );
   return serviceProbe(service, swarm, {
@@ -55,7 +61,7 @@ export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: 
 }
 
 export function imageProbe({ service, image }: ConditionOf<'image'>, { lab, swarm }: Session): Probe {
-  const images = atChanges(swarm, () => [...new Set(lab.running(service).map((task) => task.image))]);
+  const images = cachedUntilChange(swarm, () => [...new Set(lab.running(service).map((task) => task.image))]);
   return serviceProbe(service, swarm, {
     holds: () => images().join() === image,
     found: () => (images().length === 0 ? 'no task runs' : `the tasks run ${images().join(' and ')}`),
@@ -89,6 +95,6 @@ export function serviceProbe(service: string, swarm: Swarm, probe: Probe): Probe
       if (swarm.state() === undefined) return undefined;
       return unavailable() === undefined ? probe.impossible?.() : `${service} was removed`;
     },
-    stuck: () => neverLed(swarm) ?? (unavailable() === undefined ? probe.stuck?.() : undefined),
+    stuck: () => leaderBlocker(swarm) ?? (unavailable() === undefined ? probe.stuck?.() : undefined),
   };
 }

@@ -15,7 +15,7 @@ import { csiFails } from '../../model/csi.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Node, Service, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
-import { seatsOf, shouldRun } from '../../observe/converged.ts';
+import { eligibleNodesOf, shouldRun } from '../../observe/converged.ts';
 import type { Reader } from '../../store/reader.ts';
 
 /** The first difference from the desired state; undefined if the swarm has settled. */
@@ -123,7 +123,7 @@ function checkSlots(state: Reader, service: Service, tasks: readonly Task[]): st
   const { mode } = service.spec;
   const isReplicated = mode.kind === 'replicated';
   const slots = new Set(tasks.map(({ slot, nodeId }) => (isReplicated ? slot : nodeId)));
-  const wanted = isReplicated ? mode.replicas : seatsOf(state, service).length;
+  const wanted = isReplicated ? mode.replicas : eligibleNodesOf(state, service).length;
   const isGivenUp = state
     .tasksOfService(service.id)
     .some(
@@ -136,7 +136,7 @@ function checkSlots(state: Reader, service: Service, tasks: readonly Task[]): st
   // A paused node gets no task of a global service, and keeps those it has (R-O49).
   const paused = isReplicated
     ? 0
-    : seatsOf(state, service).filter(({ spec }) => spec.availability === 'pause').length;
+    : eligibleNodesOf(state, service).filter(({ spec }) => spec.availability === 'pause').length;
   // It keeps them also when it no longer meets their constraints (R-O117).
   const isPaused = ({ nodeId }: Task): boolean =>
     !isReplicated && state.get('node', nodeId)?.spec.availability === 'pause';

@@ -6,10 +6,10 @@ import {
   type Command,
   type CommandNode,
   type Part,
+  parseBash,
   type Redirection,
-  read,
+  ShellSyntaxError,
   type StatementNode,
-  SyntaxProblem,
   type WordNode,
 } from '../../bash/syntax.ts';
 import { isPrintable } from '../plan/input.ts';
@@ -38,10 +38,10 @@ export function effectsOf(text: string): Effects | undefined {
   if (!isPrintable(text) || /^\^[CD]$/m.test(text) || isUnfinished(text)) return undefined;
   const effects: Effects = { calls: [], changesShell: false, usesJobs: false };
   try {
-    visitStatements(read(text).statements, true, effects);
+    visitStatements(parseBash(text).statements, true, effects);
     return effects;
   } catch (error) {
-    if (error instanceof NotPortable || error instanceof SyntaxProblem) return undefined;
+    if (error instanceof NotPortable || error instanceof ShellSyntaxError) return undefined;
     throw error;
   }
 }
@@ -196,7 +196,7 @@ function visitWrapped(name: string, args: Words, onKeyboard: boolean, effects: E
   else {
     // These two join their arguments, and run the result as a script.
     check(command.length > 0 && !command.includes(undefined));
-    visitStatements(read(command.join(' ')).statements, onKeyboard, effects);
+    visitStatements(parseBash(command.join(' ')).statements, onKeyboard, effects);
   }
 }
 

@@ -3,7 +3,7 @@
 import type { SwarmTypes } from '../../cluster/types.ts';
 
 /** Whether a command sent to a machine can change state. */
-export function isDeed(body: SwarmTypes['body']): boolean {
+export function isMutation(body: SwarmTypes['body']): boolean {
   switch (body.kind) {
     case 'node.call':
       return body.call.method !== 'get' && body.call.method !== 'list';

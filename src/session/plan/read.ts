@@ -3,22 +3,22 @@
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
-import { duration, isRecord, list, options, type Shape, text, time, truth } from '../../base/validate.ts';
+import { boolean, duration, isRecord, list, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../explain/explanation.ts';
 import { type ClusterRequest, clusterShape } from '../../lab/cluster.ts';
-import { isInspected } from '../../lab/real-swarm/read.ts';
+import { isInspectOutput } from '../../lab/real-swarm/read.ts';
 import { formatDuration, minute, parseDuration } from '../../model/duration.ts';
 import type { Plan, PlanLine } from './plan.ts';
 
 /** The version of the format that this release writes. */
 const version = 1;
 /** Size limits of a plan. Anything larger is almost certainly an error. */
-export const mostCharacters = 16 * 1024 * 1024;
+export const maxPlanLength = 16 * 1024 * 1024;
 const maxLines = 100_000;
 /** The maximum length for the lenient parser, which is meant for hand-written plans. */
 const maxLenientLength = 1024 * 1024;
 /** The latest virtual time that a plan may use, in microseconds. */
-export const lastMoment = 24 * 60 * minute;
+export const maxPlanTime = 24 * 60 * minute;
 
 /** The same default as for scripts. */
 const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
@@ -33,7 +33,7 @@ const shape: Shape<RawPlan> = {
   seed: (what, value) => (typeof value === 'number' ? undefined : text(what, value)),
   // Validated by `clusterShape`.
   cluster: acceptAny,
-  fresh: truth,
+  fresh: boolean,
   lines: list(options<PlanLine>({ at: time, on: text, type: text })),
   until: time,
 };
@@ -46,10 +46,10 @@ export function isPlan(text: string): boolean {
 
 /** @throws ScenarioFailure with the location of the error and a remedy */
 export function readPlan(text: string): Plan {
-  if (text.length > mostCharacters) {
-    throw new ScenarioFailure(`the plan is too large: the limit is ${mostCharacters / 1024 / 1024} MiB`);
+  if (text.length > maxPlanLength) {
+    throw new ScenarioFailure(`the plan is too large: the limit is ${maxPlanLength / 1024 / 1024} MiB`);
   }
-  if (isInspected(text)) {
+  if (isInspectOutput(text)) {
     throw new ScenarioFailure(
       'this is docker inspect output, not a plan: open it with `swarmlab shell --from FILE` or `swarmlab play FILE`',
     );
@@ -156,8 +156,10 @@ function parse(text: string): unknown {
 function checkMoment(what: string, value: unknown): void {
   if (value === undefined) return;
   const moment = duration(what, value);
-  if (moment >= 0 && moment <= lastMoment) return;
-  throw new ScenarioFailure(`${what} must be from 0s to ${formatDuration(lastMoment)}, not ${String(value)}`);
+  if (moment >= 0 && moment <= maxPlanTime) return;
+  throw new ScenarioFailure(
+    `${what} must be from 0s to ${formatDuration(maxPlanTime)}, not ${String(value)}`,
+  );
 }
 
 function linesOf(data: unknown): readonly PlanLine[] {

@@ -9,11 +9,11 @@ export function recordedEngine(session: Session, machine: string): Endpoint {
   const engine = session.engine(machine);
   return {
     *request(request) {
-      const { typed, swarm } = session;
+      const { history, swarm } = session;
       const { now } = swarm.world;
       const line = lineOf(request, session);
       const response = yield* engine.request(request);
-      if (line !== undefined && response.status < 400) typed?.add(now, machine, line);
+      if (line !== undefined && response.status < 400) history?.add(now, machine, line);
       return response;
     },
   };

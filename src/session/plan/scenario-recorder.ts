@@ -5,10 +5,10 @@ import type { SwarmTypes } from '../../cluster/types.ts';
 import type { ImageScript } from '../../lab/image.ts';
 import type { SimEvent } from '../../sim/event.ts';
 import type { Watcher, World } from '../../sim/world.ts';
-import { isDeed } from './changes.ts';
+import { isMutation } from './changes.ts';
+import { CommandHistory } from './command-history.ts';
 import { withInput } from './input.ts';
 import { lineOfFault, lineOfImage } from './lab-lines.ts';
-import { TypedLines } from './typed-lines.ts';
 
 interface PendingCommand {
   readonly at: number;
@@ -17,7 +17,7 @@ interface PendingCommand {
 }
 
 export class ScenarioRecorder implements Watcher<SwarmTypes> {
-  readonly typed = new TypedLines();
+  readonly history = new CommandHistory();
   readonly #world: World<SwarmTypes>;
   /** The latest docker command. It is recorded only once it changes something. */
   #pending: PendingCommand | undefined;
@@ -54,10 +54,10 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   #command(host: string, body: SwarmTypes['body']): void {
     if (body.kind === 'node.write') {
       this.#lab(['lab volume', host, ...[body.volume, body.key, body.value].map(quoted)].join(' '));
-    } else if (this.#pending !== undefined && isDeed(body)) {
+    } else if (this.#pending !== undefined && isMutation(body)) {
       const { at, host: where, line } = this.#pending;
       this.#pending = undefined;
-      this.typed.add(at, where, line);
+      this.history.add(at, where, line);
     }
   }
 
@@ -69,6 +69,6 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
 
   #lab(line: string | undefined): void {
     const [first = ''] = this.#world.hostNames().filter((name) => this.#world.configOf(name).role === 'node');
-    if (line !== undefined) this.typed.add(this.#world.now, first, line);
+    if (line !== undefined) this.history.add(this.#world.now, first, line);
   }
 }

@@ -1,7 +1,7 @@
 // What happens after the last command of a run, so that every property gets a verdict (docs/properties.md, "The end of a run").
 
 import type { SwarmWorld } from '../../cluster/types.ts';
-import { mend } from '../../lab/repair.ts';
+import { clearFaults } from '../../lab/repair.ts';
 import { minute } from '../../model/duration.ts';
 import { whyFalse } from '../conditions/probe.ts';
 import type { Session } from '../session.ts';
@@ -80,8 +80,8 @@ export class EndOfRun {
       monitor.hasBeenTrue ? [] : { monitor, reason: whyFalse(monitor.probe) },
     );
     const { struck } = swarm.world;
-    this.#session.tell('say', '', 'All faults are repaired.');
-    mend(swarm);
+    this.#session.addStoryLine('say', '', 'All faults are repaired.');
+    clearFaults(swarm);
     if (swarm.world.struck === struck) return;
     for (const { monitor, reason } of neverTrue) failNeverTrue(monitor, reason);
   }

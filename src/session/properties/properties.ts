@@ -48,7 +48,7 @@ export class Properties {
 
   constructor(session: Session) {
     this.#session = session;
-    session.onWorld(() => this.#enterWorld());
+    session.onWorldReplaced(() => this.#enterWorld());
   }
 
   /** The properties that did not hold, earliest first. The order in which they were stated has no effect. */
@@ -107,7 +107,7 @@ export class Properties {
     const end = new EndOfRun(this.#stated, this.#session).run((monitor) => this.#start(monitor));
     if (this.hasFailed) return;
     this.#end = end;
-    for (const { property } of this.#stated) this.#session.tell('kept', '', property.text);
+    for (const { property } of this.#stated) this.#session.addStoryLine('kept', '', property.text);
   }
 
   #probe(condition: Condition): Probe {
@@ -155,7 +155,7 @@ export class Properties {
   #fail(failure: PropertyFailure): void {
     this.#failures.push(failure);
     this.#failures.sort((a, b) => a.at - b.at || (a.promise < b.promise ? -1 : 1));
-    this.#session.tell('trouble', '', verdictText(failure));
+    this.#session.addStoryLine('trouble', '', verdictText(failure));
   }
 
   /** After `lab cluster`, `lab seed` or `lab load-world`. */
@@ -174,9 +174,9 @@ export class Properties {
   #carryOver(property: Property | CustomProperty, isPersistent: boolean): void {
     this.add(property, isPersistent);
     // The plan of the new world starts without the lines of the old one.
-    const { typed, swarm } = this.#session;
+    const { history, swarm } = this.#session;
     const line = propertyLine(property.text, isPersistent);
-    if ('condition' in property) typed?.add(swarm.world.now, swarm.machines[0]?.name ?? '', line);
+    if ('condition' in property) history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', line);
   }
 
   /** Stating the property again withdraws this failure. */

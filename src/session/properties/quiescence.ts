@@ -5,7 +5,7 @@ import type { Swarm } from '../../cluster/swarm.ts';
 import { second } from '../../model/duration.ts';
 import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
-import { neverLed } from '../../observe/blockers.ts';
+import { leaderBlocker } from '../../observe/blockers.ts';
 
 /** Longer than the managers need to notice a silent node (three heartbeats of 5 s), and than an agent's longest backoff. */
 const quietPeriod = 30 * second;
@@ -44,7 +44,7 @@ function hasPendingChange(swarm: Swarm): boolean {
     for (const container of swarm.memoryOf(name)?.agent?.containers.values() ?? [])
       if (willChange(container)) return true;
   const state = swarm.state();
-  if (state === undefined || neverLed(swarm) !== undefined) return false;
+  if (state === undefined || leaderBlocker(swarm) !== undefined) return false;
   return (
     swarm.leader() === undefined ||
     state.list('node').some(({ status }) => status.state === 'unknown') ||

@@ -2,30 +2,34 @@
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import { wrapped } from '../../base/wrap.ts';
-import { FileProblem } from '../../bash/files.ts';
+import { FileSystemError } from '../../bash/files.ts';
 import type { Call, Program } from '../../bash/shell.ts';
 import { lab } from '../../commands/lab.ts';
-import { dockerLook } from '../../commands/read-only-docker.ts';
+import { readOnlyDocker } from '../../commands/read-only-docker.ts';
 import { docker } from '../../docker/docker.ts';
 import { FileError } from '../../docker/process.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import type { Endpoint } from '../../engine/http.ts';
 import { millisecond } from '../../model/duration.ts';
 import { dockerHost, type Terminal } from '../../session/terminal.ts';
-import { attempt } from '../condition.ts';
 import { curl, curlArguments } from '../curl.ts';
-import { inWorld, type Surroundings } from '../program-context.ts';
+import { inWorld, type ProgramContext } from '../program-context.ts';
 import type { LabSystem } from '../system.ts';
+import { attempt } from '../wait-until.ts';
 
 /** The client's startup time before its first request. It spaces a script's commands as in a real shell. */
 const clientStart = 50 * millisecond;
 
-export function dockerProgram(surroundings: Surroundings, system: LabSystem): Program {
+export function dockerProgram(surroundings: ProgramContext, system: LabSystem): Program {
   const { session } = surroundings;
   return reporting('docker', surroundings, function* (args, terminal) {
-    if (terminal.onlyLooks) return yield* dockerLook(args, dockerHost(session, terminal), terminal);
+    if (terminal.rejectWrite) return yield* readOnlyDocker(args, dockerHost(session, terminal), terminal);
     yield* sleepUntil(session.swarm.world.now + clientStart);
-    session.tell('command', 'operator', `on ${terminal.env.get('HOSTNAME')}: docker ${args.join(' ')}`);
+    session.addStoryLine(
+      'command',
+      'operator',
+      `on ${terminal.env.get('HOSTNAME')}: docker ${args.join(' ')}`,
+    );
     const host = dockerHost(session, terminal);
     return yield* docker(args, {
       ...host,
@@ -38,7 +42,7 @@ export function dockerProgram(surroundings: Surroundings, system: LabSystem): Pr
   });
 }
 
-export function labProgram(surroundings: Surroundings): Program {
+export function labProgram(surroundings: ProgramContext): Program {
   const { session, skipsLab, withRealFiles = (terminal) => terminal } = surroundings;
   return reporting('lab', surroundings, function* (args, terminal) {
     if (skipsLab?.(args)) return 0;
@@ -49,7 +53,7 @@ export function labProgram(surroundings: Surroundings): Program {
 /** Reports a failure with its message, also where the shell would drop the status: in a pipeline, or before `&&`. */
 function reporting(
   name: string,
-  surroundings: Surroundings,
+  surroundings: ProgramContext,
   command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
 ): Program {
   if (surroundings.onFailure === undefined) return terminalProgram(surroundings, command);
@@ -67,12 +71,12 @@ function reporting(
   };
 }
 
-export function requestProgram(surroundings: Surroundings): Program {
+export function curlProgram(surroundings: ProgramContext): Program {
   return terminalProgram(surroundings, (args, terminal) => curl(args, surroundings.session, terminal));
 }
 
 /** `wget -qO- URL`: 8 for an error of the server, 4 for one of the network. */
-export function downloadProgram(surroundings: Surroundings): Program {
+export function wgetProgram(surroundings: ProgramContext): Program {
   return terminalProgram(surroundings, function* (args, terminal) {
     const code = yield* curl(curlArguments(args), surroundings.session, terminal);
     return code === 0 ? 0 : code === 22 ? 8 : 4;
@@ -86,7 +90,7 @@ function withFolders(endpoint: Endpoint, system: LabSystem): Endpoint {
       if (request.method === 'POST' && /\/services\//.test(request.target)) {
         for (const [, text = ''] of request.body.matchAll(/"Source":("\/(?:[^"\\]|\\.)*")/g)) {
           const path: unknown = JSON.parse(text);
-          if (typeof path === 'string') system.files.showFolder(path);
+          if (typeof path === 'string') system.files.registerMountSource(path);
         }
       }
       return endpoint.request(request);
@@ -104,7 +108,7 @@ function withWordWrap(terminal: Terminal): Terminal {
 
 /** Runs a command that acts on the world, with the streams and files of the shell that started it. */
 function terminalProgram(
-  { session, interrupt, isShared }: Surroundings,
+  { session, interrupt, isShared }: ProgramContext,
   command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
 ): Program {
   return function* (call) {
@@ -168,7 +172,7 @@ function terminalOf(
     env,
     cwd: shell.cwd,
     interrupted,
-    ...(shell.system.onlyLooks && { onlyLooks: shell.system.onlyLooks }),
+    ...(shell.system.rejectWrite && { rejectWrite: shell.system.rejectWrite }),
   };
 }
 
@@ -180,7 +184,7 @@ function withGoErrors<R>(path: string, act: (place: string) => R, shell: Call['s
   try {
     return act(shell.path(path));
   } catch (error) {
-    if (!(error instanceof FileProblem)) throw error;
+    if (!(error instanceof FileSystemError)) throw error;
     const isFolder = error.message === 'Is a directory';
     throw new FileError(`${isFolder ? 'read' : 'open'} ${path}: ${error.message.toLowerCase()}`);
   }

@@ -1,13 +1,13 @@
 // Programs of the interactive shell: `help`, which lists commands by task, and `clear`.
 
-import { unpainted } from '../../base/screen.ts';
+import { noColour } from '../../base/screen.ts';
 import { wrapped } from '../../base/wrap.ts';
 import type { Call, Program } from '../../bash/shell.ts';
-import { runWords } from '../../bash/simple.ts';
+import { runWords } from '../../bash/simple-command.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 
 /** Common tasks, each with an example command. The commands work as written, in this order. */
-export const wishes: readonly (readonly [task: string, line: string])[] = [
+export const helpExamples: readonly (readonly [task: string, line: string])[] = [
   ['list the nodes', 'docker node ls'],
   ['run a service', 'docker service create --name web -p 80:80 nginx'],
   ['list its tasks', 'docker service ps web'],
@@ -36,9 +36,9 @@ const footer =
 /** `help`, or `help docker service` for the help of a command. */
 const help: Program = function* ({ args, output, shell }) {
   if (args.length > 0) return yield* runWords(shell, [...args, '--help'], true);
-  const { paint = unpainted, columns = () => Number.POSITIVE_INFINITY } = output.screen ?? {};
-  const width = Math.max(...wishes.map(([task]) => task.length));
-  const lines = wishes.map(([task, line]) => `${task.padEnd(width)}  ${paint('cyan', line)}`);
+  const { paint = noColour, columns = () => Number.POSITIVE_INFINITY } = output.screen ?? {};
+  const width = Math.max(...helpExamples.map(([task]) => task.length));
+  const lines = helpExamples.map(([task, line]) => `${task.padEnd(width)}  ${paint('cyan', line)}`);
   yield* output.write(`${wrapped([...lines, footer].join('\n'), columns())}\n`);
   return 0;
 };
@@ -48,7 +48,7 @@ function* clear({ output }: Call): Fiber<number> {
   return 0;
 }
 
-export const typistPrograms: readonly (readonly [string, Program])[] = [
+export const interactivePrograms: readonly (readonly [string, Program])[] = [
   ['help', help],
   ['clear', clear],
 ];

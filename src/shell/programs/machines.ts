@@ -1,11 +1,11 @@
 // Programs that describe or control a machine: `hostname -I`, `uname`, `nproc`, `systemctl`, `reboot`.
 
 import type { Call, Program } from '../../bash/shell.ts';
-import { readLetters } from '../../bash/short-options.ts';
+import { parseShortOptions } from '../../bash/short-options.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
 import { addressOf, machineNamed } from '../machine.ts';
-import { inWorld, type Surroundings } from '../program-context.ts';
+import { inWorld, type ProgramContext } from '../program-context.ts';
 
 /** The time from a reboot to the engine's start, as on a small server. */
 const bootTime = 30 * second;
@@ -17,7 +17,7 @@ const kernel = '6.1.0-28-amd64';
 export function machinePrograms({
   session,
   withoutEngine,
-}: Surroundings): readonly (readonly [string, Program])[] {
+}: ProgramContext): readonly (readonly [string, Program])[] {
   const address = (host: string): string => addressOf(session.swarm, host);
   const printing = (text: (call: Call) => string): Program =>
     function* (call) {
@@ -44,7 +44,7 @@ export function machinePrograms({
   });
 
   const uname: Program = printing(({ args, shell: { host } }) => {
-    const { letters } = readLetters(
+    const { letters } = parseShortOptions(
       args.map((arg) => (arg === '--all' ? '-a' : arg)),
       '',
       'asnrvmpio',

@@ -1,18 +1,18 @@
 // Programs that reach other machines: `ssh`, `scp`, `docker-machine`, `ping`, `nc`. Any user and key is
 // accepted.
 
-import { absolute, FileProblem } from '../../bash/files.ts';
+import { absolute, FileSystemError } from '../../bash/files.ts';
 import { interact } from '../../bash/interact.ts';
-import { live, startShell } from '../../bash/lifecycle.ts';
+import { runShellToExit, startShell } from '../../bash/lifecycle.ts';
 import { until } from '../../bash/processes.ts';
 import { createShell, runScript } from '../../bash/programs.ts';
 import type { Call, Program, Shell } from '../../bash/shell.ts';
-import { readLetters } from '../../bash/short-options.ts';
+import { parseShortOptions } from '../../bash/short-options.ts';
 import { TextInput } from '../../bash/streams.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
 import { addressOf, machineNamed } from '../machine.ts';
-import { inWorld, type Surroundings } from '../program-context.ts';
+import { inWorld, type ProgramContext } from '../program-context.ts';
 
 /** The exit code of ssh for a connection error. */
 const noConnection = 255;
@@ -23,7 +23,7 @@ export function remotePrograms({
   session,
   withoutEngine,
   typing,
-}: Surroundings): readonly (readonly [string, Program])[] {
+}: ProgramContext): readonly (readonly [string, Program])[] {
   const isOn = (host: string): boolean => session.swarm.world.isUp(host) || withoutEngine.has(host);
 
   /** Resolves a target such as `root@worker1` to a machine, or to the error that ssh prints. */
@@ -52,16 +52,16 @@ export function remotePrograms({
       isInteractive: true,
     });
     login.descriptors = shell.descriptors.copy();
-    const status = yield* live(login, () => interact(login, keyboard, promptOf));
+    const status = yield* runShellToExit(login, () => interact(login, keyboard, promptOf));
     yield* shell.write(1, `Connection to ${host} closed.\n`);
     return status;
   };
 
   const ssh: Program = function* ({ args, env, input, errors, shell }) {
     // Options may come before or after the destination.
-    const before = readLetters(args, optionsWithValue, switches);
+    const before = parseShortOptions(args, optionsWithValue, switches);
     const [target = '', ...more] = before.rest;
-    const after = readLetters(more, optionsWithValue, switches);
+    const after = parseShortOptions(more, optionsWithValue, switches);
     const words = after.rest;
     const reached = reach(target);
     if ('problem' in reached) {
@@ -98,13 +98,13 @@ export function remotePrograms({
     const [, target, path = ''] = /^([^/:]+):(.*)$/s.exec(word.replace(/^scp:\/\//, '')) ?? [];
     if (target === undefined) return { host: shell.host, path: shell.path(word) };
     const reached = reach(target);
-    if ('problem' in reached) throw new FileProblem(reached.problem);
+    if ('problem' in reached) throw new FileSystemError(reached.problem);
     return { host: reached.host, path: absolute(path || '.', '/root') };
   };
 
   const scp: Program = function* ({ args, errors, shell }) {
     yield* [];
-    const { letters, rest } = readLetters(args, 'cFiJloPSX', '346ABCOpqRrsTv');
+    const { letters, rest } = parseShortOptions(args, 'cFiJloPSX', '346ABCOpqRrsTv');
     const sources = rest.slice(0, -1);
     const last = rest.at(-1);
     if (last === undefined || sources.length === 0) {
@@ -134,7 +134,7 @@ export function remotePrograms({
         files.put(isInFolder ? `${to.path}/${name}` : to.path, files.copyOf(node));
       }
     } catch (error) {
-      if (!(error instanceof FileProblem)) throw error;
+      if (!(error instanceof FileSystemError)) throw error;
       errors.print(`${error.message}\n`);
       return 1;
     }
@@ -206,7 +206,7 @@ export function remotePrograms({
 
   /** `ping -c 1 worker1`: tests whether a machine is powered on. */
   const ping: Program = function* ({ args, output, errors }) {
-    const { values, rest } = readLetters(args, 'cWiwIst', 'q46n');
+    const { values, rest } = parseShortOptions(args, 'cWiwIst', 'q46n');
     const [name = ''] = rest;
     const host = machineNamed(session, name);
     if (host === undefined) {
@@ -225,7 +225,7 @@ export function remotePrograms({
 
   /** `nc -z worker1 80`: tests whether a port is open. */
   const netcat: Program = function* (call) {
-    const { values, rest } = readLetters(call.args, 'wpsi', 'zvnutlk46');
+    const { values, rest } = parseShortOptions(call.args, 'wpsi', 'zvnutlk46');
     const [name = '', port = ''] = rest;
     const host = /^(?:localhost|127\.0\.0\.1)$/.test(name) ? call.shell.host : machineNamed(session, name);
     if (host === undefined || !/^\d+$/.test(port)) {

@@ -3,12 +3,12 @@
 import { startShell } from '../../bash/lifecycle.ts';
 import { type Signal, signals, until } from '../../bash/processes.ts';
 import type { Program } from '../../bash/shell.ts';
-import { runWords } from '../../bash/simple.ts';
+import { runWords } from '../../bash/simple-command.ts';
 import { ToolFailure, unsupported } from '../../bash/tools/failure.ts';
 import { type ToolCall, tool } from '../../bash/tools/tool.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import { second } from '../../model/duration.ts';
-import { inWorld, type Surroundings } from '../program-context.ts';
+import { inWorld, type ProgramContext } from '../program-context.ts';
 
 /** The exit code of GNU `timeout` when the command timed out. */
 const timedOut = 124;
@@ -29,7 +29,7 @@ function parseDuration(text: string): number {
     : Math.round(Number(count) * length * second);
 }
 
-export function timePrograms({ session }: Surroundings): readonly (readonly [string, Program])[] {
+export function timePrograms({ session }: ProgramContext): readonly (readonly [string, Program])[] {
   const sleep: Program = function* ({ args, errors }) {
     const duration = args.map(parseDuration).reduce((sum, each) => sum + each, 0);
     if (args.length === 0 || Number.isNaN(duration)) {

@@ -5,13 +5,13 @@ import { startShell } from '../../bash/lifecycle.ts';
 import { until } from '../../bash/processes.ts';
 import { runText } from '../../bash/programs.ts';
 import type { Program, Shell } from '../../bash/shell.ts';
-import { readLetters } from '../../bash/short-options.ts';
-import { runWords } from '../../bash/simple.ts';
+import { parseShortOptions } from '../../bash/short-options.ts';
+import { runWords } from '../../bash/simple-command.ts';
 import { Capture } from '../../bash/streams.ts';
 import { buildTime } from '../../docker/time-format.ts';
 import { formatInstant } from '../../engine/time.ts';
 import { second } from '../../model/duration.ts';
-import { inWorld, type Surroundings } from '../program-context.ts';
+import { inWorld, type ProgramContext } from '../program-context.ts';
 
 /** The minimum interval of procps, in seconds. */
 const minInterval = 0.1;
@@ -32,12 +32,12 @@ const shortNames: ReadonlyMap<string, string> = new Map([
   ['--no-wrap', '-w'],
 ]);
 
-export function watchProgram({ session, interrupt }: Surroundings): Program {
+export function watchProgram({ session, interrupt }: ProgramContext): Program {
   return function* ({ args, output, errors, shell }) {
     const short = args.map((arg) =>
       arg.replace(/^(--[a-z-]+)=?/, (all, name) => shortNames.get(name) ?? all),
     );
-    const { letters, values, rest, unknown } = readLetters(short, 'n', 'dtgexcbw');
+    const { letters, values, rest, unknown } = parseShortOptions(short, 'n', 'dtgexcbw');
     const given = Number((values.get('n') ?? '2').replace(',', '.'));
     if (rest.length === 0 || unknown !== undefined || !(given >= 0)) {
       errors.print('watch: usage: watch [-n SECONDS] [-bcdegtwx] COMMAND\n');

@@ -1,7 +1,7 @@
 // The page layout: the diagram with the timeline and the terminal below it, and a side panel.
 
 import type { JSX } from 'preact';
-import { Stage } from './diagram/diagram.tsx';
+import { Diagram } from './diagram/diagram.tsx';
 import { EditorLayer } from './editor/editor-layer.tsx';
 import { Dialogs } from './panels/dialogs.tsx';
 import { MenuLayer } from './panels/menu.tsx';
@@ -33,7 +33,7 @@ function Wide(): JSX.Element {
     >
       <Hatches />
       <Top />
-      <Stage />
+      <Diagram />
       <section class="time" aria-label={texts.value.time}>
         <Play />
         <Track />
@@ -54,7 +54,7 @@ function Phone(): JSX.Element {
       <main>
         {part.value !== 'picture' && <h1 class="unseen">{texts.value[part.value]}</h1>}
         {part.value === 'terminal' && <Glance />}
-        <Stage />
+        <Diagram />
         <Terminal />
         {part.value === 'story' && <Side />}
         {part.value === 'picture' && <Sheet />}

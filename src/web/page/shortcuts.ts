@@ -11,7 +11,7 @@ const keys: Readonly<Record<string, () => void>> = {
   ' ': playOrPause,
   ',': () => tell({ kind: 'step', by: 'event-back' }),
   '.': () => tell({ kind: 'step', by: 'event' }),
-  n: () => tell({ kind: 'step', by: 'happening' }),
+  n: () => tell({ kind: 'step', by: 'timelineEvent' }),
   '+': () => changePace(1),
   '=': () => changePace(1),
   '-': () => changePace(-1),

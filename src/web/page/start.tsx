@@ -18,11 +18,11 @@ import { notify } from './state/notices.ts';
 import { followChoices, terminal } from './state/preferences.ts';
 import { followSeeks } from './state/seek.ts';
 import { takeOutput, takePrompt } from './state/terminals.ts';
-import { answered, connect, type Post } from './state/worker-link.ts';
+import { answered, connect, type WorkerPort } from './state/worker-link.ts';
 import { branches, files, shown, takeFrame } from './state/world.ts';
 import { loadTexts, texts } from './texts/texts.ts';
 
-export function start(root: HTMLElement, worker: Post): void {
+export function start(root: HTMLElement, worker: WorkerPort): void {
   connect(worker);
   followChoices();
   watchChanges();

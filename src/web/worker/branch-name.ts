@@ -1,6 +1,6 @@
 // A branch is named after the first command that changes the swarm. Until then it has the name of its first line.
 
-import { isDeed } from '../../session/plan/changes.ts';
+import { isMutation } from '../../session/plan/changes.ts';
 import type { PageBranch } from './worlds.ts';
 
 /** @returns whether the branch has received its final name */
@@ -10,7 +10,7 @@ export function nameAfterFirstChange(branch: PageBranch): boolean {
   const { journal } = run.swarm.world;
   const change = journal
     .slice(unchangedUntil)
-    .find(({ input }) => input.kind === 'fault' || isDeed(input.body));
+    .find(({ input }) => input.kind === 'fault' || isMutation(input.body));
   branch.unchangedUntil = change === undefined ? journal.length : undefined;
   const typed = change && run.lines.findLast(({ at }) => at <= change.given);
   if (typed === undefined) return false;

@@ -1,5 +1,5 @@
 // The description of an unexpected error.
 
-export function defectText(error: unknown): string {
+export function bugText(error: unknown): string {
   return error instanceof Error ? `${error.message}\n${error.stack ?? ''}` : String(error);
 }

@@ -1,8 +1,8 @@
 // `swarmlab check` for a stack file in the page's editor. It is loaded on demand and runs in its own worker.
 
 import { ScenarioFailure } from '../../base/failure.ts';
-import { unpainted } from '../../base/screen.ts';
-import { checkAndMend } from '../../stack-check/check-with-fixes.ts';
+import { noColour } from '../../base/screen.ts';
+import { checkAndFix } from '../../stack-check/check-with-fixes.ts';
 import { reportText } from '../../stack-check/report-text.ts';
 import type { CheckProgress, CheckRequest } from '../protocol.ts';
 
@@ -11,11 +11,11 @@ export async function check(
   post: (progress: CheckProgress) => void,
 ): Promise<void> {
   try {
-    const result = await checkAndMend(
+    const result = await checkAndFix(
       { stack, text, env: new Map() },
-      { told: (trial) => post({ kind: 'trial', trial }) },
+      { onTrial: (trial) => post({ kind: 'trial', trial }) },
     );
-    post({ kind: 'report', report: reportText(result, name, unpainted), fixed: result.mended });
+    post({ kind: 'report', report: reportText(result, name, noColour), fixed: result.mended });
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     post({ kind: 'failed', reason: error.message });

@@ -1,16 +1,22 @@
 // What differs between two branches at the same moment, and why.
 
 import type { SwarmWorld } from '../../cluster/types.ts';
-import { Photographer } from '../../observe/build-view-model.ts';
-import { type Picture, totalTasks } from '../../observe/view-model.ts';
-import type { Comparison, ComparisonRow, Happening, Led, Noticed } from '../protocol.ts';
+import { ViewModelBuilder } from '../../observe/build-view-model.ts';
+import { totalTasks, type ViewModel } from '../../observe/view-model.ts';
+import type {
+  Comparison,
+  ComparisonRow,
+  DetectionTime,
+  LeadershipSummary,
+  TimelineEvent,
+} from '../protocol.ts';
 import type { Run, TypedLine } from './run.ts';
 
 /** A branch at the moment of the comparison. */
 interface Side {
   readonly run: Run;
   readonly world: SwarmWorld;
-  readonly picture: Picture;
+  readonly picture: ViewModel;
   /** The machine of each running task, where the branches diverge and now. */
   readonly before: ReadonlyMap<string, string>;
   readonly places: ReadonlyMap<string, string>;
@@ -45,19 +51,19 @@ function ownLine(run: Run, other: Run): TypedLine | undefined {
 
 function sideOf(run: Run, parted: number, at: number): Side {
   const world = run.past.at(run.swarm.world, at);
-  const picture = new Photographer().take(run.swarm.at(world));
+  const picture = new ViewModelBuilder().take(run.swarm.at(world));
   // Just before the commands that differ.
   const before = run.past.at(run.swarm.world, Math.max(0, parted - 1));
   return {
     run,
     world,
     picture,
-    before: placesOf(new Photographer().take(run.swarm.at(before))),
+    before: placesOf(new ViewModelBuilder().take(run.swarm.at(before))),
     places: placesOf(picture),
   };
 }
 
-function placesOf({ machines }: Picture): ReadonlyMap<string, string> {
+function placesOf({ machines }: ViewModel): ReadonlyMap<string, string> {
   const running = machines.flatMap(({ name, role, tasks }) =>
     // A global service has a task on each machine, and none of them moves.
     role === 'none'
@@ -73,7 +79,7 @@ function rowsOf(a: Side, b: Side, parted: number, at: number): readonly Comparis
     return { a: ofA, b: ofB, same: JSON.stringify(ofA) === JSON.stringify(ofB) };
   };
   const requests = both(({ run }) => run.tally.between(parted, at));
-  const noticed = both((side) => noticedAfter(side.run.chronicle.marks.happenings, parted, at));
+  const noticed = both((side) => noticedAfter(side.run.timeline.marks.timelineEvents, parted, at));
   return [
     { what: 'tasks', ...both(tasksOf) },
     ...(noticed.a === 'no loss' && noticed.b === 'no loss' ? [] : [{ what: 'noticed', ...noticed } as const]),
@@ -90,7 +96,7 @@ function tasksOf({ picture }: Side): readonly [running: number, wanted: number] 
   return [running, wanted];
 }
 
-function leaderOf({ picture: { leader, managers } }: Side): Led | undefined {
+function leaderOf({ picture: { leader, managers } }: Side): LeadershipSummary | undefined {
   const manager = managers.find(({ name }) => name === leader);
   return manager && { machine: manager.name, term: manager.term };
 }
@@ -106,18 +112,18 @@ function movedOf({ before, places }: Side): readonly string[] {
 }
 
 /** The time without a leader between two moments. */
-function leaderless({ chronicle }: Run, from: number, to: number): number {
-  const led = chronicle.marks.terms.map((term) =>
+function leaderless({ timeline }: Run, from: number, to: number): number {
+  const led = timeline.marks.terms.map((term) =>
     Math.max(0, Math.min(to, term.to ?? to) - Math.max(from, term.from)),
   );
   return to - from - led.reduce((sum, time) => sum + time, 0);
 }
 
 /** The time from the first power loss after `from` until the managers noticed it. */
-function noticedAfter(happenings: readonly Happening[], from: number, to: number): Noticed {
-  const lost = happenings.find(({ what, at }) => what === 'power-lost' && at >= from && at <= to);
+function noticedAfter(timelineEvents: readonly TimelineEvent[], from: number, to: number): DetectionTime {
+  const lost = timelineEvents.find(({ what, at }) => what === 'power-lost' && at >= from && at <= to);
   if (lost?.what !== 'power-lost') return 'no loss';
-  const noticed = happenings.find(
+  const noticed = timelineEvents.find(
     (each) =>
       each.what === 'believed' && each.machine === lost.machine && each.at >= lost.at && each.at <= to,
   );

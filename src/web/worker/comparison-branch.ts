@@ -1,7 +1,7 @@
 // A branch that is shown beside another one, at the same moment.
 
 import { second } from '../../model/duration.ts';
-import { Photographer } from '../../observe/build-view-model.ts';
+import { ViewModelBuilder } from '../../observe/build-view-model.ts';
 import type { Frame } from '../protocol.ts';
 import { replayTo } from './past.ts';
 import { type PastView, viewAt } from './past-view.ts';
@@ -26,8 +26,8 @@ export class ComparisonBranch {
     const { swarm, requests } = this.#past ?? this.run;
     const legs = requests.take();
     return {
-      picture: new Photographer().take(swarm),
-      marks: this.run.chronicle.marks,
+      picture: new ViewModelBuilder().take(swarm),
+      marks: this.run.timeline.marks,
       ...(legs.length > 0 && { requests: legs }),
     };
   }

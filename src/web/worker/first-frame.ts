@@ -4,14 +4,14 @@
 import { assembleSwarm } from '../../cluster/bootstrap.ts';
 import { Swarm } from '../../cluster/swarm.ts';
 import { clusterShape } from '../../lab/cluster.ts';
-import { Photographer } from '../../observe/build-view-model.ts';
+import { ViewModelBuilder } from '../../observe/build-view-model.ts';
 import type { Plan } from '../../session/plan/plan.ts';
 import type { Frame } from '../protocol.ts';
 
 export function firstFrame({ seed, cluster, fresh = false }: Plan): Frame {
   const swarm = Swarm.create(seed, clusterShape(cluster));
   if (!fresh) assembleSwarm(swarm);
-  const { machines, ...picture } = new Photographer().take(swarm);
+  const { machines, ...picture } = new ViewModelBuilder().take(swarm);
   return {
     now: picture.now,
     end: picture.now,

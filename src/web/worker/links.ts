@@ -2,17 +2,17 @@
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import { millisecond } from '../../model/duration.ts';
-import type { LinkPicture } from '../protocol.ts';
+import type { LinkViewModel } from '../protocol.ts';
 
 /** The latency from which a link is drawn as slow, in microseconds. */
 const slowLink = 20 * millisecond;
 /** With more machines than this, there are too many links to draw. */
 const mostWired = 60;
 
-export function linksOf({ machines, world }: Swarm): readonly LinkPicture[] {
+export function linksOf({ machines, world }: Swarm): readonly LinkViewModel[] {
   if (machines.length > mostWired) return [];
   return machines.flatMap(({ name: from }) =>
-    machines.flatMap(({ name: to }): readonly LinkPicture[] => {
+    machines.flatMap(({ name: to }): readonly LinkViewModel[] => {
       if (from === to) return [];
       if (world.isCut(from, to)) return [{ from, to, state: 'cut' }];
       return world.latency(from, to) >= slowLink ? [{ from, to, state: 'slow' }] : [];

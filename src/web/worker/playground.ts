@@ -7,14 +7,14 @@ import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
 import { typedCommands } from '../../explain/typed-commands.ts';
 import { hour } from '../../model/duration.ts';
-import { Photographer } from '../../observe/build-view-model.ts';
-import type { Picture } from '../../observe/view-model.ts';
+import { ViewModelBuilder } from '../../observe/build-view-model.ts';
+import type { ViewModel } from '../../observe/view-model.ts';
 import { complete } from '../../shell/completion.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Answers, Branch, Frame, Question, ToPage, ToWorker, WorldSource } from '../protocol.ts';
 import { clickMark } from '../protocol.ts';
 import { nameAfterFirstChange } from './branch-name.ts';
-import { defectText } from './bug-text.ts';
+import { bugText } from './bug-text.ts';
 import { compare } from './compare.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
 import { linksOf } from './links.ts';
@@ -22,7 +22,7 @@ import { replayTo } from './past.ts';
 import { type PastView, viewAt } from './past-view.ts';
 import { query } from './query.ts';
 import { Run } from './run.ts';
-import { Told } from './sent-state.ts';
+import { SentState } from './sent-state.ts';
 import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { type PreparedRun, prepareVariation, sameUntil } from './what-if.ts';
@@ -85,8 +85,8 @@ export class Playground {
   #behind = false;
   /** A frame of thousands of machines is slow to build, so the simulation gets as much time between two frames. */
   #nextFrame = 0;
-  #viewBuilder = new Photographer();
-  readonly #sent = new Told();
+  #viewBuilder = new ViewModelBuilder();
+  readonly #sent = new SentState();
   readonly #terminals: TerminalFeed;
   /** The last replay up to a moment in the past. Queries and a new branch at that moment share it. */
   #replay: { readonly of: Run; readonly run: Run } | undefined;
@@ -229,7 +229,7 @@ export class Playground {
 
   /** Starts slow motion if an election has just started. @returns whether it did */
   #detectElection(): boolean {
-    const { campaigns, isLed } = this.#run.chronicle;
+    const { campaigns, isLed } = this.#run.timeline;
     const isNew = campaigns > this.#campaigns;
     this.#campaigns = campaigns;
     if (isLed) this.#slowUntil = 0;
@@ -309,8 +309,8 @@ export class Playground {
     this.#replay = undefined;
     this.#past = undefined;
     this.#remainder = 0;
-    this.#campaigns = this.#run.chronicle.campaigns;
-    this.#viewBuilder = new Photographer();
+    this.#campaigns = this.#run.timeline.campaigns;
+    this.#viewBuilder = new ViewModelBuilder();
     this.#sent.forget();
     this.#sendBranches();
   }
@@ -330,18 +330,18 @@ export class Playground {
     else replayTo(past.world, world, to);
   }
 
-  async #step(by: 'event' | 'event-back' | 'happening'): Promise<void> {
+  async #step(by: 'event' | 'event-back' | 'timelineEvent'): Promise<void> {
     this.#speed = 0;
     const run = this.#run;
     const { world } = run.swarm;
-    if (by === 'happening') {
+    if (by === 'timelineEvent') {
       const isNext = ({ at }: { readonly at: number }): boolean => at > this.#now;
-      const next = run.chronicle.marks.happenings.find(isNext);
+      const next = run.timeline.marks.timelineEvents.find(isNext);
       if (next !== undefined) this.#seek(next.at);
       else {
         this.#past = undefined;
-        const { happened } = run.chronicle;
-        await run.advance(run.now + maxLookAhead, () => run.chronicle.happened === happened);
+        const { happened } = run.timeline;
+        await run.advance(run.now + maxLookAhead, () => run.timeline.happened === happened);
       }
       return;
     }
@@ -431,7 +431,7 @@ export class Playground {
   }
 
   readonly #reportBug = (error: unknown): void => {
-    this.#post({ kind: 'notice', notice: { what: 'broken', text: defectText(error) } });
+    this.#post({ kind: 'notice', notice: { what: 'broken', text: bugText(error) } });
   };
 
   #sendBranches(): void {
@@ -465,7 +465,7 @@ export class Playground {
       end: run.now,
       speed: this.#actualSpeed,
       behind: this.#behind,
-      ...this.#sent.news(swarm.world, picture, machines, run.chronicle.marks, linksOf(swarm)),
+      ...this.#sent.news(swarm.world, picture, machines, run.timeline.marks, linksOf(swarm)),
       machineCount: machines.length,
       flights: flights.take(),
       ...(legs.length > 0 && { requests: legs }),
@@ -477,6 +477,6 @@ export class Playground {
   }
 }
 
-function objectCount(machines: Picture['machines'], { waiting }: Pick<Picture, 'waiting'>): number {
+function objectCount(machines: ViewModel['machines'], { waiting }: Pick<ViewModel, 'waiting'>): number {
   return machines.reduce((sum, { tasks }) => sum + 1 + tasks.length, waiting.length);
 }

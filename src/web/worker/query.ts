@@ -4,15 +4,15 @@
 import { builtins } from '../../bash/builtins/builtins.ts';
 import { FileNode, type FileTree, Folder, type Node } from '../../bash/files.ts';
 import { isUnfinished, Keyboard } from '../../bash/interact.ts';
-import { evaluateText, live } from '../../bash/lifecycle.ts';
+import { evaluateText, runShellToExit } from '../../bash/lifecycle.ts';
 import { createShell } from '../../bash/programs.ts';
 import type { Shell } from '../../bash/shell.ts';
 import { Descriptors, Printer } from '../../bash/streams.ts';
-import { type CommandNode, read, SyntaxProblem, type WordNode } from '../../bash/syntax.ts';
+import { type CommandNode, parseBash, ShellSyntaxError, type WordNode } from '../../bash/syntax.ts';
 import { Tools } from '../../bash/tools/tools.ts';
 import { second } from '../../model/duration.ts';
 import { Session } from '../../session/session.ts';
-import { place } from '../../shell/machine-files.ts';
+import { scriptFolder } from '../../shell/machine-files.ts';
 import { Interrupt } from '../../shell/program-context.ts';
 import { LabSystem, loginEnvironment, promptAt } from '../../shell/system.ts';
 import { type Run, screen } from './run.ts';
@@ -55,7 +55,7 @@ export function query(run: Run, machine: string, line: string): string | undefin
   let isRejected = false;
   const system = {
     ...lab,
-    onlyLooks: () => {
+    rejectWrite: () => {
       isRejected = true;
     },
   };
@@ -68,14 +68,14 @@ export function query(run: Run, machine: string, line: string): string | undefin
       createShell(system, proc, {
         name: 'bash',
         host,
-        cwd: place,
+        cwd: scriptFolder,
         env: loginEnvironment,
         isInteractive: true,
       });
     shell.descriptors.set(0, keyboard);
     shell.descriptors.set(1, printer);
     shell.descriptors.set(2, printer);
-    return live(shell, () => evaluateText(shell, line));
+    return runShellToExit(shell, () => evaluateText(shell, line));
   });
 
   const deadline = run.now + timeout;
@@ -111,13 +111,13 @@ function looksReadOnly(line: string, shell: Shell | undefined, files: FileTree):
   let result = true;
   try {
     // The replacer visits every node, also those inside command substitutions.
-    JSON.stringify(read(line), (key, value) => {
+    JSON.stringify(parseBash(line), (key, value) => {
       if (key === 'background' && value === true) result = false;
       if (key === 'commands' && !value.every(isReader)) result = false;
       return value;
     });
   } catch (error) {
-    if (!(error instanceof SyntaxProblem)) throw error;
+    if (!(error instanceof ShellSyntaxError)) throw error;
   }
   return result;
 }

@@ -14,7 +14,7 @@ interface Count {
   ended: number;
 }
 
-export class Tally implements Watcher<SwarmTypes> {
+export class RequestCounter implements Watcher<SwarmTypes> {
   readonly #world: SwarmWorld;
   readonly #counts: Count[] = [];
 

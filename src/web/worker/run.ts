@@ -3,23 +3,23 @@
 import type { Screen } from '../../base/screen.ts';
 import { quoted } from '../../base/shell-words.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
-import type { Beginning } from '../../lab/world-setup.ts';
+import type { WorldSetup } from '../../lab/world-setup.ts';
 import { withInput } from '../../session/plan/input.ts';
 import { Session } from '../../session/session.ts';
-import { place } from '../../shell/machine-files.ts';
+import { scriptFolder } from '../../shell/machine-files.ts';
 import { Terminals } from '../../shell/terminals.ts';
 import { clickMark, maxFileLength, type UserFile } from '../protocol.ts';
 import { Flights } from './messages.ts';
 import { Past } from './past.ts';
-import { Tally } from './request-counts.ts';
+import { RequestCounter } from './request-counts.ts';
 import { Requests } from './requests.ts';
 import type { ServerRun } from './server-run.ts';
-import { Chronicle } from './timeline.ts';
+import { Timeline } from './timeline.ts';
 import { Transcript } from './transcript.ts';
 
 /** The starting point of a run. */
 export type Base =
-  | { readonly kind: 'cluster'; readonly beginning: Beginning }
+  | { readonly kind: 'cluster'; readonly beginning: WorldSetup }
   /** The text of a saved session. */
   | { readonly kind: 'session'; readonly text: string };
 
@@ -50,14 +50,14 @@ export class Run {
   served: ServerRun | undefined;
   /** The length of the world's journal before the server's first input. */
   #journalOffset: number | undefined;
-  chronicle: Chronicle;
+  timeline: Timeline;
   requests: Requests;
-  tally: Tally;
+  tally: RequestCounter;
   past: Past;
 
   constructor(base: Base) {
     this.base = base;
-    const first: Beginning = { seed: '1', cluster: { managers: 1 }, fresh: true };
+    const first: WorldSetup = { seed: '1', cluster: { managers: 1 }, fresh: true };
     this.session = new Session(base.kind === 'cluster' ? base.beginning : first);
     if (base.kind === 'session') this.session.load(base.text);
     this.terminals = new Terminals({
@@ -65,9 +65,9 @@ export class Run {
       print: (machine, text) => this.print(machine, text),
       screen,
     });
-    [this.chronicle, this.requests, this.tally, this.past] = this.#observe();
+    [this.timeline, this.requests, this.tally, this.past] = this.#observe();
     // `lab cluster` and similar commands switch to another world, whose time starts again.
-    this.session.onWorld(() => {
+    this.session.onWorldReplaced(() => {
       const { session } = this;
       this.base =
         session.swarm.world.origin === undefined
@@ -75,7 +75,7 @@ export class Run {
           : { kind: 'session', text: session.save() };
       this.lines = [...this.#linesThatWriteFiles(), ...this.#restOfLine()];
       for (const transcript of this.transcripts.values()) transcript.restartClock();
-      [this.chronicle, this.requests, this.tally, this.past] = this.#observe();
+      [this.timeline, this.requests, this.tally, this.past] = this.#observe();
     });
   }
 
@@ -87,7 +87,7 @@ export class Run {
   #restOfLine(): TypedLine[] {
     const { now } = this;
     if (this.base.kind === 'cluster') {
-      const begun = this.session.typed?.until(now) ?? [];
+      const begun = this.session.history?.until(now) ?? [];
       const machine = this.#firstMachine;
       const last = this.lines.at(-1);
       // A script has started the world, so the script is run again.
@@ -115,7 +115,7 @@ export class Run {
 
   /** The files at the top of the folder that all machines share. */
   get files(): readonly UserFile[] {
-    const folder = this.terminals.filesOf(this.#firstMachine).find(place);
+    const folder = this.terminals.filesOf(this.#firstMachine).find(scriptFolder);
     if (folder?.kind !== 'folder') return [];
     return [...folder.entries].flatMap(([name, node]) =>
       node.kind === 'file' && node.text.length <= maxFileLength ? [{ name, text: node.text }] : [],
@@ -132,7 +132,7 @@ export class Run {
 
   type(machine: string, text: string, clicked: boolean): void {
     this.lines.push({ at: this.now, machine, text, clicked });
-    this.chronicle.typed(machine, text, clicked);
+    this.timeline.typed(machine, text, clicked);
     if (clicked && this.terminals.promptOf(machine) !== undefined) this.print(machine, clickMark);
     this.terminals.type(machine, text);
   }
@@ -182,9 +182,13 @@ export class Run {
   }
 
   /** Attaches the observers to the world that the session has just entered. */
-  #observe(): readonly [Chronicle, Requests, Tally, Past] {
+  #observe(): readonly [Timeline, Requests, RequestCounter, Past] {
     const { swarm } = this.session;
-    const watchers = [new Chronicle(swarm), new Requests(swarm.world), new Tally(swarm.world)] as const;
+    const watchers = [
+      new Timeline(swarm),
+      new Requests(swarm.world),
+      new RequestCounter(swarm.world),
+    ] as const;
     for (const watcher of [...watchers, this.flights]) swarm.watch(watcher);
     return [...watchers, new Past(swarm.world)];
   }

@@ -1,13 +1,13 @@
 // Remembers what was last sent to the page, so that frames carry only changes.
 
 import type { SwarmWorld } from '../../cluster/types.ts';
-import type { MachinePicture, Picture } from '../../observe/view-model.ts';
-import type { Frame, LinkPicture, Marks } from '../protocol.ts';
+import type { MachineViewModel, ViewModel } from '../../observe/view-model.ts';
+import type { Frame, LinkViewModel, Marks } from '../protocol.ts';
 
-export class Told {
+export class SentState {
   #world: SwarmWorld | undefined;
   #events = -1;
-  #machines: readonly MachinePicture[] = [];
+  #machines: readonly MachineViewModel[] = [];
   #marks: Marks | undefined;
   #links = '';
   #frame = '';
@@ -23,10 +23,10 @@ export class Told {
   /** The parts of a frame that are new. */
   news(
     world: SwarmWorld,
-    picture: Omit<Picture, 'machines'>,
-    machines: readonly MachinePicture[],
+    picture: Omit<ViewModel, 'machines'>,
+    machines: readonly MachineViewModel[],
     marks: Marks,
-    links: readonly LinkPicture[],
+    links: readonly LinkViewModel[],
   ): Pick<Frame, 'picture' | 'machines' | 'marks' | 'links'> {
     const isNew = world !== this.#world || picture.events !== this.#events;
     const changed = machines.flatMap((machine, place) =>

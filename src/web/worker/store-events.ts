@@ -3,19 +3,23 @@
 import type { Node } from '../../model/objects.ts';
 import { predefinedLabel } from '../../model/validate.ts';
 import type { StoreEvent } from '../../store/event.ts';
-import type { Happening } from '../protocol.ts';
+import type { TimelineEvent } from '../protocol.ts';
 
 /** An entry of the timeline without its time. */
-export type Untimed = Happening extends infer H ? (H extends Happening ? Omit<H, 'at'> : never) : never;
+export type UntimedEvent = TimelineEvent extends infer H
+  ? H extends TimelineEvent
+    ? Omit<H, 'at'>
+    : never
+  : never;
 
 const implicitLabels = ['com.docker.stack.namespace', predefinedLabel];
 
-export function nodeChanges(event: StoreEvent<'node'>): readonly Untimed[] {
+export function nodeChanges(event: StoreEvent<'node'>): readonly UntimedEvent[] {
   if (event.action === 'create') return [];
   if (event.action === 'remove') return [{ what: 'node-removed', machine: hostnameOf(event.before) }];
   const { before, after } = event;
   const machine = hostnameOf(after);
-  const changes: Untimed[] = [];
+  const changes: UntimedEvent[] = [];
   const { state } = after.status;
   // After every election all nodes are unknown for some seconds, which is not worth an entry.
   const isNotable = state === 'down' || (state === 'ready' && before.status.state === 'down');
@@ -31,7 +35,7 @@ export function nodeChanges(event: StoreEvent<'node'>): readonly Untimed[] {
 
 export function objectChanges(
   event: StoreEvent<'network' | 'secret' | 'config' | 'volume'>,
-): readonly Untimed[] {
+): readonly UntimedEvent[] {
   if (event.action === 'update') return [];
   const { spec } = event.action === 'create' ? event.after : event.before;
   // These come with `docker swarm init` or with a stack, which have their own entries.

@@ -1,6 +1,6 @@
 // Keeps the page's terminals and file list in step with the run and the moment that are shown.
 
-import { place } from '../../shell/machine-files.ts';
+import { scriptFolder } from '../../shell/machine-files.ts';
 import { promptAt } from '../../shell/system.ts';
 import type { ToPage, UserFile } from '../protocol.ts';
 import type { Run } from './run.ts';
@@ -34,7 +34,7 @@ export class TerminalFeed {
     for (const { name: machine } of run.swarm.machines) {
       // The past always accepts a command.
       const prompt =
-        now < run.now ? promptAt({ host: machine, cwd: place }) : run.terminals.promptOf(machine);
+        now < run.now ? promptAt({ host: machine, cwd: scriptFolder }) : run.terminals.promptOf(machine);
       if (this.#prompts.has(machine) && this.#prompts.get(machine) === prompt) continue;
       this.#prompts.set(machine, prompt);
       this.#post({ kind: 'prompt', machine, prompt });

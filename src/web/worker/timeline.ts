@@ -11,7 +11,7 @@ import { equalData } from '../../model/equal.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import { countTasks } from '../../model/service-counts.ts';
 import { TaskState } from '../../model/state.ts';
-import { beginning, faultText } from '../../observe/fault-text.ts';
+import { capitalizeFaultText, faultText } from '../../observe/fault-text.ts';
 import { majorityOf, quorumOf, raftGroups, reachableFrom } from '../../observe/raft-groups.ts';
 import { runsOn } from '../../observe/running.ts';
 import { isUnschedulable, stackOf } from '../../observe/service-view.ts';
@@ -23,9 +23,9 @@ import type { Watcher } from '../../sim/world.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
 import { reader } from '../../store/store.ts';
-import type { Happening, Marks } from '../protocol.ts';
+import type { Marks, TimelineEvent } from '../protocol.ts';
 import { Spans } from './spans.ts';
-import { nodeChanges, objectChanges, type Untimed } from './store-events.ts';
+import { nodeChanges, objectChanges, type UntimedEvent } from './store-events.ts';
 
 interface Term {
   readonly from: number;
@@ -39,9 +39,9 @@ const failureInterval = 20 * second;
 /** Tasks that move from one machine within this time share an entry. */
 const moveWindow = 3 * second;
 
-export class Chronicle implements Watcher<SwarmTypes> {
+export class Timeline implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
-  readonly #happenings: Happening[] = [];
+  readonly #timelineEvents: TimelineEvent[] = [];
   readonly #terms: Term[] = [];
   readonly #busy = new Spans();
   readonly #missing = new Spans();
@@ -73,11 +73,11 @@ export class Chronicle implements Watcher<SwarmTypes> {
     this.#touchAll();
     this.handled();
     // The initial state gets no entries.
-    this.#happenings.length = 0;
+    this.#timelineEvents.length = 0;
   }
 
   /** Takes over the entries up to `until`, where this run has branched from another. */
-  recall({ terms, happenings, busy, missing }: Marks, until: number): void {
+  recall({ terms, timelineEvents, busy, missing }: Marks, until: number): void {
     const isEarlier = ({ from }: { readonly from: number }): boolean => from < until;
     const before = terms.filter(isEarlier).map((term) => ({ ...term }));
     const last = before.at(-1);
@@ -85,7 +85,7 @@ export class Chronicle implements Watcher<SwarmTypes> {
     if (last !== undefined && now?.term === last.term) this.#terms.splice(0, 1, { ...last });
     else if (last !== undefined) this.#terms.unshift(last);
     this.#terms.unshift(...before.slice(0, -1));
-    this.#happenings.unshift(...happenings.filter(({ at }) => at <= until));
+    this.#timelineEvents.unshift(...timelineEvents.filter(({ at }) => at <= until));
     this.#busy.recall(busy.filter(isEarlier), until);
     this.#missing.recall(missing.filter(isEarlier), until);
     this.#marks = undefined;
@@ -95,7 +95,7 @@ export class Chronicle implements Watcher<SwarmTypes> {
   get marks(): Marks {
     this.#marks ??= {
       terms: this.#terms.map((term) => ({ ...term })),
-      happenings: [...this.#happenings],
+      timelineEvents: [...this.#timelineEvents],
       busy: this.#busy.list(),
       missing: this.#missing.list(),
     };
@@ -104,7 +104,7 @@ export class Chronicle implements Watcher<SwarmTypes> {
 
   /** The number of entries. */
   get happened(): number {
-    return this.#happenings.length;
+    return this.#timelineEvents.length;
   }
 
   get isLed(): boolean {
@@ -126,7 +126,10 @@ export class Chronicle implements Watcher<SwarmTypes> {
     if (body.kind === 'crash') this.#crash(body.host);
     else if (body.kind === 'restart') this.#record({ what: 'power-back', machine: body.host });
     else if (body.kind === 'heal') this.#record({ what: 'mended' });
-    else this.#record(cutOff(body) ?? { what: 'fault', text: beginning(faultText(body)), fault: body });
+    else
+      this.#record(
+        cutOff(body) ?? { what: 'fault', text: capitalizeFaultText(faultText(body)), fault: body },
+      );
     this.#checksQuorum = true;
     this.#touchAll();
   }
@@ -234,8 +237,8 @@ export class Chronicle implements Watcher<SwarmTypes> {
     if (current !== undefined) current.to ??= this.#now;
   }
 
-  #record(entry: Untimed): void {
-    this.#happenings.push({ at: this.#now, ...entry });
+  #record(entry: UntimedEvent): void {
+    this.#timelineEvents.push({ at: this.#now, ...entry });
     this.#marks = undefined;
   }
 
@@ -298,11 +301,15 @@ export class Chronicle implements Watcher<SwarmTypes> {
     if (previous === undefined || previous.nodeId === '' || !isUnusable(state.get('node', previous.nodeId)))
       return;
     const [from, to, name] = [hostOf(state, previous), hostOf(state, task), cardName(task)];
-    for (let i = this.#happenings.length - 1; i >= 0; i -= 1) {
-      const entry = this.#happenings[i];
+    for (let i = this.#timelineEvents.length - 1; i >= 0; i -= 1) {
+      const entry = this.#timelineEvents[i];
       if (entry === undefined || this.#now - entry.at > moveWindow) break;
       if (entry.what !== 'moved' || entry.from !== from) continue;
-      this.#happenings[i] = { ...entry, tasks: [...entry.tasks, name], to: [...new Set([...entry.to, to])] };
+      this.#timelineEvents[i] = {
+        ...entry,
+        tasks: [...entry.tasks, name],
+        to: [...new Set([...entry.to, to])],
+      };
       this.#marks = undefined;
       return;
     }
@@ -376,7 +383,7 @@ function isReported({ status, desiredState }: Task): boolean {
 }
 
 /** A partition that isolates one machine. */
-function cutOff(fault: Fault): Untimed | undefined {
+function cutOff(fault: Fault): UntimedEvent | undefined {
   if (fault.kind !== 'partition' || fault.groups.length !== 2) return undefined;
   const alone = fault.groups.find(({ length }) => length === 1)?.[0];
   return alone === undefined ? undefined : { what: 'cut-off', machine: alone };

@@ -8,14 +8,18 @@ import { diagnose } from '../../explain/explain.ts';
 import { RunRecord } from '../../explain/record.ts';
 import type { ReplayableRun } from '../../explain/replay.ts';
 import type { TypedCommand } from '../../explain/typed-commands.ts';
-import type { Explained } from '../protocol.ts';
-import { defectText } from './bug-text.ts';
+import type { PageExplanation } from '../protocol.ts';
+import { bugText } from './bug-text.ts';
 
 /** Explains a subject at the run's current time. Rejects with a `ScenarioFailure` if the subject is unknown. */
-export type Why = (run: ReplayableRun, subject: string, typed: readonly TypedCommand[]) => Promise<Explained>;
+export type Why = (
+  run: ReplayableRun,
+  subject: string,
+  typed: readonly TypedCommand[],
+) => Promise<PageExplanation>;
 
 /** A request to the explainer thread. */
-export interface Inquiry {
+export interface ExplainRequest {
   readonly id: number;
   readonly subject: string;
   readonly typed: readonly TypedCommand[];
@@ -24,7 +28,7 @@ export interface Inquiry {
 }
 
 export type Finding = { readonly id: number } & (
-  | { readonly explanation: Explained }
+  | { readonly explanation: PageExplanation }
   | { readonly refused: string }
   | { readonly broken: string }
 );
@@ -34,18 +38,18 @@ export async function whyHere(
   run: ReplayableRun,
   subject: string,
   typed: readonly TypedCommand[],
-): Promise<Explained> {
+): Promise<PageExplanation> {
   return answerFrom(RunRecord.of(run, typed), subject);
 }
 
-function answerFrom(record: RunRecord, subject: string): Explained {
+function answerFrom(record: RunRecord, subject: string): PageExplanation {
   const diagnosis = diagnose(record, subject);
   return { ...localize(diagnosis, english), diagnosis };
 }
 
 /** The sending side of the explainer thread. */
 export interface Thread {
-  postMessage(question: Inquiry): void;
+  postMessage(question: ExplainRequest): void;
 }
 
 /** Explains in another thread. @param start starts it at the first request, with a callback for its responses */
@@ -60,7 +64,7 @@ export function whyThere(start: (onFinding: (finding: Finding) => void) => Threa
   };
   return async ({ seed, journal, handled, now, digest, origin }, subject, typed) => {
     asked += 1;
-    const inquiry: Inquiry = {
+    const inquiry: ExplainRequest = {
       id: asked,
       subject,
       typed,
@@ -89,7 +93,7 @@ export class Explainer {
   /** Caches the last record, because the next request is usually about the same moment. */
   #last: { readonly key: string; readonly record: RunRecord } | undefined;
 
-  answer({ id, subject, typed, run }: Inquiry): Finding {
+  answer({ id, subject, typed, run }: ExplainRequest): Finding {
     try {
       if (run.origin !== 'as before') this.#origin = run.origin;
       return {
@@ -98,7 +102,7 @@ export class Explainer {
       };
     } catch (error) {
       if (error instanceof ScenarioFailure) return { id, refused: error.message };
-      return { id, broken: defectText(error) };
+      return { id, broken: bugText(error) };
     }
   }
 

@@ -7,10 +7,10 @@ import {
   type ToPage,
   type ToWorker,
 } from '../protocol.ts';
-import { defectText } from './bug-text.ts';
+import { bugText } from './bug-text.ts';
 import { firstFrame } from './first-frame.ts';
 import type { Playground } from './playground.ts';
-import type { Finding, Inquiry, Thread } from './why.ts';
+import type { ExplainRequest, Finding, Thread } from './why.ts';
 
 /** The time after which a turn yields to the page's messages, in milliseconds. */
 const turnBudget = 14;
@@ -37,11 +37,11 @@ function startExplainer(hear: (finding: Finding) => void): Thread {
 }
 
 async function explain(): Promise<void> {
-  const questions: Inquiry[] = [];
-  let answer = (question: Inquiry): void => {
+  const questions: ExplainRequest[] = [];
+  let answer = (question: ExplainRequest): void => {
     questions.push(question);
   };
-  self.addEventListener('message', ({ data }: MessageEvent<Inquiry>) => answer(data));
+  self.addEventListener('message', ({ data }: MessageEvent<ExplainRequest>) => answer(data));
   const { Explainer } = await import('./playground.ts');
   const explainer = new Explainer();
   answer = (question) => self.postMessage(explainer.answer(question));
@@ -54,7 +54,7 @@ async function runCheck({ data }: MessageEvent<CheckRequest>): Promise<void> {
     const { check } = await import('./check.ts');
     await check(data, report);
   } catch (error) {
-    report({ kind: 'failed', reason: defectText(error) });
+    report({ kind: 'failed', reason: bugText(error) });
   }
 }
 
@@ -103,6 +103,6 @@ async function turn(open: Playground): Promise<void> {
 }
 
 function reportBug(error: unknown): void {
-  const text = defectText(error);
+  const text = bugText(error);
   post({ kind: 'notice', notice: noMemory.test(text) ? { what: 'full' } : { what: 'broken', text } });
 }

@@ -3,8 +3,8 @@
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
 import { readRealSwarm } from '../../lab/real-swarm/cluster.ts';
-import { isInspected } from '../../lab/real-swarm/read.ts';
-import type { Beginning } from '../../lab/world-setup.ts';
+import { isInspectOutput } from '../../lab/real-swarm/read.ts';
+import type { WorldSetup } from '../../lab/world-setup.ts';
 import { formatDuration, parseDuration } from '../../model/duration.ts';
 import { scriptText } from '../../session/export/script-text.ts';
 import { linkText, NewerLink, readLink } from '../../session/plan/link.ts';
@@ -35,13 +35,13 @@ interface SavedPage {
   })[];
 }
 
-export interface Opened {
+export interface OpenedWorld {
   readonly branches?: readonly PageBranch[];
   readonly shown?: number;
   readonly notice?: Notice;
 }
 
-export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>): Promise<Opened> {
+export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>): Promise<OpenedWorld> {
   try {
     switch (source.kind) {
       case 'plan':
@@ -64,18 +64,18 @@ export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>):
   }
 }
 
-async function openFile(text: string): Promise<Opened> {
+async function openFile(text: string): Promise<OpenedWorld> {
   if (isPlan(text)) return await openPlan(readPlan(text));
   const page = pageIn(text);
   if (page !== undefined) return await openPage(page);
-  if (isInspected(text)) {
+  if (isInspectOutput(text)) {
     const { cluster } = readRealSwarm(text);
     return await openPlan({ swarmlab: 'plan', version: 1, seed: '1', cluster, lines: [] });
   }
   return { branches: [{ name: 'main', run: new Run({ kind: 'session', text }) }] };
 }
 
-async function openPlan(plan: Plan): Promise<Opened> {
+async function openPlan(plan: Plan): Promise<OpenedWorld> {
   const { seed, cluster, fresh = false, until } = plan;
   const run = new Run({ kind: 'cluster', beginning: { seed, cluster, fresh } });
   const first = run.swarm.machines[0]?.name ?? '';
@@ -90,7 +90,7 @@ async function openPlan(plan: Plan): Promise<Opened> {
   return { branches: [{ name: 'main', run }] };
 }
 
-async function openPage({ branches, shown }: SavedPage): Promise<Opened> {
+async function openPage({ branches, shown }: SavedPage): Promise<OpenedWorld> {
   if (branches[shown] === undefined) throw new ScenarioFailure('the stored world has no branch to show.');
   const opened: PageBranch[] = [];
   for (const { base, lines, end, ...branch } of branches) {
@@ -166,7 +166,7 @@ function planOf({ base, lines, now }: Run): Plan {
       'this world began with a saved session, which is too large for a link or a plan: save it as a session',
     );
   }
-  const { seed, cluster, fresh }: Beginning = base.beginning;
+  const { seed, cluster, fresh }: WorldSetup = base.beginning;
   return {
     swarmlab: 'plan',
     version: 1,

@@ -6,25 +6,25 @@ import { QueueEvents, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { release } from '../../../src/base/release.ts';
-import { drawPlan } from '../../../src/campaign/generate.ts';
+import { generatePlan } from '../../../src/campaign/generate.ts';
 import { outcomeOf, type SeedOutcome } from '../../../src/campaign/outcome.ts';
 import { type Campaign, runOnQueue } from '../../../src/campaign/queue/campaign.ts';
 import { runWorker } from '../../../src/campaign/queue/worker.ts';
-import { tryAndVary } from '../../../src/campaign/vary.ts';
+import { runWithVariations } from '../../../src/campaign/vary.ts';
 import type { Plan } from '../../../src/session/plan/plan.ts';
 import { withProperties } from '../../../src/session/properties/lines.ts';
 import { cli } from '../../built.ts';
 import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
 
 const drawn = (from: number, to: number) =>
-  Array.from({ length: to - from + 1 }, (_, i) => drawPlan(String(from + i)));
+  Array.from({ length: to - from + 1 }, (_, i) => generatePlan(String(from + i)));
 
 /** A property that is violated. */
-const broken = withProperties(drawPlan('9'), ['web.running >= 99']);
+const broken = withProperties(generatePlan('9'), ['web.running >= 99']);
 
 async function locally(plans: readonly Plan[]): Promise<readonly SeedOutcome[]> {
   const outcomes = [];
-  for (const plan of plans) outcomes.push(outcomeOf(plan.seed, await tryAndVary(plan)));
+  for (const plan of plans) outcomes.push(outcomeOf(plan.seed, await runWithVariations(plan)));
   return outcomes;
 }
 
@@ -48,12 +48,12 @@ describe.skipIf(!hasRedis)('a queue', () => {
     const said: string[] = [];
     const trouble = await runOnQueue(redis.address, {
       plans,
-      say: (text) => said.push(text),
+      onMessage: (text) => said.push(text),
       stop: new AbortController().signal,
       ...options,
-      hear: (outcome) => {
+      onOutcome: (outcome) => {
         outcomes.push(outcome);
-        options.hear?.(outcome);
+        options.onOutcome?.(outcome);
       },
     }).then(
       () => undefined,
@@ -101,7 +101,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
       isHit = true;
       void redis.stop().then(() => redis.start());
     };
-    const { outcomes, said, trouble } = await run(plans, { hear });
+    const { outcomes, said, trouble } = await run(plans, { onOutcome: hear });
     expect(outcomes).toEqual(await locally(plans));
     expect(trouble).toBeUndefined();
     expect(said).toEqual([expect.stringContaining('does not answer'), expect.stringMatching(/ is back$/)]);
@@ -109,7 +109,10 @@ describe.skipIf(!hasRedis)('a queue', () => {
 
   test('what was found before Redis went for good is not lost', async () => {
     await startWorker(redis.address);
-    const { outcomes, trouble } = await run(drawn(1, 20), { hear: () => void redis.stop(), patience: 100 });
+    const { outcomes, trouble } = await run(drawn(1, 20), {
+      onOutcome: () => void redis.stop(),
+      patience: 100,
+    });
     expect(outcomes.length).toBeGreaterThan(0);
     expect(outcomes).toEqual(await locally(drawn(1, 20).slice(0, outcomes.length)));
     expect(trouble).toBe(
@@ -120,7 +123,10 @@ describe.skipIf(!hasRedis)('a queue', () => {
   test('a stopped campaign removes the shards that no worker has started', async () => {
     await startWorker(redis.address);
     const stop = new AbortController();
-    const { outcomes, trouble } = await run(drawn(1, 40), { hear: () => stop.abort(), stop: stop.signal });
+    const { outcomes, trouble } = await run(drawn(1, 40), {
+      onOutcome: () => stop.abort(),
+      stop: stop.signal,
+    });
     expect(trouble).toBeUndefined();
     expect(outcomes.length).toBeGreaterThan(0);
     expect(outcomes.length).toBeLessThan(40);
@@ -179,7 +185,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
       said.push(text);
       steps.shift()?.();
     };
-    const { trouble } = await run(drawn(1, 3), { silence: 400, grace: 1, stop: stop.signal, say });
+    const { trouble } = await run(drawn(1, 3), { silence: 400, grace: 1, stop: stop.signal, onMessage: say });
     expect(said.join()).toMatch(/does not answer.*is back.*does not answer/);
     expect(trouble).toBe(`${redis.address} does not answer: 3 shards may still be on the queue`);
   });
@@ -208,7 +214,12 @@ describe.skipIf(!hasRedis)('a queue', () => {
     const messagesIn = async (database: number) => {
       const said: string[] = [];
       const say = (text: string) => said.push(text);
-      await runOnQueue(`${redis.address}/${database}`, { plans: [], hear: () => {}, say, stop });
+      await runOnQueue(`${redis.address}/${database}`, {
+        plans: [],
+        onOutcome: () => {},
+        onMessage: say,
+        stop,
+      });
       return said;
     };
     expect(await messagesIn(1)).toEqual([

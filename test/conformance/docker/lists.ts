@@ -4,7 +4,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { lineWords } from '../../../src/base/shell-words.ts';
+import { splitCommandLine } from '../../../src/base/shell-words.ts';
 
 export interface Line {
   /** `nodes.txt:12`. */
@@ -61,11 +61,16 @@ export function parseLine(text: string, outputs: readonly string[]): Step {
     return output.trimEnd();
   });
   const [, command = '', here] = /^(.*?)(?:\s<<<\s+(.*))?$/s.exec(whole) ?? [];
-  const words = lineWords(command);
+  const words = splitCommandLine(command);
   const [first = ''] = words;
   if (first === 'lab') return { does: 'lab', words: words.slice(1) };
   const machine = first.startsWith('@') ? first.slice(1) : '';
   const rest = machine === '' ? words : words.slice(1);
   const args = rest[0] === 'docker' ? rest.slice(1) : rest;
-  return { does: 'docker', args, machine, stdin: here === undefined ? '' : `${lineWords(here).join(' ')}\n` };
+  return {
+    does: 'docker',
+    args,
+    machine,
+    stdin: here === undefined ? '' : `${splitCommandLine(here).join(' ')}\n`,
+  };
 }

@@ -14,7 +14,7 @@ import { millisecond, minute, second } from '../../../src/model/duration.ts';
 import { createEngineServer } from '../../../src/serve/server.ts';
 import { type Beginning, Session } from '../../../src/session/session.ts';
 import { dockerHost, type Terminal } from '../../../src/session/terminal.ts';
-import { atOnce } from '../../serve/at-once.ts';
+import { atOnce } from '../../serve/instant-runner.ts';
 
 /** A command's output and exit code. */
 export interface Printed {

@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
-import { mend } from '../../../src/lab/repair.ts';
+import { clearFaults } from '../../../src/lab/repair.ts';
 import { second } from '../../../src/model/duration.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { type Line, runLines, type Setup } from './run.ts';
@@ -75,7 +75,7 @@ async function record(lines: readonly Line[], setup: Setup, repairs: boolean) {
       swarm.watch({ handled: () => void states.push(snapshot(swarm)) });
     },
   });
-  if (repairs) mend(swarm);
+  if (repairs) clearFaults(swarm);
   const end = states.push(snapshot(swarm)) - 1;
   swarm.advance(100 * second);
   return { states, end };

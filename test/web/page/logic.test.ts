@@ -77,7 +77,7 @@ test('labels on the time line never touch: the newer keeps its words', () => {
     terms: [{ from: 0, term: 2, leader: 'manager1' }],
     busy: [],
     missing: [],
-    happenings: Array.from({ length: 20 }, (_, i) => ({
+    timelineEvents: Array.from({ length: 20 }, (_, i) => ({
       at: i * 1_000_000,
       what: 'created' as const,
       service: `service-${i}`,

@@ -167,14 +167,14 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     await audit(page, 'first visit');
 
     await button(page, t.buildSwarm).click();
-    await page.getByRole('button', { name: t.deeds.initSwarm }).click();
-    await page.getByRole('button', { name: t.deeds.join('worker1', 'worker') }).click();
+    await page.getByRole('button', { name: t.actions.initSwarm }).click();
+    await page.getByRole('button', { name: t.actions.join('worker1', 'worker') }).click();
     await shows(page, /This node joined a swarm as a worker/);
     await button(page, t.pause).click();
 
     const startOver = async (answer: string) => {
       await page.getByRole('button', { name: `${t.branch} main` }).click();
-      await page.getByRole('menuitem', { name: t.beginAnew }).click();
+      await page.getByRole('menuitem', { name: t.startOver }).click();
       await page
         .getByRole('dialog', { name: t.startOverQuestion })
         .getByRole('button', { name: answer })
@@ -193,7 +193,7 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
       phone,
     );
     await page.locator('.svc').tap();
-    await page.getByRole('menuitem', { name: t.deeds.tasks }).tap();
+    await page.getByRole('menuitem', { name: t.actions.tasks }).tap();
     await page.locator('.screen').waitFor();
     await shows(page, /web\.1 +nginx.*Running/);
     expect((await page.locator('.lines button').allTextContents()).slice(0, 3)).toEqual([

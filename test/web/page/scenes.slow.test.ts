@@ -120,8 +120,8 @@ describePage('the page', 'test/web/page/vite.config.ts', (openPage) => {
       const { frame, take } = window;
       if (frame.beside === undefined) return;
       const { picture, marks } = frame.beside;
-      const happenings = [...marks.happenings, { at: frame.now, what: 'mended' as const }];
-      take({ kind: 'frame', frame: { ...frame, beside: { picture, marks: { ...marks, happenings } } } });
+      const timelineEvents = [...marks.timelineEvents, { at: frame.now, what: 'mended' as const }];
+      take({ kind: 'frame', frame: { ...frame, beside: { picture, marks: { ...marks, timelineEvents } } } });
     });
     await expect.poll(compared).toBe(before + 1);
   });

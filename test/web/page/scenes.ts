@@ -7,15 +7,22 @@ import { duration, quantity, quote } from '../../../src/explain/phrases.ts';
 import type {
   Flight,
   LogCopy,
-  MachinePicture,
-  ManagerPicture,
-  Picture,
+  MachineViewModel,
+  ManagerViewModel,
   RequestLeg,
-  ServicePicture,
+  ServiceViewModel,
   Stop,
-  TaskPicture,
+  TaskViewModel,
+  ViewModel,
 } from '../../../src/observe/view-model.ts';
-import type { Branch, Comparison, Explained, Frame, LinkPicture, Marks } from '../../../src/web/protocol.ts';
+import type {
+  Branch,
+  Comparison,
+  Frame,
+  LinkViewModel,
+  Marks,
+  PageExplanation,
+} from '../../../src/web/protocol.ts';
 
 const s = 1_000_000;
 
@@ -23,11 +30,11 @@ export interface Scene {
   readonly frame: Frame;
   readonly terminal: string;
   readonly branches?: readonly Branch[];
-  readonly why?: Explained;
+  readonly why?: PageExplanation;
   readonly comparison?: Comparison;
 }
 
-const services: Record<string, ServicePicture> = {
+const services: Record<string, ServiceViewModel> = {
   web: {
     id: 'web-id',
     name: 'web',
@@ -48,7 +55,7 @@ const services: Record<string, ServicePicture> = {
   },
 };
 
-function task(name: string, more: Partial<TaskPicture> = {}): TaskPicture {
+function task(name: string, more: Partial<TaskViewModel> = {}): TaskViewModel {
   const service = services[name.split('.')[0] ?? ''];
   return {
     id: `${name}-${more.state ?? 'running'}-${more.wanted ?? 'run'}`,
@@ -64,9 +71,9 @@ function task(name: string, more: Partial<TaskPicture> = {}): TaskPicture {
 
 function machine(
   name: string,
-  tasks: readonly TaskPicture[],
-  more: Partial<MachinePicture> = {},
-): MachinePicture {
+  tasks: readonly TaskViewModel[],
+  more: Partial<MachineViewModel> = {},
+): MachineViewModel {
   return {
     name,
     swarm: 0,
@@ -96,8 +103,8 @@ function follower(
   left: number,
   of: number,
   entries: number,
-  more: Partial<ManagerPicture> = {},
-): ManagerPicture {
+  more: Partial<ManagerViewModel> = {},
+): ManagerViewModel {
   return {
     name,
     state: 'follows',
@@ -123,7 +130,7 @@ function flight(
   return { id, event: id, from, to, kind, sent, due };
 }
 
-const twoLines: Marks['happenings'] = [
+const twoLines: Marks['timelineEvents'] = [
   {
     at: 3.2 * s,
     what: 'line',
@@ -159,13 +166,13 @@ const logWords = [
 ];
 
 /** A view model of one swarm. */
-function view<V extends Omit<Picture, 'machines' | 'quorum' | 'otherSwarms'>>(picture: V) {
+function view<V extends Omit<ViewModel, 'machines' | 'quorum' | 'otherSwarms'>>(picture: V) {
   const { managers } = picture;
   const reachable = managers.filter(({ state }) => state !== 'off').length;
   return { ...picture, quorum: { reachable, needed: Math.floor(managers.length / 2) + 1 }, otherSwarms: [] };
 }
 
-function frame(now: number, machines: readonly MachinePicture[], more: Partial<Frame>): Frame {
+function frame(now: number, machines: readonly MachineViewModel[], more: Partial<Frame>): Frame {
   return {
     now,
     end: now,
@@ -181,7 +188,7 @@ function frame(now: number, machines: readonly MachinePicture[], more: Partial<F
 
 const restMarks: Marks = {
   terms: [{ from: 0, term: 2, leader: 'manager1' }],
-  happenings: twoLines,
+  timelineEvents: twoLines,
   busy,
   missing: [],
 };
@@ -311,7 +318,7 @@ export const election: Scene = {
       ],
       marks: {
         terms: [{ from: 0, to: 26.45 * s, term: 2, leader: 'manager1' }],
-        happenings: [
+        timelineEvents: [
           ...twoLines,
           { at: 26.45 * s, what: 'line', machine: 'manager1', line: 'lab crash manager1', clicked: true },
           { at: 26.45 * s, what: 'power-lost', machine: 'manager1' },
@@ -326,7 +333,7 @@ export const election: Scene = {
   terminal: '\u001b]7700;click\u000700:26 manager1 $ lab crash manager1\n00:31 manager2 $ docker node ls\n',
 };
 
-const paused: ServicePicture = {
+const paused: ServiceViewModel = {
   id: 'api-id',
   name: 'api',
   mode: 'replicated',
@@ -377,7 +384,7 @@ export const update: Scene = {
       }),
       marks: {
         terms: [{ from: 0, term: 2, leader: 'manager1' }],
-        happenings: [
+        timelineEvents: [
           ...twoLines,
           {
             at: 36.5 * s,
@@ -458,7 +465,7 @@ service update paused: update paused due to failure or early termination of task
   }),
 };
 
-const cutLinks: LinkPicture[] = ['manager1', 'manager2'].map((from) => ({
+const cutLinks: LinkViewModel[] = ['manager1', 'manager2'].map((from) => ({
   from,
   to: 'manager3',
   state: 'cut',
@@ -508,7 +515,7 @@ export const cut: Scene = {
       links: cutLinks,
       marks: {
         terms: [{ from: 0, term: 2, leader: 'manager1' }],
-        happenings: [...twoLines, { at: 26.45 * s, what: 'cut-off', machine: 'manager3' }],
+        timelineEvents: [...twoLines, { at: 26.45 * s, what: 'cut-off', machine: 'manager3' }],
         busy,
         missing: [],
       },
@@ -560,7 +567,7 @@ export const compare: Scene = {
         { from: 0, to: 26.45 * s, term: 2, leader: 'manager1' },
         { from: 43.05 * s, term: 3, leader: 'manager3' },
       ],
-      happenings: [...twoLines, { at: 26.45 * s, what: 'power-lost', machine: 'manager1' }],
+      timelineEvents: [...twoLines, { at: 26.45 * s, what: 'power-lost', machine: 'manager1' }],
       busy,
       missing: [{ from: 26.45 * s }],
     },
@@ -595,7 +602,7 @@ export const compare: Scene = {
       }),
       marks: {
         terms: [{ from: 0, term: 2, leader: 'manager1' }],
-        happenings: [...twoLines, { at: 26.45 * s, what: 'power-lost', machine: 'worker2' }],
+        timelineEvents: [...twoLines, { at: 26.45 * s, what: 'power-lost', machine: 'worker2' }],
         busy,
         missing: [{ from: 26.45 * s, to: 42 * s }],
       },
@@ -626,7 +633,7 @@ export const compare: Scene = {
 /** A swarm of many machines: the same each time, without chance. */
 function crowd(managers: number, workers: number, down: (i: number) => boolean): Scene {
   const names = ['web', 'api', 'search', 'cart', 'log', 'pay', 'queue', 'mail'];
-  const all: ServicePicture[] = names.map((name, i) => ({
+  const all: ServiceViewModel[] = names.map((name, i) => ({
     id: `${name}-id`,
     name,
     mode: 'replicated',
@@ -685,7 +692,7 @@ function crowd(managers: number, workers: number, down: (i: number) => boolean):
           { from: 0, to: 200 * s, term: 3, leader: 'manager1' },
           { from: 215 * s, term: 4, leader: 'manager5' },
         ],
-        happenings: [
+        timelineEvents: [
           {
             at: 12 * s,
             what: 'line',
@@ -710,6 +717,6 @@ export const map = crowd(7, 4_993, (i) => i >= 2_600 && i < 2_700);
 
 export const scenes = { rest, requests, election, update, cut, compare, many, map };
 
-function explained(diagnosis: Diagnosis): Explained {
+function explained(diagnosis: Diagnosis): PageExplanation {
   return { ...localize(diagnosis, english), diagnosis };
 }

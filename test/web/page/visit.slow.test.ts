@@ -57,7 +57,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
       );
       await visitor.turnTo(page, 'story');
       const votes = page.getByRole('heading', { level: 1, name: /manager[23]/ });
-      await Promise.all([votes.waitFor(), visitor.press(button(t.deeds.crashLeader))]);
+      await Promise.all([votes.waitFor(), visitor.press(button(t.actions.crashLeader))]);
       await machine('manager1').getByText(t.taskStates.silent).waitFor();
       await look('3 votes');
       await headline(whole(['manager1']));
@@ -68,7 +68,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
       await visitor.dragTo(page, before);
       await headline(whole([]));
       await visitor.press(machine('worker1').getByRole('button', { name: 'worker1' }));
-      await visitor.press(page.getByRole('menuitem', { name: t.deeds.crash }));
+      await visitor.press(page.getByRole('menuitem', { name: t.actions.crash }));
       await machine('worker1').getByText(t.noPower).waitFor();
       await choose(t.branch, t.compareWith('main'));
       await headline(t.oneWhole('B', 'A', 1));

@@ -90,7 +90,7 @@ describePage('the Why panel', 'vite.web.config.ts', (open) => {
   ])('"Why?" in the menu of a service opens the panel %s', async (name, texts, options, title) => {
     const page = await openPaused(failedUpdate, options);
     await page.locator('button.svc').first().click();
-    await page.getByRole('menuitem', { name: texts.deeds.why('web') }).click();
+    await page.getByRole('menuitem', { name: texts.actions.why('web') }).click();
     await page.getByRole('heading', { level: 2, name: title }).waitFor();
     expect((await chainOf(page, name))[0]).toContain(update);
   });

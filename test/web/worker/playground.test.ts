@@ -138,7 +138,7 @@ test('a service starts, and a crashed machine is shown with its real state and t
   await visitor.wait(25);
   const marks = visitor.frame.marks;
   expect(marks?.terms).toHaveLength(2);
-  expect(marks?.happenings.map(({ what }) => what)).toEqual([
+  expect(marks?.timelineEvents.map(({ what }) => what)).toEqual([
     'line',
     'created',
     'whole',
@@ -462,7 +462,7 @@ test.each([7, 14, 23])(
       kind: 'begin',
       world: { kind: 'plan', plan: { ...firstWorld.plan, lines, until: '100s' } },
     });
-    const down = visitor.frame.marks?.happenings.flatMap((each) =>
+    const down = visitor.frame.marks?.timelineEvents.flatMap((each) =>
       each.what === 'believed' && each.belief === 'down' ? [each.machine] : [],
     );
     expect(down).toEqual(['manager1']);

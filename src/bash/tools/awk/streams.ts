@@ -1,7 +1,7 @@
 // The input and output of an awk program: its main input, and the files and commands that it opens by name.
 
 import type { Fiber } from '../../../engine/fiber.ts';
-import { FileProblem } from '../../files.ts';
+import { FileSystemError } from '../../files.ts';
 import { startShell } from '../../lifecycle.ts';
 import { type Process, until } from '../../processes.ts';
 import { runScript } from '../../programs.ts';
@@ -65,7 +65,7 @@ export class Streams {
     try {
       return new LineReader(this.#call.open(file ?? '-'));
     } catch (error) {
-      if (!(error instanceof FileProblem)) throw error;
+      if (!(error instanceof FileSystemError)) throw error;
       throw new ToolFailure(`fatal: cannot open file \`${file}' for reading: ${error.message}`);
     }
   }
@@ -95,7 +95,7 @@ export class Streams {
       this.#readers.set(name, reader);
       return reader;
     } catch (error) {
-      if (error instanceof FileProblem) return undefined;
+      if (error instanceof FileSystemError) return undefined;
       throw error;
     }
   }

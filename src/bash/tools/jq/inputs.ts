@@ -59,7 +59,7 @@ export class Inputs {
       this.#source = next.value;
     }
     const [input, file] = this.#source;
-    const chunk = yield* input.some();
+    const chunk = yield* input.readAvailable();
     if (chunk === '') this.#source = undefined;
     this.#pending += chunk;
     for (const value of this.#parse(chunk === '')) this.#parsed.push([value, file === '-' ? null : file]);

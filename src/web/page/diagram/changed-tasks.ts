@@ -1,8 +1,8 @@
 // Highlights the tasks that have just changed.
 
 import { effect, signal } from '@preact/signals';
-import type { MachinePicture } from '../../../observe/view-model.ts';
-import { calm } from '../state/preferences.ts';
+import type { MachineViewModel } from '../../../observe/view-model.ts';
+import { prefersReducedMotion } from '../state/preferences.ts';
 import { machines, now } from '../state/world.ts';
 
 /** How long a card is highlighted, in wall-clock milliseconds. */
@@ -14,7 +14,7 @@ export const changedTasks = signal<ReadonlySet<string>>(new Set());
 
 /** Starts highlighting the tasks that change. */
 export function watchChanges(): void {
-  let before: readonly MachinePicture[] = [];
+  let before: readonly MachineViewModel[] = [];
   let at = 0;
   let timer = 0;
   effect(() => {
@@ -28,7 +28,7 @@ export function watchChanges(): void {
     changedTasks.value = new Set(changed);
     clearTimeout(timer);
     // With reduced motion, the highlight stays until the next change.
-    if (!calm.peek())
+    if (!prefersReducedMotion.peek())
       timer = window.setTimeout(() => {
         changedTasks.value = new Set();
       }, glow);
@@ -36,7 +36,7 @@ export function watchChanges(): void {
 }
 
 /** The IDs of tasks that are new or have changed their state. */
-function differing(before: readonly MachinePicture[], after: readonly MachinePicture[]): string[] {
+function differing(before: readonly MachineViewModel[], after: readonly MachineViewModel[]): string[] {
   return after.flatMap((machine, i) => {
     const former = before[i];
     if (former === machine || former === undefined) return [];

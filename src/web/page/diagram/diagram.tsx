@@ -4,8 +4,8 @@ import { effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { SwarmView } from '../../../observe/view-model.ts';
-import { CompareHeadline, Futures } from '../panels/compare.tsx';
-import { OneToTry } from '../panels/phone.tsx';
+import { ComparedBranches, CompareHeadline } from '../panels/compare.tsx';
+import { FirstSuggestion } from '../panels/phone.tsx';
 import { phone } from '../state/preferences.ts';
 import { restartFresh } from '../state/storage.ts';
 import { beside, machines, speed, swarm } from '../state/world.ts';
@@ -61,7 +61,7 @@ export function Headline(): JSX.Element {
 const maxCards = 12;
 const maxPlates = 300;
 
-export function Stage(): JSX.Element {
+export function Diagram(): JSX.Element {
   const count = machines.value.length;
   // On a phone, `main` also holds the terminal and the story.
   const Root = phone.value ? 'div' : 'main';
@@ -69,7 +69,7 @@ export function Stage(): JSX.Element {
     return (
       <Root class="stage" id="stage">
         <CompareHeadline />
-        <Futures />
+        <ComparedBranches />
       </Root>
     );
   }
@@ -82,7 +82,7 @@ export function Stage(): JSX.Element {
       ))}
       {count <= maxCards && swarms.value.length > 0 && <Outside />}
       {count > maxCards && (count <= maxPlates ? <Plates machines={machines.value} /> : <Heat />)}
-      {phone.value && <OneToTry />}
+      {phone.value && <FirstSuggestion />}
       {count <= maxPlates && <Requests />}
     </Root>
   );
@@ -95,7 +95,7 @@ function Opening(): JSX.Element {
     <div class="opening">
       <p>{t.opening}</p>
       <button type="button" class="button second" onClick={restartFresh}>
-        {t.beginAnew}
+        {t.startOver}
       </button>
     </div>
   );

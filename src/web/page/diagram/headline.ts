@@ -2,11 +2,11 @@
 
 import {
   hasQuorum,
-  type MachinePicture,
-  type Picture,
-  type ServicePicture,
+  type MachineViewModel,
+  type ServiceViewModel,
   swarmsOf,
   totalTasks,
+  type ViewModel,
 } from '../../../observe/view-model.ts';
 import type { Marks } from '../../protocol.ts';
 
@@ -55,8 +55,8 @@ export type Headline =
   | { readonly what: 'empty'; readonly managers: number; readonly machines: number };
 
 export function headlineOf(
-  picture: Omit<Picture, 'machines'>,
-  machines: readonly MachinePicture[],
+  picture: Omit<ViewModel, 'machines'>,
+  machines: readonly MachineViewModel[],
   marks: Pick<Marks, 'terms'>,
   now: number,
 ): Headline {
@@ -94,12 +94,12 @@ export function headlineOf(
 }
 
 function serviceHeadline(
-  picture: Omit<Picture, 'machines'>,
-  machines: readonly MachinePicture[],
+  picture: Omit<ViewModel, 'machines'>,
+  machines: readonly MachineViewModel[],
   count: Count,
 ): Headline | undefined {
   const services = picture.services.filter(({ completed }) => completed === undefined);
-  const about = ({ name, update, running, wanted }: ServicePicture) => ({
+  const about = ({ name, update, running, wanted }: ServiceViewModel) => ({
     service: name,
     isRollback: update?.startsWith('rollback') === true,
     running,
@@ -128,11 +128,11 @@ function serviceHeadline(
   return shortage && { what: 'missing', shortage, ...count };
 }
 
-function isRunning({ state }: MachinePicture['tasks'][number]): boolean {
+function isRunning({ state }: MachineViewModel['tasks'][number]): boolean {
   return state === 'running' || state === 'stopping';
 }
 
-function shortageOf(services: readonly ServicePicture[], machines: readonly MachinePicture[]): Shortage {
+function shortageOf(services: readonly ServiceViewModel[], machines: readonly MachineViewModel[]): Shortage {
   const tasks = services.reduce((sum, { pending }) => sum + (pending?.count ?? 0), 0);
   if (tasks > 0) return { why: 'pending', tasks };
   const ids = new Set(services.map(({ id }) => id));
@@ -153,7 +153,7 @@ function timeWithoutLeader({ terms }: Pick<Marks, 'terms'>, now: number): number
 
 /** Tasks that still run on a machine that cannot be told to stop them, while their replacements run elsewhere. */
 function duplicatesOf(
-  machines: readonly MachinePicture[],
+  machines: readonly MachineViewModel[],
 ): { readonly tasks: readonly string[]; readonly machine: string } | undefined {
   const cut = machines.filter(({ truth }) => truth === 'cut');
   if (cut.length === 0) return undefined;

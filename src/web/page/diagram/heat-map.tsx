@@ -3,7 +3,7 @@
 import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { MachinePicture } from '../../../observe/view-model.ts';
+import type { MachineViewModel } from '../../../observe/view-model.ts';
 import { theme } from '../state/preferences.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -109,7 +109,7 @@ function Key(): JSX.Element {
 function Rack({ group }: { readonly group: Group }): JSX.Element {
   const t = texts.value;
   const canvas = useRef<HTMLCanvasElement>(null);
-  const painted = useRef<readonly MachinePicture[]>([]);
+  const painted = useRef<readonly MachineViewModel[]>([]);
   const colours = theme.value;
   const shown = machines.value.slice(group.from, group.from + group.count);
   const lost = shown.filter(({ truth }) => truth !== 'on').length;
@@ -142,7 +142,7 @@ function Rack({ group }: { readonly group: Group }): JSX.Element {
   );
 }
 
-function paint(canvas: HTMLCanvasElement, shown: readonly MachinePicture[]): void {
+function paint(canvas: HTMLCanvasElement, shown: readonly MachineViewModel[]): void {
   const context = canvas.getContext('2d');
   if (context === null) return;
   const style = getComputedStyle(canvas);

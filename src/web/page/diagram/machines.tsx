@@ -2,7 +2,12 @@
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { MachinePicture, ServicePicture, Share, TaskPicture } from '../../../observe/view-model.ts';
+import type {
+  MachineViewModel,
+  ServiceViewModel,
+  Share,
+  TaskViewModel,
+} from '../../../observe/view-model.ts';
 import { openMachine } from '../panels/machine-menu.ts';
 import { Term } from '../panels/term.tsx';
 import { now } from '../state/world.ts';
@@ -14,7 +19,7 @@ import { reportedOf, TaskCard } from './task-card.tsx';
 
 interface CardsProps {
   readonly title: string;
-  readonly machines: readonly MachinePicture[];
+  readonly machines: readonly MachineViewModel[];
   readonly showsTitle?: boolean;
 }
 
@@ -35,8 +40,8 @@ export function Cards({ title, machines, showsTitle = false }: CardsProps): JSX.
 }
 
 interface MachineProps {
-  readonly machine: MachinePicture;
-  readonly services: ReadonlyMap<string, ServicePicture>;
+  readonly machine: MachineViewModel;
+  readonly services: ReadonlyMap<string, ServiceViewModel>;
   /** The IDs of the tasks to highlight. */
   readonly fresh: ReadonlySet<string>;
   /** In a comparison: it is the same in both branches. */
@@ -58,7 +63,7 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
           : role === 'none'
             ? 'outside'
             : '';
-  const hasEnded = ({ state }: TaskPicture) =>
+  const hasEnded = ({ state }: TaskViewModel) =>
     reportedOf(state) === 'failed' || reportedOf(state) === 'ended';
   const ended = tasks.filter(hasEnded).reverse();
   const failed = ended.filter(({ state }) => reportedOf(state) === 'failed').length;
@@ -66,7 +71,7 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
   const living = tasks
     .filter((task) => !hasEnded(task))
     .sort((a, b) => Number(a.wanted === 'stop') - Number(b.wanted === 'stop'));
-  const card = (task: TaskPicture) => (
+  const card = (task: TaskViewModel) => (
     <li key={task.id}>
       <TaskCard
         task={task}
@@ -148,7 +153,7 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
 function Resources({
   machine: { reserved, volumes },
 }: {
-  readonly machine: MachinePicture;
+  readonly machine: MachineViewModel;
 }): JSX.Element | null {
   const t = texts.value;
   if (reserved === undefined && volumes === undefined) return null;

@@ -3,10 +3,10 @@
 
 import { effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { Flight, FlightKind, ManagerPicture } from '../../../observe/view-model.ts';
+import type { Flight, FlightKind, ManagerViewModel } from '../../../observe/view-model.ts';
 import type { Frame } from '../../protocol.ts';
 import { explainFlight } from '../state/explanation.ts';
-import { calm } from '../state/preferences.ts';
+import { prefersReducedMotion } from '../state/preferences.ts';
 import { texts } from '../texts/texts.ts';
 import { drawn, type Instant, useMotion } from './motion.ts';
 import { between, type Place, type RingShape } from './ring-layout.ts';
@@ -108,17 +108,17 @@ export function Messages({
   managers,
 }: {
   readonly shape: RingShape;
-  readonly managers: readonly ManagerPicture[];
+  readonly managers: readonly ManagerViewModel[];
 }): JSX.Element {
   const flights = seen.value;
-  useMotion(flights.length > 0 && !calm.value);
+  useMotion(flights.length > 0 && !prefersReducedMotion.value);
   // Messages to a manager that does not run are lost.
   const dead = new Set(
     managers.filter(({ state }) => state === 'off' || state === 'left').map(({ name }) => name),
   );
   const placeOf = (name: string) => shape.places[managers.findIndex((manager) => manager.name === name)];
   const middle = shape.places.reduce((sum, { x }) => sum + x, 0) / shape.places.length;
-  if (calm.value || flights.length === 0)
+  if (prefersReducedMotion.value || flights.length === 0)
     return <Counted placeOf={placeOf} flights={flights} radius={shape.radius} />;
   return (
     <>
@@ -150,7 +150,7 @@ export function Messages({
             {words !== undefined && (
               <Pill x={x} y={isLevel ? y - 24 : y + 4} side={side} words={words} lost={lost} />
             )}
-            <Hit x={x} y={y} act={() => explainFlight(flight)} />
+            <HitArea x={x} y={y} act={() => explainFlight(flight)} />
           </g>
         );
       })}
@@ -165,7 +165,7 @@ interface HitProps {
 }
 
 /** A larger click target for a message, which is small and moves. Keyboard users get a list instead. */
-export function Hit({ x, y, act }: HitProps): JSX.Element {
+export function HitArea({ x, y, act }: HitProps): JSX.Element {
   return (
     <foreignObject x={x - 14} y={y - 14} width={28} height={28}>
       <button type="button" class="hit" tabIndex={-1} onClick={act} />
@@ -204,7 +204,7 @@ export function Pill({ x, y, side = 0, words, lost }: PillProps): JSX.Element {
 }
 
 /** The messages in flight as a list, for users without a pointer. */
-export function UnderWay(): JSX.Element | null {
+export function MessagesInFlight(): JSX.Element | null {
   const t = texts.value;
   const flights = seen.value.filter(({ begins }) => begins === undefined);
   if (flights.length === 0) return null;

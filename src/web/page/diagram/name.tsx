@@ -1,13 +1,13 @@
 // Names in little room: the stack prefix is dropped first, then the middle. A trailing number always stays.
 
 import type { JSX } from 'preact';
-import type { ServicePicture } from '../../../observe/view-model.ts';
+import type { ServiceViewModel } from '../../../observe/view-model.ts';
 
 /** Names up to this length are never cut. */
 const short = 10;
 
 /** `shop_db.1` as `db.1`. @param name of the service or one of its tasks */
-export function withoutStack(name: string, service: ServicePicture | undefined): string {
+export function withoutStack(name: string, service: ServiceViewModel | undefined): string {
   return service?.stack === undefined ? name : name.slice(service.stack.length + 1);
 }
 

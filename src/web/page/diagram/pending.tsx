@@ -1,7 +1,7 @@
 // Tasks that are on no machine, grouped by service, with the scheduler's reason.
 
 import type { JSX } from 'preact';
-import type { ServicePicture, SwarmView, TaskPicture } from '../../../observe/view-model.ts';
+import type { ServiceViewModel, SwarmView, TaskViewModel } from '../../../observe/view-model.ts';
 import { Term } from '../panels/term.tsx';
 import { now, speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -14,7 +14,7 @@ const fast = 0.1;
 
 export function Pending({ swarm }: { readonly swarm: SwarmView }): JSX.Element | null {
   const t = texts.value;
-  const isLasting = ({ error, since }: TaskPicture) => error !== undefined || now.peek() - since > second;
+  const isLasting = ({ error, since }: TaskViewModel) => error !== undefined || now.peek() - since > second;
   const waiting = swarm.waiting.filter(
     (task) => task.wanted === 'run' && (speed.value < fast || isLasting(task)),
   );
@@ -40,8 +40,8 @@ function Row({
   service,
   tasks,
 }: {
-  readonly service: ServicePicture;
-  readonly tasks: readonly TaskPicture[];
+  readonly service: ServiceViewModel;
+  readonly tasks: readonly TaskViewModel[];
 }): JSX.Element {
   const t = texts.value;
   const more = tasks.length - maxCards + (service.unlisted ?? 0);

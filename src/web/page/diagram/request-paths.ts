@@ -47,7 +47,7 @@ function findStops(picture: string): StopPlaces {
 }
 
 /** A path as a curve that avoids the elements between its ends. */
-export interface Way {
+export interface RequestPath {
   readonly path: string;
   readonly points: readonly [from: Place, over: Place, to: Place];
 }
@@ -58,7 +58,10 @@ function riseOf(from: Place, to: Place): number {
 }
 
 /** Undefined if one of its ends is not in the diagram. */
-export function wayBetween(places: StopPlaces, { from, to, kind, due }: RequestLeg): Way | undefined {
+export function pathBetween(
+  places: StopPlaces,
+  { from, to, kind, due }: RequestLeg,
+): RequestPath | undefined {
   // A lost request does not reach a task.
   const [start, end] = [places(from), places(due === undefined ? { machine: to.machine } : to)];
   const known = start ?? end;
@@ -76,7 +79,7 @@ export function wayBetween(places: StopPlaces, { from, to, kind, due }: RequestL
 }
 
 /** The point at `part` of a path, from 0 to 1. */
-export function alongWay({ points: [from, over, to] }: Way, part: number): Place {
+export function pointOnPath({ points: [from, over, to] }: RequestPath, part: number): Place {
   const at = (a: number, b: number, c: number) =>
     (1 - part) ** 2 * a + 2 * (1 - part) * part * b + part ** 2 * c;
   return { x: at(from.x, over.x, to.x), y: at(from.y, over.y, to.y) };

@@ -7,11 +7,11 @@ import { useContext } from 'preact/hooks';
 import type { RequestLeg } from '../../../observe/view-model.ts';
 import type { Frame } from '../../protocol.ts';
 import { BranchBeside, explainLeg } from '../state/explanation.ts';
-import { calm } from '../state/preferences.ts';
+import { prefersReducedMotion } from '../state/preferences.ts';
 import { texts } from '../texts/texts.ts';
-import { Hit, Pill } from './messages.tsx';
+import { HitArea, Pill } from './messages.tsx';
 import { drawn, type Instant, useMotion } from './motion.ts';
-import { alongWay, type StopPlaces, stopsAt, wayBetween } from './request-paths.ts';
+import { pathBetween, pointOnPath, type StopPlaces, stopsAt } from './request-paths.ts';
 
 /** How long one hop is shown at 1x, in wall-clock milliseconds. */
 const stretched = 320;
@@ -74,10 +74,10 @@ function takeLegs(
   legs: readonly RequestLeg[] = [],
   speed: number,
   at: number,
-  isAnew: boolean,
+  isRestart: boolean,
 ): void {
   const { trips, counts, counting } = to;
-  if (speed > counted || calm.peek()) {
+  if (speed > counted || prefersReducedMotion.peek()) {
     trips.value = noTrips;
     if (at - counting.since > 1_000) {
       counts.value = counting.ways;
@@ -87,7 +87,7 @@ function takeLegs(
     return;
   }
   if (counts.peek().size > 0) counts.value = noCounts;
-  if (isAnew) trips.value = noTrips;
+  if (isRestart) trips.value = noTrips;
   if (legs.length > 0) trips.value = legs.reduce((all, leg) => admit(all, leg, speed, at), trips.peek());
 }
 
@@ -219,10 +219,10 @@ function OnItsWay({ trip, places, alone }: OnItsWayProps): JSX.Element | null {
   const done = Math.min(1, doneOf(part, instant));
   // A client that times out does not know where its request is.
   const at = leg.kind === 'silence' ? trip.at(-2)?.leg : leg;
-  const way = at && wayBetween(places, at);
+  const way = at && pathBetween(places, at);
   if (way === undefined) return null;
   const inSlowMotion = begins === undefined;
-  const { x, y } = alongWay(way, leg.kind === 'silence' ? 1 : done);
+  const { x, y } = pointOnPath(way, leg.kind === 'silence' ? 1 : done);
   const words = texts.value.requests[leg.due === undefined ? 'lost' : leg.kind];
   return (
     <g>
@@ -237,7 +237,7 @@ function OnItsWay({ trip, places, alone }: OnItsWayProps): JSX.Element | null {
           r={inSlowMotion ? 5 : 3.5}
         />
       )}
-      {(inSlowMotion || lost) && <Hit x={x} y={y} act={() => explainLeg(leg, branch)} />}
+      {(inSlowMotion || lost) && <HitArea x={x} y={y} act={() => explainLeg(leg, branch)} />}
       {((inSlowMotion && alone) || lost) && <Pill x={x} y={y - 20} words={words} lost={lost} />}
     </g>
   );
@@ -251,9 +251,9 @@ function CountedWay({
   readonly count: Count;
   readonly places: StopPlaces;
 }): JSX.Element | null {
-  const way = wayBetween(places, leg);
+  const way = pathBetween(places, leg);
   if (way === undefined) return null;
-  const { x, y } = alongWay(way, 0.5);
+  const { x, y } = pointOnPath(way, 0.5);
   return (
     <g>
       <path

@@ -1,8 +1,8 @@
 // The managers of one swarm as a ring: the leader, election timeouts, votes and messages.
 
 import type { JSX } from 'preact';
-import { hasQuorum, type ManagerPicture, type SwarmView } from '../../../observe/view-model.ts';
-import type { LinkPicture } from '../../protocol.ts';
+import { hasQuorum, type ManagerViewModel, type SwarmView } from '../../../observe/view-model.ts';
+import type { LinkViewModel } from '../../protocol.ts';
 import { openMachine } from '../panels/machine-menu.ts';
 import { phone } from '../state/preferences.ts';
 import { links, machines, now } from '../state/world.ts';
@@ -75,7 +75,7 @@ interface Situation {
 }
 
 /** What a manager does now, in a few words. */
-function roleOf(manager: ManagerPicture, { now, canElect, led, cut, asked }: Situation): string {
+function roleOf(manager: ManagerViewModel, { now, canElect, led, cut, asked }: Situation): string {
   const t = texts.value;
   switch (manager.state) {
     case 'leads':
@@ -99,9 +99,9 @@ function roleOf(manager: ManagerPicture, { now, canElect, led, cut, asked }: Sit
 
 interface WiresProps {
   readonly places: readonly Place[];
-  readonly managers: readonly ManagerPicture[];
+  readonly managers: readonly ManagerViewModel[];
   readonly leader: string | undefined;
-  readonly links: readonly LinkPicture[];
+  readonly links: readonly LinkViewModel[];
 }
 
 function Wires({ places, managers, leader, links: states }: WiresProps): JSX.Element {
@@ -130,7 +130,7 @@ function Wires({ places, managers, leader, links: states }: WiresProps): JSX.Ele
 }
 
 interface ManagerProps {
-  readonly manager: ManagerPicture;
+  readonly manager: ManagerViewModel;
   readonly place: Place;
   readonly shape: RingShape;
   readonly number: number;

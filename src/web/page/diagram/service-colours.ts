@@ -1,8 +1,8 @@
 // The colour and letter of each service. They follow the order of creation, so they are stable while the service exists.
 
 import { computed } from '@preact/signals';
-import type { ServicePicture } from '../../../observe/view-model.ts';
-import type { Happening } from '../../protocol.ts';
+import type { ServiceViewModel } from '../../../observe/view-model.ts';
+import type { TimelineEvent } from '../../protocol.ts';
 import { beside, marks, swarm } from '../state/world.ts';
 import { servicesOf } from './swarms.ts';
 
@@ -16,8 +16,8 @@ export interface ServiceMark {
 
 /** By the ID of the service. */
 export function marksOf(
-  services: readonly ServicePicture[],
-  happenings: readonly Happening[],
+  services: readonly ServiceViewModel[],
+  timelineEvents: readonly TimelineEvent[],
 ): ReadonlyMap<string, ServiceMark> {
   const places = new Map<string, number>();
   const take = (name: string) => {
@@ -26,9 +26,10 @@ export function marksOf(
     while (taken.has(place)) place += 1;
     places.set(name, place);
   };
-  for (const happening of happenings) {
-    if (happening.what === 'removed') places.delete(happening.service);
-    else if (happening.what === 'created' && !places.has(happening.service)) take(happening.service);
+  for (const timelineEvent of timelineEvents) {
+    if (timelineEvent.what === 'removed') places.delete(timelineEvent.service);
+    else if (timelineEvent.what === 'created' && !places.has(timelineEvent.service))
+      take(timelineEvent.service);
   }
   const ordered = [...services].sort((a, b) => (places.get(a.name) ?? 1e9) - (places.get(b.name) ?? 1e9));
   const result = new Map<string, ServiceMark>();
@@ -66,7 +67,7 @@ export const serviceMarks = computed((): ReadonlyMap<string, ServiceMark> => {
   const here = servicesOf(swarm.peek());
   const there = servicesOf(beside.peek()?.picture);
   const others = there.filter(({ name }) => !here.some((service) => service.name === name));
-  const result = new Map(marksOf([...here, ...others], marks.value.happenings));
+  const result = new Map(marksOf([...here, ...others], marks.value.timelineEvents));
   for (const { id, name } of there) {
     const mark = result.get(here.find((service) => service.name === name)?.id ?? id);
     if (mark !== undefined) result.set(id, mark);

@@ -1,7 +1,7 @@
 // The services: how many tasks really run, what Docker reports where it differs, and the progress of updates.
 
 import type { JSX } from 'preact';
-import type { ServicePicture } from '../../../observe/view-model.ts';
+import type { ServiceViewModel } from '../../../observe/view-model.ts';
 import { serviceActions } from '../panels/actions.ts';
 import { openMenu } from '../panels/menu.tsx';
 import { Term } from '../panels/term.tsx';
@@ -12,7 +12,7 @@ import { colourOf, serviceMarks } from './service-colours.ts';
 import { services as allServices } from './swarms.ts';
 
 /** `shop/api:4.1 → 4.2` while an update is in progress. */
-function imagesOf({ image, formerImage }: ServicePicture): string {
+function imagesOf({ image, formerImage }: ServiceViewModel): string {
   const short = (text: string) => text.replace(/@sha256:.*/, '');
   if (formerImage === undefined || short(formerImage) === short(image)) return short(image);
   const name = short(image).slice(0, short(image).lastIndexOf(':') + 1);
@@ -26,7 +26,11 @@ export const maxInline = 8;
 /** With more services than this, an image is shown only while it is being replaced. */
 const maxWithImages = 3;
 
-export function Services({ services }: { readonly services: readonly ServicePicture[] }): JSX.Element | null {
+export function Services({
+  services,
+}: {
+  readonly services: readonly ServiceViewModel[];
+}): JSX.Element | null {
   const t = texts.value;
   if (services.length === 0 || (allServices.value.length > maxInline && !phone.value)) return null;
   const sorted = services.toSorted(
@@ -76,7 +80,7 @@ export function Services({ services }: { readonly services: readonly ServicePict
   );
 }
 
-function Count({ service }: { readonly service: ServicePicture }): JSX.Element {
+function Count({ service }: { readonly service: ServiceViewModel }): JSX.Element {
   const t = texts.value;
   const { running, wanted, believed, completed } = service;
   if (completed !== undefined) return <span>{t.completed(...completed)}</span>;
@@ -91,7 +95,7 @@ function Count({ service }: { readonly service: ServicePicture }): JSX.Element {
 function Update({
   service: { update, updated, wanted },
 }: {
-  readonly service: ServicePicture;
+  readonly service: ServiceViewModel;
 }): JSX.Element | null {
   const t = texts.value;
   if (update === undefined || update === 'completed') return null;

@@ -1,10 +1,10 @@
 // The swarms of the world that is shown, and their services.
 
 import { computed } from '@preact/signals';
-import { type ServicePicture, swarmsOf } from '../../../observe/view-model.ts';
-import { type SwarmPicture, swarm } from '../state/world.ts';
+import { type ServiceViewModel, swarmsOf } from '../../../observe/view-model.ts';
+import { type SwarmViewModel, swarm } from '../state/world.ts';
 
-export function servicesOf(picture: SwarmPicture | undefined): readonly ServicePicture[] {
+export function servicesOf(picture: SwarmViewModel | undefined): readonly ServiceViewModel[] {
   return swarmsOf(picture).flatMap(({ services }) => services);
 }
 

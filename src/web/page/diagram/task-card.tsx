@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { ServicePicture, TaskPicture, TaskStateWord } from '../../../observe/view-model.ts';
+import type { ServiceViewModel, TaskStateWord, TaskViewModel } from '../../../observe/view-model.ts';
 import { BranchBeside, chosen, explain } from '../state/explanation.ts';
 import { phone, tab } from '../state/preferences.ts';
 import { texts } from '../texts/texts.ts';
@@ -36,8 +36,8 @@ export function reportedOf(state: TaskStateWord): Reported {
 }
 
 interface CardProps {
-  readonly task: TaskPicture;
-  readonly service: ServicePicture | undefined;
+  readonly task: TaskViewModel;
+  readonly service: ServiceViewModel | undefined;
   /** The moment that is shown; matters only while a task waits for its start. */
   readonly now: number;
   /** It has just changed, or is what differs between two branches. */
@@ -78,7 +78,11 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
 }
 
 /** The line below the state: a restart delay, an error, or the new image during an update. */
-function detailOf(task: TaskPicture, service: ServicePicture | undefined, now: number): string | undefined {
+function detailOf(
+  task: TaskViewModel,
+  service: ServiceViewModel | undefined,
+  now: number,
+): string | undefined {
   const t = texts.value;
   const { state, wanted, error, startsAt, image } = task;
   if (state === 'running' && wanted === 'stop') return t.wantedStop;

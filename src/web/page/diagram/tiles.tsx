@@ -1,13 +1,13 @@
 // Many machines: a small tile each, with a letter for each task.
 
 import type { JSX } from 'preact';
-import type { MachinePicture, TaskPicture } from '../../../observe/view-model.ts';
+import type { MachineViewModel, TaskViewModel } from '../../../observe/view-model.ts';
 import { openMachine } from '../panels/machine-menu.ts';
 import { texts } from '../texts/texts.ts';
 import { colourOf, serviceMarks } from './service-colours.ts';
 import { reportedOf } from './task-card.tsx';
 
-export function Plates({ machines }: { readonly machines: readonly MachinePicture[] }): JSX.Element {
+export function Plates({ machines }: { readonly machines: readonly MachineViewModel[] }): JSX.Element {
   return (
     <section class="nodes plates" aria-label={texts.value.machines}>
       {machines.map((machine) => (
@@ -20,7 +20,7 @@ export function Plates({ machines }: { readonly machines: readonly MachinePictur
 function Plate({
   machine: { name, truth, leads, tasks },
 }: {
-  readonly machine: MachinePicture;
+  readonly machine: MachineViewModel;
 }): JSX.Element {
   const t = texts.value;
   const word = truth === 'on' ? '' : `, ${t.truths[truth]}`;
@@ -46,7 +46,7 @@ function Plate({
   );
 }
 
-function Letter({ task }: { readonly task: TaskPicture }): JSX.Element {
+function Letter({ task }: { readonly task: TaskViewModel }): JSX.Element {
   const mark = serviceMarks.value.get(task.service);
   const reported = reportedOf(task.state);
   const look =

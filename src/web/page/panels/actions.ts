@@ -1,13 +1,13 @@
 // The actions in the menus of machines, services and tasks, each with the command that performs it.
 
-import type { MachinePicture, ServicePicture, SwarmView } from '../../../observe/view-model.ts';
+import type { MachineViewModel, ServiceViewModel, SwarmView } from '../../../observe/view-model.ts';
 import { servicesById, swarms } from '../diagram/swarms.ts';
 import { explain } from '../state/explanation.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import type { Choice } from './menu.tsx';
 
-export interface Deed {
+export interface Action {
   readonly what: string;
   readonly line: string;
   /** The machine to type it on. Default: any that can run it. */
@@ -17,24 +17,24 @@ export interface Deed {
 }
 
 /** With several swarms, a docker command must go to a manager of the right one. */
-export function inSwarm(swarm: SwarmView | undefined, deed: Deed): Deed {
+export function inSwarm(swarm: SwarmView | undefined, action: Action): Action {
   const at =
     swarm?.leader ?? swarm?.managers.find(({ state }) => state === 'follows' || state === 'asks')?.name;
-  return swarms.value.length > 1 && at !== undefined && deed.line.includes('docker ')
-    ? { ...deed, at }
-    : deed;
+  return swarms.value.length > 1 && at !== undefined && action.line.includes('docker ')
+    ? { ...action, at }
+    : action;
 }
 
-export function swarmOfService(service: ServicePicture): SwarmView | undefined {
+export function swarmOfService(service: ServiceViewModel): SwarmView | undefined {
   return swarms.value.find(({ services }) => services.includes(service));
 }
 
 function whyChoice(name: string): Choice {
-  return { what: texts.value.deeds.why(name), choose: () => void explain({ name }) };
+  return { what: texts.value.actions.why(name), choose: () => void explain({ name }) };
 }
 
-export function machineActions(name: string): readonly (Deed | Choice)[] {
-  const { deeds } = texts.value;
+export function machineActions(name: string): readonly (Action | Choice)[] {
+  const { actions } = texts.value;
   const machine = machines.value.find((each) => each.name === name);
   if (machine === undefined) return [];
   const { truth, role, availability } = machine;
@@ -42,59 +42,59 @@ export function machineActions(name: string): readonly (Deed | Choice)[] {
   const swarm = swarms.value[machine.swarm ?? -1];
   return [
     ...(role === 'none'
-      ? [...joinActions(machine), { what: deeds.initSwarm, line: 'docker swarm init', at: name }]
+      ? [...joinActions(machine), { what: actions.initSwarm, line: 'docker swarm init', at: name }]
       : []),
-    { what: deeds.crash, line: `lab crash ${name}`, breaks: true },
+    { what: actions.crash, line: `lab crash ${name}`, breaks: true },
     ...(truth === 'cut'
       ? recoveryAction(machine)
-      : [{ what: deeds.isolate, line: `lab isolate ${name}`, breaks: true }]),
-    { what: deeds.freeze, line: `lab pause ${name}`, breaks: true },
+      : [{ what: actions.isolate, line: `lab isolate ${name}`, breaks: true }]),
+    { what: actions.freeze, line: `lab pause ${name}`, breaks: true },
     ...(swarm === undefined ? [] : [inSwarm(swarm, availabilityAction(name, availability))]),
     whyChoice(name),
   ];
 }
 
 /** What ends the fault of a machine; empty if it has none. */
-export function recoveryAction(machine: MachinePicture | undefined): readonly Deed[] {
-  const { deeds } = texts.value;
+export function recoveryAction(machine: MachineViewModel | undefined): readonly Action[] {
+  const { actions } = texts.value;
   switch (machine?.truth) {
     case 'off':
-      return [{ what: deeds.restart(machine.name), line: `lab restart ${machine.name}` }];
+      return [{ what: actions.restart(machine.name), line: `lab restart ${machine.name}` }];
     case 'frozen':
-      return [{ what: deeds.resume(machine.name), line: `lab resume ${machine.name}` }];
+      return [{ what: actions.resume(machine.name), line: `lab resume ${machine.name}` }];
     case 'cut':
-      return [{ what: deeds.heal, line: 'lab heal' }];
+      return [{ what: actions.heal, line: 'lab heal' }];
     default:
       return [];
   }
 }
 
 /** Joining the largest swarm in either role, first in the one that the machine's name suggests. */
-export function joinActions({ name }: MachinePicture): readonly Deed[] {
+export function joinActions({ name }: MachineViewModel): readonly Action[] {
   const join = swarms.value[0]?.join;
   if (join === undefined) return [];
   const roles = name.startsWith('manager')
     ? (['manager', 'worker'] as const)
     : (['worker', 'manager'] as const);
   return roles.map((role) => ({
-    what: texts.value.deeds.join(name, role),
+    what: texts.value.actions.join(name, role),
     line: `docker swarm join --token ${join[role]} ${join.address}`,
     at: name,
   }));
 }
 
 /** @param id the ID of a task */
-export function deedsOfTask(id: string): readonly Deed[] {
-  const { deeds } = texts.value;
+export function taskActions(id: string): readonly Action[] {
+  const { actions } = texts.value;
   for (const { name: at, swarm, tasks, truth } of machines.value) {
     const task = tasks.find((each) => each.id === id);
     if (task === undefined) continue;
     return [
       ...(task.state === 'running' && truth === 'on'
-        ? [{ what: deeds.kill, line: `docker kill $(docker ps -q -f name=${task.name})`, at, breaks: true }]
+        ? [{ what: actions.kill, line: `docker kill $(docker ps -q -f name=${task.name})`, at, breaks: true }]
         : []),
       inSwarm(swarms.value[swarm ?? -1], {
-        what: deeds.logs,
+        what: actions.logs,
         line: `docker service logs ${servicesById.value.get(task.service)?.name ?? task.service}`,
       }),
     ];
@@ -102,39 +102,39 @@ export function deedsOfTask(id: string): readonly Deed[] {
   return [];
 }
 
-function availabilityAction(name: string, availability: MachinePicture['availability']): Deed {
-  const { deeds } = texts.value;
+function availabilityAction(name: string, availability: MachineViewModel['availability']): Action {
+  const { actions } = texts.value;
   return availability === 'active'
-    ? { what: deeds.drain, line: `docker node update --availability drain ${name}` }
-    : { what: deeds.activate(name), line: `docker node update --availability active ${name}` };
+    ? { what: actions.drain, line: `docker node update --availability drain ${name}` }
+    : { what: actions.activate(name), line: `docker node update --availability active ${name}` };
 }
 
-export function serviceActions(service: ServicePicture): readonly (Deed | Choice)[] {
-  const { deeds } = texts.value;
+export function serviceActions(service: ServiceViewModel): readonly (Action | Choice)[] {
+  const { actions } = texts.value;
   const { name, mode, wanted, image, update } = service;
   const more = wanted < 5 ? wanted + 2 : wanted + 5;
   const commands = [
     ...(mode === 'replicated'
       ? [
-          { what: deeds.scale(name, more), line: `docker service scale ${name}=${more}` },
+          { what: actions.scale(name, more), line: `docker service scale ${name}=${more}` },
           ...(wanted > 1
-            ? [{ what: deeds.scale(name, wanted - 1), line: `docker service scale ${name}=${wanted - 1}` }]
+            ? [{ what: actions.scale(name, wanted - 1), line: `docker service scale ${name}=${wanted - 1}` }]
             : []),
         ]
       : []),
     update === undefined
-      ? { what: deeds.update, line: `docker service update --image ${nextImage(image)} ${name}` }
-      : { what: deeds.rollback(name), line: `docker service rollback ${name}` },
+      ? { what: actions.update, line: `docker service update --image ${nextImage(image)} ${name}` }
+      : { what: actions.rollback(name), line: `docker service rollback ${name}` },
     ...loadActions(service),
-    { what: deeds.tasks, line: `docker service ps ${name}` },
-    { what: deeds.logs, line: `docker service logs ${name}` },
-    { what: deeds.remove(name), line: `docker service rm ${name}`, breaks: true },
+    { what: actions.tasks, line: `docker service ps ${name}` },
+    { what: actions.logs, line: `docker service logs ${name}` },
+    { what: actions.remove(name), line: `docker service rm ${name}`, breaks: true },
   ];
-  return [whyChoice(name), ...commands.map((deed) => inSwarm(swarmOfService(service), deed))];
+  return [whyChoice(name), ...commands.map((action) => inSwarm(swarmOfService(service), action))];
 }
 
 /** Requests from outside. Every node accepts them, which shows best on one that has no task of the service. */
-export function loadActions(service: ServicePicture): readonly Deed[] {
+export function loadActions(service: ServiceViewModel): readonly Action[] {
   const {
     id,
     name,
@@ -146,7 +146,7 @@ export function loadActions(service: ServicePicture): readonly Deed[] {
   const machine = able.find(({ tasks }) => !tasks.some((task) => task.service === id)) ?? able.at(-1);
   if (port === undefined || machine === undefined) return [];
   const line = `lab load ${machine.name}:${port} --rate 5 --for 1m`;
-  return [{ what: texts.value.deeds.load(name), line }];
+  return [{ what: texts.value.actions.load(name), line }];
 }
 
 /** An image with the tag after this one: `nginx:1.28` is followed by `nginx:1.29`. */

@@ -5,7 +5,7 @@ import { useContext } from 'preact/hooks';
 import type { Suggestion } from '../../../explain/explanation.ts';
 import { BranchBeside } from '../state/explanation.ts';
 import { texts } from '../texts/texts.ts';
-import { DeedButton } from './menu.tsx';
+import { ActionButton } from './menu.tsx';
 
 export function Advice({ suggestions }: { readonly suggestions: readonly Suggestion[] }): JSX.Element {
   // Commands run in the current branch, so fixes for the comparison branch cannot be clicked.
@@ -19,9 +19,9 @@ export function Advice({ suggestions }: { readonly suggestions: readonly Suggest
             {text} {command !== undefined && <code>{command}</code>}
           </p>
         ) : (
-          <DeedButton
+          <ActionButton
             key={text}
-            deed={{ what: text, line: command, ...(host !== undefined && { at: host }) }}
+            action={{ what: text, line: command, ...(host !== undefined && { at: host }) }}
           />
         ),
       )}

@@ -1,7 +1,7 @@
 // Two branches at the same moment, side by side. Machines that differ are highlighted.
 
 import type { JSX } from 'preact';
-import { type MachinePicture, type Picture, swarmsOf, totalTasks } from '../../../observe/view-model.ts';
+import { type MachineViewModel, swarmsOf, totalTasks, type ViewModel } from '../../../observe/view-model.ts';
 import type { ComparisonRow, Marks } from '../../protocol.ts';
 import { Machine } from '../diagram/machines.tsx';
 import { Pending } from '../diagram/pending.tsx';
@@ -51,11 +51,11 @@ export function CompareHeadline(): JSX.Element | null {
   );
 }
 
-export function Futures(): JSX.Element | null {
+export function ComparedBranches(): JSX.Element | null {
   const other = beside.value;
   const picture = swarm.value;
   if (other === undefined || picture === undefined) return null;
-  const here: Picture = { ...picture, machines: machines.value };
+  const here: ViewModel = { ...picture, machines: machines.value };
   return (
     <div class="compare">
       <Future letter="A" picture={here} other={other.picture} told={marks.value} />
@@ -70,8 +70,8 @@ export function Futures(): JSX.Element | null {
 
 interface FutureProps {
   readonly letter: Letter;
-  readonly picture: Picture;
-  readonly other: Picture;
+  readonly picture: ViewModel;
+  readonly other: ViewModel;
   readonly told: Marks;
 }
 
@@ -84,7 +84,7 @@ function Future({ letter, picture, other, told }: FutureProps): JSX.Element {
   const found = result();
   // A branch without a command of its own has continued unchanged.
   const isOwn = found?.lines[letters.indexOf(letter)] !== undefined;
-  const first = isOwn ? notableEvents(told.happenings).find(({ at }) => at >= found.parted) : undefined;
+  const first = isOwn ? notableEvents(told.timelineEvents).find(({ at }) => at >= found.parted) : undefined;
   const branch = branches.value.find(({ id }) => id === (letter === 'A' ? shown.value : compared.value));
   const goesOn = branch?.parted === undefined ? t.wentOn : branch.name;
   // A what-if branch is named after its question.
@@ -96,7 +96,9 @@ function Future({ letter, picture, other, told }: FutureProps): JSX.Element {
     <section class="future" aria-label={letter} data-future={letter}>
       <header>
         <Disc letter={letter} />
-        <h2>{first === undefined || isAnswer ? goesOn : plain(t.happening(first)).replace(/[.。]$/, '')}</h2>
+        <h2>
+          {first === undefined || isAnswer ? goesOn : plain(t.timelineEvent(first)).replace(/[.。]$/, '')}
+        </h2>
         <p>{t.tasksRun(running, wanted)}</p>
       </header>
       <Pending swarm={picture} />
@@ -121,8 +123,8 @@ function Future({ letter, picture, other, told }: FutureProps): JSX.Element {
   );
 }
 
-function isSame(a: MachinePicture, b: MachinePicture | undefined): boolean {
-  const essence = (machine: MachinePicture) =>
+function isSame(a: MachineViewModel, b: MachineViewModel | undefined): boolean {
+  const essence = (machine: MachineViewModel) =>
     JSON.stringify([
       machine.truth,
       machine.belief,
@@ -134,7 +136,7 @@ function isSame(a: MachinePicture, b: MachinePicture | undefined): boolean {
 }
 
 /** The comparison as a table, in the side panel. */
-export function Comparing(): JSX.Element {
+export function ComparisonPanel(): JSX.Element {
   const t = texts.value;
   const found = comparison.value;
   if (found === undefined) return <p class="soft">{t.thinking}</p>;

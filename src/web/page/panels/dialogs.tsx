@@ -32,7 +32,8 @@ export function renameBranch(branch: Branch): void {
 
 /** Replaces the world. Asks first if the user has done anything in the current one. */
 export function startOver(world: WorldSource): void {
-  const hasWork = branches.value.length > 1 || files.value.length > 0 || marks.value.happenings.length > 0;
+  const hasWork =
+    branches.value.length > 1 || files.value.length > 0 || marks.value.timelineEvents.length > 0;
   if (hasWork) dialog.value = { what: 'start over', world };
   else beginRunning(world);
 }

@@ -3,8 +3,8 @@
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { ghost, typeLine } from '../state/typing.ts';
-import type { Deed } from './actions.ts';
+import { previewedLine, typeLine } from '../state/typing.ts';
+import type { Action } from './actions.ts';
 
 export interface Choice {
   readonly what: string;
@@ -16,19 +16,19 @@ export interface Choice {
 interface Menu {
   readonly opener: HTMLElement;
   readonly title: string;
-  readonly entries: readonly (Deed | Choice)[];
+  readonly entries: readonly (Action | Choice)[];
 }
 
 const menu = signal<Menu | undefined>(undefined);
 
-export function openMenu(opener: HTMLElement, title: string, entries: readonly (Deed | Choice)[]): void {
+export function openMenu(opener: HTMLElement, title: string, entries: readonly (Action | Choice)[]): void {
   menu.value = menu.value?.opener === opener ? undefined : { opener, title, entries };
 }
 
 export function closeMenu(): void {
   const { opener } = menu.value ?? {};
   menu.value = undefined;
-  ghost.value = '';
+  previewedLine.value = '';
   opener?.focus();
 }
 
@@ -69,7 +69,7 @@ function OpenMenu({ menu: { opener, title, entries } }: { readonly menu: Menu })
     <div ref={box} class="menu layer" role="menu" aria-label={title} tabIndex={-1} onKeyDown={move}>
       {entries.map((entry) =>
         'line' in entry ? (
-          <DeedButton key={entry.line} deed={entry} role="menuitem" />
+          <ActionButton key={entry.line} action={entry} role="menuitem" />
         ) : (
           <button
             key={entry.what}
@@ -91,30 +91,36 @@ function OpenMenu({ menu: { opener, title, entries } }: { readonly menu: Menu })
 }
 
 /** An action with its command. Hovering previews the command at the prompt, and a click types it. */
-export function DeedButton({ deed, role }: { readonly deed: Deed; readonly role?: 'menuitem' }): JSX.Element {
+export function ActionButton({
+  action,
+  role,
+}: {
+  readonly action: Action;
+  readonly role?: 'menuitem';
+}): JSX.Element {
   const point = () => {
-    ghost.value = deed.line;
+    previewedLine.value = action.line;
   };
   const leave = () => {
-    ghost.value = '';
+    previewedLine.value = '';
   };
   return (
     <button
       type="button"
       role={role}
-      class={`try ${deed.breaks === true && role !== undefined ? 'danger' : ''}`}
-      title={deed.line}
+      class={`try ${action.breaks === true && role !== undefined ? 'danger' : ''}`}
+      title={action.line}
       onPointerEnter={point}
       onPointerLeave={leave}
       onFocus={point}
       onBlur={leave}
       onClick={() => {
         if (role !== undefined) closeMenu();
-        typeLine(deed.line, deed.at);
+        typeLine(action.line, action.at);
       }}
     >
-      <b>{deed.what}</b>
-      <code>{deed.line}</code>
+      <b>{action.what}</b>
+      <code>{action.line}</code>
     </button>
   );
 }

@@ -7,7 +7,7 @@ import { chosen, forget } from '../state/explanation.ts';
 import { type Part, part } from '../state/preferences.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { DeedButton } from './menu.tsx';
+import { ActionButton } from './menu.tsx';
 import { suggestions } from './suggestions.ts';
 import { Why } from './why.tsx';
 
@@ -78,11 +78,11 @@ export function Glance(): JSX.Element {
 }
 
 /** The first suggestion. */
-export function OneToTry(): JSX.Element | null {
-  const [deed] = suggestions.value;
-  return deed === undefined ? null : (
+export function FirstSuggestion(): JSX.Element | null {
+  const [action] = suggestions.value;
+  return action === undefined ? null : (
     <div class="one-try">
-      <DeedButton deed={deed} />
+      <ActionButton action={action} />
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { services as allServices } from '../diagram/swarms.ts';
 import { type Tab, tab } from '../state/preferences.ts';
 import { beside, machines, marks } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { Comparing } from './compare.tsx';
+import { ComparisonPanel } from './compare.tsx';
 import { Find } from './find.tsx';
 import { Intro } from './intro.tsx';
 import { Story } from './story.tsx';
@@ -50,8 +50,8 @@ export function Side(): JSX.Element {
         {(services > maxInline || (services > 0 && machines.value.length > 12)) && open === 'story' && (
           <ServiceTable />
         )}
-        {open === 'story' ? <Story /> : open === 'why' ? <Why /> : <Comparing />}
-        {open === 'story' && marks.value.happenings.every(({ what }) => what === 'line') && <Intro />}
+        {open === 'story' ? <Story /> : open === 'why' ? <Why /> : <ComparisonPanel />}
+        {open === 'story' && marks.value.timelineEvents.every(({ what }) => what === 'line') && <Intro />}
       </div>
     </aside>
   );

@@ -3,21 +3,21 @@
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { hasQuorum } from '../../../observe/view-model.ts';
-import type { Happening } from '../../protocol.ts';
+import type { TimelineEvent } from '../../protocol.ts';
 import { explain, subjectOf } from '../state/explanation.ts';
 import { seek } from '../state/seek.ts';
 import { marks, now, swarm } from '../state/world.ts';
-import { Said } from '../texts/sentence.tsx';
+import { SentenceText } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
 import { moment } from '../timeline/format-time.ts';
 import { notableEvents } from '../timeline/notable-events.ts';
-import { DeedButton } from './menu.tsx';
+import { ActionButton } from './menu.tsx';
 import { suggestions } from './suggestions.ts';
 
 /** The number of entries shown. */
 const maxEntries = 60;
 
-const entries = computed(() => notableEvents(marks.value.happenings));
+const entries = computed(() => notableEvents(marks.value.timelineEvents));
 /** How many entries have happened by the moment that is shown. */
 const count = computed(() => {
   const next = entries.value.findIndex(({ at }) => at > now.value);
@@ -51,8 +51,8 @@ export function Story(): JSX.Element {
           </>
         )}
         <div>
-          {suggestions.value.map((deed) => (
-            <DeedButton key={deed.what} deed={deed} />
+          {suggestions.value.map((action) => (
+            <ActionButton key={action.what} action={action} />
           ))}
         </div>
       </div>
@@ -60,14 +60,14 @@ export function Story(): JSX.Element {
         <div class="stack tight">
           <h3 class="label">{t.happened}</h3>
           <ol class="story" reversed>
-            {shown.map((happening, i) => {
+            {shown.map((timelineEvent, i) => {
               const place = last - i;
               return (
                 <li key={place} class={place === last ? 'last' : ''}>
-                  <button type="button" class="when" onClick={() => seek(happening.at)}>
-                    <time>{moment(happening.at)}</time>
+                  <button type="button" class="when" onClick={() => seek(timelineEvent.at)}>
+                    <time>{moment(timelineEvent.at)}</time>
                   </button>
-                  <Entry happening={happening} />
+                  <Entry timelineEvent={timelineEvent} />
                 </li>
               );
             })}
@@ -80,12 +80,12 @@ export function Story(): JSX.Element {
 }
 
 /** An entry of the story. A click explains it. */
-function Entry({ happening }: { readonly happening: Happening }): JSX.Element {
-  const subject = subjectOf(happening);
-  const words = <Said sentence={texts.value.happening(happening)} />;
+function Entry({ timelineEvent }: { readonly timelineEvent: TimelineEvent }): JSX.Element {
+  const subject = subjectOf(timelineEvent);
+  const words = <SentenceText sentence={texts.value.timelineEvent(timelineEvent)} />;
   if (subject === undefined) return <span>{words}</span>;
   return (
-    <button type="button" class="told" onClick={() => void explain({ name: subject, at: happening.at })}>
+    <button type="button" class="told" onClick={() => void explain({ name: subject, at: timelineEvent.at })}>
       {words}
     </button>
   );

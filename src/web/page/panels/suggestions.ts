@@ -3,15 +3,15 @@
 import { computed } from '@preact/signals';
 import {
   hasQuorum,
-  type MachinePicture,
-  type ServicePicture,
+  type MachineViewModel,
+  type ServiceViewModel,
   type SwarmView,
 } from '../../../observe/view-model.ts';
 import { services, swarms } from '../diagram/swarms.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import {
-  type Deed,
+  type Action,
   inSwarm,
   joinActions,
   loadActions,
@@ -22,7 +22,7 @@ import {
 
 const maxSuggestions = 5;
 
-let previous: readonly Deed[] = [];
+let previous: readonly Action[] = [];
 
 /** The same object while the suggestions are the same. */
 export const suggestions = computed(() => {
@@ -34,8 +34,8 @@ export const suggestions = computed(() => {
   return previous;
 });
 
-function candidates(): readonly Deed[] {
-  const { deeds } = texts.value;
+function candidates(): readonly Action[] {
+  const { actions } = texts.value;
   const all = machines.value;
   const [main] = swarms.value;
   const outside = all.filter(({ role, truth }) => role === 'none' && truth === 'on');
@@ -45,7 +45,7 @@ function candidates(): readonly Deed[] {
   if (main === undefined) {
     const inits = outside
       .slice(0, 1)
-      .map(({ name }) => ({ what: deeds.initSwarm, line: 'docker swarm init', at: name }));
+      .map(({ name }) => ({ what: actions.initSwarm, line: 'docker swarm init', at: name }));
     return [...inits, ...recoveries];
   }
   const ways = swarms.value.filter((swarm) => !hasQuorum(swarm)).flatMap(quorumActions);
@@ -56,19 +56,19 @@ function candidates(): readonly Deed[] {
     ...ways,
     ...paused.map((service) =>
       inSwarm(swarmOfService(service), {
-        what: deeds.rollback(service.name),
+        what: actions.rollback(service.name),
         line: `docker service rollback ${service.name}`,
       }),
     ),
     ...services.value.flatMap(remedyActions),
     ...recoveries,
     ...outside.slice(0, 2).flatMap((machine) => joinActions(machine).slice(0, 1)),
-    ...experiments(main, paused.length > 0).map((deed) => inSwarm(main, deed)),
+    ...experiments(main, paused.length > 0).map((action) => inSwarm(main, action)),
   ];
 }
 
 /** The two ways out of a lost quorum: bring a manager back, or continue with a survivor alone. */
-function quorumActions({ managers }: SwarmView): readonly Deed[] {
+function quorumActions({ managers }: SwarmView): readonly Action[] {
   const machineOf = (name: string) => machines.value.find((machine) => machine.name === name);
   const survivor = managers.find(
     ({ name, state }) => ['leads', 'follows', 'asks'].includes(state) && machineOf(name)?.truth !== 'frozen',
@@ -80,14 +80,14 @@ function quorumActions({ managers }: SwarmView): readonly Deed[] {
   const line = 'docker swarm init --force-new-cluster';
   return [
     ...back.slice(0, 1),
-    { what: texts.value.deeds.forceNewCluster(survivor.name), line, at: survivor.name },
+    { what: texts.value.actions.forceNewCluster(survivor.name), line, at: survivor.name },
     ...back.slice(1),
   ];
 }
 
 /** What gives the pending tasks of a service a node. */
-function remedyActions(service: ServicePicture): readonly Deed[] {
-  const { deeds } = texts.value;
+function remedyActions(service: ServiceViewModel): readonly Action[] {
+  const { actions } = texts.value;
   const { name, pending } = service;
   const remedy = pending?.remedy;
   const action = (what: string, line: string) => [inSwarm(swarmOfService(service), { what, line })];
@@ -98,25 +98,28 @@ function remedyActions(service: ServicePicture): readonly Deed[] {
       return [];
     case 'labels':
       return action(
-        deeds.addLabels(remedy.node, remedy.labels),
+        actions.addLabels(remedy.node, remedy.labels),
         `docker node update ${flags('--label-add', remedy.labels)} ${remedy.node}`,
       );
     case 'constraints':
       return action(
-        deeds.removeConstraint(name),
+        actions.removeConstraint(name),
         `docker service update ${flags('--constraint-rm', remedy.remove)} ${name}`,
       );
     case 'reservations':
       return action(
-        deeds.removeReservations(name),
+        actions.removeReservations(name),
         `docker service update --reserve-cpu 0 --reserve-memory 0 ${name}`,
       );
     case 'scale':
-      return action(deeds.scale(name, remedy.replicas), `docker service scale ${name}=${remedy.replicas}`);
+      return action(actions.scale(name, remedy.replicas), `docker service scale ${name}=${remedy.replicas}`);
     case 'node': {
       const machine = machines.value.find((each) => each.name === remedy.node);
       if (machine?.truth !== 'on' || machine.availability === 'active') return recoveryAction(machine);
-      return action(deeds.activate(machine.name), `docker node update --availability active ${machine.name}`);
+      return action(
+        actions.activate(machine.name),
+        `docker node update --availability active ${machine.name}`,
+      );
     }
   }
 }
@@ -126,49 +129,49 @@ function quoted(word: string): string {
   return /^[\w.=:/@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-function experiments({ services: own, leader }: SwarmView, isPaused: boolean): readonly Deed[] {
-  const { deeds } = texts.value;
+function experiments({ services: own, leader }: SwarmView, isPaused: boolean): readonly Action[] {
+  const { actions } = texts.value;
   const members = machines.value.filter(({ swarm }) => swarm === 0);
   const drained = members.find(({ availability }) => availability !== 'active');
   const replicated = own.filter(({ mode, pending }) => mode === 'replicated' && pending === undefined);
   const service = replicated.find(({ ports }) => ports.length > 0) ?? replicated[0];
   const worker = members.findLast(
-    ({ role, truth, availability }: MachinePicture) =>
+    ({ role, truth, availability }: MachineViewModel) =>
       role === 'worker' && truth === 'on' && availability === 'active',
   );
   const crashLeader =
-    leader === undefined ? [] : [{ what: deeds.crashLeader, line: `lab crash ${leader}`, breaks: true }];
+    leader === undefined ? [] : [{ what: actions.crashLeader, line: `lab crash ${leader}`, breaks: true }];
   const activate =
     drained === undefined
       ? []
       : [
           {
-            what: deeds.activate(drained.name),
+            what: actions.activate(drained.name),
             line: `docker node update --availability active ${drained.name}`,
           },
         ];
   if (service === undefined) {
     const line = 'docker service create --name web --replicas 5 --publish 80:80 nginx:1.28';
     return [
-      ...(own.some(({ name }) => name === 'web') ? [] : [{ what: deeds.createWeb, line }]),
+      ...(own.some(({ name }) => name === 'web') ? [] : [{ what: actions.createWeb, line }]),
       ...crashLeader,
       ...activate,
       ...(worker === undefined
         ? []
-        : [{ what: deeds.crashMachine(worker.name), line: `lab crash ${worker.name}`, breaks: true }]),
+        : [{ what: actions.crashMachine(worker.name), line: `lab crash ${worker.name}`, breaks: true }]),
     ];
   }
   const { name, wanted, image } = service;
   const next = nextImage(image);
   const badUpdate = `lab image ${next} --exit 1 --after 2s && docker service update --image ${next} ${name}`;
   return [
-    { what: deeds.scale(name, wanted + 5), line: `docker service scale ${name}=${wanted + 5}` },
+    { what: actions.scale(name, wanted + 5), line: `docker service scale ${name}=${wanted + 5}` },
     ...loadActions(service),
     ...crashLeader,
-    ...(isPaused ? [] : [{ what: deeds.badImage, line: badUpdate }]),
+    ...(isPaused ? [] : [{ what: actions.badImage, line: badUpdate }]),
     ...activate,
     ...(worker === undefined || drained !== undefined
       ? []
-      : [{ what: deeds.drainMachine, line: `docker node update --availability drain ${worker.name}` }]),
+      : [{ what: actions.drainMachine, line: `docker node update --availability drain ${worker.name}` }]),
   ];
 }

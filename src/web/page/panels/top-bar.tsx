@@ -63,7 +63,7 @@ function Branches(): JSX.Element | null {
           choose: () => compareWith(branch.id),
         }))),
     { what: t.renameIt(here.name), choose: () => renameBranch(here) },
-    { what: t.beginAnew, more: t.beginAnewMore, choose: () => startOver(firstWorld) },
+    { what: t.startOver, more: t.startOverMore, choose: () => startOver(firstWorld) },
     { what: t.buildSwarm, more: t.buildSwarmMore, choose: () => startOver(bareMachines) },
   ];
   return (

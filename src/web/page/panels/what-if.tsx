@@ -3,10 +3,10 @@
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { Explanation } from '../../../explain/explanation.ts';
-import type { Happening, Variation } from '../../protocol.ts';
+import type { TimelineEvent, Variation } from '../../protocol.ts';
 import { compareWith } from '../state/comparison.ts';
 import { notify } from '../state/notices.ts';
-import { calm, pace } from '../state/preferences.ts';
+import { pace, prefersReducedMotion } from '../state/preferences.ts';
 import { askWhatIf, tell } from '../state/worker-link.ts';
 import { machines, marks, speed, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -48,16 +48,18 @@ async function compute({ name, variation }: WhatIf): Promise<void> {
   }
   compareWith(answer.branch);
   // A command typed now has a visible effect only if time runs.
-  if (variation.kind === 'line' && speed.value === 0 && !calm.value) {
+  if (variation.kind === 'line' && speed.value === 0 && !prefersReducedMotion.value) {
     tell({ kind: 'speed', speed: pace.value });
   }
 }
 
-type Line = Extract<Happening, { readonly what: 'line' }>;
+type Line = Extract<TimelineEvent, { readonly what: 'line' }>;
 
 /** The command typed just before a moment, and its effect. */
-function lineBefore(at: number): { readonly line: Line; readonly did: Happening | undefined } | undefined {
-  const all = marks.value.happenings;
+function lineBefore(
+  at: number,
+): { readonly line: Line; readonly did: TimelineEvent | undefined } | undefined {
+  const all = marks.value.timelineEvents;
   const i = all.findLastIndex((each) => each.what === 'line' && each.at <= at && at - each.at < second);
   const line = all[i];
   if (line?.what !== 'line') return undefined;
@@ -116,7 +118,7 @@ export function whatIfsOfMachine(name: string): readonly WhatIf[] {
   const machine = machines.value.find((each) => each.name === name);
   if (machine === undefined) return [];
   const { truth, role } = machine;
-  const lastFault = marks.value.happenings.findLast(
+  const lastFault = marks.value.timelineEvents.findLast(
     (each) => (each.what === 'power-lost' || each.what === 'cut-off') && each.machine === name,
   );
   const terminal = machines.value.find((each) => each.truth === 'on' && each.name !== name)?.name ?? name;

@@ -2,16 +2,16 @@
 
 import type { JSX } from 'preact';
 import type { ExplanationLink, NodeRow } from '../../../explain/explanation.ts';
-import type { Explained } from '../../protocol.ts';
-import { UnderWay } from '../diagram/messages.tsx';
+import type { PageExplanation } from '../../protocol.ts';
+import { MessagesInFlight } from '../diagram/messages.tsx';
 import { BranchBeside, chosen, explain, explanation } from '../state/explanation.ts';
 import { seek } from '../state/seek.ts';
 import { branches, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { moment, second } from '../timeline/format-time.ts';
-import { deedsOfTask } from './actions.ts';
+import { taskActions } from './actions.ts';
 import { Advice } from './advice.tsx';
-import { DeedButton } from './menu.tsx';
+import { ActionButton } from './menu.tsx';
 import { RuleLink } from './rule-link.tsx';
 import { WhatIfs, whatIfsOf } from './what-if.tsx';
 
@@ -22,7 +22,7 @@ export function Why(): JSX.Element {
     return (
       <>
         <p class="soft">{t.nothingChosen}</p>
-        <UnderWay />
+        <MessagesInFlight />
       </>
     );
   }
@@ -61,9 +61,9 @@ export function Why(): JSX.Element {
         </button>
       )}
       {task !== undefined && branch === undefined && (
-        <div class="deeds">
-          {deedsOfTask(task).map((deed) => (
-            <DeedButton key={deed.line} deed={deed} />
+        <div class="actions">
+          {taskActions(task).map((action) => (
+            <ActionButton key={action.line} action={action} />
           ))}
         </div>
       )}
@@ -76,7 +76,7 @@ export function ExplanationView({
   explanation: explained,
   isHeaded = true,
 }: {
-  readonly explanation: Explained;
+  readonly explanation: PageExplanation;
   /** Whether to show the summary line as a heading; default: true. */
   readonly isHeaded?: boolean;
 }): JSX.Element {

@@ -1,7 +1,7 @@
 // The comparison of the branch that is shown with the one beside it.
 
 import { computed, effect, signal } from '@preact/signals';
-import type { Comparison, Explained } from '../../protocol.ts';
+import type { Comparison, PageExplanation } from '../../protocol.ts';
 import { tab } from './preferences.ts';
 import { askComparison, askWhy, type Refusal, tell } from './worker-link.ts';
 import { beside, marks, shown } from './world.ts';
@@ -13,14 +13,14 @@ export const comparison = signal<Comparison | Refusal | undefined>(undefined);
 interface Reason {
   /** The comparison branch, if the explanation belongs to it. */
   readonly branch: number | undefined;
-  readonly explanation: Explained;
+  readonly explanation: PageExplanation;
 }
 
 /** Why the two differ. */
 export const reasons = signal<readonly Reason[]>([]);
 
 /** The number of events in the comparison branch. */
-const happenedBeside = computed(() => beside.value?.marks.happenings.length);
+const happenedBeside = computed(() => beside.value?.marks.timelineEvents.length);
 
 /** The delay between an event and the next comparison, in milliseconds. */
 const delay = 400;

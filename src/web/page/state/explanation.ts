@@ -3,7 +3,7 @@
 import { signal } from '@preact/signals';
 import { createContext } from 'preact';
 import type { Flight, RequestLeg } from '../../../observe/view-model.ts';
-import type { Explained, Happening } from '../../protocol.ts';
+import type { PageExplanation, TimelineEvent } from '../../protocol.ts';
 import { part, phone, tab } from './preferences.ts';
 import { askWhy, type Refusal } from './worker-link.ts';
 
@@ -21,7 +21,7 @@ export interface Subject {
 export const BranchBeside = createContext<number | undefined>(undefined);
 
 export const chosen = signal<Subject | undefined>(undefined);
-export const explanation = signal<Explained | Refusal | undefined>(undefined);
+export const explanation = signal<PageExplanation | Refusal | undefined>(undefined);
 
 /** The latest question. Answers to earlier ones are dropped. */
 let asked = '';
@@ -60,8 +60,8 @@ export function forget(): void {
 }
 
 /** The subject of a story event; undefined if the event has no explanation. */
-export function subjectOf(happening: Happening): string | undefined {
-  switch (happening.what) {
+export function subjectOf(timelineEvent: TimelineEvent): string | undefined {
+  switch (timelineEvent.what) {
     case 'created':
     case 'removed':
     case 'scaled':
@@ -70,17 +70,17 @@ export function subjectOf(happening: Happening): string | undefined {
     case 'update-ended':
     case 'reconfigured':
     case 'pending':
-      return happening.service;
+      return timelineEvent.service;
     case 'task-failed':
-      return happening.task;
+      return timelineEvent.task;
     case 'moved':
-      return happening.tasks[0];
+      return timelineEvent.tasks[0];
     case 'tasks-lost':
     case 'power-lost':
     case 'power-back':
     case 'cut-off':
     case 'believed':
-      return happening.machine;
+      return timelineEvent.machine;
     case 'asks':
     case 'no-leader':
     case 'quorum-lost':

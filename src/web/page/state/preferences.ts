@@ -47,7 +47,7 @@ export const slowElections = signal(load('slow-elections') !== 'no');
 const narrowScreen = matchMedia('(max-width: 799px)');
 export const phone = signal(narrowScreen.matches);
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
-export const calm = signal(reducedMotion.matches);
+export const prefersReducedMotion = signal(reducedMotion.matches);
 
 export function chooseTheme(to: Theme): void {
   theme.value = to;
@@ -75,7 +75,7 @@ export function followChoices(): void {
     phone.value = narrowScreen.matches;
   });
   reducedMotion.addEventListener('change', () => {
-    calm.value = reducedMotion.matches;
+    prefersReducedMotion.value = reducedMotion.matches;
   });
   dark.addEventListener('change', () => {
     if (load('theme') === null) theme.value = dark.matches ? 'dark' : 'light';

@@ -57,7 +57,7 @@ export function remember(machine: string, line: string): void {
 
 /** The distinct one-line commands of a terminal, newest first. */
 export function historyOf(machine: string): readonly string[] {
-  const replayed = marks.value.happenings.flatMap((each) => (each.what === 'line' ? [each] : []));
+  const replayed = marks.value.timelineEvents.flatMap((each) => (each.what === 'line' ? [each] : []));
   const lines = [...replayed, ...entered].filter((each) => each.machine === machine).map(({ line }) => line);
   return [...new Set(lines.reverse())].filter((line) => line !== '' && !line.includes('\n'));
 }

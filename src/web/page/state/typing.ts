@@ -7,7 +7,7 @@ import { tell } from './worker-link.ts';
 import { machines, swarm } from './world.ts';
 
 /** The command of the button under the pointer. The terminal previews it in grey. */
-export const ghost = signal('');
+export const previewedLine = signal('');
 
 /** Commands whose only result is their output. */
 const onlyPrints = /^(?:docker (?:\w+ )?(?:ls|ps|logs|inspect|info)|lab (?:explain|status|story)|help)\b/;
@@ -25,7 +25,7 @@ export function machinesFor(text: string): readonly string[] {
 
 /** Types a command and opens its terminal. @param at the machine to use; default: the best of `machinesFor` */
 export function typeLine(text: string, at?: string): void {
-  ghost.value = '';
+  previewedLine.value = '';
   const [machine = terminal.value, ...others] = at === undefined ? machinesFor(text) : [at];
   terminal.value = machine;
   if (phone.value && onlyPrints.test(text)) part.value = 'terminal';

@@ -3,7 +3,7 @@
 import type {
   Answers,
   Comparison,
-  Explained,
+  PageExplanation,
   Question,
   ToPage,
   ToWorker,
@@ -11,7 +11,7 @@ import type {
 } from '../../protocol.ts';
 
 /** A worker, or a test double. */
-export interface Post {
+export interface WorkerPort {
   postMessage(message: ToWorker): void;
 }
 
@@ -21,11 +21,11 @@ export interface Refusal {
 
 type Answer = Extract<ToPage, { kind: 'answer' }>['answer'];
 
-let post: Post | undefined;
+let post: WorkerPort | undefined;
 const waiting = new Map<number, (answer: Answer) => void>();
 let asked = 0;
 
-export function connect(worker: Post): void {
+export function connect(worker: WorkerPort): void {
   post = worker;
 }
 
@@ -53,7 +53,7 @@ const noAnswer: Refusal = { refused: 'no answer' };
 export async function askWhy(
   subject: string,
   where: { readonly branch?: number; readonly at?: number } = {},
-): Promise<Explained | Refusal> {
+): Promise<PageExplanation | Refusal> {
   const answer = await ask({ about: 'why', subject, ...where });
   return 'chain' in answer || 'refused' in answer ? answer : noAnswer;
 }

@@ -1,12 +1,12 @@
 // The page's view of the world: signals that the worker's messages set.
 
 import { batch, signal } from '@preact/signals';
-import type { MachinePicture, Picture } from '../../../observe/view-model.ts';
-import type { Branch, Frame, LinkPicture, Marks, UserFile } from '../../protocol.ts';
+import type { MachineViewModel, ViewModel } from '../../../observe/view-model.ts';
+import type { Branch, Frame, LinkViewModel, Marks, UserFile } from '../../protocol.ts';
 
-export type SwarmPicture = Omit<Picture, 'machines'>;
+export type SwarmViewModel = Omit<ViewModel, 'machines'>;
 
-const noMarks: Marks = { terms: [], happenings: [], busy: [], missing: [] };
+const noMarks: Marks = { terms: [], timelineEvents: [], busy: [], missing: [] };
 
 export const now = signal(0);
 export const end = signal(0);
@@ -14,9 +14,9 @@ export const end = signal(0);
 export const speed = signal(0);
 export const behind = signal(false);
 /** Undefined until the first frame. */
-export const swarm = signal<SwarmPicture | undefined>(undefined);
-export const machines = signal<readonly MachinePicture[]>([]);
-export const links = signal<readonly LinkPicture[]>([]);
+export const swarm = signal<SwarmViewModel | undefined>(undefined);
+export const machines = signal<readonly MachineViewModel[]>([]);
+export const links = signal<readonly LinkViewModel[]>([]);
 export const marks = signal<Marks>(noMarks);
 export const beside = signal<Frame['beside']>(undefined);
 export const branches = signal<readonly Branch[]>([]);
@@ -39,7 +39,7 @@ export function takeFrame(frame: Frame): void {
 }
 
 /** The machines after a frame. Unchanged machines keep their identity. */
-function changed(before: readonly MachinePicture[], frame: Frame): readonly MachinePicture[] {
+function changed(before: readonly MachineViewModel[], frame: Frame): readonly MachineViewModel[] {
   const news = frame.machines ?? [];
   if (news.length === 0 && before.length === frame.machineCount) return before;
   const after = before.slice(0, frame.machineCount);

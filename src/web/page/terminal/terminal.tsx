@@ -6,7 +6,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { suggestions } from '../panels/suggestions.ts';
 import { phone, terminal, theme } from '../state/preferences.ts';
 import { attach, isIdle, prompts } from '../state/terminals.ts';
-import { ghost, typeLine } from '../state/typing.ts';
+import { previewedLine, typeLine } from '../state/typing.ts';
 import { texts } from '../texts/texts.ts';
 import { clearDraft, draft, onKeyDown, outage, screen, typeKeys } from './input.ts';
 import type { Screen } from './screen.ts';
@@ -66,13 +66,13 @@ function connect(opened: Screen, element: HTMLElement): () => void {
         warning: state === undefined ? '' : `(${t.outages[state]}) `,
         prompt: prompts.value.get(terminal.value),
         draft: draft.value,
-        placeholder: ghost.value || (instead === undefined ? '' : t.useInstead(instead)),
+        placeholder: previewedLine.value || (instead === undefined ? '' : t.useInstead(instead)),
       });
     }),
     effect(() => {
       // A suggestion that disappears under the pointer gets no leave event.
       suggestions.value;
-      ghost.value = '';
+      previewedLine.value = '';
     }),
     effect(() => {
       theme.value;

@@ -25,7 +25,7 @@ export function plain(sentence: Sentence): string {
 }
 
 /** A sentence in the page, with its names in bold. */
-export function Said({ sentence }: { readonly sentence: Sentence }): JSX.Element {
+export function SentenceText({ sentence }: { readonly sentence: Sentence }): JSX.Element {
   return (
     <>{sentence.map((part) => (typeof part === 'string' ? part : <b key={part.name}>{part.name}</b>))}</>
   );

@@ -2,7 +2,13 @@
 
 import type { JSX } from 'preact';
 import { openMenu } from '../panels/menu.tsx';
-import { calm, chooseSlowElections, pace, phone, slowElections } from '../state/preferences.ts';
+import {
+  chooseSlowElections,
+  pace,
+  phone,
+  prefersReducedMotion,
+  slowElections,
+} from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
 import { behind, beside, end, now, speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -13,7 +19,7 @@ export const paces: readonly number[] = [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 10, 60,
 export function playOrPause(): void {
   if (speed.value > 0) tell({ kind: 'speed', speed: 0 });
   // With reduced motion, time jumps from one timeline entry to the next.
-  else if (calm.value) tell({ kind: 'step', by: 'happening' });
+  else if (prefersReducedMotion.value) tell({ kind: 'step', by: 'timelineEvent' });
   else tell({ kind: 'speed', speed: pace.value });
 }
 
@@ -47,7 +53,7 @@ const icons = {
   play: 'M5 3.2v9.6L13 8z',
   back: 'M13 4v8L7 8zM3.5 4h2v8h-2z',
   on: 'M3 4v8l6-4zM10.5 4h2v8h-2z',
-  happening: 'M2 4v8l5-4zM7.5 4v8l5-4zM13 4h1.6v8H13z',
+  timelineEvent: 'M2 4v8l5-4zM7.5 4v8l5-4zM13 4h1.6v8H13z',
 };
 
 interface IconButtonProps {
@@ -67,9 +73,9 @@ function IconButton({ icon, label, act, large = false }: IconButtonProps): JSX.E
   );
 }
 
-type Step = 'event' | 'event-back' | 'happening';
+type Step = 'event' | 'event-back' | 'timelineEvent';
 
-const stepIcons = { 'event-back': 'back', event: 'on', happening: 'happening' } as const;
+const stepIcons = { 'event-back': 'back', event: 'on', timelineEvent: 'timelineEvent' } as const;
 
 /** The speed and its menu. On a phone the menu also holds the steps, for lack of room. */
 function Speed(): JSX.Element {
@@ -100,7 +106,7 @@ function stepsOf(): readonly { readonly by: Step; readonly label: string; readon
   const steps = [
     { by: 'event-back', label: t.eventBack },
     { by: 'event', label: t.eventOn },
-    { by: 'happening', label: t.untilHappening },
+    { by: 'timelineEvent', label: t.untilEvent },
   ] as const;
   return steps.map((step) => ({ ...step, act: () => tell({ kind: 'step', by: step.by }) }));
 }

@@ -1,6 +1,6 @@
 // The layout of the timeline. It is computed for each width, so that nothing is scaled.
 
-import type { Happening, Marks } from '../../protocol.ts';
+import type { Marks, TimelineEvent } from '../../protocol.ts';
 import { moment, second } from './format-time.ts';
 import { notableEvents } from './notable-events.ts';
 
@@ -54,8 +54,8 @@ export interface TrackLayout {
 }
 
 export interface TrackWords {
-  readonly flag: (happening: Happening) => string;
-  readonly title: (happening: Happening) => string;
+  readonly flag: (timelineEvent: TimelineEvent) => string;
+  readonly title: (timelineEvent: TimelineEvent) => string;
   readonly term: (term: Marks['terms'][number]) => string;
   readonly noLeader: (time: number) => string;
 }
@@ -84,7 +84,7 @@ export function layOut(marks: Marks, end: number, width: number, words: TrackWor
   return {
     range,
     bands: bandsOf(marks, end, xOf, words),
-    flags: flagsOf(notableEvents(marks.happenings), xOf, width, words),
+    flags: flagsOf(notableEvents(marks.timelineEvents), xOf, width, words),
     busy: marks.busy.map(bar),
     missing: marks.missing.map(bar),
     ticks: ticksOf(range, width, xOf),
@@ -115,7 +115,7 @@ function bandsOf({ terms }: Marks, end: number, xOf: (at: number) => number, wor
   return bands;
 }
 
-const bad: ReadonlySet<Happening['what']> = new Set([
+const bad: ReadonlySet<TimelineEvent['what']> = new Set([
   'power-lost',
   'cut-off',
   'fault',
@@ -124,7 +124,7 @@ const bad: ReadonlySet<Happening['what']> = new Set([
 ]);
 
 /** Events without a flag, because the bands and bars show them or their cause has one. */
-const unflagged: ReadonlySet<Happening['what']> = new Set([
+const unflagged: ReadonlySet<TimelineEvent['what']> = new Set([
   'whole',
   'pending',
   'tasks-lost',
@@ -137,26 +137,28 @@ const unflagged: ReadonlySet<Happening['what']> = new Set([
   'no-leader',
 ]);
 
-function isFlagged(happening: Happening): boolean {
-  return happening.what === 'update-ended' ? happening.how !== 'completed' : !unflagged.has(happening.what);
+function isFlagged(timelineEvent: TimelineEvent): boolean {
+  return timelineEvent.what === 'update-ended'
+    ? timelineEvent.how !== 'completed'
+    : !unflagged.has(timelineEvent.what);
 }
 
 /** Where two labels would touch, only the newer one is kept. */
 function flagsOf(
-  happenings: readonly Happening[],
+  timelineEvents: readonly TimelineEvent[],
   xOf: (at: number) => number,
   width: number,
   words: TrackWords,
 ): Flag[] {
   const flags: Flag[] = [];
   let free = width;
-  for (let i = happenings.length - 1; i >= 0; i -= 1) {
-    const happening = happenings[i];
-    if (happening === undefined || !isFlagged(happening)) continue;
-    const x = xOf(happening.at);
+  for (let i = timelineEvents.length - 1; i >= 0; i -= 1) {
+    const timelineEvent = timelineEvents[i];
+    if (timelineEvent === undefined || !isFlagged(timelineEvent)) continue;
+    const x = xOf(timelineEvent.at);
     const former = flags.at(-1);
-    if (former !== undefined && former.x - x < 1 && former.bad === bad.has(happening.what)) continue;
-    const text = words.flag(happening);
+    if (former !== undefined && former.x - x < 1 && former.bad === bad.has(timelineEvent.what)) continue;
+    const text = words.flag(timelineEvent);
     const wide = widthOf(text) + 8;
     const anchor = x + wide <= free ? 'start' : x <= free && x - wide > 0 ? 'end' : undefined;
     const label: Label | undefined =
@@ -164,12 +166,12 @@ function flagsOf(
         ? undefined
         : { x: anchor === 'start' ? x + 6 : x - 6, text, anchor };
     flags.push({
-      key: `${happening.at} ${happening.what} ${i}`,
-      at: happening.at,
+      key: `${timelineEvent.at} ${timelineEvent.what} ${i}`,
+      at: timelineEvent.at,
       x,
-      bad: bad.has(happening.what),
+      bad: bad.has(timelineEvent.what),
       isCovered: x > free + 8,
-      title: words.title(happening),
+      title: words.title(timelineEvent),
       ...(label !== undefined && { label }),
     });
     free = Math.min(free, label?.anchor === 'end' ? x - wide - 6 : x - 8);

@@ -23,7 +23,7 @@ function layoutOf(shown: Marks): TrackLayout {
   edge.value;
   return layOut(shown, end.peek(), width.value, {
     flag: t.flag,
-    title: (happening) => `${moment(happening.at, 1)} ${plain(t.happening(happening))}`,
+    title: (timelineEvent) => `${moment(timelineEvent.at, 1)} ${plain(t.timelineEvent(timelineEvent))}`,
     term: ({ term, leader }) => t.termLed(term, leader),
     noLeader: t.noLeaderFor,
   });
@@ -247,7 +247,7 @@ function Both(): JSX.Element {
 }
 
 /** The part of a branch's timeline after it has diverged. */
-function between({ terms, happenings, busy, missing }: Marks, parted: number, range: number): Marks {
+function between({ terms, timelineEvents, busy, missing }: Marks, parted: number, range: number): Marks {
   const within = <T extends { readonly from: number; readonly to?: number }>(spans: readonly T[]) =>
     spans
       .filter(({ from, to }) => from < range && (to === undefined || to > parted))
@@ -258,7 +258,7 @@ function between({ terms, happenings, busy, missing }: Marks, parted: number, ra
       }));
   return {
     terms: within(terms),
-    happenings: happenings.filter(({ at }) => at >= parted && at < range),
+    timelineEvents: timelineEvents.filter(({ at }) => at >= parted && at < range),
     busy: within(busy),
     missing: within(missing),
   };

@@ -1,7 +1,7 @@
 // English texts of suggestions and menus.
 
 export const actionsTexts = {
-  deeds: {
+  actions: {
     createWeb: 'Run five web servers',
     scale: (service: string, to: number) => `Run ${to} ${to === 1 ? 'replica' : 'replicas'} of ${service}`,
     crashLeader: 'Take the leader’s power away',

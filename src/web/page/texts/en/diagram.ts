@@ -1,6 +1,6 @@
 // English texts of the diagram.
 
-import type { MachinePicture, TaskStateWord } from '../../../../observe/view-model.ts';
+import type { MachineViewModel, TaskStateWord } from '../../../../observe/view-model.ts';
 import type { Headline, Shortage } from '../../diagram/headline.ts';
 import { capital, few, list, many, seconds } from './format.ts';
 
@@ -219,7 +219,7 @@ export const diagramTexts = {
   leader: 'leader',
   roles: { manager: 'manager', worker: 'worker', none: 'not joined' },
   truths: { on: '', off: 'no power', frozen: 'frozen', cut: 'cut off' } satisfies Record<
-    MachinePicture['truth'],
+    MachineViewModel['truth'],
     string
   >,
   availabilities: { active: '', pause: 'pause', drain: 'drain' },

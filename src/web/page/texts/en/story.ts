@@ -1,6 +1,6 @@
 // English texts of the Story panel.
 
-import type { Happening } from '../../../protocol.ts';
+import type { TimelineEvent } from '../../../protocol.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list, many } from './format.ts';
 
@@ -12,7 +12,7 @@ const updateEnds = {
 };
 
 export const storyTexts = {
-  welcome: 'This is a Docker Swarm. Type docker commands, or press one of these.',
+  welcome: 'These are simulated Docker hosts. Type docker commands, or press one of these.',
   next: 'What you can do now',
   happened: 'What happened',
   earlier: (n: number) => `${n} earlier`,
@@ -23,72 +23,72 @@ export const storyTexts = {
   restoreQuorumMore:
     'Bring managers back. If they are lost for good, force a new cluster on one that is left.',
 
-  happening: (happening: Happening): Sentence => {
-    switch (happening.what) {
+  timelineEvent: (timelineEvent: TimelineEvent): Sentence => {
+    switch (timelineEvent.what) {
       case 'line':
-        return say`${happening.machine} $ ${b(happening.line)}`;
+        return say`${timelineEvent.machine} $ ${b(timelineEvent.line)}`;
       case 'created':
-        return happening.wanted === 0
-          ? say`You created ${b(happening.service)}, with one task on each node.`
-          : say`You created ${b(happening.service)} with ${many(happening.wanted, 'replica')}.`;
+        return timelineEvent.wanted === 0
+          ? say`You created ${b(timelineEvent.service)}, with one task on each node.`
+          : say`You created ${b(timelineEvent.service)} with ${many(timelineEvent.wanted, 'replica')}.`;
       case 'removed':
-        return say`You removed ${b(happening.service)}.`;
+        return say`You removed ${b(timelineEvent.service)}.`;
       case 'scaled':
-        return say`You scaled ${b(happening.service)} from ${happening.from} to ${happening.to}.`;
+        return say`You scaled ${b(timelineEvent.service)} from ${timelineEvent.from} to ${timelineEvent.to}.`;
       case 'updated':
-        return say`You updated ${b(happening.service)} to ${happening.image}.`;
+        return say`You updated ${b(timelineEvent.service)} to ${timelineEvent.image}.`;
       case 'whole':
-        return say`${b(happening.service)} runs, ${happening.running} of ${happening.wanted}.`;
+        return say`${b(timelineEvent.service)} runs, ${timelineEvent.running} of ${timelineEvent.wanted}.`;
       case 'update-ended':
-        return say`The update of ${b(happening.service)} ${updateEnds[happening.how]}.`;
+        return say`The update of ${b(timelineEvent.service)} ${updateEnds[timelineEvent.how]}.`;
       case 'task-failed':
-        return say`${b(happening.task)} failed on ${happening.machine}: ${happening.error}.`;
+        return say`${b(timelineEvent.task)} failed on ${timelineEvent.machine}: ${timelineEvent.error}.`;
       case 'power-lost':
-        return say`${b(happening.machine)} loses power.`;
+        return say`${b(timelineEvent.machine)} loses power.`;
       case 'power-back':
-        return say`${b(happening.machine)} has power again.`;
+        return say`${b(timelineEvent.machine)} has power again.`;
       case 'cut-off':
-        return say`${b(happening.machine)} is cut off from the others.`;
+        return say`${b(timelineEvent.machine)} is cut off from the others.`;
       case 'mended':
         return say`The network is restored.`;
       case 'fault':
-        return say`${happening.text}.`;
+        return say`${timelineEvent.text}.`;
       case 'believed':
-        return say`The managers mark ${b(happening.machine)} as ${happening.belief}.`;
+        return say`The managers mark ${b(timelineEvent.machine)} as ${timelineEvent.belief}.`;
       case 'asks':
-        return say`${b(happening.machine)} asks for votes in term ${happening.term}.`;
+        return say`${b(timelineEvent.machine)} asks for votes in term ${timelineEvent.term}.`;
       case 'leads':
-        return say`${b(happening.machine)} leads in term ${happening.term}.`;
+        return say`${b(timelineEvent.machine)} leads in term ${timelineEvent.term}.`;
       case 'no-leader':
         return say`There is no leader.`;
       case 'stack':
-        return say`You ${happening.change === 'created' ? 'deployed' : 'removed'} ${many(happening.services, 'service')} of the stack ${b(happening.stack)}.`;
+        return say`You ${timelineEvent.change === 'created' ? 'deployed' : 'removed'} ${many(timelineEvent.services, 'service')} of the stack ${b(timelineEvent.stack)}.`;
       case 'reconfigured':
-        return say`The spec of ${b(happening.service)} changes.`;
+        return say`The spec of ${b(timelineEvent.service)} changes.`;
       case 'pending':
-        return say`Tasks of ${b(happening.service)} are pending: no node fits.`;
+        return say`Tasks of ${b(timelineEvent.service)} are pending: no node fits.`;
       case 'tasks-lost':
-        return say`${b(list(happening.tasks))} ${happening.tasks.length === 1 ? 'is' : 'are'} lost with ${happening.machine}.`;
+        return say`${b(list(timelineEvent.tasks))} ${timelineEvent.tasks.length === 1 ? 'is' : 'are'} lost with ${timelineEvent.machine}.`;
       case 'moved':
-        return say`${b(list(happening.tasks))} of ${happening.from} ${happening.tasks.length === 1 ? 'is' : 'are'} replaced on ${list(happening.to)}.`;
+        return say`${b(list(timelineEvent.tasks))} of ${timelineEvent.from} ${timelineEvent.tasks.length === 1 ? 'is' : 'are'} replaced on ${list(timelineEvent.to)}.`;
       case 'initialized':
-        return say`${b(happening.machine)} starts a new swarm.`;
+        return say`${b(timelineEvent.machine)} starts a new swarm.`;
       case 'joined':
-        return say`${b(happening.machine)} joins the swarm.`;
+        return say`${b(timelineEvent.machine)} joins the swarm.`;
       case 'left':
-        return say`${b(happening.machine)} leaves its swarm.`;
+        return say`${b(timelineEvent.machine)} leaves its swarm.`;
       case 'node-removed':
-        return say`You removed the node ${b(happening.machine)}.`;
+        return say`You removed the node ${b(timelineEvent.machine)}.`;
       case 'availability':
-        return say`You set ${b(happening.machine)} to ${happening.availability}.`;
+        return say`You set ${b(timelineEvent.machine)} to ${timelineEvent.availability}.`;
       case 'role':
-        return say`You made ${b(happening.machine)} a ${happening.role}.`;
+        return say`You made ${b(timelineEvent.machine)} a ${timelineEvent.role}.`;
       case 'labels':
-        return happening.labels.length === 0
-          ? say`You removed the labels of ${b(happening.machine)}.`
-          : say`You labelled ${b(happening.machine)}: ${happening.labels.join(', ')}.`;
+        return timelineEvent.labels.length === 0
+          ? say`You removed the labels of ${b(timelineEvent.machine)}.`
+          : say`You labelled ${b(timelineEvent.machine)}: ${timelineEvent.labels.join(', ')}.`;
       case 'object':
-        return say`You ${happening.action}d the ${happening.kind} ${b(happening.name)}.`;
+        return say`You ${timelineEvent.action}d the ${timelineEvent.kind} ${b(timelineEvent.name)}.`;
       case 'quorum-lost':
         return say`The ${b('quorum')} is lost.`;
       case 'quorum-back':

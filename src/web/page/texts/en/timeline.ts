@@ -1,6 +1,6 @@
 // English texts of the timeline.
 
-import type { Happening } from '../../../protocol.ts';
+import type { TimelineEvent } from '../../../protocol.ts';
 import { moment } from '../../timeline/format-time.ts';
 import { seconds } from './format.ts';
 
@@ -11,7 +11,7 @@ export const timelineTexts = {
   pause: 'Pause',
   eventBack: 'Previous event',
   eventOn: 'Next event',
-  untilHappening: 'Run until something happens',
+  untilEvent: 'Run until something happens',
   speed: 'Speed',
   slowElections: 'Slow motion for elections',
   live: 'live',
@@ -26,28 +26,28 @@ export const timelineTexts = {
   noLeaderFor: (time: number) => `no leader for ${seconds(time)}`,
   theyPart: 'they diverge here',
   /** The label of a flag on the timeline. */
-  flag: (happening: Happening): string => {
-    switch (happening.what) {
+  flag: (timelineEvent: TimelineEvent): string => {
+    switch (timelineEvent.what) {
       case 'created':
-        return `create ${happening.service}`;
+        return `create ${timelineEvent.service}`;
       case 'removed':
-        return `remove ${happening.service}`;
+        return `remove ${timelineEvent.service}`;
       case 'stack':
-        return `${happening.change === 'created' ? 'deploy' : 'remove'} ${happening.stack}`;
+        return `${timelineEvent.change === 'created' ? 'deploy' : 'remove'} ${timelineEvent.stack}`;
       case 'scaled':
-        return `scale ${happening.service} to ${happening.to}`;
+        return `scale ${timelineEvent.service} to ${timelineEvent.to}`;
       case 'updated':
-        return `update ${happening.service}`;
+        return `update ${timelineEvent.service}`;
       case 'power-lost':
-        return `${happening.machine} loses power`;
+        return `${timelineEvent.machine} loses power`;
       case 'power-back':
-        return `${happening.machine} is back`;
+        return `${timelineEvent.machine} is back`;
       case 'cut-off':
-        return `${happening.machine} is cut off`;
+        return `${timelineEvent.machine} is cut off`;
       case 'mended':
         return 'network restored';
       case 'fault':
-        return happening.text;
+        return timelineEvent.text;
       default:
         return '';
     }

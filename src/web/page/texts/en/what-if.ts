@@ -1,6 +1,6 @@
 // English texts of what-if branches.
 
-import type { Happening } from '../../../protocol.ts';
+import type { TimelineEvent } from '../../../protocol.ts';
 import { capital, few } from './format.ts';
 
 /** The text after "What if", and the name of the resulting branch. */
@@ -11,23 +11,23 @@ export const whatIfTexts = {
   whatIfMore: 'Runs it in a branch and compares',
   computingWhatIf: 'Computing the branch …',
   cancelWhatIf: 'Stop',
-  undone: (happening: Happening): WhatIfText | undefined => {
-    switch (happening.what) {
+  undone: (timelineEvent: TimelineEvent): WhatIfText | undefined => {
+    switch (timelineEvent.what) {
       case 'power-lost':
-        return [`${happening.machine} had not lost power?`, `${happening.machine} keeps its power`];
+        return [`${timelineEvent.machine} had not lost power?`, `${timelineEvent.machine} keeps its power`];
       case 'cut-off':
-        return [`${happening.machine} had not been cut off?`, `${happening.machine} stays connected`];
+        return [`${timelineEvent.machine} had not been cut off?`, `${timelineEvent.machine} stays connected`];
       case 'updated':
-        return [`you had not updated ${happening.service}?`, `${happening.service} is not updated`];
+        return [`you had not updated ${timelineEvent.service}?`, `${timelineEvent.service} is not updated`];
       case 'scaled':
         return [
-          `you had not scaled ${happening.service} to ${happening.to}?`,
-          `${happening.service} stays at ${happening.from}`,
+          `you had not scaled ${timelineEvent.service} to ${timelineEvent.to}?`,
+          `${timelineEvent.service} stays at ${timelineEvent.from}`,
         ];
       case 'removed':
-        return [`you had not removed ${happening.service}?`, `${happening.service} stays`];
+        return [`you had not removed ${timelineEvent.service}?`, `${timelineEvent.service} stays`];
       case 'fault':
-        return ['this had not happened?', `without: ${happening.text}`];
+        return ['this had not happened?', `without: ${timelineEvent.text}`];
       default:
         return undefined;
     }

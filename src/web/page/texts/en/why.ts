@@ -1,7 +1,7 @@
 // English texts of the Why panel.
 
 import type { Explanation } from '../../../../explain/explanation.ts';
-import type { Explained } from '../../../protocol.ts';
+import type { PageExplanation } from '../../../protocol.ts';
 import { moment } from '../../timeline/format-time.ts';
 
 export const whyTexts = {
@@ -9,7 +9,7 @@ export const whyTexts = {
   underWay: 'In flight',
   asOf: (at: number) => `At ${moment(at, 1)}`,
   /** An explanation in this language. */
-  localize: (explanation: Explained): Explanation => explanation,
+  localize: (explanation: PageExplanation): Explanation => explanation,
   /** The worker's reason for rejecting a request, in this language if a translation exists. */
   refusal: (reason: string) => reason,
   cannotExplain: 'There is no explanation for this at this time.',

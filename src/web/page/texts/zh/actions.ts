@@ -3,7 +3,7 @@
 import type { actionsTexts as english } from '../en/actions.ts';
 
 export const actionsTexts: typeof english = {
-  deeds: {
+  actions: {
     createWeb: '运行五个 web 服务器',
     scale: (service, to) => `让 ${service} 运行 ${to} 个副本`,
     crashLeader: '切断领导者的电源',

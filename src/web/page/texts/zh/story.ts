@@ -17,7 +17,7 @@ const updateEnds = {
 };
 
 export const storyTexts: typeof english = {
-  welcome: '这是一个 Docker Swarm。输入 docker 命令，或点下面任一项。',
+  welcome: '这些是模拟的 Docker 主机。输入 docker 命令，或点下面任一项。',
   next: '你现在可以',
   happened: '发生了什么',
   earlier: (n) => `更早还有 ${n} 件`,
@@ -27,72 +27,72 @@ export const storyTexts: typeof english = {
   restoreQuorum: '如何恢复法定人数',
   restoreQuorumMore: '让管理节点恢复运行。如果它们无法恢复，就在剩下的管理节点上强制新建集群。',
 
-  happening: (happening): Sentence => {
-    switch (happening.what) {
+  timelineEvent: (timelineEvent): Sentence => {
+    switch (timelineEvent.what) {
       case 'line':
-        return say`${happening.machine} $ ${b(happening.line)}`;
+        return say`${timelineEvent.machine} $ ${b(timelineEvent.line)}`;
       case 'created':
-        return happening.wanted === 0
-          ? say`你创建了 ${b(happening.service)}，每台机器一个任务。`
-          : say`你创建了 ${b(happening.service)}，有 ${happening.wanted} 个副本。`;
+        return timelineEvent.wanted === 0
+          ? say`你创建了 ${b(timelineEvent.service)}，每台机器一个任务。`
+          : say`你创建了 ${b(timelineEvent.service)}，有 ${timelineEvent.wanted} 个副本。`;
       case 'removed':
-        return say`你移除了 ${b(happening.service)}。`;
+        return say`你移除了 ${b(timelineEvent.service)}。`;
       case 'scaled':
-        return say`${b(happening.service)} 需要 ${happening.to} 个任务，不再是 ${happening.from} 个。`;
+        return say`${b(timelineEvent.service)} 需要 ${timelineEvent.to} 个任务，不再是 ${timelineEvent.from} 个。`;
       case 'updated':
-        return say`你把 ${b(happening.service)} 更新到 ${happening.image}。`;
+        return say`你把 ${b(timelineEvent.service)} 更新到 ${timelineEvent.image}。`;
       case 'whole':
-        return say`${b(happening.service)} 运行中，${happening.running}/${happening.wanted}。`;
+        return say`${b(timelineEvent.service)} 运行中，${timelineEvent.running}/${timelineEvent.wanted}。`;
       case 'update-ended':
-        return say`${b(happening.service)} 的更新${updateEnds[happening.how]}。`;
+        return say`${b(timelineEvent.service)} 的更新${updateEnds[timelineEvent.how]}。`;
       case 'task-failed':
-        return say`${b(happening.task)} 在 ${happening.machine} 上失败：${happening.error}。`;
+        return say`${b(timelineEvent.task)} 在 ${timelineEvent.machine} 上失败：${timelineEvent.error}。`;
       case 'power-lost':
-        return say`${b(happening.machine)} 断电。`;
+        return say`${b(timelineEvent.machine)} 断电。`;
       case 'power-back':
-        return say`${b(happening.machine)} 恢复供电。`;
+        return say`${b(timelineEvent.machine)} 恢复供电。`;
       case 'cut-off':
-        return say`${b(happening.machine)} 被网络隔断。`;
+        return say`${b(timelineEvent.machine)} 被网络隔断。`;
       case 'mended':
         return say`网络已恢复。`;
       case 'fault':
-        return say`${faultText(happening.fault)}。`;
+        return say`${faultText(timelineEvent.fault)}。`;
       case 'believed':
-        return say`管理节点认为 ${b(happening.machine)} ${beliefs[happening.belief]}。`;
+        return say`管理节点认为 ${b(timelineEvent.machine)} ${beliefs[timelineEvent.belief]}。`;
       case 'asks':
-        return say`${b(happening.machine)} 在任期 ${happening.term} 请求投票。`;
+        return say`${b(timelineEvent.machine)} 在任期 ${timelineEvent.term} 请求投票。`;
       case 'leads':
-        return say`${b(happening.machine)} 在任期 ${happening.term} 成为领导者。`;
+        return say`${b(timelineEvent.machine)} 在任期 ${timelineEvent.term} 成为领导者。`;
       case 'no-leader':
         return say`没有领导者。`;
       case 'stack':
-        return say`你${happening.change === 'created' ? '部署' : '移除'}了堆栈 ${b(happening.stack)} 的 ${happening.services} 个服务。`;
+        return say`你${timelineEvent.change === 'created' ? '部署' : '移除'}了堆栈 ${b(timelineEvent.stack)} 的 ${timelineEvent.services} 个服务。`;
       case 'reconfigured':
-        return say`${b(happening.service)} 的配置已更改。`;
+        return say`${b(timelineEvent.service)} 的配置已更改。`;
       case 'pending':
-        return say`${b(happening.service)} 的任务在等待：没有合适的节点。`;
+        return say`${b(timelineEvent.service)} 的任务在等待：没有合适的节点。`;
       case 'tasks-lost':
-        return say`${b(list(happening.tasks))} 随 ${happening.machine} 一起丢失。`;
+        return say`${b(list(timelineEvent.tasks))} 随 ${timelineEvent.machine} 一起丢失。`;
       case 'moved':
-        return say`${happening.from} 上的 ${b(list(happening.tasks))} 已由 ${list(happening.to)} 上的新任务替换。`;
+        return say`${timelineEvent.from} 上的 ${b(list(timelineEvent.tasks))} 已由 ${list(timelineEvent.to)} 上的新任务替换。`;
       case 'initialized':
-        return say`${b(happening.machine)} 创建了新集群。`;
+        return say`${b(timelineEvent.machine)} 创建了新集群。`;
       case 'joined':
-        return say`${b(happening.machine)} 加入集群。`;
+        return say`${b(timelineEvent.machine)} 加入集群。`;
       case 'left':
-        return say`${b(happening.machine)} 离开了它的集群。`;
+        return say`${b(timelineEvent.machine)} 离开了它的集群。`;
       case 'node-removed':
-        return say`你移除了节点 ${b(happening.machine)}。`;
+        return say`你移除了节点 ${b(timelineEvent.machine)}。`;
       case 'availability':
-        return say`你把 ${b(happening.machine)} 设为 ${happening.availability}。`;
+        return say`你把 ${b(timelineEvent.machine)} 设为 ${timelineEvent.availability}。`;
       case 'role':
-        return say`你把 ${b(happening.machine)} 设为${happening.role === 'manager' ? '管理' : '工作'}节点。`;
+        return say`你把 ${b(timelineEvent.machine)} 设为${timelineEvent.role === 'manager' ? '管理' : '工作'}节点。`;
       case 'labels':
-        return happening.labels.length === 0
-          ? say`你移除了 ${b(happening.machine)} 的标签。`
-          : say`你设置了 ${b(happening.machine)} 的标签：${happening.labels.join('、')}。`;
+        return timelineEvent.labels.length === 0
+          ? say`你移除了 ${b(timelineEvent.machine)} 的标签。`
+          : say`你设置了 ${b(timelineEvent.machine)} 的标签：${timelineEvent.labels.join('、')}。`;
       case 'object':
-        return say`你${happening.action === 'create' ? '创建' : '移除'}了${objects[happening.kind]} ${b(happening.name)}。`;
+        return say`你${timelineEvent.action === 'create' ? '创建' : '移除'}了${objects[timelineEvent.kind]} ${b(timelineEvent.name)}。`;
       case 'quorum-lost':
         return say`集群失去了${b('法定人数')}。`;
       case 'quorum-back':

@@ -11,7 +11,7 @@ export const timelineTexts: typeof english = {
   pause: '暂停',
   eventBack: '上一个事件',
   eventOn: '下一个事件',
-  untilHappening: '直到有事发生',
+  untilEvent: '直到有事发生',
   speed: '速度',
   slowElections: '选举时慢动作',
   live: '实时',
@@ -25,28 +25,28 @@ export const timelineTexts: typeof english = {
   termLed: (term, leader) => `任期 ${term}，${leader} 领导`,
   noLeaderFor: (time) => `${seconds(time)}没有领导者`,
   theyPart: '在这里分开',
-  flag: (happening) => {
-    switch (happening.what) {
+  flag: (timelineEvent) => {
+    switch (timelineEvent.what) {
       case 'created':
-        return `创建 ${happening.service}`;
+        return `创建 ${timelineEvent.service}`;
       case 'removed':
-        return `移除 ${happening.service}`;
+        return `移除 ${timelineEvent.service}`;
       case 'stack':
-        return `${happening.change === 'created' ? '部署' : '移除'} ${happening.stack}`;
+        return `${timelineEvent.change === 'created' ? '部署' : '移除'} ${timelineEvent.stack}`;
       case 'scaled':
-        return `${happening.service} 调整为 ${happening.to}`;
+        return `${timelineEvent.service} 调整为 ${timelineEvent.to}`;
       case 'updated':
-        return `更新 ${happening.service}`;
+        return `更新 ${timelineEvent.service}`;
       case 'power-lost':
-        return `${happening.machine} 断电`;
+        return `${timelineEvent.machine} 断电`;
       case 'power-back':
-        return `${happening.machine} 恢复`;
+        return `${timelineEvent.machine} 恢复`;
       case 'cut-off':
-        return `${happening.machine} 被隔断`;
+        return `${timelineEvent.machine} 被隔断`;
       case 'mended':
         return '隔断已修复';
       case 'fault':
-        return faultText(happening.fault);
+        return faultText(timelineEvent.fault);
       default:
         return '';
     }

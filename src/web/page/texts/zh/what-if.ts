@@ -8,23 +8,23 @@ export const whatIfTexts: typeof english = {
   whatIfMore: '在旁边播放另一种未来',
   computingWhatIf: '正在播放另一种未来……',
   cancelWhatIf: '停止',
-  undone: (happening) => {
-    switch (happening.what) {
+  undone: (timelineEvent) => {
+    switch (timelineEvent.what) {
       case 'power-lost':
-        return [`${happening.machine} 没有断电？`, `${happening.machine} 保持供电`];
+        return [`${timelineEvent.machine} 没有断电？`, `${timelineEvent.machine} 保持供电`];
       case 'cut-off':
-        return [`${happening.machine} 没有被隔断？`, `${happening.machine} 保持连接`];
+        return [`${timelineEvent.machine} 没有被隔断？`, `${timelineEvent.machine} 保持连接`];
       case 'updated':
-        return [`你没有更新 ${happening.service}？`, `${happening.service} 保持原样`];
+        return [`你没有更新 ${timelineEvent.service}？`, `${timelineEvent.service} 保持原样`];
       case 'scaled':
         return [
-          `你没有要求 ${happening.to} 个 ${happening.service} 任务？`,
-          `${happening.service} 保持 ${happening.from} 个`,
+          `你没有要求 ${timelineEvent.to} 个 ${timelineEvent.service} 任务？`,
+          `${timelineEvent.service} 保持 ${timelineEvent.from} 个`,
         ];
       case 'removed':
-        return [`你没有移除 ${happening.service}？`, `${happening.service} 保留`];
+        return [`你没有移除 ${timelineEvent.service}？`, `${timelineEvent.service} 保留`];
       case 'fault':
-        return ['这件事没有发生？', `没有：${faultText(happening.fault)}`];
+        return ['这件事没有发生？', `没有：${faultText(timelineEvent.fault)}`];
       default:
         return undefined;
     }

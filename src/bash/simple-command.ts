@@ -1,23 +1,23 @@
 // Executes simple commands: expands the words, applies assignments and redirections, and calls the command.
 
 import type { Fiber } from '../engine/fiber.ts';
-import { assignTo } from './arrays.ts';
+import { assignTo } from './assignments.ts';
 import { builtins } from './builtins/builtins.ts';
 import { declareWords, isDeclaration } from './builtins/declare.ts';
-import { Mistake } from './errors.ts';
+import { ShellError } from './errors.ts';
 import { fieldsOf } from './expand.ts';
 import { runCommand, trace } from './interpreter.ts';
-import { nested, returning } from './lifecycle.ts';
+import { nested, runUntilReturn } from './lifecycle.ts';
 import { runProgram } from './programs.ts';
-import { shownWord } from './quote.ts';
+import { quoteIfNeeded } from './quote.ts';
 import { redirect, redirected } from './redirect.ts';
 import type { Shell } from './shell.ts';
-import { type Command, type CommandNode, read } from './syntax.ts';
+import { type Command, type CommandNode, parseBash } from './syntax.ts';
 
 type SimpleCommand = Command<'SimpleCommand'>;
 
 export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> {
-  shell.substituted = undefined;
+  shell.substitutionStatus = undefined;
   if (!shell.isInTrap) shell.command = written;
   const command = expandAlias(shell, written);
   const { assignments, name, args, redirections } = command;
@@ -31,20 +31,20 @@ export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> 
   if (first === 'exec' && words.length === 1) {
     for (const redirection of redirections) {
       const problem = yield* redirect(shell, redirection);
-      if (problem !== undefined) throw new Mistake(problem, 'shell');
+      if (problem !== undefined) throw new ShellError(problem, 'shell');
     }
     return 0;
   }
   const isTraced = shell.options.has('xtrace');
   if (isTraced && !isDeclaring && assignments.length === 0)
-    yield* trace(shell, words.map(shownWord).join(' '));
+    yield* trace(shell, words.map(quoteIfNeeded).join(' '));
   if (redirections.length + assignments.length === 0 && !isDeclaring) {
     const status = yield* runWords(shell, words);
     shell.lastArgument = words.at(-1) ?? '';
     return status;
   }
   return yield* redirected(shell, redirections, function* () {
-    if (assignments.length > 0) shell.variables.enter();
+    if (assignments.length > 0) shell.variables.pushScope();
     try {
       for (const { name: own } of assignments) shell.variables.local(own).exported = true;
       for (const assignment of assignments) {
@@ -52,13 +52,13 @@ export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> 
         if (isTraced) yield* traceAssignment(shell, assignment.name);
       }
       if (isTraced && !isDeclaring && assignments.length > 0)
-        yield* trace(shell, words.map(shownWord).join(' '));
+        yield* trace(shell, words.map(quoteIfNeeded).join(' '));
       if (isDeclaring) return yield* declareWords(shell, first, args);
       const status = yield* runWords(shell, words);
       shell.lastArgument = words.at(-1) ?? '';
       return status;
     } finally {
-      if (assignments.length > 0) shell.variables.leave();
+      if (assignments.length > 0) shell.variables.popScope();
     }
   });
 }
@@ -72,11 +72,11 @@ function* assignAll(shell: Shell, assignments: SimpleCommand['assignments']): Fi
     yield* assignTo(shell, assignment);
     if (shell.options.has('xtrace')) yield* traceAssignment(shell, assignment.name);
   }
-  return shell.substituted ?? 0;
+  return shell.substitutionStatus ?? 0;
 }
 
 function* traceAssignment(shell: Shell, name: string): Fiber<void> {
-  yield* trace(shell, `${name}=${shownWord(shell.variables.text(name) ?? '')}`);
+  yield* trace(shell, `${name}=${quoteIfNeeded(shell.variables.text(name) ?? '')}`);
 }
 
 /** Expands an alias in the command's first word. */
@@ -85,7 +85,7 @@ function expandAlias(shell: Shell, command: SimpleCommand): SimpleCommand {
   if (part?.type !== 'Literal' || more.length > 0 || !shell.options.has('expand_aliases')) return command;
   const text = shell.aliases.get(part.value);
   const [long]: readonly (CommandNode | undefined)[] =
-    text === undefined ? [] : (read(text).statements[0]?.pipelines[0]?.commands ?? []);
+    text === undefined ? [] : (parseBash(text).statements[0]?.pipelines[0]?.commands ?? []);
   if (long?.type !== 'SimpleCommand') return command;
   return {
     ...command,
@@ -114,7 +114,7 @@ function* callFunction(
   args: readonly string[],
 ): Fiber<number> {
   const { positional, frames, loops } = shell;
-  shell.variables.enter();
+  shell.variables.pushScope();
   shell.positional = args;
   shell.frames = [{ name, source: sourceFile, line: shell.line }, ...frames];
   shell.loops = 0;
@@ -122,12 +122,12 @@ function* callFunction(
   const outerTrap = shell.traps.get('RETURN');
   shell.traps.delete('RETURN');
   try {
-    return yield* returning(shell, () =>
+    return yield* runUntilReturn(shell, () =>
       nested(shell, 'function', name, () => redirected(shell, redirections, () => runCommand(shell, body))),
     );
   } finally {
     if (outerTrap !== undefined && !shell.traps.has('RETURN')) shell.traps.set('RETURN', outerTrap);
-    shell.variables.leave();
+    shell.variables.popScope();
     shell.positional = positional;
     shell.frames = frames;
     shell.loops = loops;

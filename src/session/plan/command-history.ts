@@ -1,8 +1,8 @@
 // The history of commands run in a world, stored as plan lines.
 
-import { unfinishedPrompt } from '../../base/screen.ts';
+import { continuationPrompt } from '../../base/screen.ts';
 import { namesOf } from '../../lab/cluster.ts';
-import type { Beginning } from '../../lab/world-setup.ts';
+import type { WorldSetup } from '../../lab/world-setup.ts';
 import { formatDuration, parseDuration } from '../../model/duration.ts';
 import type { Plan, PlanLine } from './plan.ts';
 
@@ -17,7 +17,7 @@ export const endLine = '^D';
 /** The machine of lines that have no `on`. */
 const firstMachine = 'manager1';
 
-export class TypedLines {
+export class CommandHistory {
   readonly #lines: PlanLine[];
 
   constructor(lines: readonly PlanLine[] = []) {
@@ -35,8 +35,8 @@ export class TypedLines {
   }
 
   /** Records input at a prompt. A multi-line command becomes one plan line, at the time of its last line. */
-  answer(at: number, machine: string, prompt: string, type: string): void {
-    if (prompt === unfinishedPrompt) {
+  addAtPrompt(at: number, machine: string, prompt: string, type: string): void {
+    if (prompt === continuationPrompt) {
       const previous = this.#takeLast(machine)?.type ?? '';
       if (type !== interruptLine) this.add(at, machine, `${previous}\n${type}`);
     } else if (prompt === '' || type !== interruptLine) this.add(at, machine, type);
@@ -48,15 +48,15 @@ export class TypedLines {
   }
 
   /** The history after `lab cluster` or `lab seed`: empty, unless that line also ran other commands. */
-  inNewWorld(): TypedLines {
+  inNewWorld(): CommandHistory {
     const previous = this.#lines.findLast(({ type }) => /\blab\s+(?:cluster|seed)\b/.test(type));
-    return new TypedLines(
+    return new CommandHistory(
       previous === undefined || onlyStartsWorld.test(previous.type) ? [] : [{ ...previous, at: '0s' }],
     );
   }
 
   /** @param now the end of the plan, in microseconds */
-  plan({ seed, cluster, fresh }: Beginning, now: number): Plan {
+  plan({ seed, cluster, fresh }: WorldSetup, now: number): Plan {
     // A line without `on` goes to the first machine, which need not be manager1 even if there is one.
     const isExplicit = namesOf(cluster).findIndex(({ name }) => name === firstMachine) > 0;
     return {

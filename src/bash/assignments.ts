@@ -2,10 +2,10 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import { fieldsOf, textOf } from './expand.ts';
-import { keyOf, setVariable } from './names.ts';
 import type { Shell } from './shell.ts';
 import type { Assignment, Part, WordNode } from './syntax.ts';
-import { assign, Items, inLetters, type Variable } from './variables.ts';
+import { keyOf, setVariable } from './variable-access.ts';
+import { assign, ShellArray, type Variable, withCaseAttribute } from './variables.ts';
 
 /**
  * @param variable the target, if it is not the variable that the name resolves to
@@ -20,10 +20,10 @@ export function* assignTo(
     const text = value === null ? '' : yield* textOf(shell, value);
     return yield* setVariable(shell, name, text, { append, ...(variable && { variable }) });
   }
-  const target = variable ?? shell.variables.demand(name);
+  const target = variable ?? shell.variables.findOrCreate(name);
   const { value: before } = target;
-  const isTable = before instanceof Items && before.isTable;
-  const items = append ? itemsOf(before) : new Items(isTable);
+  const isTable = before instanceof ShellArray && before.isAssociative;
+  const items = append ? itemsOf(before) : new ShellArray(isTable);
   let next = isTable ? 0 : items.end;
   const pairs: string[] = [];
   // The words may refer to the array itself, so it changes only after all are expanded.
@@ -46,11 +46,11 @@ export function* assignTo(
   // An associative array without subscripts: keys and values alternate.
   for (let i = 0; i < pairs.length; i += 2) added.push([pairs[i] ?? '', pairs[i + 1] ?? '']);
   assign(name, target, items);
-  for (const [key, value] of added) items.set(key, inLetters(value, target));
+  for (const [key, value] of added) items.set(key, withCaseAttribute(value, target));
 }
 
-function itemsOf(value: Variable['value']): Items {
-  return value instanceof Items ? value : Items.list(value ? [value] : []);
+function itemsOf(value: Variable['value']): ShellArray {
+  return value instanceof ShellArray ? value : ShellArray.list(value ? [value] : []);
 }
 
 /** Splits an array element `[key]=value` into two words; undefined for any other word. */

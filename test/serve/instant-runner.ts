@@ -1,19 +1,19 @@
 // A test clock: virtual time advances only to finish a request, and without waiting.
 
 import type { AddressInfo } from 'node:net';
-import type { End, Task } from '../../src/base/fibers.ts';
+import type { FiberEnd, FiberHandle } from '../../src/base/fibers.ts';
 import type { Fiber } from '../../src/engine/fiber.ts';
 import { minute } from '../../src/model/duration.ts';
-import type { Clockwork } from '../../src/serve/pacer.ts';
+import type { FiberRunner } from '../../src/serve/pacer.ts';
 import { createEngineServer } from '../../src/serve/server.ts';
 import { type Beginning, Session } from '../../src/session/session.ts';
 
 /** The longest virtual time that a request may take. */
 const mostTime = 30 * minute;
 
-export function atOnce(session: Session): Clockwork {
+export function atOnce(session: Session): FiberRunner {
   return {
-    start<R>(fiber: Fiber<R>, ended: (end: End<R>) => void): Task<R> {
+    start<R>(fiber: Fiber<R>, ended: (end: FiberEnd<R>) => void): FiberHandle<R> {
       const { fibers, swarm } = session;
       const task = fibers.start(fiber, ended);
       const limit = swarm.world.now + mostTime;

@@ -4,7 +4,7 @@ import { evaluateText, startShell } from '../bash/lifecycle.ts';
 import { until } from '../bash/processes.ts';
 import type { Shell } from '../bash/shell.ts';
 import { Capture, TextInput } from '../bash/streams.ts';
-import { read, SyntaxProblem } from '../bash/syntax.ts';
+import { parseBash, ShellSyntaxError } from '../bash/syntax.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import type { Session } from '../session/session.ts';
 import type { Attempt } from '../session/terminal.ts';
@@ -15,7 +15,7 @@ const noCommand: ReadonlySet<number | undefined> = new Set([126, 127]);
 /** Runs a line until it ends or `deadline` is reached. */
 export function* attempt(line: string, deadline: number, shell: Shell, session: Session): Fiber<Attempt> {
   const syntaxError = syntaxErrorIn(line);
-  if (syntaxError !== undefined) return { status: 2, complaint: syntaxError, isHopeless: true };
+  if (syntaxError !== undefined) return { status: 2, errorText: syntaxError, isFatal: true };
   let rejection: string | undefined;
   const system = {
     ...shell.system,
@@ -45,15 +45,15 @@ export function* attempt(line: string, deadline: number, shell: Shell, session: 
   }
   const complaint = rejection ?? stderr.text.trim().split('\n').at(-1) ?? '';
   const isHopeless = rejection !== undefined || noCommand.has(child.status);
-  return { status: child.status ?? 1, complaint, isHopeless };
+  return { status: child.status ?? 1, errorText: complaint, isFatal: isHopeless };
 }
 
 function syntaxErrorIn(line: string): string | undefined {
   try {
-    read(line);
+    parseBash(line);
     return undefined;
   } catch (error) {
-    if (error instanceof SyntaxProblem) return error.message;
+    if (error instanceof ShellSyntaxError) return error.message;
     throw error;
   }
 }

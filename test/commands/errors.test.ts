@@ -1,10 +1,10 @@
 // Errors of `lab` commands: each is one sentence that names the command, and leaves the world unchanged.
 
 import { beforeAll, describe, expect, test } from 'vitest';
-import { Stage } from './stage.ts';
+import { CommandHarness } from './harness.ts';
 
 describe('a usage error exits with 2', () => {
-  const stage = new Stage(1, 1);
+  const stage = new CommandHarness(1, 1);
 
   test.each([
     ['frobnicate', "lab: unknown command: lab frobnicate; run 'lab --help' for a list"],
@@ -65,9 +65,9 @@ describe('a usage error exits with 2', () => {
 });
 
 describe('a failed command exits with 1', () => {
-  let stage: Stage;
+  let stage: CommandHarness;
   beforeAll(() => {
-    stage = new Stage(1, 2);
+    stage = new CommandHarness(1, 2);
     stage.docker('service create -d --name web --replicas 2 -p 8080:80 nginx');
     stage.lab('wait converged web');
     stage.lab('crash worker2');
@@ -171,7 +171,7 @@ describe('a failed command exits with 1', () => {
   });
 
   test('node add changes nothing when there is no leader to join', () => {
-    const headless = new Stage(1, 0);
+    const headless = new CommandHarness(1, 0);
     headless.lab('crash manager1');
     const before = headless.digest;
     expect(headless.lab('node add worker1')).toEqual({
@@ -184,7 +184,7 @@ describe('a failed command exits with 1', () => {
   });
 
   test('a frozen machine cannot be restarted', () => {
-    const frozen = new Stage(1, 1);
+    const frozen = new CommandHarness(1, 1);
     frozen.lab('pause worker1');
     expect(frozen.lab('restart worker1').err).toBe(
       'lab restart: worker1 is frozen: `lab resume worker1` resumes it\n',

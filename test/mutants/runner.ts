@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createVitest, type TestModule, type Vitest } from 'vitest/node';
-import { type Mutant, plant } from './mutant.ts';
+import { applyMutant, type Mutant } from './mutant.ts';
 import { root } from './tests.ts';
 
 /** The first failure of a test file. */
@@ -22,7 +22,7 @@ export interface Finding {
 const fileTimeout = 600_000;
 
 /** A vitest instance that can inject mutants. Call `close` when done. */
-export class Planting {
+export class MutantRunner {
   readonly #vitest: Vitest;
   readonly #planted: { mutant: Mutant | undefined };
 
@@ -31,7 +31,7 @@ export class Planting {
     this.#planted = planted;
   }
 
-  static async open(): Promise<Planting> {
+  static async open(): Promise<MutantRunner> {
     const planted: { mutant: Mutant | undefined } = { mutant: undefined };
     const vitest = await createVitest(
       'test',
@@ -56,13 +56,13 @@ export class Planting {
             load(id) {
               const { mutant } = planted;
               if (mutant === undefined || id !== join(root, mutant.file)) return undefined;
-              return plant(mutant, readFileSync(id, 'utf8'));
+              return applyMutant(mutant, readFileSync(id, 'utf8'));
             },
           },
         ],
       },
     );
-    return new Planting(vitest, planted);
+    return new MutantRunner(vitest, planted);
   }
 
   /**

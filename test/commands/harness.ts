@@ -1,6 +1,6 @@
 // Test harness that runs `lab` and `docker` commands in a session and captures their output and exit code.
 
-import { lineWords } from '../../src/base/shell-words.ts';
+import { splitCommandLine } from '../../src/base/shell-words.ts';
 import { lab } from '../../src/commands/lab.ts';
 import { docker } from '../../src/docker/docker.ts';
 import { FileError } from '../../src/docker/process.ts';
@@ -9,13 +9,13 @@ import { hour } from '../../src/model/duration.ts';
 import { Session } from '../../src/session/session.ts';
 import { dockerHost, type Terminal } from '../../src/session/terminal.ts';
 
-export interface Ended {
+export interface CommandResult {
   readonly exitCode: number;
   readonly out: string;
   readonly err: string;
 }
 
-export class Stage {
+export class CommandHarness {
   readonly session: Session;
   readonly files = new Map<string, string>();
   /** Ctrl-C has been pressed. */
@@ -28,12 +28,12 @@ export class Stage {
   }
 
   /** Runs a `lab` command line, given without the word `lab`, to completion. */
-  lab(line: string): Ended {
-    return this.#run((terminal) => lab(lineWords(line), this.session, terminal));
+  lab(line: string): CommandResult {
+    return this.#run((terminal) => lab(splitCommandLine(line), this.session, terminal));
   }
 
-  docker(line: string): Ended {
-    return this.#run((terminal) => docker(lineWords(line), dockerHost(this.session, terminal)));
+  docker(line: string): CommandResult {
+    return this.#run((terminal) => docker(splitCommandLine(line), dockerHost(this.session, terminal)));
   }
 
   /** The world's digest, which changes with every event. */
@@ -41,7 +41,7 @@ export class Stage {
     return this.session.swarm.world.digest;
   }
 
-  #run(command: (terminal: Terminal) => Fiber<number>): Ended {
+  #run(command: (terminal: Terminal) => Fiber<number>): CommandResult {
     let out = '';
     let err = '';
     const terminal: Terminal = {

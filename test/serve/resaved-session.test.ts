@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { afterAll, expect, test } from 'vitest';
 import { loadSession } from '../../src/io/session-file.ts';
-import { readWorld } from '../../src/run/record-file.ts';
+import { recordFile } from '../../src/run/record-file.ts';
 import { runScript } from '../../src/run/script.ts';
 import { Session } from '../../src/session/session.ts';
 import { cli } from '../built.ts';
@@ -43,7 +43,7 @@ const greetings = 'Grüße\n'.repeat(names.length);
 test.each(names)('%s with --load, and in the playground', async (name) => {
   const [loaded, played] = [new Session(small), new Session(small)];
   loadSession(loaded, join(folder, name));
-  played.load((await readWorld(join(folder, name))).text);
+  played.load((await recordFile(join(folder, name))).text);
   const { digest } = saved.swarm.world;
   expect([loaded.swarm.world.digest, played.swarm.world.digest]).toEqual([digest, digest]);
 });
