@@ -93,7 +93,8 @@ function saveWhenKilled(session: Session, save: string): void {
     ['SIGHUP', 1],
     ['SIGTERM', 15],
   ] as const) {
-    process.once(signal, () => {
+    // Not `once`: a second signal would then end the process in the middle of the save.
+    process.on(signal, () => {
       saveSession(session, save, 'shell');
       process.exit(128 + number);
     });
