@@ -2,7 +2,7 @@
 
 import { evaluateText, startShell } from '../bash/lifecycle.ts';
 import { until } from '../bash/processes.ts';
-import type { Shell } from '../bash/shell.ts';
+import type { Shell, System } from '../bash/shell.ts';
 import { Capture, TextInput } from '../bash/streams.ts';
 import { parseBash, ShellSyntaxError } from '../bash/syntax.ts';
 import type { Fiber } from '../engine/fiber.ts';
@@ -17,9 +17,9 @@ export function* attempt(line: string, deadline: number, shell: Shell, session: 
   const syntaxError = syntaxErrorIn(line);
   if (syntaxError !== undefined) return { status: 2, errorText: syntaxError, isFatal: true };
   let rejection: string | undefined;
-  const system = {
+  const system: System = {
     ...shell.system,
-    onlyLooks: (reason: string) => {
+    rejectWrite: (reason: string) => {
       rejection = reason;
     },
   };

@@ -9,11 +9,11 @@ test('the recorded schemas of saved sessions match the types', () => {
   const current = currentForms();
   expect(
     current.lasting,
-    'What lasts of a saved session has another form. Add a migration to src/session/migrations.ts, then run `npm run forms`.',
+    'The durable schema of saved sessions has changed. Add a migration to src/session/migrations.ts, then run `npm run forms`.',
   ).toBe(recorded.lasting);
   expect(
     current.memory,
-    'What programs remember has another form, so that those of saved sessions must come up anew. Run `npm run forms`: it says so in src/cluster/memory-form.ts.',
+    'The volatile schema has changed, so the programs of saved sessions will restart. Run `npm run forms`, which updates src/cluster/memory-form.ts.',
   ).toBe(recorded.memory);
   expect(memoryForm, 'Run `npm run forms`.').toBe(nameOf(recorded.memory));
 });

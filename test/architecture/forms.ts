@@ -147,7 +147,7 @@ function write({ lasting, memory }: Forms): void {
   const recorded = existsSync(lastingFile) ? readFileSync(lastingFile, 'utf8') : '';
   if (recorded !== lasting && recorded.startsWith(`${version}\n`)) {
     throw new Error(
-      `what lasts of a saved session has changed, and its ${version} is released: add a migration to src/session/migrations.ts (docs/determinism.md)`,
+      `the durable schema of saved sessions has changed, and its ${version} is released: add a migration to src/session/migrations.ts (docs/determinism.md)`,
     );
   }
   writeFileSync(lastingFile, lasting);

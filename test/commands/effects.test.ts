@@ -466,7 +466,7 @@ describe('inspection', () => {
   });
 
   test('explain and why-not', () => {
-    expect(stage.lab('explain leader').out).toMatch(/^manager1 leads/);
+    expect(stage.lab('explain leader').out).toMatch(/^manager1 is the leader/);
     expect(stage.lab('explain web.1').out).toContain('[command]');
     const placement = stage.lab('explain placement web.1').out;
     expect(placement).toMatch(/manager1[\s\S]*worker1/);

@@ -99,5 +99,5 @@ test('fibers are cancelled when their world is replaced', () => {
   const ended: unknown[] = [];
   session.fibers.start(lab(['wait', '1h'], session, quietTerminal()), (end) => ended.push(end));
   session.reset({ ...beginning, seed: '8' });
-  expect(ended).toMatchObject([{ error: { name: 'WorldLeft' } }]);
+  expect(ended).toMatchObject([{ error: { name: 'WorldReplaced' } }]);
 });
