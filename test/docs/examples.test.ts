@@ -43,7 +43,7 @@ test("the README's commands lose the quorum and explain it", () => {
 });
 
 test("the README's property test is the example that runs", () => {
-  expect(blocks('README.md', 'ts')).toContain(read('test/testing/example.test.ts'));
+  expect(blocks('README.md', 'ts')).toContain(read('test/testing/example.slow.test.ts'));
 });
 
 test("the README's stack file has the finding that it quotes", () => {
