@@ -57,7 +57,10 @@ test.each([
     'images: { api: { responds_after: 1s, answers_after: 2s } }',
     'images.api: responds_after and answers_after are',
   ],
-  ['properties: [leader, node worker1 redy]', 'swarmlab.yml.properties[1]: node NODE STATE: a state is one of'],
+  [
+    'properties: [leader, node worker1 redy]',
+    'swarmlab.yml.properties[1]: node NODE STATE: a state is one of',
+  ],
   ['images: {', 'swarmlab.yml: '],
   ['- a list', 'swarmlab.yml must be an object'],
 ])('%s is refused', (text, complaint) => {
