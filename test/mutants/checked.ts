@@ -7,6 +7,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { build } from 'vite';
 import { readOutcomes } from '../../src/campaign/outcome.ts';
+import { embeddedPlan } from '../../src/session/export/embedded.ts';
+import { readPlan } from '../../src/session/plan/read.ts';
 import { applyMutant, type Mutant } from './mutant.ts';
 import { root } from './tests.ts';
 
@@ -67,7 +69,8 @@ export async function check(
 const folder = join(root, 'build', 'mutants', String(process.pid));
 
 /** Script lines that do not count as commands: cluster setup, waits, and logins to other machines. */
-const boilerplate = /^(?:#|lab cluster |lab wait to \S+$|ssh \S+ <<|cd \/lab$|LINES$|wait$|$)/;
+const boilerplate =
+  /^(?:#|lab cluster |lab wait to \S+$|ssh \S+ <<|cd \/lab$|LINES$|wait$|trap wait EXIT$|$)/;
 
 const command = ['--max-semi-space-size=64', join(folder, 'cli.js'), 'check', '--seeds'];
 
@@ -99,6 +102,8 @@ function shrunkLength(seed: string): number {
   });
   if (!stdout.includes(`seed ${seed}: `)) return Number.POSITIVE_INFINITY;
   const [, script = ''] = /This script reproduces it:\n((?: .*\n|\n)*)/.exec(stdout) ?? [];
+  const plan = embeddedPlan(script.replace(/^ {4}/gm, ''));
+  if (plan !== undefined) return readPlan(plan).lines.length;
   return script.split('\n').filter((line) => !boilerplate.test(line.trim())).length;
 }
 
