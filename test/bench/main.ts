@@ -5,6 +5,7 @@ import { fork } from 'node:child_process';
 import { benchCheck } from './check.ts';
 import type { BenchRow } from './heap.ts';
 import { benchInvariants } from './invariants.ts';
+import { benchOverlay, benchSwarm3k, growthSuites } from './large.ts';
 import { benchPage } from './page.ts';
 import { benchRaft } from './raft.ts';
 import { benchScale } from './scale.ts';
@@ -27,6 +28,9 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
   ['waiting', benchWaiting],
   ['serve', benchServe],
   ['scale', benchScale],
+  ['swarm3k', benchSwarm3k],
+  ['overlay', benchOverlay],
+  ...growthSuites,
   ['invariants', benchInvariants],
   ['check', benchCheck],
   ['page', benchPage],
@@ -35,7 +39,9 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
 const args = process.argv.slice(2);
 const strict = args.includes('--strict');
 const chosen = args.filter((arg) => arg !== '--strict');
-const unknown = chosen.filter((name) => !suites.has(name));
+/** `growth` selects `growth/nodes`, `growth/tasks` and so on. */
+const selects = (arg: string, suite: string) => suite === arg || suite.startsWith(`${arg}/`);
+const unknown = chosen.filter((arg) => ![...suites.keys()].some((suite) => selects(arg, suite)));
 if (unknown.length > 0) {
   process.stderr.write(`no such suite: ${unknown.join(', ')}; there are: ${[...suites.keys()].join(', ')}\n`);
   process.exit(2);
@@ -43,7 +49,7 @@ if (unknown.length > 0) {
 
 const rows: BenchRow[] = [];
 for (const [name, run] of suites) {
-  if (chosen.length === 0 || chosen.includes(name))
+  if (chosen.length === 0 || chosen.some((arg) => selects(arg, name)))
     rows.push(...(await (process.send ? run() : runInProcess(name))));
 }
 if (process.send) process.send(rows);

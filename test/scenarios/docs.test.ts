@@ -53,12 +53,13 @@ test('the docs mention every method of the lab object', () => {
 
 test('sim-scenarios/README.md lists every file of its folder once, and mentions no other', () => {
   const list = read('sim-scenarios/README.md');
-  const files = readdirSync(new URL('../../sim-scenarios', import.meta.url)).filter(
-    (name) => name !== 'README.md',
-  );
+  const files = readdirSync(new URL('../../sim-scenarios', import.meta.url), {
+    recursive: true,
+    encoding: 'utf8',
+  }).filter((name) => name.includes('.') && name !== 'README.md');
   const listed = [...list.matchAll(/^\| \[(.+?)\]\(\1\) \| \S/gm)].map(([, name = '']) => name);
   expect(listed.toSorted()).toEqual(files.toSorted());
 
-  const mentioned = [...list.matchAll(/[\w-]+\.(?:ts|sh)\b/g)].map(([name]) => name);
+  const mentioned = [...list.matchAll(/(?:large\/)?[\w-]+\.(?:ts|sh)\b/g)].map(([name]) => name);
   expect(mentioned.filter((name) => !files.includes(name))).toEqual([]);
 });

@@ -1,0 +1,31 @@
+// Runs a scenario file as a user does, with `swarmlab run` in a new process, and measures that process.
+
+import { spawnSync } from 'node:child_process';
+
+export interface Usage {
+  /** User and system time of all threads, in seconds. */
+  readonly cpu: number;
+  /** Peak resident memory, in MB. */
+  readonly memory: number;
+}
+
+/** Preloaded into the process: Node.js does not report the resource usage of a child. */
+const reporter = `import { writeSync } from 'node:fs';
+process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage())));`;
+
+/** @param cli the `dist/cli.js` of a build */
+export function measureRun(cli: string, file: string): Usage {
+  const preload = `data:text/javascript,${encodeURIComponent(reporter)}`;
+  const { status, stderr, output } = spawnSync(process.execPath, ['--import', preload, cli, 'run', file], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
+    env: { ...process.env, NODE_OPTIONS: '' },
+  });
+  if (status !== 0) throw new Error(`${cli} run ${file} failed: ${stderr}`);
+  const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(output[3] ?? '');
+  return { cpu: (userCPUTime + systemCPUTime) / 1e6, memory: (maxRSS * 1_024) / 1e6 };
+}
+
+export function usageText({ cpu, memory }: Usage): string {
+  return `${cpu.toFixed(1)} s, ${memory.toFixed(0)} MB`;
+}

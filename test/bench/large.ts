@@ -1,0 +1,98 @@
+// The workload of `sim-scenarios/large/swarm3k.ts`, run through the command line: at its full size compared with an
+// earlier release, and at smaller sizes to see how its cost grows.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Size } from '../../sim-scenarios/large/swarm3k.ts';
+import { measureRun, type Usage, usageText } from './cli-run.ts';
+import type { BenchRow } from './heap.ts';
+import { referenceCli, referenceCommit } from './reference.ts';
+
+const cli = 'dist/cli.js';
+const swarm3k = 'sim-scenarios/large/swarm3k.ts';
+/** The compiled scenario, which loads without tsx. */
+const compiled = new URL('../../sim-scenarios/large/swarm3k.js', import.meta.url);
+
+const speedupBudget = 4;
+/** In MB. */
+const memoryBudget = 2_000;
+/** The maximum cost ratio of ten times the size. */
+const growthBudget = 15;
+const rounds = 3;
+
+export async function benchSwarm3k(): Promise<BenchRow[]> {
+  const reference = referenceCli();
+  if (reference instanceof Error) process.stderr.write(`swarm3k has no reference: ${reference.message}\n`);
+  const now = measureRun(cli, swarm3k);
+  const before = reference instanceof Error ? undefined : measureRun(reference, swarm3k);
+  return [
+    {
+      name: `swarm3k: 4700 workers, 70000 tasks, compared with ${referenceCommit}`,
+      figure: `${now.cpu.toFixed(1)} s${before ? `, was ${before.cpu.toFixed(1)} s` : ''}`,
+      ratio: before ? `${(before.cpu / now.cpu).toFixed(1)} times as fast` : 'not measured: no reference',
+      budget: `at least ${speedupBudget}`,
+      met: before !== undefined && before.cpu / now.cpu >= speedupBudget,
+    },
+    {
+      name: 'swarm3k: peak memory',
+      figure: `${now.memory.toFixed(0)} MB${before ? `, was ${before.memory.toFixed(0)} MB` : ''}`,
+      ratio: '-',
+      budget: `under ${memoryBudget} MB`,
+      met: now.memory < memoryBudget,
+    },
+  ];
+}
+
+export async function benchOverlay(): Promise<BenchRow[]> {
+  const small = { workers: 47, tasks: 700, services: 1, overlay: true };
+  return [growth('overlay: 47 to 470 workers, 700 to 7000 tasks', small, { workers: 470, tasks: 7_000 })];
+}
+
+const base: Size = { workers: 470, tasks: 7_000, services: 7 };
+
+/** One suite for each row of the growth table. */
+export const growthSuites = (
+  [
+    ['nodes', '470 to 4700 workers', { workers: 4_700 }],
+    ['tasks', '7000 to 70000 tasks', { tasks: 70_000 }],
+    ['services', '7 to 70 services', { services: 70 }],
+    ['time', 'a wait of 90 s to 900 s', { wait: '900s' }],
+  ] as const
+).map(
+  ([name, what, change]) =>
+    [`growth/${name}`, async () => [growth(`growth: ${what}`, base, change)]] as const,
+);
+
+/** Compares the workload at two sizes. The startup of the process does not count, as it would hide growth. */
+function growth(name: string, size: Size, change: Partial<Size>): BenchRow {
+  const startup = median({ workers: 0, tasks: 1, services: 1 }).cpu;
+  const small = median(size);
+  const large = measureWorkload({ ...size, ...change });
+  const ratio = (large.cpu - startup) / (small.cpu - startup);
+  return {
+    name,
+    figure: `${usageText(small)} to ${usageText(large)}`,
+    ratio: `${ratio.toFixed(1)} times`,
+    budget: `at most ${growthBudget}`,
+    met: ratio <= growthBudget,
+  };
+}
+
+/** Short runs vary most, so they are repeated. */
+function median(size: Size): Usage {
+  const runs = Array.from({ length: rounds }, () => measureWorkload(size)).sort((a, b) => a.cpu - b.cpu);
+  return runs[(rounds - 1) / 2] ?? { cpu: Number.NaN, memory: Number.NaN };
+}
+
+function measureWorkload(size: Size): Usage {
+  const folder = mkdtempSync(join(tmpdir(), 'swarmlab-bench-'));
+  const file = join(folder, 'workload.mjs');
+  const source = `import { workload } from ${JSON.stringify(compiled)};\nexport default workload(${JSON.stringify(size)});\n`;
+  writeFileSync(file, source);
+  try {
+    return measureRun(cli, file);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
