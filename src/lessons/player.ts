@@ -9,6 +9,7 @@ import {
   type CommandBlock,
   commandBlocks,
   type Lesson,
+  matchesOutput,
   type Position,
   type Prose,
   questionOf,
@@ -27,7 +28,10 @@ export interface Grade {
   readonly right: readonly number[];
   /** Undefined if the learner did not answer. */
   readonly isCorrect: boolean | undefined;
-  /** The timed lines of the first block below `until`, oldest first. Complete in the phase `done`. */
+  /**
+   * The timed lines of the first block below `until`, oldest first, up to the one that its expected output
+   * names. Complete in the phase `done`.
+   */
   readonly moments: readonly Moment[];
   /** The virtual time that proves the answer: that of the last moment, or else the end of the step. */
   readonly at: number;
@@ -81,6 +85,8 @@ export class LessonPlayer {
   #hasOwnCommands = false;
   /** The terminal's output since the last block started. */
   #output = '';
+  /** The expected output of that block. */
+  #expected: readonly SourceLine[] = [];
 
   /** Call `open` next. */
   constructor(lesson: Lesson, host: LessonHost) {
@@ -170,6 +176,7 @@ export class LessonPlayer {
     const commands = this.#remaining.filter(({ block }) => block === nextBlock);
     this.#noteMoments();
     this.#output = '';
+    this.#expected = nextBlock?.expected ?? [];
     this.#evaluated = undefined;
     this.#state = { ...this.#state, commandsRun: this.#state.commandsRun + commands.length };
     for (const { command } of commands) this.#host.type(command.text);
@@ -346,7 +353,11 @@ export class LessonPlayer {
   #noteMoments(): void {
     const { grade } = this.#state;
     if (grade === undefined || grade.moments.length > 0) return;
-    const moments = momentsIn(this.#output);
+    const all = momentsIn(this.#output);
+    const named = all.findLastIndex(({ text }) =>
+      this.#expected.some((each) => matchesOutput(each.text, text)),
+    );
+    const moments = named < 0 ? all : all.slice(0, named + 1);
     this.#state = { ...this.#state, grade: { ...grade, moments, at: moments.at(-1)?.at ?? grade.at } };
   }
 }

@@ -113,3 +113,20 @@ test('a lesson can run a campaign, and replay its counterexample', async () => {
   player.next();
   expect(await player.solve()).toBe(true);
 });
+
+test('the moment that proves the answer is the one that the expected output names', async () => {
+  const text = lessonText(
+    '- [ ] Yes. `true`',
+    '- [ ] No. `false`',
+    '',
+    fence('sh', 'docker service scale -d web=2'),
+    fence('sh until', 'lab expect tasks web 2'),
+    fence('sh', 'lab explain web'),
+    fence('text', 'orchestrator creates web.2'),
+  );
+  const { player, output } = await open(parseLesson('a.md', text));
+  await player.solve();
+  const { moments = [], at } = player.state.grade ?? {};
+  expect(output()).toContain('runs web.2');
+  expect(moments.at(-1)).toEqual({ at, text: 'The orchestrator creates web.2 with nginx:latest.' });
+});
