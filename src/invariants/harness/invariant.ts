@@ -130,7 +130,7 @@ export interface InvariantContext {
     History,
     'last' | 'entry' | 'state' | 'stateHash' | 'members' | 'removed' | 'votersAt' | 'firstIndexWithVoters'
   >;
-  readonly world: Pick<SwarmWorld, 'now' | 'handled' | 'isUp' | 'isPaused' | 'isCut'>;
+  readonly world: Pick<SwarmWorld, 'now' | 'handled' | 'isUp' | 'isPaused' | 'isCut' | 'stateOf'>;
   /** What a manager would find on its disk if it crashed now; undefined for a manager that was never seen. */
   saved(raftId: number): DurableState | undefined;
   /** The running manager with this Raft ID. */
