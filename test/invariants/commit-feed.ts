@@ -61,6 +61,7 @@ export class CommitFeed {
           isUp: () => true,
           isPaused: () => false,
           isCut: () => false,
+          stateOf: () => undefined,
         },
         saved: () => undefined,
         running: () => undefined,
