@@ -1,144 +1,154 @@
-// Measures which mutants `swarmlab check` finds on its own, using generated swarms, invariants and properties.
-// Each mutant gets its own build of the CLI, which is run as a user would run it.
+// Measures which mutants a campaign of `swarmlab check` finds on its own, using generated swarms, invariants
+// and properties. Each seed runs once on the unmutated sources, and again for each mutant that it reaches.
 
-import { spawn, spawnSync } from 'node:child_process';
-import { readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { build } from 'vite';
-import { readOutcomes } from '../../src/campaign/outcome.ts';
-import { embeddedPlan } from '../../src/session/export/embedded.ts';
-import { readPlan } from '../../src/session/plan/read.ts';
-import { applyMutant, type Mutant } from './mutant.ts';
-import { root } from './tests.ts';
+import { Child, type Death } from './child.ts';
+import { baselineSeconds, hangSeconds } from './cpu-limit.ts';
+import { editOf, type Mutant } from './mutant.ts';
+import { withProbes } from './probes.ts';
+import { SavedResults } from './results.ts';
+import type { SeedRequest, SeedRun } from './seed-program.ts';
+import { type Files, hashOf, makeBuildFolder, readFolder, root, sources } from './sources.ts';
 
 /** The first seed that failed. */
 export interface SeedFailure {
-  readonly seed: string;
-  readonly promise: string;
+  readonly seed: number;
+  /** A `violation` of an invariant or a property; a `crash` includes exceptions and failed assertions. */
+  readonly kind: 'violation' | Death['death'];
+  readonly property: string;
   readonly found: string;
+  /** The number of commands in the shrunk counterexample, if it was shrunk. */
+  readonly lines?: number;
 }
 
-/** The result for one mutant. */
 export interface CheckResult {
-  readonly mutant: Mutant;
-  /** Undefined when all seeds have passed. */
-  readonly broken: SeedFailure | undefined;
-  /** The number of commands in the shrunk counterexample. */
-  readonly lines: number;
+  /** Absent when all seeds have passed. */
+  readonly failure?: SeedFailure;
+  /** How many of the passing seeds reached the mutated code. */
+  readonly reached: number;
+  /** The passing seeds whose digest differs from that of the unmutated run. */
+  readonly changed: readonly number[];
+  /** The seeds that fail even without the mutant, and so cannot find it. */
+  readonly skipped: readonly number[];
 }
 
-/** The timeout per seed, in milliseconds. A seed takes seconds and shrinking up to a minute, unless it hangs. */
-const seedTimeout = 120_000;
+export interface CampaignOptions {
+  /** Runs the seeds from 1 to this. */
+  readonly seeds: number;
+  readonly shrinks: boolean;
+}
 
-/**
- * For each mutant, runs seeds until one fails, then shrinks that run.
- * @param known for each mutant ID, a seed that found it before; it is tried first
- * @throws Error if a mutant cannot run, or if the seed also fails without it
- */
-export async function check(
-  mutants: readonly Mutant[],
-  seeds: number,
-  known: ReadonlyMap<string, string>,
-  onResult: (checked: CheckResult) => void,
-): Promise<CheckResult[]> {
-  const results: CheckResult[] = [];
-  try {
-    for (const mutant of mutants) {
-      await buildWith(mutant);
-      const first = known.get(mutant.id);
-      const broken = (first && (await firstFailure(first))) || (await firstFailure(`1..${seeds}`));
-      if (broken !== undefined && / is not defined$/.test(broken.found))
-        throw new Error(`${mutant.id} cannot run: ${broken.found}`);
-      const checked = { mutant, broken, lines: broken === undefined ? 0 : shrunkLength(broken.seed) };
-      onResult(checked);
-      results.push(checked);
+/** Runs campaigns against the mutants of one catalogue. Call `close` when done. */
+export class MutantCampaign {
+  readonly #catalogue: readonly Mutant[];
+  readonly #options: CampaignOptions;
+  readonly #baselines: SavedResults<SeedRun>;
+  readonly #results: SavedResults<CheckResult>;
+  #unmutated: Promise<SeedProcess> | undefined;
+
+  constructor(catalogue: readonly Mutant[], options: CampaignOptions) {
+    this.#catalogue = catalogue;
+    this.#options = options;
+    const inputs = hashOf([[...sources], [...readFolder('test/mutants')], catalogue]);
+    this.#baselines = new SavedResults('seeds', inputs);
+    this.#results = new SavedResults('campaign', [inputs, options]);
+  }
+
+  /**
+   * Runs seeds until one fails.
+   * @param first a seed to try first
+   * @throws Error if the mutant cannot run, or if a seed crashes or hangs without it
+   */
+  check(mutant: Mutant, first?: number): Promise<CheckResult> {
+    const seeds = Array.from({ length: this.#options.seeds }, (_, i) => i + 1);
+    seeds.sort((a, b) => Number(b === first) - Number(a === first));
+    return this.#results.get(mutant.id, () => this.#run(mutant, seeds));
+  }
+
+  async #run(mutant: Mutant, seeds: readonly number[]): Promise<CheckResult> {
+    const index = this.#catalogue.indexOf(mutant);
+    const { shrinks } = this.#options;
+    const changed: number[] = [];
+    const skipped: number[] = [];
+    let reached = 0;
+    let mutated: SeedProcess | undefined;
+    try {
+      for (const seed of seeds) {
+        const baseline = await this.#baseline(seed);
+        if (baseline.broken !== undefined) skipped.push(seed);
+        if (baseline.broken !== undefined || !baseline.reached.includes(index)) continue;
+        mutated ??= await start(editOf(mutant));
+        const run = await mutated.ask({ seed, shrinks, cpuLimit: hangSeconds(baseline.cpu) });
+        const failure = failureOf(seed, run);
+        if (failure?.found.endsWith(' is not defined'))
+          throw new Error(`${mutant.id} cannot run: ${failure.found}`);
+        if (failure !== undefined) return { failure, reached, changed, skipped };
+        reached += 1;
+        if ('digest' in run && run.digest !== baseline.digest) changed.push(seed);
+      }
+      return { reached, changed, skipped };
+    } finally {
+      await mutated?.close();
     }
-    const used = new Set(results.flatMap(({ broken }) => broken?.seed ?? []));
-    await buildWith(undefined);
-    const before = used.size > 0 && (await firstFailure([...used].join()));
-    if (before)
-      throw new Error(`seed ${before.seed} fails without a mutant: ${before.promise}: ${before.found}`);
-    return results;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
+  }
+
+  #baseline(seed: number): Promise<SeedRun> {
+    return this.#baselines.get(String(seed), async () => {
+      this.#unmutated ??= start(withProbes(this.#catalogue));
+      const run = await (await this.#unmutated).ask({ seed, shrinks: false, cpuLimit: baselineSeconds });
+      if ('death' in run) throw new Error(`seed ${seed} has a ${run.death} without a mutant: ${run.message}`);
+      return run;
+    });
+  }
+
+  async close(): Promise<void> {
+    await (await this.#unmutated)?.close();
   }
 }
 
-/** The build goes below the project root so that it can resolve its packages. */
-const folder = join(root, 'build', 'mutants', String(process.pid));
+function failureOf(seed: number, run: SeedRun | Death): SeedFailure | undefined {
+  if ('death' in run) {
+    const property = run.death === 'hang' ? 'every run ends' : 'the process does not crash';
+    return { seed, kind: run.death, property, found: run.message };
+  }
+  const { broken, lines } = run;
+  if (broken === undefined) return undefined;
+  const { promise: property, found } = broken;
+  const kind = property === 'the simulation goes on' ? 'crash' : 'violation';
+  return { seed, kind, property, found, ...(lines !== undefined && { lines }) };
+}
 
-/** Script lines that do not count as commands: cluster setup, waits, and logins to other machines. */
-const boilerplate =
-  /^(?:#|lab cluster |lab wait to \S+$|ssh \S+ <<|cd \/lab$|LINES$|wait$|trap wait EXIT$|$)/;
+type SeedProcess = Pick<Child<SeedRequest, SeedRun>, 'ask' | 'close'>;
 
-const command = ['--max-semi-space-size=64', join(folder, 'cli.js'), 'check', '--seeds'];
-
-/** Builds the `swarmlab` command as it is shipped, with or without a mutant. */
-async function buildWith(mutant: Mutant | undefined): Promise<void> {
+/** Bundles `seed-program.ts` with some source files replaced, and starts it. */
+async function start(edited: Files): Promise<SeedProcess> {
+  const folder = makeBuildFolder();
   await build({
     root,
+    configFile: false,
     logLevel: 'error',
-    build: { outDir: folder, emptyOutDir: true, license: false },
+    build: {
+      ssr: 'test/mutants/seed-program.ts',
+      target: 'node20',
+      outDir: folder,
+      reportCompressedSize: false,
+    },
     plugins: [
       {
-        name: 'plant',
+        name: 'mutate',
         enforce: 'pre',
-        load(id) {
-          if (mutant === undefined || id !== join(root, mutant.file)) return undefined;
-          return applyMutant(mutant, readFileSync(id, 'utf8'));
-        },
+        load: (id) => edited.get(relative(root, id)) ?? sources.get(relative(root, id)),
       },
     ],
   });
-}
-
-/** @returns the number of commands in the shrunk script; 0 if the swarm fails to form */
-function shrunkLength(seed: string): number {
-  const { stdout } = spawnSync(process.execPath, [...command, seed], {
-    encoding: 'utf8',
-    timeout: seedTimeout,
-    killSignal: 'SIGKILL',
-  });
-  if (!stdout.includes(`seed ${seed}: `)) return Number.POSITIVE_INFINITY;
-  const [, script = ''] = /This script reproduces it:\n((?: .*\n|\n)*)/.exec(stdout) ?? [];
-  const plan = embeddedPlan(script.replace(/^ {4}/gm, ''));
-  if (plan !== undefined) return readPlan(plan).lines.length;
-  return script.split('\n').filter((line) => !boilerplate.test(line.trim())).length;
-}
-
-async function firstFailure(seeds: string): Promise<SeedFailure | undefined> {
-  const child = spawn(process.execPath, [...command, seeds, '--json'], { stdio: ['ignore', 'pipe', 'pipe'] });
-  const ended = new Promise<number | null>((resolve) => child.once('close', resolve));
-  let stderr = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderr += text;
-  });
-  let seed = Number.parseInt(seeds, 10) - 1;
-  let timedOut = false;
-  const stop = (): void => {
-    timedOut = true;
-    child.kill('SIGKILL');
+  const child = new Child<SeedRequest, SeedRun>(join(folder, 'seed-program.js'));
+  return {
+    ask: (request) => child.ask(request),
+    close: async () => {
+      await child.close();
+      rmSync(folder, { recursive: true });
+    },
   };
-  let timer = setTimeout(stop, seedTimeout);
-  try {
-    for await (const line of createInterface({ input: child.stdout })) {
-      clearTimeout(timer);
-      timer = setTimeout(stop, seedTimeout);
-      const [outcome] = readOutcomes(line, 'swarmlab check');
-      if (outcome === undefined) continue;
-      seed = Number(outcome.seed);
-      if (outcome.broken === undefined) continue;
-      const { promise, found } = outcome.broken;
-      return { seed: outcome.seed, promise, found };
-    }
-    const code = await ended;
-    const next = String(seed + 1);
-    if (timedOut) return { seed: next, promise: 'every run ends', found: 'it does not' };
-    if (code === 0) return undefined;
-    return { seed: next, promise: 'the command ends by itself', found: stderr.trim() };
-  } finally {
-    clearTimeout(timer);
-    child.kill('SIGKILL');
-  }
 }

@@ -1,130 +1,117 @@
-// `npm run mutants`: injects the bugs of a catalogue one at a time and verifies that each is caught, by the
-// tests or (with --check) by `swarmlab check` alone. Exits with 1 if a mutant survives, if an anchor does not
-// occur exactly once, or if the test that caught a mutant also fails without it.
+// `npm run mutants`: injects bugs one at a time, and reports which are caught by the tests or by a campaign
+// of `swarmlab check`. See docs/mutants.md.
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
-import { type CheckResult, check } from './checked.ts';
-import type { Mutant } from './mutant.ts';
-import { type Cells, type Column, caughtCells, checkedCells, seedsIn, withCells } from './page.ts';
-import { raftMutants } from './raft.ts';
-import { serviceMutants } from './services.ts';
-import { checkAnchors, type Result, runMutants, sample } from './suite.ts';
-
-const catalogues: ReadonlyMap<string, readonly Mutant[]> = new Map([
-  ['raft', raftMutants],
-  ['services', serviceMutants],
-]);
+import { MutantCampaign } from './checked.ts';
+import equivalent from './equivalent.json' with { type: 'json' };
+import { checkAnchors, type Mutant } from './mutant.ts';
+import { type Options, readOptions, usage } from './options.ts';
+import { caughtCells, checkedCells, seedsIn, withCells, withTable } from './page.ts';
+import { type Equivalents, isCaught, type Result, resultText, reviewText, summaryTable } from './report.ts';
+import { MutantTests } from './suite.ts';
+import { catalogueTests, generatedTests } from './tests.ts';
 
 const page = new URL('../../docs/mutants.md', import.meta.url);
-const usage = 'npm run mutants -- raft|services [--check] [--sample N --by TEXT] [--only M-6,M-7] [--write]';
-
-/** Limits for `swarmlab check`, per mutant: seeds to try, and commands in the shrunk counterexample. */
-const seeds = 200;
-const maxLines = 12;
 
 /** The mutants that `swarmlab check` has found before, with their seeds. */
 const known = seedsIn(readFileSync(page, 'utf8'));
 
-const print = (line: string): void => {
+/** The limit for the commands in a shrunk counterexample. */
+const maxLines = 12;
+
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
-};
-
-interface Options {
-  /** The name of the catalogue. */
-  readonly name: string;
-  readonly catalogue: readonly Mutant[];
-  /** The mutants selected for this run. */
-  readonly mutants: readonly Mutant[];
-  /** Use `swarmlab check` instead of the tests. */
-  readonly check: boolean;
-  readonly write: boolean;
 }
 
-/** @throws Error for invalid arguments */
-function readOptions(words: readonly string[]): Options {
-  const { values, positionals } = parseArgs({
-    args: [...words],
-    allowPositionals: true,
-    options: {
-      sample: { type: 'string' },
-      by: { type: 'string' },
-      only: { type: 'string' },
-      check: { type: 'boolean', default: false },
-      write: { type: 'boolean', default: false },
-    },
-  });
-  const name = positionals.join(' ');
-  const catalogue = catalogues.get(name);
-  if (catalogue === undefined) throw new Error(`the catalogues are ${[...catalogues.keys()].join(' and ')}`);
-  const { only, by, check, write } = values;
-  if ((values.sample === undefined) !== (by === undefined))
-    throw new Error('--sample and --by must be used together');
-  const options = { name, catalogue, check, write };
-  if (only !== undefined) {
-    return { ...options, mutants: only.split(',').map((id) => withId(catalogue, id)) };
-  }
-  if (by === undefined) return { ...options, mutants: catalogue };
-  const count = Number(values.sample);
-  if (!Number.isInteger(count) || count < 1) throw new Error('--sample must be a positive integer');
-  return {
-    ...options,
-    mutants: sample(
-      catalogue.filter(({ id }) => !check || known.has(id)),
-      count,
-      by,
-    ),
+function editPage(edit: (text: string) => string): void {
+  writeFileSync(page, edit(readFileSync(page, 'utf8')));
+}
+
+/** Prints each result as it comes. After an error, it waits for the mutants in progress. */
+async function measure({
+  name,
+  catalogue,
+  mutants,
+  check,
+  seeds,
+  shrinks,
+  jobs,
+}: Options): Promise<Result[]> {
+  const isGenerated = name === 'generated';
+  const testsOf = isGenerated ? generatedTests : catalogueTests;
+  const tests = check ? undefined : new MutantTests(catalogue);
+  const campaign = check || isGenerated ? new MutantCampaign(catalogue, { seeds, shrinks }) : undefined;
+  const results: Result[] = [];
+  const waiting: Mutant[] = [...mutants];
+  const errors: unknown[] = [];
+  const work = async (): Promise<void> => {
+    for (
+      let mutant = waiting.shift();
+      mutant !== undefined && errors.length === 0;
+      mutant = waiting.shift()
+    ) {
+      const result = {
+        mutant,
+        ...(campaign && { campaign: await campaign.check(mutant, known.get(mutant.id)) }),
+        ...(tests && { tests: await tests.test(mutant, testsOf(mutant)) }),
+      };
+      print(resultText(result));
+      results.push(result);
+    }
   };
+  await Promise.all(Array.from({ length: jobs }, () => work().catch((error) => errors.push(error))));
+  await campaign?.close();
+  if (errors.length > 0) throw errors[0];
+  for (const seed of new Set(results.flatMap((result) => result.campaign?.skipped ?? [])))
+    print(`warning: seed ${seed} fails without a mutant and was skipped: run swarmlab check --seeds ${seed}`);
+  return results;
 }
 
-function withId(catalogue: readonly Mutant[], id: string): Mutant {
-  const found = catalogue.find((mutant) => mutant.id === id);
-  if (found === undefined) throw new Error(`there is no mutant ${id}`);
-  return found;
-}
-
-function printMutant({ id, title }: Mutant, caught: string | undefined): void {
-  print(`${id.padEnd(5)} ${title}\n      ${caught ?? 'SURVIVED'}`);
-}
-
-function printResult({ mutant, finding }: Result): void {
-  printMutant(mutant, finding && `${finding.file}: ${finding.test}`);
-}
-
-function printCheckResult({ mutant, broken, lines }: CheckResult): void {
-  printMutant(mutant, broken && `seed ${broken.seed}, ${lines} lines: ${broken.promise}: ${broken.found}`);
-}
-
-function writePage({ name, catalogue }: Options, column: Column, cells: Cells): void {
-  const text = readFileSync(page, 'utf8');
-  writeFileSync(page, withCells(text, `## The \`${name}\` catalogue`, catalogue, column, cells));
+/** @returns false if a mutant that is listed as equivalent was caught */
+function reportGenerated({ catalogue, by, write }: Options, results: readonly Result[]): boolean {
+  const equivalents: Equivalents = new Map(Object.entries<string>(equivalent.mutants));
+  const table = summaryTable(results, equivalents);
+  const caption = `${results.length} of ${catalogue.length} mutants, sampled by the text \`${by}\`.`;
+  print(`\n${reviewText(results, equivalents)}${table}`);
+  const mislabelled = results.filter((result) => isCaught(result) && equivalents.has(result.mutant.id));
+  for (const { mutant } of mislabelled) print(`${mutant.id} was caught: remove it from equivalent.json`);
+  if (write) {
+    editPage((text) =>
+      withTable(text, '### Results', () => table).replace(
+        /^\d+ of \d+ mutants, sampled by .*/m,
+        () => caption,
+      ),
+    );
+  }
+  return mislabelled.length === 0;
 }
 
 /** @returns whether every mutant that must be caught was caught */
-async function run(options: Options): Promise<boolean> {
-  const { catalogue, mutants, write } = options;
-  checkAnchors(catalogue);
-  let survived: number;
-  let passed: boolean;
-  if (options.check) {
-    const results = await check(mutants, seeds, known, printCheckResult);
-    passed = results.every(({ mutant, broken, lines }) =>
-      broken === undefined ? !known.has(mutant.id) : lines <= maxLines,
-    );
-    survived = results.filter(({ broken }) => broken === undefined).length;
-    if (write) writePage(options, '`swarmlab check`', checkedCells(results));
-  } else {
-    const results = await runMutants(mutants, printResult);
-    survived = results.filter(({ finding }) => finding === undefined).length;
-    passed = survived === 0;
-    if (write) writePage(options, 'caught by', caughtCells(results));
+function reportCatalogue({ name, catalogue, check, write }: Options, results: readonly Result[]): boolean {
+  const caught = results.filter(isCaught).length;
+  print(`${caught} caught, ${results.length - caught} survived`);
+  if (write) {
+    const [column, cells] = check
+      ? (['`swarmlab check`', checkedCells(results)] as const)
+      : (['caught by', caughtCells(results)] as const);
+    editPage((text) => withCells(text, `## The \`${name}\` catalogue`, catalogue, column, cells));
   }
-  print(`${mutants.length - survived} caught, ${survived} survived`);
-  return passed;
+  if (!check) return caught === results.length;
+  return results.every(({ mutant: { id }, campaign }) => {
+    if (campaign?.failure === undefined) return !known.has(id);
+    const { seed, lines = 0 } = campaign.failure;
+    // Any change to the generators can move a seed, and another run has another counterexample.
+    const hasMoved = !write && seed !== known.get(id);
+    if (lines > maxLines) print(`${id}: the counterexample has more than ${maxLines} lines`);
+    return lines <= maxLines || hasMoved;
+  });
 }
 
 try {
-  process.exitCode = (await run(readOptions(process.argv.slice(2)))) ? 0 : 1;
+  const options = readOptions(process.argv.slice(2), (id) => known.has(id));
+  checkAnchors(options.catalogue);
+  const report = options.name === 'generated' ? reportGenerated : reportCatalogue;
+  process.exitCode = report(options, await measure(options)) ? 0 : 1;
 } catch (error) {
   print(`${error instanceof Error ? error.message : error}\nusage: ${usage}`);
   process.exitCode = 1;

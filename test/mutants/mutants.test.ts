@@ -3,13 +3,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Mutant } from './mutant.ts';
-import { applyMutant } from './mutant.ts';
+import { applyMutant, checkAnchors, type Mutant, sample } from './mutant.ts';
 import { seedsIn, withCells } from './page.ts';
 import { raftMutants } from './raft.ts';
 import { serviceMutants } from './services.ts';
-import { checkAnchors, runMutants, sample } from './suite.ts';
-import { root, testsOf } from './tests.ts';
+import { root } from './sources.ts';
+import { MutantTests } from './suite.ts';
+import { catalogueTests } from './tests.ts';
 
 const allMutants = [...raftMutants, ...serviceMutants];
 
@@ -24,6 +24,7 @@ test('every anchor is in its file exactly once, and ids are unique', () => {
 });
 
 test('every mutant has tests, and their files exist', () => {
+  const testsOf = (mutant: Mutant): string[] => catalogueTests(mutant).flat();
   expect(allMutants.filter((mutant) => testsOf(mutant).length === 0)).toEqual([]);
   expect(allMutants.flatMap(testsOf).filter((file) => !existsSync(join(root, file)))).toEqual([]);
 });
@@ -36,21 +37,17 @@ test('a missing or duplicate anchor is an error', () => {
   expect(applyMutant(mutant, `(${mutant.anchor})`)).toBe(`(${mutant.replacement})`);
 });
 
-test('a mutant is caught, and an edit that changes nothing is not', async () => {
+test('a mutant is caught, an edit that changes nothing is not, and an undefined name is an error', async () => {
   const [mutant] = mutants('M-57');
   if (mutant === undefined) throw new Error('no mutant');
-  const results = await runMutants([mutant, { ...mutant, replacement: mutant.anchor }], () => {});
-  expect(results.map(({ finding }) => finding?.file)).toEqual([
-    'test/manager/membership/quorum.test.ts',
-    undefined,
-  ]);
-});
-
-test('a mutant that cannot run is an error, not a catch', async () => {
-  const [mutant] = mutants('M-57');
-  if (mutant === undefined) throw new Error('no mutant');
-  await expect(runMutants([{ ...mutant, replacement: 'thereIsNoSuchName' }], () => {})).rejects.toThrow(
-    'M-57 cannot run: ReferenceError: thereIsNoSuchName',
+  const harmless = { ...mutant, id: 'harmless', replacement: mutant.anchor };
+  const invalid = { ...mutant, id: 'invalid', replacement: 'thereIsNoSuchName' };
+  const tests = new MutantTests([mutant, harmless, invalid]);
+  const file = 'test/manager/membership/quorum.test.ts';
+  expect((await tests.test(mutant, [[file]])).finding?.file).toBe(file);
+  expect(await tests.test(harmless, [[file]])).toEqual({ reached: 1 });
+  await expect(tests.test(invalid, [[file]])).rejects.toThrow(
+    'invalid cannot run: ReferenceError: thereIsNoSuchName',
   );
 });
 

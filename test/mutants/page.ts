@@ -1,8 +1,7 @@
-// Generates the tables of `docs/mutants.md`: one per catalogue, one row per mutant. Each run fills one column.
+// Generates the tables of `docs/mutants.md`: a row for each mutant of a catalogue. Each run fills one column.
 
-import type { CheckResult } from './checked.ts';
 import type { Mutant } from './mutant.ts';
-import type { Result } from './suite.ts';
+import type { Result } from './report.ts';
 
 /** The columns that are measured. */
 export const columns = ['caught by', '`swarmlab check`'] as const;
@@ -14,35 +13,32 @@ export type Cells = ReadonlyMap<string, string>;
 
 export function caughtCells(results: readonly Result[]): Cells {
   return new Map(
-    results.map(({ mutant: { id }, finding }) => [
-      id,
-      finding === undefined ? '**survived**' : `\`${finding.file}\`: ${cell(finding.test)}`,
-    ]),
+    results.map(({ mutant: { id }, tests }) => {
+      const finding = tests?.finding;
+      return [id, finding === undefined ? '**survived**' : `\`${finding.file}\`: ${cell(finding.test)}`];
+    }),
   );
 }
 
-export function checkedCells(results: readonly CheckResult[]): Cells {
+export function checkedCells(results: readonly Result[]): Cells {
   return new Map(
-    results.map(({ mutant: { id }, broken, lines }) => [
-      id,
-      broken === undefined
-        ? 'no'
-        : `seed ${broken.seed}, ${lines} ${lines === 1 ? 'line' : 'lines'}: ${cell(broken.promise)}`,
-    ]),
+    results.map(({ mutant: { id }, campaign }) => {
+      if (campaign?.failure === undefined) return [id, 'no'];
+      const { seed, lines, property } = campaign.failure;
+      const length = lines === undefined ? '' : `, ${lines} ${lines === 1 ? 'line' : 'lines'}`;
+      return [id, `seed ${seed}${length}: ${cell(property)}`];
+    }),
   );
 }
 
 /** For each mutant ID, the seed with which `swarmlab check` finds it, according to the page. */
-export function seedsIn(page: string): ReadonlyMap<string, string> {
+export function seedsIn(page: string): ReadonlyMap<string, number> {
   return new Map(
-    [...page.matchAll(/^\| (\S+) \|.* \| seed (\d+), /gm)].map(([, id = '', seed = '']) => [id, seed]),
+    [...page.matchAll(/^\| (\S+) \|.* \| seed (\d+)[,:] /gm)].map(([, id = '', seed]) => [id, Number(seed)]),
   );
 }
 
-/**
- * Regenerates the first table below a heading. `cells` updates one column, and all other cells are kept.
- * @throws Error unless the heading occurs exactly once and a table follows it
- */
+/** Regenerates the table of a catalogue. `cells` updates one column, and all other cells are kept. */
 export function withCells(
   page: string,
   heading: string,
@@ -50,21 +46,32 @@ export function withCells(
   column: Column,
   cells: Cells,
 ): string {
+  return withTable(page, heading, (table) => {
+    const old = new Map(table.split('\n').map((row) => [row.split(' | ')[0], cellsOf(row)]));
+    const rows = catalogue.map(({ id, title }) => {
+      const measured = columns.map(
+        (each, i) => (each === column ? cells.get(id) : undefined) ?? old.get(`| ${id}`)?.[i + 2] ?? '',
+      );
+      return [id, title, ...measured];
+    });
+    return tableOf(['mutant', 'injected bug', ...columns], rows);
+  });
+}
+
+/**
+ * Replaces the first table below a heading.
+ * @throws Error unless the heading occurs exactly once and a table follows it
+ */
+export function withTable(page: string, heading: string, replace: (table: string) => string): string {
   const parts = page.split(`${heading}\n`);
   const [before = '', section = ''] = parts;
-  const found = /(?:^\|.*\n)+/m.exec(section);
-  if (parts.length !== 2 || found === null) throw new Error(`the page has no table below "${heading}"`);
-  const old = new Map(found[0].split('\n').map((row) => [row.split(' | ')[0], cellsOf(row)]));
-  const rows = catalogue.map(({ id, title }) => {
-    const measured = columns.map(
-      (each, i) => (each === column ? cells.get(id) : undefined) ?? old.get(`| ${id}`)?.[i + 2] ?? '',
-    );
-    return rowOf([id, title, ...measured]);
-  });
-  const head = ['mutant', 'injected bug', ...columns];
-  const table = [rowOf(head), rowOf(head.map(() => '---')), ...rows].join('\n');
-  const after = section.slice(found.index + found[0].length);
-  return `${before}${heading}\n${section.slice(0, found.index)}${table}\n${after}`;
+  const table = /(?:^\|.*\n)+/m;
+  if (parts.length !== 2 || !table.test(section)) throw new Error(`the page has no table below "${heading}"`);
+  return `${before}${heading}\n${section.replace(table, (old) => `${replace(old)}\n`)}`;
+}
+
+export function tableOf(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [head, head.map(() => '---'), ...rows].map(rowOf).join('\n');
 }
 
 function rowOf(cells: readonly string[]): string {

@@ -1,113 +1,142 @@
-// Runs tests against a mutant. Vitest loads the sources, and a plugin edits the mutated file as it is loaded.
-// All other transformed modules are reused between mutants.
+// Runs test files against edited sources, in one Vitest worker. Node.js loads the sources from a file of
+// compiled modules, which is several times as fast as Vitest's module runner.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { createVitest, type TestModule, type Vitest } from 'vitest/node';
-import { applyMutant, type Mutant } from './mutant.ts';
-import { root } from './tests.ts';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { transformWithOxc } from 'vite';
+import { BaseSequencer, createVitest, type TestModule, type TestSpecification } from 'vitest/node';
+import { heapFlags } from './cpu-limit.ts';
+import type { Baseline } from './probes.ts';
+import { type Files, makeBuildFolder, root, sources } from './sources.ts';
 
-/** The first failure of a test file. */
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** For `setup.ts`. All paths are absolute. */
+    mutantRun: { cpuLimits: Record<string, number>; edited: string[]; log: string };
+  }
+}
+
+/** The first failure of a test run. */
 export interface Finding {
   /** The test file, relative to the project root. */
   readonly file: string;
-  /** The name of the test; empty when the file could not be loaded. */
+  /** The name of the test, or what happened outside of any test. */
   readonly test: string;
   /** The error's name and message. */
   readonly error: string;
   readonly message: string;
 }
 
-/** The timeout for one test file, in milliseconds. Only a hung test reaches it. */
-const fileTimeout = 600_000;
+export interface TestRun {
+  readonly finding: Finding | undefined;
+  /** The test files that have passed. */
+  readonly passed: ReadonlyMap<string, Baseline>;
+}
 
-/** A vitest instance that can inject mutants. Call `close` when done. */
-export class MutantRunner {
-  readonly #vitest: Vitest;
-  readonly #planted: { mutant: Mutant | undefined };
+/** Wall-clock milliseconds. Only a test that waits for something that never happens reaches it. */
+const testTimeout = 600_000;
 
-  private constructor(vitest: Vitest, planted: { mutant: Mutant | undefined }) {
-    this.#vitest = vitest;
-    this.#planted = planted;
-  }
+let compiledSources: Promise<Record<string, string>> | undefined;
 
-  static async open(): Promise<MutantRunner> {
-    const planted: { mutant: Mutant | undefined } = { mutant: undefined };
-    const vitest = await createVitest(
-      'test',
-      {
-        root,
-        // With the normal test config, Node.js would load the sources itself and bypass the plugin.
-        config: false,
-        testTimeout: 120_000,
-        execArgv: ['--max-semi-space-size=64'],
-        setupFiles: ['test/setup.ts', 'test/mutants/setup.ts'],
-        watch: false,
-        isolate: true,
-        // Results are read from the run, so no reporter is needed.
-        reporters: [{}],
-        bail: 1,
+/**
+ * Runs test files in order until a test fails.
+ * @param cpuLimits the test files, each with the seconds of CPU time after which it counts as hung
+ * @param edited replacements for source files
+ */
+export async function runTests(cpuLimits: ReadonlyMap<string, number>, edited: Files): Promise<TestRun> {
+  compiledSources ??= compile(sources);
+  const compiled = { ...(await compiledSources), ...(await compile(edited)) };
+  const folder = makeBuildFolder();
+  const [modules, log] = [join(folder, 'modules.json'), join(folder, 'log.jsonl')];
+  writeFileSync(modules, JSON.stringify(compiled));
+  writeFileSync(log, '');
+  const files = [...cpuLimits.keys()];
+  const vitest = await createVitest('test', {
+    root,
+    config: false,
+    alias: { 'swarmlab/testing': join(root, 'src/testing.ts') },
+    server: { deps: { external: [new RegExp(`^${join(root, 'src/').replace(/\W/g, '\\$&')}`)] } },
+    execArgv: [`--import=${new URL('load-sources.js', import.meta.url)}`, ...heapFlags],
+    env: { MUTANT_SOURCES: modules },
+    setupFiles: ['test/setup.ts', 'test/mutants/setup.ts'],
+    provide: {
+      mutantRun: {
+        cpuLimits: Object.fromEntries([...cpuLimits].map(([file, limit]) => [join(root, file), limit])),
+        edited: [...edited.keys()].map((file) => join(root, file)),
+        log,
       },
-      {
-        plugins: [
-          {
-            name: 'plant',
-            enforce: 'pre',
-            load(id) {
-              const { mutant } = planted;
-              if (mutant === undefined || id !== join(root, mutant.file)) return undefined;
-              return applyMutant(mutant, readFileSync(id, 'utf8'));
-            },
-          },
-        ],
-      },
+    },
+    sequence: { sequencer: GivenOrder },
+    testTimeout,
+    hookTimeout: testTimeout,
+    watch: false,
+    cache: false,
+    isolate: false,
+    maxWorkers: 1,
+    // Results are read from the run, so no reporter is needed.
+    reporters: [{}],
+    bail: 1,
+  });
+  try {
+    const project = vitest.getRootProject();
+    const { testModules, unhandledErrors } = await vitest.runTestSpecifications(
+      files.map((file) => project.createSpecification(join(root, file))),
     );
-    return new MutantRunner(vitest, planted);
-  }
-
-  /**
-   * Runs test files in order until a test fails.
-   * @param mutant the mutant to inject; undefined for the unmodified sources
-   * @throws Error if a test file times out
-   */
-  async run(files: readonly string[], mutant: Mutant | undefined): Promise<Finding | undefined> {
-    for (const changed of [this.#planted.mutant, mutant]) {
-      if (changed !== undefined) this.#vitest.invalidateFile(join(root, changed.file));
-    }
-    this.#planted.mutant = mutant;
-    for (const file of files) {
-      const finding = findingOf(file, await this.#runFile(file));
-      if (finding !== undefined) return finding;
-    }
-    return undefined;
-  }
-
-  async #runFile(file: string): Promise<TestModule> {
-    const path = join(root, file);
-    const run = this.#vitest.runTestSpecifications([this.#vitest.getRootProject().createSpecification(path)]);
-    let timer: NodeJS.Timeout | undefined;
-    const end = new Promise<never>((_, reject) => {
-      const message = `${file} timed out after ${fileTimeout / 60_000} minutes`;
-      timer = setTimeout(() => reject(new Error(message)), fileTimeout);
-    });
-    const { testModules } = await Promise.race([run, end]).finally(() => clearTimeout(timer));
-    const found = testModules.find(({ moduleId }) => moduleId === path);
-    if (found === undefined) throw new Error(`there is no test ${file}`);
-    return found;
-  }
-
-  async close(): Promise<void> {
-    await this.#vitest.close();
+    const ended = readLog(log);
+    const passed = new Map(
+      [...ended].filter(([file]) => testModules.some((each) => fileOf(each) === file && each.ok())),
+    );
+    const [finding] = testModules.flatMap(findingsOf);
+    const unfinished = files.find((file) => !passed.has(file));
+    if (finding !== undefined || unfinished === undefined) return { finding, passed };
+    const message = unhandledErrors.map((error) => JSON.stringify(error, ['message'])).join();
+    return {
+      finding: { file: unfinished, test: 'the process crashes or hangs', error: 'Error', message },
+      passed,
+    };
+  } finally {
+    await vitest.close();
+    rmSync(folder, { recursive: true });
   }
 }
 
-function findingOf(file: string, module: TestModule): Finding | undefined {
-  const [loadError] = module.errors();
-  if (loadError !== undefined)
-    return { file, test: '', error: loadError.name ?? 'Error', message: loadError.message };
-  for (const test of module.children.allTests('failed')) {
-    const [error] = test.result().errors ?? [];
-    return { file, test: test.fullName, error: error?.name ?? 'Error', message: error?.message ?? '' };
+class GivenOrder extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return files;
   }
-  return undefined;
+}
+
+/** @returns JavaScript by file URL */
+async function compile(files: Files): Promise<Record<string, string>> {
+  const compiled: Record<string, string> = {};
+  for (const [file, source] of files) {
+    const path = join(root, file);
+    compiled[pathToFileURL(path).href] = (await transformWithOxc(source, path, { sourcemap: false })).code;
+  }
+  return compiled;
+}
+
+function readLog(log: string): ReadonlyMap<string, Baseline> {
+  const lines = readFileSync(log, 'utf8').split('\n').slice(0, -1);
+  const entries = lines.map((line): [string, Baseline] => JSON.parse(line));
+  return new Map(entries.map(([path, baseline]) => [relative(root, path), baseline]));
+}
+
+function fileOf({ moduleId }: TestModule): string {
+  return relative(root, moduleId);
+}
+
+function findingsOf(module: TestModule): Finding[] {
+  const failures = [
+    ...[module, ...module.children.allSuites()].map(
+      (suite) => ['outside of any test', suite.errors()] as const,
+    ),
+    ...[...module.children.allTests('failed')].map(
+      (test) => [test.fullName, test.result().errors ?? []] as const,
+    ),
+  ];
+  return failures.flatMap(([test, errors]) =>
+    errors.map(({ name = 'Error', message }) => ({ file: fileOf(module), test, error: name, message })),
+  );
 }

@@ -1,10 +1,20 @@
-// Selects and orders the tests for a mutant. The run stops at the first failure, so the likeliest come first.
+// Selects the test files for a mutant. The run stops at the first failure, so the likeliest come first.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Mutant } from './mutant.ts';
+import { readFolder, root } from './sources.ts';
 
-export const root = join(import.meta.dirname, '../..');
+export const testSources = readFolder('test');
+
+const testFiles = [...testSources.keys()].filter((file) => file.endsWith('.test.ts'));
+
+/** The test files that count for generated mutants: the quick tests of the simulation. */
+const simulationTests = testFiles.filter(
+  (file) =>
+    /^test\/(?:raft|store|manager|agent|container|cluster|engine|lab|invariants)\//.test(file) &&
+    !file.endsWith('.slow.test.ts'),
+);
 
 /** For each mutant ID, the test file that caught it when `docs/mutants.md` was last written. */
 const caughtBefore = new Map(
@@ -13,22 +23,31 @@ const caughtBefore = new Map(
   ].map(([, id, test]) => [id, test]),
 );
 
-/**
- * The test files for a mutant, relative to the project root: its `caughtIn`, or else those in the test folder
- * that mirrors its source file. The test that caught it before comes first, then the source file's own test.
- * Randomized and slow tests come last.
- */
-export function testsOf({ id, file, caughtIn }: Mutant): readonly string[] {
-  if (caughtIn !== undefined) return [caughtIn];
-  const own = file.replace(/^src/, 'test').replace(/\.ts$/, '.test.ts');
-  const rank = (test: string): number => {
-    if (test === caughtBefore.get(id)) return 0;
-    if (test === own) return 1;
-    return /propert|\.slow\./.test(test) ? 3 : 2;
-  };
-  return readdirSync(join(root, dirname(own)), { encoding: 'utf8' })
-    .filter((name) => name.endsWith('.test.ts'))
-    .sort()
-    .map((name) => join(dirname(own), name))
-    .sort((a, b) => rank(a) - rank(b));
+/** Groups of test files, relative to the project root. A group runs only if those before it have passed. */
+export type TestGroups = readonly (readonly string[])[];
+
+/** Its `caughtIn`, or else the folder that mirrors its file, starting with the test that caught it before. */
+export function catalogueTests(mutant: Mutant): TestGroups {
+  if (mutant.caughtIn !== undefined) return [[mutant.caughtIn]];
+  const own = ownTest(mutant);
+  const first = caughtBefore.get(mutant.id) ?? own;
+  return groupBy(
+    testFiles.filter((file) => dirname(file) === dirname(own)),
+    (file) => file === first,
+  );
+}
+
+/** The folder that mirrors its file, then all other tests of the simulation. */
+export function generatedTests(mutant: Mutant): TestGroups {
+  const own = ownTest(mutant);
+  return groupBy(simulationTests, (file) => dirname(file) === dirname(own));
+}
+
+/** The test file that mirrors the mutated file. It need not exist. */
+export function ownTest({ file }: Mutant): string {
+  return file.replace(/^src/, 'test').replace(/\.ts$/, '.test.ts');
+}
+
+function groupBy(files: readonly string[], isFirst: (file: string) => boolean): TestGroups {
+  return [files.filter(isFirst), files.filter((file) => !isFirst(file))];
 }
