@@ -18,6 +18,20 @@ const maxGap = 20;
 
 /** The setup, run with this seed in place of its own, and then at least one fault. */
 export function withFaults(setup: Plan, seed: string): Plan {
+  const { until, ...plan } = setup;
+  const last = Math.max(0, ...plan.lines.map(({ at }) => parseDuration(at)));
+  const at = until ?? formatDuration(last);
+  return { ...plan, seed, lines: [...plan.lines, ...faultsOf(setup, seed).map((type) => ({ at, type }))] };
+}
+
+/** How many lines precede the faults that `withFaults` has added; undefined if it has not made the plan. */
+export function setupLength(plan: Plan): number | undefined {
+  const faults = faultsOf(plan, plan.seed);
+  const length = plan.lines.length - faults.length;
+  return faults.every((type, i) => plan.lines[length + i]?.type === type) ? length : undefined;
+}
+
+function faultsOf(setup: Plan, seed: string): readonly string[] {
   const random = new Streams(seed, () => {}).stream('trouble');
   const targets = targetsOf(setup.cluster);
   let faults: readonly string[] = [];
@@ -26,10 +40,7 @@ export function withFaults(setup: Plan, seed: string): Plan {
     const rounds = Array.from({ length: 1 + random.draw(maxRounds) }, () => randomRound(targets, random));
     faults = faultLines(setup.cluster, rounds);
   }
-  const { until, ...plan } = setup;
-  const last = Math.max(0, ...plan.lines.map(({ at }) => parseDuration(at)));
-  const at = until ?? formatDuration(last);
-  return { ...plan, seed, lines: [...plan.lines, ...faults.map((type) => ({ at, type }))] };
+  return faults;
 }
 
 /**

@@ -11,7 +11,9 @@ export function* smaller(plan: Plan): Generator<Plan, void, void> {
 }
 
 /** Each pass removes one kind of thing, and is repeated until it makes no more progress. */
-export const passes: readonly ((plan: Plan) => Generator<Plan, void, void>)[] = [
+type Pass = (plan: Plan) => Generator<Plan, void, void>;
+
+export const passes: readonly Pass[] = [
   fewerLines,
   fewerCommands,
   atFirstMachine,
@@ -23,6 +25,17 @@ export const passes: readonly ((plan: Plan) => Generator<Plan, void, void>)[] = 
   earlier,
   plainTimes,
 ];
+
+/** The passes that leave the machines and the first `kept` lines as they are. */
+export function passesAfter(kept: number): readonly Pass[] {
+  return [fewerLines, fewerCommands, smallerNumbers].map(
+    (pass) =>
+      function* (plan) {
+        for (const { lines } of pass({ ...plan, lines: plan.lines.slice(kept) }))
+          yield { ...plan, lines: [...plan.lines.slice(0, kept), ...lines] };
+      },
+  );
+}
 
 /**
  * Removes half of the lines, then a quarter, down to single lines. Later lines go first, because they depend
@@ -123,6 +136,8 @@ function* fewerWords(plan: Plan): Generator<Plan, void, void> {
     if (/['"`$|;&\n]/.test(line.type)) continue;
     const words = line.type.split(' ');
     for (let word = words.length - 1; word >= 2; word--) {
+      // Without it the command would wait, and later lines would seem to depend on that.
+      if (/^(?:-d|--detach)$/.test(words[word] ?? '')) continue;
       const isOption = words[word]?.startsWith('-') === true && words[word + 1]?.startsWith('-') === false;
       if (isOption)
         yield withLine(plan, i, {

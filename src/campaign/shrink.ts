@@ -1,8 +1,10 @@
-// Shrinks a failing plan to the smallest one that violates the same property.
+// Shrinks a failing plan to the smallest one that violates the same property. A setup that the user wrote stays
+// as it is, so that the result is about the user's swarm.
 
 import { isSameFailure } from '../session/properties/failure.ts';
 import type { Result } from './result.ts';
-import { passes } from './shrink-passes.ts';
+import { setupLength } from './seed-plan.ts';
+import { passes, passesAfter } from './shrink-passes.ts';
 
 /**
  * @param run runs a candidate in the same way as the failing plan
@@ -13,15 +15,15 @@ export async function shrink(
   run: (plan: Result['plan'], limit: { readonly maxEvents: number }) => Promise<Result>,
   mayContinue: () => boolean,
 ): Promise<Result> {
-  // A smaller plan may run far longer: without `-d` and an end time, a command waits a day for a failing
-  // service.
+  // A smaller plan may run far longer: without an end time, a command waits a day for a failing service.
   const limit = { maxEvents: 2 * found.events + 5_000 };
   // One pass halves a time and another rounds it up again, so skipping known plans is needed to terminate.
   const seen = new Set([JSON.stringify(found.plan)]);
+  const kept = setupLength(found.plan);
   let smallest = found;
   for (let hasShrunk = true; hasShrunk; ) {
     hasShrunk = false;
-    for (const pass of passes) {
+    for (const pass of kept === undefined ? passes : passesAfter(kept)) {
       for (let next: Result | undefined = smallest; next !== undefined; ) {
         smallest = next;
         next = undefined;

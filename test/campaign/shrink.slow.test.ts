@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
+import { withFaults } from '../../src/campaign/seed-plan.ts';
 import { shrink } from '../../src/campaign/shrink.ts';
 import { smaller } from '../../src/campaign/shrink-passes.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
@@ -56,7 +57,7 @@ test('only the lines that violate the property remain, with round times', async 
   expect(broken).toMatchObject({ promise: 'web.running >= 3' });
   expect(plan.lines.map(({ type }) => type)).toEqual([
     "lab promise 'web.running >= 3'",
-    expect.stringMatching(/^docker service create (?:-d )?--name web --replicas \d nginx$/),
+    expect.stringMatching(/^docker service create -d --name web --replicas \d nginx$/),
     expect.stringMatching(/^lab (?:crash|pause) \w+$/),
   ]);
   for (const { at } of plan.lines) expect(at).toMatch(/^\d+s$/);
@@ -90,4 +91,25 @@ test('a shorter plan that would run for a day is given up early, and the search 
   );
   expect(stopped).not.toEqual([]);
   expect(Math.max(...stopped)).toBeLessThan(10_000);
+});
+
+test("the user's setup stays as it is, and only the faults shrink", async () => {
+  const setup = checkPlan({
+    swarmlab: 'plan',
+    seed: '1',
+    cluster: { managers: 1, workers: 2 },
+    lines: [
+      'docker network create -d overlay unused',
+      'docker service create -d --name web --replicas 3 --constraint node.role==worker nginx',
+      'lab wait converged web',
+      "lab property 'web.running >= 3'",
+    ].map((type) => ({ at: '1.5s', type })),
+  });
+  const found = await runAndCheck(withFaults(setup, '1'));
+  const { plan } = await shrink(found, runAndCheck, () => true);
+  expect(plan.cluster).toEqual(setup.cluster);
+  expect(plan.lines).toEqual([
+    ...setup.lines,
+    { at: '1.5s', type: expect.stringMatching(/^[^;]+ worker\d$/) },
+  ]);
 });
