@@ -7,7 +7,7 @@ import { standardEpoch } from '../base/time.ts';
 import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
 import { type DockerConfig, emptyConfig } from '../docker/process.ts';
-import { createEngine, createReadOnlyEngine } from '../engine/engine.ts';
+import { createEngine, createReadOnlyEngine, type EngineOptions } from '../engine/engine.ts';
 import type { Endpoint } from '../engine/http.ts';
 import { ReadOnlyViolation } from '../engine/node.ts';
 import { listOf } from '../explain/explanation.ts';
@@ -216,6 +216,7 @@ export class Session {
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.resume(swarm);
     if (this.#invariants) watchInvariants(swarm);
+    this.#startEngines(swarm, { lazyEvents: true });
     this.#enter(swarm);
   }
 
@@ -327,12 +328,12 @@ export class Session {
   }
 
   /** Starts an engine for each machine that has none yet. */
-  #startEngines(swarm: Swarm): void {
+  #startEngines(swarm: Swarm, options: Omit<EngineOptions, 'epoch'> = {}): void {
     const engines = this.#engines.get(swarm) ?? new Map<string, Endpoint>();
     this.#engines.set(swarm, engines);
     const epoch = () => this.#epoch(swarm.world.now);
     for (const { name } of swarm.machines) {
-      if (!engines.has(name)) engines.set(name, createEngine(swarm, name, { epoch }));
+      if (!engines.has(name)) engines.set(name, createEngine(swarm, name, { ...options, epoch }));
     }
   }
 

@@ -130,3 +130,12 @@ test('the moment that proves the answer is the one that the expected output name
   expect(output()).toContain('runs web.2');
   expect(moments.at(-1)).toEqual({ at, text: 'The orchestrator creates web.2 with nginx:latest.' });
 });
+
+test('a goal sees the events from before it is evaluated', async () => {
+  const goal = fence('sh until', 'docker events --since 0 --until 0s | grep -q replicas.new=2');
+  const text = lessonText(fence('sh', 'docker service scale -d web=2'), goal);
+  const { player, type } = await open(parseLesson('a.md', text));
+  expect(player.unmet()?.found).toContain('service create');
+  await type('docker service scale -d web=2');
+  expect(await player.wait()).toBe(true);
+});
