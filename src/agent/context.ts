@@ -153,6 +153,8 @@ export interface AgentContext {
   findImage(reference: string): LocalImage | undefined;
   /** Whether the machine has the image with this digest, under any name. */
   hasImage(digest: string): boolean;
+  /** Whether all writes to volumes and to the agent's records have reached the disk. */
+  isSynced(): boolean;
   /** Stores the image that was pulled for `reference`. */
   storeImage(reference: string, digest: string, origin?: ImageOrigin): void;
   /** The script of an image on this host. */

@@ -114,6 +114,10 @@ export class HostAgentContext implements AgentContext {
     return images.get(findImage(images, reference) ?? '');
   }
 
+  isSynced(): boolean {
+    return this.#memory.saving === 'no';
+  }
+
   hasImage(digest: string): boolean {
     return this.#memory.images.has(imageIdOf(digest));
   }

@@ -14,6 +14,8 @@ export interface Host {
   readonly hostname: string;
   /** The container's files, as a session sees them. */
   files(session: string): FileSystem;
+  /** Whether all writes have reached the machine's disk. */
+  isSynced(): boolean;
   write(session: string, stream: LogStream, text: string): void;
   /** The first process of a session has exited. */
   exited(session: string, exitCode: number): void;

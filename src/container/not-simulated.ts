@@ -4,3 +4,6 @@
 export class NotSimulated extends Error {
   override readonly name = 'NotSimulated';
 }
+
+/** As for a command that is found and cannot be executed. */
+export const notSimulatedExitCode = 126;

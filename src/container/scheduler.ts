@@ -6,7 +6,7 @@ import { ToolFailure, UnsupportedFeature } from '../text/failure.ts';
 import { FileError, noSuchFile, permissionDenied } from './files.ts';
 import type { Host } from './host.ts';
 import { lookUp } from './look-up.ts';
-import { NotSimulated } from './not-simulated.ts';
+import { NotSimulated, notSimulatedExitCode } from './not-simulated.ts';
 import { abortCommand, startShell, stepShell } from './shell/shell.ts';
 import { endProcess } from './signals.ts';
 import type { Process, ProcessTable, Program, Step } from './state.ts';
@@ -23,8 +23,6 @@ const minThrottle = 10 * millisecond;
 const maxThrottle = 10 * second;
 const shells: readonly string[] = ['sh', 'ash', 'dash', 'bash'];
 const brokenPipeExitCode = 141;
-/** As for a command that is found and cannot be executed. */
-const notSimulatedExitCode = 126;
 
 /** @returns when they have to run again, by the host's clock; undefined if they wait only for other things */
 export function runProcesses(host: Host, table: ProcessTable): number | undefined {

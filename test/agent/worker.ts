@@ -184,6 +184,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
       later(latency, () => handlePull(registryContext, worker.registry, 'w1', message));
     },
     findImage: (reference) => worker.images.get(findImage(worker.images, reference) ?? ''),
+    isSynced: () => true,
     hasImage: (digest) => worker.images.has(imageIdOf(digest)),
     storeImage: (reference, digest) => void addPulled(worker.images, reference, digest),
     behaviour: (image) => behaviourOf(behaviours, 'w1', image, context.findImage(image)),

@@ -29,6 +29,7 @@ export function createBox({ image = 'alpine', isAttended = true, tty = false, op
     },
     exited: (_session, exitCode) => Object.assign(result, { exitCode }),
     abandoned: (_session, abandoned) => Object.assign(result, { abandoned }),
+    isSynced: () => true,
     needsRealResponses: () => false,
     signalMain: () => undefined,
     resolve: () => [],

@@ -226,3 +226,23 @@ describe('a daemon that is stopped', () => {
     ).toEqual(['1', 'running 0 0']);
   });
 });
+
+test('an attached run of a command that is not simulated fails, and its container keeps running', async () => {
+  const message = (program: string) =>
+    `swarmlab: the program ${program} is not simulated; the container runs until it is stopped`;
+  expect(
+    await linesOf(`
+      docker run --rm --name one nginx nginx -t; echo $?; state one
+      docker run alpine sh -c 'sync && echo synced; sleep 1; awk 1; echo never'; echo $?
+      quiet docker run -d --name two nginx nginx; timeout 5 docker wait two; echo $?`),
+  ).toEqual([message('nginx'), '126', 'running 0 0', 'synced', message('awk'), '126', '124']);
+});
+
+test('a write survives a crash right after sync', async () => {
+  expect(
+    await linesOf(`
+      quiet docker --context worker1 run -d --name one -v data:/data alpine sleep infinity; sleep 1
+      docker --context worker1 exec one sh -c 'echo kept > /data/file; sync'
+      lab crash worker1; lab restart worker1; sleep 1; lab volume worker1 data file`),
+  ).toEqual(['kept']);
+});

@@ -155,6 +155,10 @@ class ContainerHost implements Host {
     if (container.signalled && container.behaviour.stop === undefined) this.#exit(0);
   }
 
+  isSynced(): boolean {
+    return this.#context.isSynced();
+  }
+
   needsRealResponses(session: string): boolean {
     return session === probeSession;
   }

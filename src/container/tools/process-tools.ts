@@ -1,5 +1,6 @@
 // Tools that wait, start other commands or signal them.
 
+import { millisecond } from '../../model/duration.ts';
 import { attempt, ParseFailure } from '../../model/failure.ts';
 import { parseSignal } from '../../model/signal.ts';
 import { ToolFailure } from '../../text/failure.ts';
@@ -20,6 +21,12 @@ export const sleep: Tool = (system, args) => {
     ),
   };
 };
+
+const syncPollInterval = 5 * millisecond;
+
+/** Waits until the machine's writes would survive a crash. A waiting tool is started again. */
+export const sync: Tool = ({ host }) =>
+  host.isSynced() ? 0 : { kind: 'wait', until: host.now() + syncPollInterval };
 
 export const env: Tool = (system, args) => {
   const { operands } = optionsOf(args, '', true);

@@ -6,7 +6,7 @@ import { filters } from './filters.ts';
 import { nslookup } from './names.ts';
 import { ping } from './ping.ts';
 import { date, echo, hello, hostname, id, printenv, printf, pwd, seq, whoami } from './print.ts';
-import { env, interpreter, kill, sleep, timeout } from './process-tools.ts';
+import { env, interpreter, kill, sleep, sync, timeout } from './process-tools.ts';
 import { bracket, test } from './test.ts';
 import type { InstantTool, Tool } from './tool.ts';
 
@@ -22,5 +22,5 @@ export const tools: ReadonlyMap<string, Tool> = new Map([
   ['/hello', hello],
   ...['irb', 'node', 'php', 'python2', 'python3'].map((name) => [name, interpreter(name)] as const),
   ...Object.entries({ date, env, hostname, id, ls, mkdir, nslookup, ping, printenv, rm, seq, sleep }),
-  ...Object.entries({ timeout, touch, whoami, cp: copier('cp'), mv: copier('mv') }),
+  ...Object.entries({ sync, timeout, touch, whoami, cp: copier('cp'), mv: copier('mv') }),
 ]);

@@ -1,6 +1,6 @@
 // Routes that attach to a container's main process, and resize its TTY.
 
-import { isStandalone } from '../../agent/container.ts';
+import { type Container, isStandalone } from '../../agent/container.ts';
 import { mainSession } from '../../container/system.ts';
 import { onCommandNote } from '../command-notes.ts';
 import { emitContainerEvent } from '../exec-events.ts';
@@ -16,6 +16,13 @@ export const attachRoutes: readonly Route[] = [
   { method: 'POST', path: '/containers/{}/attach', handle: attach },
   { method: 'POST', path: '/containers/{}/resize', handle: resize },
 ];
+
+const abandonedRuns = new WeakMap<Container, number>();
+
+/** How often attached clients were told that the container's command is not simulated. They stop waiting then. */
+export function timesAbandoned(container: Container): number {
+  return abandonedRuns.get(container) ?? 0;
+}
 
 /** The stream ends with the container's current run, or with its next one if it is not running. */
 function attach(engine: Engine, call: RouteCall): Reply {
@@ -33,6 +40,7 @@ function attach(engine: Engine, call: RouteCall): Reply {
     throw new RequestFailure(409, `container ${key} is restarting, wait until the container is running`);
   }
   const { config, exits, behaviour } = container;
+  const abandoned = timesAbandoned(container);
   const isStreaming = boolParameter(query, 'stream');
   const followsLog = isStreaming && (!isStandalone(container) || behaviour.logs !== undefined);
   const stream = new ProcessStream(engine, {
@@ -45,7 +53,11 @@ function attach(engine: Engine, call: RouteCall): Reply {
       stderr: boolParameter(query, 'stderr'),
     },
     closesStdin: config.stdinOnce,
-    hasEnded: () => !isStreaming || container.exits > exits || isGone(engine, container),
+    hasEnded: () =>
+      !isStreaming ||
+      container.exits > exits ||
+      isGone(engine, container) ||
+      timesAbandoned(container) > abandoned,
     followsLog,
   });
   if (boolParameter(query, 'logs'))
@@ -59,6 +71,7 @@ function attach(engine: Engine, call: RouteCall): Reply {
         'stderr',
         `swarmlab: ${note.what} is not simulated; the container runs until it is stopped\n`,
       );
+      abandonedRuns.set(container, timesAbandoned(container) + 1);
     }
   });
   emitContainerEvent(engine, local, 'attach');

@@ -4,6 +4,7 @@
 import { type Container, isUp } from '../../agent/container.ts';
 import { isRestarting } from '../../agent/lifecycle.ts';
 import type { ContainerCommand } from '../../cluster/types.ts';
+import { notSimulatedExitCode } from '../../container/not-simulated.ts';
 import { second } from '../../model/duration.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { isSignal, killSignal, parseSignal } from '../../model/signal.ts';
@@ -18,6 +19,7 @@ import { type Engine, sendCommand, waitFor } from '../node.ts';
 import { boolParameter, type Query } from '../query.ts';
 import { empty, type Reply, type Route, type RouteCall } from '../route.ts';
 import { isOlder } from '../version.ts';
+import { timesAbandoned } from './attach.ts';
 
 const noProcesses = 'the process list and resource usage of a container are not simulated';
 
@@ -233,8 +235,10 @@ function wait(engine: Engine, { params: [key = ''], query, version }: RouteCall)
   const { container } = findContainer(engine, key);
   const { exits } = container;
   const isIdle = !isUp(container) && !isRunning(container);
+  const abandoned = timesAbandoned(container);
+  const isAbandoned = (): boolean => timesAbandoned(container) > abandoned;
   const isMet = (): boolean => {
-    if (isGone(engine, container)) return true;
+    if (isGone(engine, container) || isAbandoned()) return true;
     return condition !== 'removed' && (container.exits > exits || (condition === 'not-running' && isIdle));
   };
   let closed = false;
@@ -243,7 +247,8 @@ function wait(engine: Engine, { params: [key = ''], query, version }: RouteCall)
       if (!closed) yield* waitFor(engine, () => closed || isMet());
       if (closed) return undefined;
       closed = true;
-      return new TextEncoder().encode(`${encodeJson({ StatusCode: container.exitCode })}\n`);
+      const StatusCode = isAbandoned() ? notSimulatedExitCode : container.exitCode;
+      return new TextEncoder().encode(`${encodeJson({ StatusCode })}\n`);
     },
     close: () => {
       closed = true;
