@@ -22,13 +22,14 @@ const status: LabCommand = {
     terminal.out(`time    ${lab.time}\nseed    ${session.beginning.seed}\nleader  ${leader}\n\n`);
     const machines = swarm.machines.map(({ name }) => {
       const { world } = swarm;
-      const power = !world.isUp(name) ? 'off' : world.isPaused(name) ? 'frozen' : 'on';
-      const containers = power === 'off' ? '' : lab.containers(name).join(', ');
+      const isStopped = world.hasExited(name);
+      const power = world.isPaused(name) ? 'frozen' : world.isUp(name) || isStopped ? 'on' : 'off';
+      const containers = world.isUp(name) ? lab.containers(name).join(', ') : '';
       return [
         name,
         power,
         ...nodeCells(session.swarm.state() === undefined ? [] : lab.nodes(), name),
-        containers,
+        isStopped ? '(Docker is stopped)' : containers,
       ];
     });
     terminal.out(table([['MACHINE', 'POWER', 'NODE', 'AVAILABILITY', 'MANAGER', 'CONTAINERS'], ...machines]));

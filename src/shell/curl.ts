@@ -2,7 +2,6 @@
 // engines. Containers serve no pages, so a response names its task: `web.1 on worker2`.
 
 import { splitCommandLine } from '../base/shell-words.ts';
-import { parseShortOptions } from '../bash/short-options.ts';
 import { lab } from '../commands/lab.ts';
 import { type Fiber, sleepUntil } from '../engine/fiber.ts';
 import { ConnectionLost } from '../engine/http.ts';
@@ -11,36 +10,7 @@ import { second } from '../model/duration.ts';
 import { storyLines } from '../observe/story-text.ts';
 import type { Session } from '../session/session.ts';
 import { machineAt, type Terminal } from '../session/terminal.ts';
-
-interface Options {
-  readonly url: URL;
-  readonly method: string;
-  readonly data: string | undefined;
-  /** Suppresses error messages. */
-  readonly silent: boolean;
-  /** An HTTP error is a failure (22). */
-  readonly fail: boolean;
-  /** `include` prints the status line and headers before the body; `headOnly` prints only them. */
-  readonly include: boolean;
-  readonly headOnly: boolean;
-  readonly output: string | undefined;
-  readonly write: string;
-  /** Microseconds. */
-  readonly timeout: number;
-  readonly retry: Retry;
-  readonly socket: boolean;
-  /** The caller does not ask for the server's certificate to be verified. */
-  readonly insecure: boolean;
-  readonly headers: ReadonlyMap<string, string>;
-}
-
-interface Retry {
-  readonly times: number;
-  /** Microseconds. Undefined for exponential backoff, starting at one second. */
-  readonly delay: number | undefined;
-  /** Which errors are retried: transient ones, refused connections too, or all. */
-  readonly what: 'transient' | 'refused' | 'all';
-}
+import { type Options, transfersOf } from './curl-options.ts';
 
 interface Reply {
   readonly status: number;
@@ -49,18 +19,23 @@ interface Reply {
 }
 
 const enginePorts: ReadonlySet<string> = new Set(['2375', '2376']);
-const defaultTimeout = 120 * second;
 
 /**
  * @param args the arguments after `curl`
- * @returns the exit code that real curl would give
+ * @returns the exit code that real curl would give: that of the last URL
  */
 export function* curl(args: readonly string[], session: Session, terminal: Terminal): Fiber<number> {
-  const options = optionsOf(args);
-  if (typeof options === 'string') {
-    terminal.err(`curl: ${options}\n`);
+  const transfers = transfersOf(args);
+  if (typeof transfers === 'string') {
+    terminal.err(`curl: ${transfers}\n`);
     return 2;
   }
+  let code = 0;
+  for (const options of transfers) code = yield* transfer(options, session, terminal);
+  return code;
+}
+
+function* transfer(options: Options, session: Session, terminal: Terminal): Fiber<number> {
   const { url, silent, fail, include, headOnly, output, write, retry } = options;
   if (url.protocol === 'https:' && !options.insecure) {
     terminal.err('swarmlab: TLS is not simulated, so no certificate was verified; -k hides this message\n');
@@ -186,145 +161,4 @@ function machineOf({ swarm }: Session, name: string, here: string): string | und
     const config = swarm.world.configOf(host);
     return host === name || (config.role === 'node' && config.addr === name);
   });
-}
-
-/** Short options that take a value. Those without a long name are accepted and ignored. */
-const shortWithValue: ReadonlyMap<string, string> = new Map([
-  ['X', 'request'],
-  ['d', 'data'],
-  ['o', 'output'],
-  ['w', 'write-out'],
-  ['m', 'max-time'],
-  ['H', 'header'],
-  ...[...'uAebcxE'].map((letter) => [letter, ''] as const),
-]);
-const longWithValue: ReadonlySet<string> = new Set(
-  `request data data-raw data-binary json output write-out max-time connect-timeout header unix-socket retry retry-delay retry-max-time url
-  user user-agent referer cookie cookie-jar proxy cert key cacert resolve interface`.split(/\s+/),
-);
-const shortSwitches = 'sSfikLNgIvq#46';
-const longSwitches: ReadonlyMap<string, string> = new Map([
-  ['silent', 's'],
-  ['show-error', 'S'],
-  ['fail', 'f'],
-  ['fail-with-body', 'f'],
-  ['include', 'i'],
-  ['head', 'I'],
-  ...`location no-buffer insecure verbose compressed globoff progress-bar no-progress-meter ipv4 ipv6 http1.1 retry-connrefused
-  retry-all-errors`
-    .split(/\s+/)
-    .map((name) => [name, name] as const),
-]);
-
-interface ParsedArguments {
-  readonly switches: ReadonlySet<string>;
-  /** The last value of each option, except for headers. */
-  readonly values: ReadonlyMap<string, string>;
-  readonly headers: ReadonlyMap<string, string>;
-  readonly url: string | undefined;
-}
-
-/** @returns the parsed arguments, or the first unknown option */
-function parseArguments(args: readonly string[]): ParsedArguments | string {
-  const switches = new Set<string>();
-  const values = new Map<string, string>();
-  const headers = new Map<string, string>();
-  let url: string | undefined;
-  /** The content type of the data, unless a header sets one. */
-  let type = 'application/x-www-form-urlencoded';
-  const rest = [...args];
-  const take = (name: string, value: string): void => {
-    if (name === 'header') {
-      const [key = '', text = ''] = value.split(/:\s*/, 2);
-      headers.set(key.toLowerCase(), text);
-    } else values.set(/^(?:data-(?:raw|binary)|json)$/.test(name) ? 'data' : name, value);
-    if (name === 'json') type = 'application/json';
-  };
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const long = word.startsWith('--') ? word.slice(2) : undefined;
-    if (!word.startsWith('-')) url = word;
-    else if (long !== undefined) {
-      if (longWithValue.has(long)) take(long, rest.shift() ?? '');
-      else if (longSwitches.has(long)) switches.add(longSwitches.get(long) ?? '');
-      else return word;
-    } else {
-      for (let at = 1; at < word.length; at++) {
-        const letter = word.charAt(at);
-        const name = shortWithValue.get(letter);
-        if (name === undefined && !shortSwitches.includes(letter)) return `-${letter}`;
-        if (name === undefined) switches.add(letter);
-        else {
-          // The rest of the word is its value, or the next word.
-          take(name, word.slice(at + 1) || (rest.shift() ?? ''));
-          break;
-        }
-      }
-    }
-  }
-  if (values.has('data') && !headers.has('content-type')) headers.set('content-type', type);
-  return { switches, values, headers, url: values.get('url') ?? url };
-}
-
-/** @returns the options, or an error message */
-function optionsOf(args: readonly string[]): Options | string {
-  const words = parseArguments(args);
-  if (typeof words === 'string') return `option ${words}: is not supported in swarmlab`;
-  const { switches, values, headers, url } = words;
-  if (url === undefined) return 'no URL specified';
-  const whole = url.includes('://') ? url : `http://${url}`;
-  if (!/^https?:\/\//.test(whole) || !URL.canParse(whole)) {
-    return `${url} is not an http:// or https:// URL; swarmlab supports no other scheme`;
-  }
-  const seconds = values.get('max-time') ?? values.get('connect-timeout');
-  const timeout = seconds === undefined ? defaultTimeout : Number(seconds) * second;
-  if (!(timeout > 0)) return `${seconds} is not a number of seconds`;
-  const data = values.get('data');
-  const delay = Number(values.get('retry-delay') ?? 0) * second;
-  return {
-    url: new URL(whole),
-    method: values.get('request') ?? (switches.has('I') ? 'HEAD' : data === undefined ? 'GET' : 'POST'),
-    data,
-    silent: switches.has('s') && !switches.has('S'),
-    fail: switches.has('f'),
-    include: switches.has('i'),
-    headOnly: switches.has('I'),
-    output: values.get('output'),
-    write: values.get('write-out') ?? '',
-    timeout,
-    retry: {
-      times: Number(values.get('retry') ?? 0),
-      delay: delay > 0 ? delay : undefined,
-      what: switches.has('retry-all-errors')
-        ? 'all'
-        : switches.has('retry-connrefused')
-          ? 'refused'
-          : 'transient',
-    },
-    socket: values.has('unix-socket'),
-    insecure: switches.has('k') || switches.has('insecure'),
-    headers,
-  };
-}
-
-/** Translates the arguments of `wget -qO- URL` to those of curl. Other options are ignored. */
-export function curlArguments(args: readonly string[]): readonly string[] {
-  const { letters, values, rest } = parseShortOptions(
-    args.filter((arg) => !arg.startsWith('--')),
-    'OTtUw',
-    'qSncv46',
-  );
-  const long = (name: string): string | undefined =>
-    args.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3);
-  const [url = ''] = rest;
-  const file = args.includes('--spider')
-    ? '/dev/null'
-    : (values.get('O') ?? long('output-document') ?? (url.replace(/^.*\//, '') || 'index.html'));
-  const seconds = values.get('T') ?? long('timeout');
-  return [
-    letters.has('q') || args.includes('--quiet') ? '-fs' : '-fsS',
-    ...(args.includes('--no-check-certificate') ? ['-k'] : []),
-    ...(file === '-' ? [] : ['-o', file]),
-    ...(seconds === undefined ? [] : ['-m', seconds]),
-    url,
-  ];
 }

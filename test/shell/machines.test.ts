@@ -146,3 +146,42 @@ test('curl accepts the usual option forms, and retries', async () => {
     '',
   ]);
 });
+
+test('curl and wget send a request for each URL', async () => {
+  const { all } = await runWith(`
+    lab cluster --managers 1 --workers 1
+    docker service create -q --name web -p 80:80 --constraint node.role==worker nginx > /dev/null
+    curl -s manager1 --url worker1
+    curl -s manager1:81 manager1 > /dev/null; echo "last $?"
+    curl -s -o first manager1 worker1 | wc -l; cat first
+    curl -s '{manager1,worker1}/?[1-3]' | wc -l
+    curl -sg 'worker1/?[1-3]' | wc -l
+    curl 'worker1/[1-99999999999]'
+    wget -qO- manager1:81 manager1; echo "any $?"
+    wget -O page manager1 worker1 || true
+  `);
+  expect(all.trimEnd().split('\n')).toEqual([
+    'web.1 on worker1',
+    'web.1 on worker1',
+    'last 0',
+    '1',
+    'web.1 on worker1',
+    '6',
+    '1',
+    'curl: worker1/[1-99999999999] must stand for 1 to 10000 URLs in swarmlab',
+    'web.1 on worker1',
+    'any 4',
+    'wget: several URLs into one file are not supported in swarmlab; use -O- > page',
+  ]);
+});
+
+test('lab status tells a stopped daemon from a machine without power', async () => {
+  const { all } = await runWith(`
+    lab cluster --managers 1 --workers 2
+    ssh worker1 systemctl stop docker
+    lab crash worker2
+    lab status
+  `);
+  expect(all).toMatch(/^worker1 +on +ready +active +\(Docker is stopped\)$/m);
+  expect(all).toMatch(/^worker2 +off +ready +active *$/m);
+});

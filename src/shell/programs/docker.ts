@@ -1,6 +1,7 @@
 // `docker`, `lab` and `curl` as programs of a shell.
 
 import { ScenarioFailure } from '../../base/failure.ts';
+import { quoted } from '../../base/shell-words.ts';
 import { wrapped } from '../../base/wrap.ts';
 import { FileSystemError, type Node } from '../../bash/files.ts';
 import type { Call, Program } from '../../bash/shell.ts';
@@ -12,7 +13,8 @@ import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import type { Endpoint } from '../../engine/http.ts';
 import { millisecond } from '../../model/duration.ts';
 import { dockerHost, type Terminal } from '../../session/terminal.ts';
-import { curl, curlArguments } from '../curl.ts';
+import { curl } from '../curl.ts';
+import { curlArguments } from '../curl-options.ts';
 import { ForwardedInput } from '../forwarded-input.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 import type { LabSystem } from '../system.ts';
@@ -29,7 +31,7 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
     session.addStoryLine(
       'command',
       'operator',
-      `on ${terminal.env.get('HOSTNAME')}: docker ${args.join(' ')}`,
+      `on ${terminal.env.get('HOSTNAME')}: docker ${args.map(quoted).join(' ')}`,
     );
     const host = dockerHost(session, terminal);
     return yield* docker(args, {
@@ -76,11 +78,20 @@ export function curlProgram(surroundings: ProgramContext): Program {
   return terminalProgram(surroundings, (args, terminal) => curl(args, surroundings.session, terminal));
 }
 
-/** `wget -qO- URL`: 8 for an error of the server, 4 for one of the network. */
+/** `wget -qO- URL...`: 4 for an error of the network, else 8 for one of the server. */
 export function wgetProgram(surroundings: ProgramContext): Program {
   return terminalProgram(surroundings, function* (args, terminal) {
-    const code = yield* curl(curlArguments(args), surroundings.session, terminal);
-    return code === 0 ? 0 : code === 22 ? 8 : 4;
+    const commands = curlArguments(args);
+    if (typeof commands === 'string') {
+      terminal.err(`wget: ${commands}\n`);
+      return 2;
+    }
+    const failures: number[] = [];
+    for (const command of commands) {
+      const code = yield* curl(command, surroundings.session, terminal);
+      if (code !== 0) failures.push(code === 22 ? 8 : 4);
+    }
+    return failures.length === 0 ? 0 : Math.min(...failures);
   });
 }
 
