@@ -20,7 +20,6 @@ import { singleServerChanges } from './membership/single-server-changes.ts';
 import { uniqueSessions } from './membership/unique-sessions.ts';
 import { validJoinTokens } from './membership/valid-join-tokens.ts';
 import { workersAreNotMembers } from './membership/workers-are-not-members.ts';
-import { controlApiValidation } from './orchestration/control-api-validation.ts';
 import { immutableTaskFields } from './orchestration/immutable-task-fields.ts';
 import { jobCompletions } from './orchestration/job-completions.ts';
 import { monotonicTaskStates } from './orchestration/monotonic-task-states.ts';
@@ -68,7 +67,6 @@ import { randomizedTimeouts } from './raft/randomized-timeouts.ts';
 import { recordVersions } from './raft/record-versions.ts';
 import { restartDurability } from './raft/restart-durability.ts';
 import { snapshotContents } from './raft/snapshot-contents.ts';
-import { storeEquality } from './raft/store-equality.ts';
 import { uniqueNames } from './raft/unique-names.ts';
 import { voteGranting } from './raft/vote-granting.ts';
 import { addressAccounting } from './scheduling/address-accounting.ts';
@@ -84,6 +82,10 @@ import { resourceReservations } from './scheduling/resource-reservations.ts';
 import { schedulableNodes } from './scheduling/schedulable-nodes.ts';
 import { schedulerDebounce } from './scheduling/scheduler-debounce.ts';
 import { schedulerMatchesStore } from './scheduling/scheduler-matches-store.ts';
+import { agentDisk } from './state/agent-disk.ts';
+import { controlApi } from './state/control-api.ts';
+import { managerDisk } from './state/manager-disk.ts';
+import { storeMatchesLog } from './state/store-matches-log.ts';
 
 export const allInvariants: readonly Invariant[] = [
   restartDurability,
@@ -96,7 +98,9 @@ export const allInvariants: readonly Invariant[] = [
   commitQuorum,
   commitAgreement,
   indexOrder,
-  storeEquality,
+  storeMatchesLog,
+  managerDisk,
+  agentDisk,
   matchIndexDurability,
   progressBounds,
   probeFlowControl,
@@ -148,7 +152,7 @@ export const allInvariants: readonly Invariant[] = [
   containerStops,
   dispatcherSessions,
   completeAllocation,
-  controlApiValidation,
+  controlApi,
   messageImmutability,
   taskHistoryLimit,
   jobCompletions,

@@ -6,7 +6,7 @@ import { assert } from './assert.ts';
 import { worldTime } from './clock.ts';
 import { type Program, type SharedStorage, WorldContext, type WorldOperations } from './context.ts';
 import { Digest, hashText } from './digest.ts';
-import { beginSync, type DiskContent, diskContent, endSync, flushDisk } from './disk.ts';
+import { beginSync, type Disk, type DiskContent, diskContent, endSync, flushDisk } from './disk.ts';
 import type { Delivery, FaultEvent, Input, JournalEntry, PlanStep, SimEvent, WorldTypes } from './event.ts';
 import { applyFault, type FaultTarget } from './faults.ts';
 import { admits, disabledFirewall, type Firewall } from './firewall.ts';
@@ -150,6 +150,11 @@ export class World<T extends WorldTypes> {
 
   diskOf(host: string): DiskContent<T['record']> {
     return diskContent(this.#host(host).disk);
+  }
+
+  /** A host's disk itself, which callers must not change. Unlike `diskOf`, it shows what is synced. */
+  diskStateOf(host: string): Readonly<Disk<T['record']>> {
+    return this.#host(host).disk;
   }
 
   /** How often a host has booted. */

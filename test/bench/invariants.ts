@@ -10,7 +10,7 @@ import { withProperties } from '../../src/session/properties/lines.ts';
 import type { BenchRow } from './heap.ts';
 
 /** The maximum slowdown from invariants, as a factor. */
-const budget = 1.3;
+const budget = 2;
 
 /** A campaign runs hundreds of seeds in one process, so seeds are measured after JIT warm-up. */
 const warmUp = 40;

@@ -5,6 +5,7 @@ import type { Checks, Invariant } from '../../src/invariants/harness/invariant.t
 import type { ManagerState } from '../../src/manager/state.ts';
 import type { ManagerCall, Member } from '../../src/model/calls.ts';
 import type { Kind, Records } from '../../src/model/objects.ts';
+import { createDisk } from '../../src/sim/disk.ts';
 import type { StoreEvent } from '../../src/store/event.ts';
 import { apply, begin, createStore, reader } from '../../src/store/store.ts';
 import { makeService, makeTask, type NewRecord, type TaskFields } from '../manager/fixtures.ts';
@@ -49,7 +50,6 @@ export class CommitFeed {
           members: this.members,
           removed: new Set(),
           entry: () => undefined,
-          stateHash: () => undefined,
           votersAt: () => undefined,
           firstIndexWithVoters: () => undefined,
         },
@@ -61,6 +61,7 @@ export class CommitFeed {
           isUp: () => true,
           isPaused: () => false,
           isCut: () => false,
+          diskStateOf: () => createDisk(0),
           stateOf: () => undefined,
         },
         saved: () => undefined,

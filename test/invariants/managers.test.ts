@@ -203,21 +203,6 @@ const cases: readonly Tampering[] = [
     },
   },
   {
-    invariant: snapshotContents,
-    by: 'a snapshot with the wrong state',
-    tamper(swarm) {
-      const { raft, store, members } = managerOf(swarm, 'manager1');
-      const saved = snapshot(store);
-      const tables = { ...saved.tables, network: [] };
-      const data = { store: { ...saved, tables }, members: [...members.values()], removed: [] };
-      const { id: from, term, configuration, log } = raft;
-      const ofTerm = defined(log.entries.at(store.version - log.baseIndex - 1)).term;
-      const taken = { index: store.version, term: ofTerm, configuration, data };
-      const to = managerOf(swarm, 'manager3').raft.id;
-      forge(swarm, 'manager3', { kind: 'snapshot', from, to, term, snapshot: taken });
-    },
-  },
-  {
     invariant: electionTimeout,
     by: 'a campaign that comes too early',
     tamper(swarm) {

@@ -17,10 +17,8 @@ import { oneLeaderPerTerm } from '../../src/invariants/raft/one-leader-per-term.
 import { oneVotePerTerm } from '../../src/invariants/raft/one-vote-per-term.ts';
 import { probeFlowControl } from '../../src/invariants/raft/probe-flow-control.ts';
 import { restartDurability } from '../../src/invariants/raft/restart-durability.ts';
-import { storeEquality } from '../../src/invariants/raft/store-equality.ts';
 import { second } from '../../src/model/duration.ts';
 import { lastIndex, lastTerm } from '../../src/raft/index.ts';
-import { apply } from '../../src/store/store.ts';
 import { Client } from '../cluster/client.ts';
 import { ordinaryCluster } from '../cluster/shape.ts';
 import { serviceSpec } from '../model/specs.ts';
@@ -148,18 +146,6 @@ const cases: readonly Tampering[] = [
     tamper(swarm) {
       forgeEntry(swarm, true);
       swarm.world.step();
-      write(swarm);
-    },
-  },
-  {
-    invariant: storeEquality,
-    by: 'a modified store',
-    tamper(swarm) {
-      const { store } = managerOf(swarm, 'manager3');
-      apply(
-        store,
-        [...store.tables.network].map(([id, before]) => ({ action: 'remove', kind: 'network', id, before })),
-      );
       write(swarm);
     },
   },

@@ -1,6 +1,7 @@
 // Classifies events by the part of a machine that they can change, so that only that part is checked.
 
-import type { SwarmTypes } from '../../cluster/types.ts';
+import type { NodeMemory, SwarmTypes } from '../../cluster/types.ts';
+import type { ControlCall } from '../../model/calls.ts';
 
 /** `engine` means both the manager and the tasks; `nothing` means nothing that an invariant checks. */
 export type EventScope = 'manager' | 'tasks' | 'network' | 'engine' | 'nothing';
@@ -34,6 +35,24 @@ export function scopeOf(body: SwarmTypes['body']): EventScope {
       return 'network';
     default:
       return body.kind.startsWith('gossip.') ? 'network' : 'engine';
+  }
+}
+
+/** The control call that a manager's node has just handled, if the event was one. */
+export function controlCallOf(body: SwarmTypes['body'], { lastCall }: NodeMemory): ControlCall | undefined {
+  if (body.kind === 'node.call') return { ...body.call, id: lastCall };
+  if (body.kind !== 'call') return undefined;
+  switch (body.call.method) {
+    case 'dispatcher.heartbeat':
+    case 'dispatcher.report':
+    case 'dispatcher.session':
+    case 'dispatcher.assignments':
+    case 'dispatcher.publish':
+    case 'logs':
+    case 'logs.close':
+      return undefined;
+    default:
+      return body.call;
   }
 }
 

@@ -9,7 +9,7 @@ import type { ConfigurationEntry, Entry } from '../../raft/index.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import { hashRecord } from '../../store/hash.ts';
 import type { Reader } from '../../store/reader.ts';
-import { apply, createStore, hashStore, reader, restore, type Store, snapshot } from '../../store/store.ts';
+import { apply, createStore, reader, restore, type Store, snapshot } from '../../store/store.ts';
 
 export interface CommittedEntry {
   readonly term: number;
@@ -30,8 +30,6 @@ export interface NewCommit {
 export class History {
   readonly #store: Store = createStore();
   readonly #entries = new Map<number, CommittedEntry>();
-  /** By index, the hash of the state after that entry. */
-  readonly #states = new Map<number, number>();
   readonly #members = new Map<number, Member>();
   readonly #removed = new Set<number>();
   /** The members' Raft IDs after the entry at `index`, ascending. Each membership change adds an item. */
@@ -47,13 +45,6 @@ export class History {
   /** The entry committed at `index`; undefined if it predates this history or is not committed yet. */
   entry(index: number): CommittedEntry | undefined {
     return this.#entries.get(index);
-  }
-
-  /**
-   * The hash of the state after `index`. Known for the same indexes as `entry`, and for the initial state.
-   */
-  stateHash(index: number): number | undefined {
-    return this.#states.get(index);
   }
 
   /** The members after everything committed so far, by Raft ID. */
@@ -101,7 +92,6 @@ export class History {
       events = apply(this.#store, entry.data.actions, { version: index });
     } else this.#store.version = index;
     if (entry.kind === 'configuration') this.#changeMembers(entry);
-    this.#states.set(index, hashStore(this.#store));
     return { index, entry, events };
   }
 
@@ -131,7 +121,6 @@ export class History {
   #resetTo({ store, raft, members, removed }: ManagerState): NewCommit {
     const events = restore(this.#store, snapshot(store));
     const index = this.last;
-    this.#states.set(index, hashStore(this.#store));
     this.#members.clear();
     for (const [raftId, member] of members) this.#members.set(raftId, member);
     for (const raftId of removed) this.#removed.add(raftId);

@@ -40,6 +40,8 @@ export class HookRegistry {
       network: this.#list('network'),
       sampledMessage: this.#list('sampledMessage'),
       leadership: this.#list('leadership'),
+      controlCall: this.#list('controlCall'),
+      controlAnswer: this.#list('controlAnswer'),
       controlReply: this.#list('controlReply'),
     };
   }

@@ -5,7 +5,7 @@
 import type { NodeMemory, SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
 import type { RaftMessage } from '../../manager/peer.ts';
 import type { ManagerState } from '../../manager/state.ts';
-import type { ControlReply, ManagerCall } from '../../model/calls.ts';
+import type { ControlCall, ControlReply, ManagerCall } from '../../model/calls.ts';
 import type { VoteRequest } from '../../raft/index.ts';
 import type { Fault } from '../../sim/fault.ts';
 import type { DurableState } from './durable-state.ts';
@@ -120,6 +120,10 @@ export interface Checks {
   sampledMessage?(body: SwarmTypes['body'], host: string): void;
   /** A leadership has begun. Returns the checks to run until it ends. */
   leadership?(leader: LeadershipView): LeadershipChecks;
+  /** A manager has received a control call, over the network or from an operator at its own machine. */
+  controlCall?(call: ControlCall, manager: ManagerState): void;
+  /** A manager has answered a control call itself. Replies that it only passes on do not count. */
+  controlAnswer?(reply: ControlReply, manager: ManagerState, host: string): void;
   /** An operator has received the reply to a call. */
   controlReply?(reply: ControlReply, host: string): void;
 }
@@ -128,9 +132,12 @@ export interface Checks {
 export interface InvariantContext {
   readonly history: Pick<
     History,
-    'last' | 'entry' | 'state' | 'stateHash' | 'members' | 'removed' | 'votersAt' | 'firstIndexWithVoters'
+    'last' | 'entry' | 'state' | 'members' | 'removed' | 'votersAt' | 'firstIndexWithVoters'
   >;
-  readonly world: Pick<SwarmWorld, 'now' | 'handled' | 'isUp' | 'isPaused' | 'isCut' | 'stateOf'>;
+  readonly world: Pick<
+    SwarmWorld,
+    'now' | 'handled' | 'isUp' | 'isPaused' | 'isCut' | 'stateOf' | 'diskStateOf'
+  >;
   /** What a manager would find on its disk if it crashed now; undefined for a manager that was never seen. */
   saved(raftId: number): DurableState | undefined;
   /** The running manager with this Raft ID. */

@@ -11,7 +11,7 @@ import type { Delivery, Intervention, SimEvent } from '../../sim/event.ts';
 import type { Fault } from '../../sim/fault.ts';
 import type { Watcher } from '../../sim/world.ts';
 import { allInvariants } from '../all.ts';
-import { isHeartbeat, scopeOf } from './event-scope.ts';
+import { controlCallOf, isHeartbeat, scopeOf } from './event-scope.ts';
 import type { Invariant } from './invariant.ts';
 import { RaftIdMap } from './raft-id-map.ts';
 import { WatchedCluster } from './watched-cluster.ts';
@@ -173,7 +173,12 @@ class Watch implements Watcher<SwarmTypes> {
     if (scope === 'manager' || scope === 'engine') {
       const { manager } = node;
       if (manager === undefined || manager.expelled) this.#removeManager(host);
-      else this.#watcherFor(body, host, manager).handled(body, this.#output);
+      else {
+        const watcher = this.#watcherFor(body, host, manager);
+        const call = controlCallOf(body, node);
+        if (call !== undefined) watcher.receivedControlCall(call);
+        watcher.handled(body, this.#output);
+      }
     }
     // The same rules hold for the agents of all clusters.
     const checks = this.#clusters[0]?.machineChecks;

@@ -4,7 +4,7 @@
 import type { SwarmTypes } from '../../cluster/types.ts';
 import type { RaftMessage } from '../../manager/peer.ts';
 import type { ManagerState } from '../../manager/state.ts';
-import type { ManagerReply } from '../../model/calls.ts';
+import type { ControlCall, ManagerReply } from '../../model/calls.ts';
 import type { DiskTracker } from './durable-state.ts';
 import type { VoteRequestContext } from './invariant.ts';
 import { changedSince, type RaftSummary, summarizeRaft } from './raft-summary.ts';
@@ -79,6 +79,11 @@ export class WatchedManager {
     if (kind !== 'heartbeat' && kind !== 'heartbeat-response') this.#runLeaderChecks();
   }
 
+  /** Called before `handled` if the event was a control call. */
+  receivedControlCall(call: ControlCall): void {
+    for (const check of this.cluster.observers.byHook.controlCall) check(call, this.manager);
+  }
+
   /** Called after the manager has handled any other event. */
   handled(body: SwarmTypes['body'], output: Output): void {
     this.#afterEvent(undefined, output);
@@ -144,6 +149,10 @@ export class WatchedManager {
     if (this.#voteRequest !== undefined) {
       for (const check of observers.byHook.voteDecided) check(this.#voteRequest, manager);
       this.#voteRequest = undefined;
+    }
+    for (const reply of replies) {
+      if (reply.method !== 'control.done' && reply.method !== 'control.failed') continue;
+      for (const check of observers.byHook.controlAnswer) check(reply, manager, host);
     }
     if (manager.leadership !== this.watchedLeadership?.leadership) {
       this.watchedLeadership?.end(replies);

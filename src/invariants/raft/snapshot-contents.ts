@@ -1,8 +1,7 @@
-// A snapshot is the state at its index (paper §7; I-22): its term is that of the entry there, and its store
-// matches the history. It is checked when it is sent; `storeEquality` checks that it is installed correctly.
+// A snapshot is the state at its index (paper §7; I-22): when it is sent, it has the term of the entry there
+// and the members at that time. `storeMatchesLog` checks its records.
 // The log keeps some entries before the snapshot (R-R20).
 
-import { createStore, hashStore, restore } from '../../store/store.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const snapshotContents: Invariant = {
@@ -40,13 +39,6 @@ export const snapshotContents: Invariant = {
           () => `${subject} has term ${term}, not ${entry?.term}`,
         );
         assert(data.store.version === index, () => `${subject} holds the state at ${data.store.version}`);
-        const expected = history.stateHash(index);
-        const store = createStore();
-        restore(store, data.store);
-        assert(
-          expected === undefined || expected === hashStore(store),
-          () => `${subject} differs from the committed history`,
-        );
         const voters = history.votersAt(index);
         const members = data.members.map(({ raftId }) => raftId).sort((a, b) => a - b);
         assert(
