@@ -16,7 +16,7 @@ import type { AgentContext, AgentRecord } from './context.ts';
 import { reconcile, shouldRestart, startManually } from './lifecycle.ts';
 import { createAnonymousVolumes } from './mounts.ts';
 import { adoptContainer } from './program.ts';
-import type { AgentState } from './state.ts';
+import { type AgentState, addContainer } from './state.ts';
 
 /**
  * Creates a container. The caller has checked its image and that its name is free, and created its named volumes.
@@ -34,7 +34,7 @@ export function createStandalone(
   );
   const error = createAnonymousVolumes(context, container);
   if (error !== undefined) return error;
-  state.containers.set(container.key, container);
+  addContainer(state, container);
   reconcile(context, state, container);
   return container;
 }
@@ -56,7 +56,7 @@ export function restoreStandalone(
     container.lines = log?.kind === 'log' ? log.lines : [];
     container.written = container.lines.length;
     restoreLayer(container, saved);
-    state.containers.set(container.key, container);
+    addContainer(state, container);
     const running = kept.find(({ id, phase }) => id === container.id && phase === 'running');
     if (running !== undefined) adoptContainer(context, container, running);
     reconcile(context, state, container);

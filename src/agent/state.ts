@@ -93,6 +93,8 @@ export interface AgentState {
   readonly tasks: Map<string, LocalTask>;
   /** By `Container.key`. A container stays after its task is gone, until it has been stopped and removed. */
   readonly containers: Map<string, Container>;
+  /** Whether any container has been `networked`. Until then, no event needs to look for endpoints. */
+  everNetworked: boolean;
   /** By pull ID. */
   readonly pulls: Map<number, Pull>;
   readonly secrets: Map<string, AssignedFile>;
@@ -134,6 +136,7 @@ export function createAgentState(description: NodeDescription, previous?: AgentS
     lastCall: 0,
     tasks: new Map(),
     containers,
+    everNetworked: previous?.everNetworked ?? false,
     pulls: new Map(),
     secrets: new Map(),
     configs: new Map(),
@@ -143,6 +146,11 @@ export function createAgentState(description: NodeDescription, previous?: AgentS
     unpublished: new Set(),
     reports: new Map(),
   };
+}
+
+export function addContainer(state: AgentState, container: Container): void {
+  state.containers.set(container.key, container);
+  state.everNetworked ||= container.networked;
 }
 
 /** Allocates an ID for a call or a pull. */

@@ -9,6 +9,7 @@ import type { Task, TaskStatus } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { expandContainerSpec } from '../model/template.ts';
 import { assert } from '../sim/assert.ts';
+import { withStatus } from '../store/complete.ts';
 import { applyAttachment, attachedContainer, detach } from './attachments.ts';
 import {
   type Container,
@@ -25,7 +26,7 @@ import { dropContainer, launch, reconcile } from './lifecycle.ts';
 import { createAnonymousVolumes, ensureVolumes, invalidMountError, missingSourceError } from './mounts.ts';
 import { hostPortsOfTask } from './ports.ts';
 import { adoptContainer, drainTime, stopContainer } from './program.ts';
-import type { AgentState, LocalTask } from './state.ts';
+import { type AgentState, addContainer, type LocalTask } from './state.ts';
 import { configError } from './validate-config.ts';
 import { hasVolumes } from './volumes.ts';
 
@@ -80,7 +81,7 @@ export function recoverTask(
     };
     if (kept.phase === 'exited') container.finishedAt = task.status.timestamp;
     container.ports = task.status.ports ?? container.config.ports;
-    state.containers.set(task.id, container);
+    addContainer(state, container);
     adoptContainer(context, container, kept);
     return;
   }
@@ -89,7 +90,7 @@ export function recoverTask(
   if (task.spec.attachment !== undefined || at < TaskState.Ready || (isTerminal(at) && lines.length === 0))
     return;
   const ran = at === TaskState.Running || isTerminal(at);
-  state.containers.set(task.id, recoverContainer(context, task, ran, lines));
+  addContainer(state, recoverContainer(context, task, ran, lines));
 }
 
 /**
@@ -98,7 +99,7 @@ export function recoverTask(
  */
 export function updateTask(context: AgentContext, state: AgentState, local: LocalTask, assigned: Task): void {
   if (assigned.desiredState < local.task.desiredState || equalAssignments(assigned, local.task)) return;
-  local.task = { ...assigned, status: local.task.status };
+  local.task = withStatus(assigned, local.task.status);
   saveTask(context, local.task);
   if (!local.busy) {
     runTask(context, state, local);
@@ -249,7 +250,7 @@ function prepare(context: AgentContext, state: AgentState, local: LocalTask): St
   const container = createTaskContainer(context, local.task);
   const anonymousError = createAnonymousVolumes(context, container);
   if (anonymousError !== undefined) return fail(context, state, local, anonymousError);
-  state.containers.set(local.task.id, container);
+  addContainer(state, container);
   return move(context, state, local, TaskState.Ready, 'prepared');
 }
 
@@ -316,6 +317,7 @@ function attach(context: AgentContext, state: AgentState, local: LocalTask): Ste
   const container = attachedContainer(state, local.task);
   if (container !== undefined) {
     applyAttachment(container, local.task);
+    state.everNetworked = true;
     reconcile(context, state, container);
   }
   return move(context, state, local, TaskState.Running, 'started');
@@ -397,7 +399,7 @@ function move(
     ...(to === TaskState.Running && { ports: hostPortsOfTask(state, task) }),
   };
   if (container !== undefined && status.ports !== undefined) container.ports = status.ports;
-  local.task = { ...task, status };
+  local.task = withStatus(task, status);
   saveTask(context, local.task);
   state.reports.set(task.id, status);
   return 'moved';

@@ -14,6 +14,8 @@ const words = /\s*(?:\p{Script=Han}[，。、；：！？）”]*|[^\s\p{Script=
  * `  crash   Cut the power`, and with the text of a story line.
  */
 export function wrapped(text: string, columns: number): string {
+  // No character is wider than two columns.
+  if (2 * text.length <= columns) return text;
   return text
     .split('\n')
     .map((line) => (widthOf(line) <= columns ? line : wrappedLine(line, columns)))

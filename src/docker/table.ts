@@ -15,7 +15,7 @@ export const listStyle: TableStyle = { minWidth: 10, padding: 3 };
 export function alignColumns(text: string, { minWidth, padding }: TableStyle): string {
   const lines = text.split('\n').map((line) => line.split('\t'));
   const widths = lines.map(() => [] as number[]);
-  const columns = Math.max(...lines.map((cells) => cells.length - 1));
+  const columns = lines.reduce((most, cells) => Math.max(most, cells.length - 1), 0);
   for (let column = 0; column < columns; column++) {
     for (let first = 0; first < lines.length; first++) {
       let end = first;

@@ -7,13 +7,14 @@ import { shortImage } from '../docker/tasks.ts';
 import type { ManagerNote } from '../manager/context.ts';
 import { minute, second } from '../model/duration.ts';
 import type { Node, Service, Task } from '../model/objects.ts';
+import { isTerminal } from '../model/state.ts';
 import { taskName } from '../model/task-name.ts';
 import type { SimEvent } from '../sim/event.ts';
 import type { Watcher } from '../sim/world.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import { faultText } from './fault-text.ts';
-import { type TaskChange, taskChanges } from './task-changes.ts';
+import { isNotable, type TaskChange, taskChanges } from './task-changes.ts';
 import { volumeChanges } from './volume-changes.ts';
 
 /** The category of a line, used for colours and filters. */
@@ -49,7 +50,7 @@ export class Story implements Watcher<SwarmTypes> {
   #hasRunCommand = false;
   /** Host names of nodes, as they become known. */
   readonly #names = new Map<string, string>();
-  /** Task names by ID, because status messages contain only IDs. */
+  /** The names of ended tasks by ID, because status messages contain only IDs. */
   readonly #taskNames = new Map<string, string>();
   /** When each manager last heard from a leader, or was the leader. */
   readonly #lastLeaderContact = new Map<string, number>();
@@ -291,11 +292,16 @@ export class Story implements Watcher<SwarmTypes> {
       }
       // A network attachment runs nothing.
       if (event.after.spec.attachment !== undefined) continue;
-      this.#taskNames.set(event.after.id, taskName(event.after, this.#nodeOf(event.after)));
+      const { after } = event;
       const before = event.action === 'create' ? undefined : event.before;
-      for (const change of taskChanges(before, event.after, this.#nodeOf(event.after))) {
+      if (!isNotable(before, after)) continue;
+      const node = this.#nodeOf(after);
+      if (isTerminal(after.status.state)) this.#taskNames.set(after.id, taskName(after, node));
+      for (const change of taskChanges(before, after, node)) {
         const key = `${change.who}/${change.text}`;
-        groups.set(key, [...(groups.get(key) ?? []), change]);
+        const group = groups.get(key);
+        if (group === undefined) groups.set(key, [change]);
+        else group.push(change);
       }
     }
     for (const group of groups.values()) {

@@ -15,6 +15,14 @@ export interface TaskChange {
   readonly trouble: boolean;
 }
 
+/** False for a change that has no line and does not end the task, such as an agent's steps before running. */
+export function isNotable(before: Task | undefined, { desiredState, status }: Task): boolean {
+  if (before?.desiredState !== desiredState || isTerminal(status.state)) return true;
+  if (status.state === TaskState.Pending) return status.err !== '';
+  const isReported = status.state === TaskState.Assigned || status.state === TaskState.Running;
+  return isReported && status.state !== before.status.state;
+}
+
 /**
  * The changes of a task that the story reports: created, scheduled, running, finished, shut down,
  * unschedulable. The agent's steps between assigned and running are omitted.

@@ -2,10 +2,9 @@
 
 import type { Kind, Records } from '../model/objects.ts';
 import { assert } from '../sim/assert.ts';
-import { readBucket } from './buckets.ts';
 import type { StoreEvent } from './event.ts';
-import { nameOf } from './record-index.ts';
-import { applyEvent, type Store, tableIndex, updateHashes } from './tables.ts';
+import { nameOf } from './index-keys.ts';
+import { applyEvent, lookUp, type Store, updateHashes } from './tables.ts';
 
 /**
  * Applies a committed entry as one transaction. Records are stored by reference, with the version and times
@@ -58,7 +57,7 @@ function withBefore<K extends Kind>(before: Records[K], action: StoreEvent<K>): 
 function nameTaken<K extends Kind>(store: Store, kind: K, record: Records[K]): boolean {
   const name = nameOf[kind](record);
   if (name === undefined) return false;
-  const holder = readBucket(tableIndex(store, kind).byName.get(name))[0];
+  const holder = lookUp(store, kind, nameOf[kind], name)[0];
   return holder !== undefined && holder.id !== record.id;
 }
 

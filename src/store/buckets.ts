@@ -1,56 +1,82 @@
-// Buckets: copy-on-write lists of records, sorted by ID. A bucket returns its own array and copies it before
-// the next change, so that reading is free and a list that was read never changes.
+// Buckets: the records that have the same key in an index, sorted by ID. A bucket never changes, so callers can
+// keep it. Changes are applied in batches, because each batch copies the buckets that it touches.
 
-export interface Bucket<R> {
-  records: R[];
-  /** Whether a caller may hold a reference to the array. */
-  shared: boolean;
+import type { Change } from './event.ts';
+import type { KeyOf } from './index-keys.ts';
+
+export interface Identified {
+  readonly id: string;
 }
 
-export function emptyBucket<R>(): Bucket<R> {
-  return { records: [], shared: false };
-}
+export type Bucket<R> = readonly R[];
 
-/** The records of a bucket in ascending ID order. The array never changes once it has been handed out. */
-export function readBucket<R>(bucket: Bucket<R> | undefined): readonly R[] {
-  if (bucket === undefined) return [];
-  bucket.shared = true;
-  return bucket.records;
-}
-
-/**
- * Puts `record` into the bucket, in place of the one with this ID; removes that one if `record` is undefined.
- */
-export function putInBucket<R extends { readonly id: string }>(
-  bucket: Bucket<R>,
-  id: string,
-  record: R | undefined,
-): void {
-  if (bucket.shared) {
-    bucket.records = bucket.records.slice();
-    bucket.shared = false;
+/** Groups records into buckets. */
+export function buildBuckets<R extends Identified>(
+  records: Iterable<R>,
+  keyOf: KeyOf<R>,
+): Map<string, Bucket<R>> {
+  const buckets = new Map<string, R[]>();
+  for (const record of records) {
+    const key = keyOf(record);
+    if (key === undefined) continue;
+    const bucket = buckets.get(key);
+    if (bucket === undefined) buckets.set(key, [record]);
+    else bucket.push(record);
   }
-  const { records } = bucket;
-  const at = search(records, id);
-  if (records[at]?.id !== id) {
-    if (record !== undefined) records.splice(at, 0, record);
-  } else if (record !== undefined) {
-    records[at] = record;
-  } else {
-    records.splice(at, 1);
-  }
+  for (const bucket of buckets.values()) bucket.sort((a, b) => (a.id < b.id ? -1 : 1));
+  return buckets;
 }
 
-/** The position of the first record whose ID is not below `id`. */
-function search<R extends { readonly id: string }>(records: readonly R[], id: string): number {
-  let low = 0;
-  let high = records.length;
-  const last = records[high - 1];
-  // New records often come last.
-  if (last === undefined || last.id < id) return high;
+/** The changes of one bucket: the newest record by ID, or undefined if the record has left the bucket. */
+type BucketChanges<R> = Map<string, R | undefined>;
+
+/** Groups changes by the key of the buckets that they touch. */
+export function changesByKey<R>(
+  changes: readonly Change<R>[],
+  keyOf: KeyOf<R>,
+): Map<string, BucketChanges<R>> {
+  const byKey = new Map<string, BucketChanges<R>>();
+  const put = (key: string, id: string, record: R | undefined) => {
+    const known = byKey.get(key);
+    if (known === undefined) byKey.set(key, new Map<string, R | undefined>().set(id, record));
+    else known.set(id, record);
+  };
+  for (const { id, before, after } of changes) {
+    const from = before === undefined ? undefined : keyOf(before);
+    const to = after === undefined ? undefined : keyOf(after);
+    if (from !== undefined && from !== to) put(from, id, undefined);
+    if (to !== undefined) put(to, id, after);
+  }
+  return byKey;
+}
+
+/** A copy of a bucket with the changes applied. */
+export function withChanges<R extends Identified>(bucket: Bucket<R>, changes: BucketChanges<R>): Bucket<R> {
+  const result: R[] = [];
+  let next = 0;
+  const copyUpTo = (end: number) => {
+    for (; next < end; next++) {
+      const record = bucket[next];
+      if (record !== undefined) result.push(record);
+    }
+  };
+  for (const id of [...changes.keys()].sort((a, b) => (a < b ? -1 : 1))) {
+    copyUpTo(search(bucket, id, next));
+    if (bucket[next]?.id === id) next++;
+    const record = changes.get(id);
+    if (record !== undefined) result.push(record);
+  }
+  copyUpTo(bucket.length);
+  return result;
+}
+
+/** The first position, from `start` on, of a record whose ID is not below `id`. */
+function search(bucket: Bucket<Identified>, id: string, start: number): number {
+  let low = start;
+  let high = bucket.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    const record = records[middle];
+    const record = bucket[middle];
     if (record !== undefined && record.id < id) low = middle + 1;
     else high = middle;
   }

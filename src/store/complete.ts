@@ -1,7 +1,7 @@
 // Builds stored records from the writer's fields and `meta`. Fields are set one by one in a fixed order, so
 // that the records of a kind have few hidden classes in the JavaScript engine, which makes reading them fast.
 
-import type { Kind, Meta, Records, Task } from '../model/objects.ts';
+import type { Kind, Meta, Records, Task, TaskStatus } from '../model/objects.ts';
 
 /** For each kind, builds a new record, not frozen yet. Fields that are undefined may be omitted. */
 export const completeRecord: {
@@ -23,7 +23,7 @@ type Writable<R> = { -readonly [F in keyof R]: R[F] };
  * Tasks are the most numerous records and the most often written. Copying them field by field costs a third
  * of a general copy.
  */
-function completeTask(fields: Omit<Task, 'meta'>, meta: Meta): Task {
+function completeTask(fields: Omit<Task, 'meta'>, meta: Meta): Writable<Task> {
   const task: Writable<Task> = {
     id: fields.id,
     meta,
@@ -45,4 +45,11 @@ function completeTask(fields: Omit<Task, 'meta'>, meta: Meta): Task {
   if (fields.jobIteration !== undefined) task.jobIteration = fields.jobIteration;
   if (fields.logDriver !== undefined) task.logDriver = fields.logDriver;
   return task;
+}
+
+/** A copy of a task with another status, not frozen. */
+export function withStatus(task: Task, status: TaskStatus): Task {
+  const copy = completeTask(task, task.meta);
+  copy.status = status;
+  return copy;
 }

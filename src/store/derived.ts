@@ -1,69 +1,55 @@
-// Lazy maintenance of a table's index, which is derived from the table and never saved. The index is built
-// when it is first read, and then updated from a log of changes: followers apply every change but are seldom
-// read.
+// The indexes of one table, which are derived from it and never saved. An index is built when it is first read, and
+// brought up to date from a log of changes when it is read again. So an index that is not read costs nothing.
 
-import type { Kind, Records } from '../model/objects.ts';
-import { type Bucket, emptyBucket, putInBucket } from './buckets.ts';
+import { type Bucket, buildBuckets, changesByKey, type Identified, withChanges } from './buckets.ts';
 import type { Change } from './event.ts';
-import { type BucketOps, emptyIndex, type RecordIndex, reindex } from './record-index.ts';
+import type { KeyOf } from './index-keys.ts';
 
-/** The index of one table, with the changes that are still to be applied to it. */
-export interface DerivedIndex<R> {
-  /** Undefined until it is first read. */
-  index: RecordIndex<Bucket<R>> | undefined;
-  /** The changes that the index does not contain yet. */
+interface Index<R> {
+  /** Without empty ones. */
+  readonly buckets: Map<string, Bucket<R>>;
+  /** The changes that the buckets do not contain yet. */
   log: Change<R>[];
 }
 
-export type Table<R> = ReadonlyMap<string, R>;
-
-/** Added to the table's size in the rebuild threshold, so that small tables are updated incrementally. */
+/** Added to the table's size in the limit of a log, so that small tables are updated incrementally. */
 const rebuildSlack = 1_000;
 
-export function emptyDerivedIndex<R>(): DerivedIndex<R> {
-  return { index: undefined, log: [] };
-}
+export class TableIndexes<R extends Identified> {
+  readonly #table: ReadonlyMap<string, R>;
+  readonly #indexes = new Map<KeyOf<R>, Index<R>>();
 
-/** Logs a change that was already made to the table. */
-export function logChange<R>(table: Table<R>, derived: DerivedIndex<R>, change: Change<R>): void {
-  // An index that has never been read will be built from the whole table.
-  if (derived.index === undefined) return;
-  derived.log.push(change);
-  // With many changes it is faster to rebuild the index. A long log would also keep old records in memory.
-  if (derived.log.length <= (table.size + rebuildSlack) / 4) return;
-  derived.index = undefined;
-  derived.log = [];
-}
-
-/** Brings the table's index up to date and returns it. */
-export function currentIndex<K extends Kind>(
-  kind: K,
-  table: Table<Records[K]>,
-  derived: DerivedIndex<Records[K]>,
-): RecordIndex<Bucket<Records[K]>> {
-  derived.index ??= buildIndex(kind, table);
-  const { log, index } = derived;
-  if (log.length === 0) return index;
-  const ops = recordBucketOps<Records[K]>();
-  // Only the first and the last state of each record count.
-  const indexed = new Set<string>();
-  for (const { id, before } of log) {
-    if (!indexed.has(id)) reindex(kind, index, ops, id, before, table.get(id));
-    indexed.add(id);
+  constructor(table: ReadonlyMap<string, R>) {
+    this.#table = table;
   }
-  derived.log = [];
-  return index;
+
+  /** Logs a change that was already made to the table. */
+  logChange(change: Change<R>): void {
+    for (const [keyOf, { log }] of this.#indexes) {
+      log.push(change);
+      // With many changes it is faster to rebuild the index. A long log would also keep old records in memory.
+      if (log.length > (this.#table.size + rebuildSlack) / 2) this.#indexes.delete(keyOf);
+    }
+  }
+
+  /** Returns the same array until one of its records changes. */
+  lookUp(keyOf: KeyOf<R>, key: string): Bucket<R> {
+    let index = this.#indexes.get(keyOf);
+    if (index === undefined) {
+      index = { buckets: buildBuckets(this.#table.values(), keyOf), log: [] };
+      this.#indexes.set(keyOf, index);
+    }
+    if (index.log.length > 0) catchUp(index, keyOf);
+    return index.buckets.get(key) ?? [];
+  }
 }
 
-function buildIndex<K extends Kind>(kind: K, table: Table<Records[K]>): RecordIndex<Bucket<Records[K]>> {
-  const shelf = emptyIndex<Bucket<Records[K]>>(emptyBucket);
-  const ops = recordBucketOps<Records[K]>();
-  // In ascending ID order, so that every record goes to the end of its buckets.
-  const records = [...table.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
-  for (const record of records) reindex(kind, shelf, ops, record.id, undefined, record);
-  return shelf;
-}
-
-function recordBucketOps<R extends { readonly id: string }>(): BucketOps<R, Bucket<R>> {
-  return { create: emptyBucket, put: putInBucket, isEmpty: (bucket) => bucket.records.length === 0 };
+function catchUp<R extends Identified>(index: Index<R>, keyOf: KeyOf<R>): void {
+  const { buckets } = index;
+  for (const [key, changes] of changesByKey(index.log, keyOf)) {
+    const bucket = withChanges(buckets.get(key) ?? [], changes);
+    if (bucket.length === 0) buckets.delete(key);
+    else buckets.set(key, bucket);
+  }
+  index.log = [];
 }

@@ -6,11 +6,14 @@ import { assert } from '../sim/assert.ts';
 const modulus = 2 ** 52;
 const laneSize = 2 ** 32;
 
-/** Cached hashes. Records and their parts are frozen and shared between replicas, so each is hashed once. */
-const hashCache = new WeakMap<object, number>();
+/**
+ * The sum of the fields' hashes, of records and specs. They are frozen and shared between replicas, so each is
+ * hashed once.
+ */
+const fieldSums = new WeakMap<object, number>();
 
 /**
- * A one-entry cache for a field name: its last content, and the hash of name and content. Records that are
+ * A one-entry cache for a field name: its last primitive content, and the hash of name and content. Records that are
  * written together have mostly equal fields.
  */
 interface Field {
@@ -26,21 +29,40 @@ const fields = new Map<string, Field>();
  * Hashes a record. The order of an object's keys does not count; a key whose value is undefined is ignored.
  */
 export function hashRecord(record: object): number {
-  const cached = hashCache.get(record);
-  if (cached !== undefined) return cached;
-  const hash = hashObject(record, true);
-  hashCache.set(record, hash);
-  return hash;
+  let sum = fieldSums.get(record);
+  if (sum === undefined) {
+    sum = sumOfFields(record);
+    fieldSums.set(record, sum);
+  }
+  return hashOfFields(sum);
+}
+
+/** Hashes a record that leaves its table. */
+export function hashRemoval(record: object): number {
+  return hashOfFields(takeFieldSum(record));
 }
 
 /**
- * Hashes a record that leaves its table, and evicts it from the cache: Raft logs keep the record alive, and
- * every cached hash slows garbage collection.
+ * What an update adds to the hash of its table. Only the fields that have changed are hashed.
  */
-export function hashAndEvictRecord(record: object): number {
-  const hash = hashRecord(record);
-  hashCache.delete(record);
-  return hash;
+export function hashUpdate<R extends object>(before: R, after: R): number {
+  const old = takeFieldSum(before);
+  let sum = old;
+  for (const key in before) {
+    if (before[key] !== after[key]) sum = subtractHash(sum, hashMember(key, before[key]));
+  }
+  for (const key in after) {
+    if (after[key] !== before[key]) sum = addHash(sum, hashMember(key, after[key]));
+  }
+  fieldSums.set(after, sum);
+  return subtractHash(hashOfFields(sum), hashOfFields(old));
+}
+
+/** Evicts the record from the cache: Raft logs keep it alive, and every entry slows garbage collection. */
+function takeFieldSum(record: object): number {
+  const sum = fieldSums.get(record) ?? sumOfFields(record);
+  fieldSums.delete(record);
+  return sum;
 }
 
 /** The contribution of one field to the hash of an object. */
@@ -53,41 +75,31 @@ export function hashOfFields(sum: number): number {
   return mix(2, sum);
 }
 
-function hashObject<Data extends object>(value: Data, isRecord: boolean): number {
+function sumOfFields<Data extends object>(value: Data): number {
   let sum = 0;
-  for (const key in value) {
-    const content: unknown = value[key];
-    if (content === undefined) continue;
-    const field = fieldOf(key);
-    if (content !== field.content)
-      hashContent(field, content, isRecord && key !== 'status' && key !== 'meta');
-    sum = addHash(sum, field.hash);
-  }
-  return hashOfFields(sum);
+  for (const key in value) sum = addHash(sum, hashMember(key, value[key]));
+  return sum;
 }
 
-/** @param isStable whether the content usually stays the same object across versions of its record */
-function hashContent(field: Field, content: unknown, isStable: boolean): void {
-  const isObject = typeof content === 'object' && content !== null;
-  const part = isObject && isStable ? hashPart(content) : undefined;
-  field.hash = mix(field.name, part ?? hashValue(content));
-  field.content = isObject && part === undefined ? undefined : content;
-}
-
-/** Returns undefined for a part that may still change, or that is not worth caching. */
-function hashPart(part: object): number | undefined {
-  if (Array.isArray(part) && part.length === 0) return undefined;
-  let hash = hashCache.get(part);
-  if (hash === undefined && Object.isFrozen(part)) {
-    hash = hashData(part);
-    hashCache.set(part, hash);
+/** Like `hashField`, but 0 for a field that is undefined, and cached where that is worthwhile. */
+function hashMember(key: string, content: unknown): number {
+  if (content === undefined) return 0;
+  const field = fieldOf(key);
+  if (typeof content === 'object' && content !== null) {
+    // The tasks of a service share their spec.
+    const isShared = key === 'spec' && Object.isFrozen(content);
+    return mix(field.name, isShared ? hashRecord(content) : hashData(content));
   }
-  return hash;
+  if (content !== field.content) {
+    field.content = content;
+    field.hash = mix(field.name, hashValue(content));
+  }
+  return field.hash;
 }
 
 /** Hashes plain data without Maps and Sets. */
 function hashData(value: object): number {
-  if (!Array.isArray(value)) return hashObject(value, false);
+  if (!Array.isArray(value)) return hashOfFields(sumOfFields(value));
   let hash = mix(1, value.length);
   for (const element of value) hash = mix(hash, hashValue(element));
   return hash;

@@ -3,7 +3,15 @@
 import type { Kind, Records } from '../model/objects.ts';
 import { kinds } from '../model/objects.ts';
 import type { StoreEvent } from './event.ts';
-import { addHash, hashAndEvictRecord, hashField, hashOfFields, hashRecord, subtractHash } from './hash.ts';
+import {
+  addHash,
+  hashField,
+  hashOfFields,
+  hashRecord,
+  hashRemoval,
+  hashUpdate,
+  subtractHash,
+} from './hash.ts';
 
 export interface Hashes {
   /**
@@ -39,10 +47,10 @@ export function hashesAfter(before: Hashes, events: readonly StoreEvent[]): Hash
   const tables = before.tables.slice();
   for (const event of events) {
     const at = kinds.indexOf(event.kind);
-    let sum = tables[at] ?? 0;
-    if (event.action !== 'create') sum = subtractHash(sum, hashAndEvictRecord(event.before));
-    if (event.action !== 'remove') sum = addHash(sum, hashRecord(event.after));
-    tables[at] = sum;
+    const sum = tables[at] ?? 0;
+    if (event.action === 'create') tables[at] = addHash(sum, hashRecord(event.after));
+    else if (event.action === 'remove') tables[at] = subtractHash(sum, hashRemoval(event.before));
+    else tables[at] = addHash(sum, hashUpdate(event.before, event.after));
   }
   for (const [at, kind] of kinds.entries()) {
     if (tables[at] === before.tables[at]) continue;

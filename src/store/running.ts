@@ -5,14 +5,14 @@
 import { enablePatches, isDraft, produceWithPatches } from 'immer';
 import type { Kind, Meta, Records } from '../model/objects.ts';
 import { assert } from '../sim/assert.ts';
-import { type Bucket, putInBucket, readBucket } from './buckets.ts';
+import { type Bucket, changesByKey, withChanges } from './buckets.ts';
 import { completeRecord } from './complete.ts';
 import { StoreError } from './errors.ts';
 import type { Change, StoreEvent } from './event.ts';
 import { freezeAll } from './freeze.ts';
-import { type BucketOps, emptyIndex, foldName, nameOf, type RecordIndex, reindex } from './record-index.ts';
+import { indexQueries, type KeyOf, nameOf } from './index-keys.ts';
 import { estimateSize } from './size.ts';
-import { type Store, tableIndex } from './tables.ts';
+import { lookUp, type Store } from './tables.ts';
 import type { Transaction } from './transaction.ts';
 
 enablePatches();
@@ -47,37 +47,15 @@ interface Overlay<R> {
   /** The record that was last read or written: a record is usually read just before it is written. */
   latest: R | undefined;
   readonly log: Change<R>[];
-  /**
-   * The changes of each bucket, computed from the log when they are first read. The scheduler never reads
-   * them.
-   */
-  index: RecordIndex<BucketChanges<R>> | undefined;
-  /** How many entries of the log the index contains. */
-  indexed: number;
+  /** The indexes that were read after a write. */
+  indexes: Map<KeyOf<R>, OverlayIndex<R>> | undefined;
 }
 
-/** What a transaction has changed in one bucket. */
-interface BucketChanges<R> {
-  /** In order; undefined where a record leaves the bucket. */
-  readonly changes: { readonly id: string; readonly record: R | undefined }[];
-  /** The committed content with the changes applied, once it has been read. */
-  merged: Bucket<R> | undefined;
-}
-
-function noChanges<R>(): BucketChanges<R> {
-  return { changes: [], merged: undefined };
-}
-
-function changeBucketOps<R extends { readonly id: string }>(): BucketOps<R, BucketChanges<R>> {
-  return {
-    create: noChanges,
-    put(changed, id, record) {
-      changed.changes.push({ id, record });
-      if (changed.merged !== undefined) putInBucket(changed.merged, id, record);
-    },
-    // A bucket without changes can still have records.
-    isEmpty: () => false,
-  };
+/** The buckets of one index that a transaction has changed. */
+interface OverlayIndex<R> {
+  readonly buckets: Map<string, Bucket<R>>;
+  /** How many entries of the log they contain. */
+  applied: number;
 }
 
 /** Widens an action on one kind to an action on any kind. The compiler can check this only kind by kind. */
@@ -127,32 +105,28 @@ export function begin(
     return found;
   }
 
-  /** The changes of each bucket of a kind; undefined when nothing of that kind was written. */
-  function changesOf<K extends Kind>(kind: K): RecordIndex<BucketChanges<Records[K]>> | undefined {
+  /** A bucket as the transaction sees it. */
+  function bucketAt<K extends Kind>(kind: K, keyOf: KeyOf<Records[K]>, key: string): Bucket<Records[K]> {
     const overlay = overlays[kind];
-    if (overlay === undefined) return undefined;
-    const { log } = overlay;
-    const changes = overlay.index ?? emptyIndex<BucketChanges<Records[K]>>(noChanges);
-    overlay.index = changes;
-    if (overlay.indexed < log.length) {
-      const ops = changeBucketOps<Records[K]>();
-      for (; overlay.indexed < log.length; overlay.indexed++) {
-        const change = log[overlay.indexed];
-        if (change !== undefined) reindex(kind, changes, ops, change.id, change.before, change.after);
-      }
+    if (overlay === undefined) return lookUp(store, kind, keyOf, key);
+    overlay.indexes ??= new Map();
+    const index = overlay.indexes.get(keyOf) ?? {
+      buckets: new Map<string, Bucket<Records[K]>>(),
+      applied: 0,
+    };
+    overlay.indexes.set(keyOf, index);
+    const current = (at: string) => index.buckets.get(at) ?? lookUp(store, kind, keyOf, at);
+    for (const [at, changes] of changesByKey(overlay.log.slice(index.applied), keyOf)) {
+      index.buckets.set(at, withChanges(current(at), changes));
     }
-    return changes;
-  }
-
-  function findByName<K extends Kind>(kind: K, name: string): Records[K] | undefined {
-    const key = foldName(name);
-    return merge(tableIndex(store, kind).byName.get(key), changesOf(kind)?.byName.get(key))[0];
+    index.applied = overlay.log.length;
+    return current(key);
   }
 
   function checkName<K extends Kind>(kind: K, record: Records[K]): void {
     const name = nameOf[kind](record);
     if (name === undefined) return;
-    const holder = findByName(kind, name);
+    const holder = bucketAt(kind, nameOf[kind], name)[0];
     if (holder !== undefined && holder.id !== record.id) {
       throw new StoreError('name conflicts with an existing object');
     }
@@ -165,8 +139,7 @@ export function begin(
       removed: new Set(),
       latest: undefined,
       log: [],
-      index: undefined,
-      indexed: 0,
+      indexes: undefined,
     };
     const { records, removed, log } = overlays[kind];
     const after = action.action === 'remove' ? undefined : action.after;
@@ -184,23 +157,18 @@ export function begin(
     tx.full = actions.length >= batchChanges || tx.size >= batchSize;
   }
 
-  // No getters: V8 would build a slow object for each transaction.
+  const { list, findByName, tasksOfService, tasksOfNode, tasksOfSlot } = indexQueries(bucketAt);
+  // No getters and no spread: V8 would build a slow object for each transaction.
   const tx: RunningTransaction & { full: boolean; size: number } = {
     now,
     full: false,
     size: 0,
     get: find,
-    list: (kind) => merge(tableIndex(store, kind).all, changesOf(kind)?.all),
+    list,
     findByName,
-    tasksOfService: (serviceId) =>
-      merge(tableIndex(store, 'task').byService.get(serviceId), changesOf('task')?.byService.get(serviceId)),
-    tasksOfNode: (nodeId) =>
-      merge(tableIndex(store, 'task').byNode.get(nodeId), changesOf('task')?.byNode.get(nodeId)),
-    tasksOfSlot: (serviceId, slot) =>
-      merge(
-        tableIndex(store, 'task').bySlot.get(serviceId)?.get(slot),
-        changesOf('task')?.bySlot.get(serviceId)?.get(slot),
-      ),
+    tasksOfService,
+    tasksOfNode,
+    tasksOfSlot,
 
     create(kind, rest) {
       assert(!isDraft(rest), 'a draft must not be used outside its recipe');
@@ -248,19 +216,6 @@ export function begin(
     actions: () => actions,
   };
   return tx;
-}
-
-/** The records of a bucket as the transaction sees them. */
-function merge<R extends { readonly id: string }>(
-  committed: Bucket<R> | undefined,
-  changed: BucketChanges<R> | undefined,
-): readonly R[] {
-  if (changed === undefined || changed.changes.length === 0) return readBucket(committed);
-  if (changed.merged === undefined) {
-    changed.merged = { records: [...readBucket(committed)], shared: false };
-    for (const { id, record } of changed.changes) putInBucket(changed.merged, id, record);
-  }
-  return readBucket(changed.merged);
 }
 
 /** Whether an assignment changes anything. Freezes the new values. */

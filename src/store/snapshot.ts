@@ -1,9 +1,8 @@
 // Store snapshots: the whole state, taken for a Raft snapshot, and restored on a manager that receives one.
 
 import { type Kind, kinds, type Records } from '../model/objects.ts';
-import { readBucket } from './buckets.ts';
 import type { StoreEvent } from './event.ts';
-import { applyEvent, reader, type Store, tableIndex, updateHashes } from './tables.ts';
+import { applyEvent, reader, type Store, updateHashes } from './tables.ts';
 
 /**
  * The whole state at one applied index, with records in ascending ID order. Plain data; the store shares the
@@ -51,7 +50,7 @@ function restoreTable<K extends Kind>(store: Store, kind: K, saved: StoreSnapsho
   const updates: StoreEvent<K>[] = [];
   const creations: StoreEvent<K>[] = [];
   const kept = new Set<string>();
-  const present = readBucket(tableIndex(store, kind).all);
+  const present = reader(store).list(kind);
   for (const after of saved.tables[kind]) {
     const { id } = after;
     kept.add(id);

@@ -3,12 +3,12 @@
 // recomputed when it is missing.
 
 import type { Kind, Records } from '../model/objects.ts';
-import { type Bucket, readBucket } from './buckets.ts';
-import { currentIndex, type DerivedIndex, emptyDerivedIndex, logChange } from './derived.ts';
+import type { Bucket } from './buckets.ts';
+import { TableIndexes } from './derived.ts';
 import type { StoreEvent } from './event.ts';
 import { type Hashes, hashesAfter, hashesOf } from './hashes.ts';
+import { indexQueries, type KeyOf } from './index-keys.ts';
 import type { Reader } from './reader.ts';
-import { foldName, type RecordIndex } from './record-index.ts';
 
 /** Plain data. Only `apply` and `restore` change it. */
 export interface Store {
@@ -17,7 +17,7 @@ export interface Store {
   version: number;
 }
 
-type DerivedTables = { readonly [K in Kind]: DerivedIndex<Records[K]> };
+type DerivedTables = { readonly [K in Kind]: TableIndexes<Records[K]> };
 
 /** The derived data of a store. */
 interface DerivedState {
@@ -61,11 +61,7 @@ export function reader(store: Store): Reader {
 function makeReader(store: Store): Reader {
   return {
     get: (kind, id) => store.tables[kind].get(id),
-    list: (kind) => readBucket(tableIndex(store, kind).all),
-    findByName: (kind, name) => readBucket(tableIndex(store, kind).byName.get(foldName(name)))[0],
-    tasksOfService: (serviceId) => readBucket(tableIndex(store, 'task').byService.get(serviceId)),
-    tasksOfNode: (nodeId) => readBucket(tableIndex(store, 'task').byNode.get(nodeId)),
-    tasksOfSlot: (serviceId, slot) => readBucket(tableIndex(store, 'task').bySlot.get(serviceId)?.get(slot)),
+    ...indexQueries((kind, keyOf, key) => lookUp(store, kind, keyOf, key)),
   };
 }
 
@@ -76,23 +72,28 @@ export function hashStore(store: Store): number {
   return derived.hashes.whole;
 }
 
-/** The up-to-date index of a kind. */
-export function tableIndex<K extends Kind>(store: Store, kind: K): RecordIndex<Bucket<Records[K]>> {
-  return currentIndex<K>(kind, store.tables[kind], derivedStateOf(store).tables[kind]);
+/** One bucket of an index. */
+export function lookUp<K extends Kind>(
+  store: Store,
+  kind: K,
+  keyOf: KeyOf<Records[K]>,
+  key: string,
+): Bucket<Records[K]> {
+  return derivedStateOf(store).tables[kind].lookUp(keyOf, key);
 }
 
 function derivedStateOf(store: Store): DerivedState {
   let cached = derivedStates.get(store);
   if (cached === undefined) {
     const tables = {
-      cluster: emptyDerivedIndex<Records['cluster']>(),
-      config: emptyDerivedIndex<Records['config']>(),
-      network: emptyDerivedIndex<Records['network']>(),
-      node: emptyDerivedIndex<Records['node']>(),
-      secret: emptyDerivedIndex<Records['secret']>(),
-      service: emptyDerivedIndex<Records['service']>(),
-      task: emptyDerivedIndex<Records['task']>(),
-      volume: emptyDerivedIndex<Records['volume']>(),
+      cluster: new TableIndexes(store.tables.cluster),
+      config: new TableIndexes(store.tables.config),
+      network: new TableIndexes(store.tables.network),
+      node: new TableIndexes(store.tables.node),
+      secret: new TableIndexes(store.tables.secret),
+      service: new TableIndexes(store.tables.service),
+      task: new TableIndexes(store.tables.task),
+      volume: new TableIndexes(store.tables.volume),
     };
     cached = { tables, hashes: undefined };
     derivedStates.set(store, cached);
@@ -106,8 +107,7 @@ export function applyEvent<K extends Kind>(store: Store, event: StoreEvent<K>): 
   const table = store.tables[kind];
   if (event.action === 'remove') table.delete(id);
   else table.set(id, event.after);
-  const cached = derivedStates.get(store);
-  if (cached !== undefined) logChange<Records[K]>(table, cached.tables[kind], event);
+  derivedStates.get(store)?.tables[kind].logChange(event);
 }
 
 /** Updates the hashes at the end of a transaction, after `applyEvent` has applied all its events. */

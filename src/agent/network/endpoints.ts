@@ -11,6 +11,7 @@ import type { AgentState } from '../state.ts';
 
 /** Whether any local container, running or not, is attached to a swarm network. */
 export function hasNetworkedContainer(state: AgentState): boolean {
+  if (!state.everNetworked) return false;
   for (const { networked } of state.containers.values()) if (networked) return true;
   return false;
 }

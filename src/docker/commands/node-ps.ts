@@ -27,7 +27,8 @@ function* run(invocation: Invocation): Fiber<number> {
   const failures = yield* collectFailures(args.length === 0 ? ['self'] : args, function* (reference) {
     const path = objectPath('node', yield* nodeReference(client, reference));
     addFilter(filters, 'node', (yield* fetchJson<Node>(client, path)).ID);
-    tasks.push(...(yield* fetchList<Task>(client, '/tasks', { filters: encodeFilters(filters) })));
+    const found = yield* fetchList<Task>(client, '/tasks', { filters: encodeFilters(filters) });
+    for (const task of found) tasks.push(task);
   });
   if (failures.length === 0 || tasks.length > 0) yield* printTasks(tasks, invocation);
   return throwIfFailed(failures);

@@ -27,12 +27,23 @@ export function createAddressSpace(subnet: Subnet, range?: Subnet): AddressSpace
 export function takeAddress(space: AddressSpace): string | undefined {
   const first = firstUsable(space);
   const last = lastUsable(space);
+  if (isExhausted(space, first, last)) return undefined;
   const found =
     firstFree(space, space.cursor + 1, last) ?? firstFree(space, first, Math.min(space.cursor, last));
   if (found === undefined) return undefined;
   space.taken.add(found);
   space.cursor = found;
   return formatWithPrefix(space, found);
+}
+
+/**
+ * Detects a full subnet without a search, because a node that got no address tries again at each change of its
+ * tasks. With a range, addresses outside it may be taken too, so their number tells nothing.
+ */
+function isExhausted({ range, taken }: AddressSpace, first: number, last: number): boolean {
+  if (range !== undefined) return false;
+  const reserved = Number(taken.has(first - 1)) + Number(taken.has(last + 1));
+  return taken.size - reserved > last - first;
 }
 
 /** Whether all addresses are taken. */

@@ -50,7 +50,7 @@ export const enforcerReactor: Reactor<EnforcerState, never, EnforcerJob> = {
       const [nodeId] = state.nodes;
       if (nodeId === undefined) break;
       state.nodes.delete(nodeId);
-      state.evictions.push(...violators(tx, nodeId));
+      for (const taskId of violators(tx, nodeId)) state.evictions.push(taskId);
     }
     state.inspecting = false;
     return 'done';

@@ -104,7 +104,7 @@ function next(context: OrchestratorContext, state: GlobalState, tx: Transaction)
       return true;
     }
     case 'service gone':
-      state.operations.push(...removeTasksOf(tx, work.id));
+      removeTasksOf(tx, work.id, state.operations);
       return true;
     case 'node': {
       const node = tx.get('node', work.id);

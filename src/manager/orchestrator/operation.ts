@@ -36,3 +36,17 @@ export function perform(tx: Transaction, operation: Operation, newId: () => stri
       if (tx.get('task', operation.taskId) !== undefined) tx.remove('task', operation.taskId);
   }
 }
+
+/**
+ * Writes the items of a queue in order until it is empty or the transaction is full. They are removed together,
+ * because `shift` moves all other items of a long array.
+ */
+export function drainInto<Item>(tx: Transaction, queue: Item[], write: (item: Item) => void): void {
+  let written = 0;
+  for (const item of queue) {
+    if (tx.full) break;
+    write(item);
+    written += 1;
+  }
+  if (written > 0) queue.splice(0, written);
+}

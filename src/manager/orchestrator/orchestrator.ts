@@ -20,7 +20,7 @@ import {
   writeStart,
 } from './delay.ts';
 import { countsRestarts, instanceOf, type RestartHistory, rebuildInstance } from './history.ts';
-import { type Operation, perform } from './operation.ts';
+import { drainInto, type Operation, perform } from './operation.ts';
 import { createRestartSupervisor, type RestartSupervisor } from './restart.ts';
 import { groupTasks, statusTime } from './slot.ts';
 import { startedDesiredState } from './task.ts';
@@ -185,11 +185,7 @@ export function tick(
   next: () => boolean,
 ): 'done' | 'again' {
   do {
-    while (planner.operations.length > 0) {
-      if (tx.full) return 'again';
-      const operation = planner.operations.shift();
-      if (operation !== undefined) perform(tx, operation, () => context.newId());
-    }
+    drainInto(tx, planner.operations, (operation) => perform(tx, operation, () => context.newId()));
     if (tx.full) return 'again';
   } while (next());
   planner.ticking = false;
@@ -197,10 +193,10 @@ export function tick(
 }
 
 /** Removing a service removes all its tasks, whatever their state (R-O34). */
-export function removeTasksOf(reader: Reader, serviceId: string): Operation[] {
-  return reader
-    .tasksOfService(serviceId)
-    .map(({ id }) => ({ kind: 'desire', taskId: id, desiredState: TaskState.Remove }));
+export function removeTasksOf(reader: Reader, serviceId: string, operations: Operation[]): void {
+  for (const { id } of reader.tasksOfService(serviceId)) {
+    operations.push({ kind: 'desire', taskId: id, desiredState: TaskState.Remove });
+  }
 }
 
 function isLaneJob(job: OrchestratorJob): job is LaneJob {

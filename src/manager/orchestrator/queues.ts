@@ -46,7 +46,7 @@ export function handleNext(
 ): boolean {
   for (const serviceId of deleted) {
     deleted.delete(serviceId);
-    operations.push(...removeTasksOf(tx, serviceId));
+    removeTasksOf(tx, serviceId, operations);
     return true;
   }
   for (const taskId of restarts) {

@@ -8,6 +8,7 @@ import { isTerminal, TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { Reactor, ReactorContext } from '../reactor.ts';
+import { drainInto } from './operation.ts';
 import { byAge, statusTime } from './slot.ts';
 
 /** The time from the first event since the last pass to the next pass (R-O23). */
@@ -83,11 +84,10 @@ export const reaperReactor: Reactor<ReaperState, ReaperTimer, ReaperJob> = {
 
   write(_context, state, _job, tx) {
     if (state.deleting.length === 0) state.deleting = plan(state, tx);
-    while (state.deleting.length > 0) {
-      if (tx.full) return 'again';
-      const taskId = state.deleting.shift();
-      if (taskId !== undefined && tx.get('task', taskId) !== undefined) tx.remove('task', taskId);
-    }
+    drainInto(tx, state.deleting, (taskId) => {
+      if (tx.get('task', taskId) !== undefined) tx.remove('task', taskId);
+    });
+    if (state.deleting.length > 0) return 'again';
     state.passing = false;
     return 'done';
   },

@@ -119,12 +119,10 @@ function reconcile(
   // The updater takes the slots in this order (R-O75).
   const order = slots.length > mode.replicas ? scaleDownOrder(slots) : inMapOrder(slots, context.mapOrder());
   startUpdate(context, state.updates, tx, service, order.slice(0, mode.replicas));
-  state.operations.push(
-    ...added,
-    ...[...dead.values()].flat().map(({ id }) => ({ kind: 'delete', taskId: id }) as const),
-    ...order
-      .slice(mode.replicas)
-      .flat()
-      .map(({ id }) => ({ kind: 'desire', taskId: id, desiredState: TaskState.Remove }) as const),
-  );
+  const { operations } = state;
+  for (const operation of added) operations.push(operation);
+  for (const { id } of [...dead.values()].flat()) operations.push({ kind: 'delete', taskId: id });
+  for (const { id } of order.slice(mode.replicas).flat()) {
+    operations.push({ kind: 'desire', taskId: id, desiredState: TaskState.Remove });
+  }
 }
