@@ -1,0 +1,60 @@
+// The speed of virtual time: the one that was chosen, or slow motion during an election.
+
+import type { Timeline } from './timeline.ts';
+
+/** The speed during an election. */
+const slowMotion = 0.001;
+/** The maximum duration of slow motion, in wall-clock milliseconds. */
+const maxSlowMotion = 15_000;
+
+export class Pace {
+  /** Virtual time per wall-clock time; 0 while paused. */
+  speed = 0;
+  slowsElections = false;
+  /** Wall-clock time in milliseconds. */
+  readonly #clock: () => number;
+  /** The wall-clock time at which slow motion ends. */
+  #slowUntil = 0;
+  /** The number of elections seen, so that each is slowed down only once. */
+  #campaigns = 0;
+  /** Virtual time that is due but has not run yet: a fraction of a microsecond. */
+  #remainder = 0;
+
+  constructor(clock: () => number) {
+    this.#clock = clock;
+  }
+
+  /** The chosen speed, or less during an election. */
+  get slowedSpeed(): number {
+    return this.#clock() < this.#slowUntil ? Math.min(slowMotion, this.speed) : this.speed;
+  }
+
+  /** The whole microseconds of virtual time that are due after `elapsed` wall-clock milliseconds at `speed`. */
+  takeDue(elapsed: number, speed: number): number {
+    this.#remainder += elapsed * 1_000 * speed;
+    const due = Math.floor(this.#remainder);
+    this.#remainder -= due;
+    return due;
+  }
+
+  /** Continues on another branch, whose elections so far are not new. */
+  switchTo({ campaigns }: Timeline): void {
+    this.#remainder = 0;
+    this.#campaigns = campaigns;
+  }
+
+  endSlowMotion(): void {
+    this.#slowUntil = 0;
+  }
+
+  /** Starts slow motion if an election has just started and the page shows it. @returns whether it did */
+  detectElection({ campaigns, isLed }: Timeline, showsRaft: boolean): boolean {
+    const isNew = campaigns > this.#campaigns;
+    this.#campaigns = campaigns;
+    if (isLed) this.endSlowMotion();
+    if (!isNew || !showsRaft || !this.slowsElections || this.speed <= slowMotion) return false;
+    this.#slowUntil = this.#clock() + maxSlowMotion;
+    this.#remainder = 0;
+    return true;
+  }
+}
