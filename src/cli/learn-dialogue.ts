@@ -6,6 +6,7 @@ import { commandBlocks, type Lesson, type Position, questionOf, whatIfsOf } from
 import type { Messages } from '../lessons/messages.ts';
 import type { LessonPlayer } from '../lessons/player.ts';
 import { LessonPrinter } from '../lessons/printer.ts';
+import { unmetText } from '../lessons/unmet-text.ts';
 import { formatDuration, second } from '../model/duration.ts';
 import type { Console } from '../shell/console.ts';
 import { LessonShell } from './learn-shell.ts';
@@ -192,14 +193,18 @@ export class LessonDialogue {
       this.#suggest();
       return;
     }
-    const silence = this.#player.section.until.length === 0 ? words.notRun : words.noOutput;
-    const isTable = unmet.found.includes('\n');
+    const { expected, found } = unmetText(
+      unmet,
+      this.#player.section.until.length > 0,
+      this.#options.lesson.language,
+    );
+    const isTable = found.text.includes('\n');
     this.#print.message(words.notDone, 'yellow');
     this.#print.labelled([
-      [words.expected, unmet.expected.text],
-      [words.found, isTable ? '' : unmet.found || silence],
+      [words.expected, expected],
+      [words.found, isTable ? '' : found.text],
     ]);
-    if (isTable) this.#print.output(unmet.found);
+    if (isTable) this.#print.output(found.text);
     this.#print.message(words.stuck, 'dim');
   }
 

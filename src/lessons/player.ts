@@ -145,13 +145,19 @@ export class LessonPlayer {
 
   /** Records the prediction. @returns false if there is no such choice, or the question is closed */
   answer(answer: number | 'skipped'): boolean {
-    if (!this.isAsking) return false;
+    if (!(answer === 'skipped' ? this.isAsking : this.isQuestionOpen)) return false;
     if (answer !== 'skipped' && questionOf(this.#section)?.choices[answer] === undefined) return false;
     this.#state = { ...this.#state, answer };
     return true;
   }
 
-  /** Whether the section has a question that can still be answered. */
+  /** Whether a choice is accepted. It may replace an earlier one until a suggested command has run. */
+  get isQuestionOpen(): boolean {
+    const { phase, answer, commandsRun } = this.#state;
+    return this.isAsking || (phase === 'working' && typeof answer === 'number' && commandsRun === 0);
+  }
+
+  /** Whether the section has a question that waits for its first answer. */
   get isAsking(): boolean {
     const { phase, answer } = this.#state;
     return phase === 'working' && answer === undefined && questionOf(this.#section) !== undefined;

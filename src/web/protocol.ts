@@ -3,7 +3,8 @@
 import type { Diagnosis } from '../explain/diagnosis.ts';
 import type { Explanation } from '../explain/explanation.ts';
 import type { Lesson, Position } from '../lessons/lesson.ts';
-import type { PlayerState, Unmet } from '../lessons/player.ts';
+import type { PlayerState } from '../lessons/player.ts';
+import type { UnmetText } from '../lessons/unmet-text.ts';
 import type { Flight, MachineViewModel, RequestLeg, ViewModel } from '../observe/view-model.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import type { Fault } from '../sim/fault.ts';
@@ -78,7 +79,11 @@ export interface LessonView {
   readonly isBusy: boolean;
   /** The output of the step's command blocks, by index. */
   readonly outputs: readonly (string | undefined)[];
-  readonly unmet?: Unmet;
+  /** Whether a choice is accepted. */
+  readonly isQuestionOpen: boolean;
+  /** The learner has run commands that the lesson did not suggest, so the swarm may differ from the text. */
+  readonly hasDetour: boolean;
+  readonly unmet?: UnmetText;
 }
 
 /** Where a world comes from. */

@@ -42,7 +42,7 @@ test('a lesson is played to its end over a damaged progress file, and is then li
   const { stdout, stderr, status } = learn(['first-service'], lines);
   expect([status, stderr]).toEqual([0, '']);
   const parts = [
-    'Expected: lab expect node',
+    'Expected: `manager1` is a node of the swarm',
     'Hint: ',
     'Step 2 of 4',
     'Step 2 of 4',

@@ -14,8 +14,11 @@ test.each([
   const { player, session } = await open(first, { step: 2 });
   const startedAt = session.swarm.world.now;
   expect(player.answer(3)).toBe(false);
+  if (answer !== 'skipped') expect(player.answer(2)).toBe(true);
   expect(player.answer(answer)).toBe(true);
+  player.runNext();
   expect(player.answer(2)).toBe(false);
+  await player.finishCommands();
   expect(await player.solve()).toBe(true);
   const { grade } = player.state;
   expect(grade).toMatchObject({ right: [1], isCorrect, at: grade?.moments.at(-1)?.at });

@@ -11,6 +11,7 @@ import {
 } from '../../lessons/lesson.ts';
 import { LessonError, parseLesson } from '../../lessons/parse.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from '../../lessons/player.ts';
+import { type UnmetText, unmetText } from '../../lessons/unmet-text.ts';
 import { second } from '../../model/duration.ts';
 import type { LessonAction, LessonView, UserFile } from '../protocol.ts';
 import { Run } from './run.ts';
@@ -27,7 +28,7 @@ export interface LessonControls {
 }
 
 /** A wait gets faster the longer it lasts: each of these speeds applies for `speedUpInterval`. */
-const speeds = [2, 5, 10, 60, 60, 60];
+const speeds = [2, 2, 5, 5, 10, 60, 60, 60];
 /** The speed after those. */
 const fullSpeed = 600;
 /** Wall-clock milliseconds. */
@@ -40,6 +41,9 @@ const unmetInterval = 500;
 const maxOutputLength = 8_000;
 /** How deeply quotes, lists and emphasis may be nested, in levels of the parsed data. */
 const maxDepth = 60;
+
+/** Setup commands that only serve the lesson's conditions and language, and would puzzle the learner. */
+const plumbing = /^\w+\(\) *\{|^export LANG=/;
 
 /** The lesson is running the clock. */
 interface Drive {
@@ -80,6 +84,10 @@ export class LessonRun {
   #outputIndex: number | undefined;
   /** The lines of the command that the learner is entering. */
   #command = '';
+  /** The learner's own command has not ended yet. */
+  #awaitsOwnCommand = false;
+  #hasDetour = false;
+  #isOpening = true;
   #showsUnmet = false;
   #unmet: { readonly value: Unmet | undefined; readonly at: number } | undefined;
   #sent = '';
@@ -93,7 +101,10 @@ export class LessonRun {
     this.#player = new LessonPlayer(lesson, {
       session: run.session,
       terminals: run.terminals,
-      type: (command) => run.type(firstMachine(run.session), command, true),
+      type: (command) => {
+        run.isMuted = this.#isOpening && plumbing.test(command);
+        run.type(firstMachine(run.session), command, true);
+      },
       advance: (limit, mayContinue) => run.advance(limit, mayContinue),
     });
     run.onOutput = (text) => this.#record(text);
@@ -108,6 +119,8 @@ export class LessonRun {
   ): Promise<LessonRun> {
     const opened = new LessonRun(name, lesson, controls);
     await opened.#player.open(sectionAt(lesson, at) === undefined ? { step: 0 } : at);
+    opened.#isOpening = false;
+    opened.run.isMuted = false;
     return opened;
   }
 
@@ -154,6 +167,7 @@ export class LessonRun {
         if (this.#drive !== undefined || player.state.phase !== 'working' || player.nextBlock === undefined)
           break;
         player.answer('skipped');
+        this.#showsUnmet = false;
         this.#runNext();
         this.#startDrive('block');
         break;
@@ -192,12 +206,13 @@ export class LessonRun {
     this.#pollAt = this.run.now;
     this.#unmet = undefined;
     if (player.state.commandsRun > state.commandsRun) {
+      this.#showsUnmet = false;
       this.#recordFor(nextBlock);
       this.#record(queryOutput ?? '');
       this.#startDrive('block');
     } else if (queryOutput === undefined && text.trim() !== '' && this.#drive === undefined) {
-      // The goal would give the answer away.
-      this.#showsUnmet ||= !player.isAsking;
+      this.#awaitsOwnCommand = state.phase === 'working';
+      this.#hasDetour ||= state.phase === 'working';
       this.#controls.setSpeed(1);
     }
   }
@@ -232,6 +247,8 @@ export class LessonRun {
       state: this.#player.state,
       isDriving: this.#drive !== undefined,
       isBusy: this.#player.state.phase !== 'done' && !this.#player.isAtPrompt,
+      isQuestionOpen: this.#player.isQuestionOpen && this.#drive === undefined,
+      hasDetour: this.#hasDetour,
       outputs: [...this.#outputs],
       ...(unmet && { unmet }),
     };
@@ -241,12 +258,13 @@ export class LessonRun {
     this.#controls.onView({ ...view, lesson: this.#lesson });
   }
 
-  #currentUnmet(): Unmet | undefined {
+  #currentUnmet(): UnmetText | undefined {
     if (!this.#showsUnmet || this.#player.state.phase !== 'working') return undefined;
     const at = this.#controls.clock();
     if (this.#player.isAtPrompt && (this.#unmet === undefined || at - this.#unmet.at >= unmetInterval))
       this.#unmet = { value: this.#player.unmet(), at };
-    return this.#unmet?.value;
+    const unmet = this.#unmet?.value;
+    return unmet && unmetText(unmet, this.#player.section.until.length > 0, this.#lesson.language);
   }
 
   #poll(): void {
@@ -260,8 +278,18 @@ export class LessonRun {
       this.#stop();
       if (grade !== undefined) this.#controls.seek(grade.at);
     } else if (hasChanged) this.#startDrive('goal');
+    else if (this.#awaitsOwnCommand && player.isAtPrompt) this.#afterOwnCommand();
     else if (player.nextBlock !== undefined && this.#drive?.until === 'solution') this.#runNext();
     else if (player.nextBlock !== undefined && this.#drive?.until === 'block') this.#stop();
+  }
+
+  /** Waits for the goal if the learner's commands will reach it, and otherwise shows what is missing. */
+  #afterOwnCommand(): void {
+    this.#awaitsOwnCommand = false;
+    const isOnItsWay = this.#player.isOnItsWay();
+    // The goal would give the answer away.
+    this.#showsUnmet = !isOnItsWay && !this.#player.isAsking;
+    if (isOnItsWay) this.#startDrive('goal');
   }
 
   #steer(): void {
@@ -277,6 +305,7 @@ export class LessonRun {
 
   #startDrive(until: Drive['until']): void {
     this.#drive = { until, startedAt: this.#controls.clock(), deadline: this.run.now + stepTimeout };
+    this.#awaitsOwnCommand = false;
     this.#pollAt = this.run.now;
   }
 

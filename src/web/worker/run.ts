@@ -57,6 +57,8 @@ export class Run {
   served: ServerRun | undefined;
   /** Receives the output of commands, without the typed lines. */
   onOutput: ((text: string) => void) | undefined;
+  /** While true, nothing is added to the transcripts. */
+  isMuted = false;
   /** The length of the world's journal before the server's first input. */
   #journalOffset: number | undefined;
   timeline: Timeline;
@@ -208,6 +210,7 @@ export class Run {
 
   /** Adds text to a machine's transcript. */
   print(machine: string, text: string): void {
+    if (this.isMuted) return;
     const transcript = this.transcripts.get(machine) ?? new Transcript();
     this.transcripts.set(machine, transcript);
     transcript.append(this.now, text);

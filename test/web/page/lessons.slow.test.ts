@@ -141,15 +141,15 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     };
 
     await type('docker service create -d --name web nginx');
-    await page
-      .locator('.unmet')
-      .getByText(step?.until[0]?.text ?? '')
-      .waitFor();
+    await page.locator('.unmet').getByText('web has 2 running tasks.').waitFor();
+    // Selected text gets a style attribute, which the content security policy has to allow.
+    await page.locator('.screen').click({ clickCount: 3, position: { x: 60, y: 10 } });
     await button(page, en.hint).click();
     await audit(page, 'not done');
     await button(page, t.otherLanguage).click();
     await atSection(page, translation.steps[1]);
     await page.locator('.hint').getByText(zh.hint).waitFor();
+    await page.locator('.unmet').getByText('管理节点记录了').waitFor();
     await type('docker service scale -d web=2');
     await inPhase(page, 'done');
     await page.locator('.task.is-named').first().waitFor();
@@ -161,6 +161,11 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await chooseMore(page, en.solve);
     await button(page, en.nextStep).click();
     await atSection(page, asking);
+    await button(page, en.choose).click();
+    for (const choice of await page.locator('.choices button').all()) {
+      await choice.click();
+      await choice.and(page.locator('[aria-pressed="true"]')).waitFor();
+    }
     await chooseMore(page, en.copyLink);
     await page.getByText(t.lessonLinkCopied).waitFor();
     expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/#lesson=1&step=3$/);

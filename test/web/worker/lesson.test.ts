@@ -64,17 +64,32 @@ test('time stands still until a command needs it, and a typed command counts lik
   await type('docker  service ls');
   expect(view()).toMatchObject({ state: { phase: 'done' }, outputs: [expect.stringContaining('1/1')] });
   await act({ do: 'next' });
-  await type('docker service update -d --replicas 2 web');
+  await type('docker service scale -d web=2');
+  expect(view()).toMatchObject({ state: { phase: 'done' }, hasDetour: false });
+  expect(frame()?.speed).toBe(0);
+});
+
+test('after other commands the lesson waits for the goal if they reach it, and else says what is missing', async () => {
+  const { view, frame, type } = await openLesson(scaling, 1);
+  await type('docker service update -d --replicas 0 web');
+  expect(view()).toMatchObject({ unmet: { found: { kind: 'sentence' } }, hasDetour: true });
   expect(frame()?.speed).toBe(1);
-  await act({ do: 'wait' });
+  await type('docker service update -d --replicas 2 web');
   expect(view()?.state.phase).toBe('done');
   expect(frame()?.speed).toBe(0);
+});
+
+test("the terminal shows the setup without the conditions' functions", async () => {
+  const { heard } = await openLesson(scaling.replace('lab wait', 'count() { docker ps | wc -l; }\nlab wait'));
+  const output = heard.map((message) => (message.kind === 'output' ? message.text : '')).join('');
+  expect(output).toContain('lab wait converged web');
+  expect(output).not.toContain('count()');
 });
 
 test('a wait for a goal that is out of reach ends, and shows what was found', async () => {
   const { view, frame, act } = await openLesson(scaling, 1);
   await act({ do: 'wait' });
-  expect(view()?.unmet).toMatchObject({ expected: { text: 'lab expect tasks web 2' } });
+  expect(view()?.unmet).toMatchObject({ found: { text: 'The managers count 1 running task.' } });
   expect(frame()?.speed).toBe(0);
 });
 

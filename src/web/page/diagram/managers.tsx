@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { hasQuorum, type SwarmView } from '../../../observe/view-model.ts';
 import { Term } from '../panels/term.tsx';
-import { showsRaft } from '../state/lesson.ts';
+import { namedInLesson, showsRaft } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -23,7 +23,7 @@ interface ManagersProps {
   readonly showsReady: boolean;
 }
 
-export function Managers({ swarm, title, showsRing, showsReady }: ManagersProps): JSX.Element {
+export function Managers({ swarm, title, showsRing, showsReady }: ManagersProps): JSX.Element | null {
   const t = texts.value;
   const { leader, managers } = swarm;
   const isElecting = leader === undefined && hasQuorum(swarm) && managers.length > 1;
@@ -31,7 +31,10 @@ export function Managers({ swarm, title, showsRing, showsReady }: ManagersProps)
   // Closing the ring lasts for one election. Opening it lasts until it is closed.
   useEffect(() => setChoice((open) => (open === true ? true : undefined)), [isElecting]);
   const hasRing = showsRing && showsRaft.value;
-  const isOpen = hasRing && (choice ?? isElecting);
+  // Before Raft is taught, the quorum of a single manager is only noise.
+  if (!showsRaft.value && managers.length === 1 && leader !== undefined && title === undefined) return null;
+  const isNamed = namedInLesson.value.has('Raft') && !phone.value;
+  const isOpen = hasRing && (choice ?? (isElecting || isNamed));
   const term = managers.find(({ name }) => name === leader)?.term;
   const large =
     isElecting &&

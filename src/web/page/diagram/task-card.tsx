@@ -78,7 +78,7 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
   );
 }
 
-/** The line below the state: a restart delay, an error, or the new image during an update. */
+/** The line below the state: a restart delay, an error, or the image during an update. */
 function detailOf(
   task: TaskViewModel,
   service: ServiceViewModel | undefined,
@@ -93,6 +93,6 @@ function detailOf(
     const code = /non-zero exit \((\d+)\)/.exec(error)?.[1];
     return code === undefined ? error : t.exit(code);
   }
-  const isUpdated = service?.formerImage !== undefined && image === service.image;
-  return state === 'running' && isUpdated ? image.replace(/@sha256:.*/, '').replace(/.*\//, '') : undefined;
+  const isUpdating = service?.formerImage !== undefined;
+  return state === 'running' && isUpdating ? image.replace(/@sha256:.*/, '').replace(/.*\//, '') : undefined;
 }

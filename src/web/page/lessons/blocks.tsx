@@ -5,12 +5,13 @@ import {
   type Block,
   type CommandBlock,
   commandBlocks,
-  matchesOutput,
   type Question,
   type Section,
+  type SourceLine,
 } from '../../../lessons/lesson.ts';
 import type { LessonView } from '../../protocol.ts';
-import { InlineText, ProseText } from './prose.tsx';
+import { excerptOf } from './excerpt.ts';
+import { Code, InlineText, ProseText } from './prose.tsx';
 import { act } from './state.ts';
 import { words } from './words.ts';
 
@@ -48,24 +49,9 @@ interface CommandsProps {
   readonly isRunnable: boolean;
 }
 
-/** The escape sequences with which docker redraws its progress. */
-const escapeSequence = /\p{Cc}\[[\d;]*[A-Za-z]/gu;
-
-/** Characters of output that are shown without a click. */
-const maxShownLength = 400;
-
-/** Browsers would break a line after the hyphens of `--replicas`. */
-function unbrokenWords(command: string): (JSX.Element | string)[] {
-  return command.split(/(\S*-\S*)/).map((part, i) => (i % 2 === 0 ? part : <span key={i}>{part}</span>));
-}
-
 function Commands({ block, output, isRunnable }: CommandsProps): JSX.Element {
   const w = words.value;
-  const commands = block.commands.map(({ line, text }) => <code key={line}>{unbrokenWords(text)}</code>);
-  const lines = output.replace(escapeSequence, '').trimEnd().split('\n');
-  // Of long output and of tables, the panel has room only for the lines that the lesson expects.
-  const fits = output.length <= maxShownLength && !lines.some((line) => /\S {3}/.test(line));
-  const isExpected = (line: string): boolean => block.expected.some(({ text }) => matchesOutput(text, line));
+  const commands = block.commands.map(({ line, text }) => <Code key={line} text={text} />);
   return (
     <div class="commands">
       {isRunnable ? (
@@ -76,24 +62,39 @@ function Commands({ block, output, isRunnable }: CommandsProps): JSX.Element {
       ) : (
         <div class="typed">{commands}</div>
       )}
-      {lines.map((line, i) => {
-        if (isExpected(line))
-          return (
-            <samp key={i} class="expected">
-              {line.trim().replace(/\s{2,}/g, '  ')}
-            </samp>
-          );
-        return fits && line !== '' ? <samp key={i}>{line}</samp> : null;
-      })}
-      {!fits && (
-        <details>
-          <summary>{w.output}</summary>
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard user has to be able to scroll it */}
-          <pre tabIndex={0}>{lines.join('\n')}</pre>
-        </details>
-      )}
+      <Output text={output} expected={block.expected} />
     </div>
   );
+}
+
+interface OutputProps {
+  readonly text: string;
+  readonly expected: readonly SourceLine[];
+}
+
+export function Output({ text, expected }: OutputProps): JSX.Element {
+  const { lines, tables, full } = excerptOf(text, expected);
+  return (
+    <>
+      {lines.map((line, i) => (
+        <samp key={i} class={line.isExpected ? 'expected' : ''}>
+          {line.text}
+        </samp>
+      ))}
+      {tables !== undefined && <Scrollable text={tables} />}
+      {full !== undefined && (
+        <details>
+          <summary>{words.value.output}</summary>
+          <Scrollable text={full} />
+        </details>
+      )}
+    </>
+  );
+}
+
+function Scrollable({ text }: { readonly text: string }): JSX.Element {
+  // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard user has to be able to scroll it
+  return <pre tabIndex={0}>{text}</pre>;
 }
 
 function Choices({
@@ -104,8 +105,8 @@ function Choices({
   readonly view: LessonView;
 }): JSX.Element {
   const w = words.value;
-  const { answer, grade, phase } = view.state;
-  const isOpen = answer === undefined && phase === 'working';
+  const { answer, grade } = view.state;
+  const isOpen = view.isQuestionOpen;
   return (
     <fieldset class="choices">
       <legend class="label">{w.predict}</legend>

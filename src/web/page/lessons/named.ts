@@ -19,9 +19,9 @@ function inlinesOf(blocks: readonly Block[]): readonly Inline[] {
   return blocks.flatMap((block) => (block.kind === 'prose' ? ofProse(block.prose) : []));
 }
 
-/** Outside of code, only a word that ends in a number counts: `web.1` is a name, and "web" may not be. */
+/** Outside of code, only a word that ends in a number counts: `web.1` is a name, and "web" may not be. "Raft" names the diagram's view of it. */
 function wordsOf(inline: Inline): readonly string[] {
   if ('content' in inline) return inline.content.flatMap(wordsOf);
   const words = inline.text.match(/\w(?:[\w.-]*\w)?/g) ?? [];
-  return inline.kind === 'code' ? words : words.filter((word) => /\d$/.test(word));
+  return inline.kind === 'code' ? words : words.filter((word) => /\d$|^Raft$/.test(word));
 }

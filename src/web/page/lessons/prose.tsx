@@ -7,9 +7,15 @@ export function InlineText({ content }: { readonly content: readonly Inline[] })
   return <>{content.map(inlineElement)}</>;
 }
 
+/** Browsers would break a line after the hyphens of `--replicas`. */
+export function Code({ text }: { readonly text: string }): JSX.Element {
+  const parts = text.split(/(\s+)/);
+  return <code>{parts.map((part, i) => (part.includes('-') ? <span key={i}>{part}</span> : part))}</code>;
+}
+
 function inlineElement(inline: Inline, key: number): JSX.Element | string {
   if (!('content' in inline))
-    return inline.kind === 'code' ? <code key={key}>{inline.text}</code> : inline.text;
+    return inline.kind === 'code' ? <Code key={key} text={inline.text} /> : inline.text;
   const children = inline.content.map(inlineElement);
   if (inline.kind !== 'link')
     return inline.kind === 'strong' ? <strong key={key}>{children}</strong> : <em key={key}>{children}</em>;

@@ -1,6 +1,7 @@
 // The outcome of a step: what it still needs, the grade with its proof, and the end of the lesson.
 
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { questionOf, whatIfsOf } from '../../../lessons/lesson.ts';
 import type { Grade } from '../../../lessons/player.ts';
 import { pace, part } from '../state/preferences.ts';
@@ -9,40 +10,36 @@ import { tell } from '../state/worker-link.ts';
 import { end, now } from '../state/world.ts';
 import { focusTerminal } from '../terminal/input.ts';
 import { moment } from '../timeline/format-time.ts';
-import type { StepProps } from './blocks.tsx';
+import { Output, type StepProps } from './blocks.tsx';
 import { InlineText, ProseText } from './prose.tsx';
-import { act, replay } from './state.ts';
+import { replay } from './state.ts';
 import { words } from './words.ts';
 
-export function Missing({ view: { unmet, isDriving }, section }: StepProps): JSX.Element | null {
+export function Missing({ view: { unmet, isDriving, state } }: StepProps): JSX.Element | null {
   const w = words.value;
   if (unmet === undefined) return null;
-  const hasGoal = section.until.length > 0;
+  const { expected, found, isInvalid } = unmet;
   return (
     <div class="box unmet">
       <b>{w.notDone}</b>
       <dl>
         <dt>{w.expected}</dt>
         <dd>
-          <code>{unmet.expected.text}</code>
+          <InlineText content={expected} />
         </dd>
         <dt>{w.found}</dt>
-        <dd>
-          {unmet.found === '' ? (
-            hasGoal ? (
-              w.noOutput
-            ) : (
-              w.notRun
-            )
-          ) : (
-            <code>{unmet.found.replace(/^lab expect: (?:at [\d:.]+: )?/, '').replace(/ {3,}/g, '  ')}</code>
-          )}
+        <dd class={found.kind === 'output' ? 'commands' : ''}>
+          {found.kind === 'output' ? <Output text={found.text} expected={[]} /> : found.text}
         </dd>
       </dl>
-      {unmet.isInvalid && <p>{w.invalid}</p>}
-      {hasGoal && !isDriving && (
-        <button type="button" class="button second" onClick={() => act({ do: 'wait' })}>
-          {w.wait}
+      {isInvalid && <p>{w.invalid}</p>}
+      {!isDriving && (
+        <button
+          type="button"
+          class="button second"
+          onClick={() => replay({ kind: 'go-to-step', position: state.position })}
+        >
+          {w.restart}
         </button>
       )}
     </div>
@@ -74,7 +71,9 @@ export function Proof({ grade: { moments, at } }: { readonly grade: Grade }): JS
   return (
     <div class="proof">
       {now.value === Math.min(at, end.value) ? (
-        <p>{w.proof(moment(at, 3))}</p>
+        <p>
+          {w.proof(moment(at, 3))} <b>{moments.at(-1)?.text}</b>
+        </p>
       ) : (
         <button type="button" class="button second" onClick={() => seek(at)}>
           {w.showProof(moment(at, 3))}
@@ -114,6 +113,11 @@ function playFreely(): void {
 /** The takeaway, the what-if branches and free play. */
 export function Ending({ view: { lesson, state } }: Pick<StepProps, 'view'>): JSX.Element {
   const w = words.value;
+  const [isFree, setIsFree] = useState(false);
+  const start = (): void => {
+    setIsFree(true);
+    playFreely();
+  };
   return (
     <>
       {state.position.whatIf === undefined && lesson.takeaway.length > 0 && (
@@ -129,8 +133,8 @@ export function Ending({ view: { lesson, state } }: Pick<StepProps, 'view'>): JS
             <InlineText content={section.title} />
           </button>
         ))}
-        <button type="button" onClick={playFreely}>
-          {w.freePlay} <span class="soft">{w.freePlayMore}</span>
+        <button type="button" class={isFree ? 'started' : ''} onClick={start}>
+          {w.freePlay} <span class="soft">{isFree ? w.freePlayStarted : w.freePlayMore}</span>
         </button>
       </div>
     </>

@@ -43,9 +43,10 @@ export function Step(step: StepProps): JSX.Element {
           <h2 id="step-title" aria-live="polite">
             <InlineText content={section.title} />
           </h2>
+          {position.whatIf !== undefined && <p class="note">{w.rewound(position.step + 1)}</p>}
           <Blocks {...step} blocks={section.before} />
         </div>
-        {isFirst && phase === 'working' && <p class="usage">{w.usage}</p>}
+        {isFirst && phase === 'working' && !view.hasDetour && <p class="note">{w.usage}</p>}
         <div class="part" aria-live="polite">
           {phase === 'working' &&
             section.hints.slice(0, hintsShown).map((hint, i) => (
@@ -57,6 +58,7 @@ export function Step(step: StepProps): JSX.Element {
           {phase !== 'working' && (
             <div class="part result">
               <Verdict {...step} />
+              {view.hasDetour && <p class="note">{w.detour}</p>}
               {phase === 'done' && grade !== undefined && <Proof grade={grade} />}
               {phase === 'done' && <Blocks {...step} blocks={section.after} />}
               {phase === 'done' && isLast(step) && <Ending view={view} />}
@@ -110,10 +112,10 @@ function mainAction(step: StepProps): readonly [label: string, action?: () => vo
   if (isDriving) return [isBusy ? w.running : w.waiting];
   const block = nextBlockOf(step);
   if (block === undefined || isBusy) return [w.wait, () => act({ do: 'wait' })];
-  return [
-    isAsking(step) ? w.runWithoutAnswer : w.runCommands(block.commands.length),
-    () => act({ do: 'run' }),
-  ];
+  // A double click on "Next step" must not skip the prediction.
+  if (isAsking(step))
+    return [w.choose, () => document.querySelector<HTMLElement>('.choices button')?.focus()];
+  return [w.runCommands(block.commands.length), () => act({ do: 'run' })];
 }
 
 function isAsking({ view: { state }, section }: StepProps): boolean {
@@ -134,6 +136,9 @@ function Buttons(step: StepProps): JSX.Element {
   const link = fragment.value;
   const choices: readonly Choice[] = [
     ...(phase === 'working' ? [{ what: w.check, choose: () => act({ do: 'check' }) }] : []),
+    ...(isAsking(step) && nextBlockOf(step)
+      ? [{ what: w.runWithoutAnswer, choose: () => act({ do: 'run' }) }]
+      : []),
     { what: w.restart, choose: () => replay({ kind: 'go-to-step', position }) },
     { what: w.solve, more: w.solveMore, choose: () => replay({ kind: 'solve-step' }) },
     ...(link === undefined ? [] : [{ what: w.copyLink, choose: () => void copyLink(link) }]),

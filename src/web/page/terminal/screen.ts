@@ -166,7 +166,9 @@ export class Screen {
       }
       // The command may be written after its marker.
       const line = this.terminal.buffer.active.getLine(marker.line)?.translateToString(true) ?? '';
-      label.style.left = `${(cellsOf(line) + 2) * 100}%`;
+      const column = cellsOf(line) + 2;
+      label.style.left = `${column * 100}%`;
+      label.hidden = column + cellsOf(label.textContent ?? '') > this.visibleColumns;
     });
   }
 }
@@ -185,6 +187,7 @@ function themeOf(box: HTMLElement): ITheme {
     cursorAccent: colour('--term'),
     brightBlack: colour('--term-ink-2'),
     red: colour('--term-bad'),
+    // xterm.js writes this into a style attribute, whose hash is in the content security policy of index.html.
     selectionBackground: '#5a6268',
   };
 }

@@ -130,7 +130,9 @@ export const diagramTexts = {
         return [runningCount(fact), missingReason(fact.shortage)];
       case 'well':
         return [
-          fact.tasks === 1 ? 'The task runs.' : `All ${fact.tasks} tasks run.`,
+          fact.tasks === 1
+            ? 'The task runs.'
+            : `${fact.tasks === 2 ? 'Both' : `All ${fact.tasks}`} tasks run.`,
           fact.lost.length > 0 ? `${unreachable(fact.lost)}.` : membersUp(fact.managers, fact.machines),
         ];
       case 'outside':
@@ -139,7 +141,7 @@ export const diagramTexts = {
           `${capital(many(fact.outside, 'machine'))} ${fact.outside === 1 ? 'has' : 'have'} not joined it.`,
         ];
       case 'empty':
-        return ['The swarm is ready.', `${membersUp(fact.managers, fact.machines)} No task is wanted.`];
+        return ['The swarm is ready.', `${membersUp(fact.managers, fact.machines)} There are no tasks.`];
     }
   },
 

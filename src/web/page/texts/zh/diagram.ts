@@ -100,7 +100,7 @@ export const diagramTexts: typeof english = {
           fact.lost.length > 0 ? `无法连接 ${list(fact.lost)}。` : membersUp(fact.managers, fact.machines),
         ];
       case 'empty':
-        return ['集群已就绪。', `${membersUp(fact.managers, fact.machines)}还不需要任何任务。`];
+        return ['集群已就绪。', `${membersUp(fact.managers, fact.machines)}目前没有任务。`];
     }
   },
 
@@ -142,7 +142,7 @@ export const diagramTexts: typeof english = {
     down: '已下线',
     unknown: '未知',
     active: '可用',
-    drain: '清空',
+    drain: '排空',
     pause: '暂停',
   },
   noteClocks: '领导者的每次心跳都会重置跟随者的选举超时。超时的跟随者会请求投票。',
@@ -190,7 +190,7 @@ export const diagramTexts: typeof english = {
   leader: '领导者',
   roles: { manager: '管理节点', worker: '工作节点', none: '未加入' },
   truths: { on: '', off: '断电', frozen: '冻结', cut: '网络隔断' },
-  availabilities: { active: '', pause: '已暂停', drain: '清空' },
+  availabilities: { active: '', pause: '已暂停', drain: '排空' },
   beliefs,
   swarmSays: (belief) => `管理节点认为：${belief}`,
   unknownToManagers: '没有管理节点认识它',
