@@ -1,6 +1,7 @@
 // Explains the Docker Engine 28.x bugs that affect a node: its load balancer does not pick up changes to a
 // service's ports or aliases.
 
+import { backendsOf } from '../agent/network/balancers.ts';
 import type { Balancer } from '../agent/network/state.ts';
 import type { SwarmWorld } from '../cluster/types.ts';
 import type { Service, Task } from '../model/objects.ts';
@@ -78,10 +79,12 @@ function findBug(world: SwarmWorld, { id }: Service): EngineBug | undefined {
   const misnamed: string[] = [];
   for (const host of world.hostNames()) {
     const state = world.stateOf(host);
-    if (state?.role !== 'node') continue;
-    for (const balancer of state.agent?.network.balancers.values() ?? []) {
+    if (state?.role !== 'node' || state.agent === undefined) continue;
+    const { network } = state.agent;
+    for (const balancer of network.balancers.values()) {
       if (balancer.serviceId !== id || balancer.virtualIp === '') continue;
-      const current = tasks.filter((task) => balancer.backends.has(task.id));
+      const backends = backendsOf(network, balancer);
+      const current = tasks.filter((task) => backends.has(task.id));
       if (current.length > 0 && !balancer.programmed) closed.push(host);
       else if (current.some((task) => !hasAliases(balancer, task))) misnamed.push(host);
     }

@@ -26,7 +26,7 @@ function endpoint(number: number, changes: Partial<ServiceEndpoint> = {}): Servi
 /** The tasks that the next connections to a port get; none when it is closed. */
 function tasksOf(network: NetworkState, port: number, connections: number): readonly (string | undefined)[] {
   const balancer = balancerOfPort(network, port, 'tcp');
-  return balancer === undefined ? [] : Array.from({ length: connections }, () => nextTask(balancer));
+  return balancer === undefined ? [] : Array.from({ length: connections }, () => nextTask(network, balancer));
 }
 
 describe('new connections', () => {

@@ -7,9 +7,17 @@
 //   there is no retry until the next task starts (R-N8; fixed in 29.7.0).
 // - Aliases are taken from the first task only, so aliases added by an update do not resolve while any task
 //   remains (R-N9; fixed in 29.5.0).
+//
+// A table of backends on every node would take memory for nodes x tasks. In a large swarm, a balancer
+// therefore only counts its backends until its first request, and then builds its table from the node's
+// gossip records.
 
 import type { Protocol, ServiceEndpoint } from '../../model/traffic.ts';
-import type { Balancer, NetworkState } from './state.ts';
+import { balancerKey, endpointChanges } from './endpoint-changes.ts';
+import type { Backend, Balancer, NetworkState } from './state.ts';
+
+/** Up to this many gossip members, idle balancers have tables too, and so the exact order of R-N5. */
+const maxNodesWithIdleTables = 64;
 
 /** Updates the balancers for a host whose endpoints changed from `before` to `after`. */
 export function rebind(
@@ -18,60 +26,38 @@ export function rebind(
   before: readonly ServiceEndpoint[],
   after: readonly ServiceEndpoint[],
 ): void {
-  // Usually one container among many has changed, so the common prefix and suffix are skipped.
-  const shorter = Math.min(before.length, after.length);
-  let head = 0;
-  while (head < shorter && isUnchanged(before[head], after[head])) head += 1;
-  let tail = 0;
-  while (head + tail < shorter && isUnchanged(before.at(-1 - tail), after.at(-1 - tail))) tail += 1;
-  const old = before.slice(head, before.length - tail);
-  const current = after.slice(head, after.length - tail);
-  const stays = memberOf(current);
-  for (const endpoint of old) if (!stays(endpoint)) unbind(network, endpoint);
-  const isKnown = memberOf(old);
-  for (const endpoint of current) {
-    if (endpoint.disabled) disable(network, endpoint);
-    else if (!isKnown(endpoint)) bind(network, host, endpoint);
+  for (const { kind, key, endpoint } of endpointChanges(before, after)) {
+    if (kind === 'added') bind(network, key, host, endpoint);
+    else if (kind === 'disabled') disable(network, key, endpoint);
+    else unbind(network, key, endpoint);
   }
 }
 
-function isUnchanged(a: ServiceEndpoint | undefined, b: ServiceEndpoint | undefined): boolean {
-  return a?.taskId === b?.taskId && a?.networkId === b?.networkId && a?.disabled === b?.disabled;
-}
-
-/** Returns a predicate: whether `endpoints` has one with the same task and network. */
-function memberOf(endpoints: readonly ServiceEndpoint[]): (other: ServiceEndpoint) => boolean {
-  const networks = new Map<string, readonly string[]>();
-  for (const { taskId, networkId } of endpoints)
-    networks.set(taskId, [...(networks.get(taskId) ?? []), networkId]);
-  return ({ taskId, networkId }) => networks.get(taskId)?.includes(networkId) ?? false;
-}
-
-/** Published ports are part of a service's identity. */
-export function balancerKey({ networkId, serviceId, ports }: ServiceEndpoint): string {
-  const published = ports.map(
-    ({ protocol, publishedPort, targetPort }) => `${publishedPort}:${targetPort}/${protocol}`,
-  );
-  return [networkId, serviceId, ...published].join(' ');
-}
-
-function bind(network: NetworkState, host: string, endpoint: ServiceEndpoint): void {
-  // A standalone container has no load balancer.
-  if (endpoint.serviceId === '') return;
-  const key = balancerKey(endpoint);
-  const balancer = network.balancers.get(key) ?? createBalancer(key, endpoint);
-  network.balancers.set(key, balancer);
+function bind(network: NetworkState, key: string, host: string, endpoint: ServiceEndpoint): void {
+  if (endpoint.disabled) {
+    network.neverBound.add(endpointId(endpoint));
+    return;
+  }
+  const balancer = network.balancers.get(key) ?? addBalancer(network, key, endpoint);
   balancer.programmed ||= canProgram(network, balancer);
-  balancer.backends.set(endpoint.taskId, {
-    host,
-    address: endpoint.address,
-    weight: balancer.programmed ? 1 : 0,
-  });
+  // A backend that is added now keeps weight 0 (R-N8), which only the table records.
+  if (!balancer.programmed && balancer.virtualIp !== '') balancer.needsTable = true;
+  if (!balancer.needsTable && network.nodes.size > maxNodesWithIdleTables) balancer.table = undefined;
+  balancer.size += 1;
+  balancer.table?.set(endpoint.taskId, backendOf(balancer, host, endpoint));
 }
 
-function createBalancer(key: string, endpoint: ServiceEndpoint): Balancer {
+function endpointId({ taskId, networkId }: ServiceEndpoint): string {
+  return `${taskId} ${networkId}`;
+}
+
+function backendOf({ programmed }: Balancer, host: string, { address, disabled }: ServiceEndpoint): Backend {
+  return { host, address, weight: programmed && !disabled ? 1 : 0 };
+}
+
+function addBalancer({ balancers }: NetworkState, key: string, endpoint: ServiceEndpoint): Balancer {
   const { networkId, serviceId, serviceName, virtualIp, aliases, ports } = endpoint;
-  return {
+  const balancer: Balancer = {
     key,
     networkId,
     serviceId,
@@ -80,9 +66,13 @@ function createBalancer(key: string, endpoint: ServiceEndpoint): Balancer {
     aliases,
     ports,
     programmed: false,
-    backends: new Map(),
+    size: 0,
+    table: new Map(),
+    needsTable: false,
     turn: undefined,
   };
+  balancers.set(key, balancer);
+  return balancer;
 }
 
 /** The virtual IP is added to the node's interface on the network, which fails if it is there already. */
@@ -94,20 +84,21 @@ function canProgram({ balancers }: NetworkState, { networkId, virtualIp }: Balan
   return true;
 }
 
-function disable({ balancers }: NetworkState, endpoint: ServiceEndpoint): void {
-  const backend = balancers.get(balancerKey(endpoint))?.backends.get(endpoint.taskId);
+function disable({ balancers }: NetworkState, key: string, endpoint: ServiceEndpoint): void {
+  const backend = balancers.get(key)?.table?.get(endpoint.taskId);
   if (backend !== undefined) backend.weight = 0;
 }
 
-function unbind({ balancers }: NetworkState, endpoint: ServiceEndpoint): void {
-  const key = balancerKey(endpoint);
+function unbind({ balancers, neverBound }: NetworkState, key: string, endpoint: ServiceEndpoint): void {
+  if (neverBound.size > 0 && neverBound.delete(endpointId(endpoint))) return;
   const balancer = balancers.get(key);
   if (balancer === undefined) return;
-  const { backends, turn } = balancer;
+  const { table, turn } = balancer;
   // Keeps the round-robin position.
-  if (turn === endpoint.taskId) balancer.turn = taskAfter(backends.keys(), turn);
-  backends.delete(endpoint.taskId);
-  if (backends.size === 0) balancers.delete(key);
+  if (turn === endpoint.taskId) balancer.turn = taskAfter(table?.keys() ?? [], turn);
+  balancer.size -= 1;
+  table?.delete(endpoint.taskId);
+  if ((table ?? balancer).size <= 0) balancers.delete(key);
 }
 
 function taskAfter(tasks: Iterable<string>, taskId: string): string | undefined {
@@ -117,6 +108,32 @@ function taskAfter(tasks: Iterable<string>, taskId: string): string | undefined 
     found = each === taskId;
   }
   return undefined;
+}
+
+/** A balancer's backends by task ID, oldest first. Changes nothing, so observers can call it. */
+export function backendsOf(
+  network: NetworkState,
+  balancer: Balancer,
+): ReadonlyMap<string, Readonly<Backend>> {
+  return balancer.table ?? buildTable(network, balancer);
+}
+
+/**
+ * The order in which the node learned of the tasks is not recorded. It is approximated by the oldest task of
+ * every host, then the second oldest, and so on.
+ */
+function buildTable({ nodes, neverBound }: NetworkState, balancer: Balancer): Map<string, Backend> {
+  const isBackend = (endpoint: ServiceEndpoint) =>
+    endpoint.serviceId === balancer.serviceId &&
+    balancerKey(endpoint) === balancer.key &&
+    !neverBound.has(endpointId(endpoint));
+  const found = [...nodes.values()]
+    .filter(({ state }) => state === 'alive')
+    .flatMap(({ host, endpoints }) =>
+      endpoints.filter(isBackend).map((endpoint, rank) => ({ host, endpoint, rank })),
+    )
+    .sort((a, b) => a.rank - b.rank);
+  return new Map(found.map(({ host, endpoint }) => [endpoint.taskId, backendOf(balancer, host, endpoint)]));
 }
 
 /** The programmed balancer for a published port of the node. */
@@ -147,10 +164,12 @@ export function balancerOfAddress(
 }
 
 /** Picks the next task in round-robin order, newest first. Undefined if none accepts new connections. */
-export function nextTask(balancer: Balancer): string | undefined {
+export function nextTask(network: NetworkState, balancer: Balancer): string | undefined {
+  balancer.needsTable = true;
+  balancer.table ??= buildTable(network, balancer);
   let next: string | undefined;
   let newest: string | undefined;
-  for (const [taskId, { weight }] of balancer.backends) {
+  for (const [taskId, { weight }] of balancer.table) {
     if (taskId === balancer.turn) next = newest;
     if (weight > 0) newest = taskId;
   }

@@ -117,7 +117,7 @@ function expireIdleConnections(context: AgentContext, { connections }: NetworkSt
 function existingSelection({ connections, balancers }: NetworkState, key: string): Selection | undefined {
   const connection = connections.get(key);
   const balancer = connection && balancers.get(connection.balancer);
-  const backend = connection && balancer?.backends.get(connection.taskId);
+  const backend = connection && balancer?.table?.get(connection.taskId);
   return balancer && backend && { balancer, taskId: connection.taskId, backend };
 }
 
@@ -126,8 +126,8 @@ function choose(network: NetworkState, waiting: Waiting): Selection | undefined 
     waiting.to === 'port'
       ? balancerOfPort(network, waiting.port, waiting.protocol)
       : balancerOfAddress(network, waiting.networkId, waiting.virtualIp);
-  const taskId = balancer && nextTask(balancer);
-  const backend = taskId === undefined ? undefined : balancer?.backends.get(taskId);
+  const taskId = balancer && nextTask(network, balancer);
+  const backend = taskId === undefined ? undefined : balancer?.table?.get(taskId);
   return balancer && taskId !== undefined && backend ? { balancer, taskId, backend } : undefined;
 }
 

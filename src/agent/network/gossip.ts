@@ -5,7 +5,6 @@
 import { millisecond, second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { GossipMessage, NodeEndpoints, ServiceEndpoint, Suspicion } from '../../model/traffic.ts';
-import { assert } from '../../sim/assert.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import { rebind } from './balancers.ts';
@@ -20,6 +19,8 @@ const syncInterval = 30 * second;
 const fanOut = 3;
 /** An update is retransmitted for this many rounds per decimal digit of the node count. */
 const roundsPerDigit = 4;
+
+const noEndpoints: readonly ServiceEndpoint[] = [];
 
 /** Announces this node's endpoints if they have changed. The first call joins the gossip. */
 export function announce(
@@ -80,8 +81,28 @@ export function peersOf(context: AgentContext, state: AgentState): readonly stri
   return [...hosts].sort((a, b) => (a < b ? -1 : 1));
 }
 
+/** Like `peersOf`, without the failed nodes. This runs in every gossip round, so it does not sort. */
+function livePeersOf({ host }: AgentContext, { network, remotes }: AgentState): readonly string[] {
+  const peers = network.liveMembers.slice();
+  for (const manager of remotes.keys()) {
+    if (manager !== host && !network.nodes.has(manager)) insertSorted(peers, manager);
+  }
+  return peers;
+}
+
+function insertSorted(hosts: string[], host: string): void {
+  let low = 0;
+  for (let high = hosts.length; low < high; ) {
+    const middle = (low + high) >>> 1;
+    if ((hosts[middle] ?? host) < host) low = middle + 1;
+    else high = middle;
+  }
+  hosts.splice(low, 0, host);
+}
+
 /** Starts a full state sync with each host. */
 export function syncWith(context: AgentContext, state: AgentState, hosts: readonly string[]): void {
+  if (hosts.length === 0) return;
   const records = recordsOf(state);
   for (const host of hosts) context.send(host, { kind: 'gossip.sync', records });
 }
@@ -93,6 +114,8 @@ export function recordsOf(state: AgentState): readonly NodeEndpoints[] {
 /** Merges a record from a peer. If it is new to this node, it is relayed. */
 export function mergeRecord(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
   const known = state.network.nodes.get(record.host);
+  // Most records are retransmissions of the very object that this node holds.
+  if (record === known) return;
   if (record.host === context.host) {
     const isAccurate = record.state === 'alive' && equalData(record.endpoints, known?.endpoints ?? []);
     if (record.version > (known?.version ?? 0) || !isAccurate) refute(context, state, record.version);
@@ -114,18 +137,23 @@ export function refute(context: AgentContext, state: AgentState, version: number
 
 /** Stores a node's record, updates the balancers, and queues the record for gossip. */
 export function storeRecord(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
-  const { nodes, news, watch } = state.network;
-  const before = nodes.get(record.host);
-  nodes.set(record.host, record);
-  if (record.state === 'failed') watch?.failed.set(record.host, context.now());
-  rebind(state.network, record.host, liveEndpoints(before), liveEndpoints(record));
-  news.set(record.host, retransmitRounds(state));
+  const { nodes, liveMembers, news, watch } = state.network;
+  const { host } = record;
+  const before = nodes.get(host);
+  nodes.set(host, record);
+  if (record.state !== before?.state && host !== context.host) {
+    if (record.state === 'alive') insertSorted(liveMembers, host);
+    else if (before !== undefined) liveMembers.splice(liveMembers.indexOf(host), 1);
+  }
+  if (record.state === 'failed') watch?.failed.set(host, context.now());
+  rebind(state.network, host, liveEndpoints(before), liveEndpoints(record));
+  news.set(host, { record, rounds: retransmitRounds(state) });
   startRounds(context, state);
 }
 
 /** The endpoints of a failed node are ignored. */
 function liveEndpoints(record: NodeEndpoints | undefined): readonly ServiceEndpoint[] {
-  return record === undefined || record.state === 'failed' ? [] : record.endpoints;
+  return record === undefined || record.state === 'failed' ? noEndpoints : record.endpoints;
 }
 
 export function spreadSuspicion(context: AgentContext, state: AgentState, suspicion: Suspicion): void {
@@ -146,12 +174,10 @@ export function gossipRound(context: AgentContext, state: AgentState): void {
   const { network } = state;
   network.newsTimer = undefined;
   const records: NodeEndpoints[] = [];
-  for (const [host, rounds] of network.news) {
-    const record = network.nodes.get(host);
-    assert(record !== undefined, 'a gossip update describes a known node');
-    records.push(record);
-    if (rounds > 1) network.news.set(host, rounds - 1);
-    else network.news.delete(host);
+  for (const update of network.news.values()) {
+    records.push(update.record);
+    update.rounds -= 1;
+    if (update.rounds === 0) network.news.delete(update.record.host);
   }
   const suspicions: Suspicion[] = [];
   for (const [host, { suspicion, rounds }] of network.suspicions) {
@@ -160,8 +186,7 @@ export function gossipRound(context: AgentContext, state: AgentState): void {
     else network.suspicions.delete(host);
   }
   const message: GossipMessage = { kind: 'gossip.news', records, suspicions };
-  const alive = peersOf(context, state).filter((host) => network.nodes.get(host)?.state !== 'failed');
-  for (const host of sampleHosts(context, alive, fanOut)) context.send(host, message);
+  for (const host of sampleHosts(context, livePeersOf(context, state), fanOut)) context.send(host, message);
   if (network.news.size > 0 || network.suspicions.size > 0) startRounds(context, state);
 }
 

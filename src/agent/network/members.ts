@@ -10,7 +10,6 @@ import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import {
   mergeRecord,
-  peersOf,
   recordsOf,
   refute,
   sampleHosts,
@@ -96,11 +95,9 @@ export function probe(context: AgentContext, state: AgentState): void {
 
 /** Each pass probes every live peer once, in random order. */
 function nextProbeTarget(context: AgentContext, state: AgentState, watch: Watch): string | undefined {
-  const { nodes } = state.network;
+  const { nodes, liveMembers } = state.network;
   const isAlive = (host: string) => nodes.get(host)?.state === 'alive';
-  if (!watch.turns.some(isAlive)) {
-    watch.turns.splice(0, watch.turns.length, ...peersOf(context, state).filter(isAlive));
-  }
+  if (!watch.turns.some(isAlive)) watch.turns.splice(0, watch.turns.length, ...liveMembers);
   while (watch.turns.length > 0) {
     const [host] = watch.turns.splice(context.random(`probe/${context.host}`, watch.turns.length), 1);
     if (host !== undefined && isAlive(host)) return host;
@@ -121,12 +118,10 @@ function reapFailed(context: AgentContext, { network }: AgentState, { failed }: 
 
 /** The direct probe has timed out: asks peers for indirect probes, and tries TCP. */
 export function probeIndirectly(context: AgentContext, state: AgentState): void {
-  const { nodes, watch } = state.network;
+  const { liveMembers, watch } = state.network;
   if (watch?.probed === undefined) return;
   const { host: about } = watch.probed;
-  const helpers = peersOf(context, state).filter(
-    (host) => host !== about && nodes.get(host)?.state === 'alive' && !watch.suspected.has(host),
-  );
+  const helpers = liveMembers.filter((host) => host !== about && !watch.suspected.has(host));
   for (const helper of sampleHosts(context, helpers, indirectProbes))
     context.send(helper, { kind: 'gossip.ask', about });
   context.send(about, { kind: 'gossip.dial' });

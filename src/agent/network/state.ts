@@ -5,10 +5,15 @@ import type { Network } from '../../model/objects.ts';
 import type { NodeEndpoints, PortRequest, Protocol, PublishedPort, Suspicion } from '../../model/traffic.ts';
 
 export interface NetworkState {
-  /** The record of each gossip member, by host. Includes this node once it has joined. */
+  /**
+   * The record of each gossip member, by host. Includes this node once it has joined. Records are immutable,
+   * and shared by all nodes that know the same version.
+   */
   readonly nodes: Map<string, NodeEndpoints>;
-  /** Updates to gossip: the remaining rounds, by the host that they describe. */
-  readonly news: Map<string, number>;
+  /** The other hosts in `nodes` that have not failed, sorted. */
+  readonly liveMembers: string[];
+  /** Records to gossip and their remaining rounds, by host. */
+  readonly news: Map<string, { readonly record: NodeEndpoints; rounds: number }>;
   /** Suspicions to gossip, the latest for each host. */
   readonly suspicions: Map<string, { readonly suspicion: Suspicion; readonly rounds: number }>;
   /** The timer of the next gossip round. */
@@ -21,6 +26,8 @@ export interface NetworkState {
   introduction: { readonly timer: number; readonly waiting: Waiting[] } | undefined;
   /** The load balancers in this node's kernel (IPVS), in creation order. */
   readonly balancers: Map<string, Balancer>;
+  /** Endpoints that were already disabled when this node learned of them, by task and network ID. */
+  readonly neverBound: Set<string>;
   /** The IPVS connection table, by client and ID, least recently used first. */
   readonly connections: Map<string, Connection>;
   /** This node's address on each network, as assigned by the managers (R-A50), by network ID. */
@@ -99,8 +106,15 @@ export interface Balancer {
   readonly ports: readonly PublishedPort[];
   /** Whether it is programmed into the kernel. */
   programmed: boolean;
-  /** By task ID, in the order in which they were added. */
-  readonly backends: Map<string, Backend>;
+  /** How many backends it has. */
+  size: number;
+  /**
+   * Its backends by task ID, in the order in which they were added. Undefined while it is idle in a large
+   * swarm, so read them with `backendsOf`.
+   */
+  table: Map<string, Backend> | undefined;
+  /** Whether it needs its table in a swarm of any size: it has had a request, or could not be programmed. */
+  needsTable: boolean;
   /** The task that was chosen last; undefined when the newest has the next turn. */
   turn: string | undefined;
   /** When each client's allowance of ICMP errors is full again, by address; absent before the first error. */
@@ -154,6 +168,7 @@ export interface Serving {
 export function createNetworkState(): NetworkState {
   return {
     nodes: new Map(),
+    liveMembers: [],
     news: new Map(),
     suspicions: new Map(),
     newsTimer: undefined,
@@ -161,6 +176,7 @@ export function createNetworkState(): NetworkState {
     watch: undefined,
     introduction: undefined,
     balancers: new Map(),
+    neverBound: new Set(),
     connections: new Map(),
     addresses: new Map(),
     known: new Map(),

@@ -2,6 +2,7 @@
 // routing mesh picks containers round-robin and uses the node's own address as the source (R-N5). Service
 // names do not resolve on the ingress network (R-N11).
 
+import { backendsOf } from '../../agent/network/balancers.ts';
 import { requestKey } from '../../agent/network/serve.ts';
 import type { Balancer, NetworkState } from '../../agent/network/state.ts';
 import type { NodeMemory } from '../../cluster/types.ts';
@@ -29,7 +30,7 @@ export const loadBalancing: Invariant = {
       const connection = network.connections.get(key);
       const balancer = network.balancers.get(connection?.balancer ?? '');
       if (request.id <= last || connection === undefined || balancer === undefined) return;
-      const serving = [...balancer.backends.values()].filter(({ weight }) => weight > 0).length;
+      const serving = [...backendsOf(network, balancer).values()].filter(({ weight }) => weight > 0).length;
       assert(
         serving < 2 || connection.taskId !== lastPicks.get(balancer),
         () => `${host} chooses task ${connection.taskId} twice in a row, out of ${serving} backends`,
