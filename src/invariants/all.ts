@@ -1,12 +1,17 @@
 // The list of all invariants. The core Raft invariants come first, because violating one of them soon
 // violates others, and only the first violation is reported.
 
+import { agentDurability } from './agent/agent-durability.ts';
+import { containerRuns } from './agent/container-runs.ts';
 import { containerStops } from './agent/container-stops.ts';
 import { gossipSuspicion } from './agent/gossip-suspicion.ts';
 import { loadBalancing } from './agent/load-balancing.ts';
+import { nodeMatchesStore } from './agent/node-matches-store.ts';
 import { serviceLogs } from './agent/service-logs.ts';
+import { stableSessions } from './agent/stable-sessions.ts';
 import { statusMatchesContainer } from './agent/status-matches-container.ts';
 import { statusSource } from './agent/status-source.ts';
+import { taskProgress } from './agent/task-progress.ts';
 import type { Invariant } from './harness/invariant.ts';
 import { messageImmutability } from './harness/message-immutability.ts';
 import { demotionQuorum } from './membership/demotion-quorum.ts';
@@ -35,6 +40,7 @@ import { updateFailureAction } from './orchestration/update-failure-action.ts';
 import { updateOrderAndDelay } from './orchestration/update-order-and-delay.ts';
 import { updateParallelism } from './orchestration/update-parallelism.ts';
 import { wellFormedTasks } from './orchestration/well-formed-tasks.ts';
+import { leaderProgress } from './progress/leader-progress.ts';
 import { acknowledgedWrites } from './raft/acknowledged-writes.ts';
 import { appendHandling } from './raft/append-handling.ts';
 import { appendResponses } from './raft/append-responses.ts';
@@ -73,7 +79,6 @@ import { addressAccounting } from './scheduling/address-accounting.ts';
 import { allocatorMatchesStore } from './scheduling/allocator-matches-store.ts';
 import { clusterVolumes } from './scheduling/cluster-volumes.ts';
 import { completeAllocation } from './scheduling/complete-allocation.ts';
-import { dispatcherMatchesStore } from './scheduling/dispatcher-matches-store.ts';
 import { hostPortConflicts } from './scheduling/host-port-conflicts.ts';
 import { maxReplicasPerNode } from './scheduling/max-replicas-per-node.ts';
 import { nodeRanking } from './scheduling/node-ranking.ts';
@@ -148,7 +153,7 @@ export const allInvariants: readonly Invariant[] = [
   maxReplicasPerNode,
   allocatorMatchesStore,
   schedulerMatchesStore,
-  dispatcherMatchesStore,
+  nodeMatchesStore,
   containerStops,
   dispatcherSessions,
   completeAllocation,
@@ -172,4 +177,9 @@ export const allInvariants: readonly Invariant[] = [
   updateFailureAction,
   clusterVolumes,
   pendingReasons,
+  leaderProgress,
+  taskProgress,
+  containerRuns,
+  stableSessions,
+  agentDurability,
 ];

@@ -1,6 +1,7 @@
 // The status that an agent reports for a task matches its container (R-O6 to R-O8, R-O124), and the agent
 // does not advance a task past its desired state.
 
+import { findImage, type LocalImages } from '../../agent/local-images.ts';
 import type { AgentState, LocalTask } from '../../agent/state.ts';
 import type { Task } from '../../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../model/state.ts';
@@ -13,7 +14,7 @@ export const statusMatchesContainer: Invariant = {
     /** Each task as it was when last checked. */
     const checked = new WeakMap<LocalTask, Task>();
     return {
-      node({ agent }, host, body) {
+      node({ agent, images }, host, body) {
         if (agent === undefined || (body.kind === 'reply' && body.reply.method !== 'dispatcher.assignments'))
           return;
         const taskId = taskOf(body);
@@ -23,7 +24,9 @@ export const statusMatchesContainer: Invariant = {
           if (before === task && taskId === undefined) continue;
           checked.set(local, task);
           const violation =
-            stateViolation(agent, task) ?? (before && transitionViolation(agent, before, task));
+            stateViolation(agent, task) ??
+            (before &&
+              (transitionViolation(agent, before, task) ?? outcomeViolation(agent, images, before, task)));
           assert(
             violation === undefined,
             () => `task ${task.id} is ${taskStateName(task.status.state)} on ${host}, but ${violation}`,
@@ -77,5 +80,29 @@ function transitionViolation(
     if (other !== undefined && !isTerminal(other.task.status.state))
       return `task ${other.task.id} already has its port ${publishedPort}`;
   }
+  return undefined;
+}
+
+/** A new state agrees with the node's images, and with the ID and exit code of the container. */
+function outcomeViolation(
+  { containers }: AgentState,
+  images: LocalImages,
+  before: Task,
+  { id, status, spec }: Task,
+): string | undefined {
+  if (status.state === before.status.state || spec.attachment !== undefined) return undefined;
+  const container = containers.get(id);
+  if (before.status.state < TaskState.Ready && status.state !== TaskState.Shutdown) {
+    const hasImage = findImage(images, spec.container.image) !== undefined;
+    if (container !== undefined && !hasImage) return 'the node does not have its image';
+    if (status.err.startsWith('No such image') && hasImage) return 'the node has its image';
+  }
+  if (container === undefined || status.state < TaskState.Starting) return undefined;
+  const { exitCode, phase } = container;
+  if (status.container?.id !== container.id) return 'its status does not name its container';
+  if (status.state === TaskState.Complete && (phase !== 'exited' || exitCode !== 0))
+    return `its container is ${phase} with code ${exitCode}`;
+  if (status.state === TaskState.Failed && (phase === 'starting' || phase === 'running'))
+    return `its container is ${phase}`;
   return undefined;
 }

@@ -11,6 +11,7 @@ import type { Delivery, Intervention, SimEvent } from '../../sim/event.ts';
 import type { Fault } from '../../sim/fault.ts';
 import type { Watcher } from '../../sim/world.ts';
 import { allInvariants } from '../all.ts';
+import { isLasting } from './disturbances.ts';
 import { controlCallOf, isHeartbeat, scopeOf } from './event-scope.ts';
 import type { Invariant } from './invariant.ts';
 import { RaftIdMap } from './raft-id-map.ts';
@@ -41,7 +42,7 @@ class Watch implements Watcher<SwarmTypes> {
   readonly #clusterOf = new RaftIdMap<WatchedCluster>();
   /** By host. */
   readonly #managers = new Map<string, WatchedManager>();
-  /** All clock and link faults, including those from before watching began. Durations depend on them. */
+  /** All lasting faults, including those from before watching began. Durations depend on them. */
   readonly #settings: Fault[] = [];
   /** The manager that is handling a Raft message. Half of all events are Raft messages. */
   #receiving: WatchedManager | undefined;
@@ -56,7 +57,7 @@ class Watch implements Watcher<SwarmTypes> {
     this.#invariants = invariants;
   }
 
-  /** Records the swarm's current state. Of its past, only the clock and link faults are used. */
+  /** Records the swarm's current state. Of its past, only the lasting faults are used. */
   begin(): void {
     for (const { input } of this.#swarm.world.journal) {
       if (input.kind === 'fault') this.#recordSetting(input.fault);
@@ -71,7 +72,7 @@ class Watch implements Watcher<SwarmTypes> {
   }
 
   #recordSetting(fault: Intervention<SwarmTypes>): void {
-    if (fault.kind === 'clock' || fault.kind === 'link') this.#settings.push(fault);
+    if (isLasting(fault)) this.#settings.push(fault);
   }
 
   #addCluster(managers: readonly ManagerState[]): WatchedCluster {

@@ -1,35 +1,25 @@
-// Outside of updates, a task is evicted if and only if its node is down, drained or removed (R-O37), or is
+// Outside of updates, a task is evicted only if its node is down, drained or removed (R-O37), or is
 // active but no longer meets the service's constraints or has room for the task (R-O117).
 
 import type { Task } from '../../model/objects.ts';
 import { isTerminal } from '../../model/state.ts';
 import type { Invariant } from '../harness/invariant.ts';
-import { occupiesNode, tasksOccupying } from '../scheduling/assigned-tasks.ts';
 import { meetsConstraints } from '../scheduling/placement-blockers.ts';
-import { isMeantToRun, isNodeLost, stoppedTasks, updatedTasks } from './slots.ts';
+import { isNodeLost, stoppedTasks, updatedTasks } from './slots.ts';
 
 export const taskEviction: Invariant = {
-  name: 'a task leaves its node when the node is lost or no longer fits, and only then',
+  name: 'a task leaves its node only when the node is lost or no longer fits',
   watch: (assert) => ({
     leadership({ state, fullyObserved }) {
       /** Nodes that were lost at some point since the leader was last idle. */
       const wereLost = new Set<string>();
       const constraintsOf = (task: Task) =>
         (state.get('service', task.serviceId)?.spec.task ?? task.spec).placement.constraints;
-      /**
-       * Tasks whose node was updated so that it violates their constraints. Reset by the next operator write.
-       */
-      let misplaced: Task[] = [];
       return {
-        applied({ reactor, actions }) {
-          if (reactor === 'control') misplaced = [];
+        applied({ actions }) {
           for (const action of actions) {
-            if (action.kind !== 'node' || action.action !== 'update') continue;
-            if (isNodeLost(action.before)) wereLost.add(action.id);
-            if (reactor !== 'control' || action.after.spec.availability !== 'active') continue;
-            misplaced = tasksOccupying(state, action.id).filter(
-              (task) => !meetsConstraints(action.after, constraintsOf(task)),
-            );
+            if (action.kind === 'node' && action.action === 'update' && isNodeLost(action.before))
+              wereLost.add(action.id);
           }
         },
         proposed({ reactor, job, actions, isWholeJob }) {
@@ -53,20 +43,7 @@ export const taskEviction: Invariant = {
             );
           }
         },
-        settled() {
-          for (const task of misplaced.flatMap(({ id }) => state.get('task', id) ?? [])) {
-            const node = state.get('node', task.nodeId);
-            assert(
-              node === undefined ||
-                !isMeantToRun(task) ||
-                !occupiesNode(task) ||
-                meetsConstraints(node, constraintsOf(task)),
-              () => `task ${task.id} stays on node ${task.nodeId} in violation of its constraints`,
-            );
-          }
-          misplaced = [];
-          wereLost.clear();
-        },
+        settled: () => wereLost.clear(),
       };
     },
   }),

@@ -1,30 +1,22 @@
-// A task becomes pending only once it has all its networks and its service's ports (R-A1, R-A8), and its
-// allocation is retried when an address is released (R-A3). Dynamic ports are allocated round-robin (R-A30),
-// and a service keeps them as long as its port spec is unchanged (R-A32).
+// A task becomes pending only once it has all its networks and its service's ports (R-A1, R-A8). Dynamic
+// ports are allocated round-robin (R-A30), and a service keeps them as long as its port spec is unchanged
+// (R-A32).
 
-import { isFull } from '../../manager/allocator/addresses.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import type { PortConfig } from '../../model/spec.ts';
-import { isTerminal } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Invariant } from '../harness/invariant.ts';
-import { occupiesNode } from './assigned-tasks.ts';
 
 /** There are 2,768 dynamic ports, so the last few allocated are not reused right away. */
 const recentPortCount = 8;
 
 export const completeAllocation: Invariant = {
-  name: 'a task gets all its addresses and ports as soon as they are free, and a service keeps its ports',
+  name: 'a task gets all its addresses and ports, and a service keeps its ports',
   watch: (assert) => ({
-    leadership({ state, components: { allocator } }) {
+    leadership({ state }) {
       /** The dynamic ports that this leader allocated most recently. */
       const recentPorts: string[] = [];
-      /**
-       * Whether a task has released an address since the last service update. Addresses that a service
-       * releases trigger no retry.
-       */
-      let isFreed = false;
 
       function checkPorts(before: Service, after: Service): void {
         const previous = ingressPorts(before.endpoint?.ports);
@@ -46,29 +38,15 @@ export const completeAllocation: Invariant = {
 
       return {
         applied({ reactor, actions }) {
+          if (reactor !== 'allocator') return;
           for (const action of actions) {
             if (action.action !== 'update') continue;
-            if (action.kind === 'service') {
-              isFreed = false;
-              if (reactor === 'allocator') checkPorts(action.before, action.after);
-            }
+            if (action.kind === 'service') checkPorts(action.before, action.after);
             if (action.kind !== 'task') continue;
-            const { before, after } = action;
-            isFreed ||= before.networks.length > 0 && occupiesNode(before) && isTerminal(after.status.state);
-            if (reactor !== 'allocator') continue;
+            const { after } = action;
             const missing = missingAllocation(state, after);
             assert(missing === undefined, () => `task ${after.id} is pending without ${missing}`);
           }
-        },
-        settled() {
-          for (const [id, reason] of isFreed ? allocator.parkedTasks : []) {
-            if (reason !== 'could not find an available IP') continue;
-            assert(
-              [...allocator.networks.values()].some(({ space }) => space !== undefined && isFull(space)),
-              () => `task ${id} waits for an address, but no network is full`,
-            );
-          }
-          isFreed = false;
         },
       };
     },

@@ -1,0 +1,109 @@
+// An agent keeps its session for as long as nothing disturbs it, and gives it up when a message is lost (R-R185 to
+// R-R189). Reconnecting repairs almost anything, so
+// a session that breaks for no reason would otherwise hide the bug that broke it.
+
+import type { AgentState } from '../../agent/state.ts';
+import { second } from '../../model/duration.ts';
+import { equalData } from '../../model/equal.ts';
+import type { NodeDescription } from '../../model/objects.ts';
+import { Disturbances } from '../harness/disturbances.ts';
+import type { Invariant } from '../harness/invariant.ts';
+
+/** A message that a fault has lost is missed within a heartbeat period and a call's timeout. */
+const aftermath = 15 * second;
+
+/** A session at its latest heartbeat. */
+interface Heartbeat {
+  readonly at: number;
+  readonly agent: AgentState;
+  readonly description: NodeDescription;
+  readonly route: readonly string[];
+  /** The IDs of the heartbeat and of the session call, and how many messages had been sent in the session. */
+  readonly id: number;
+  readonly call: number;
+  readonly sequence: number;
+}
+
+export const stableSessions: Invariant = {
+  name: 'an agent keeps its session while nothing disturbs it, and not after a lost message',
+  watch(assert, { world }) {
+    const disturbances = new Disturbances(world);
+    const agentOn = (host = ''): AgentState | undefined => {
+      const memory = host === '' ? undefined : world.stateOf(host);
+      return memory?.role === 'node' ? memory.agent : undefined;
+    };
+    const runsManager = (host: string): boolean => {
+      const memory = world.stateOf(host);
+      return memory?.role === 'node' && memory.manager !== undefined && !memory.manager.expelled;
+    };
+    return {
+      fault: (fault) => disturbances.record(fault),
+      leadership({ host, manager, components: { dispatcher } }) {
+        const heartbeats = new Map<string, Heartbeat>();
+        /** By node, the ID of its latest session call. */
+        const calls = new Map<string, number>();
+        /** When a role last changed, which moves sessions, or a call that a manager had held arrived late. */
+        let upsetAt = Number.NEGATIVE_INFINITY;
+
+        function checkHeartbeat(nodeId: string, id: number): void {
+          const session = dispatcher.nodes.get(nodeId)?.session;
+          const agent = agentOn(session?.route[0]);
+          const last = heartbeats.get(nodeId);
+          if (session === undefined || agent === undefined || (last?.agent === agent && id <= last.id))
+            return;
+          const { route, call, sequence } = session;
+          // The agent has had the reply to its last heartbeat, which says how many messages were sent.
+          const own = agent.session;
+          assert(
+            last?.call !== call || own.phase !== 'open' || own.call !== call || own.sequence >= last.sequence,
+            () => `${route[0]} keeps a session in which it has lost a message`,
+          );
+          heartbeats.set(nodeId, {
+            at: world.now,
+            agent,
+            description: agent.description,
+            route,
+            id,
+            call,
+            sequence,
+          });
+        }
+
+        return {
+          applied({ actions }) {
+            for (const action of actions) {
+              if (action.kind !== 'node' || action.action === 'create') continue;
+              if (
+                action.action === 'remove' ||
+                action.before.role !== action.before.spec.role ||
+                action.after.role !== action.after.spec.role
+              )
+                upsetAt = world.now;
+            }
+          },
+          served(call, [reply]) {
+            if (call.method === 'dispatcher.heartbeat' && reply?.method === call.method)
+              checkHeartbeat(call.nodeId, call.id);
+            if (call.method !== 'dispatcher.session') return;
+            if (call.id <= (calls.get(call.nodeId) ?? 0)) upsetAt = world.now;
+            calls.set(call.nodeId, call.id);
+            const last = heartbeats.get(call.nodeId);
+            heartbeats.delete(call.nodeId);
+            if (last === undefined || manager.raft.role !== 'leader') return;
+            const { at, agent, description, route } = last;
+            const hasReason =
+              upsetAt > at - aftermath ||
+              !disturbances.isCalmSince(at - aftermath, [...route, host]) ||
+              agentOn(route[0]) !== agent ||
+              !equalData(description, call.description) ||
+              !route.slice(1).every(runsManager);
+            assert(
+              hasReason,
+              () => `${route[0]} gives up its session without a reason: ${agent.sessionError}`,
+            );
+          },
+        };
+      },
+    };
+  },
+};

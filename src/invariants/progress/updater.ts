@@ -1,0 +1,90 @@
+// What the updater owes: it starts when a task is outdated, and continues or completes when its tasks are up
+// (R-O73 to R-O106).
+
+import { second } from '../../model/duration.ts';
+import { equalData } from '../../model/equal.ts';
+import type { Service, Task } from '../../model/objects.ts';
+import { TaskState } from '../../model/state.ts';
+import type { LeadershipView } from '../harness/watched-leadership.ts';
+import { isMeantToRun } from '../orchestration/slots.ts';
+import { immediately, type Rules, type Work, within } from './backlog.ts';
+
+const defaultMonitor = 5 * second;
+
+export function updaterRules({ state, fullyObserved }: LeadershipView): Rules {
+  if (!fullyObserved) return {};
+  /** The services that have lost a task before it ran. Their updater may wait for it forever (R-O80). */
+  const abandoned = new Set<string>();
+
+  function findWork(service: Service): Work | undefined {
+    const { id, spec, previousSpec, updateStatus, jobStatus } = service;
+    if (jobStatus !== undefined || (previousSpec === undefined && updateStatus === undefined))
+      return undefined;
+    // The updater of an identical spec continues, but no longer writes a status (R-O93, R-O105).
+    if (equalData(spec, previousSpec)) return undefined;
+    const updateState = updateStatus?.state;
+    if (updateState === 'paused' || updateState === 'rollback_paused') return undefined;
+    const tasks = state.tasksOfService(id);
+    if (updateState !== 'updating' && updateState !== 'rollback_started') {
+      const outdated = tasks.find((task) => isOutdated(service, task));
+      if (outdated === undefined) return undefined;
+      // An updater that follows a completed one leaves the status as it is (R-O96).
+      if (updateState === undefined)
+        return immediately(`no update of service ${spec.name} replaces task ${outdated.id}`);
+    }
+    // An updater that has no spec to roll back to stops without a trace (O-E113).
+    const mayHaveStopped =
+      previousSpec === undefined &&
+      updateState !== 'rollback_started' &&
+      spec.update?.failureAction === 'rollback';
+    return mayHaveStopped || abandoned.has(id) ? undefined : findNextStep(service, tasks);
+  }
+
+  return {
+    applied({ actions }) {
+      for (const action of actions) {
+        if (
+          action.kind === 'task' &&
+          action.action === 'remove' &&
+          action.before.status.state < TaskState.Running
+        )
+          abandoned.add(action.before.serviceId);
+      }
+    },
+    service: [findWork],
+  };
+}
+
+/**
+ * Considers only the differences that always require a new task (R-O12). The tasks of a global service are
+ * left out, because those on paused nodes are not updated.
+ */
+function isOutdated({ spec, specVersion }: Service, task: Task): boolean {
+  if (task.specVersion === specVersion || !isMeantToRun(task) || spec.mode.kind !== 'replicated')
+    return false;
+  const { placement, container } = task.spec;
+  const { registryAuth } = container;
+  return !equalData(
+    { ...spec.task, placement, container: { ...spec.task.container, registryAuth } },
+    task.spec,
+  );
+}
+
+/** An update whose tasks are all up waits only for its delays and its monitor period. */
+function findNextStep({ spec, meta }: Service, tasks: readonly Task[]): Work | undefined {
+  let lastChange = meta.version;
+  let running = 0;
+  for (const task of tasks) {
+    if (task.status.state < TaskState.Running || task.desiredState === TaskState.Ready) return undefined;
+    if (isMeantToRun(task)) running += 1;
+    lastChange = Math.max(lastChange, task.meta.version);
+  }
+  // A global service without tasks has no updater (R-O56).
+  if (running === 0) return undefined;
+  const configs = [spec.update, spec.rollback];
+  const delay = Math.max(...configs.map((config) => config?.delay ?? 0));
+  const monitor = Math.max(...configs.map((config) => config?.monitor ?? defaultMonitor));
+  // The delay also follows each slot that the updater skips.
+  const wait = tasks.length * delay + Math.max(monitor, delay + second);
+  return within(wait, `the update of service ${spec.name} does not continue`, lastChange);
+}
