@@ -22,7 +22,7 @@ export function readIdentity(context: NodeContext): Identity | undefined {
 }
 
 function isAgentRecord(record: SwarmTypes['record']): record is AgentRecord {
-  return ['task', 'log', 'managers', 'container'].includes(record.kind);
+  return ['task', 'log', 'layer', 'managers', 'container'].includes(record.kind);
 }
 
 /**
