@@ -39,16 +39,20 @@ type Tables = ReadonlyMap<string, readonly Template[]>;
 /** The names of the first services, in order. */
 const newNames = ['web', 'db', 'log'];
 
-type OnPick = (template: LineTemplate | Template) => void;
+export type OnPick = (template: LineTemplate | Template) => void;
 
 /** One in this many swarms without a workload is formed with `docker swarm init` and `docker swarm join`. */
 const manualOdds = 8;
 
 /** @param onPick called with each template that is picked */
 export function generatePlan(seed: string, onPick: OnPick = () => {}): Plan {
+  return generateWorkloadPlan(seed, workloadOf(seed), onPick);
+}
+
+/** @param workload if undefined, the plan picks from all templates */
+export function generateWorkloadPlan(seed: string, workload: Workload | undefined, onPick: OnPick): Plan {
   const streams = new Streams(seed, () => {});
   const shape = streams.stream('shape');
-  const workload = workloadOf(seed);
   const cluster = randomCluster(streams, workload);
   const builder = new PlanBuilder(streams, cluster, 3 * second, onPick);
   const isManual = workload === undefined && streams.stream('by-hand').draw(manualOdds) === 0;

@@ -13,6 +13,7 @@ import { failedCommandText, firstUnexplained, runBaseline } from './failed-comma
 import { generatePlan } from './generate.ts';
 import { runAndCheck } from './run-plan.ts';
 import { withFaults } from './seed-plan.ts';
+import { generateSelfTest } from './self-test.ts';
 
 /**
  * @param file if absent, whole swarms are generated
@@ -26,7 +27,11 @@ export async function plansOf(
   onWarning: (text: string) => void,
 ): Promise<(seed: string) => Plan> {
   for (const line of properties) checkProperty('--property', line);
-  if (file === undefined) return (seed) => withProperties(generatePlan(seed), [...properties, 'all settled']);
+  if (file === undefined) {
+    // A user's property refers to the services and machines of the ordinary generated plans.
+    const generate = properties.length > 0 ? generatePlan : generateSelfTest;
+    return (seed) => withProperties(generate(seed), [...properties, 'all settled']);
+  }
   const setup = await planOf(file, onWarning);
   const hasProperty = properties.length > 0 || setup.lines.some(({ type }) => statesProperty(type));
   return (seed) => withProperties(withFaults(setup, seed), hasProperty ? properties : ['all converged']);

@@ -12,6 +12,7 @@ import { findings, junitText, type Problem, type SeedOutcome } from './outcome.t
 import { reportOf } from './report.ts';
 import type { Result } from './result.ts';
 import { type RunPlanOptions, runAndCheck } from './run-plan.ts';
+import { selfTestName } from './self-test.ts';
 import { type RunRecord, seedsText } from './shard.ts';
 import { shrink } from './shrink.ts';
 
@@ -126,9 +127,10 @@ async function findingText(
     progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
     return share < 1 && !isInterrupted();
   };
-  // Shrinking would remove the setup, in which a reader looks for the misspelled name.
+  // Shrinking would remove the setup, in which a reader looks for the misspelled name. A step of a round
+  // trip also fails without the steps before it, but then shows no bug.
   const smallest =
-    broken.verdict === 'not tested'
+    broken.verdict === 'not tested' || (broken.promise === 'lab expect' && selfTestName(plan) !== undefined)
       ? { plan }
       : await shrink({ faults: noFaults, ...run, plan, broken }, runCandidate, mayContinue);
   progress.end();

@@ -7,6 +7,7 @@ import { addFaultCounts } from './fault-counts.ts';
 import { generateVariation } from './generate.ts';
 import type { Result } from './result.ts';
 import { runAndCheck } from './run-plan.ts';
+import { selfTestName } from './self-test.ts';
 
 /** How many other continuations are tried. */
 const variations = 3;
@@ -15,6 +16,8 @@ const variations = 3;
 export async function runWithVariations(plan: Plan): Promise<Result> {
   const first = await runAndCheck(plan);
   if (first.rarest === undefined || first.broken !== undefined || !onlyMustSettle(plan)) return first;
+  // These plans reach the rare points on purpose, and a round trip must not be disturbed.
+  if (selfTestName(plan) !== undefined) return first;
   const [, ...lines] = plan.lines;
   let all = first;
   for (let i = 1; i <= variations; i++) {

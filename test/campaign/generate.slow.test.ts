@@ -2,9 +2,16 @@
 
 import { expect, test } from 'vitest';
 import { firstUnexplained, runBaseline } from '../../src/campaign/failed-commands.ts';
-import { generatePlan, workloadOf, workloads } from '../../src/campaign/generate.ts';
+import { generatePlan, generateWorkloadPlan, workloads } from '../../src/campaign/generate.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
+import {
+  generateSelfTest,
+  roundTrips,
+  selfTestName,
+  selfTestWorkloads,
+} from '../../src/campaign/self-test.ts';
 import { actions, initCommands, services, setupCommands, tables } from '../../src/campaign/templates.ts';
+import { featureWorkloads } from '../../src/campaign/workloads/features.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
 
@@ -28,15 +35,23 @@ test('a thousand seeds generate valid plans, and use every template', () => {
   expect(pieces.filter((template) => !drawn.has(template))).toEqual([]);
 });
 
-// A line that the lab rejects tests nothing, and no run would fail because of it.
-test.each(workloads)('the lab accepts the setup of the workload $name', async (workload) => {
-  let seed = 1;
-  while (workloadOf(String(seed)) !== workload) seed += 1;
-  const { until: _, ...plan } = generatePlan(String(seed));
-  const setup = { ...plan, lines: plan.lines.slice(0, workload.setup.length) };
-  const { failed } = await runBaseline(setup);
-  expect(await firstUnexplained(setup, failed)).toBeUndefined();
+test('150 seeds of the self-test have every round trip and workload', () => {
+  const names = Array.from({ length: 150 }, (_, i) => selfTestName(generateSelfTest(String(i + 1))));
+  for (const trip of Object.keys(roundTrips)) expect(names.join()).toContain(trip);
+  expect(selfTestWorkloads.filter(({ name }) => !names.includes(name))).toEqual([]);
+  expect(names.filter((name) => name === undefined).length).toBeGreaterThan(75);
 });
+
+// A line that the lab rejects tests nothing, and no run would fail because of it.
+test.each([...workloads, ...featureWorkloads])(
+  'the lab accepts the setup of the workload $name',
+  async (workload) => {
+    const { until: _, ...plan } = generateWorkloadPlan('1', workload, () => {});
+    const setup = { ...plan, lines: plan.lines.slice(0, workload.setup.length) };
+    const { failed } = await runBaseline(setup);
+    expect(await firstUnexplained(setup, failed)).toBeUndefined();
+  },
+);
 
 test.each(Array.from({ length: 15 }, (_, i) => String(i + 1)))(
   'the swarm of seed %s keeps all invariants and comes to rest',
