@@ -9,8 +9,10 @@ import type { SwarmWorld } from '../cluster/types.ts';
 import { explain } from '../explain/explain.ts';
 import type { Explanation } from '../explain/explanation.ts';
 import { explanationText } from '../explain/text.ts';
+import { limitHeapGrowth } from '../io/heap-growth.ts';
 import { loadScenarios } from '../io/load-scenario.ts';
 import { outcomeText, Progress, painter, print, printError } from '../io/output.ts';
+import { startProgress } from '../io/run-progress.ts';
 import { withLocation } from '../io/source-location.ts';
 import { watchScenarioFile } from '../io/watchdog.ts';
 import type { Outcome, Scenario } from '../lab/scenario.ts';
@@ -89,11 +91,16 @@ async function runEntry(
   if (!json && !quiet) print(paint('bold', scenario.title));
   let explanation: Explanation | Error | undefined;
   const plans: Plan[] = [];
+  const progress = startProgress();
   const start = performance.now();
   const outcome = runScenario(scenario, {
     ...options,
     ...(!quiet && { onLine }),
-    onStart,
+    onStart: (world) => {
+      onStart(world);
+      limitHeapGrowth(world);
+      progress?.watch(world);
+    },
     ...(plan !== undefined && { onPlan: (recorded) => plans.push(recorded) }),
     ...(subject !== undefined && {
       onEnd: (world: SwarmWorld) => {
@@ -102,6 +109,7 @@ async function runEntry(
     }),
   });
   const wall = performance.now() - start;
+  progress?.end();
   if (!json && !quiet) print('');
   if (json) {
     print(JSON.stringify({ ...summary(file, scenario, outcome), wallMilliseconds: Math.round(wall) }));

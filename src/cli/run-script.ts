@@ -6,7 +6,9 @@ import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { listOf } from '../explain/explanation.ts';
+import { limitHeapGrowth } from '../io/heap-growth.ts';
 import { outcomeText, Progress, painter, print, printError, StreamWriter } from '../io/output.ts';
+import { startProgress } from '../io/run-progress.ts';
 import { writePlan } from '../io/write-plan.ts';
 import { runScript } from '../run/script.ts';
 import type { ScriptOptions, ScriptOutcome } from '../run/session-run.ts';
@@ -38,6 +40,7 @@ export function runPrinting(file: string, flags: RunFlags, run: Runner): Promise
 async function runOnce(file: string, flags: RunFlags, run: Runner): Promise<number> {
   const { json, quiet, explain, plan } = flags;
   const writer = new StreamWriter();
+  const progress = startProgress();
   const start = performance.now();
   const { exitCode, ...outcome } = await withRunOptions(flags, (options) =>
     run({
@@ -45,10 +48,14 @@ async function runOnce(file: string, flags: RunFlags, run: Runner): Promise<numb
       watchdog: true,
       out: quiet || json ? () => {} : writer.out,
       err: writer.err,
+      onStart: (world) => {
+        limitHeapGrowth(world);
+        progress?.watch(world);
+      },
       ...(explain !== undefined && { explain }),
       ...(plan !== undefined && { onPlan: (recorded) => writePlan(plan, recorded) }),
     }),
-  );
+  ).finally(() => progress?.end());
   const wall = performance.now() - start;
   writer.endLine();
   if (json) print(JSON.stringify({ file, ...outcome, wallMilliseconds: Math.round(wall) }));

@@ -9,6 +9,7 @@ import { exitCodes } from '../base/exit-codes.ts';
 import { formatTime } from '../base/time.ts';
 import type { SwarmWorld } from '../cluster/types.ts';
 import { withLocation } from './source-location.ts';
+import { eraseLine } from './status-line.ts';
 
 /** Milliseconds between two checks. */
 const interval = 1_000;
@@ -92,6 +93,8 @@ function watch(progress: () => number, message: (stack: string | undefined) => s
     if (now !== lastProgress) [lastProgress, cpuAtProgress] = [now, user + system];
     if (user + system - cpuAtProgress < maxStalledSeconds * 1e6) return;
     Error.stackTraceLimit = maxFrames;
+    // The terminal may show a progress line.
+    if (process.stderr.isTTY) writeSync(process.stderr.fd, eraseLine);
     writeSync(process.stderr.fd, `${message(new Error().stack)}\n`);
     // Otherwise Node.js would print that it is waiting for the debugger to disconnect.
     closeSync(process.stderr.fd);

@@ -15,9 +15,12 @@ export interface PlanOptions extends ScriptOptions, Pick<TerminalOptions, 'fill'
 
 /** The exit code is 1 if an assertion or property fails, or if a line cannot be run. */
 export async function runPlan(plan: Plan, options: PlanOptions): Promise<ScriptOutcome> {
-  const { seed, invariants = false, trace, err, fill } = options;
+  const { seed, invariants = false, trace, onStart, err, fill } = options;
   const { cluster, fresh = false } = plan;
-  const session = new Session({ seed, cluster, fresh }, { invariants, ...(trace && { trace }) });
+  const session = new Session(
+    { seed, cluster, fresh },
+    { invariants, ...(trace && { trace }), ...(onStart && { onStart }) },
+  );
   const terminals = new Terminals({ session, print: transcript(options.out), ...(fill && { fill }) });
   try {
     await play(plan, session, terminals);

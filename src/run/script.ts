@@ -51,8 +51,11 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
     const plan = readPlan(embedded);
     return replayPlan(plan, dirname(path), { ...options, seed: plan.seed });
   }
-  const { out, err, seed, invariants = false, trace } = options;
-  const session = new Session({ ...defaultSetup, seed }, { invariants, ...(trace && { trace }) });
+  const { out, err, seed, invariants = false, trace, onStart } = options;
+  const session = new Session(
+    { ...defaultSetup, seed },
+    { invariants, ...(trace && { trace }), ...(onStart && { onStart }) },
+  );
   const tools = new Tools();
   const recorder = new Recorder(session);
   const system = new LabSystem({

@@ -9,7 +9,8 @@ import type { Outcome } from '../lab/scenario.ts';
 import type { Session } from '../session/session.ts';
 import type { RunOptions } from './scenario.ts';
 
-export interface ScriptOptions extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onPlan'> {
+export interface ScriptOptions
+  extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onStart' | 'onPlan'> {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   /** The subject to explain once the run has ended. */

@@ -5,7 +5,7 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { Fibers, noLimits } from '../base/fibers.ts';
 import { standardEpoch } from '../base/time.ts';
 import { Swarm } from '../cluster/swarm.ts';
-import type { SwarmTypes } from '../cluster/types.ts';
+import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { type DockerConfig, emptyConfig } from '../docker/process.ts';
 import { createEngine, createReadOnlyEngine, type EngineOptions } from '../engine/engine.ts';
 import type { Endpoint } from '../engine/http.ts';
@@ -40,12 +40,15 @@ export interface SessionOptions {
   readonly invariants?: boolean;
   /** Called with each line of the trace. */
   readonly trace?: (line: string) => void;
+  /** Called with each new or loaded world, before it runs. */
+  readonly onStart?: (world: SwarmWorld) => void;
 }
 
 export class Session {
   readonly #epoch: (now: number) => number;
   readonly #invariants: boolean;
   readonly #trace: ((line: string) => void) | undefined;
+  readonly #onStart: SessionOptions['onStart'];
   readonly #listeners = new Set<(line: StoryLine) => void>();
   readonly #worldListeners: (() => void)[] = [];
   #beginning: WorldSetup;
@@ -66,11 +69,12 @@ export class Session {
 
   constructor(
     beginning: WorldSetup,
-    { epoch = () => standardEpoch, invariants = false, trace }: SessionOptions = {},
+    { epoch = () => standardEpoch, invariants = false, trace, onStart }: SessionOptions = {},
   ) {
     this.#epoch = epoch;
     this.#invariants = invariants;
     this.#trace = trace;
+    this.#onStart = onStart;
     this.#beginning = beginning;
     this.#swarm = this.#create(beginning);
     this.#lab = this.#labOf(this.#swarm);
@@ -201,6 +205,7 @@ export class Session {
     this.#beginning = beginning;
     this.#typed = lines && new CommandHistory(lines);
     for (const watcher of this.#watchers(story)) swarm.watch(watcher);
+    this.#onStart?.(swarm.world);
     const state = swarm.state();
     if (state !== undefined) this.#story.loadNames(state);
     this.#story.resume(swarm);
@@ -278,6 +283,7 @@ export class Session {
   #create({ seed, cluster, fresh }: WorldSetup): Swarm {
     const shape = clusterShape(cluster);
     const swarm = Swarm.create(seed, shape, this.#watchers());
+    this.#onStart?.(swarm.world);
     if (this.#invariants) watchInvariants(swarm);
     this.#startEngines(swarm);
     if (!fresh) formSwarm(swarm, cluster);
