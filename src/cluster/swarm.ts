@@ -207,7 +207,7 @@ export class Swarm {
   /** Adds a machine, running and in no swarm. */
   addMachine(machine: MachineShape): void {
     // The first machines come with the registry, before any image has a script.
-    const isFirst = !this.world.hostNames().includes(registryHost);
+    const isFirst = this.world.hostCount === 0;
     const config: NodeConfig = {
       role: 'node',
       addr: addressOf(this.#machines.length),

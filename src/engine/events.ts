@@ -12,6 +12,8 @@ import { LocalEventWatcher } from './machine-events.ts';
 import type { Engine } from './node.ts';
 import { SwarmEventWatcher } from './swarm-events.ts';
 
+type EventBody = SimEvent<SwarmTypes>['body'];
+
 /** Starts recording into the engine's event log. */
 export function recordEvents(engine: Engine): void {
   const { swarm, host } = engine;
@@ -19,7 +21,7 @@ export function recordEvents(engine: Engine): void {
   const machineWatch = new LocalEventWatcher(engine);
   const execWatch = new ExecEventWatcher(engine);
   let known: NodeMemory | undefined;
-  const poll = (kind: string): void => {
+  const poll = (body?: EventBody): void => {
     const memory = swarm.memoryOf(host);
     if (memory !== known) {
       known = memory;
@@ -27,14 +29,14 @@ export function recordEvents(engine: Engine): void {
       machineWatch.reset(memory);
     }
     swarmWatch.poll(memory);
-    if (!irrelevantKinds.test(kind)) machineWatch.poll();
+    if (body === undefined || !isIrrelevant(body)) machineWatch.poll(body && onlyContainerOf(body));
   };
-  poll('');
+  poll();
   watchHost(swarm, host, {
     onEvent: (body) => {
       if (body.kind === 'node.exec') execWatch.onStart(body.taskId, body.exec);
       execWatch.poll();
-      poll(body.kind);
+      poll(body);
     },
     onNote: (note) =>
       note.kind === 'container.exec-ended' ? execWatch.onEnd(note) : machineWatch.onNote(note),
@@ -59,14 +61,26 @@ export function pastEvents(engine: Engine): readonly EngineEvent[] {
  * Kinds of world events that cannot cause a local event. They are the vast majority, so skipping them saves
  * time.
  */
-const irrelevantKinds = /^(raft|manager\.|call$|gossip\.|request|overlay\.)/;
+const irrelevantKinds = /^(raft|manager\.|call$|gossip\.|request|overlay\.|agent\.heartbeat$|node\.saved$)/;
+
+function isIrrelevant(body: EventBody): boolean {
+  if (body.kind !== 'reply') return irrelevantKinds.test(body.kind);
+  const { method } = body.reply;
+  return body.route.length > 0 || method === 'dispatcher.heartbeat' || method === 'dispatcher.report';
+}
+
+/** The key of the only container that an event can change; undefined if it may change any. */
+function onlyContainerOf(body: EventBody): string | undefined {
+  const isOwn = body.kind === 'agent.retry' || (body.kind === 'agent.container' && body.what !== 'commands');
+  return isOwn ? body.taskId : undefined;
+}
 
 interface HostWatcher {
   /**
    * Called after every world event that involves the machine, and after every fault, which may affect any
    * machine.
    */
-  readonly onEvent: (body: SimEvent<SwarmTypes>['body']) => void;
+  readonly onEvent: (body: EventBody) => void;
   readonly onNote: (note: ImageNote | PruneNote | ExecEnd) => void;
 }
 

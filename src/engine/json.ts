@@ -53,13 +53,14 @@ export function encodeAs(type: Schema<unknown>, given: unknown): string {
       return `{${entries.map(([key, item]) => `${encodeString(key)}:${encodeAs(structure.element, item)}`).join(',')}}`;
     }
     case 'struct': {
-      let members = '';
+      // `join` gives a flat string, where `+=` would keep every piece in memory.
+      const members: string[] = [];
       for (const { json, presence, schema } of structure.members()) {
         const member: unknown = Reflect.get(value, json);
         if (presence === 'filled' && isEmpty(schema, member)) continue;
-        members += `${members === '' ? '' : ','}"${json}":${encodeAs(schema, member)}`;
+        members.push(`"${json}":${encodeAs(schema, member)}`);
       }
-      return `{${members}}`;
+      return `{${members.join(',')}}`;
     }
     default:
       return encodeJson(value);
@@ -91,8 +92,8 @@ function unicodeEscape(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
-/** Digits that may be too many for `JSON.parse` to read exactly. */
-const longNumber = /[0-9]{16}/;
+/** A number that may be too long for `JSON.parse` to read exactly. Digits inside an ID do not match. */
+const longNumber = /(?:^|[:,[\s])-?[0-9]{16}/;
 
 /**
  * Like `JSON.parse`, but integers beyond 2^53 become bigints.

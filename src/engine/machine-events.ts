@@ -82,7 +82,8 @@ export class LocalEventWatcher {
     for (const container of memory?.daemon.containers.values() ?? []) this.#track(container);
   }
 
-  poll(): void {
+  /** @param only the key of the only container that may have changed; a node may have thousands */
+  poll(only?: string): void {
     const memory = this.#memory;
     if (memory === undefined) return;
     const overlays = this.#overlays;
@@ -92,7 +93,8 @@ export class LocalEventWatcher {
     if (memory.volumeInfo.size !== this.#volumes.size) this.#pollVolumes(memory);
     if (memory.localNetworks.size !== this.#networks.size) this.#pollNetworks(memory);
     if (memory.agent !== this.#agent) this.#resetAgent(memory);
-    else this.#pollContainers(memory.daemon);
+    else if (only === undefined) this.#pollContainers(memory.daemon);
+    else this.#pollContainer(only, memory.daemon.containers.get(only));
     for (const [id, network] of overlays) if (!this.#overlays.has(id)) this.#emitNetwork('destroy', network);
   }
 
@@ -121,22 +123,24 @@ export class LocalEventWatcher {
   }
 
   #pollContainers({ containers }: AgentState): void {
-    for (const [key, container] of containers) {
-      const seen = this.#containers.get(key);
-      if (seen?.container === container) {
-        this.#emitChanges(seen);
-        continue;
-      }
-      if (seen !== undefined) this.#emitDestroy(seen);
-      const added = this.#track(container, 'created');
-      this.#emit('container', 'create', container.id, added.attributes);
-      this.#emitChanges(added);
+    for (const [key, container] of containers) this.#pollContainer(key, container);
+    if (this.#containers.size === containers.size) return;
+    for (const key of this.#containers.keys()) if (!containers.has(key)) this.#pollContainer(key, undefined);
+  }
+
+  /** @param container undefined if there is none with this key */
+  #pollContainer(key: string, container: Container | undefined): void {
+    const seen = this.#containers.get(key);
+    if (seen !== undefined && seen.container === container) {
+      this.#emitChanges(seen);
+      return;
     }
-    for (const [key, seen] of this.#containers) {
-      if (containers.get(key) === seen.container) continue;
-      this.#containers.delete(key);
-      this.#emitDestroy(seen);
-    }
+    if (container === undefined) this.#containers.delete(key);
+    if (seen !== undefined) this.#emitDestroy(seen);
+    if (container === undefined) return;
+    const added = this.#track(container, 'created');
+    this.#emit('container', 'create', container.id, added.attributes);
+    this.#emitChanges(added);
   }
 
   #track(container: Container, phase = container.phase): SeenContainer {

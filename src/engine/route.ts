@@ -41,6 +41,16 @@ export function typedJson<T>(type: Schema<T>, value: NoInfer<T>, status = 200): 
   return { status, type: 'application/json', body: `${encodeAs(type, value)}\n` };
 }
 
+/** Like `typedJson` for a list that may be long: each item is converted and encoded before the next. */
+export function typedJsonList<Item, T>(
+  type: Schema<T>,
+  items: readonly Item[],
+  convert: (item: Item) => NoInfer<T>,
+): Reply {
+  const encoded = items.map((item) => encodeAs(type, convert(item)));
+  return { status: 200, type: 'application/json', body: `[${encoded.join(',')}]\n` };
+}
+
 export function empty(status = 200): Reply {
   return { status, body: '' };
 }

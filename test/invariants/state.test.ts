@@ -7,8 +7,7 @@ import { managerDisk } from '../../src/invariants/state/manager-disk.ts';
 import { storeMatchesLog } from '../../src/invariants/state/store-matches-log.ts';
 import type { ControlChange } from '../../src/model/calls.ts';
 import { second } from '../../src/model/duration.ts';
-import { apply, snapshot } from '../../src/store/store.ts';
-import { tableIndex } from '../../src/store/tables.ts';
+import { apply, reader, snapshot } from '../../src/store/store.ts';
 import { Client } from '../cluster/client.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { breakEach, managerOf, write } from './tampering.ts';
@@ -53,7 +52,8 @@ breakEach(
       by: 'an index that loses tasks',
       tamper(swarm) {
         runTasks(swarm);
-        tableIndex(managerOf(swarm, 'manager1').store, 'task').byNode.clear();
+        const state = reader(managerOf(swarm, 'manager1').store);
+        for (const { id } of state.list('node')) Reflect.set(state.tasksOfNode(id), 'length', 0);
         write(swarm);
       },
     },

@@ -110,10 +110,7 @@ function replicatedProgress(
   const current = currentTasks(snapshot.tasks, ({ Slot = 0 }) => Number(Slot), snapshot.activeNodes);
   const bySlot = [...current].sort(([a], [b]) => a - b);
   const wasDone = progress.done && bySlot.every(([, task]) => task.Status.State === 'running');
-  const slots = [
-    ...progress.slots,
-    ...bySlot.map(([slot]) => slot).filter((s) => !progress.slots.includes(s)),
-  ];
+  const slots = [...new Set([...progress.slots, ...bySlot.map(([slot]) => slot)])];
   if (!wasDone && replicas <= maxTaskLines) {
     for (const [slot, task] of bySlot) {
       const shown = slots.indexOf(slot) + 1;

@@ -4,7 +4,6 @@ import { isDirty } from '../../manager/orchestrator/dirty.ts';
 import type { Network, Node, Service, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
 import { fullTaskName } from '../../model/task-name.ts';
-import { slice } from '../api/schema.ts';
 import { task as taskType } from '../api/task.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
@@ -17,7 +16,7 @@ import {
   valuesFor,
 } from '../filters.ts';
 import { type Engine, queryTables, requireManager } from '../node.ts';
-import { type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
+import { type Reply, type Route, type RouteCall, typedJson, typedJsonList } from '../route.ts';
 import { readerOf } from '../tables.ts';
 import { toTask } from '../wire/task.ts';
 import { findService, findTask } from './find.ts';
@@ -61,10 +60,7 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
     );
   });
   const networks = byId(tables.network);
-  return typedJson(
-    slice(taskType),
-    found.map((task) => toTask(task, networks, engine.epoch())),
-  );
+  return typedJsonList(taskType, found, (task) => toTask(task, networks, engine.epoch()));
 }
 
 /** Network attachments are listed only on request. */

@@ -13,8 +13,13 @@ import { toPort, toTaskSpec } from './service-spec.ts';
  * networks are omitted.
  */
 export function toTask(task: Task, networks: ReadonlyMap<string, Network>, epoch: number): api.Task {
+  // A spread would make a list of many tasks several times slower.
+  const { ID, Version, CreatedAt, UpdatedAt } = toMeta(task, epoch);
   return {
-    ...toMeta(task, epoch),
+    ID,
+    Version,
+    CreatedAt,
+    UpdatedAt,
     Labels: toMap(task.annotations.labels),
     Spec: toTaskSpec(task.spec),
     ServiceID: task.serviceId,
