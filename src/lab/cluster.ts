@@ -5,6 +5,7 @@ import { boolean, isRecord, list, mapOf, number, oneOf, options, parsed, text } 
 import { type ClusterShape, type MachineShape, registryHost } from '../cluster/shape.ts';
 import { parseGenericResources } from '../model/generic-resources.ts';
 import { makeLabels } from '../model/labels.ts';
+import { sizeLimits } from '../model/limits.ts';
 import { parseBytes } from '../model/size.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
 import { parseTopology } from './cluster-volume.ts';
@@ -105,9 +106,6 @@ function apiObject(what: string, value: unknown): void {
 /** The default source machine of requests. */
 export const clientName = 'client';
 
-/** The limit for managers and for workers. A larger number is almost certainly a typo. */
-const maxMachines = 10_000;
-
 /** @throws ScenarioFailure for an invalid cluster */
 export function clusterShape(request: ClusterRequest): ClusterShape {
   check('cluster', request);
@@ -116,9 +114,9 @@ export function clusterShape(request: ClusterRequest): ClusterShape {
     ['managers', managers],
     ['workers', workers],
   ] as const) {
-    if (!Number.isSafeInteger(count) || count < 0 || count > maxMachines) {
+    if (!Number.isSafeInteger(count) || count < 0 || count > sizeLimits[what]) {
       throw new ScenarioFailure(
-        `cluster.${what} must be a whole number from 0 to ${maxMachines}, not ${count}`,
+        `cluster.${what} must be a whole number from 0 to ${sizeLimits[what]}, not ${count}`,
       );
     }
   }

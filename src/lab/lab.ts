@@ -24,6 +24,7 @@ import type { Fault } from '../sim/fault.ts';
 import { Streams } from '../sim/random.ts';
 import { DockerClients } from './docker-clients.ts';
 import { type ImageScript, imageBehaviour } from './image.ts';
+import { checkFaultSize, checkNewMachine } from './limits.ts';
 import { type LinkOptions, linkSettings } from './link.ts';
 import type { LabListener } from './listener.ts';
 import { balancerConfig, LoadBalancer, type LoadBalancerOptions } from './load-balancer.ts';
@@ -305,7 +306,7 @@ export class Lab extends Inspector {
 
   /** Adds an external load balancer on its own machine. Send requests to `NAME:PORT`. */
   loadBalancer(name: string, options: LoadBalancerOptions): LoadBalancer {
-    this.#checkNewName(name);
+    checkNewMachine(this.#swarm, name);
     const config = balancerConfig(options);
     this.check(config.backends.map(({ host }) => host));
     this.#swarm.addLoadBalancer(name, config);
@@ -316,19 +317,9 @@ export class Lab extends Inspector {
 
   /** Adds a machine that is not in a swarm. Join it with `lab.at('worker9').swarm.join(...)`. */
   addMachine(name: string): void {
-    this.#checkNewName(name);
+    checkNewMachine(this.#swarm, name);
     this.#swarm.addMachine({ name, role: 'worker' });
     this.#swarm.advance(0);
-  }
-
-  #checkNewName(name: string): void {
-    if (!/^[a-z][a-z0-9-]*$/.test(name)) {
-      throw new ScenarioFailure(
-        `a machine's name is lower-case letters, digits and dashes, not ${JSON.stringify(name)}`,
-      );
-    }
-    if (this.#swarm.world.hostNames().includes(name))
-      throw new ScenarioFailure(`there is a machine ${name} already`);
   }
 
   /**
@@ -470,6 +461,7 @@ export class Lab extends Inspector {
   }
 
   #fault(fault: Fault): void {
+    checkFaultSize(fault);
     this.#swarm.fault(fault);
     this.#checkLimits();
   }

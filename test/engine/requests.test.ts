@@ -222,16 +222,18 @@ test('every request gets a response, and a rejected one changes nothing', () => 
 });
 
 test.each([
-  ['tasks', { Replicated: { Replicas: 10_001 } }],
+  ['tasks', { Replicated: { Replicas: 100_001 } }],
   ['as many as there are numbers', { Replicated: { Replicas: Number.MAX_SAFE_INTEGER } }],
-  ['runs of a job', { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 10_001 } }],
-  ['runs of a job at once', { ReplicatedJob: { MaxConcurrent: 10_001, TotalCompletions: 1 } }],
+  ['runs of a job', { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 100_001 } }],
+  ['runs of a job at once', { ReplicatedJob: { MaxConcurrent: 100_001, TotalCompletions: 1 } }],
 ])('a service beyond the task limit is rejected: too many %s', (_, Mode) => {
   const bench = EngineHarness.assembled(1, 1);
   const { status, text } = bench.send('manager1', 'POST', '/services/create', { ...plain, Mode });
   expect([status, text]).toEqual([
     400,
-    expect.stringMatching(/^\{"message":"swarmlab has room for 10000 tasks of a service, not for \d+"\}\n$/),
+    expect.stringMatching(
+      /^\{"message":"swarmlab simulates at most 100000 tasks per service, not \d+: use fewer replicas"\}\n$/,
+    ),
   ]);
   expect(bench.send('manager1', 'GET', '/services').text).toBe('[]\n');
 });

@@ -4,6 +4,7 @@
 import { emptyPlacement, emptyResources } from '../../model/defaults.ts';
 import { second } from '../../model/duration.ts';
 import type { Integer } from '../../model/integer.ts';
+import { sizeLimits } from '../../model/limits.ts';
 import type {
   EndpointSpec,
   NetworkAttachmentSpec,
@@ -336,9 +337,6 @@ function fromPort({ Name, Protocol, TargetPort, PublishedPort, PublishMode }: ap
   };
 }
 
-/** A real swarm would create slots until it ran out of memory; here that would end the whole simulation. */
-const maxTasks = 10_000;
-
 function fromMode(mode: api.ServiceMode): ServiceMode {
   const { Replicated, Global, ReplicatedJob, GlobalJob } = mode;
   const given = [Replicated, Global, ReplicatedJob, GlobalJob].filter((each) => each !== undefined);
@@ -354,8 +352,11 @@ function fromMode(mode: api.ServiceMode): ServiceMode {
 }
 
 function countOfTasks(count: Integer): number {
-  if (count > maxTasks) {
-    throw invalid(`swarmlab has room for ${maxTasks} tasks of a service, not for ${count}`);
+  const { tasksPerService } = sizeLimits;
+  if (count > tasksPerService) {
+    throw invalid(
+      `swarmlab simulates at most ${tasksPerService} tasks per service, not ${count}: use fewer replicas`,
+    );
   }
   return Number(count);
 }

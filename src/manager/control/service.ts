@@ -15,6 +15,7 @@ import {
   applyServiceUpdate,
 } from '../orchestrator/spec-transitions.ts';
 import type { ControlContext } from './control.ts';
+import { checkTaskLimit } from './task-limit.ts';
 import { expectVersion } from './version.ts';
 
 /** @returns the ID of the new service */
@@ -34,12 +35,14 @@ export function createService(
       `name conflicts with an existing object: service ${spec.name} already exists`,
     );
   }
-  return tx.create('service', {
+  const { id } = tx.create('service', {
     id: context.newId(),
     spec,
     specVersion: 0,
     ...(isJob(spec.mode) && { jobStatus: { iteration: 0, lastExecution: tx.now } }),
-  }).id;
+  });
+  checkTaskLimit(tx, undefined, spec);
+  return id;
 }
 
 type UpdateCall = Extract<ControlChange, { readonly method: 'service.update' }>;
@@ -71,6 +74,7 @@ export function updateService(tx: Transaction, call: UpdateCall): string {
     applyJobIteration(draft, tx.now);
   });
   checkIngressNeed(tx, updated.spec);
+  checkTaskLimit(tx, service.spec, updated.spec);
   expectVersion(service, version);
   return serviceId;
 }

@@ -2,11 +2,12 @@
 
 import { quoted } from '../../base/shell-words.ts';
 import type { ClusterRequest, MachineRequest } from '../../lab/cluster.ts';
+import { sizeLimits } from '../../model/limits.ts';
 import { withHeredoc } from '../plan/input.ts';
 import type { Plan } from '../plan/plan.ts';
 
 /** The limits of the flags. A cluster given as JSON may exceed them. */
-export const flagLimits = { managers: 100, workers: 9_900, cpus: 1_024 } as const;
+export const flagLimits = { managers: 100, workers: sizeLimits.workers, cpus: 1_024 } as const;
 
 /** Uses flags where they can express the cluster exactly, and JSON otherwise. */
 export function clusterLine({ cluster, fresh, seed }: Plan): string {

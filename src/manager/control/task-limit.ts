@@ -1,0 +1,29 @@
+// The limit on the tasks of a whole swarm. It belongs to the simulator: SwarmKit has none.
+
+import { CallFailure } from '../../model/failure.ts';
+import { sizeLimits } from '../../model/limits.ts';
+import type { ServiceSpec } from '../../model/spec.ts';
+import type { Reader } from '../../store/reader.ts';
+import { meetsConstraints } from '../orchestrator/placement.ts';
+
+/**
+ * Rejects a change that adds tasks beyond the limit. Any other is accepted, also in a swarm that new nodes have
+ * taken beyond it.
+ * @param reader the state with the change
+ * @param before undefined for a new service
+ */
+export function checkTaskLimit(reader: Reader, before: ServiceSpec | undefined, after: ServiceSpec): void {
+  if (desiredTasks(reader, after) <= (before === undefined ? 0 : desiredTasks(reader, before))) return;
+  const total = reader.list('service').reduce((sum, { spec }) => sum + desiredTasks(reader, spec), 0);
+  if (total <= sizeLimits.tasks) return;
+  throw new CallFailure(
+    'InvalidArgument',
+    `swarmlab simulates at most ${sizeLimits.tasks} tasks in a swarm, and service ${after.name} would make it ${total}: scale down or remove a service`,
+  );
+}
+
+function desiredTasks(reader: Reader, { mode, task }: ServiceSpec): number {
+  if (mode.kind === 'replicated') return mode.replicas;
+  if (mode.kind === 'replicated-job') return mode.totalCompletions;
+  return reader.list('node').filter((node) => meetsConstraints(task.placement.constraints, node)).length;
+}
