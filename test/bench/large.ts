@@ -49,13 +49,13 @@ export async function benchOverlay(): Promise<BenchRow[]> {
   return [growth('overlay: 47 to 470 workers, 700 to 7000 tasks', small, { workers: 470, tasks: 7_000 })];
 }
 
-const base: Size = { workers: 470, tasks: 7_000, services: 7 };
+const base: Size = { workers: 200, tasks: 2_100, services: 7 };
 
 /** One suite for each row of the growth table. */
 export const growthSuites = (
   [
-    ['nodes', '470 to 4700 workers', { workers: 4_700 }],
-    ['tasks', '7000 to 70000 tasks', { tasks: 70_000 }],
+    ['nodes', '200 to 2000 workers', { workers: 2_000 }],
+    ['tasks', '2100 to 21000 tasks', { tasks: 21_000 }],
     ['services', '7 to 70 services', { services: 70 }],
     ['time', 'a wait of 90 s to 900 s', { wait: '900s' }],
   ] as const
