@@ -60,16 +60,22 @@ async function checkFile(
   const original = join(dirname(file), 'en.md');
   const methods: string[] = [];
   let seedsToPlay = seeds;
+  let isTranslation = false;
   if (file !== original && languageFile.test(basename(file)) && existsSync(original)) {
     const difference = translationProblem(lesson, readLesson(original), original);
     if (difference !== undefined) return { problems: [...problems, difference], method: '' };
     methods.push('same commands as en.md');
+    isTranslation = true;
     if (allFiles.has(original)) seedsToPlay = seeds.slice(0, needsOwnRun(lesson) ? 1 : 0);
   }
   if (seedsToPlay.length > 0)
     methods.push(`${seedsToPlay.length} ${seedsToPlay.length === 1 ? 'seed' : 'seeds'}`);
+  // The warnings of a run are about numbers without a proof, and the proofs are in the original.
+  const played = (await playProblems(lesson, seedsToPlay)).filter(
+    ({ isWarning }) => !(isTranslation && isWarning),
+  );
   return {
-    problems: [...problems, ...(await playProblems(lesson, seedsToPlay))],
+    problems: [...problems, ...played],
     method: methods.join(', '),
   };
 }

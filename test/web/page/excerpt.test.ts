@@ -25,9 +25,9 @@ test('an expected row comes with the header of its own table', () => {
   });
 });
 
-test('short text is shown in full, and long text by its first line', () => {
-  expect(excerptOf('a\n\nb\n', []).lines.map(({ text }) => text)).toEqual(['a', 'b']);
-  expect(excerptOf(`Summary\n${'detail\n'.repeat(9)}`, []).lines).toEqual([
-    { text: 'Summary', isExpected: false },
-  ]);
+test('short text is shown in full, long text by its start, and an explanation by its summary', () => {
+  const shown = (output: string) => excerptOf(output, []).lines.map(({ text }) => text);
+  expect(shown('a\n\nb\n')).toEqual(['a', 'b']);
+  expect(shown([...'abcdefgh'].join('\n'))).toEqual([...'abcdef']);
+  expect(shown(`Summary\n${'  00:01.000  An event.\n'.repeat(9)}`)).toEqual(['Summary']);
 });

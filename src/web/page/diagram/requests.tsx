@@ -79,8 +79,8 @@ function takeLegs(
   const { trips, counts, counting } = to;
   if (speed > counted || prefersReducedMotion.peek()) {
     trips.value = noTrips;
-    if (at - counting.since > 1_000) {
-      counts.value = counting.ways;
+    if (isRestart || at - counting.since > 1_000) {
+      counts.value = isRestart ? noCounts : counting.ways;
       to.counting = { since: at, ways: noCounts };
     }
     if (legs.length > 0) to.counting = { ...to.counting, ways: countAll(legs, to.counting.ways) };
@@ -263,7 +263,8 @@ function CountedWay({
       />
       {(leg.from.machine === '' || lost > 0) && (
         <text class={`count ${lost > 0 ? 'lost' : ''}`} x={x} y={y + 4}>
-          {lost > 0 ? texts.value.lostOf(lost, all) : all}
+          {/* A request may have been sent before this count began. */}
+          {lost > 0 ? texts.value.lostOf(lost, Math.max(lost, all)) : all}
         </text>
       )}
     </g>

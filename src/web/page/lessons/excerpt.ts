@@ -1,6 +1,7 @@
 // Picks the part of a command's output that the narrow lesson panel shows without a click.
 
 import { matchesOutput, type SourceLine } from '../../../lessons/lesson.ts';
+import { momentsIn } from '../../../lessons/moments.ts';
 
 export interface Excerpt {
   /** Lines to wrap. `isExpected` marks those that the lesson names. */
@@ -29,9 +30,7 @@ export function excerptOf(output: string, expected: readonly SourceLine[]): Exce
     return isShown
       ? [
           {
-            text: shortenIds(text)
-              .trim()
-              .replace(/\s{2,}/g, '  '),
+            text: squeezed(text),
             isExpected,
           },
         ]
@@ -46,9 +45,10 @@ export function excerptOf(output: string, expected: readonly SourceLine[]): Exce
         )
       : [],
   );
+  if (tableHeader.test(all[0]?.text ?? '')) return { lines: [], tables: tables.join('\n') };
   // An explanation starts with its summary.
-  if (!tableHeader.test(all[0]?.text ?? '')) return { lines: all.slice(0, 1), full };
-  return { lines: [], tables: tables.join('\n') };
+  const start = all.slice(0, momentsIn(full).length > 0 ? 1 : maxLines);
+  return { lines: start.map((line) => ({ ...line, text: squeezed(line.text) })), full };
 }
 
 /** The lines between a table's header and the next one. */
@@ -73,6 +73,12 @@ function compactTable(header: string, rows: readonly string[]): string[] {
       .join('  ')
       .trimEnd(),
   );
+}
+
+function squeezed(line: string): string {
+  return shortenIds(line)
+    .trim()
+    .replace(/\s{2,}/g, '  ');
 }
 
 /** The IDs of nodes, services and containers have 12, 25 or 64 characters. */

@@ -58,12 +58,16 @@ export function Verdict({ view: { state }, section }: StepProps): JSX.Element {
     <div class={`box grade ${grade.isCorrect === false ? 'wrong' : ''}`}>
       <b>{grade.isCorrect === undefined ? w.stepDone : grade.isCorrect ? w.correct : w.incorrect}</b>
       <p>
-        {w.outcome}
+        <span class="note">{w.outcome}</span>
+        <br />
         <InlineText content={content} />
       </p>
     </div>
   );
 }
+
+/** The kind of cause that ends some lines of `lab explain`, such as `[fault]`. */
+const causeTag = / \[\p{L}+\]$/u;
 
 /** The events that prove the answer. Each links to its moment. */
 export function Proof({ grade: { moments, at } }: { readonly grade: Grade }): JSX.Element {
@@ -72,7 +76,7 @@ export function Proof({ grade: { moments, at } }: { readonly grade: Grade }): JS
     <div class="proof">
       {now.value === Math.min(at, end.value) ? (
         <p>
-          {w.proof(moment(at, 3))} <b>{moments.at(-1)?.text}</b>
+          {w.proof(moment(at, 3))} <b>{moments.at(-1)?.text.replace(causeTag, '')}</b>
         </p>
       ) : (
         <button type="button" class="button second" onClick={() => seek(at)}>

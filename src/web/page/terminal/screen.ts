@@ -167,7 +167,9 @@ export class Screen {
       // The command may be written after its marker.
       const line = this.terminal.buffer.active.getLine(marker.line)?.translateToString(true) ?? '';
       const column = cellsOf(line) + 2;
-      label.style.left = `${column * 100}%`;
+      // The decoration's own width is rounded to whole pixels.
+      const cellWidth = (this.box.querySelector('.xterm-screen')?.clientWidth ?? 0) / this.terminal.cols;
+      label.style.left = `${column * cellWidth}px`;
       label.hidden = column + cellsOf(label.textContent ?? '') > this.visibleColumns;
     });
   }
