@@ -114,7 +114,7 @@ export function answerLookUp(
 }
 
 /** Scripted content takes precedence over a pushed image. */
-function digestOf(state: RegistryState, image: string, { content }: ImageBehaviour): string {
+export function digestOf(state: RegistryState, image: string, { content }: ImageBehaviour): string {
   return (
     (content === undefined ? findPushed(state, image)?.digest : undefined) ?? imageDigest(image, content)
   );

@@ -21,8 +21,8 @@ export const explainCommand: LabCommand = {
   name: 'explain',
   usage: 'SUBJECT...',
   short: 'Explain a state, back to the command, fault or image behaviour that caused it',
-  long: `A subject is a task (web.3), a node, a service, leader, election, election 2, last, request (the last one that failed), or
-\`placement web.3\`.
+  long: `A subject is a task (web.3), a node, a service, a network, a config, a secret, leader, election, election 2, last, request (the
+last one that failed), \`request route\`, \`history web.3\` or \`placement web.3\`.
 
 The rule at the end is described in full in docs/rules/, in a checkout of swarmlab or in node_modules/swarmlab/.`,
   arity: atLeast(1),

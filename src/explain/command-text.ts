@@ -30,7 +30,9 @@ export function describeCommand(record: RunRecord, { at, body, to, seq }: Event)
       return ['client', msg('clientClosesLogs', to)];
     case 'requests.start': {
       const { count, target } = body;
-      return ['client', msg('clientSendsRequests', to, count === 1, addressOf(target))];
+      return record.world.configOf(to).role === 'client'
+        ? ['client', msg('externalClientSends', count === 1, addressOf(target))]
+        : ['client', msg('clientSendsRequests', to, count === 1, addressOf(target))];
     }
     default: {
       const equivalent = commandText(record, body, seq);

@@ -1,5 +1,6 @@
 // What the commands and health checks of containers contribute to an explanation.
 
+import { quoted } from '../base/shell-words.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { RunRecord } from './record.ts';
@@ -14,7 +15,7 @@ export function commandOutcome(record: RunRecord, seq: number): Message | undefi
   )?.note;
   if (note?.kind !== 'container.command-ended') return undefined;
   const { container, role, command, exitCode } = note;
-  const words = command.map((word) => (command.length > 1 && /[\s;|&]/.test(word) ? `'${word}'` : word));
+  const words = command.length > 1 ? command.map(quoted) : command;
   const line = words.join(' ').replace(/\s+/g, ' ');
   const shown = line.length > maxCommandLength ? `${line.slice(0, maxCommandLength)}...` : line;
   const task = record.taskNameOf(container);

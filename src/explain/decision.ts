@@ -186,7 +186,7 @@ function levelsOf(scheduler: SchedulerState, task: Task, chosenId: string): read
 }
 
 /** Returns a function that reads the preference's label from a node. A missing label counts as empty. */
-function branchOf(descriptor: string): ((node: Node) => string) | undefined {
+export function branchOf(descriptor: string): ((node: Node) => string) | undefined {
   const nodeLabel = afterPrefix(descriptor, nodeLabelPrefix);
   if (nodeLabel !== undefined) return ({ spec }) => lookupLabel(spec.labels, nodeLabel) ?? '';
   const engineLabel = afterPrefix(descriptor, engineLabelPrefix);
@@ -194,7 +194,7 @@ function branchOf(descriptor: string): ((node: Node) => string) | undefined {
   return ({ description }) => lookupLabel(description?.engineLabels ?? [], engineLabel) ?? '';
 }
 
-function valueText(value: string): Text {
+export function valueText(value: string): Text {
   return value === '' ? msg('noLabelValue') : value;
 }
 

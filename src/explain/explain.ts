@@ -10,6 +10,7 @@ import { withUnsimulatedCommands } from './container-commands.ts';
 import { type Diagnosis, localize } from './diagnosis.ts';
 import { electionCount, explainElection, explainLeader } from './election.ts';
 import { chainOf, compareStrings, type Explanation } from './explanation.ts';
+import { explainHistory } from './forgotten-tasks.ts';
 import { changeLink, rootLink } from './links.ts';
 import { explainMessage, isMessageKind } from './message.ts';
 import { explainNode } from './node.ts';
@@ -18,7 +19,8 @@ import { explainWhere, explainWhyNot } from './placement-queries.ts';
 import { RunRecord } from './record.ts';
 import type { ReplayableRun } from './replay.ts';
 import { explainRequest } from './request.ts';
-import { explainRequestRoute } from './request-route.ts';
+import { explainLastRoute, explainRequestRoute } from './request-route.ts';
+import { explainResource } from './resources.ts';
 import { pageOf } from './rule-page.ts';
 import { explainRemoved, explainService } from './service.ts';
 import { explainTask, findTask } from './task.ts';
@@ -26,8 +28,9 @@ import type { TypedCommand } from './typed-commands.ts';
 
 /**
  * Explains a subject of a run. The subjects are:
- * - a task (`web.3`, or its ID), a node (`worker1`) or a service (`web`);
+ * - a task (`web.3`, or its ID), a node (`worker1`), a service (`web`), a network, a config or a secret;
  * - `election`, `election 2`, `leader`, `last` (the last change), or `request` (the last one that failed);
+ * - `request route`: the way that the last request took; `history web.3`: how many tasks of a slot are listed;
  * - `placement web.3`: why a task is on its node, or on none;
  * - `why-not worker2 for web.3`: why it is not on another node;
  * - for a global service, `placement agent` (which nodes have tasks) and `why-not worker2 for agent`;
@@ -111,6 +114,9 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
   if (subject === 'leader') return explainLeader(record);
   if (subject === 'last') return explainLast(record);
   if (subject === 'request') return explainRequest(record);
+  if (subject === 'request route') return explainLastRoute(record);
+  const [, slot] = /^history (.+)$/.exec(subject) ?? [];
+  if (slot !== undefined) return explainHistory(record, slot);
   const [, requestKey] = /^request (\S+\/\d+)$/.exec(subject) ?? [];
   if (requestKey !== undefined) return explainRequestRoute(record, requestKey);
   const [, kind = '', sent, to = ''] = /^message (\S+) (\d+) (\S+)$/.exec(subject) ?? [];
@@ -125,7 +131,11 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
   if (record.world.hostNames().includes(subject)) return explainNode(record, subject);
   const service = record.state()?.findByName('service', subject);
   if (service !== undefined) return explainService(record, service);
-  return explainTask(record, findTask(record, subject)) ?? explainRemoved(record, subject);
+  return (
+    explainTask(record, findTask(record, subject)) ??
+    explainResource(record, subject) ??
+    explainRemoved(record, subject)
+  );
 }
 
 /** Explains the last committed change that has a description. */

@@ -13,6 +13,11 @@ import type { Facts, Root } from './explanation.ts';
 import { duration, list, quote } from './phrases.ts';
 import type { Change, Event, Note, RunRecord } from './record.ts';
 
+/** A link at the time of a change or an event. */
+export function linkAt({ at, seq }: Pick<Event, 'at' | 'seq'>, actor: string, sentence: Message): Step {
+  return { at, actor, sentence, facts: {}, event: seq };
+}
+
 /** The link for a command, a fault or a timer. */
 export function rootLink(record: RunRecord, event: Event): Step {
   const { at, seq, to } = event;
@@ -28,9 +33,10 @@ export function rootLink(record: RunRecord, event: Event): Step {
   if (event.kind === 'fault') {
     const { body: fault } = event;
     const actor = 'host' in fault ? fault.host : 'network';
-    if (fault.kind === 'add') return link('fault', actor, msg('hostAdded', actor));
-    if (fault.kind === 'configure') return link('fault', actor, msg('imagesReconfigured', actor));
-    if (fault.kind === 'write-files') return link('fault', actor, msg('swarmFolderChanged', actor));
+    if (fault.kind === 'add') return link('command', actor, msg('hostAdded', actor));
+    if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
+    if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
+    if (isMaintenance(fault)) return link('command', actor, msg('sentence', faultSummary(fault)));
     return link('fault', actor, msg('injectedFault', faultSummary(fault)));
   }
   if (event.kind === 'command') {
@@ -53,6 +59,12 @@ export function rootLink(record: RunRecord, event: Event): Step {
   }
   const [actor, sentence] = timerText(event);
   return link(undefined, actor, sentence);
+}
+
+/** Whether a change to a machine is a repair or ordinary administration, which the world also records as faults. */
+function isMaintenance(fault: Fault): boolean {
+  if (fault.kind === 'stop') return fault.exited === true;
+  return ['restart', 'resume', 'mend', 'heal', 'open', 'firewall'].includes(fault.kind);
 }
 
 /** What a container's image does at one of its timers; undefined for a health check that the image passes. */
@@ -124,7 +136,11 @@ function changeText(record: RunRecord, change: Change): Statement | undefined {
       if (event.action === 'remove') return ['manager', msg('nodeRemovedBy', host, nodeName(event.before))];
       const { after } = event;
       const name = record.nodeName(event.id);
-      if (event.action === 'create') return ['manager', msg('nodeAdmitted', host, name)];
+      if (event.action === 'create')
+        return [
+          'manager',
+          msg(hasOldEntry(record, change) ? 'nodeAdmittedAgain' : 'nodeAdmitted', host, name),
+        ];
       const { before } = event;
       if (before.status.state !== after.status.state) {
         return ['dispatcher', msg('nodeMarked', name, msg('state', after.status.state))];
@@ -150,6 +166,19 @@ function changeText(record: RunRecord, change: Change): Statement | undefined {
     default:
       return undefined;
   }
+}
+
+/** Whether a node that joins has the name of one that is still listed. */
+function hasOldEntry(record: RunRecord, { event: { id }, seq }: Change): boolean {
+  return record
+    .changesOf('node')
+    .some(
+      ({ event }) =>
+        event.action === 'create' &&
+        event.id !== id &&
+        record.nodeName(event.id) === record.nodeName(id) &&
+        record.nodeBefore(event.id, seq) !== undefined,
+    );
 }
 
 function taskText(

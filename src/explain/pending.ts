@@ -193,6 +193,27 @@ function findBlockers(
     );
 }
 
+/** Nodes by the reason why they take no tasks, like `worker1 (down); worker2 and worker3 (paused)`. */
+function unavailableText(
+  record: RunRecord,
+  { store }: SchedulerView,
+  nodes: readonly NodeVerdict[],
+): Message {
+  const groups = new Map<string, string[]>();
+  for (const { nodeId } of nodes) {
+    const node = store.get('node', nodeId);
+    const inactive = node?.spec.availability === 'pause' ? 'paused' : 'drained';
+    const reason = node?.status.state === 'ready' ? inactive : (node?.status.state ?? 'unknown');
+    groups.set(reason, [...(groups.get(reason) ?? []), record.nodeName(nodeId)]);
+  }
+  return msg(
+    'semicolonSeparated',
+    [...groups].map(([reason, names]) =>
+      msg('withDetail', list(names.sort(compareStrings), 3), msg('state', reason)),
+    ),
+  );
+}
+
 function describeBlocker(
   record: RunRecord,
   view: SchedulerView,
@@ -204,10 +225,7 @@ function describeBlocker(
   const facts = { nodes: rejecting.length };
   switch (filter) {
     case 'ready':
-      return {
-        sentence: msg('nodesSkipped', names),
-        facts,
-      };
+      return { sentence: msg('nodesSkipped', unavailableText(record, view, rejecting)), facts };
     case 'constraints': {
       const [constraint = ''] = task.spec.placement.constraints;
       const all = task.spec.placement.constraints.length;

@@ -32,11 +32,13 @@ export function rootBefore(record: RunRecord, seq: number): Event {
 /** The managers that voted for the winner, starting with the winner itself. */
 export function votersFor(record: RunRecord, { host, term, seq }: RaftNote): readonly string[] {
   const voters = new Set([host]);
+  // A restored backup repeats terms, so only the votes of this campaign count.
+  const start = rootBefore(record, seq).seq;
   for (const event of record.events) {
     if (event.kind !== 'message' || event.to !== host || event.body.kind !== 'raft') continue;
     const { message } = event.body;
     if (message.kind !== 'vote-response' || message.term !== term || !message.granted) continue;
-    if (!record.isBefore(seq, event.seq)) voters.add(event.from);
+    if (record.isBefore(start, event.seq) && !record.isBefore(seq, event.seq)) voters.add(event.from);
   }
   return [...voters];
 }

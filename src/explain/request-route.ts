@@ -49,6 +49,16 @@ export function explainRequestRoute(record: RunRecord, request: string): Diagnos
   };
 }
 
+/** The route of the last request that got a response or was refused; undefined if there is none. */
+export function explainLastRoute(record: RunRecord): Diagnosis | undefined {
+  for (const { note, seq } of record.notes.toReversed()) {
+    if (note.kind !== 'request.ended') continue;
+    const { body, to } = record.eventOf(seq);
+    if (isTraffic(body)) return explainRequestRoute(record, keyOf(body, to));
+  }
+  return undefined;
+}
+
 function isTraffic(body: Event['body']): body is TrafficMessage {
   return (
     'kind' in body &&

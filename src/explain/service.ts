@@ -11,6 +11,7 @@ import { changeService, runsMoreSlots, verifiedAdvice } from './advice.ts';
 import { currentOutage, isContainerRunning } from './availability.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
+import { circumstancesOf } from './circumstances.ts';
 import { explainDependency } from './dependencies.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { explainLeader } from './election.ts';
@@ -20,6 +21,7 @@ import { explainGlobalService } from './global-service.ts';
 import { explainJob } from './job.ts';
 import { explainUnreachable } from './network-faults.ts';
 import { fitLine, list, quantity, repeats } from './phrases.ts';
+import { explainPinnedDigest } from './pinned-digest.ts';
 import { type Change, type RunRecord, stateOf } from './record.ts';
 import { isSameSlot } from './slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from './slot-history.ts';
@@ -76,9 +78,15 @@ export function explainService(record: RunRecord, service: Service): Diagnosis {
   return (
     explainCrashLoops(record, name, summary, running) ??
     explainUnreachable(record, service, summary) ??
+    (isUpToDate(service) ? explainPinnedDigest(record, service, summary, running) : undefined) ??
     update() ??
-    explainConverged(record, service, summary)
+    explainConverged(record, service, summary, running)
   );
+}
+
+/** Whether the last update, if there was one, has completed. */
+function isUpToDate({ updateStatus }: Service): boolean {
+  return updateStatus === undefined || updateStatus.state === 'completed';
 }
 
 /** Why tasks are not running, as a clause whose verb agrees with their number. */
@@ -200,7 +208,12 @@ function explainNotCreatedYet(
 export const convergedRule = 'R-O37';
 
 /** The service has converged. */
-function explainConverged(record: RunRecord, service: Service, summary: Message): Diagnosis {
+function explainConverged(
+  record: RunRecord,
+  service: Service,
+  summary: Message,
+  running: readonly Task[],
+): Diagnosis {
   const ofService = ({ event }: Change<'task'>) =>
     (event.action === 'remove' ? event.before : event.after).serviceId === service.id;
   const change: Change | undefined =
@@ -209,7 +222,10 @@ function explainConverged(record: RunRecord, service: Service, summary: Message)
   return {
     subject: service.spec.name,
     line: msg('converged', summary),
-    chain: chainOf(change === undefined ? [] : causesOf(record, change)),
+    chain: chainOf([
+      ...(change === undefined ? [] : causesOf(record, change)),
+      ...circumstancesOf(record, running),
+    ]),
     rule: {
       text: msg('ruleReconcile'),
       tag: 'docs',

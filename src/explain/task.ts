@@ -13,6 +13,7 @@ import { explainDependency } from './dependencies.ts';
 import type { Diagnosis, Step } from './diagnosis.ts';
 import { lastDisruption } from './disruptions.ts';
 import { chainOf } from './explanation.ts';
+import { explainLostTask } from './forgotten-tasks.ts';
 import { explainPendingTask } from './pending.ts';
 import { duration, fitLine, quote, repeats } from './phrases.ts';
 import { explainPlaced } from './placement.ts';
@@ -27,6 +28,9 @@ import {
 } from './slot-history.ts';
 import { explainNew } from './unallocated.ts';
 import { explainUnattached } from './unattached.ts';
+
+/** `docker service ps` prints this much of an ID. */
+const shortIdLength = 12;
 
 /** The task as of this change. */
 function taskOf({ event }: Change<'task'>): Task {
@@ -44,7 +48,7 @@ export function findTask(record: RunRecord, subject: string): readonly Change<'t
     ({ event }) => event.action === 'create' && record.taskName(event.after) === subject,
   );
   const found =
-    changes.findLast(({ event }) => event.id === subject) ??
+    changes.findLast(({ event }) => event.id === subject || event.id.slice(0, shortIdLength) === subject) ??
     named.findLast(({ event }) => isWantedTask(state?.get('task', event.id))) ??
     named.at(-1);
   return found === undefined ? [] : changes.filter(({ event }) => event.id === found.event.id);
@@ -60,6 +64,7 @@ export function explainTask(record: RunRecord, changes: readonly Change<'task'>[
   // Prefer the store: a change that a leader proposed but never applied is missing from the record.
   const task = record.state()?.get('task', last.event.id) ?? taskOf(last);
   return (
+    (last.event.action === 'remove' ? undefined : explainLostTask(record, task, last.seq)) ??
     explainDuplicateContainers(record, task) ??
     explainRemovedSlot(record, task) ??
     explainByState(record, task, changes, last)

@@ -328,6 +328,7 @@ function explainStopped(
     chain: chainOf([
       ...startLinks(record, progress).slice(0, 1),
       ...(deciding === undefined ? [] : causesOf(record, deciding)),
+      ...headStartLinks(record, progress),
       updaterLink(
         at,
         event,
@@ -344,6 +345,23 @@ function explainStopped(
     next: nextOf(service, paused),
     ...(advice !== undefined && { youCan: advice }),
   };
+}
+
+/** How far the update had come before the first failure, if that is beyond its first batch. */
+function headStartLinks(
+  record: RunRecord,
+  { seen: { update }, crashes, slots }: UpdateProgress,
+): readonly Step[] {
+  const created = record
+    .changesOf('task')
+    .filter(
+      ({ event, index }) =>
+        event.action === 'create' && update.made.has(event.id) && index < (crashes[0]?.index ?? 0),
+    );
+  const last = created.at(-1);
+  return last === undefined || created.length <= (update.config.parallelism || slots)
+    ? []
+    : [updaterLink(last.at, last.seq, msg('replacedBeforeFailure', created.length, slots), { slots })];
 }
 
 function nextOf({ updateStatus }: Service, paused: boolean): Message {

@@ -10,8 +10,8 @@ import type { RunRecord } from '../../src/explain/record.ts';
 /** Common English words, which reveal a sentence that was left untranslated. */
 const englishWords =
   /\b(the|of|is|are|was|has|have|had|and|or|to|in|on|it|its|for|with|not|no|than|that|which)\b/i;
-/** Service names in tests that are also ordinary words in sentences. */
-const ordinary = new Set(['job', 'other', 'old', 'free']);
+/** Service and machine names in tests that are also ordinary words in sentences. */
+const ordinary = new Set(['job', 'other', 'old', 'free', 'client', 'registry']);
 /** Text that is not translated: quotations and command lines. */
 const kept = [/“[^”]*”|"[^"]*"/g, /\b(docker|lab) [^。，]*/g];
 

@@ -196,8 +196,8 @@ test('E4: a node that returns stays empty, because nothing is left to place', ()
   );
   expect(explanation.line).toBe('worker1 is ready and stays empty: all 6 web tasks run elsewhere.');
   expect(explanation.chain[0]).toMatchObject({
-    root: 'fault',
-    sentence: 'worker1 comes up again: an injected fault.',
+    root: 'command',
+    sentence: 'worker1 comes up again.',
   });
   const compares = linkOf(
     explanation,
@@ -384,7 +384,7 @@ test('E8: a partitioned manager returns with a higher term, and the leader steps
     expect(timer).toBeLessThanOrEqual(19);
   }
   expect(sentences(explanation)).toContain('The network cuts off manager5: an injected fault.');
-  expect(sentences(explanation)).toContain('The network is healed: an injected fault.');
+  expect(sentences(explanation)).toContain('The network is healed.');
   expect(sentences(explanation)).toContain(
     `manager1 steps down in term 2: a message from manager5 has term ${up}.`,
   );

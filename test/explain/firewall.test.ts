@@ -95,7 +95,7 @@ test('reopening the port brings a higher term and causes an election', () => {
   expect(since?.what).toBe('the port opening');
   const sentences = chain.map(({ sentence }) => sentence);
   expect(sentences).toContain('The firewall of manager3 closes 2377/tcp: an injected fault.');
-  expect(sentences).toContain('The firewall of manager3 opens 2377/tcp: an injected fault.');
+  expect(sentences).toContain('The firewall of manager3 opens 2377/tcp.');
 });
 
 test('no leader: a manager with a closed port does not count as reachable', () => {

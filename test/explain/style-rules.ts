@@ -34,8 +34,8 @@ function textViolations(record: RunRecord, explanation: Explanation): string[] {
       if (!isReal(record, explanation, quote)) faults.push(`nobody said ${JSON.stringify(quote)}`);
     }
   }
-  for (const { actor, sentence, root } of chain) {
-    if (root === 'fault') continue;
+  for (const { actor, sentence, root, event } of chain) {
+    if (root !== undefined && record.eventOf(event).kind === 'fault') continue;
     const begins = sentence.replace(/^The /, '').toLowerCase().startsWith(actor.toLowerCase());
     if (!begins) faults.push(`the actor ${actor} does not begin: ${sentence}`);
   }
@@ -67,7 +67,7 @@ function chainViolations(record: RunRecord, { chain, nodes, subject }: Explanati
       if (!/ image /.test(sentence)) faults.push(`no image is named: ${sentence}`);
     } else if (root === 'timer') {
       faults.push(`a timer is no root: ${sentence}`);
-    } else if (root !== undefined && root !== event.kind) {
+    } else if (root !== undefined && root !== event.kind && event.kind !== 'fault') {
       faults.push(`the root is a ${event.kind}, not a ${root}: ${sentence}`);
     }
   });

@@ -92,4 +92,8 @@ export const causes = {
   theResume: () => 'the resume',
   theRepair: () => 'the network repair',
   theOpening: () => 'the port opening',
+  externalClientSends: (isSingle: boolean, target: string) =>
+    `The client outside the swarm sends ${isSingle ? 'a request' : 'requests'} to ${target}.`,
+  nodeAdmittedAgain: (manager: string, node: string) =>
+    `The manager ${manager} admits ${node} as a new node, and keeps its old entry.`,
 };

@@ -39,7 +39,7 @@ export const network = {
     `${task} on ${host} responds, although ${entry} received the request.`,
   ruleRoutingMesh: () =>
     'The routing mesh accepts requests at a published port on every node, and balances them over the tasks.',
-  nextRequestElsewhere: () => 'The next request to this machine goes to another task.',
+  nextRequestElsewhere: () => 'The next request to this machine goes to the next task in turn.',
   requestAccepted: (host: string, port: number) => `${host} accepts the request on port ${port}.`,
   requestForwarded: (from: string, task: string, to: string) => `${from} forwards it to ${task} on ${to}.`,
   requestRefusedBy: (host: string) => `${host} refuses it.`,
@@ -60,4 +60,11 @@ export const network = {
   shareNoNetwork: () => 'the two services share no network',
   wouldSucceedNow: (outcome: string) => `${outcome}; it would succeed now.`,
   wouldFailAgain: (outcome: string) => `${outcome}, and would fail again.`,
+  networkUnused: (network: string) => `${network} is set up on no node: no container uses it.`,
+  networkSetUpOn: (network: string, nodes: string, isIngress: boolean) =>
+    `${network} is set up on ${nodes}, ${isIngress ? 'for the routing mesh' : 'where containers use it'}.`,
+  networkSetUpFor: (node: string, network: string, task: string) =>
+    `The agent of ${node} has set up ${network}, because ${task} needs it.`,
+  ruleNetworkOnDemand: () =>
+    'A node has an overlay network only while a container there uses it. Every node has the ingress network.',
 };

@@ -52,7 +52,7 @@ export const scheduler = {
   blockerPlugin: () => 'a missing plugin',
   blockerPlatform: () => 'an unsupported platform',
   blockerVolume: () => 'no suitable cluster volume',
-  nodesSkipped: (nodes: string) => `The scheduler skips ${nodes}: not ready, or not active.`,
+  nodesSkipped: (nodes: string) => `The scheduler skips ${nodes}.`,
   constraintsNotMet: (constraints: string, nodes: string) =>
     `The scheduler finds ${constraints} not met by ${nodes}.`,
   oneConstraint: (expression: string) => `constraint ${expression}`,
@@ -98,4 +98,7 @@ export const scheduler = {
     "Filters apply first. Tasks are then spread evenly over the label's values, and nodes are ranked within each.",
   ruleRanking: () =>
     'Filters apply first. Nodes are then ranked by recent failures, by tasks of the service, and by total tasks.',
+  spreadResult: (label: string, counts: string) =>
+    `The scheduler has spread the tasks over ${label}: ${counts}.`,
+  tasksWithValue: (tasks: number, value: string) => `${tasks} with ${value}`,
 };

@@ -76,4 +76,24 @@ export const services = {
   duplicateSlot: (service: string, tasks: string, slot: string) =>
     `${service} runs ${tasks}, because ${slot} runs twice and nothing removes the extra task.`,
   ruleDuplicateSlot: () => 'The next update reduces a slot with several running tasks to one.',
+  lastTaskStopped: (node: string, task: string, service: string) =>
+    `The agent of ${node} has stopped the old ${task}: no task of ${service} runs.`,
+  otherLocalVolume: (node: string, task: string, volume: string, previous: string) =>
+    `The agent of ${node} gives ${task} its own volume ${volume}: the old data stays on ${previous}.`,
+  tagHasMoved: (image: string) => `with a pinned digest that ${image} no longer points to`,
+  digestPinned: (service: string, digest: string) =>
+    `The control API stores the image of ${service} with the digest ${digest}.`,
+  createdWithPin: (task: string, pinned: string, current: string) =>
+    `The orchestrator creates ${task} with the pinned digest ${pinned}, although the tag points to ${current}.`,
+  keepsPin: (pinned: string, current: string) =>
+    `The orchestrator keeps the pinned digest ${pinned}, although the tag points to ${current}.`,
+  untilImageNamed: () =>
+    'Nothing, until an update names the image again: the swarm does not watch the registry.',
+  resolveTagAgain: () => 'Look up the tag again',
+  fileUnchanged: (name: string, time: string, tasks: string) =>
+    `${name} has had the same content since ${time}, and is mounted in ${tasks}.`,
+  fileStored: (name: string) => `The control API stores a copy of the content as ${name}.`,
+  runsWithFile: (node: string, task: string, name: string, time: string) =>
+    `The agent of ${node} runs ${task} with ${name} as it was stored at ${time}.`,
+  contentNeverChanges: () => 'Nothing: the content of a config or secret cannot change.',
 };

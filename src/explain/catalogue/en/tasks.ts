@@ -57,4 +57,15 @@ export const tasks = {
     'A slot may have two containers during a partition: guard unique work in the data store.',
   stopsOnReconnect: (node: string, task: string) =>
     `When it reconnects, the agent of ${node} gets assignments without ${task} and stops it.`,
+  historyLength: (slot: string, tasks: string, listed: number) =>
+    `${slot} has had ${tasks}, and its history lists ${listed}.`,
+  historyTrimmed: (slot: string, left: number) =>
+    `The task reaper deletes an old task of ${slot}, which leaves ${left}.`,
+  ruleHistory: () => 'The history limit, 5 by default, applies to each slot and includes the current task.',
+  taskLost: (task: string, isRunning: boolean) =>
+    `${task} is not in the state that the managers have now${isRunning ? ', but its container still runs' : ''}.`,
+  stopsUnlistedTask: (node: string, task: string) =>
+    `The agent of ${node} gets a list of tasks without ${task}, and stops its container.`,
+  ruleCompleteList: () =>
+    'When an agent reconnects, it gets the complete list of its tasks and stops all others.',
 };

@@ -70,4 +70,6 @@ export const updates = {
     'Nothing, until you change the service: tasks that were updated stay as they are.',
   rollbackOver: () => 'Nothing: the rollback is over.',
   rollbackContinues: () => 'The updater returns every slot to the previous spec.',
+  replacedBeforeFailure: (replaced: number, slots: number) =>
+    `The updater has reached ${replaced} of ${slots} slots before the first failure.`,
 };

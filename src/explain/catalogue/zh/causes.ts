@@ -79,4 +79,7 @@ export const causes: typeof english = {
   theResume: () => '恢复运行',
   theRepair: () => '网络恢复',
   theOpening: () => '端口开放',
+  externalClientSends: (isSingle, target) =>
+    zh`集群外的客户端向 ${target} 发送${isSingle ? '一个' : ''}请求。`,
+  nodeAdmittedAgain: (manager, node) => zh`管理节点 ${manager} 把 ${node} 作为新节点接纳，旧的记录仍然保留。`,
 };

@@ -32,7 +32,7 @@ export const network: typeof english = {
   servedLocally: (task, host) => zh`${task} 作出响应：它就在收到请求的 ${host} 上运行。`,
   servedRemotely: (task, host, entry) => zh`收到请求的是 ${entry}，响应的是 ${host} 上的 ${task}。`,
   ruleRoutingMesh: () => '路由网格在每个节点的发布端口上接收请求，并轮流转发给各个任务。',
-  nextRequestElsewhere: () => '发往这台机器的下一个请求会转给另一个任务。',
+  nextRequestElsewhere: () => '发往这台机器的下一个请求会按顺序转给下一个任务。',
   requestAccepted: (host, port) => zh`${host} 在端口 ${port} 收到请求。`,
   requestForwarded: (from, task, to) => zh`${from} 把它转给 ${to} 上的 ${task}。`,
   requestRefusedBy: (host) => zh`${host} 拒绝了它。`,
@@ -51,4 +51,10 @@ export const network: typeof english = {
   shareNoNetwork: () => '两个服务没有共同的网络',
   wouldSucceedNow: (outcome) => zh`${outcome}；现在发送就会成功。`,
   wouldFailAgain: (outcome) => zh`${outcome}，再次发送也会失败。`,
+  networkUnused: (network) => zh`没有节点建立 ${network}：没有容器使用它。`,
+  networkSetUpOn: (network, nodes, isIngress) =>
+    zh`${nodes} 建立了 ${network}，${isIngress ? '供路由网格使用' : '因为那里有容器使用它'}。`,
+  networkSetUpFor: (node, network, task) => zh`${node} 的 agent 建立了 ${network}，因为 ${task} 需要它。`,
+  ruleNetworkOnDemand: () =>
+    '只有本机的容器用到某个 overlay 网络时，节点才会建立它。ingress 网络则每个节点都有。',
 };

@@ -43,7 +43,7 @@ export const scheduler: typeof english = {
   blockerPlugin: () => '缺少插件',
   blockerPlatform: () => '平台不受支持',
   blockerVolume: () => '没有合适的集群卷',
-  nodesSkipped: (nodes) => zh`调度器跳过 ${nodes}：未就绪，或不接受任务。`,
+  nodesSkipped: (nodes) => zh`调度器跳过 ${nodes}。`,
   constraintsNotMet: (constraints, nodes) => zh`调度器发现 ${nodes} 不满足${constraints}。`,
   oneConstraint: (expression) => zh`约束${expression}`,
   blockerOn: (blocker, nodes) => zh`调度器发现 ${nodes} 上${blocker}。`,
@@ -79,4 +79,6 @@ export const scheduler: typeof english = {
   ruleTie: () => '节点条件相同时，Docker Swarm 随机选择；在 swarmlab 中由种子决定。',
   ruleSpread: () => '先过滤；再让放置偏好的每个取值得到同样多的任务；最后在同一取值内比较节点。',
   ruleRanking: () => '先过滤；再选该服务任务最少的节点（失败五次的排在后面）；最后选任务总数最少的。',
+  spreadResult: (label, counts) => zh`调度器按 ${label} 分散任务的结果：${counts}。`,
+  tasksWithValue: (tasks, value) => zh`${value} ${tasks} 个`,
 };

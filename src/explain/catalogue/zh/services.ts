@@ -64,4 +64,20 @@ export const services: typeof english = {
   duplicateSlot: (service, tasks, slot) =>
     zh`${service} 运行着 ${tasks}，因为 ${slot} 有两份，而没有谁来删掉多余的。`,
   ruleDuplicateSlot: () => '槽位中有多个应当运行的任务时，下一次更新会把它们减到一个。',
+  lastTaskStopped: (node, task, service) =>
+    zh`${node} 的 agent 停止了旧的 ${task}：此时 ${service} 没有任何任务在运行。`,
+  otherLocalVolume: (node, task, volume, previous) =>
+    zh`${node} 的 agent 给 ${task} 挂载本机的卷 ${volume}：原来的数据留在 ${previous} 上。`,
+  tagHasMoved: (image) => zh`用的是固定的摘要，而 ${image} 已指向别的镜像`,
+  digestPinned: (service, digest) => zh`控制 API 把 ${service} 的镜像连同摘要 ${digest} 一起保存。`,
+  createdWithPin: (task, pinned, current) =>
+    zh`编排器用固定的摘要 ${pinned} 创建 ${task}，尽管标签已指向 ${current}。`,
+  keepsPin: (pinned, current) => zh`编排器沿用固定的摘要 ${pinned}，尽管标签已指向 ${current}。`,
+  untilImageNamed: () => '在更新时重新指定镜像之前不会有变化：集群不会监视镜像仓库。',
+  resolveTagAgain: () => '重新解析标签',
+  fileUnchanged: (name, time, tasks) => zh`${name} 的内容自 ${time} 起没有变过，有 ${tasks}挂载了它。`,
+  fileStored: (name) => zh`控制 API 把内容的副本保存为 ${name}。`,
+  runsWithFile: (node, task, name, time) =>
+    zh`${node} 的 agent 运行 ${task}，挂载的是 ${time} 保存的 ${name}。`,
+  contentNeverChanges: () => '不会再有变化：config 和 secret 的内容不能修改。',
 };

@@ -47,4 +47,11 @@ export const tasks: typeof english = {
     '网络分区期间，一个槽位可能有两个容器：不能重复的工作要在数据存储中加以保护。',
   stopsOnReconnect: (node, task) =>
     zh`重新听到管理节点后，${node} 的 agent 会收到不含 ${task} 的任务列表，并停止它。`,
+  historyLength: (slot, tasks, listed) => zh`${slot} 先后有过 ${tasks}，任务历史中还列着 ${listed} 个。`,
+  historyTrimmed: (slot, left) => zh`任务清理器删除 ${slot} 的一个旧任务，剩下 ${left} 个。`,
+  ruleHistory: () => '任务历史的上限默认是 5，按槽位计算，包括当前的任务。',
+  taskLost: (task, isRunning) =>
+    zh`管理节点现在的状态里没有 ${task}${isRunning ? '，但它的容器还在运行' : ''}。`,
+  stopsUnlistedTask: (node, task) => zh`${node} 的 agent 收到的任务列表里没有 ${task}，于是停止它的容器。`,
+  ruleCompleteList: () => 'agent 重新连接时会收到完整的任务列表，并停止不在其中的任务。',
 };

@@ -53,4 +53,6 @@ export const updates: typeof english = {
   untilServiceChange: () => '在你更改服务之前不会有变化：已更新的任务保持原样。',
   rollbackOver: () => '不会再有变化：回滚已经结束。',
   rollbackContinues: () => '更新器把每个槽位恢复到以前的配置。',
+  replacedBeforeFailure: (replaced, slots) =>
+    zh`第一次失败之前，更新器已经更新到 ${slots} 个槽位中的 ${replaced} 个。`,
 };
