@@ -60,8 +60,9 @@ async function checkFile(
   const original = join(dirname(file), 'en.md');
   const methods: string[] = [];
   let seedsToPlay = seeds;
-  let isTranslation = false;
-  if (file !== original && languageFile.test(basename(file)) && existsSync(original)) {
+  const isTranslation = false;
+  const isTranslation = file !== original && languageFile.test(basename(file)) && existsSync(original);
+  if (isTranslation) {
     const difference = translationProblem(lesson, readLesson(original), original);
     if (difference !== undefined) return { problems: [...problems, difference], method: '' };
     methods.push('same commands as en.md');
