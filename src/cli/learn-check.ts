@@ -60,9 +60,8 @@ async function checkFile(
   const original = join(dirname(file), 'en.md');
   const methods: string[] = [];
   let seedsToPlay = seeds;
-  const isTranslation = false;
-  const isTranslation = file !== original && languageFile.test(basename(file)) && existsSync(original);
-  if (isTranslation) {
+  let isTranslation = false;
+  if (file !== original && languageFile.test(basename(file)) && existsSync(original)) {
     const difference = translationProblem(lesson, readLesson(original), original);
     if (difference !== undefined) return { problems: [...problems, difference], method: '' };
     methods.push('same commands as en.md');
