@@ -30,7 +30,8 @@ export function outcomeText(name: string, outcome: Outcome, wall: number, paint:
     ...(outcome.digest === '' ? [] : [`digest ${outcome.digest}`]),
   ];
   const promises = `${outcome.promises} ${outcome.promises === 1 ? 'check' : 'checks'} held`;
-  return `${name}: ${verdict}, ${promises} (${facts.join(', ')})`;
+  const unchecked = outcome.unchecked === undefined ? '' : `; not checked: ${outcome.unchecked}`;
+  return `${name}: ${verdict}, ${promises} (${facts.join(', ')})${unchecked}`;
 }
 
 /** Writes the output of a script to the real streams, byte for byte. */

@@ -29,4 +29,6 @@ export interface Outcome {
   readonly digest: string;
   /** The number of assertions that passed. */
   readonly promises: number;
+  /** Which of the requested invariants could not be checked, and why. Absent if all were. */
+  readonly unchecked?: string;
 }

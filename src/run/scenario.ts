@@ -76,6 +76,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
   let swarm: Swarm | undefined;
   let emitPlan = (): void => {};
   let promises = 0;
+  let unchecked: string | undefined;
   const story = onLine && new Story(onLine);
   const ended = (failure?: unknown): Outcome => ({
     passed: failure === undefined,
@@ -86,6 +87,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     events: swarm?.world.handled ?? 0,
     digest: swarm?.world.digest ?? '',
     promises,
+    ...(unchecked !== undefined && { unchecked }),
   });
   try {
     checkRun('runScenario', given);
@@ -102,7 +104,11 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     swarm = Swarm.create(given.seed, clusterShape(scenario.cluster), watchers);
     const { world } = swarm;
     onStart?.(world);
-    if (given.invariants === true) watchInvariants(swarm);
+    if (given.invariants === true) {
+      watchInvariants(swarm, undefined, (text) => {
+        unchecked ??= text;
+      });
+    }
     formSwarm(swarm, scenario.cluster);
     const recorder = onPlan && new ScenarioRecorder(world);
     emitPlan = () => {

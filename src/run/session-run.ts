@@ -25,12 +25,16 @@ export interface ScriptOutcome extends Outcome {
   readonly exitCode: number;
 }
 
-export function outcomeOf({ beginning, properties, heldCount }: Session, exitCode: number): ScriptOutcome {
+export function outcomeOf(
+  { beginning, properties, heldCount, unchecked }: Session,
+  exitCode: number,
+): ScriptOutcome {
   return {
     exitCode,
     seed: beginning.seed,
     ...properties.endOfRun,
     promises: heldCount,
+    ...(unchecked !== undefined && { unchecked }),
     passed: exitCode === 0,
     failure: exitCode === 0 ? undefined : `exit code ${exitCode}`,
     stack: undefined,

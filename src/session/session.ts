@@ -209,7 +209,7 @@ export class Session {
     const state = swarm.state();
     if (state !== undefined) this.#story.loadNames(state);
     this.#story.resume(swarm);
-    if (this.#invariants) watchInvariants(swarm);
+    this.#watchInvariants(swarm);
     this.#enter(swarm);
   }
 
@@ -220,7 +220,7 @@ export class Session {
     this.#typed = other.#typed && new CommandHistory(other.#typed.until(swarm.world.now));
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.resume(swarm);
-    if (this.#invariants) watchInvariants(swarm);
+    this.#watchInvariants(swarm);
     this.#startEngines(swarm, { lazyEvents: true });
     this.#enter(swarm);
   }
@@ -280,11 +280,21 @@ export class Session {
     for (const listener of this.#listeners) listener(line);
   }
 
+  /** As in `Outcome`. */
+  unchecked: string | undefined;
+
+  #watchInvariants(swarm: Swarm): void {
+    if (!this.#invariants) return;
+    watchInvariants(swarm, undefined, (text) => {
+      this.unchecked ??= text;
+    });
+  }
+
   #create({ seed, cluster, fresh }: WorldSetup): Swarm {
     const shape = clusterShape(cluster);
     const swarm = Swarm.create(seed, shape, this.#watchers());
     this.#onStart?.(swarm.world);
-    if (this.#invariants) watchInvariants(swarm);
+    this.#watchInvariants(swarm);
     this.#startEngines(swarm);
     if (!fresh) formSwarm(swarm, cluster);
     return swarm;

@@ -27,9 +27,14 @@ const sampleEvery = 61;
 /**
  * Checks `invariants` after every event of the swarm from now on. The first violation throws a
  * `BrokenInvariant` from the call that is running the swarm.
+ * @param onUnchecked called when some checks have to stop, with a sentence that says which and why
  */
-export function watchInvariants(swarm: Swarm, invariants: readonly Invariant[] = allInvariants): void {
-  const watch = new Watch(swarm, invariants);
+export function watchInvariants(
+  swarm: Swarm,
+  invariants: readonly Invariant[] = allInvariants,
+  onUnchecked: (text: string) => void = () => {},
+): void {
+  const watch = new Watch(swarm, invariants, onUnchecked);
   watch.begin();
   swarm.watch(watch);
 }
@@ -37,6 +42,9 @@ export function watchInvariants(swarm: Swarm, invariants: readonly Invariant[] =
 class Watch implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #invariants: readonly Invariant[];
+  readonly #onUnchecked: (text: string) => void;
+  /** The Raft IDs of single managers that start a new history, because they were restored from a backup. */
+  readonly #restored = new Set<number>();
   readonly #clusters: WatchedCluster[] = [];
   /** The cluster that a manager belongs to, for all managers that ever ran. */
   readonly #clusterOf = new RaftIdMap<WatchedCluster>();
@@ -52,7 +60,8 @@ class Watch implements Watcher<SwarmTypes> {
   readonly #samples: SwarmTypes['body'][] = [];
   readonly #controlReplies: { readonly host: string; readonly reply: ControlReply }[] = [];
 
-  constructor(swarm: Swarm, invariants: readonly Invariant[]) {
+  constructor(swarm: Swarm, invariants: readonly Invariant[], onUnchecked: (text: string) => void) {
+    this.#onUnchecked = onUnchecked;
     this.#swarm = swarm;
     this.#invariants = invariants;
   }
@@ -134,7 +143,7 @@ class Watch implements Watcher<SwarmTypes> {
   }
 
   #onFault(fault: Intervention<SwarmTypes>): void {
-    if (fault.kind === 'write-files') this.#onRestore(fault.files);
+    if (fault.kind === 'write-files') this.#onRestore(fault.host, fault.files);
     else if (fault.kind !== 'add' && fault.kind !== 'configure') {
       for (const { machineChecks } of this.#clusters) for (const check of machineChecks.fault) check(fault);
     }
@@ -149,11 +158,28 @@ class Watch implements Watcher<SwarmTypes> {
     else this.#addManager(fault.host, manager);
   }
 
-  /** A manager that is restored from a backup has lost entries and votes, which voids Raft's guarantees. */
-  #onRestore(files: DiskContent<SwarmTypes['record']>): void {
+  /**
+   * A manager that is restored from a backup has lost entries and votes. That voids Raft's guarantees, unless no
+   * other manager remembers them.
+   */
+  #onRestore(host: string, files: DiskContent<SwarmTypes['record']>): void {
     for (const [, [first]] of files) {
-      if (first?.kind === 'raft.identity') this.#clusterOf.get(first.member.raftId)?.stopManagerChecks();
+      if (first?.kind !== 'raft.identity') continue;
+      const { raftId } = first.member;
+      const cluster = this.#clusterOf.get(raftId);
+      if (cluster === undefined) continue;
+      const { members, removed } = cluster.history;
+      const wasAlwaysAlone = members.size === 1 && removed.size === 0 && members.get(raftId)?.host === host;
+      if (wasAlwaysAlone) this.#restored.add(raftId);
+      else this.#stopManagerChecks(cluster, `${host} was restored from a backup`);
     }
+  }
+
+  #stopManagerChecks(cluster: WatchedCluster, reason: string): void {
+    cluster.stopManagerChecks();
+    this.#onUnchecked(
+      `the invariants of managers after ${reason}, except in a cluster that was created later`,
+    );
   }
 
   #onDelivery(event: Delivery<SwarmTypes>, node: NodeMemory): void {
@@ -225,7 +251,8 @@ class Watch implements Watcher<SwarmTypes> {
     // the old cluster that do not know this give it its old Raft ID back (R-R121, R-R151). It has then lost
     // its durable state, as it would in a real swarm, so Raft's guarantees no longer hold for its cluster.
     const lostLog = lastIndex(log) === 0 && cluster.disk(id).saved.lastIndex > 0;
-    if (lostLog && cluster !== this.#clusters.at(-1)) cluster.stopManagerChecks();
+    if (lostLog && cluster !== this.#clusters.at(-1))
+      this.#stopManagerChecks(cluster, `${host} rejoined without its log`);
     const watched = new WatchedManager(host, manager, cluster, () => this.#hasSteadyClock(host));
     this.#managers.set(host, watched);
     cluster.running.set(id, manager);
@@ -244,6 +271,7 @@ class Watch implements Watcher<SwarmTypes> {
    */
   #clusterFor(manager: ManagerState): WatchedCluster {
     const { id, log } = manager.raft;
+    if (this.#restored.delete(id)) this.#clusterOf.set(id, this.#addCluster([manager]));
     const assigned = this.#clusterOf.get(id);
     if (assigned !== undefined) return assigned;
     const known =
