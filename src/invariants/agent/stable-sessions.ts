@@ -43,7 +43,8 @@ export const stableSessions: Invariant = {
         /** By node, the ID of its latest session call. */
         const calls = new Map<string, number>();
         /** When a role last changed, which moves sessions, or a call that a manager had held arrived late. */
-        let upsetAt = Number.NEGATIVE_INFINITY;
+        // A new leader first serves the calls that it has held itself.
+        let upsetAt = world.now;
 
         function checkHeartbeat(nodeId: string, id: number): void {
           const session = dispatcher.nodes.get(nodeId)?.session;

@@ -36,10 +36,14 @@ function isSplit(swarm: Swarm): boolean {
   const managers = swarm.managers().map(([, manager]) => manager);
   if (new Set(managers.flatMap(({ store }) => [...store.tables.cluster.keys()])).size > 1) return true;
   // --force-new-cluster removes only the members that it knows. One that has just joined stays in the old cluster (R-R150).
+  // So does one that has already removed the leader: it sends the leader nothing, and never learns of its own removal.
   const leader = managers.find(({ leadership }) => leadership !== undefined);
   return (
     leader !== undefined &&
-    managers.some(({ raft }) => !leader.members.has(raft.id) && !leader.removed.has(raft.id)) &&
+    managers.some(
+      ({ raft, removed }) =>
+        !leader.members.has(raft.id) && (!leader.removed.has(raft.id) || removed.has(leader.raft.id)),
+    ) &&
     swarm.world.journal.some(
       ({ input }) =>
         input.kind === 'command' && input.body.kind === 'node.init' && input.body.forceNewCluster,
