@@ -134,6 +134,7 @@ class PlanBuilder {
       const line = pick(own, stream);
       this.#onPick(line);
       type(line[1], line[2], stream);
+      this.#at += (line[3] ?? 0) * second;
     }
   }
 

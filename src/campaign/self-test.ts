@@ -7,6 +7,7 @@ import { Streams } from '../sim/random.ts';
 import { generatePlan, generateWorkloadPlan, type OnPick } from './generate.ts';
 import { containerTrips } from './round-trips/containers.ts';
 import { networkTrips } from './round-trips/networks.ts';
+import { orchestrationTrips } from './round-trips/orchestration.ts';
 import { roundTripPlan } from './round-trips/round-trip.ts';
 import { serviceTrips } from './round-trips/services.ts';
 import { featureWorkloads } from './workloads/features.ts';
@@ -15,7 +16,7 @@ import { resourceWorkloads } from './workloads/resources.ts';
 import { serviceWorkloads } from './workloads/services.ts';
 import type { Workload } from './workloads/workload.ts';
 
-export const roundTrips = { ...serviceTrips, ...networkTrips, ...containerTrips };
+export const roundTrips = { ...serviceTrips, ...orchestrationTrips, ...networkTrips, ...containerTrips };
 
 const interruptible = [
   'placement',

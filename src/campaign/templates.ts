@@ -10,6 +10,8 @@ export type LineTemplate = readonly [
   weight: number,
   on: 'first' | 'manager' | 'worker' | 'machine',
   text: string,
+  /** In a workload: the seconds after it in which no other command starts. Default: 0. */
+  quiet?: number,
 ];
 
 /** The ways in which the first manager initialises a swarm. */

@@ -69,6 +69,7 @@ import { oneVotePerTerm } from './raft/one-vote-per-term.ts';
 import { persistBeforeSend } from './raft/persist-before-send.ts';
 import { probeFlowControl } from './raft/probe-flow-control.ts';
 import { progressBounds } from './raft/progress-bounds.ts';
+import { promptReplication } from './raft/prompt-replication.ts';
 import { randomizedTimeouts } from './raft/randomized-timeouts.ts';
 import { recordVersions } from './raft/record-versions.ts';
 import { restartDurability } from './raft/restart-durability.ts';
@@ -104,6 +105,7 @@ export const allInvariants: readonly Invariant[] = [
   commitAgreement,
   indexOrder,
   storeMatchesLog,
+  promptReplication,
   managerDisk,
   agentDisk,
   matchIndexDurability,

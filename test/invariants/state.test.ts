@@ -1,6 +1,7 @@
 // Violates each invariant about stored state on purpose.
 
 import type { Swarm } from '../../src/cluster/swarm.ts';
+import { promptReplication } from '../../src/invariants/raft/prompt-replication.ts';
 import { agentDisk } from '../../src/invariants/state/agent-disk.ts';
 import { controlApi } from '../../src/invariants/state/control-api.ts';
 import { managerDisk } from '../../src/invariants/state/manager-disk.ts';
@@ -76,6 +77,20 @@ breakEach(
         swarm.advance(second / 100);
         const records = swarm.world.diskStateOf('manager2').synced.get('raft/log')?.records ?? [];
         records.length = records.findLastIndex(({ kind }) => kind === 'raft.entries');
+      },
+    },
+    {
+      invariant: promptReplication,
+      by: 'a member that is sent entries only after a heartbeat',
+      tamper(swarm) {
+        swarm.advance(20 * second);
+        for (let i = 0; i < 4; i++) {
+          const [, progress] = managerOf(swarm, 'manager1').raft.progress.filter(
+            ({ id }) => id !== managerOf(swarm, 'manager1').raft.id,
+          );
+          if (progress !== undefined) progress.paused = true;
+          swarm.advance(second / 4);
+        }
       },
     },
     {

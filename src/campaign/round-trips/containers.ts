@@ -3,6 +3,7 @@
 import { interruption, type RoundTrip } from './round-trip.ts';
 
 const state = 'docker inspect -f "{{.State.Status}} {{.State.ExitCode}} {{.RestartCount}}"';
+const health = 'docker inspect -f "{{.State.Health.Status}} {{.State.Health.FailingStreak}}" box';
 const run = '@docker run -d --name';
 const token = '$(ssh manager1 docker swarm join-token -q worker)';
 
@@ -41,7 +42,8 @@ export const containerTrips: Readonly<Record<string, RoundTrip>> = {
     `${run} box --restart always --stop-timeout 1 -v data:/data -v /srv/shared:/shared:ro --tmpfs /fast alpine sh -c 'echo up; sleep 1d'`,
     `@docker exec box sh -c 'for d in tmp data fast; do echo $d > /$d/f; done; cat /shared/f; touch /shared/g' => host *Read-only file system`,
     "@echo typed | docker exec -i -e A=1 -w /tmp -u 7 box sh -c 'cat; echo $A; pwd; id -u' => typed 1 /tmp 7",
-    '@docker exec box nothing => *executable file not found*',
+    '@docker exec box nothing; echo $? => *executable file not found* 127',
+    '@docker exec -u nobody2 box true => *unable to find user nobody2*',
     '@docker exec box sh -c "exit 6"; echo $? => 6',
     'ssh $node systemctl restart docker; sleep 30',
     '@docker exec box cat /tmp/f /data/f /fast/f => tmp data *No such file*',
@@ -52,6 +54,21 @@ export const containerTrips: Readonly<Record<string, RoundTrip>> = {
     '@docker run --rm -v fast:/f alpine ls /f; docker volume rm fast => fast',
     '@docker volume create -o type=none -o o=bind -o device=/srv/none bad; docker run --rm -v bad:/b alpine true => *failed to mount local volume*no such file*',
     '@docker volume rm bad',
+  ],
+  'health and logs of a container': [
+    `${run} box --init --health-cmd 'test -f /tmp/ok' --health-interval 2s --health-retries 3 alpine sleep 1d`,
+    `@sleep 5; ${health}; sleep 2; ${health} => starting 2 unhealthy 3`,
+    `@docker exec box touch /tmp/ok; sleep 9; ${health}; docker inspect -f "{{len .State.Health.Log}}" box => healthy 0 5`,
+    `@{ docker exec box sleep 1d; echo $?; } & sleep 1; docker stop box >/dev/null; wait; ${state} box => 137 exited 143 0`,
+    '@docker rm box; lab image sick --unhealthy-after 5s --log ready',
+    `${run} box --health-interval 1s --health-timeout 1s --health-retries 1 sick &>/dev/null; sleep 3; ${health}; sleep 6; ${health} => healthy 0 unhealthy [1-9]`,
+    '@docker logs box; docker rm -f box => ready box',
+    `${run} box --restart always alpine sh -c 'echo up; exit 1' >/dev/null; sleep 10; ${state} box => restarting 1 [5-7]`,
+    `@docker stop box; sleep 20; ${state} box; docker rm box => box exited 1 [5-7] box`,
+    '@docker run --rm -w tmp alpine true => *needs to be an absolute path*',
+    '@docker run --rm -m 1m alpine true => *Minimum memory limit allowed is 6MB*',
+    '@docker run --rm --stop-signal NONE alpine true => *invalid signal: NONE*',
+    '@docker run --name box alpine nothing 2>/dev/null; echo $?; docker rm box => 127 box',
   ],
   'joining and leaving': [
     `${run} box nginx; docker swarm leave; docker ps --format {{.Names}} => * Node left the swarm. box`,

@@ -18,13 +18,13 @@ export function interrupted(workload: Workload): Workload {
   const actions = workload.actions.flatMap(([weight, on, text]): LineTemplate[] => [
     [2 * weight, on, text],
     // The swarm then has time to recover, and to show that it continues the work without being woken.
-    [weight, on, `{ sleep {instant}; {interruption}; } & ${text.replace(/[^&]$/, '$&;')} sleep 45`],
+    [weight, on, `{ sleep {instant}; {interruption}; } & ${text}`, 45],
   ]);
   return {
     ...workload,
     name: `${workload.name}, interrupted`,
     managers: [3],
-    maxGap: Math.max(workload.maxGap, 30),
+    maxGap: Math.min(workload.maxGap, 15),
     setup: ['docker swarm update --snapshot-interval {entries}', ...workload.setup],
     actions,
     tables: {

@@ -10,6 +10,10 @@ export const progressBounds: Invariant = {
     return {
       leaderEvent({ raft }, host) {
         const last = lastIndex(raft.log);
+        assert(
+          raft.transferTarget === 0 || raft.configuration.voters.includes(raft.transferTarget),
+          () => `${host} transfers its leadership to ${raft.transferTarget}, which is not a voter`,
+        );
         for (const { id, state, match, next, inflight } of raft.progress) {
           assert(
             match >= 0 && match < next && next <= last + 1,
