@@ -186,7 +186,12 @@ const check = program
   .helpOption('-h, --help', 'display help for command')
   .optionsGroup(checkSections.stack)
   .option('--name <stack>', 'the name of the stack (default: from the name of the file or its folder)')
-  .option('--env-file <file>', 'read the values of variables from a .env file; repeatable', collect)
+  .option(
+    '--env-file <file>',
+    'read the values of variables from a .env file; repeatable. Also --dotenv, which Node.js does not read itself',
+    collect,
+  )
+  .addOption(new FlagAlias('--dotenv <file>', 'envFile').argParser(collect))
   .option('--survive <failure>', 'another failure to test, such as "any 2 workers"; repeatable', collect)
   .option(
     '--swarm <file>',

@@ -215,7 +215,7 @@ function printDiff(path: string, original: Uint8Array, edited: Uint8Array, isMar
 /** The numbers of the findings depend on these flags, so printed commands repeat them. */
 function textOptions(path: string, file: string | undefined, flags: StackFlags): TextOptions {
   const { swarm, name, envFile, property, survive } = flags;
-  const repeated = Object.entries({ swarm, name, 'env-file': envFile, property, survive }).flatMap(
+  const repeated = Object.entries({ swarm, name, dotenv: envFile, property, survive }).flatMap(
     ([flag, values]) => [values ?? []].flat().map((value) => `--${flag} ${quoted(value)}`),
   );
   const { stdout } = process;

@@ -73,6 +73,16 @@ export function serviceAssumptions(
           !settings.storage.has(name) && configuredScope(source, settings.storage) === undefined,
       )
       .flatMap(({ type, name, scope, target, holdsData, readOnly }): readonly Assumption[] => {
+        const { driver = '' } =
+          service.spec.task.container.mounts.find((each) => each.target === target) ?? {};
+        if (scope === 'shared' && driver !== '' && driver !== 'local')
+          return [
+            {
+              about: 'volume',
+              text: `the volume driver ${driver} gives every machine the same files`,
+              isCondition: true,
+            },
+          ];
         if (type === 'bind' && scope === 'shared')
           return [
             {
@@ -103,6 +113,13 @@ export function serviceAssumptions(
   const proxied = services.filter(({ probe }) => probe?.kind === 'proxy').map(({ name }) => name);
   const all: readonly Assumption[] = [
     ...mounts,
+    ...services.filter(forgetsData).map(
+      ({ name }): Assumption => ({
+        about: 'volume',
+        text: `${name} has no volume for its data, and is allowed to start empty`,
+        isCondition: false,
+      }),
+    ),
     ...withCheck.map(
       ({ image }): Assumption => ({
         about: 'health check',
@@ -121,6 +138,12 @@ export function serviceAssumptions(
         ]),
   ];
   return [...new Map(all.map((assumption) => [assumption.text, assumption])).values()];
+}
+
+/** A cache, queue or dashboard without a volume. For a database, that is a finding. */
+function forgetsData({ profile, storage, role }: StackService): boolean {
+  const isServer = role === 'single writer' || role === 'quorum member';
+  return isServer && !profile.isDatabase && !storage.some(({ holdsData }) => holdsData);
 }
 
 /** The images whose startup time the user has not set. */

@@ -155,13 +155,24 @@ function withAcceptances(
   findings: readonly Finding[],
   accept: readonly Acceptance[],
 ): Pick<StackResult, 'cells' | 'weaknesses' | 'accepted'> {
-  const reasonFor = ({ name, service }: Pick<Finding, 'name' | 'service'>): string | undefined =>
+  const reasonFor = ({
+    name,
+    service,
+  }: {
+    name: Acceptance['finding'];
+    service: string;
+  }): string | undefined =>
     accept.find((each) => each.finding === name && (each.service ?? service) === service)?.reason;
-  const isAccepted = ({ service, findings: names }: Cell): boolean =>
-    names.length > 0 && names.every((name) => reasonFor({ name, service }) !== undefined);
+  const weaknesses = findings.filter((finding) => reasonFor(finding) === undefined);
+  // Accepting a finding includes the tests that it prevents.
+  const areAllAccepted = findings.length > 0 && weaknesses.length === 0;
+  const isAccepted = ({ service, verdict, isBlocked, findings: names }: Cell): boolean =>
+    verdict === 'not tested'
+      ? (isBlocked === true && areAllAccepted) || reasonFor({ name: 'not-tested', service }) !== undefined
+      : names.length > 0 && names.every((name) => reasonFor({ name, service }) !== undefined);
   return {
     cells: cells.map((cell) => (isAccepted(cell) ? { ...cell, accepted: true } : cell)),
-    weaknesses: findings.filter((finding) => reasonFor(finding) === undefined),
+    weaknesses,
     accepted: findings.flatMap((finding) => {
       const reason = reasonFor(finding);
       return reason === undefined ? [] : [{ weakness: finding, reason }];

@@ -26,13 +26,21 @@ export function setUpLines(
       type: imageLine(image, profileOf(image, settingsOfImage(image, settings.images))),
     })),
     ...made.map(([on, paths]) => ({ on, type: `mkdir -p ${paths.map(quoted).join(' ')}` })),
-    ...setup.lines.map((type) => ({ type })),
+    ...[...ingressLines(settings), ...setup.lines].map((type) => ({ type })),
     { type: `cd ${folder}` },
     ...[...stack.variables].map(([name, value]) => ({
       type: `export ${name}=${quoted(value)}`,
     })),
     ...stack.files.map((path) => ({ type: fileLine(path) })),
     { type: fileText(stack) },
+  ];
+}
+
+function ingressLines({ ingress }: Settings): readonly string[] {
+  if (ingress === undefined) return [];
+  return [
+    'echo y | docker network rm ingress',
+    `docker network create --driver overlay --ingress --subnet ${ingress} ingress`,
   ];
 }
 

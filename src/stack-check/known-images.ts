@@ -127,7 +127,7 @@ export const knownImages: ReadonlyMap<string, KnownImage> = new Map(
     // Monitoring, CI and secret stores.
     prometheus: { names: 'prometheus *-prometheus', respondsAfter: '8s', writer: 'own' },
     alertmanager: {
-      names: 'alertmanager *-alertmanager',
+      names: 'alertmanager *-alertmanager alertmanager-swarm',
       respondsAfter: '1s',
       data: ['/alertmanager'],
       writer: 'own',
@@ -141,6 +141,7 @@ export const knownImages: ReadonlyMap<string, KnownImage> = new Map(
     loki: { names: 'loki', respondsAfter: '45s', data: ['/loki'], writer: 'own' },
     cadvisor: { names: 'cadvisor', respondsAfter: '5s', data: [] },
     'portainer/agent': { names: 'portainer/agent', respondsAfter: '3s', data: [] },
+    agent: { names: 'swarmpit/agent dozzle', respondsAfter: '3s', data: [] },
     portainer: {
       names: 'portainer portainer-ce portainer-ee',
       respondsAfter: '3s',

@@ -33,6 +33,8 @@ export const findingNames = [
   'network-full',
   /** A service shares no network with a service that it needs. */
   'no-shared-network',
+  /** A program that needs the API of a manager can run on a worker. */
+  'needs-manager',
   /** Data is written outside the volume, or under a different name each time. */
   'data-not-in-volume',
   /** Two containers write to the same files. */
@@ -127,12 +129,15 @@ export interface Cell extends Measurements {
   /** Empty for the swarm itself: its quorum, and the user's properties. */
   readonly service: string;
   readonly group: TrialGroup;
-  readonly verdict: Verdict;
+  /** `not applicable`: the trial asks nothing of this service, as a machine failure of a job. */
+  readonly verdict: Verdict | 'not applicable';
   /** The findings that violate it, including accepted ones. */
   readonly findings: readonly FindingName[];
-  /** Why it was not tested. */
+  /** Why it was not tested, or does not apply. */
   readonly reason?: string;
-  /** Every finding that violates it is accepted. */
+  /** A finding in another cell prevented the test. */
+  readonly isBlocked?: true;
+  /** The user accepts every finding that violates it, or that it was not tested. */
   readonly accepted?: true;
 }
 
@@ -196,10 +201,18 @@ export interface StackResult {
   readonly made: readonly string[];
 }
 
-/** A check passes if no cell is violated, apart from accepted ones, and a service has held under a failure. */
+export function wasJudged({ verdict }: Cell): boolean {
+  return verdict === 'held' || verdict === 'violated';
+}
+
+/** The cells that apply but could not be tested, unless the user accepts that. */
+export function missingCells({ cells }: Pick<StackResult, 'cells'>): readonly Cell[] {
+  return cells.filter(({ verdict, accepted }) => verdict === 'not tested' && !accepted);
+}
+
+/** A check passes if every cell that applies has held or is accepted, and a service was judged under a failure. */
 export function verdictOf({ cells }: Pick<StackResult, 'cells'>): Verdict {
   if (cells.some(({ verdict, accepted }) => verdict === 'violated' && !accepted)) return 'violated';
-  const isTested = ({ service, group, verdict }: Cell): boolean =>
-    service !== '' && group !== 'deploy' && verdict !== 'not tested';
-  return cells.some(isTested) ? 'held' : 'not tested';
+  const hasEvidence = cells.some((cell) => cell.service !== '' && cell.group !== 'deploy' && wasJudged(cell));
+  return hasEvidence && missingCells({ cells }).length === 0 ? 'held' : 'not tested';
 }

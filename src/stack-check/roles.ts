@@ -29,8 +29,9 @@ export interface InferredRole {
 }
 
 /** The profile of an image, corrected for what this service does with it. */
-export function serviceProfile(image: ImageProfile, container: ContainerSpec): ImageProfile {
-  if (runsClientTool(image, container))
+export function serviceProfile(image: ImageProfile, name: string, spec: ServiceSpec): ImageProfile {
+  const { container } = spec.task;
+  if (runsClientTool(image, container) || isHelper(image, name, spec))
     return { ...image, data: undefined, writer: 'any', isDatabase: false, isClustered: false };
   const profile =
     image.kind === undefined && image.data === undefined ? customBuild(image, container) : image;
@@ -47,6 +48,7 @@ export function serviceProfile(image: ImageProfile, container: ContainerSpec): I
       /--replSet|REPLICA_SET_MODE=|--cluster-enabled[= ]yes|--sentinel|redis-sentinel|wsrep[-_]cluster/i.test(
         settings,
       ) && { writer: 'own', isClustered: true }),
+    ...(/discovery\.type=single-node/.test(settings) && { isClustered: false }),
     // A cache that is told to persist its data is used as a database.
     ...(profile.kind === 'redis' && /--appendonly[= ]["']?yes/.test(settings) && { isDatabase: true }),
     // A read replica copies its data from the primary.
@@ -54,12 +56,14 @@ export function serviceProfile(image: ImageProfile, container: ContainerSpec): I
   };
 }
 
+const databaseDirectory =
+  /^\/(?:var\/lib\/(?:postgresql|mysql|rabbitmq|cassandra|clickhouse|influxdb2?)|data\/db|usr\/share\/(?:elastic|open)search\/data)\b/;
+
 /** An unknown image that mounts the data directory of a database, or names an SQLite file. */
 function customBuild(profile: ImageProfile, { mounts, env }: ContainerSpec): ImageProfile {
   const hasDatabaseFiles =
-    mounts.some(
-      ({ target, readOnly }) => !readOnly && /^\/(?:var\/lib\/(?:postgresql|mysql)|data\/db)\b/.test(target),
-    ) || env.some((variable) => /=.*\bsqlite/i.test(variable));
+    mounts.some(({ target, readOnly }) => !readOnly && databaseDirectory.test(target)) ||
+    env.some((variable) => /=.*\bsqlite/i.test(variable));
   return hasDatabaseFiles ? { ...profile, writer: 'single' } : profile;
 }
 
@@ -69,13 +73,37 @@ const clientCommand =
   /(?:^|[\s;&|(/])(?:pg_\w+|psql|mysql(?:dump|admin|check)?|mariadb(?:-dump|-admin)?|mongo(?:s|sh|dump|restore|import|export)?|(?:redis|valkey)-cli|etcdctl|cqlsh|sqlcmd|influx|mc|kafka-(?:topics|console|configs)\S*|[\w-]*(?:backup|dump|restore)[\w-]*(?:\.sh)?)(?:\s|$)|^(?:\S*cockroach )?(?:init|sql)\b/;
 
 /** Whether the image of a database or a queue runs one of its tools instead of the server. */
-function runsClientTool({ kind, writer }: ImageProfile, { command, args }: ContainerSpec): boolean {
+function runsClientTool({ kind, writer }: ImageProfile, { command, args, env }: ContainerSpec): boolean {
   const line = [...command, ...args].join(' ');
   if (kind === undefined || writer === 'any' || (line.startsWith('-') && command.length === 0)) return false;
+  if (kind === 'vault' || kind === 'consul')
+    return (
+      /(?:^| )agent\b/.test(line) && (kind === 'vault' || !/server|bootstrap|config/i.test(`${line} ${env}`))
+    );
   return clientCommand.test(line) && !serverCommand.test(line) && !/^(?:\S+ )?(?:server|start)\b/.test(line);
 }
 
+/** Service names that say that the work is done once. */
+const oneOffName =
+  /(?:^|[-_.])(?:init\w*|setup|seed(?:er)?|migrat\w+|bootstrap|create-?buckets?)$|^(?:init|setup|migrate)[-_.]/i;
+
+/** Whether the image of a server is only used to set up another one: it has no port and no volume of its own. */
+function isHelper({ kind, writer }: ImageProfile, name: string, { task, endpoint }: ServiceSpec): boolean {
+  const { command, args, mounts } = task.container;
+  return (
+    kind !== undefined &&
+    writer !== 'any' &&
+    // The seed or bootstrap node of a cluster is a server.
+    !/seed|bootstrap/i.test(name) &&
+    oneOffName.test(name) &&
+    (endpoint?.ports.length ?? 0) === 0 &&
+    !mounts.some(({ type }) => type === 'volume') &&
+    !serverCommand.test([...command, ...args].join(' '))
+  );
+}
+
 export interface RoleEvidence {
+  readonly name: string;
   readonly spec: ServiceSpec;
   /** As `serviceProfile` returns it. */
   readonly profile: ImageProfile;
@@ -88,16 +116,18 @@ export interface RoleEvidence {
 /** A restart delay this long is a way to run a command periodically. */
 const scheduleDelay = 600 * second;
 
-export function inferRole({ spec, profile, writesTo, members }: RoleEvidence): InferredRole {
+export function inferRole({ name, spec, profile, writesTo, members }: RoleEvidence): InferredRole {
   const { kind, writer, isClustered, isProxy } = profile;
   const is = (role: Role, roleReason: string): InferredRole => ({ role, roleReason });
   const isServer = writer !== 'any' || isProxy || (spec.endpoint?.ports.length ?? 0) > 0;
   if (spec.mode.kind.endsWith('-job')) return is('job', `mode ${spec.mode.kind}`);
   if (spec.labels.some(([key]) => key === 'swarm.cronjob.schedule')) return is('job', 'has a cron schedule');
   if (!isServer && spec.task.restart?.condition === 'none') return is('job', 'is never restarted');
+  if (!isServer && spec.task.restart?.condition === 'on-failure' && oneOffName.test(name))
+    return is('job', 'by its name, and is restarted only if it fails');
   if (!isServer && (spec.task.restart?.delay ?? 0) >= scheduleDelay)
     return is('job', 'is scheduled by its restart delay');
-  if (isProxy) return is('proxy', `${kind} image`);
+  if (isProxy) return is('proxy', kind === 'proxy' ? 'by its image' : `${kind} image`);
   if (isClustered && members > 1) return is('quorum member', `${kind} cluster of ${members}`);
   if (writer !== 'any')
     return is(

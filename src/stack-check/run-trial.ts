@@ -28,6 +28,8 @@ export interface TrialResult {
 
 /** The longest time for one step, in addition to the startup time of the slowest image. */
 const stepTimeout = 300 * second;
+/** The check does not wait for an update that is configured to take longer than this. */
+const maxUpdateTime = 1800 * second;
 /** How long the swarm must stay settled before a step ends. */
 export const settleTime = 2 * second;
 /** How long a bad image is observed after its update has ended. */
@@ -52,7 +54,10 @@ export async function runTrial(
   const names = session.swarm.machines.map(({ name }) => name);
   const spared = names.filter((name) => !touched.includes(name));
   const observer = new Observer(session.swarm, base.services, spared.length === 0 ? names : spared);
-  const timeout = stepTimeout + Math.max(0, ...base.services.map(startupTime));
+  const updateTimes = /image|update/.test(group) ? base.services.map(updateTime) : [];
+  const timeout =
+    stepTimeout +
+    Math.max(0, ...base.services.map(startupTime), ...updateTimes.filter((time) => time <= maxUpdateTime));
   /** When the commands of the current step had been typed; undefined before that. */
   let typedAt: number | undefined;
   let updatesOverAt: number | undefined;
@@ -95,13 +100,35 @@ function startupTime({ profile }: StackService): number {
   return parseDuration(profile.respondsAfter);
 }
 
+/** The time until a new container counts as running. */
+function readyTime(service: StackService): number {
+  const check = service.spec.task.container.healthCheck;
+  return startupTime(service) + (check === undefined ? 0 : check.interval || 30 * second);
+}
+
+function stopTime({ spec, profile }: StackService): number {
+  if (profile.stopsIn !== 'ignores') return parseDuration(profile.stopsIn);
+  return spec.task.container.stopGracePeriod ?? 10 * second;
+}
+
+/** After the last delay, swarm monitors the new tasks for at least as long as that delay. */
+function monitorTime({ spec: { update } }: StackService): number {
+  return Math.max(update?.monitor ?? 0, (update?.delay ?? 0) + second);
+}
+
+/** About how long an update of all replicas takes. */
+function updateTime(service: StackService): number {
+  const { parallelism = 1, delay = 0 } = service.spec.update ?? {};
+  const batches = parallelism === 0 ? 1 : Math.ceil(service.replicas / parallelism);
+  return batches * (stopTime(service) + readyTime(service) + delay) + monitorTime(service);
+}
+
 function longestWait(service: StackService): number {
   const { task, update } = service.spec;
-  const check = task.container.healthCheck;
   return Math.max(
-    (update?.delay ?? 0) + (update?.monitor ?? 0),
+    (update?.delay ?? 0) + monitorTime(service),
     task.restart?.delay ?? 0,
-    (task.container.stopGracePeriod ?? 0) * Number(service.profile.stopsIn === 'ignores'),
-    startupTime(service) + (check === undefined ? 0 : check.interval || 30 * second),
+    stopTime(service),
+    readyTime(service),
   );
 }

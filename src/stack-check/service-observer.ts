@@ -9,7 +9,13 @@ import { Clients, requestInterval, type Sample } from './clients.ts';
 import type { RunningTask } from './containers.ts';
 import { shareNetwork } from './dependencies.ts';
 import type { RequestStats } from './result.ts';
-import { localData, needsExclusiveAccess, type StackService, volumeSharers } from './services.ts';
+import {
+  localData,
+  needsExclusiveAccess,
+  type StackService,
+  startsFirst,
+  volumeSharers,
+} from './services.ts';
 import type { Storage } from './storage.ts';
 import { taskError } from './task-error.ts';
 
@@ -46,6 +52,8 @@ export interface LostData {
 export interface Overlap {
   readonly storage: Storage;
   readonly machines: readonly string[];
+  /** Whether the containers are the old and the new one of the same replica. */
+  readonly isReplacement: boolean;
   readonly seconds: number;
 }
 
@@ -84,8 +92,10 @@ export class ServiceObserver {
     initial: readonly RunningTask[],
   ) {
     const { probe, spec, storage } = service;
-    const neighbours =
-      probe?.kind === 'published port' ? [] : all.filter((other) => shareNetwork(spec, other.spec));
+    // A container on the host network cannot resolve the names of services.
+    const isNeighbour = (other: StackService): boolean =>
+      shareNetwork(spec, other.spec) && (other.id === service.id || !other.usesHostNetwork);
+    const neighbours = probe?.kind === 'published port' ? [] : all.filter(isNeighbour);
     this.service = service;
     this.#swarm = swarm;
     this.#clients = probe && new Clients(swarm, service, probe, neighbours);
@@ -131,8 +141,14 @@ export class ServiceObserver {
       running.some((other) => other !== task && seeSameFiles(storage, task, other)),
     );
     if (writers.length === 0) return;
-    const machines = this.#overlap?.machines ?? [...new Set(writers.map(({ machine }) => machine))];
-    this.#overlap = { storage, machines, seconds: (this.#overlap?.seconds ?? 0) + requestInterval / second };
+    const isGlobal = this.service.spec.mode.kind === 'global';
+    const replicas = new Set(writers.map(({ slot, machine }) => (isGlobal ? machine : slot)));
+    const machines = [...new Set(writers.map(({ machine }) => machine))];
+    const isReplacement = replicas.size === 1;
+    // A machine that is reactivated right after a drain may still be stopping its global task.
+    if (isGlobal && isReplacement && !startsFirst(this.service)) return;
+    const first = this.#overlap ?? { storage, machines, isReplacement, seconds: 0 };
+    this.#overlap = { ...first, seconds: first.seconds + requestInterval / second };
   }
 
   /** Whether all replicas are ready and requests succeed. */

@@ -31,6 +31,7 @@ export interface StackService extends InferredRole {
   readonly port: PortConfig | undefined;
   /** How requests reach it. Undefined if it gets none: then only its ready replicas are counted. */
   readonly probe: Probe | undefined;
+  readonly usesHostNetwork: boolean;
   /** Its named volumes and bind mounts. */
   readonly storage: readonly Storage[];
   /** The services of the stack that it names. */
@@ -54,7 +55,7 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
     const { id, spec, endpoint } = service;
     const { container } = spec.task;
     const image = new Map(spec.labels).get('com.docker.stack.image') ?? container.image.replace(/@.*$/, '');
-    const inferred = serviceProfile(profileOf(image, settingsOfImage(image, settings.images)), container);
+    const inferred = serviceProfile(profileOf(image, settingsOfImage(image, settings.images)), name, spec);
     const profile = settings.roles.get(name) === 'stateless' ? withoutData(inferred) : inferred;
     const ports = endpoint?.ports.filter(({ publishedPort }) => publishedPort > 0) ?? [];
     return {
@@ -66,6 +67,9 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
       profile,
       replicas: desiredTaskCount(state, service),
       port: ports.find(({ protocol }) => protocol === 'tcp') ?? ports[0],
+      usesHostNetwork: spec.task.networks.some(
+        ({ target }) => state.get('network', target)?.spec.name === 'host',
+      ),
       storage: container.mounts.flatMap((mount) => {
         const written = stack && writtenSource(stack, name, mount.target);
         const volume = stack?.config.volumes.get(written ?? '');
@@ -92,7 +96,7 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
     return {
       ...service,
       ...(role === undefined
-        ? inferRole({ spec, profile, writesTo, members })
+        ? inferRole({ name, spec, profile, writesTo, members })
         : { role, roleReason: 'set in swarmlab.yml' }),
       probe:
         port === undefined ? internalProbe(state, spec, needed.has(name)) : { kind: 'published port', port },
@@ -154,6 +158,10 @@ export function definesHealthCheck({ spec }: StackService): boolean {
   return first !== undefined && first !== 'NONE';
 }
 
+export function startsFirst({ spec }: StackService): boolean {
+  return spec.update?.order === 'start-first';
+}
+
 /** Whether a second container on the same files can corrupt them. */
 export function needsExclusiveAccess({ role, profile }: StackService): boolean {
   return (
@@ -186,8 +194,21 @@ export function volumeSharers(
       other.name !== service.name &&
       other.spec.mode.kind === 'replicated' &&
       !areRivals(service, other) &&
+      !areSeparateInstances(service, other) &&
       other.storage.some((each) => each.source === source && (isWritten(volume) || isWritten(each))),
   );
+}
+
+/** Whether both run the same command, and the file deliberately puts them on different machines. */
+function areSeparateInstances(one: StackService, other: StackService): boolean {
+  const program = ({ image, spec }: StackService): string =>
+    JSON.stringify([image, spec.task.container.command, spec.task.container.args]);
+  const hasOwnPin = (a: StackService, b: StackService): boolean =>
+    a.spec.task.placement.constraints.some(
+      (each) =>
+        /^node\.(?:labels\.|hostname|id).*==/.test(each) && !b.spec.task.placement.constraints.includes(each),
+    );
+  return program(one) === program(other) && hasOwnPin(one, other) && hasOwnPin(other, one);
 }
 
 /** Whether both run the same program, which needs its files to itself. */

@@ -13,6 +13,8 @@ import type { PathScope, StorageSettings } from './storage.ts';
 export interface Settings {
   readonly managers?: number;
   readonly workers?: number;
+  /** The subnet of the ingress network, such as `10.11.0.0/16`. Default: docker's, a /24. */
+  readonly ingress?: string;
   /** By image name without tag, as the stack file has it. */
   readonly images: ReadonlyMap<string, ImageSettings>;
   /** By service name. */
@@ -26,7 +28,8 @@ export interface Settings {
 }
 
 export interface Acceptance {
-  readonly finding: FindingName;
+  /** `not-tested` accepts the cells that could not be tested. */
+  readonly finding: FindingName | 'not-tested';
   /** Absent: every service. */
   readonly service?: string;
   readonly reason: string;
@@ -44,12 +47,13 @@ interface ImageYaml {
 
 interface AcceptanceYaml extends Partial<Acceptance> {
   /** The released name of `finding`. */
-  readonly weakness?: FindingName;
+  readonly weakness?: Acceptance['finding'];
 }
 
 interface SettingsYaml {
   readonly managers?: number;
   readonly workers?: number;
+  readonly ingress?: string;
   readonly images?: Readonly<Record<string, ImageYaml>>;
   readonly roles?: Readonly<Record<string, Role>>;
   readonly storage?: Readonly<Record<string, PathScope>>;
@@ -68,7 +72,14 @@ const machineCount: Check = (place, value) => {
     throw new ScenarioFailure(`${place} must be the number of machines with this label, from 1`);
 };
 
-const findingName = oneOf(...findingNames);
+const subnet: Check = (place, value) => {
+  const [, address, length] = /^((?:\d{1,3}\.){3}\d{1,3})\/(\d+)$/.exec(String(value)) ?? [];
+  const isAddress = address?.split('.').every((octet) => Number(octet) < 256) === true;
+  if (!isAddress || Number(length) < 8 || Number(length) > 28)
+    throw new ScenarioFailure(`${place} must be an IPv4 subnet from /8 to /28, such as 10.11.0.0/16`);
+};
+
+const findingName = oneOf(...findingNames, 'not-tested');
 
 const property: Check = (place, value) => {
   text(place, value);
@@ -78,6 +89,7 @@ const property: Check = (place, value) => {
 const check = options<SettingsYaml>({
   managers: number,
   workers: number,
+  ingress: subnet,
   images: mapOf(
     options<ImageYaml>({
       responds_after: time,

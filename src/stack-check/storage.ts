@@ -38,7 +38,11 @@ export function storageOf(
       : type === 'cluster'
         ? 'shared'
         : volumeScope(driver, new Map(options), settings));
-  const holdsData = !readOnly && scope !== 'system' && isDataTarget(target, profile);
+  const holdsData =
+    !readOnly &&
+    scope !== 'system' &&
+    isDataTarget(target, profile) &&
+    !(type === 'bind' && profile.data === undefined && settingsDirectory.test(target));
   return {
     type: type === 'bind' ? 'bind' : 'volume',
     source,
@@ -56,7 +60,7 @@ const sharedPath =
   /(?:^|[/_.-])(?:nfs|gluster|gfs|ceph|cifs|smb|efs|nas|shared?|moosefs|seaweed|juicefs)(?:fs)?\d*(?:$|[/_.-])/i;
 /** Paths that the operating system or Docker maintains on each machine. */
 const systemPath =
-  /^\/(?:dev|proc|sys|run|var\/run|var\/log|var\/lib\/docker|lib\/modules|usr\/share)(?:\/|$)/;
+  /^\/(?:dev|proc|sys|run|boot|var\/(?:run|log|lib\/(?:docker|containerd))|lib\/modules|usr\/(?:share|bin))(?:\/|$)|^\/etc\/(?:os-release|lsb-release|machine-id|hostname|hosts|passwd|group|resolv\.conf|ssl\/certs)\/?$/;
 
 export function pathScope(path: string, settings: StorageSettings): Storage['scope'] {
   const configured = configuredScope(path, settings);
@@ -92,13 +96,16 @@ export function boundDevice(options: ReadonlyMap<string, string>): string | unde
 const disposableTarget = /\/(?:te?mp|\.?cache|logs?|run|node_modules|static|staticfiles)(?:\/|$)/;
 /** Mounts of a single settings file, which are often not marked read-only. */
 const settingsFile =
-  /\.(?:conf|cfg|cnf|ini|ya?ml|toml|xml|properties|pem|crt|key|sh|sql|template)$|\/\w+file$/;
+  /\.(?:conf|cfg|cnf|ini|ya?ml|toml|xml|properties|pem|crt|key|sh|sql|template|hcl|vcl|alloy|env|htpasswd|php|js|py|html)$|\/\w+file$/;
+
+/** Directories that the operator fills, if they are mounted from the host. */
+const settingsDirectory = /[/_](?:ssl|tls|secrets|conf\.d|provisioning)\/?$|^\/etc\/(?:mysql|prometheus)\/?$/;
 
 export function isSettingsFile(target: string): boolean {
   return settingsFile.test(target);
 }
 
-function isDataTarget(target: string, { data, writer, isProxy }: ImageProfile): boolean {
+export function isDataTarget(target: string, { data, writer, isProxy }: ImageProfile): boolean {
   if (data !== undefined) return data.some((path) => isIn(path, target) || isIn(target, path));
   if (isSettingsFile(target) || target.includes('initdb.d')) return false;
   // Databases and queues have data directories with names such as `log`.

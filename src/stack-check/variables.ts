@@ -71,8 +71,8 @@ function isContainerOnly({ path }: Use): boolean {
 
 /** Valid values of typed fields, by the end of their path. */
 const typedFields: readonly (readonly [RegExp, string])[] = [
-  [/\.(?:replicas|parallelism|max_attempts|retries|max_replicas_per_node|pids|value)$/, '1'],
-  [/\.(?:max_failure_ratio|uid|gid|oom_score_adj)$/, '0'],
+  [/\.(?:replicas|parallelism|retries|max_replicas_per_node|pids|value)$/, '1'],
+  [/\.(?:max_attempts|max_failure_ratio|uid|gid|oom_score_adj)$/, '0'],
   [/\.ulimits\./, '1024'],
   [/\.cpus$/, '0.1'],
   [/\.(?:secrets|configs)\.mode$/, '0444'],

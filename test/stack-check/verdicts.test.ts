@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { type CheckSettings, checkStack } from '../../src/stack-check/check.ts';
+import { headline } from '../../src/stack-check/report/content.ts';
 import { type StackResult, type TrialGroup, verdictOf } from '../../src/stack-check/result.ts';
 
 const check = (services: string, rest = '', settings: CheckSettings = {}) =>
@@ -33,7 +34,10 @@ describe('every service is observed', () => {
 
   test('a crash loop is not a recovery', async () => {
     const result = await check('  mailer: { image: example/mailer }');
-    expect(cell(result, 'mailer', 'bad image')).toMatchObject({ verdict: 'not tested', staysSilent: true });
+    expect(cell(result, 'mailer', 'bad image')).toMatchObject({
+      verdict: 'not applicable',
+      staysSilent: true,
+    });
     expect(cell(result, 'mailer', 'bad image')?.backAfter).toBeUndefined();
     expect(verdictOf(result)).toBe('held');
   });
@@ -44,6 +48,8 @@ describe('every service is observed', () => {
     );
     expect(found(result)).toEqual([]);
     expect(cell(result, 'web', 'new image')).toMatchObject({ verdict: 'not tested', update: 'never ended' });
+    expect(headline(result)[0]).toMatch(/^shop: incomplete, because \d checks? could not be run/);
+    expect(verdictOf(result)).toBe('not tested');
   });
 
   test('a good image that is rolled back is not a successful update', async () => {

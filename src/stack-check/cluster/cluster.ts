@@ -6,9 +6,10 @@ import type { Mapping } from '../../docker/compose/value.ts';
 import { listOf } from '../../explain/explanation.ts';
 import type { ClusterRequest, MachineRequest } from '../../lab/cluster.ts';
 import { usableConstraints } from '../../model/constraint.ts';
+import { profileOf, settingsOfImage } from '../images.ts';
 import type { Settings } from '../settings.ts';
 import type { OpenStack } from '../stack-file.ts';
-import { pathScope, volumeScope } from '../storage.ts';
+import { isDataTarget, pathScope, volumeScope } from '../storage.ts';
 import { externalsOf } from './externals.ts';
 import { labelsFor } from './labels.ts';
 import { machinesFor, type Placement, platformsFor, type Size, workersNeeded } from './machines.ts';
@@ -78,11 +79,15 @@ export function generateSetup(stack: OpenStack, settings: Settings): ClusterSetu
 function placementOf(service: Mapping, volumes: ReadonlyMap<string, Mapping>, settings: Settings): Placement {
   const deploy = mappingAt(service, 'deploy') ?? new Map();
   const placement = mappingAt(deploy, 'placement') ?? new Map();
+  const image = stringAt(service, 'image');
+  const profile = profileOf(image, settingsOfImage(image, settings.images));
   const isBound = mappingsAt(service, 'volumes').some((mount) => {
     const source = stringAt(mount, 'source');
     if (stringAt(mount, 'type') === 'bind') return pathScope(source, settings.storage) === 'local';
     const volume = volumes.get(source);
     if (volume === undefined) return false;
+    // Only the rest of the service shows where a known image keeps its data.
+    if (profile.kind === undefined && !isDataTarget(stringAt(mount, 'target'), profile)) return false;
     const options = new Map(pairsAt(volume, 'driver_opts'));
     return (
       (settings.storage.get(source) ?? volumeScope(stringAt(volume, 'driver'), options, settings.storage)) ===
@@ -97,6 +102,8 @@ function placementOf(service: Mapping, volumes: ReadonlyMap<string, Mapping>, se
   return {
     constraints: usableConstraints(stringsAt(placement, 'constraints')),
     isBound,
+    isSingle: /^[^{]+$/.test(stringAt(service, 'hostname')) || (profile.isDatabase && !profile.isClustered),
+    cluster: profile.isClustered ? profile.kind : undefined,
     replicas,
     maxPerMachine: hasHostPort ? 1 : numberAt(placement, 'max_replicas_per_node') || undefined,
   };

@@ -46,7 +46,7 @@ export function labelsFor(
           labels.length
         );
       };
-      const pinned = pinsFiles(each) ? Math.max(...users.map(machinesOfPinned)) : 0;
+      const pinned = pinsFiles(each) ? Math.max(...users.map((one) => machinesOfPinned(one, users))) : 0;
       const wanted =
         counts.get(`${label}=${value}`) ?? (pinned || Math.max(1, Math.floor(pool.length / values)));
       for (const machine of eligible
@@ -87,12 +87,20 @@ function requiredLabels(placed: readonly Placement[]): readonly RequiredLabel[] 
 }
 
 function pinsFiles({ users }: RequiredLabel): boolean {
-  return users.some(({ isBound, replicas }) => isBound && replicas !== undefined);
+  return users.some(({ isBound, isSingle, replicas }) => isBound && (replicas !== undefined || isSingle));
 }
 
-/** The number of machines that a user of a pinning label needs. */
-function machinesOfPinned({ isBound, replicas = 1, maxPerMachine }: Placement): number {
-  return Math.ceil(replicas / (maxPerMachine ?? (isBound ? 1 : replicas || 1)));
+/** A cluster that survives the loss of one machine needs this many. */
+const clusterMachines = 3;
+
+/** The number of machines that a user of a pinning label needs. Members of a cluster are not meant to share one. */
+function machinesOfPinned(user: Placement, users: readonly Placement[]): number {
+  const { isBound, replicas = 1, maxPerMachine, cluster } = user;
+  const members = users.filter((other) => cluster !== undefined && other.cluster === cluster).length;
+  return Math.max(
+    Math.ceil(replicas / (maxPerMachine ?? (isBound ? 1 : replicas || 1))),
+    Math.min(members, clusterMachines),
+  );
 }
 
 function hasAllowedName({ constraints }: Placement, { name }: Machine): boolean {

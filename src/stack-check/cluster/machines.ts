@@ -19,6 +19,10 @@ export interface Placement {
   readonly constraints: readonly Constraint[];
   /** Whether it has files that are local to a machine. */
   readonly isBound: boolean;
+  /** Whether it is meant to run once, even as a global service: it has a fixed hostname or is a single writer. */
+  readonly isSingle: boolean;
+  /** The kind of its image, if several services of that kind form a cluster. */
+  readonly cluster: string | undefined;
   /** Undefined for a global service. */
   readonly replicas: number | undefined;
   /** Undefined if there is no limit. */

@@ -2,7 +2,7 @@
 // that only the operator has.
 
 import type { Finding } from '../result.ts';
-import { definesHealthCheck, type StackService } from '../services.ts';
+import { definesHealthCheck, needsExclusiveAccess, type StackService } from '../services.ts';
 import { isSettingsFile } from '../storage.ts';
 import { healthTest } from './health-tests.ts';
 
@@ -17,6 +17,8 @@ export function adviceFor({ name, cause }: Finding, service: StackService | unde
     case 'update-loses':
     case 'bad-image-spreads':
     case 'loss-silences':
+      if (service.role === 'quorum member')
+        return 'update one member at a time, with a delay that is longer than a member needs to rejoin. A health check hides a member from DNS until it passes, which can keep the cluster from forming';
       return needsTest
         ? `${cause.includes('parallelism') ? 'set parallelism: 1, ' : ''}add a healthcheck that passes only when ${service.name} is ready (interval: 5s, start_period: 60s), and check again. No test is proposed, because the protocol and the programs of ${service.image} are not known`
         : undefined;
@@ -28,14 +30,28 @@ export function adviceFor({ name, cause }: Finding, service: StackService | unde
         : 'put the path on shared storage, or copy it to every machine';
     case 'data-left-behind':
     case 'volume-split':
-      return service.role === 'quorum member'
-        ? 'run each member as its own service, pinned to the machine that has its volume'
+      if (service.role === 'quorum member')
+        return 'run each member as its own service, pinned to the machine that has its volume';
+      return needsExclusiveAccess(service) && service.replicas > 1
+        ? 'run one replica, pinned to the machine that has the right data, or set up replication. These replicas must not share their files'
         : 'use shared storage, or pin every user of the volume to the machine that has the right data';
     case 'data-not-in-volume':
       if (service.replicas > 1) return 'run each replica as its own service, with its own volume and machine';
-      return `back up the data, and mount the volume at ${service.profile.data?.[0] ?? 'the data directory'}. Fixes never move a volume`;
+      return `back up the data, and mount a volume at ${service.profile.data?.[0] ?? 'the data directory'}, on a machine that ${service.name} is pinned to. Fixes never move a volume`;
     case 'two-writers':
-      return 'run one container per data directory. Fixes never lower replicas or move a volume';
+      return service.role === 'quorum member'
+        ? 'give each member its own files: set max_replicas_per_node: 1 for local storage, or put {{.Task.Slot}} in the name of the volume'
+        : 'run one container per data directory. Fixes never lower replicas or move a volume';
+    case 'never-back':
+      return cause.includes('condition')
+        ? `set condition: any. If ${service.name} is meant to run only once, give it the role job in swarmlab.yml`
+        : undefined;
+    case 'needs-manager':
+      return 'add the constraint node.role == manager, and copy any local files to that machine first';
+    case 'network-full':
+      return cause[0] === 'ports'
+        ? 'publish fewer services, or recreate the ingress network with a larger subnet and set ingress in swarmlab.yml'
+        : 'give the network a larger subnet, or divide the services among several networks';
     case 'one-machine':
       return 'allow more machines and set max_replicas_per_node: 1, or run docker service update --force after maintenance';
     case 'no-room':

@@ -6,7 +6,7 @@ import { isExternal } from '../../docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../docker/compose/read.ts';
 import { parseDuration, second } from '../../model/duration.ts';
 import type { Finding } from '../result.ts';
-import { definesHealthCheck, type StackService, volumeSharers } from '../services.ts';
+import { definesHealthCheck, type StackService, startsFirst, volumeSharers } from '../services.ts';
 import type { OpenStack } from '../stack-file.ts';
 import { isIn, isSettingsFile } from '../storage.ts';
 import type { Content } from './change.ts';
@@ -41,8 +41,11 @@ function optionsFor({ name, cause }: Finding, context: FixContext): readonly Opt
     case 'bad-image-spreads':
       return saferUpdates(context);
     case 'update-stuck':
-    case 'two-writers':
       return [cause.includes('order') && stopFirst(service)];
+    case 'two-writers':
+      return [cause.includes('order') ? stopFirst(service) : separateMembers(context)];
+    case 'needs-manager':
+      return [onManagers(service)];
     case 'data-left-behind':
       return [pin(context)];
     case 'data-not-in-volume':
@@ -185,6 +188,34 @@ function onePerMachine(context: FixContext): Option {
   );
 }
 
+/** Keeps the members of a cluster off each other's local files. */
+function separateMembers(context: FixContext): Option {
+  const { service } = context;
+  const { role, spec, replicas, hosts, storage } = service;
+  return (
+    role === 'quorum member' &&
+    spec.mode.kind === 'replicated' &&
+    replicas > 1 &&
+    new Set(hosts).size === replicas &&
+    !startsFirst(service) &&
+    storage.every(({ scope, holdsData }) => !holdsData || scope === 'local') &&
+    supports(context, 8) &&
+    set(service, { 'deploy.placement.max_replicas_per_node': 1 }, 'each replica needs a machine of its own')
+  );
+}
+
+/** A service with files on its machine would lose them by moving. */
+function onManagers({ name, spec, storage }: StackService): Option {
+  const at = ['services', name, 'deploy', 'placement', 'constraints'];
+  return (
+    spec.mode.kind === 'replicated' &&
+    storage.every(({ scope }) => scope !== 'local') && {
+      changes: [{ at, value: 'node.role == manager', adds: true }],
+      commands: [],
+    }
+  );
+}
+
 /** Pins a single replica to the machine that has its data. The label names the stack, so it is unique. */
 function pin({ service, all }: FixContext): Option {
   const { name, fullName, spec, replicas, storage, hosts } = service;
@@ -208,7 +239,8 @@ function pin({ service, all }: FixContext): Option {
 }
 
 /** Mounts a new volume at the data directory. RabbitMQ needs a fixed hostname instead, to find its data. */
-function persistence({ service, stack }: FixContext): Option {
+function persistence(context: FixContext): Option {
+  const { service, stack } = context;
   const { name, fullName, spec, profile, replicas } = service;
   const price = `${name} starts empty once: back up its data before the change, and restore it afterwards`;
   if (spec.mode.kind !== 'replicated' || replicas !== 1) return false;
@@ -222,12 +254,27 @@ function persistence({ service, stack }: FixContext): Option {
     { at: ['services', name, 'volumes'], value: `${volume}:${path}`, adds: true } as const,
     { at: ['volumes', volume], value: {} },
   ];
-  return together({ changes, commands: [], price }, stopFirst(service));
+  // The trials let a single member move without its data, so they would not ask for this pin.
+  const isLoose = service.role === 'quorum member' && !isPinned(service);
+  return together({ changes, commands: [], price }, isLoose ? pin(context) : stopFirst(service));
+}
+
+function isPinned({ spec }: StackService): boolean {
+  return spec.task.placement.constraints.some((each) => /node\.(?:hostname|id)\s*==/.test(each));
 }
 
 function unusedName(name: string, taken: ReadonlyMap<string, unknown> | undefined): string {
   return taken?.has(name) ? unusedName(`${name}-2`, taken) : name;
 }
+
+/** The kinds of image with data that never write to their settings files. */
+const readOnlyUsers: ReadonlySet<string> = new Set([
+  'traefik',
+  'caddy',
+  'prometheus',
+  'alertmanager',
+  'loki',
+]);
 
 /**
  * Replaces the bind mounts of settings files next to the stack file with configs. Private keys belong in
@@ -241,8 +288,8 @@ function configs(context: FixContext): Option {
     ({ name: file, target, readOnly }) =>
       /^\.\.?\//.test(file) &&
       isSettingsFile(target) &&
-      !/\.(?:pem|key|sh)$/.test(target) &&
-      (readOnly || profile.data?.length === 0),
+      !/\.(?:pem|key|sh|env|htpasswd|php|js|py|html)$/.test(target) &&
+      (readOnly || profile.data?.length === 0 || readOnlyUsers.has(profile.kind ?? '')),
   );
   if (stack === undefined || !areSettings || !supports(context, 3)) return false;
   const taken = new Map<string, unknown>(stack.config.configs);

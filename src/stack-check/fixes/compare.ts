@@ -1,6 +1,6 @@
 // Compares the results of a check with and without fixes.
 
-import type { Cell, Finding, StackResult, TrialGroup } from '../result.ts';
+import { type Cell, type Finding, type StackResult, type TrialGroup, wasJudged } from '../result.ts';
 
 export function isSame(one: Finding, other: Finding): boolean {
   // All violated user properties have the same name, and no service.
@@ -38,7 +38,7 @@ export function affectedGroups(finding: Finding, before: StackResult): readonly 
 export function isFixed(finding: Finding, before: StackResult, after: StackResult): boolean {
   if (after.weaknesses.some((other) => isSame(finding, other))) return false;
   const cells = violatedCells(finding, before).flatMap((cell) => sameCell(cell, after) ?? []);
-  const untested = cells.filter(({ verdict }) => verdict === 'not tested');
+  const untested = cells.filter((cell) => !wasJudged(cell));
   // The loss after rolling reboots runs only if they leave all replicas on one machine.
   if (cells.length === 0) return violatedCells(finding, before).every(({ group }) => group === 'rebooted');
   return untested.length < cells.length && untested.every(({ group }) => isCompound(group));
@@ -62,9 +62,9 @@ export function worseCells(
   return after.cells.filter((cell) => {
     const { service, group, verdict, findings } = cell;
     const old = sameCell(cell, before);
-    if (verdict === 'not tested') return old?.verdict === 'held' && group !== 'leader lost during an update';
+    if (!wasJudged(cell)) return old?.verdict === 'held' && group !== 'leader lost during an update';
     const wasHidden = known.has('no-majority ') || blocked.some((name) => known.has(`${name} ${service}`));
-    if (wasHidden && (old === undefined || old.verdict === 'not tested')) return false;
+    if (wasHidden && (old === undefined || !wasJudged(old))) return false;
     if (findings.some((name) => !known.has(`${name} ${service}`))) return true;
     return changed.has(service) && verdict === 'violated' && old?.verdict === 'held';
   });

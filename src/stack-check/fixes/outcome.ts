@@ -26,7 +26,8 @@ export function outcomeText(finding: Finding, { commands }: Fix, { cells, comesU
   const { name, service, promise } = finding;
   if (name === 'never-comes-up' || name === 'network-full')
     return 'after' in comesUp ? `it runs after ${Math.round(comesUp.after)} s` : 'it comes up';
-  if (name === 'two-writers') return 'the new program starts when the old one has ended';
+  if (name === 'two-writers') return 'only one container at a time uses the files';
+  if (name === 'needs-manager') return 'it runs only on managers';
   if (name === 'members-apart') return 'each replica can be found as soon as it runs';
   if (name === 'no-majority') return 'the managers keep their quorum while any one machine is down';
   if (promise === 'data') return 'it finds its data again';

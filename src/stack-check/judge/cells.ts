@@ -3,7 +3,7 @@
 import type { UpdateState } from '../../model/state.ts';
 import type { Cell, Measurements, TrialGroup } from '../result.ts';
 import { waitsForMachine } from './recovery.ts';
-import { isViolation, type Judgement, type Subject } from './violation.ts';
+import { isViolation, type Judgement, type Subject, type Untested } from './violation.ts';
 
 /** @param subjects the trials in which the service was observed */
 export function cellOf(
@@ -13,18 +13,26 @@ export function cellOf(
   subjects: readonly Subject[] = [],
 ): Cell {
   const findings = [...new Set(judgements.filter(isViolation).map(({ name }) => name))];
-  const [reason] = judgements.flatMap((each) =>
-    each === undefined || isViolation(each) ? [] : [each.reason],
-  );
+  const untested = judgements.flatMap((each) => (each === undefined || isViolation(each) ? [] : [each]));
   const isLost = findings.includes('data-left-behind') || findings.includes('data-not-in-volume');
   return {
     service,
     group,
-    verdict: findings.length > 0 ? 'violated' : reason === undefined ? 'held' : 'not tested',
+    ...(findings.length > 0 ? { verdict: 'violated' } : withoutFinding(untested)),
     findings,
-    ...(findings.length === 0 && reason !== undefined && { reason }),
     ...(subjects.length > 0 && measurementsOf(subjects, isLost)),
   };
+}
+
+function withoutFinding(untested: readonly Untested[]): Pick<Cell, 'verdict' | 'reason' | 'isBlocked'> {
+  const worst =
+    untested.find(({ kind }) => kind === undefined) ??
+    untested.find(({ kind }) => kind === 'blocked') ??
+    untested[0];
+  if (worst === undefined) return { verdict: 'held' };
+  const { reason, kind } = worst;
+  if (kind === 'not applicable') return { verdict: kind, reason };
+  return { verdict: 'not tested', reason, ...(kind === 'blocked' && { isBlocked: true }) };
 }
 
 function measurementsOf(subjects: readonly Subject[], isLost: boolean): Measurements {

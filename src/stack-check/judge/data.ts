@@ -3,7 +3,14 @@
 import { listOf } from '../../explain/explanation.ts';
 import { majority } from '../../raft/quorum.ts';
 import { seconds } from '../report/format.ts';
-import { areRivals, clusterOf, localData, type StackService, volumeSharers } from '../services.ts';
+import {
+  areRivals,
+  clusterOf,
+  localData,
+  type StackService,
+  startsFirst,
+  volumeSharers,
+} from '../services.ts';
 import { isIn, type Storage } from '../storage.ts';
 import type { Subject, Violation } from './violation.ts';
 
@@ -89,7 +96,17 @@ function splitVolume({ service, all }: Subject): Violation | undefined {
       cause: ['volumes', volume.target],
     };
   }
-  const volume = localData(service).find(({ source }) => !source.includes('{{'));
+  // Clients expect one set of data behind the name of a server, even if it runs on every machine.
+  const isOneServer =
+    service.spec.mode.kind === 'global' &&
+    role === 'single writer' &&
+    service.probe !== undefined &&
+    service.port?.publishMode !== 'host';
+  const volume = (
+    isOneServer
+      ? storage.filter(({ scope, holdsData }) => scope === 'local' && holdsData)
+      : localData(service)
+  ).find(({ source }) => !source.includes('{{'));
   if (
     volume === undefined ||
     new Set(hosts).size < 2 ||
@@ -102,7 +119,7 @@ function splitVolume({ service, all }: Subject): Violation | undefined {
     name: 'data-left-behind',
     promise: 'data',
     breaks: `the replicas of ${name} see different files in ${volume.name}`,
-    why: `a local volume exists separately on each machine, and they run on ${machinesOf(service)}`,
+    why: `a ${volume.type === 'bind' ? 'host directory' : 'local volume'} exists separately on each machine, and they run on ${machinesOf(service)}`,
     ...assumptionAbout(service, volume),
     cause: ['volumes', volume.target],
   };
@@ -161,11 +178,20 @@ function assumes(...assumptions: readonly (string | false)[]): Pick<Violation, '
 export function twoWriters({ service, trial, seen: { overlap }, all }: Subject): Violation | undefined {
   const violation = { name: 'two-writers', promise: 'data' } as const;
   if (overlap === undefined) return trial.group === 'deploy' ? secondWriter(service, all) : undefined;
+  // A new leader can start a task before the old one has stopped. No stack file prevents that.
+  if (trial.group === 'leader lost during an update' && !startsFirst(service)) return undefined;
   const { storage, machines } = overlap;
   const breaks = `two containers of ${service.name} write to ${storage.name} at once`;
-  if (trial.group !== 'deploy' && service.replicas === 1) {
-    const why = `start-first runs the new container beside the old one for ${seconds(overlap.seconds)}, and both use the same files`;
-    return { ...violation, breaks, why, cause: ['deploy', 'update_config', 'order'] };
+  if (overlap.isReplacement) {
+    const beside = `the new container beside the old one for ${seconds(overlap.seconds)}, and both use the same files`;
+    return startsFirst(service)
+      ? {
+          ...violation,
+          breaks,
+          why: `start-first runs ${beside}`,
+          cause: ['deploy', 'update_config', 'order'],
+        }
+      : { ...violation, breaks, why: `swarm runs ${beside}`, cause: ['volumes', storage.target] };
   }
   const why = `its replicas on ${listOf(machines)} use the same files, and the program needs exclusive access`;
   return {

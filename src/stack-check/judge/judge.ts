@@ -9,12 +9,21 @@ import type { SettledSwarm } from '../settle.ts';
 import { cellOf } from './cells.ts';
 import { dataLost, twoWriters } from './data.ts';
 import { recovery } from './recovery.ts';
-import { membersApart, neverUp, unreachableDependency } from './start.ts';
+import { membersApart, needsManager, neverUp, unreachableDependency } from './start.ts';
 import { badUpdate, goodUpdate } from './update.ts';
-import { isViolation, type Judgement, type Subject, type Violation } from './violation.ts';
+import {
+  blocked,
+  isViolation,
+  type Judgement,
+  notApplicable,
+  type Subject,
+  type Untested,
+  type Violation,
+} from './violation.ts';
 
 const judges: readonly ((subject: Subject) => Judgement)[] = [
   unreachableDependency,
+  needsManager,
   membersApart,
   dataLost,
   twoWriters,
@@ -43,10 +52,11 @@ export interface Evaluation {
 /** @param results the deployment and the trials, the likeliest failure first */
 export function judge(base: SettledSwarm, results: readonly TrialResult[], managers: number): Evaluation {
   const groups = new Set<TrialGroup>(results.map(({ trial }) => trial.group));
+  const hasWorkers = base.session.swarm.machines.length > managers;
   const rows = [
     ...base.services.map((service) => ({
       name: service.name,
-      trials: mergeUpdateFindings(results.map((result) => judgeService(service, result, base))),
+      trials: mergeUpdateFindings(results.map((result) => judgeService(service, result, base, hasWorkers))),
     })),
     {
       name: '',
@@ -75,29 +85,37 @@ function judgeService(
   service: StackService,
   result: TrialResult,
   { services, failed, starved }: SettledSwarm,
+  hasWorkers: boolean,
 ): JudgedTrial {
   const { trial, observed } = result;
   const only = (judgement: Judgement): JudgedTrial => ({ result, judgements: [judgement] });
   const error = failed.get(service.name);
   if (error !== undefined)
-    return only(trial.group === 'deploy' ? neverUp(service, error) : { reason: 'it never comes up' });
+    return only(trial.group === 'deploy' ? neverUp(service, error) : blocked('it never comes up'));
   if (starved.has(service.name))
-    return only({ reason: 'the ingress network is full, so no task can be replaced' });
+    return only(blocked('the ingress network is full, so no task can be replaced'));
   const seen = observed.services.get(service.name);
-  if (seen === undefined) {
-    const isJob = service.role === 'job';
-    return only({
-      reason: isJob
-        ? 'it is a job'
-        : service.spec.mode.kind === 'global'
-          ? 'no machine meets its constraints'
-          : 'it has no replicas',
-    });
-  }
+  if (seen === undefined) return only(whyNotObserved(service));
   // Without a quorum no task is replaced, so the trial says nothing about the service.
-  if (lostQuorum(result)) return only({ reason: 'the managers lost their quorum' });
-  const subject = { service, trial, seen, took: observed.took, others: observed.services, all: services };
+  if (lostQuorum(result)) return only(blocked('the managers lost their quorum'));
+  const subject = {
+    service,
+    trial,
+    seen,
+    took: observed.took,
+    others: observed.services,
+    all: services,
+    hasWorkers,
+  };
   return { result, subject, judgements: judges.map((each) => each(subject)) };
+}
+
+function whyNotObserved({ role, spec }: StackService): Untested {
+  if (role === 'job') return notApplicable('it is a job');
+  if (spec.mode.kind !== 'global') return notApplicable('it has no replicas');
+  return spec.task.placement.constraints.some((each) => each.includes('node.platform.'))
+    ? notApplicable('no machine has its platform')
+    : { reason: 'no machine meets its constraints' };
 }
 
 function lostQuorum({ trial, observed: { leaderless } }: TrialResult): boolean {

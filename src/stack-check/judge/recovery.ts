@@ -1,6 +1,7 @@
 // Violations of recovery: whether a service runs and responds again after machines fail.
 
 import { formatDuration, parseDuration, second } from '../../model/duration.ts';
+import { shareNetwork } from '../dependencies.ts';
 import { seconds } from '../report/format.ts';
 import type { TrialGroup } from '../result.ts';
 import type { StackService } from '../services.ts';
@@ -8,7 +9,7 @@ import { isSettingsFile } from '../storage.ts';
 import { isOutOfAddresses } from '../task-error.ts';
 import { storesNeededBy } from '../trials.ts';
 import { networkFull } from './start.ts';
-import type { Judgement, Subject, Violation } from './violation.ts';
+import { blocked, type Judgement, type Subject, type Violation } from './violation.ts';
 
 /** The longest tolerated outage of a single replica in addition to its startup time, in seconds. */
 const maxOutage = 120;
@@ -25,12 +26,19 @@ const machineFailures: readonly TrialGroup[] = [
 
 export function recovery(subject: Subject): Judgement {
   const { trial, seen } = subject;
-  // An update that did not complete is judged as an update.
-  const isUpdated = trial.group !== 'bad image' && trial.group !== 'deploy' && seen.update === 'completed';
+  // Without a machine failure, an update that did not complete is judged as an update.
+  const isUpdated =
+    trial.group === 'leader lost during an update'
+      ? hasUpdateEnded(seen)
+      : trial.group === 'new image' && seen.update === 'completed';
   const isMachineFailure = machineFailures.includes(trial.group);
   if (!isMachineFailure && !isUpdated) return undefined;
   if (waitsForMachine(subject)) return needlessPin(subject);
   return notRecovered(subject) ?? (isMachineFailure ? longOutage(subject) : undefined);
+}
+
+export function hasUpdateEnded({ update }: Subject['seen']): boolean {
+  return update !== undefined && update !== 'updating' && update !== 'rollback_started';
 }
 
 /** Whether a service is down only because its constraints allow no machine that is available. */
@@ -45,11 +53,19 @@ export function waitsForMachine({ service, trial, seen: { shortfall, rejection }
 
 const lacksRoom = /insufficient resources|max replicas|host-mode port/;
 
-/** Pinning a service to its files, or to the address of its host-mode ports, is correct. */
-function needlessPin({ service }: Subject): Violation | undefined {
-  const { name, spec, storage, port } = service;
+/** It is correct to pin a service to its files, to the address of its machine, or next to the stack's data. */
+function needlessPin({ service, all }: Subject): Violation | undefined {
+  const { name, spec, storage, port, hosts, usesHostNetwork } = service;
+  const isNextToData = all.some(
+    (other) =>
+      shareNetwork(spec, other.spec) &&
+      other.hosts.every((host) => hosts.includes(host)) &&
+      other.storage.some(({ scope, holdsData }) => scope === 'local' && holdsData),
+  );
   const pin = spec.task.placement.constraints.find((each) => /node\.(?:hostname|id)\s*==/.test(each));
   const isBound =
+    isNextToData ||
+    usesHostNetwork ||
     port?.publishMode === 'host' ||
     storage.some(
       ({ scope, source }) => scope !== 'shared' && !/^\/etc\/(?:localtime|timezone)$/.test(source),
@@ -130,7 +146,7 @@ function notRecovered(subject: Subject): Judgement {
   }
   // The cause is reported for the service that it needs.
   if (store !== undefined && storesNeededBy(service, all).some((each) => subject.others.get(each)?.shortfall))
-    return { reason: 'a service that it needs does not come back' };
+    return blocked('a service that it needs does not come back');
   return {
     ...neverBack,
     why: pendingError || rejection || 'its tasks are not replaced in time',

@@ -2,6 +2,7 @@
 
 import { formatDuration, parseDuration, second } from '../../model/duration.ts';
 import { shareNetwork } from '../dependencies.ts';
+import { untagged } from '../images.ts';
 import { definesHealthCheck, type StackService } from '../services.ts';
 import { isIngressFull, isOutOfAddresses } from '../task-error.ts';
 import type { Subject, Violation } from './violation.ts';
@@ -41,11 +42,14 @@ export function neverUp({ name, spec, profile }: StackService, error: string): V
   };
 }
 
-export function networkFull(error: string): Pick<Violation, 'name' | 'why' | 'cause'> {
+export function networkFull(error: string): Pick<Violation, 'name' | 'why' | 'cause' | 'assumes'> {
   return {
     name: 'network-full',
     why: error,
     cause: [isIngressFull(error) ? 'ports' : 'networks'],
+    ...(isIngressFull(error) && {
+      assumes: 'your ingress network is no larger (set ingress in swarmlab.yml)',
+    }),
   };
 }
 
@@ -70,6 +74,33 @@ export function unreachableDependency({ service, trial, all }: Subject): Violati
     why: `${place} names ${other}, but the two share no network, so the name does not resolve`,
     assumes: `${service.name} connects to ${other} itself`,
     cause,
+  };
+}
+
+/** The programs that list the services of the swarm, which only the Docker socket of a manager can do. */
+const swarmApiClients =
+  /(?:^|\/)(?:caddy-docker-proxy|swarm-cronjob|shepherd|gantry|docker-flow-swarm-listener)$|^(?:dockersamples\/visualizer|swarmpit\/swarmpit)$/;
+
+export function needsManager({ service, trial, hasWorkers }: Subject): Violation | undefined {
+  const { name, image, profile, spec, storage } = service;
+  const { command, args, env } = spec.task.container;
+  const socket = storage.find(({ source }) => source.endsWith('/docker.sock'));
+  // A label or a hostname may well select managers.
+  const isPlaced = spec.task.placement.constraints.some((each) => !each.includes('node.platform.'));
+  if (trial.group !== 'deploy' || !hasWorkers || socket === undefined || isPlaced) return undefined;
+  const settings = [...command, ...args, ...env].join(' ');
+  const usesSwarmApi =
+    profile.kind === 'traefik'
+      ? /providers[._]swarm|swarmmode(?!=false)/i.test(settings) && !/endpoint=(?:tcp|http)/i.test(settings)
+      : swarmApiClients.test(untagged(image)) && !/DOCKER_HOST=|MODE=server/.test(settings);
+  if (!usesSwarmApi) return undefined;
+  return {
+    name: 'needs-manager',
+    promise: 'answers',
+    breaks: `${name} cannot see the services of the swarm when it runs on a worker`,
+    why: 'it asks the Docker socket of its machine, only a manager can answer, and no constraint keeps it on one',
+    assumes: 'the swarm has workers (set workers in swarmlab.yml)',
+    cause: ['volumes', socket.target],
   };
 }
 

@@ -2,12 +2,12 @@
 
 import { parseDuration, second } from '../../model/duration.ts';
 import { seconds } from '../report/format.ts';
-import { definesHealthCheck, type StackService } from '../services.ts';
+import { definesHealthCheck, type StackService, startsFirst } from '../services.ts';
 import { isOutOfAddresses } from '../task-error.ts';
 import { badTag } from '../trials.ts';
-import { missingPath } from './recovery.ts';
+import { hasUpdateEnded, missingPath } from './recovery.ts';
 import { networkFull } from './start.ts';
-import type { Judgement, Subject, Violation } from './violation.ts';
+import { blocked, type Judgement, notApplicable, type Subject, type Violation } from './violation.ts';
 
 /** The most that an update may lose, in seconds of requests. */
 const maxLostSeconds = 5;
@@ -23,21 +23,13 @@ export function goodUpdate(subject: Subject): Judgement {
   const { trial, seen, took } = subject;
   if (trial.group !== 'new image' && trial.group !== 'leader lost during an update') return undefined;
   if (seen.update === undefined) return { reason: 'the update did not start' };
-  // A lost machine can stop an update by itself. Whether the service recovers from that is judged elsewhere.
+  // What the service does without that machine is judged in the trials that only lose a machine.
   if (trial.group !== 'new image' && seen.shortfall !== undefined && seen.shortfall.pending > 0)
-    return { reason: 'the update waits for the lost machine' };
+    return notApplicable('no other machine can run its task, so the update waits for the lost one');
   const violation = (trial.group === 'new image' ? incomplete(subject) : undefined) ?? outage(subject);
-  if (violation !== undefined || seen.update === 'completed') return violation;
-  return {
-    reason:
-      seen.update === 'updating'
-        ? `the update was still in progress after ${seconds(took)}`
-        : 'the loss of the machine stopped the update',
-  };
-}
-
-function startsFirst({ spec }: StackService): boolean {
-  return spec.update?.order === 'start-first';
+  // Swarm stops an update whose new task is lost with its machine. `recovery` judges what runs afterwards.
+  if (violation !== undefined || hasUpdateEnded(seen)) return violation;
+  return { reason: `the update was still in progress after ${seconds(took)}` };
 }
 
 /** Downtime is expected with a single replica, unless the user has asked for start-first. */
@@ -52,9 +44,12 @@ function incomplete(subject: Subject): Violation | undefined {
   const stuck = { name: 'update-stuck', promise: 'change' } as const;
   if (update === 'completed') return undefined;
   if (update !== 'updating') {
-    const breaks = `the update of ${service.name} ${update === 'paused' ? 'pauses' : 'is rolled back'} although the image works`;
+    const ending = update === 'paused' ? 'pauses' : 'is rolled back';
+    const breaks = `the update of ${service.name} ${ending} although the image works`;
     const why = rejection || 'a new task fails';
-    return { ...(missingPath(subject) ?? { ...stuck, why, cause: updateConfig }), breaks };
+    const missing = missingPath(subject);
+    if (missing === undefined) return { ...stuck, breaks, why, cause: updateConfig };
+    return { ...missing, breaks: `${missing.breaks}, so its update ${ending}` };
   }
   const error = shortfall?.pendingError ?? '';
   if (error === '') return undefined;
@@ -139,18 +134,21 @@ export function badUpdate({ service, trial, seen }: Subject): Judgement {
   if (update === undefined) return { reason: 'the update did not start' };
   const isDown = readyImages.every((image) => image.includes(badTag));
   const lostSeconds = requests?.lostSeconds ?? downtime;
-  if (!isDown && update === 'updating') return { reason: 'the update did not finish' };
+  if (!isDown && update === 'updating')
+    return (seen.shortfall?.pending ?? 0) > 0
+      ? blocked('the update waits for room')
+      : { reason: 'the update did not finish' };
   // Without a health check, a replica in a crash loop gets its share of the requests each time it starts.
   const keepsFailing =
     !update.startsWith('rollback') && seen.backAfter === undefined && !hasHealthCheck(service);
   const losesRequests = requests !== undefined && (keepsFailing || lostSeconds > maxLostSeconds);
   if (!isDown && !losesRequests) return undefined;
   if (expectsDowntime(service))
-    return isDown
-      ? { reason: 'a single replica stays down until you roll back, which is not counted as a finding' }
-      : undefined;
+    return isDown ? notApplicable('a single replica stays down until you roll back') : undefined;
+  if (service.spec.mode.kind === 'global' && service.probe === undefined)
+    return notApplicable('an agent on each machine stays down until you roll back');
   if (service.profile.kind !== undefined)
-    return { reason: 'requests would fail, but releases of well-known images are assumed to work' };
+    return notApplicable('releases of well-known images are assumed to work');
   return {
     name: 'bad-image-spreads',
     promise: 'change',

@@ -16,6 +16,7 @@ export interface Subject {
   readonly others: ReadonlyMap<string, ServiceObservation>;
   /** All services of the stack. */
   readonly all: readonly StackService[];
+  readonly hasWorkers: boolean;
 }
 
 /** The part of a finding that does not come from its trial. */
@@ -27,6 +28,16 @@ export type Violation = Pick<
 /** A trial that allows no verdict on a service. */
 export interface Untested {
   readonly reason: string;
+  /** `not applicable`: there is nothing to test. `blocked`: another finding prevents the test. */
+  readonly kind?: 'not applicable' | 'blocked';
+}
+
+export function notApplicable(reason: string): Untested {
+  return { reason, kind: 'not applicable' };
+}
+
+export function blocked(reason: string): Untested {
+  return { reason, kind: 'blocked' };
 }
 
 /** Undefined if the service held. */

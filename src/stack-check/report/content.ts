@@ -1,7 +1,15 @@
 // The content of a report, which the text and the Markdown format lay out in their own ways.
 
 import { count, listOf } from '../../explain/explanation.ts';
-import { type Cell, type Finding, type StackResult, type TrialGroup, verdictOf } from '../result.ts';
+import {
+  type Cell,
+  type Finding,
+  missingCells,
+  type StackResult,
+  type TrialGroup,
+  verdictOf,
+  wasJudged,
+} from '../result.ts';
 import type { StackService } from '../services.ts';
 
 /** The verdict in one sentence, and what was simulated in another. */
@@ -10,22 +18,31 @@ export function headline(result: StackResult): readonly [string, string] {
   const number = (verdict: Cell['verdict']): number =>
     shownCells(result).filter((cell) => cell.verdict === verdict).length;
   const untested = result.services.filter(({ name }) =>
-    cells.every((cell) => cell.service !== name || cell.verdict === 'not tested'),
+    cells.every((cell) => cell.service !== name || !wasJudged(cell)),
   );
+  const missing = missingCells(result);
+  const excused = number('not tested') - missing.length;
   const caveats = [
     accepted.length > 0 && count(accepted.length, 'accepted finding'),
     assumptions.some(({ isCondition }) => isCondition) && 'on the conditions below',
-    untested.length > 0 && `${listOf(untested.map(({ name }) => name))} not tested`,
+    excused > 0 && `${count(excused, 'check')} accepted as not tested`,
+    untested.length > 0 && `without ${listOf(untested.map(({ name }) => name))}`,
+    cells.every(({ requests }) => requests === undefined) &&
+      'by replica counts only: no service gets requests',
   ].filter((caveat) => caveat !== false);
   const verdicts = {
     violated: `failed with ${count(weaknesses.length, 'finding')}`,
     held: ['passed', ...caveats].join(', '),
-    'not tested': 'not tested, because no service keeps running',
+    'not tested':
+      missing.length === 0
+        ? 'not tested, because no service keeps running'
+        : `incomplete, because ${count(missing.length, 'check')} could not be run`,
   };
   return [
     `${stack}: ${verdicts[verdictOf(result)]}.`,
     `Simulated ${count(tried, 'failure')} on ${count(managers, 'manager')} and ${count(workers, 'worker')}. ` +
-      `Checks: ${number('held')} held, ${number('violated')} violated, ${number('not tested')} not tested.`,
+      `Checks: ${number('held')} held, ${number('violated')} violated, ${number('not tested')} not tested` +
+      `${number('not applicable') > 0 ? `, ${number('not applicable')} not applicable` : ''}.`,
   ];
 }
 
@@ -98,6 +115,7 @@ export function resultTable(result: StackResult): Table {
     [/^paused/, 'paused: the update stops, and good replicas remain'],
     [/^FAIL/, 'FAIL 1: see finding 1'],
     [/^-/, '-: not tested'],
+    [/^n\/a/, 'n/a: does not apply'],
   ] as const;
   return {
     headings: [...new Set(cells.map(({ group }) => group))].map((group) => columns.get(group) ?? ['', group]),
@@ -111,11 +129,12 @@ export function resultTable(result: StackResult): Table {
 function cellText(cell: Cell, numbers: ReadonlyMap<string, number>): string {
   const { service, group, verdict, findings, requests, downtime = 0 } = cell;
   if (verdict === 'not tested') return '-';
+  if (verdict === 'not applicable') return 'n/a';
   if (cell.accepted) return 'accepted';
   if (verdict === 'violated')
     return `FAIL ${Math.min(...findings.flatMap((name) => numbers.get(`${service} ${name}`) ?? []))}`;
   if (cell.waitsForMachine) return 'waits';
-  if (group === 'bad image' && cell.update === 'paused') return 'paused';
+  if (cell.update === 'paused') return 'paused';
   const lost = Math.ceil(requests?.lostSeconds ?? downtime);
   return lost === 0 || group === 'deploy' ? 'ok' : `ok ${lost}s`;
 }
@@ -130,9 +149,14 @@ export function sections(result: StackResult): readonly Section[] {
   const { services, facts, accepted, assumptions, assumed, made } = result;
   const assumptionTexts = (isCondition: boolean) =>
     assumptions.filter((each) => each.isCondition === isCondition).map(({ text }) => text);
+  const reasons = (verdict: Cell['verdict']): readonly string[] =>
+    unjudged(result.cells.filter((cell) => cell.verdict === verdict)).map(
+      ({ what, why }) => `${what}: ${why}`,
+    );
   return [
     { title: 'This result holds only if', lines: assumptionTexts(true) },
-    { title: 'Not tested', lines: notTested(result).map(({ what, why }) => `${what}: ${why}`) },
+    { title: 'Not tested', lines: reasons('not tested') },
+    { title: 'Not applicable', lines: reasons('not applicable') },
     {
       title: 'Accepted',
       lines: accepted.map(({ weakness: { breaks, when }, reason }) => `${breaks} when ${when}: ${reason}`),
@@ -171,11 +195,9 @@ function roleText({ role, roleReason, probe }: StackService): string {
   return `${role} (${roleReason})${role === 'job' ? '' : `, ${observed[probe?.kind ?? 'none']}`}`;
 }
 
-/** The cells that were not tested, with those of the same reason in one entry. */
-export function notTested({
-  cells,
-}: StackResult): readonly { readonly what: string; readonly why: string }[] {
-  const untested = cells.filter(({ verdict }) => verdict === 'not tested');
+/** The cells without a verdict, with those of the same reason in one entry. */
+export function unjudged(cells: readonly Cell[]): readonly { readonly what: string; readonly why: string }[] {
+  const untested = cells.filter((cell) => !wasJudged(cell));
   return grouped(untested, ({ reason = '' }) => reason).map(([why, same]) => {
     const services = listOf([...new Set(same.map(({ service }) => service))], 8);
     const groups = [...new Set(same.map(({ group }) => columnName(group)))];

@@ -2,7 +2,7 @@
 
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { verdictOf } from '../result.ts';
-import { notTested } from './content.ts';
+import { unjudged } from './content.ts';
 
 export function reportJson(result: ResultWithFixes): string {
   return JSON.stringify({
@@ -18,7 +18,7 @@ export function reportJson(result: ResultWithFixes): string {
     })),
     // The released views of the cells.
     held: result.cells.filter(({ group, downtime }) => group !== 'deploy' && downtime !== undefined),
-    untried: notTested(result),
+    untried: unjudged(result.cells),
   });
 }
 

@@ -1,8 +1,8 @@
 // The report of a stack check as JUnit XML. Each finding is a failure, each service without one passes, and
-// what was not tested is skipped. A check that could not run is an error.
+// what was not tested is skipped. A check that could not run, or is incomplete, is an error.
 
 import { suiteText, type TestCase } from '../../io/junit.ts';
-import { type Finding, type StackResult, verdictOf } from '../result.ts';
+import { type Finding, type StackResult, verdictOf, wasJudged } from '../result.ts';
 import { columnName, headline } from './content.ts';
 
 /** @param file the path of the stack file */
@@ -18,7 +18,7 @@ export function reportJunit(result: StackResult, file: string): string {
   });
   const others = services.flatMap(({ name }): readonly TestCase[] => {
     const own = cells.filter(({ service }) => service === name);
-    const untested = own.filter(({ verdict }) => verdict === 'not tested');
+    const untested = own.filter((cell) => !wasJudged(cell));
     if (untested.length === own.length) return [{ name: `${stack}: ${name}`, skipped: own[0]?.reason ?? '' }];
     return [
       ...(own.some((cell) => cell.verdict === 'violated' && !cell.accepted)
