@@ -4,6 +4,7 @@
 import { second } from '../model/duration.ts';
 import type { ContainerSpec, ServiceSpec } from '../model/spec.ts';
 import type { ImageProfile } from './images.ts';
+import { isIn } from './storage.ts';
 
 export const roles = [
   /** Replicas are interchangeable. */
@@ -87,17 +88,26 @@ function runsClientTool({ kind, writer }: ImageProfile, { command, args, env }: 
 const oneOffName =
   /(?:^|[-_.])(?:init\w*|setup|seed(?:er)?|migrat\w+|bootstrap|create-?buckets?)$|^(?:init|setup|migrate)[-_.]/i;
 
-/** Whether the image of a server is only used to set up another one: it has no port and no volume of its own. */
-function isHelper({ kind, writer }: ImageProfile, name: string, { task, endpoint }: ServiceSpec): boolean {
+/**
+ * Whether the image of a server is only used to set up or back up another one: its name says so, and it has
+ * neither a port nor a place for its own data.
+ */
+function isHelper(
+  { kind, writer, data }: ImageProfile,
+  name: string,
+  { task, endpoint }: ServiceSpec,
+): boolean {
   const { command, args, mounts } = task.container;
+  if (kind === undefined || writer === 'any' || (endpoint?.ports.length ?? 0) > 0) return false;
+  const hasData = mounts.some(({ type, target }) =>
+    data === undefined ? type === 'volume' : data.some((path) => isIn(path, target) || isIn(target, path)),
+  );
+  if (hasData) return false;
+  if (data !== undefined && /(?:^|[-_.])(?:backups?|dump|restore)$/i.test(name)) return true;
+  // The seed or bootstrap node of a cluster is a server.
   return (
-    kind !== undefined &&
-    writer !== 'any' &&
-    // The seed or bootstrap node of a cluster is a server.
-    !/seed|bootstrap/i.test(name) &&
     oneOffName.test(name) &&
-    (endpoint?.ports.length ?? 0) === 0 &&
-    !mounts.some(({ type }) => type === 'volume') &&
+    !/seed|bootstrap/i.test(name) &&
     !serverCommand.test([...command, ...args].join(' '))
   );
 }

@@ -96,7 +96,7 @@ export function boundDevice(options: ReadonlyMap<string, string>): string | unde
 const disposableTarget = /\/(?:te?mp|\.?cache|logs?|run|node_modules|static|staticfiles)(?:\/|$)/;
 /** Mounts of a single settings file, which are often not marked read-only. */
 const settingsFile =
-  /\.(?:conf|cfg|cnf|ini|ya?ml|toml|xml|properties|pem|crt|key|sh|sql|template|hcl|vcl|alloy|env|htpasswd|php|js|py|html)$|\/\w+file$/;
+  /\.(?:conf|cfg|cnf|ini|ya?ml|toml|xml|properties|pem|crt|key|sh|sql|template|hcl|vcl|alloy|env|htpasswd|php|js|py|html|txt)$|\/\w+file$/;
 
 /** Directories that the operator fills, if they are mounted from the host. */
 const settingsDirectory = /[/_](?:ssl|tls|secrets|conf\.d|provisioning)\/?$|^\/etc\/(?:mysql|prometheus)\/?$/;

@@ -75,11 +75,14 @@ describe('labels', () => {
     expect([found(result), result.services.map(({ replicas }) => replicas)]).toEqual([[], [1, 1]]);
   });
 
-  test('the members of a cluster that share a label are not put on one machine', async () => {
+  test('the members of a cluster that share a label are spread, and can lose their volumes', async () => {
     const member = (n: number) =>
       `\n  z${n}: { image: zookeeper, volumes: ['z${n}:/data'], deploy: { ${where('node.labels.zk == true')} } }`;
-    const result = await check(`${[1, 2, 3].map(member).join('')}\nvolumes: { z1: {}, z2: {}, z3: {} }`);
+    const result = await check(`${[1, 2, 3].map(member).join('')}\nvolumes: { z1: {}, z2: {}, z3: {} }`, [
+      'machine drained',
+    ]);
     expect(assumed(result)).toContain('exactly 3 machines have the label zk=true');
+    expect(found(result)).toEqual([1, 2, 3].map((n) => `data-left-behind z${n}`));
   });
 
   test('a volume for logs does not make a label a pin', async () => {
@@ -118,14 +121,14 @@ volumes: { rows: { driver: rexray } }`);
     expect(assumed(result)).toMatch(/volume driver rexray.*\ncharts has no volume/);
   });
 
-  test('a new volume for a cluster member comes with a pin, and its setup helper needs none', async () => {
+  test('the members of a cluster need volumes, and their helpers do not', async () => {
     const text = `
   one: { image: mongo:7, command: --replSet rs }
   two: { image: mongo:7, command: --replSet rs }
-  mongo-init: { image: mongo:7, command: bash /scripts/start.sh }`;
+  mongo-init: { image: mongo:7, command: bash /scripts/start.sh }
+  metrics-backup: { image: influxdb, command: influxd backup /dump }`;
     const result = await check(text, ['power cut']);
     expect(found(result)).toEqual(['data-not-in-volume one', 'data-not-in-volume two']);
-    expect(firstCandidate(text, result)).toEqual(['volumes', 'one-data', 'constraints']);
   });
 
   test('members that can end up on the same files are kept apart', async () => {
@@ -135,6 +138,31 @@ volumes: { rows: { driver: rexray } }`);
       ['two-writers rows'],
       ['max_replicas_per_node'],
     ]);
+  });
+});
+
+describe('no fix rests on a guess', () => {
+  test.each([
+    ["image: nginx, ports: ['80:80']", true],
+    ["image: nginx, ports: ['80:$PORT']", false],
+    ["image: traefik:v3.3, ports: ['80:80']", true],
+    ["image: traefik:1.7, ports: ['80:80']", false],
+  ])('a health test for %s: %s', async (keys, isProposed) => {
+    const text = `\n  web: { ${keys}, deploy: { replicas: 2, update_config: { parallelism: 0 } } }`;
+    const { services } = await check(text);
+    const finding = { name: 'loss-silences', cause: [] } as const;
+    const fixes = services.flatMap((service) =>
+      fixesFor(finding, { service, all: services, stack: openStack(fileOf(text)) }),
+    );
+    expect(JSON.stringify(fixes).includes('healthcheck')).toBe(isProposed);
+  });
+
+  test('a service whose replicas are not set gets no pin', async () => {
+    const text = `
+  db: { image: postgres:16, volumes: ['rows:/var/lib/postgresql/data'], deploy: { replicas: $COUNT } }
+volumes: { rows: {} }`;
+    const result = await check(text, ['machine drained']);
+    expect([found(result), firstCandidate(text, result)]).toEqual([['data-left-behind db'], []]);
   });
 });
 

@@ -26,7 +26,7 @@ export interface FixContext {
 type Option = Fix | false;
 
 /** The candidates, smallest first. */
-export function fixesFor(finding: Finding, context: FixContext): readonly Fix[] {
+export function fixesFor(finding: Pick<Finding, 'name' | 'cause'>, context: FixContext): readonly Fix[] {
   const fixes = optionsFor(finding, context).filter(
     (fix): fix is Fix => fix !== false && fix.changes.length > 0,
   );
@@ -34,7 +34,10 @@ export function fixesFor(finding: Finding, context: FixContext): readonly Fix[] 
   return [...distinct.values()].sort((a, b) => a.changes.length - b.changes.length);
 }
 
-function optionsFor({ name, cause }: Finding, context: FixContext): readonly Option[] {
+function optionsFor(
+  { name, cause }: Pick<Finding, 'name' | 'cause'>,
+  context: FixContext,
+): readonly Option[] {
   const { service } = context;
   switch (name) {
     case 'update-loses':
@@ -159,6 +162,7 @@ function healthCheck(context: FixContext): Option {
   const test = healthTest(service);
   if (test === undefined || spec.task.container.healthCheck !== undefined) return false;
   if (profile.hasHealthCheck === true || role === 'quorum member') return false;
+  if (context.stack?.unset.some(({ standIn }) => standIn === String(service.port?.targetPort))) return false;
   const price = `containers that fail the test are killed, so try it first: docker exec CONTAINER sh -c ${quoted(test)}`;
   return together(
     set(service, { 'healthcheck.test': test, 'healthcheck.interval': '5s' }, price),
@@ -216,11 +220,23 @@ function onManagers({ name, spec, storage }: StackService): Option {
   );
 }
 
+/** False if the number is only the stand-in for a variable. */
+function hasOneReplica({ service: { name, spec, replicas }, stack }: FixContext): boolean {
+  const deploy = ['services', name, 'deploy'].reduce(
+    (parent, key) => parent && mappingAt(parent, key),
+    stack?.content,
+  );
+  const [, variable] = /\$\{?(\w+)/.exec(String(deploy?.get('replicas'))) ?? [];
+  const isGuessed = stack?.unset.some((each) => each.name === variable) === true;
+  return spec.mode.kind === 'replicated' && replicas === 1 && !isGuessed;
+}
+
 /** Pins a single replica to the machine that has its data. The label names the stack, so it is unique. */
-function pin({ service, all }: FixContext): Option {
-  const { name, fullName, spec, replicas, storage, hosts } = service;
+function pin(context: FixContext): Option {
+  const { service, all } = context;
+  const { name, fullName, spec, storage, hosts } = service;
   const constraint = `node.labels.${fullName} == yes`;
-  if (spec.mode.kind !== 'replicated' || replicas !== 1) return false;
+  if (!hasOneReplica(context)) return false;
   if (spec.task.placement.constraints.includes(constraint)) return false;
   if (storage.some((volume) => volumeSharers(service, volume, all).length > 0)) return false;
   const fix: Fix = {
@@ -241,9 +257,9 @@ function pin({ service, all }: FixContext): Option {
 /** Mounts a new volume at the data directory. RabbitMQ needs a fixed hostname instead, to find its data. */
 function persistence(context: FixContext): Option {
   const { service, stack } = context;
-  const { name, fullName, spec, profile, replicas } = service;
+  const { name, fullName, spec, profile } = service;
   const price = `${name} starts empty once: back up its data before the change, and restore it afterwards`;
-  if (spec.mode.kind !== 'replicated' || replicas !== 1) return false;
+  if (!hasOneReplica(context)) return false;
   if (profile.kind === 'rabbitmq') return set(service, { hostname: name.replace(/[_.]/g, '-') }, price);
   const [path, ...others] = profile.data ?? [];
   if (path === undefined || others.length > 0) return false;
@@ -254,13 +270,7 @@ function persistence(context: FixContext): Option {
     { at: ['services', name, 'volumes'], value: `${volume}:${path}`, adds: true } as const,
     { at: ['volumes', volume], value: {} },
   ];
-  // The trials let a single member move without its data, so they would not ask for this pin.
-  const isLoose = service.role === 'quorum member' && !isPinned(service);
-  return together({ changes, commands: [], price }, isLoose ? pin(context) : stopFirst(service));
-}
-
-function isPinned({ spec }: StackService): boolean {
-  return spec.task.placement.constraints.some((each) => /node\.(?:hostname|id)\s*==/.test(each));
+  return together({ changes, commands: [], price }, stopFirst(service));
 }
 
 function unusedName(name: string, taken: ReadonlyMap<string, unknown> | undefined): string {

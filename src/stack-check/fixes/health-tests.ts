@@ -34,6 +34,8 @@ export function healthTest({ image, port, probe }: StackService): string | undef
   const routed = probe?.kind === 'proxy' ? probe.port : undefined;
   const number = port?.protocol === 'tcp' ? port.targetPort : routed;
   if (number === undefined || /windows|nanoserver/.test(tag)) return undefined;
+  // Before version 2, the default image of Traefik has no shell.
+  if (path === 'library/traefik' && !/^(?:v?[2-9]|latest$|$)|alpine/.test(tag)) return undefined;
   const test = tests.get(path);
   const isAlpine = tag.includes('alpine') && (test === undefined || test === either);
   return isAlpine ? netcat(number) : test?.(number);

@@ -132,8 +132,8 @@ function machinesOf({ hosts }: StackService): string {
 function leftBehind({ service, seen: { lostData }, others, all }: Subject): Violation | undefined {
   if (lostData === undefined) return undefined;
   const { volume, from, to } = lostData;
-  if (service.role === 'quorum member') {
-    // A minority of the members gets its data back from the others.
+  if (service.role === 'quorum member' && service.replicas > 1) {
+    // A minority gets its data back from the others. A member that is a service of its own can be pinned.
     const cluster = clusterOf(service, all);
     const members = cluster.reduce((sum, { replicas }) => sum + replicas, 0);
     const moved = cluster.reduce((sum, { name }) => sum + (others.get(name)?.lostData?.replicas ?? 0), 0);
