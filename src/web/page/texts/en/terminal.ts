@@ -14,7 +14,7 @@ export const terminalTexts = {
   pastBranches: 'You are in the past. A change starts a branch.',
   outages: { off: 'powered off', frozen: 'frozen' },
   switchTo: (machine: string) => `Switch to ${machine}`,
-  useInstead: (machine: string) => `docker cannot answer here. Use ${machine}.`,
+  useInstead: (machine: string) => `The daemon here cannot answer. Use ${machine}.`,
   terminalHeight: 'Terminal height',
   maximiseTerminal: 'Maximise the terminal',
   restoreTerminal: 'Restore the terminal',

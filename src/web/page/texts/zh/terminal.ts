@@ -16,7 +16,7 @@ export const terminalTexts: typeof english = {
   pastBranches: '你正在查看过去。做出变更会开始一个分支。',
   outages: { off: '已断电', frozen: '已冻结' },
   switchTo: (machine) => `切换到 ${machine}`,
-  useInstead: (machine) => `docker 在这里无法响应，请使用 ${machine}。`,
+  useInstead: (machine) => `这里的 Docker 守护进程无法响应，请使用 ${machine}。`,
   terminalHeight: '终端高度',
   maximiseTerminal: '最大化终端',
   restoreTerminal: '还原终端',
