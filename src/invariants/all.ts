@@ -1,12 +1,12 @@
 // The list of all invariants. The core Raft invariants come first, because violating one of them soon
 // violates others, and only the first violation is reported.
 
-import { agentDurability } from './agent/agent-durability.ts';
 import { containerRuns } from './agent/container-runs.ts';
 import { containerStops } from './agent/container-stops.ts';
 import { gossipSuspicion } from './agent/gossip-suspicion.ts';
 import { loadBalancing } from './agent/load-balancing.ts';
 import { nodeMatchesStore } from './agent/node-matches-store.ts';
+import { serviceDiscovery } from './agent/service-discovery.ts';
 import { serviceLogs } from './agent/service-logs.ts';
 import { stableSessions } from './agent/stable-sessions.ts';
 import { statusMatchesContainer } from './agent/status-matches-container.ts';
@@ -183,5 +183,5 @@ export const allInvariants: readonly Invariant[] = [
   taskProgress,
   containerRuns,
   stableSessions,
-  agentDurability,
+  serviceDiscovery,
 ];

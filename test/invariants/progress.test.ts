@@ -4,9 +4,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { AgentState } from '../../src/agent/state.ts';
 import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
 import type { Swarm } from '../../src/cluster/swarm.ts';
-import { agentDurability } from '../../src/invariants/agent/agent-durability.ts';
 import { containerRuns } from '../../src/invariants/agent/container-runs.ts';
 import { nodeMatchesStore } from '../../src/invariants/agent/node-matches-store.ts';
+import { serviceDiscovery } from '../../src/invariants/agent/service-discovery.ts';
 import { stableSessions } from '../../src/invariants/agent/stable-sessions.ts';
 import { taskProgress } from '../../src/invariants/agent/task-progress.ts';
 import type { Invariant } from '../../src/invariants/harness/invariant.ts';
@@ -164,13 +164,6 @@ test.each<[string, Invariant, (agent: AgentState, swarm: Swarm) => void, string,
     /gives up its session/,
   ],
   [
-    'does not erase a task',
-    agentDurability,
-    ({ tasks }) => tasks.clear(),
-    'lab crash worker1; lab restart worker1',
-    /restarts with the tasks/,
-  ],
-  [
     'cuts a grace period short',
     containerRuns,
     ({ containers }) => {
@@ -178,6 +171,13 @@ test.each<[string, Invariant, (agent: AgentState, swarm: Swarm) => void, string,
     },
     'docker service rm web',
     /exits with 137, not 0/,
+  ],
+  [
+    'loses its load balancers',
+    serviceDiscovery,
+    ({ network }) => network.balancers.clear(),
+    'docker service update -d --label-add a=b web',
+    /does not resolve web/,
   ],
 ])('an agent that %s', async (_what, invariant, tamper, command, expected) => {
   await expect(run(invariant, everywhere, onWorker(tamper), command)).rejects.toThrow(expected);

@@ -40,10 +40,7 @@ export const stableSessions: Invariant = {
       fault: (fault) => disturbances.record(fault),
       leadership({ host, manager, components: { dispatcher } }) {
         const heartbeats = new Map<string, Heartbeat>();
-        /** By node, the ID of its latest session call. */
-        const calls = new Map<string, number>();
-        /** When a role last changed, which moves sessions, or a call that a manager had held arrived late. */
-        // A new leader first serves the calls that it has held itself.
+        /** When the leadership began, a role changed, or a call arrived that its agent no longer waits for. */
         let upsetAt = world.now;
 
         function checkHeartbeat(nodeId: string, id: number): void {
@@ -53,10 +50,11 @@ export const stableSessions: Invariant = {
           if (session === undefined || agent === undefined || (last?.agent === agent && id <= last.id))
             return;
           const { route, call, sequence } = session;
-          // The agent has had the reply to its last heartbeat, which says how many messages were sent.
           const own = agent.session;
+          if (own.phase !== 'open' || own.call !== call) return;
+          // The agent has had the reply to its last heartbeat, which says how many messages were sent.
           assert(
-            last?.call !== call || own.phase !== 'open' || own.call !== call || own.sequence >= last.sequence,
+            last?.call !== call || own.sequence >= last.sequence,
             () => `${route[0]} keeps a session in which it has lost a message`,
           );
           heartbeats.set(nodeId, {
@@ -86,10 +84,10 @@ export const stableSessions: Invariant = {
             if (call.method === 'dispatcher.heartbeat' && reply?.method === call.method)
               checkHeartbeat(call.nodeId, call.id);
             if (call.method !== 'dispatcher.session') return;
-            if (call.id <= (calls.get(call.nodeId) ?? 0)) upsetAt = world.now;
-            calls.set(call.nodeId, call.id);
             const last = heartbeats.get(call.nodeId);
             heartbeats.delete(call.nodeId);
+            const waiting = last?.agent.session;
+            if (waiting?.phase !== 'opening' || waiting.pending.call !== call.id) upsetAt = world.now;
             if (last === undefined || manager.raft.role !== 'leader') return;
             const { at, agent, description, route } = last;
             const hasReason =

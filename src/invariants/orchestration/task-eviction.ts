@@ -1,10 +1,14 @@
 // Outside of updates, a task is evicted only if its node is down, drained or removed (R-O37), or is
 // active but no longer meets the service's constraints or has room for the task (R-O117).
 
-import type { Task } from '../../model/objects.ts';
+import { equalData } from '../../model/equal.ts';
+import type { Node, Task } from '../../model/objects.ts';
+import type { GenericResource } from '../../model/spec.ts';
 import { isTerminal } from '../../model/state.ts';
+import type { Reader } from '../../store/reader.ts';
 import type { Invariant } from '../harness/invariant.ts';
 import { meetsConstraints } from '../scheduling/placement-blockers.ts';
+import { amountOffered } from '../scheduling/resource-reservations.ts';
 import { isNodeLost, stoppedTasks, updatedTasks } from './slots.ts';
 
 export const taskEviction: Invariant = {
@@ -34,11 +38,9 @@ export const taskEviction: Invariant = {
           if (reactor !== 'enforcer' || !isWholeJob) return;
           for (const { before: task } of updatedTasks(actions)) {
             const node = state.get('node', task.nodeId);
-            const { nanoCpus, memoryBytes, generic } = task.spec.reservations;
-            const reserves = nanoCpus + memoryBytes + generic.length > 0;
             assert(
               node?.spec.availability === 'active' &&
-                (reserves || !meetsConstraints(node, constraintsOf(task))),
+                (isOvercommitted(state, node) || !meetsConstraints(node, constraintsOf(task))),
               () => `task ${task.id} is rejected, but is allowed to stay on node ${task.nodeId}`,
             );
           }
@@ -48,3 +50,19 @@ export const taskEviction: Invariant = {
     },
   }),
 };
+
+/** Whether the tasks of a node hold more than it has, or a named resource that it no longer has. */
+function isOvercommitted(state: Reader, { id, description }: Node): boolean {
+  if (description === undefined) return true;
+  const { resources } = description;
+  // The enforcer also counts the tasks that are pending on the node (R-O117).
+  const tasks = state.tasksOfNode(id).filter(({ status }) => !isTerminal(status.state));
+  const exceeds = (resource: 'nanoCpus' | 'memoryBytes'): boolean =>
+    tasks.reduce((sum, { spec }) => sum + spec.reservations[resource], 0) > resources[resource];
+  const held = tasks.flatMap(({ assignedGenericResources }) => assignedGenericResources);
+  const isLost = (resource: GenericResource): boolean =>
+    'named' in resource
+      ? !resources.generic.some((offered) => equalData(offered, resource))
+      : amountOffered(held, resource.kind) > amountOffered(resources.generic, resource.kind);
+  return exceeds('nanoCpus') || exceeds('memoryBytes') || held.some(isLost);
+}

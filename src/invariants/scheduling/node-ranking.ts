@@ -79,6 +79,11 @@ export const nodeRanking: Invariant = {
             better === undefined,
             () => `task ${task.id} goes to node ${chosen.id}, but node ${better?.id} is better`,
           );
+          const starved = byNode.size === 0 ? starvedNode(state, group) : undefined;
+          assert(
+            starved === undefined,
+            () => `node ${starved?.id} gets less than its share of service ${task.serviceId}`,
+          );
         },
       };
     },
@@ -124,6 +129,25 @@ function betterNode(state: Reader, task: Task, chosen: Node, failures: Failures)
 }
 
 /**
+ * A node that could run another task of the group, and has two fewer than another node. Checked only for a
+ * service's first tasks: SwarmKit does not level out an earlier imbalance exactly.
+ */
+function starvedNode(state: Reader, { task, placed }: FirstGroup): Node | undefined {
+  if (placed.length < 2 || state.tasksOfService(task.serviceId).some(occupiesNode)) return undefined;
+  const gained = new Map<string, Task[]>();
+  for (const decision of placed)
+    gained.set(decision.nodeId, [...(gained.get(decision.nodeId) ?? []), decision.task]);
+  const most = [...gained.values()].reduce((max, { length }) => Math.max(max, length), 0);
+  return state.list('node').find((node) => {
+    const tasks = gained.get(node.id) ?? [];
+    return (
+      tasks.length < most - 1 &&
+      findBlocker(task, node, [...tasksOccupying(state, node.id), ...tasks]) === undefined
+    );
+  });
+}
+
+/**
  * A label value whose nodes get more than their share of tasks. Checked only if the label is the only
  * preference and every node could run the whole group.
  */
@@ -145,6 +169,8 @@ function crowdedValue(state: Reader, { task, placed }: FirstGroup): string | und
     counts.set(value, (counts.get(value) ?? 0) + existing + gained);
     if (gained > 0) valuesWithNewTasks.add(value);
   }
-  const share = Math.ceil([...counts.values()].reduce((sum, count) => sum + count, 0) / counts.size);
+  const total = [...counts.values()].reduce((sum, count) => sum + count, 0);
+  // A service's first tasks are spread exactly.
+  const share = total === placed.length ? Math.min(...counts.values()) + 1 : Math.ceil(total / counts.size);
   return [...valuesWithNewTasks].find((value) => (counts.get(value) ?? 0) > share);
 }

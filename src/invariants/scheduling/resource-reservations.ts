@@ -40,6 +40,15 @@ export const resourceReservations: Invariant = {
         const reserving = newlyAssigned(events).filter(reserves);
         if (reserving.length === 0) return;
         const kinds = kindsOf(reserving);
+        for (const task of reserving) {
+          const kind = [...kinds].find(
+            (each) => amountReserved(task, each) > amountOffered(task.assignedGenericResources, each),
+          );
+          assert(
+            kind === undefined || changed.has(task.nodeId),
+            () => `entry ${index} assigns task ${task.id} without its ${kind}`,
+          );
+        }
         for (const nodeId of new Set(reserving.map((task) => task.nodeId))) {
           const offered = history.state.get('node', nodeId)?.description?.resources;
           if (offered === undefined) continue;
@@ -89,7 +98,7 @@ function amountReserved({ spec }: Task, kind: string): number {
   return requested !== undefined && 'value' in requested && more.length === 0 ? requested.value : 0;
 }
 
-function amountOffered(offered: readonly GenericResource[], kind: string): number {
+export function amountOffered(offered: readonly GenericResource[], kind: string): number {
   return offered
     .filter((resource) => resource.kind === kind)
     .reduce((sum, resource) => sum + ('value' in resource ? resource.value : 1), 0);
