@@ -1,5 +1,6 @@
 // Generates the tables of `docs/mutants.md`: a row for each mutant of a catalogue. Each run fills one column.
 
+import type { SeedFailure } from './checked.ts';
 import type { Mutant } from './mutant.ts';
 import type { Result } from './report.ts';
 
@@ -22,13 +23,16 @@ export function caughtCells(results: readonly Result[]): Cells {
 
 export function checkedCells(results: readonly Result[]): Cells {
   return new Map(
-    results.map(({ mutant: { id }, campaign }) => {
-      if (campaign?.failure === undefined) return [id, 'no'];
-      const { seed, lines, property } = campaign.failure;
-      const length = lines === undefined ? '' : `, ${lines} ${lines === 1 ? 'line' : 'lines'}`;
-      return [id, `seed ${seed}${length}: ${cell(property)}`];
-    }),
+    results.map(({ mutant: { id }, campaign }) => [
+      id,
+      campaign?.failure === undefined ? 'no' : cell(failureText(campaign.failure)),
+    ]),
   );
+}
+
+export function failureText({ seed, lines, property }: SeedFailure): string {
+  const length = lines === undefined ? '' : `, ${lines} ${lines === 1 ? 'line' : 'lines'}`;
+  return `seed ${seed}${length}: ${property}`;
 }
 
 /** For each mutant ID, the seed with which `swarmlab check` finds it, according to the page. */

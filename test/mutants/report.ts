@@ -4,7 +4,7 @@ import { createPatch } from 'diff';
 import type { CheckResult } from './checked.ts';
 import { folders } from './generate.ts';
 import { applyMutant, type Mutant } from './mutant.ts';
-import { tableOf } from './page.ts';
+import { failureText, tableOf } from './page.ts';
 import { sourceOf } from './sources.ts';
 import type { TestResult } from './suite.ts';
 
@@ -33,10 +33,7 @@ function testsText({ finding, reached }: TestResult): string {
 }
 
 function campaignText({ failure, reached, changed }: CheckResult): string {
-  if (failure !== undefined) {
-    const { seed, lines, kind, property, found } = failure;
-    return `${kind} at seed ${seed}${lines === undefined ? '' : `, ${lines} lines`}: ${property}: ${found}`;
-  }
+  if (failure !== undefined) return `${failure.kind} at ${failureText(failure)}: ${failure.found}`;
   if (reached === 0) return 'SURVIVED, not reached';
   const examples = changed.length === 0 ? '' : ` (first: ${changed.slice(0, 5).join(', ')})`;
   return `SURVIVED, seeds that reach it: ${reached}, with another digest: ${changed.length}${examples}`;

@@ -1,4 +1,4 @@
-// The project's files, read once, so that editing them does not disturb a measurement in progress.
+// The project's files. Those in `src/` are read once, so editing them does not disturb a run in progress.
 
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
