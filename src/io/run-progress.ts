@@ -11,6 +11,8 @@ import { StatusLine } from './status-line.ts';
 /** Milliseconds until the line first appears, and between its updates. */
 const delay = 2_000;
 const interval = 500;
+/** Counting the tasks of a large swarm is slow. Updates become rarer, to take at most this share of the time. */
+const maxShare = 0.02;
 
 export interface RunProgress {
   /** Follows a world. A script may have several, one after another. */
@@ -35,9 +37,9 @@ export function progressOn(line: StatusLine, clock: () => number): RunProgress {
   const update = (world: SwarmWorld): void => {
     const now = clock();
     if (now < due) return;
-    due = now + interval;
     const wall = Math.floor((now - start) / 1_000);
     const running = countRunningTasks(world);
+    due = now + Math.max(interval, (clock() - now) / maxShare);
     const tasks = `${running} ${running === 1 ? 'task' : 'tasks'} running`;
     line.update(`${formatTime(world.now)} virtual, ${wall} s wall, ${world.handled} events, ${tasks}`);
   };

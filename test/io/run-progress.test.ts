@@ -93,6 +93,6 @@ test('only a long run shows its progress, which does not change the run', async 
   expect(await runWithProgress(0.01)).toEqual({ digest, shown: '' });
   expect(await runWithProgress(100)).toEqual({
     digest,
-    shown: expect.stringMatching(/^0[45]:\d\d\.\d{3} virtual, \d+ s wall, \d+ events, 3 tasks running$/),
+    shown: expect.stringMatching(/^0\d:\d\d\.\d{3} virtual, \d+ s wall, \d+ events, 3 tasks running$/),
   });
 });
