@@ -134,6 +134,8 @@ function betterNode(state: Reader, task: Task, chosen: Node, failures: Failures)
  */
 function starvedNode(state: Reader, { task, placed }: FirstGroup): Node | undefined {
   if (placed.length < 2 || state.tasksOfService(task.serviceId).some(occupiesNode)) return undefined;
+  // Tasks that are no longer meant to run are placed too, but not counted (R-S17).
+  if (!placed.every((decision) => isMeantToRun(decision.task))) return undefined;
   const gained = new Map<string, Task[]>();
   for (const decision of placed)
     gained.set(decision.nodeId, [...(gained.get(decision.nodeId) ?? []), decision.task]);
@@ -171,6 +173,7 @@ function crowdedValue(state: Reader, { task, placed }: FirstGroup): string | und
   }
   const total = [...counts.values()].reduce((sum, count) => sum + count, 0);
   // A service's first tasks are spread exactly.
-  const share = total === placed.length ? Math.min(...counts.values()) + 1 : Math.ceil(total / counts.size);
+  const isFresh = total === placed.length && group.every(isMeantToRun);
+  const share = isFresh ? Math.min(...counts.values()) + 1 : Math.ceil(total / counts.size);
   return [...valuesWithNewTasks].find((value) => (counts.get(value) ?? 0) > share);
 }
