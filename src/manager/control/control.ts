@@ -62,7 +62,8 @@ export const controlReactor: Reactor<ControlState, never, ControlJob> = {
   },
 
   refused(context: ControlContext, _state: ControlState, job: ControlJob, failure: CallFailure): void {
-    if (job.kind === 'bootstrap') throw failure;
+    // A demoted leader may hand over before its first transaction. Its successor has one of its own.
+    if (job.kind === 'bootstrap') return;
     const { code, message } = failure;
     context.reply(job.route, { method: 'control.failed', id: job.call.id, error: { code, message } });
   },
