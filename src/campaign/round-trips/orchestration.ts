@@ -13,6 +13,8 @@ const errors = 'docker service ps --no-trunc --format {{.Error}} app';
 const status = 'docker service inspect -f "{{.UpdateStatus.State}}: {{.UpdateStatus.Message}}" app';
 const replicas = 'docker service ls --format {{.Replicas}}';
 const node = (change: string): string => `docker node update ${change} >/dev/null`;
+const everyNode = (change: string): string =>
+  `for id in $(docker node ls -q); do ${node(`${change} $id`)}; done`;
 
 export const orchestrationTrips: Readonly<Record<string, RoundTrip>> = {
   'updates and rollbacks': [
@@ -55,7 +57,7 @@ export const orchestrationTrips: Readonly<Record<string, RoundTrip>> = {
     remove,
   ],
   spreading: [
-    `${node('--label-add zone=a manager1')}; ${node('--label-add zone=a $other')}; ${node('--label-add zone=b $node')}`,
+    `${everyNode('--label-add zone=a')}; ${node('--label-add zone=b $node')}`,
     `${create} --replicas 7 --constraint node.labels.zone!=c --constraint node.hostname!=manager2 --constraint node.hostname!=manager3 --placement-pref spread=node.labels.zone nginx`,
     `${running('Node')} | grep -c $node; ${replicas} => [34] 7/7`,
     `docker service scale app=12 >/dev/null; for name in manager1 $other $node; do ${running('Node')} | grep -c $name; done => 3 3 6`,
@@ -64,7 +66,7 @@ export const orchestrationTrips: Readonly<Record<string, RoundTrip>> = {
     `${errors} | grep . => *no suitable node (*max replicas per node limit exceed*`,
     `${remove}; ${detached} --replicas 3 --constraint node.role==worker --reserve-memory 5g nginx; sleep 9`,
     `${errors} | grep .; ${replicas} => *insufficient resources on 2 nodes* 2/3`,
-    `${remove}; ${node('--label-rm zone manager1')}; ${node('--label-rm zone $node')}; ${node('--label-rm zone $other')}`,
+    `${remove}; ${everyNode('--label-rm zone')}`,
   ],
   'a small subnet': [
     'docker network create -d overlay --subnet 10.50.0.0/29 --gateway 10.50.0.6 small',

@@ -16,13 +16,10 @@ export type RoundTrip = readonly string[];
 /** A step that disturbs the managers, and ends when they have recovered. */
 export const interruption = 'interruption';
 
-const leader = '$(lab status | grep ^leader | cut -c 9-)';
-
-const interruptions = [
-  'true',
-  `name=${leader}; lab pause $name; sleep 12; lab resume $name; sleep 20; lab wait has quorum`,
-  'docker swarm ca --rotate -d',
-];
+const caRotation = 'docker swarm ca --rotate -d';
+/** The pause outlasts an election timeout. A leader that kept its term would mark the nodes down afterwards. */
+const leaderChange =
+  'name=$(lab status | grep ^leader | cut -c 9-); lab pause $name; sleep 21; lab resume $name; sleep 15; lab wait has quorum; sleep 15';
 
 /** `lab expect` has no condition for an output, so it is given one that is false. */
 const checkFunction = [
@@ -42,8 +39,9 @@ const cluster: Omit<ClusterRequest, 'managers'> = {
 /** A plan that runs these round trips one after the other. */
 export function roundTripPlan(seed: string, trips: readonly RoundTrip[], random: Stream): Plan {
   const [node, other] = random.draw(2) === 0 ? ['worker1', 'worker2'] : ['worker2', 'worker1'];
+  const managers = random.draw(3) === 0 ? 3 : 1;
   const lineOf = (step: string): string => {
-    if (step === interruption) return interruptions[random.draw(interruptions.length)] ?? 'true';
+    if (step === interruption) return managers > 1 ? leaderChange : caRotation;
     const [command = '', ...pattern] = step.replace(/^@/, '').split(' => ');
     return ['check', step.startsWith('@') ? '$node' : 'manager1', ...[command, ...pattern].map(quoted)].join(
       ' ',
@@ -57,7 +55,7 @@ export function roundTripPlan(seed: string, trips: readonly RoundTrip[], random:
     swarmlab: 'plan',
     version: 1,
     seed,
-    cluster: { managers: random.draw(3) === 0 ? 3 : 1, ...cluster },
+    cluster: { managers, ...cluster },
     lines: lines.map((type) => ({ at: '0s', type })),
   };
 }
