@@ -145,6 +145,8 @@ export interface AgentContext {
   send(host: string, message: GossipMessage | TrafficMessage): void;
   /** The machine that has an address; undefined if there is none. */
   hostAt(address: string): string | undefined;
+  /** This host's position among all hosts, from 0. It never changes. */
+  hostIndex(): number;
   /** Reports a note to watchers. Has no other effect. */
   note(note: AgentNote): void;
   /** Sends a pull request to the registry. It may be lost silently. */

@@ -101,6 +101,10 @@ export class HostAgentContext implements AgentContext {
     this.#context.send(host, message);
   }
 
+  hostIndex(): number {
+    return this.#context.hostIndex();
+  }
+
   hostAt(address: string): string | undefined {
     return this.#context.hostAt(address);
   }

@@ -66,6 +66,7 @@ export function withoutCertificate(context: NodeContext): NodeContext {
       if (to === context.host || !needsCertificate(body)) context.send(to, body);
     },
     hostAt: (address) => context.hostAt(address),
+    hostIndex: () => context.hostIndex(),
     now: () => context.now(),
     later: (delay, body) => context.later(delay, body),
     cancel: (timerId) => context.cancel(timerId),

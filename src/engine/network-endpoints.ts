@@ -2,6 +2,7 @@
 
 import type { AgentState } from '../agent/agent.ts';
 import { swarmNetworksOnNode } from '../agent/network/network.ts';
+import { recordsOf } from '../agent/network/state.ts';
 import { hexOf } from '../model/hex.ts';
 import type { Task } from '../model/objects.ts';
 import { isTerminal } from '../model/state.ts';
@@ -36,7 +37,7 @@ export function inspectSwarmNetworks(engine: Engine): readonly api.Network[] {
 
 /** This node, plus the nodes it knows to have endpoints on the network. */
 function peersOn(engine: Engine, { network }: AgentState, networkId: string): api.Network['Peers'] {
-  const others = [...network.nodes.values()].filter(
+  const others = recordsOf(network).filter(
     ({ state, endpoints }) =>
       state !== 'failed' && endpoints.some((endpoint) => endpoint.networkId === networkId),
   );

@@ -41,6 +41,8 @@ export interface PublishedPort {
 /** The endpoints that a node has announced. A higher version is newer. */
 export interface NodeEndpoints {
   readonly host: string;
+  /** The host's position among all hosts. */
+  readonly index: number;
   readonly version: number;
   /**
    * `failed`: peers have declared the node dead. Its endpoints are ignored until it refutes this with a
@@ -48,6 +50,8 @@ export interface NodeEndpoints {
    */
   readonly state: 'alive' | 'failed';
   readonly endpoints: readonly ServiceEndpoint[];
+  /** Names the load balancers of the endpoints. Versions that differ only in their tasks have the same string. */
+  readonly services: string;
 }
 
 /**

@@ -19,6 +19,8 @@ export interface Context<T extends WorldTypes> {
   readonly from: string;
   /** The host that has an address; undefined if there is none. */
   hostAt(address: string): string | undefined;
+  /** This host's position among all hosts, from 0. It never changes. */
+  hostIndex(): number;
   /** This host's clock, in integer microseconds. */
   now(): number;
   /**
@@ -100,6 +102,7 @@ export interface Program<T extends WorldTypes> {
 export interface WorldOperations<T extends WorldTypes> {
   readonly shared: SharedStorage;
   hostAt(address: string): string | undefined;
+  indexOf(host: string): number;
   send(site: HostEntry<T>, to: string, cause: number, body: T['body']): void;
   later(host: Host<T>, delay: number, cause: number, body: T['body']): number;
   cancel(timerId: number): void;
@@ -159,6 +162,10 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
 
   hostAt(address: string): string | undefined {
     return this.#world.hostAt(address);
+  }
+
+  hostIndex(): number {
+    return this.#world.indexOf(this.host);
   }
 
   now(): number {

@@ -18,6 +18,9 @@ const tags = {
   truncated: 0x4f5c7a21,
 };
 
+/** How many items of a list count at the last level. A gossip message can have one for every node. */
+const maxLastLevelItems = 64;
+
 /** A 64-bit rolling hash in two 32-bit lanes. */
 export class Digest {
   #a = 0x243f6a88;
@@ -67,7 +70,8 @@ export class Digest {
       if (depth > 0) for (const key in data) this.mixData(data[key], depth - 1);
     } else if (Array.isArray(data)) {
       this.#mixWord(tags.list + data.length);
-      if (depth > 0) for (let i = 0; i < data.length; i++) this.mixData(data[i], depth - 1);
+      const count = depth === 1 ? Math.min(data.length, maxLastLevelItems) : data.length;
+      if (depth > 0) for (let i = 0; i < count; i++) this.mixData(data[i], depth - 1);
     } else if (data instanceof Map) {
       this.#mixWord(tags.map + data.size);
       if (depth > 0) {

@@ -367,6 +367,7 @@ export class World<T extends WorldTypes> {
       shared: this.#shared,
       hostAt: (address) =>
         this.hostNames().find((name) => this.#program.addressOf?.(this.configOf(name)) === address),
+      indexOf: (host) => this.hostNames().indexOf(host),
       send: (site, to, cause, body) => this.#send(site, to, cause, body),
       later: (host, delay, cause, body) => this.#setTimer(host, delay, cause, body),
       cancel: (timerId) => this.#pendingEvents.cancel(timerId),

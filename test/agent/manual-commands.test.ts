@@ -1,6 +1,7 @@
 // Manual commands on a task's container (`docker stop`, `kill`, `rm`), which bypass the managers.
 
 import { describe, expect, it } from 'vitest';
+import { recordOf } from '../../src/agent/network/state.ts';
 import { second } from '../../src/model/duration.ts';
 import { parseSignal } from '../../src/model/signal.ts';
 import { TaskState } from '../../src/model/state.ts';
@@ -64,7 +65,7 @@ describe('a manually stopped container', () => {
 
   it('gets requests until its program exits, because peers were not notified', () => {
     const worker = running({ after: 3 * second, code: 0 });
-    const bound = () => worker.agent.network.nodes.get('w1')?.endpoints.map(({ taskId }) => taskId);
+    const bound = () => recordOf(worker.agent.network, 'w1')?.endpoints.map(({ taskId }) => taskId);
     expect(bound()).toEqual(['t1']);
     stop(worker);
     worker.advance(2 * second);

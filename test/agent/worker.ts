@@ -164,6 +164,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     nodeId,
     addr: '10.0.0.7',
     hostAt: () => undefined,
+    hostIndex: () => 0,
     hasProfile: () => false,
     removeVolume: () => undefined,
     now: () => now,

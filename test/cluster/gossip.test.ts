@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { recordOf, recordsOf } from '../../src/agent/network/state.ts';
 import type { Swarm } from '../../src/cluster/swarm.ts';
 import { minute, second } from '../../src/model/duration.ts';
 import { TaskState } from '../../src/model/state.ts';
@@ -36,9 +37,9 @@ function truth(swarm: Swarm): readonly string[] {
 
 /** The tasks that a node would send requests to; undefined if it has not joined the gossip. */
 function belief(swarm: Swarm, host: string): readonly string[] | undefined {
-  const nodes = swarm.memoryOf(host)?.agent?.network.nodes;
-  if (nodes?.get(host) === undefined) return undefined;
-  return [...nodes.values()]
+  const network = swarm.memoryOf(host)?.agent?.network;
+  if (!network?.members.has(host)) return undefined;
+  return recordsOf(network)
     .flatMap(({ state, endpoints }) => (state === 'failed' ? [] : endpoints))
     .filter(({ disabled }) => !disabled)
     .map(({ taskId }) => taskId)
@@ -205,12 +206,16 @@ test('an unreachable node is declared failed, and does not make others fail', ()
   swarm.advance(2 * second);
   for (const port of ['7946/udp', '7946/tcp']) swarm.fault({ kind: 'close', host: 'worker1', port });
   const missing = record(swarm, () => {
-    const known = swarm.memoryOf('manager1')?.agent?.network.nodes;
-    return ['worker2', 'worker3'].find((host) => known?.get(host)?.state === 'failed');
+    return ['worker2', 'worker3'].find((host) => hasFailed(swarm, 'manager1', host));
   });
   expect(gaveUp(swarm, minute).get('manager1')).toEqual(new Set(['worker1']));
   expect(missing).toEqual([]);
 });
+
+function hasFailed(swarm: Swarm, by: string, whom: string): boolean {
+  const network = swarm.memoryOf(by)?.agent?.network;
+  return network !== undefined && recordOf(network, whom)?.state === 'failed';
+}
 
 /** Which nodes declare which others failed in that time. */
 function gaveUp(swarm: Swarm, time: number): ReadonlyMap<string, ReadonlySet<string>> {
@@ -228,7 +233,7 @@ function gaveUp(swarm: Swarm, time: number): ReadonlyMap<string, ReadonlySet<str
 function givenUpAfter(swarm: Swarm, fault: Fault, by: string, whom: string): number {
   const begun = swarm.world.now;
   swarm.fault(fault);
-  const failed = () => swarm.memoryOf(by)?.agent?.network.nodes.get(whom)?.state === 'failed';
+  const failed = () => hasFailed(swarm, by, whom);
   if (!swarm.runUntil(failed, 2 * minute)) throw new Error(`${by} gives up ${whom}`);
   return (swarm.world.now - begun) / second;
 }

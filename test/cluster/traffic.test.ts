@@ -205,7 +205,7 @@ test('each node sends one probe per second while any peer has endpoints', () => 
   new Client(swarm, 'manager1').createService(spec(3));
   swarm.advance(20 * second);
   // 60 probes and replies, and a few full syncs.
-  const nodes = [...(swarm.memoryOf('manager1')?.agent?.network.nodes.keys() ?? [])].length;
+  const nodes = swarm.memoryOf('manager1')?.agent?.network.members.size ?? 0;
   expect(chatter(swarm)).toBeGreaterThan(nodes * 120);
   expect(chatter(swarm)).toBeLessThan(4 * 130);
   new Client(swarm, 'manager1').removeService('web');

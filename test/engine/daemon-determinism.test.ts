@@ -1,6 +1,7 @@
 // Standalone containers and a daemon's shutdown are part of the world: copies and replays continue exactly.
 
 import { expect, test } from 'vitest';
+import { recordOf } from '../../src/agent/network/state.ts';
 import { swarmProgram } from '../../src/cluster/program.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
 import { second } from '../../src/model/duration.ts';
@@ -46,6 +47,7 @@ test('a container keeps its process and its attachment in a session of another r
   const loaded = Swarm.load({ ...swarm.save(), memoryForm: 'of another release' });
   loaded.advance(20 * second);
   expect(containerOf(loaded)).toMatchObject({ phase: 'running', pid, networks });
-  const own = loaded.memoryOf('worker1')?.daemon.network.nodes.get('worker1');
+  const network = loaded.memoryOf('worker1')?.daemon.network;
+  const own = network && recordOf(network, 'worker1');
   expect(own?.endpoints.map(({ taskName }) => taskName)).toEqual(['one']);
 });

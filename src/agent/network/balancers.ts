@@ -9,15 +9,11 @@
 //   remains (R-N9; fixed in 29.5.0).
 //
 // A table of backends on every node would take memory for nodes x tasks. In a large swarm, a balancer
-// therefore only counts its backends until its first request, and then builds its table from the node's
-// gossip records.
+// therefore has none until its first request, and then builds it from the node's gossip records.
 
 import type { Protocol, ServiceEndpoint } from '../../model/traffic.ts';
-import { balancerKey, endpointChanges } from './endpoint-changes.ts';
-import type { Backend, Balancer, NetworkState } from './state.ts';
-
-/** Up to this many gossip members, idle balancers have tables too, and so the exact order of R-N5. */
-const maxNodesWithIdleTables = 64;
+import { balancerKey, differenceOf } from './endpoint-changes.ts';
+import { type Backend, type Balancer, largeSwarm, type NetworkState, recordsOf } from './state.ts';
 
 /** Updates the balancers for a host whose endpoints changed from `before` to `after`. */
 export function rebind(
@@ -26,36 +22,45 @@ export function rebind(
   before: readonly ServiceEndpoint[],
   after: readonly ServiceEndpoint[],
 ): void {
-  for (const { kind, key, endpoint } of endpointChanges(before, after)) {
-    if (kind === 'added') bind(network, key, host, endpoint);
-    else if (kind === 'disabled') disable(network, key, endpoint);
-    else unbind(network, key, endpoint);
+  const { balancers, tables, hostCounts } = network;
+  if (network.members.size === largeSwarm + 1) dropIdleTables(network);
+  const { changes, gained, lost } = differenceOf(before, after);
+  for (const key of gained) hostCounts.set(key, (hostCounts.get(key) ?? 0) + 1);
+  for (const key of lost) {
+    const count = (hostCounts.get(key) ?? 0) - 1;
+    if (count > 0) hostCounts.set(key, count);
+    else {
+      hostCounts.delete(key);
+      if (!tables.has(key)) balancers.delete(key);
+    }
   }
+  for (const { kind, key, endpoint } of changes) {
+    if (kind === 'removed') unbind(network, key, endpoint);
+    else if (kind === 'disabled') disable(network, key, endpoint);
+    else bind(network, key, host, endpoint);
+  }
+}
+
+/** Whether every service has a balancer without a table. `rebind` then has no effect while a host keeps its services. */
+export function balancersAreIdle({ balancers, tables, hostCounts }: NetworkState): boolean {
+  return tables.size === 0 && balancers.size === hostCounts.size;
+}
+
+function dropIdleTables({ balancers, tables }: NetworkState): void {
+  for (const { key, needsTable } of balancers.values()) if (!needsTable) tables.delete(key);
 }
 
 function bind(network: NetworkState, key: string, host: string, endpoint: ServiceEndpoint): void {
-  if (endpoint.disabled) {
-    network.neverBound.add(endpointId(endpoint));
-    return;
-  }
   const balancer = network.balancers.get(key) ?? addBalancer(network, key, endpoint);
   balancer.programmed ||= canProgram(network, balancer);
-  // A backend that is added now keeps weight 0 (R-N8), which only the table records.
-  if (!balancer.programmed && balancer.virtualIp !== '') balancer.needsTable = true;
-  if (!balancer.needsTable && network.nodes.size > maxNodesWithIdleTables) balancer.table = undefined;
-  balancer.size += 1;
-  balancer.table?.set(endpoint.taskId, backendOf(balancer, host, endpoint));
-}
-
-function endpointId({ taskId, networkId }: ServiceEndpoint): string {
-  return `${taskId} ${networkId}`;
+  network.tables.get(key)?.set(endpoint.taskId, backendOf(balancer, host, endpoint));
 }
 
 function backendOf({ programmed }: Balancer, host: string, { address, disabled }: ServiceEndpoint): Backend {
   return { host, address, weight: programmed && !disabled ? 1 : 0 };
 }
 
-function addBalancer({ balancers }: NetworkState, key: string, endpoint: ServiceEndpoint): Balancer {
+function addBalancer(network: NetworkState, key: string, endpoint: ServiceEndpoint): Balancer {
   const { networkId, serviceId, serviceName, virtualIp, aliases, ports } = endpoint;
   const balancer: Balancer = {
     key,
@@ -66,12 +71,13 @@ function addBalancer({ balancers }: NetworkState, key: string, endpoint: Service
     aliases,
     ports,
     programmed: false,
-    size: 0,
-    table: new Map(),
     needsTable: false,
     turn: undefined,
   };
-  balancers.set(key, balancer);
+  // Backends that are added before it is programmed keep weight 0 (R-N8), which only a table records.
+  balancer.needsTable = virtualIp !== '' && !canProgram(network, balancer);
+  if (balancer.needsTable || network.members.size <= largeSwarm) network.tables.set(key, new Map());
+  network.balancers.set(key, balancer);
   return balancer;
 }
 
@@ -84,21 +90,21 @@ function canProgram({ balancers }: NetworkState, { networkId, virtualIp }: Balan
   return true;
 }
 
-function disable({ balancers }: NetworkState, key: string, endpoint: ServiceEndpoint): void {
-  const backend = balancers.get(key)?.table?.get(endpoint.taskId);
+function disable({ tables }: NetworkState, key: string, endpoint: ServiceEndpoint): void {
+  const backend = tables.get(key)?.get(endpoint.taskId);
   if (backend !== undefined) backend.weight = 0;
 }
 
-function unbind({ balancers, neverBound }: NetworkState, key: string, endpoint: ServiceEndpoint): void {
-  if (neverBound.size > 0 && neverBound.delete(endpointId(endpoint))) return;
+function unbind({ balancers, tables }: NetworkState, key: string, endpoint: ServiceEndpoint): void {
   const balancer = balancers.get(key);
-  if (balancer === undefined) return;
-  const { table, turn } = balancer;
+  const table = tables.get(key);
+  if (balancer === undefined || table === undefined) return;
   // Keeps the round-robin position.
-  if (turn === endpoint.taskId) balancer.turn = taskAfter(table?.keys() ?? [], turn);
-  balancer.size -= 1;
-  table?.delete(endpoint.taskId);
-  if ((table ?? balancer).size <= 0) balancers.delete(key);
+  if (balancer.turn === endpoint.taskId) balancer.turn = taskAfter(table.keys(), endpoint.taskId);
+  table.delete(endpoint.taskId);
+  if (table.size > 0) return;
+  tables.delete(key);
+  balancers.delete(key);
 }
 
 function taskAfter(tasks: Iterable<string>, taskId: string): string | undefined {
@@ -115,19 +121,17 @@ export function backendsOf(
   network: NetworkState,
   balancer: Balancer,
 ): ReadonlyMap<string, Readonly<Backend>> {
-  return balancer.table ?? buildTable(network, balancer);
+  return network.tables.get(balancer.key) ?? buildTable(network, balancer);
 }
 
 /**
  * The order in which the node learned of the tasks is not recorded. It is approximated by the oldest task of
  * every host, then the second oldest, and so on.
  */
-function buildTable({ nodes, neverBound }: NetworkState, balancer: Balancer): Map<string, Backend> {
+function buildTable(network: NetworkState, balancer: Balancer): Map<string, Backend> {
   const isBackend = (endpoint: ServiceEndpoint) =>
-    endpoint.serviceId === balancer.serviceId &&
-    balancerKey(endpoint) === balancer.key &&
-    !neverBound.has(endpointId(endpoint));
-  const found = [...nodes.values()]
+    endpoint.serviceId === balancer.serviceId && balancerKey(endpoint) === balancer.key;
+  const found = recordsOf(network)
     .filter(({ state }) => state === 'alive')
     .flatMap(({ host, endpoints }) =>
       endpoints.filter(isBackend).map((endpoint, rank) => ({ host, endpoint, rank })),
@@ -165,11 +169,12 @@ export function balancerOfAddress(
 
 /** Picks the next task in round-robin order, newest first. Undefined if none accepts new connections. */
 export function nextTask(network: NetworkState, balancer: Balancer): string | undefined {
+  const table = network.tables.get(balancer.key) ?? buildTable(network, balancer);
+  if (!balancer.needsTable) network.tables.set(balancer.key, table);
   balancer.needsTable = true;
-  balancer.table ??= buildTable(network, balancer);
   let next: string | undefined;
   let newest: string | undefined;
-  for (const [taskId, { weight }] of balancer.table) {
+  for (const [taskId, { weight }] of table) {
     if (taskId === balancer.turn) next = newest;
     if (weight > 0) newest = taskId;
   }

@@ -1,7 +1,7 @@
 // What has changed between two versions of a host's endpoints. Every node applies the same updates, so each
 // difference is computed once.
 
-import type { ServiceEndpoint } from '../../model/traffic.ts';
+import type { NodeEndpoints, ServiceEndpoint } from '../../model/traffic.ts';
 
 type Endpoints = readonly ServiceEndpoint[];
 
@@ -12,22 +12,50 @@ export interface EndpointChange {
   readonly key: string;
 }
 
-/** By the new endpoints, then by the old ones. */
-const cache = new WeakMap<Endpoints, WeakMap<Endpoints, readonly EndpointChange[]>>();
+export interface Difference {
+  /** Removals first. Standalone containers have no balancer and are left out. */
+  readonly changes: readonly EndpointChange[];
+  /** The keys of the balancers for which the host now has its first endpoint. */
+  readonly gained: readonly string[];
+  /** The keys of the balancers for which the host has no endpoint any more. */
+  readonly lost: readonly string[];
+}
 
-/** The changes from `before` to `after`, removals first. Standalone containers have no balancer and are left out. */
-export function endpointChanges(before: Endpoints, after: Endpoints): readonly EndpointChange[] {
+/** By the new endpoints, then by the old ones. */
+const cache = new WeakMap<Endpoints, WeakMap<Endpoints, Difference>>();
+
+export function differenceOf(before: Endpoints, after: Endpoints): Difference {
   let byBefore = cache.get(after);
   if (byBefore === undefined) {
     byBefore = new WeakMap();
     cache.set(after, byBefore);
   }
-  let changes = byBefore.get(before);
-  if (changes === undefined) {
-    changes = compare(before, after);
-    byBefore.set(before, changes);
+  let difference = byBefore.get(before);
+  if (difference === undefined) {
+    const changes = compare(before, after);
+    difference = { changes, gained: keysNotIn(before, changes), lost: keysNotIn(after, changes) };
+    byBefore.set(before, difference);
   }
-  return changes;
+  return difference;
+}
+
+function keysNotIn(endpoints: Endpoints, changes: readonly EndpointChange[]): readonly string[] {
+  const byKey = new Map(changes.map(({ key, endpoint }) => [key, endpoint.serviceId]));
+  return [...byKey]
+    .filter(
+      ([key, serviceId]) =>
+        !endpoints.some((each) => each.serviceId === serviceId && balancerKey(each) === key),
+    )
+    .map(([key]) => key);
+}
+
+/** The `services` of a host's next record. */
+export function servicesOf(previous: NodeEndpoints | undefined, endpoints: Endpoints): string {
+  if (previous !== undefined) {
+    const { gained, lost } = differenceOf(previous.endpoints, endpoints);
+    if (gained.length === 0 && lost.length === 0) return previous.services;
+  }
+  return [...new Set(endpoints.map(balancerKey))].sort((a, b) => (a < b ? -1 : 1)).join();
 }
 
 function compare(before: Endpoints, after: Endpoints): readonly EndpointChange[] {
@@ -47,8 +75,8 @@ function compare(before: Endpoints, after: Endpoints): readonly EndpointChange[]
   for (const endpoint of old) if (!stays(endpoint)) add('removed', endpoint);
   const isKnown = memberOf(old);
   for (const endpoint of current) {
-    if (!isKnown(endpoint)) add('added', endpoint);
-    else if (endpoint.disabled) add('disabled', endpoint);
+    if (endpoint.disabled) add('disabled', endpoint);
+    else if (!isKnown(endpoint)) add('added', endpoint);
   }
   return changes;
 }

@@ -14,7 +14,7 @@ import type { AgentState } from '../state.ts';
 import { balancerOfAddress, balancerOfPort, nextTask } from './balancers.ts';
 import { containerOfTask, endpointsOnLocalNetwork, withoutPrefix } from './endpoints.ts';
 import { endConnection, requestKey, sendAnswer, serve } from './serve.ts';
-import type { Backend, Balancer, NetworkState, Waiting } from './state.ts';
+import { type Backend, type Balancer, type NetworkState, recordsOf, type Waiting } from './state.ts';
 
 /** The kernel drops a connection that has been idle for this long (R-N7). */
 const idleTimeout = 900 * second;
@@ -114,10 +114,13 @@ function expireIdleConnections(context: AgentContext, { connections }: NetworkSt
 }
 
 /** The backend of an existing connection; undefined if the connection is unknown or its backend is gone. */
-function existingSelection({ connections, balancers }: NetworkState, key: string): Selection | undefined {
+function existingSelection(
+  { connections, balancers, tables }: NetworkState,
+  key: string,
+): Selection | undefined {
   const connection = connections.get(key);
   const balancer = connection && balancers.get(connection.balancer);
-  const backend = connection && balancer?.table?.get(connection.taskId);
+  const backend = connection && tables.get(connection.balancer)?.get(connection.taskId);
   return balancer && backend && { balancer, taskId: connection.taskId, backend };
 }
 
@@ -126,9 +129,10 @@ function choose(network: NetworkState, waiting: Waiting): Selection | undefined 
     waiting.to === 'port'
       ? balancerOfPort(network, waiting.port, waiting.protocol)
       : balancerOfAddress(network, waiting.networkId, waiting.virtualIp);
-  const taskId = balancer && nextTask(network, balancer);
-  const backend = taskId === undefined ? undefined : balancer?.table?.get(taskId);
-  return balancer && taskId !== undefined && backend ? { balancer, taskId, backend } : undefined;
+  if (balancer === undefined) return undefined;
+  const taskId = nextTask(network, balancer);
+  const backend = taskId === undefined ? undefined : network.tables.get(balancer.key)?.get(taskId);
+  return taskId !== undefined && backend ? { balancer, taskId, backend } : undefined;
 }
 
 function targetPort({ ports }: Balancer, published: number, protocol: Protocol): number {
@@ -156,7 +160,7 @@ export function sendToContainer(
 
 /** The node that has a container with this address. */
 function hostOf({ network }: AgentState, networkId: string, address: string): string | undefined {
-  for (const { host, state, endpoints } of network.nodes.values()) {
+  for (const { host, state, endpoints } of recordsOf(network)) {
     if (state === 'failed') continue;
     if (endpoints.some((each) => each.networkId === networkId && each.address === address)) return host;
   }

@@ -5,9 +5,13 @@
 import { millisecond, second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { GossipMessage, NodeEndpoints, ServiceEndpoint, Suspicion } from '../../model/traffic.ts';
+import { assert } from '../../sim/assert.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
-import { rebind } from './balancers.ts';
+import { balancersAreIdle, rebind } from './balancers.ts';
+import { servicesOf } from './endpoint-changes.ts';
+import { gossipTargets, peersOf, sampleHosts, sortedPosition } from './peers.ts';
+import { type NetworkState, recordOf, recordsOf } from './state.ts';
 
 /** The interval between gossip rounds. */
 const gossipInterval = 200 * millisecond;
@@ -28,10 +32,10 @@ export function announce(
   state: AgentState,
   endpoints: readonly ServiceEndpoint[],
 ): void {
-  const own = state.network.nodes.get(context.host);
+  const own = recordOf(state.network, context.host);
   if (own !== undefined && equalData(own.endpoints, endpoints)) return;
   if (own === undefined) join(context, state);
-  storeRecord(context, state, ownRecord(context, (own?.version ?? 0) + 1, endpoints));
+  storeRecord(context, state, ownRecord(context, own, (own?.version ?? 0) + 1, endpoints));
   const { network } = state;
   network.unprobedSince = endpoints.length === 0 ? undefined : (network.unprobedSince ?? context.now());
 }
@@ -67,55 +71,38 @@ export function stopJoinRetries(context: AgentContext, { network }: AgentState):
 }
 
 function ownRecord(
-  { host }: AgentContext,
+  context: AgentContext,
+  own: NodeEndpoints | undefined,
   version: number,
   endpoints: readonly ServiceEndpoint[],
 ): NodeEndpoints {
-  return { host, version, state: 'alive', endpoints };
-}
-
-/** All other nodes that this node knows, failed or not: gossip members and managers. Sorted. */
-export function peersOf(context: AgentContext, state: AgentState): readonly string[] {
-  const hosts = new Set([...state.network.nodes.keys(), ...state.remotes.keys()]);
-  hosts.delete(context.host);
-  return [...hosts].sort((a, b) => (a < b ? -1 : 1));
-}
-
-/** Like `peersOf`, without the failed nodes. This runs in every gossip round, so it does not sort. */
-function livePeersOf({ host }: AgentContext, { network, remotes }: AgentState): readonly string[] {
-  const peers = network.liveMembers.slice();
-  for (const manager of remotes.keys()) {
-    if (manager !== host && !network.nodes.has(manager)) insertSorted(peers, manager);
-  }
-  return peers;
-}
-
-function insertSorted(hosts: string[], host: string): void {
-  let low = 0;
-  for (let high = hosts.length; low < high; ) {
-    const middle = (low + high) >>> 1;
-    if ((hosts[middle] ?? host) < host) low = middle + 1;
-    else high = middle;
-  }
-  hosts.splice(low, 0, host);
+  const index = own?.index ?? context.hostIndex();
+  return {
+    host: context.host,
+    index,
+    version,
+    state: 'alive',
+    endpoints,
+    services: servicesOf(own, endpoints),
+  };
 }
 
 /** Starts a full state sync with each host. */
 export function syncWith(context: AgentContext, state: AgentState, hosts: readonly string[]): void {
   if (hosts.length === 0) return;
-  const records = recordsOf(state);
+  const records = recordsOf(state.network);
   for (const host of hosts) context.send(host, { kind: 'gossip.sync', records });
 }
 
-export function recordsOf(state: AgentState): readonly NodeEndpoints[] {
-  return [...state.network.nodes.values()];
+/** Merges the records of a gossip round. Most are retransmissions of the very objects that this node holds. */
+export function mergeNews(context: AgentContext, state: AgentState, news: readonly NodeEndpoints[]): void {
+  const { records } = state.network;
+  for (const record of news) if (records[record.index] !== record) mergeRecord(context, state, record);
 }
 
 /** Merges a record from a peer. If it is new to this node, it is relayed. */
 export function mergeRecord(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
-  const known = state.network.nodes.get(record.host);
-  // Most records are retransmissions of the very object that this node holds.
-  if (record === known) return;
+  const known = state.network.records[record.index];
   if (record.host === context.host) {
     const isAccurate = record.state === 'alive' && equalData(record.endpoints, known?.endpoints ?? []);
     if (record.version > (known?.version ?? 0) || !isAccurate) refute(context, state, record.version);
@@ -130,25 +117,42 @@ function isNewFailure(record: NodeEndpoints, known: NodeEndpoints): boolean {
 
 /** Refutes a wrong or outdated claim about this node by announcing a higher version. */
 export function refute(context: AgentContext, state: AgentState, version: number): void {
-  const own = state.network.nodes.get(context.host);
+  const own = recordOf(state.network, context.host);
   if (version < (own?.version ?? 0)) return;
-  storeRecord(context, state, ownRecord(context, version + 1, own?.endpoints ?? []));
+  storeRecord(context, state, ownRecord(context, own, version + 1, own?.endpoints ?? []));
 }
 
 /** Stores a node's record, updates the balancers, and queues the record for gossip. */
 export function storeRecord(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
-  const { nodes, liveMembers, news, watch } = state.network;
-  const { host } = record;
-  const before = nodes.get(host);
-  nodes.set(host, record);
+  const { members, records, liveMembers, news, roundsLeft, watch } = state.network;
+  const { host, index } = record;
+  while (records.length <= index) {
+    records.push(undefined);
+    roundsLeft.push(0);
+  }
+  const before = records[index];
+  records[index] = record;
+  if (before === undefined) members.set(host, index);
   if (record.state !== before?.state && host !== context.host) {
-    if (record.state === 'alive') insertSorted(liveMembers, host);
-    else if (before !== undefined) liveMembers.splice(liveMembers.indexOf(host), 1);
+    if (record.state === 'alive') liveMembers.splice(sortedPosition(liveMembers, host), 0, host);
+    else if (before !== undefined) liveMembers.splice(sortedPosition(liveMembers, host), 1);
   }
   if (record.state === 'failed') watch?.failed.set(host, context.now());
-  rebind(state.network, host, liveEndpoints(before), liveEndpoints(record));
-  news.set(host, { record, rounds: retransmitRounds(state) });
+  const keepsServices = before?.state === record.state && before.services === record.services;
+  if (!keepsServices || !balancersAreIdle(state.network))
+    rebind(state.network, host, liveEndpoints(before), liveEndpoints(record));
+  if (roundsLeft[index] === 0) news.push(index);
+  roundsLeft[index] = retransmitRounds(state);
   startRounds(context, state);
+}
+
+/** Forgets a failed node. */
+export function deleteRecord(network: NetworkState, { host, index }: NodeEndpoints): void {
+  const { members, records, news, roundsLeft } = network;
+  members.delete(host);
+  records[index] = undefined;
+  if (roundsLeft[index] !== 0) news.splice(news.indexOf(index), 1);
+  roundsLeft[index] = 0;
 }
 
 /** The endpoints of a failed node are ignored. */
@@ -162,7 +166,9 @@ export function spreadSuspicion(context: AgentContext, state: AgentState, suspic
 }
 
 function retransmitRounds({ network }: AgentState): number {
-  return roundsPerDigit * String(network.nodes.size).length;
+  let rounds = roundsPerDigit;
+  for (let power = 10; power <= network.members.size; power *= 10) rounds += roundsPerDigit;
+  return rounds;
 }
 
 function startRounds(context: AgentContext, { network }: AgentState): void {
@@ -173,12 +179,7 @@ function startRounds(context: AgentContext, { network }: AgentState): void {
 export function gossipRound(context: AgentContext, state: AgentState): void {
   const { network } = state;
   network.newsTimer = undefined;
-  const records: NodeEndpoints[] = [];
-  for (const update of network.news.values()) {
-    records.push(update.record);
-    update.rounds -= 1;
-    if (update.rounds === 0) network.news.delete(update.record.host);
-  }
+  const records = takeNews(network);
   const suspicions: Suspicion[] = [];
   for (const [host, { suspicion, rounds }] of network.suspicions) {
     suspicions.push(suspicion);
@@ -186,20 +187,21 @@ export function gossipRound(context: AgentContext, state: AgentState): void {
     else network.suspicions.delete(host);
   }
   const message: GossipMessage = { kind: 'gossip.news', records, suspicions };
-  for (const host of sampleHosts(context, livePeersOf(context, state), fanOut)) context.send(host, message);
-  if (network.news.size > 0 || network.suspicions.size > 0) startRounds(context, state);
+  for (const host of sampleHosts(context, gossipTargets(context, state), fanOut)) context.send(host, message);
+  if (network.news.length > 0 || network.suspicions.size > 0) startRounds(context, state);
 }
 
-/** A random sample of `count` hosts, or all of them if there are no more than that. */
-export function sampleHosts(
-  context: AgentContext,
-  hosts: readonly string[],
-  count: number,
-): readonly string[] {
-  if (hosts.length <= count) return hosts;
-  const remaining = [...hosts];
-  const drawn: string[] = [];
-  while (drawn.length < count)
-    drawn.push(...remaining.splice(context.random(`gossip/${context.host}`, remaining.length), 1));
-  return drawn;
+/** The records of this round. Those that have had their last round leave the queue. */
+function takeNews({ records, news, roundsLeft }: NetworkState): readonly NodeEndpoints[] {
+  let kept = 0;
+  const taken = news.map((index) => {
+    const record = records[index];
+    assert(record !== undefined, 'a gossip update describes a known node');
+    const rounds = (roundsLeft[index] ?? 0) - 1;
+    roundsLeft[index] = rounds;
+    if (rounds > 0) news[kept++] = index;
+    return record;
+  });
+  news.length = kept;
+  return taken;
 }

@@ -9,16 +9,17 @@ import type { GossipMessage, NodeEndpoints, Suspicion } from '../../model/traffi
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import {
+  deleteRecord,
+  mergeNews,
   mergeRecord,
-  recordsOf,
   refute,
-  sampleHosts,
   spreadSuspicion,
   stopJoinRetries,
   storeRecord,
   syncWith,
 } from './gossip.ts';
-import type { Suspected, Watch } from './state.ts';
+import { contactsAmong, sampleHosts } from './peers.ts';
+import { recordOf, recordsOf, type Suspected, type Watch } from './state.ts';
 
 const probeInterval = second;
 /** After this long without a response, indirect probes are sent. */
@@ -50,10 +51,9 @@ export function startProbing(context: AgentContext, state: AgentState): void {
 }
 
 function peersHaveEndpoints({ host }: AgentContext, { network }: AgentState): boolean {
-  for (const record of network.nodes.values()) {
-    if (record.host !== host && record.endpoints.length > 0) return true;
-  }
-  return false;
+  return network.records.some(
+    (record) => record !== undefined && record.host !== host && record.endpoints.length > 0,
+  );
 }
 
 /**
@@ -66,7 +66,7 @@ export function probe(context: AgentContext, state: AgentState): void {
   const unresponsive = watch.probed?.host;
   watch.probed = undefined;
   if (unresponsive !== undefined) {
-    const version = network.nodes.get(unresponsive)?.version ?? 0;
+    const version = recordOf(network, unresponsive)?.version ?? 0;
     suspect(context, state, { host: unresponsive, version, from: context.host });
   }
   reapFailed(context, state, watch);
@@ -93,11 +93,12 @@ export function probe(context: AgentContext, state: AgentState): void {
   syncWith(context, state, sampleHosts(context, [...watch.failed.keys()], 1));
 }
 
-/** Each pass probes every live peer once, in random order. */
+/** Each pass probes every contact once, in random order. */
 function nextProbeTarget(context: AgentContext, state: AgentState, watch: Watch): string | undefined {
-  const { nodes, liveMembers } = state.network;
-  const isAlive = (host: string) => nodes.get(host)?.state === 'alive';
-  if (!watch.turns.some(isAlive)) watch.turns.splice(0, watch.turns.length, ...liveMembers);
+  const { network } = state;
+  const isAlive = (host: string) => recordOf(network, host)?.state === 'alive';
+  if (!watch.turns.some(isAlive))
+    watch.turns.splice(0, watch.turns.length, ...contactsAmong(context, state, network.liveMembers));
   while (watch.turns.length > 0) {
     const [host] = watch.turns.splice(context.random(`probe/${context.host}`, watch.turns.length), 1);
     if (host !== undefined && isAlive(host)) return host;
@@ -107,11 +108,11 @@ function nextProbeTarget(context: AgentContext, state: AgentState, watch: Watch)
 
 function reapFailed(context: AgentContext, { network }: AgentState, { failed }: Watch): void {
   for (const [host, at] of failed) {
-    if (network.nodes.get(host)?.state !== 'failed') failed.delete(host);
+    const record = recordOf(network, host);
+    if (record?.state !== 'failed') failed.delete(host);
     else if (context.now() - at >= reapTime) {
       failed.delete(host);
-      network.nodes.delete(host);
-      network.news.delete(host);
+      deleteRecord(network, record);
     }
   }
 }
@@ -143,11 +144,11 @@ export function handleGossip(
 ): void {
   switch (message.kind) {
     case 'gossip.news':
-      for (const record of message.records) mergeRecord(context, state, record);
+      mergeNews(context, state, message.records);
       for (const suspicion of message.suspicions) suspect(context, state, suspicion);
       return;
     case 'gossip.sync':
-      context.send(from, { kind: 'gossip.synced', records: recordsOf(state) });
+      context.send(from, { kind: 'gossip.synced', records: recordsOf(state.network) });
       for (const record of message.records) merge(context, state, record);
       return;
     case 'gossip.synced':
@@ -159,7 +160,7 @@ export function handleGossip(
       context.send(from, { kind: 'gossip.pong', for: message.for });
       if (message.suspected !== undefined) refute(context, state, message.suspected);
       // This node has restarted, and the peer remembers its earlier state.
-      if (!state.network.nodes.has(context.host)) syncWith(context, state, [from]);
+      if (!state.network.members.has(context.host)) syncWith(context, state, [from]);
       return;
     case 'gossip.pong':
       if (message.for === context.host) acknowledgeProbe(context, state, from);
@@ -187,7 +188,7 @@ export function handleGossip(
 function merge(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
   const { host, version } = record;
   if (host === context.host || record.state === 'alive') mergeRecord(context, state, record);
-  else if (state.network.nodes.get(host)?.state === 'alive') {
+  else if (recordOf(state.network, host)?.state === 'alive') {
     mergeRecord(context, state, { ...record, state: 'alive' });
     suspect(context, state, { host, version, from: context.host });
   }
@@ -200,7 +201,7 @@ function suspect(context: AgentContext, state: AgentState, suspicion: Suspicion)
     refute(context, state, version);
     return;
   }
-  const known = network.nodes.get(host);
+  const known = recordOf(network, host);
   const { watch } = network;
   if (watch === undefined || known === undefined || known.state === 'failed' || version < known.version)
     return;
@@ -213,7 +214,7 @@ function suspect(context: AgentContext, state: AgentState, suspicion: Suspicion)
   } else {
     if (old !== undefined) context.cancel(old.timer);
     // Two confirmations are expected if there are two other nodes to give them.
-    const wanted = network.nodes.size - 2 < 2 ? 0 : 2;
+    const wanted = network.members.size - 2 < 2 ? 0 : 2;
     const suspected = { version, since: context.now(), by: new Set([from]), wanted, timer: 0 };
     suspected.timer = startSuspicionTimer(context, state, host, suspected);
     watch.suspected.set(host, suspected);
@@ -230,7 +231,7 @@ function startSuspicionTimer(
   host: string,
   suspected: Suspected,
 ): number {
-  const min = suspicionMultiplier * Math.max(1, decimalLogarithm(state.network.nodes.size)) * probeInterval;
+  const min = suspicionMultiplier * Math.max(1, decimalLogarithm(state.network.members.size)) * probeInterval;
   const max = maxSuspicionMultiplier * min;
   const share = suspected.wanted === 0 ? 1 : (confirmationShares[suspected.by.size - 1] ?? 1);
   const wait = Math.round(max - share * (max - min));
@@ -255,8 +256,8 @@ function decimalLogarithm(number: number): number {
 
 /** Declares a suspected node failed when its suspicion times out. */
 export function declareFailed(context: AgentContext, state: AgentState, host: string): void {
-  const { nodes, watch } = state.network;
-  const known = nodes.get(host);
+  const { watch } = state.network;
+  const known = recordOf(state.network, host);
   const suspected = watch?.suspected.get(host);
   watch?.suspected.delete(host);
   if (known === undefined || suspected === undefined) return;

@@ -5,7 +5,7 @@ import type { NetworkAttachment, Task } from '../../model/objects.ts';
 import type { ServiceEndpoint } from '../../model/traffic.ts';
 import type { AgentState } from '../state.ts';
 import { endpointsOnLocalNetwork, ingressOf } from './endpoints.ts';
-import type { NetworkState } from './state.ts';
+import { type NetworkState, recordsOf } from './state.ts';
 
 /** A task, or a standalone container. */
 export type NetworkMember = Pick<Task, 'networks' | 'endpoint'>;
@@ -119,9 +119,9 @@ function searchOrder({ network: { known } }: AgentState, task: NetworkMember): r
 }
 
 function endpointsOn(daemon: AgentState, networkId: string): readonly ServiceEndpoint[] {
-  const { nodes, known } = daemon.network;
+  const { known } = daemon.network;
   const found = known.has(networkId) ? [] : [...endpointsOnLocalNetwork(daemon, networkId)];
-  for (const { state, endpoints } of nodes.values()) {
+  for (const { state, endpoints } of recordsOf(daemon.network)) {
     if (state === 'failed') continue;
     found.push(...endpoints.filter((endpoint) => endpoint.networkId === networkId));
   }

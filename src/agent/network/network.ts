@@ -21,12 +21,13 @@ import { announce, gossipRound, join, syncIfUnprobed } from './gossip.ts';
 import { declareFailed, handleGossip, probe, probeIndirectly, startProbing } from './members.ts';
 import { endInitialSync, sendToService } from './outgoing.ts';
 import { closeRequestsOfExited, finishServing, sendConnected } from './serve.ts';
+import { recordOf } from './state.ts';
 
 /** Announces endpoint changes to peers. Call it after anything that may have changed the containers. */
 export function containersChanged(context: AgentContext, state: AgentState): void {
   closeRequestsOfExited(context, state);
   syncIfUnprobed(context, state);
-  const own = state.network.nodes.get(context.host);
+  const own = recordOf(state.network, context.host);
   if (own === undefined ? !hasNetworkedContainer(state) : endpointsAreCurrent(state, own.endpoints)) return;
   announce(context, state, localEndpoints(state, own?.endpoints ?? []));
 }

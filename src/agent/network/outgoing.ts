@@ -9,8 +9,9 @@ import type { AgentState } from '../state.ts';
 import { isVirtualIp } from './balancers.ts';
 import { withoutPrefix } from './endpoints.ts';
 import { balance, sendToContainer } from './forward.ts';
-import { announce, peersOf } from './gossip.ts';
+import { announce } from './gossip.ts';
 import { networkOfAddress, resolveName } from './names.ts';
+import { peersOf } from './peers.ts';
 import type { Waiting } from './state.ts';
 
 /** How long requests wait for the initial gossip sync of a node that has not joined yet. */
@@ -22,8 +23,8 @@ const initialSyncTimeout = second;
  */
 export function sendToService(context: AgentContext, state: AgentState, waiting: Waiting): void {
   const { network } = state;
-  if (!network.nodes.has(context.host)) {
-    const alone = network.nodes.size === 0 && peersOf(context, state).length > 0;
+  if (!network.members.has(context.host)) {
+    const alone = network.members.size === 0 && peersOf(context, state).length > 0;
     announce(context, state, []);
     if (alone) {
       const timer = context.later(initialSyncTimeout, { kind: 'agent.network', what: 'introduction' });

@@ -4,16 +4,20 @@
 import type { Network } from '../../model/objects.ts';
 import type { NodeEndpoints, PortRequest, Protocol, PublishedPort, Suspicion } from '../../model/traffic.ts';
 
+/** A swarm with more gossip members than this is large: see `contactsAmong` and `NetworkState.tables`. */
+export const largeSwarm = 64;
+
 export interface NetworkState {
-  /**
-   * The record of each gossip member, by host. Includes this node once it has joined. Records are immutable,
-   * and shared by all nodes that know the same version.
-   */
-  readonly nodes: Map<string, NodeEndpoints>;
-  /** The other hosts in `nodes` that have not failed, sorted. */
+  /** The index in `records` of each gossip member, by host. Includes this node once it has joined. */
+  readonly members: Map<string, number>;
+  /** The members' records. They are immutable, and shared by all nodes that know the same version. */
+  readonly records: (NodeEndpoints | undefined)[];
+  /** The other members that have not failed, sorted. */
   readonly liveMembers: string[];
-  /** Records to gossip and their remaining rounds, by host. */
-  readonly news: Map<string, { readonly record: NodeEndpoints; rounds: number }>;
+  /** The indexes of the records to gossip, in the order in which they were queued. */
+  readonly news: number[];
+  /** For how many more rounds each record is gossiped, by index. */
+  readonly roundsLeft: number[];
   /** Suspicions to gossip, the latest for each host. */
   readonly suspicions: Map<string, { readonly suspicion: Suspicion; readonly rounds: number }>;
   /** The timer of the next gossip round. */
@@ -26,8 +30,13 @@ export interface NetworkState {
   introduction: { readonly timer: number; readonly waiting: Waiting[] } | undefined;
   /** The load balancers in this node's kernel (IPVS), in creation order. */
   readonly balancers: Map<string, Balancer>;
-  /** Endpoints that were already disabled when this node learned of them, by task and network ID. */
-  readonly neverBound: Set<string>;
+  /**
+   * By balancer key, its backends by task ID in the order in which they were added. An idle balancer in a large
+   * swarm has no table, so observers use `backendsOf`.
+   */
+  readonly tables: Map<string, Map<string, Backend>>;
+  /** By balancer key, how many hosts have an endpoint for it. */
+  readonly hostCounts: Map<string, number>;
   /** The IPVS connection table, by client and ID, least recently used first. */
   readonly connections: Map<string, Connection>;
   /** This node's address on each network, as assigned by the managers (R-A50), by network ID. */
@@ -106,13 +115,6 @@ export interface Balancer {
   readonly ports: readonly PublishedPort[];
   /** Whether it is programmed into the kernel. */
   programmed: boolean;
-  /** How many backends it has. */
-  size: number;
-  /**
-   * Its backends by task ID, in the order in which they were added. Undefined while it is idle in a large
-   * swarm, so read them with `backendsOf`.
-   */
-  table: Map<string, Backend> | undefined;
   /** Whether it needs its table in a swarm of any size: it has had a request, or could not be programmed. */
   needsTable: boolean;
   /** The task that was chosen last; undefined when the newest has the next turn. */
@@ -165,18 +167,37 @@ export interface Serving {
   readonly askedAt?: number;
 }
 
+/** The record that a node has of a host; undefined if that host is no gossip member. */
+export function recordOf({ members, records }: NetworkState, host: string): NodeEndpoints | undefined {
+  const index = members.get(host);
+  return index === undefined ? undefined : records[index];
+}
+
+/** The records of all members, in the order in which the node learned of them. */
+export function recordsOf({ members, records }: NetworkState): readonly NodeEndpoints[] {
+  const found: NodeEndpoints[] = [];
+  for (const index of members.values()) {
+    const record = records[index];
+    if (record !== undefined) found.push(record);
+  }
+  return found;
+}
+
 export function createNetworkState(): NetworkState {
   return {
-    nodes: new Map(),
+    members: new Map(),
+    records: [],
     liveMembers: [],
-    news: new Map(),
+    news: [],
+    roundsLeft: [],
     suspicions: new Map(),
     newsTimer: undefined,
     joinTimer: undefined,
     watch: undefined,
     introduction: undefined,
     balancers: new Map(),
-    neverBound: new Set(),
+    tables: new Map(),
+    hostCounts: new Map(),
     connections: new Map(),
     addresses: new Map(),
     known: new Map(),

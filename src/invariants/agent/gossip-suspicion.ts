@@ -2,7 +2,7 @@
 // suspicion when it learns of it, other nodes confirm the suspicion, and the node is declared failed when the
 // suspicion times out, after at least four seconds.
 
-import type { NetworkState, Suspected } from '../../agent/network/state.ts';
+import { type NetworkState, recordOf, type Suspected } from '../../agent/network/state.ts';
 import { second } from '../../model/duration.ts';
 import type { Suspicion } from '../../model/traffic.ts';
 import { Clocks } from '../harness/clocks.ts';
@@ -28,17 +28,13 @@ export const gossipSuspicion: Invariant = {
       }
     }
 
-    function checkSuspicion(
-      { nodes, watch }: NetworkState,
-      self: string,
-      { host, version, from }: Suspicion,
-    ): void {
-      const record = nodes.get(host);
+    function checkSuspicion(network: NetworkState, self: string, { host, version, from }: Suspicion): void {
+      const record = recordOf(network, host);
       assert(
         host !== self || (record?.version ?? 0) > version,
         () => `${self} is suspected, but does not refute it`,
       );
-      const suspected = watch?.suspected.get(host);
+      const suspected = network.watch?.suspected.get(host);
       if (suspected === undefined || record?.state !== 'alive' || record.version > version) return;
       assert(
         suspected.by.has(from) || suspected.by.size > suspected.wanted,
@@ -48,7 +44,7 @@ export const gossipSuspicion: Invariant = {
 
     function checkTimeout(network: NetworkState, self: string, host: string): void {
       const { suspected, since = 0 } = known.get(network)?.get(host) ?? {};
-      const record = network.nodes.get(host);
+      const record = recordOf(network, host);
       if (suspected === undefined || record === undefined || record.version > suspected.version) return;
       assert(
         record.state === 'failed',

@@ -4,7 +4,7 @@
 
 import { backendsOf } from '../../agent/network/balancers.ts';
 import { requestKey } from '../../agent/network/serve.ts';
-import type { Balancer, NetworkState } from '../../agent/network/state.ts';
+import { type Balancer, type NetworkState, recordOf } from '../../agent/network/state.ts';
 import type { NodeMemory } from '../../cluster/types.ts';
 import { TaskState } from '../../model/state.ts';
 import type { PortRequest } from '../../model/traffic.ts';
@@ -47,9 +47,9 @@ export const loadBalancing: Invariant = {
 
     return {
       node({ agent }, host, body) {
-        if (agent === undefined || agent.network.nodes.size === 0) return;
+        if (agent === undefined || agent.network.members.size === 0) return;
         const only = taskOf(body);
-        for (const { taskId, disabled } of agent.network.nodes.get(host)?.endpoints ?? []) {
+        for (const { taskId, disabled } of recordOf(agent.network, host)?.endpoints ?? []) {
           if (only !== undefined && taskId !== only) continue;
           const isServing =
             agent.tasks.get(taskId)?.task.status.state === TaskState.Running &&

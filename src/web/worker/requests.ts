@@ -1,6 +1,7 @@
 // Collects the hops of requests to services for the diagram: to a machine, on to the task that it chooses,
 // and back.
 
+import { recordsOf } from '../../agent/network/state.ts';
 import type { SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
 import type { Answer } from '../../model/traffic.ts';
 import type { RequestLeg, Stop } from '../../observe/view-model.ts';
@@ -83,7 +84,7 @@ export class Requests implements Watcher<SwarmTypes> {
   #taskAt(machine: string, address: string): string | undefined {
     const state = this.#world.stateOf(machine);
     if (state?.role !== 'node' || state.agent === undefined) return undefined;
-    for (const { endpoints } of state.agent.network.nodes.values()) {
+    for (const { endpoints } of recordsOf(state.agent.network)) {
       const found = endpoints.find((endpoint) => endpoint.address === address);
       if (found !== undefined) return found.taskId;
     }
