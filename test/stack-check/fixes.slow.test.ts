@@ -76,7 +76,7 @@ test('a volume is not moved, a constraint is not removed, and a health test is n
   const { weaknesses, mended } = await checkAndFix(stack, {});
   expect(mended).toBe(text);
   expect(weaknesses.map(({ advice }) => advice)).toEqual([
-    expect.stringContaining('mount the volume at /var/lib/postgresql.'),
+    expect.stringContaining('mount a volume at /var/lib/postgresql,'),
     expect.stringContaining('remove the constraint'),
     expect.stringContaining('the programs of shop/web are not known'),
   ]);

@@ -83,6 +83,7 @@ describe('labels', () => {
     ]);
     expect(assumed(result)).toContain('exactly 3 machines have the label zk=true');
     expect(found(result)).toEqual([1, 2, 3].map((n) => `data-left-behind z${n}`));
+    expect(result.weaknesses[0]?.assumes).toContain('several machines have its labels');
   });
 
   test('a volume for logs does not make a label a pin', async () => {

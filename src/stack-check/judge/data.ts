@@ -153,7 +153,9 @@ function assumptionAbout({ profile, spec }: StackService, volume: Storage): Pick
   const isOnManagers = spec.task.placement.constraints.some((each) =>
     /node\.role\s*==\s*manager/i.test(each),
   );
+  const hasLabel = spec.task.placement.constraints.some((each) => /\.labels\..*==/.test(each));
   return assumes(
+    hasLabel && 'several machines have its labels (set labels in swarmlab.yml)',
     isOnManagers && 'the swarm has several managers (set managers in swarmlab.yml)',
     whyLocal(volume),
     profile.data === undefined &&
