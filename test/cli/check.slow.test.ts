@@ -114,7 +114,7 @@ test('a stack check takes its name and variables from flags, and quotes them in 
   const { out } = check(stack, '--name', 'live', '--env-file', env);
   expect(out).toMatch(/^live: failed with 1 finding\./);
   expect(out).toContain('postgres:16');
-  expect(out).toContain(`swarmlab check '${stack}' --name live --env-file ${env} --show 1`);
+  expect(out).toContain(`swarmlab check '${stack}' --name live --dotenv ${env} --show 1`);
 });
 
 test('a stack that cannot be checked is an error in JSON and JUnit, not a finding', () => {
