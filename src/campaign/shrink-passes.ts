@@ -32,9 +32,19 @@ export function passesAfter(kept: number): readonly Pass[] {
     (pass) =>
       function* (plan) {
         for (const { lines } of pass({ ...plan, lines: plan.lines.slice(kept) }))
-          yield { ...plan, lines: [...plan.lines.slice(0, kept), ...lines] };
+          if (keepsRoundsApart(lines, plan.lines))
+            yield { ...plan, lines: [...plan.lines.slice(0, kept), ...lines] };
       },
   );
+}
+
+/**
+ * Whether each round of faults is still repaired in full before the next. Otherwise more machines would be hit
+ * at once than the campaign allows.
+ */
+function keepsRoundsApart(lines: readonly PlanLine[], before: readonly PlanLine[]): boolean {
+  const repairs = before.filter(({ type }) => type.startsWith('lab repair')).map(({ type }) => type);
+  return lines.every(({ type }, i) => repairs.includes(type) === (i % 2 === 1));
 }
 
 /**

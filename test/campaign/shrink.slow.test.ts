@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { withFaults } from '../../src/campaign/seed-plan.ts';
 import { shrink } from '../../src/campaign/shrink.ts';
-import { smaller } from '../../src/campaign/shrink-passes.ts';
+import { passesAfter, smaller } from '../../src/campaign/shrink-passes.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
 
 type Line = readonly [at: string, type: string, on?: string];
@@ -112,4 +112,17 @@ test("the user's setup stays as it is, and only the faults shrink", async () => 
     ...setup.lines,
     { at: '1.5s', type: expect.stringMatching(/^[^;]+ worker\d$/) },
   ]);
+});
+
+test('two rounds of faults never lose the repair between them', () => {
+  const repair = 'lab repair; lab wait converged';
+  const rounds = ['lab crash worker1; sleep 4', repair, 'lab pause worker2', repair];
+  const plan = planOf(['docker node ls', ...rounds].map((type) => ['0s', type]));
+  const scripts = passesAfter(1)
+    .flatMap((pass) => [...pass(plan)])
+    .map(({ lines }) => lines.map(({ type }) => type).join('\n'));
+  expect(scripts).toContain(`docker node ls\nlab pause worker2\n${repair}`);
+  const withBoth = scripts.filter((script) => /crash.*pause/s.test(script));
+  expect(withBoth).not.toEqual([]);
+  for (const script of withBoth) expect(script).toContain(`${repair}\nlab pause`);
 });
