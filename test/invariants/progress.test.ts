@@ -8,10 +8,12 @@ import { containerRuns } from '../../src/invariants/agent/container-runs.ts';
 import { nodeMatchesStore } from '../../src/invariants/agent/node-matches-store.ts';
 import { serviceDiscovery } from '../../src/invariants/agent/service-discovery.ts';
 import { stableSessions } from '../../src/invariants/agent/stable-sessions.ts';
+import { statusMatchesContainer } from '../../src/invariants/agent/status-matches-container.ts';
 import { taskProgress } from '../../src/invariants/agent/task-progress.ts';
 import type { Invariant } from '../../src/invariants/harness/invariant.ts';
 import { watchInvariants } from '../../src/invariants/harness/watch.ts';
 import { leaderProgress } from '../../src/invariants/progress/leader-progress.ts';
+import { nodeRanking } from '../../src/invariants/scheduling/node-ranking.ts';
 import { type ReactorName, reactors } from '../../src/manager/reactors.ts';
 import { play } from '../../src/run/plan.ts';
 import { Session } from '../../src/session/session.ts';
@@ -179,6 +181,30 @@ test.each<[string, Invariant, (agent: AgentState, swarm: Swarm) => void, string,
     'docker service update -d --label-add a=b web',
     /does not resolve web/,
   ],
+  [
+    'reports a killed container as complete',
+    statusMatchesContainer,
+    ({ containers }) => {
+      for (const container of containers.values()) {
+        const exitCode = vi.fn().mockReturnValueOnce(0).mockReturnValue(137);
+        Object.defineProperty(container, 'exitCode', { get: exitCode, set() {} });
+      }
+    },
+    'ssh worker1 "docker kill \\$(docker ps -q)"',
+    /its container is exited with code 137/,
+  ],
 ])('an agent that %s', async (_what, invariant, tamper, command, expected) => {
   await expect(run(invariant, everywhere, onWorker(tamper), command)).rejects.toThrow(expected);
+});
+
+test('a scheduler that puts all new tasks on one node', async () => {
+  const crowd = (): void => {
+    const { write } = reactors.scheduler;
+    vi.spyOn(reactors.scheduler, 'write').mockImplementation((context, state, job, tx) => {
+      // With the best node alone, the first decision is still right.
+      for (const id of [...state.nodes.keys()].slice(1)) state.nodes.delete(id);
+      return write(context, state, job, tx);
+    });
+  };
+  await expect(run(nodeRanking, 'true', crowd, web)).rejects.toThrow(/gets less than its share/);
 });

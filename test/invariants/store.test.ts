@@ -182,7 +182,9 @@ describe(resourceReservations.name, () => {
     const feed = new CommitFeed(resourceReservations).nodes(
       makeNode({ id: 'n1', resources: { generic: gpus(3) } }),
     );
-    const holding = { ...assigned, spec: greedy };
+    const holding = { ...assigned, spec: greedy, assignedGenericResources: gpus(2) };
+    const empty = new CommitFeed(resourceReservations).tasks({ ...holding, assignedGenericResources: [] });
+    expect(empty.broken).toBe(true);
     expect(feed.tasks(holding).broken).toBe(false);
     expect(feed.tasks({ ...holding, id: 't2' }).broken).toBe(true);
   });
