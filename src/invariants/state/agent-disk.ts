@@ -60,7 +60,6 @@ function expectRecords({ remotes, tasks, containers }: AgentState, expect: Expec
 
 const savedFields = [
   'config',
-  'networks',
   'ports',
   'startedAt',
   'finishedAt',
@@ -69,10 +68,16 @@ const savedFields = [
   'manuallyStopped',
 ] as const;
 
+/** A pending call does not survive a restart, so it need not be saved. */
+function withoutCall({ call: _, ...network }: Container['networks'][number]): object {
+  return network;
+}
+
 function describes(record: DiskRecord, container: Container): boolean {
   return (
     record.kind === 'container' &&
     (record.phase === 'running') === isUp(container) &&
+    equalData(record.networks.map(withoutCall), container.networks.map(withoutCall)) &&
     savedFields.every((field) => equalData(record[field], container[field]))
   );
 }
