@@ -1,7 +1,7 @@
 // A swarm of the size of Swarm3K, the largest public Swarm experiment: 4,700 workers and 70,000 tasks. It is deployed,
 // loses its leader, and rolls out a new image a tenth at a time.
 //
-// The run takes about a minute and up to 2 GB of memory. For another size, import `workload` and export its result.
+// The run takes several minutes and up to 2 GB of memory. For another size, import `workload` and export its result.
 
 import type { Scenario } from 'swarmlab';
 
