@@ -227,6 +227,7 @@ export class Lab extends Inspector {
       never: () => convergenceBlocker(this.#swarm, service),
       lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
     });
+    this.#listener.onConverged?.(service, limit);
   }
 
   /** Waits until the managers report a node with this status. */

@@ -15,6 +15,8 @@ export interface LabListener {
   onCommand(host: string, command: string, stdin: string): void;
   /** The behaviour of an image was set. */
   onImage?(name: string, script: ImageScript, on: string | undefined): void;
+  /** A wait for a service, or for every service, has ended within its limit. */
+  onConverged?(service: string | undefined, limit: string): void;
   /** A docker command printed an error or a warning. */
   onStderr(host: string, text: string): void;
 }

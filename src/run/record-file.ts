@@ -12,7 +12,7 @@ import { watchScenarioFile } from '../io/watchdog.ts';
 import type { Outcome } from '../lab/scenario.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { planText } from '../session/plan/read.ts';
-import { runScenario } from './scenario.ts';
+import { type RunOptions, runScenario } from './scenario.ts';
 import { runScript } from './script.ts';
 
 export interface RecordedFile {
@@ -24,8 +24,10 @@ export interface RecordedFile {
 
 const seed = '1';
 
+type Recording = Pick<RunOptions, 'onPlan' | 'recordsWaits'>;
+
 /** @throws ScenarioFailure if the file cannot be read, or fails before a plan is recorded */
-export async function recordFile(file: string): Promise<RecordedFile> {
+export async function recordFile(file: string, { recordsWaits = false } = {}): Promise<RecordedFile> {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true)
     throw new ScenarioFailure(`${file}: there is no such file`);
   try {
@@ -33,7 +35,7 @@ export async function recordFile(file: string): Promise<RecordedFile> {
     if (kind === 'plan') return { text: readSessionFile(file), hasFailed: false };
     const plans: Plan[] = [];
     const record = kind === 'script' ? recordScript : recordScenario;
-    const outcome = await record(file, (plan) => plans.push(plan));
+    const outcome = await record(file, { onPlan: (plan) => plans.push(plan), recordsWaits });
     if (!outcome.passed) printError(`${withLocation(file, outcome.stack)}: ${outcome.failure}`);
     const [plan] = plans;
     if (plan === undefined) throw new ScenarioFailure('no plan was recorded because of the error above');
@@ -44,18 +46,24 @@ export async function recordFile(file: string): Promise<RecordedFile> {
   }
 }
 
-async function recordScript(file: string, onPlan: (plan: Plan) => void): Promise<Outcome> {
+async function recordScript(file: string, recording: Recording): Promise<Outcome> {
   const writer = new StreamWriter();
-  const outcome = await runScript(file, { seed, watchdog: true, out: () => {}, err: writer.err, onPlan });
+  const outcome = await runScript(file, {
+    seed,
+    watchdog: true,
+    out: () => {},
+    err: writer.err,
+    ...recording,
+  });
   writer.endLine();
   return outcome;
 }
 
-function recordScenario(file: string, onPlan: (plan: Plan) => void): Outcome {
+function recordScenario(file: string, recording: Recording): Outcome {
   const onStart = watchScenarioFile(file);
   const scenarios = loadScenarios(file);
   const [scenario] = scenarios;
   if (scenario === undefined || scenarios.length > 1)
     throw new ScenarioFailure(`it has ${scenarios.length} scenarios: use a file that exports only one`);
-  return runScenario(scenario, { seed, onStart, onPlan });
+  return runScenario(scenario, { seed, onStart, ...recording });
 }

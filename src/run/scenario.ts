@@ -39,6 +39,8 @@ export interface RunOptions {
   readonly onStart?: (world: SwarmWorld) => void;
   /** Called after the run with a plan that replays it. */
   readonly onPlan?: (plan: Plan) => void;
+  /** The plan also has the waits for convergence, so that it fits other seeds. Default: false. */
+  readonly recordsWaits?: boolean;
   /** Called with the world after the run, whether it passed or failed. Not called if no world was created. */
   readonly onEnd?: (world: SwarmWorld) => void;
   /** @deprecated Use `onLine`. */
@@ -59,6 +61,7 @@ const checkRun = options<RunOptions>({
   trace: callback,
   onStart: callback,
   onPlan: callback,
+  recordsWaits: boolean,
   onEnd: callback,
   tell: callback,
   started: callback,
@@ -128,6 +131,9 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
         recorder?.docker(host, command, stdin);
       },
       ...(recorder && { onImage: (name, script, on) => recorder.image(name, script, on) }),
+      onConverged: (service, limit) => {
+        if (given.recordsWaits === true) recorder?.converged(service, limit);
+      },
       onStderr: (host, text) => story?.addLine(world.now, 'trouble', host, text),
     });
     const result: unknown = scenario.script(lab);

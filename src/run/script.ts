@@ -57,7 +57,7 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
     { invariants, ...(trace && { trace }), ...(onStart && { onStart }) },
   );
   const tools = new Tools();
-  const recorder = new Recorder(session);
+  const recorder = new Recorder(session, options.recordsWaits);
   const system = new LabSystem({
     session,
     tools,

@@ -10,7 +10,7 @@ import type { Session } from '../session/session.ts';
 import type { RunOptions } from './scenario.ts';
 
 export interface ScriptOptions
-  extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onStart' | 'onPlan'> {
+  extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onStart' | 'onPlan' | 'recordsWaits'> {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   /** The subject to explain once the run has ended. */

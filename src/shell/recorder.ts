@@ -20,6 +20,8 @@ const mutatingPrograms: ReadonlySet<string> = new Set(
 const filePrograms: ReadonlySet<string> = new Set('cp mv rm tar scp gzip gunzip'.split(' '));
 /** Commands that only wait or assert, even if something else changes the swarm meanwhile. */
 const readOnlyLine = /^lab (?:wait|expect)\b/;
+/** The arguments of a `lab wait` for a time, or for a command, which may use the script's functions. */
+const timeOrCommand = /^(?:to|until|[\d.][\w.]*)$/;
 /** The largest file that a plan embeds, in bytes. */
 const maxFileSize = 100_000;
 
@@ -28,20 +30,23 @@ const notFound = 127;
 
 export class Recorder {
   readonly #session: Session;
+  readonly #recordsWaits: boolean;
   /** The content of files that the plan already writes, by machine and path. */
   readonly #written = new Map<string, string>();
   /** Whether a command has named the swarm folder. Any file that is copied from then on may be a backup. */
   #hasBackups = false;
 
-  constructor(session: Session) {
+  /** @param recordsWaits also records each `lab wait CONDITION` of the main shell */
+  constructor(session: Session, recordsWaits = false) {
     this.#session = session;
+    this.#recordsWaits = recordsWaits;
   }
 
   /** Wraps a program so that its calls are recorded. */
   program(name: string, program: Program): Program {
     if (filePrograms.has(name)) return this.#fileProgram(name, program);
     if (!mutatingPrograms.has(name)) return program;
-    const [session, recordLine] = [this.#session, this.#record.bind(this)];
+    const [session, recordsWaits, recordLine] = [this.#session, this.#recordsWaits, this.#record.bind(this)];
     return function* (call) {
       const { history, swarm } = session;
       const { journal, now } = swarm.world;
@@ -61,7 +66,9 @@ export class Recorder {
           status === 0
             ? statesProperty(`${name} ${call.args[0]}`)
             : !isHandled && (name === 'docker' || name === 'lab');
-        if ((hasActed || matters) && history !== undefined) {
+        if (recordsWaits && status === 0 && name === 'lab' && isConditionWait(call)) {
+          history?.add(now, call.shell.host, [name, ...call.args.map(quotedForTerminal)].join(' '));
+        } else if ((hasActed || matters) && history !== undefined) {
           const line = lineOf(name, call, files, input.recorded);
           recordLine(
             now,
@@ -143,6 +150,11 @@ class RecordingInput extends Input {
     this.recorded += text;
     return text;
   }
+}
+
+/** A wait in a subshell may run in the background, where it does not hold up the commands that follow. */
+function isConditionWait({ args: [command, ...words], shell }: Call): boolean {
+  return command === 'wait' && shell.id === shell.mainId && !timeOrCommand.test(words[0] ?? '');
 }
 
 function isChange({ input }: JournalEntry<SwarmTypes>, name: string): boolean {

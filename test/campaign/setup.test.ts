@@ -116,3 +116,41 @@ test('a session may hold typing errors, which are reported', async () => {
     said: ['session.json: "dokcer ps" fails even without faults: dokcer: command not found'],
   });
 });
+
+test.each([
+  [
+    'waits.sh',
+    `lab cluster --managers 1 --workers 3
+docker service create -d --name web --replicas 3 --constraint node.role==worker nginx
+lab wait converged web`,
+  ],
+  [
+    'waits.mjs',
+    `export default { title: 'waits', cluster: { managers: 1, workers: 3 }, script(lab) {
+  lab.service.create('web', { image: 'nginx', replicas: 3, constraints: ['node.role==worker'] });
+  lab.untilConverged('web');
+} };`,
+  ],
+])('with every seed, the faults begin only after the wait of %s has ended', async (name, text) => {
+  const file = join(folder, name);
+  writeFileSync(file, text);
+  const planOf = await plansOf(file, ['web.running >= 2'], () => {});
+  for (const seed of ['2', '3', '4', '5', '6']) {
+    const { lines, ...rest } = planOf(seed);
+    const first = lines.findIndex(({ type }) => /^lab (crash|pause|isolate|clock)|drain/.test(type));
+    const check = { at: lines[first]?.at ?? '', type: "lab expect 'web.running == 3'" };
+    const { broken } = await runAndCheck({ ...rest, lines: [...lines.slice(0, first), check] });
+    expect([seed, broken]).toEqual([seed, undefined]);
+  }
+});
+
+test('a campaign does not repeat waits for a time, for a command or in the background', async () => {
+  const script = `docker service create -d --name web nginx
+lab wait converged &
+lab wait 1.5s; lab wait to 20s; lab wait until true; lab wait 'web.running >= 1' --timeout 1m`;
+  const result = await begin('other-waits.sh', script);
+  const lines = typeof result === 'string' ? [result] : result.lines;
+  expect(lines.filter((line) => line.startsWith('lab wait'))).toEqual([
+    "lab wait 'web.running >= 1' --timeout 1m",
+  ]);
+});

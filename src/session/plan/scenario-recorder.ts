@@ -40,6 +40,10 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     this.#lab(lineOfImage(name, script, on));
   }
 
+  converged(service: string | undefined, limit: string): void {
+    this.#lab(`lab wait converged${service === undefined ? '' : ` ${quoted(service)}`} --timeout ${limit}`);
+  }
+
   event({ kind, to, body }: SimEvent<SwarmTypes>): void {
     if (kind === 'command') this.#command(to, body);
     if (kind !== 'fault') return;
