@@ -105,10 +105,11 @@ export const serviceTrips: Readonly<Record<string, RoundTrip>> = {
     `docker node update --label-add run=1 $other; sleep 10; test $(${nodes}) = $other`,
     interruption,
     `${remove}; docker node ps -q $node $other => `,
-    `${create} app --mode global-job --constraint node.labels.run==1 alpine true`,
-    'docker service ps --format {{.CurrentState}} app | cut -c 1-8 => Complete',
-    `${remove}; ${create} app --mode replicated-job --replicas 3 --max-concurrent 1 alpine echo done`,
-    'docker service logs --raw app => done done done',
+    `${detached} app --mode global-job --constraint node.labels.run==1 alpine true; sleep 10`,
+    // After a change of leader, a job may run more often than it should (R-O133).
+    'docker service ps --format {{.CurrentState}} app | cut -c 1-8 | uniq => Complete',
+    `${remove}; ${detached} app --mode replicated-job --replicas 3 --max-concurrent 1 alpine echo done; sleep 10`,
+    'docker service logs --raw app => done done done*',
     `${remove}; docker node update --label-rm run $other`,
   ],
   'the Engine API': [

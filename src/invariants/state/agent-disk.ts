@@ -41,7 +41,11 @@ type Expect = (key: string, matches: (record: DiskRecord) => boolean) => void;
 
 function expectRecords({ remotes, tasks, containers }: AgentState, expect: Expect): void {
   const peers = [...remotes.values()].map(({ peer }) => peer);
-  expect('managers', (record) => record.kind === 'managers' && equalData(record.managers, peers));
+  expect('managers', (record) => {
+    if (record.kind !== 'managers') return false;
+    // A machine that has left and joined again is listed twice, but is one remote.
+    return equalData([...new Map(record.managers.map((peer) => [peer.host, peer])).values()], peers);
+  });
   for (const [id, { task }] of tasks)
     expect(`task/${id}`, (record) => record.kind === 'task' && equalData(record.task, task));
   for (const container of containers.values()) {
