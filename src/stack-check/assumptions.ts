@@ -102,7 +102,7 @@ export function serviceAssumptions(
         const isDisposable =
           scope === 'local' && !holdsData && !readOnly && service.spec.mode.kind === 'replicated';
         return isDisposable
-          ? [{ about: 'volume', text: `${service.name} can lose the files in ${target}`, isCondition: false }]
+          ? [{ about: 'volume', text: `${service.name} can lose the files in ${target}`, isCondition: true }]
           : [];
       }),
   );
@@ -117,7 +117,7 @@ export function serviceAssumptions(
       ({ name }): Assumption => ({
         about: 'volume',
         text: `${name} has no volume for its data, and is allowed to start empty`,
-        isCondition: false,
+        isCondition: true,
       }),
     ),
     ...withCheck.map(
@@ -140,10 +140,10 @@ export function serviceAssumptions(
   return [...new Map(all.map((assumption) => [assumption.text, assumption])).values()];
 }
 
-/** A cache, queue or dashboard without a volume. For a database, that is a finding. */
+/** A cache, or a server whose data is elsewhere, without a volume. For any other server, that is a finding. */
 function forgetsData({ profile, storage, role }: StackService): boolean {
   const isServer = role === 'single writer' || role === 'quorum member';
-  return isServer && !profile.isDatabase && !storage.some(({ holdsData }) => holdsData);
+  return isServer && !profile.needsVolume && !storage.some(({ holdsData }) => holdsData);
 }
 
 /** The images whose startup time the user has not set. */

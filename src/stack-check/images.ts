@@ -26,9 +26,12 @@ export interface ImageProfile {
   readonly stopsIn: string;
   /** The data directories. Undefined if unknown: then every writable mount may hold data. */
   readonly data: readonly string[] | undefined;
+  /** `data` is that of the original image, and this is the build of another publisher. */
+  readonly isDataGuessed: boolean;
   readonly writer: Writer;
-  /** A database has the only copy of its data, so it needs a volume. */
   readonly isDatabase: boolean;
+  /** It has the only copy of its data. */
+  readonly needsVolume: boolean;
   /** Several replicas form a cluster that replicates their data. */
   readonly isClustered: boolean;
   readonly isProxy: boolean;
@@ -41,6 +44,10 @@ export interface ImageProfile {
 }
 
 const defaultTimes = { respondsAfter: '5s', stopsIn: '1s' };
+
+/** The publishers of the original images. */
+const upstream =
+  /^(?:library|percona|mysql|mongodb|mssql|clickhouse|redis|valkey|grafana|prom|prometheus|portainer|jenkins|gitlab|hashicorp|vaultwarden)\//;
 
 /** The kinds whose official images declare their data directory as a `VOLUME`. */
 const declaringKinds: ReadonlySet<string> = new Set(['postgres', 'mysql', 'mariadb', 'mongo']);
@@ -58,12 +65,15 @@ export function profileOf(image: string, settings: ImageSettings = {}): ImagePro
     hasHealthCheck,
   } = { ...defaultTimes, ...known, ...settings };
   const data = settings.data ?? dataDirectories(repository, kind, parsed?.digest, parsed?.tag);
+  const isDurable = known?.isDatabase === true || known?.needsVolume === true;
   return {
     respondsAfter,
     isStartupAssumed: settings.respondsAfter === undefined,
     stopsIn,
     data,
+    isDataGuessed: (isDurable || writer !== 'any') && data === known?.data && !upstream.test(repository),
     writer,
+    needsVolume: isDurable && data?.length !== 0,
     isDatabase: known?.isDatabase === true && data?.length !== 0,
     isClustered: known?.isClustered === true,
     isProxy: known?.isProxy === true,
@@ -95,8 +105,7 @@ function dataDirectories(
     return postgresData(tag);
   // Other builds of a program may keep its data elsewhere.
   const isRebuilt = /(?:^|\/)(?:bitnami\w*|linuxserver)\//.test(repository);
-  const isUpstream = /^(?:library|percona|mysql|mongodb|mssql|clickhouse)\//.test(repository);
-  return isRebuilt || (known.isDatabase && !isUpstream) ? undefined : known.data;
+  return isRebuilt || (known.isDatabase && !upstream.test(repository)) ? undefined : known.data;
 }
 
 /** From version 18 on, the data is in a directory per version, so the volume belongs one level higher. */

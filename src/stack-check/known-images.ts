@@ -17,8 +17,9 @@ export interface KnownImage {
   /** The data directories. Empty for a stateless image, absent if they vary. */
   readonly data?: readonly string[];
   readonly writer?: Writer;
-  /** It has the only copy of its data, so it needs a volume. */
   readonly isDatabase?: true;
+  /** It has the only copy of its data. Databases always do. */
+  readonly needsVolume?: true;
   /** Several replicas form a cluster that replicates their data. */
   readonly isClustered?: true;
   readonly isProxy?: true;
@@ -28,14 +29,17 @@ export interface KnownImage {
 
 const database = { writer: 'single', isDatabase: true } as const;
 const member = { writer: 'own', isClustered: true } as const;
+const durable = { writer: 'single', needsVolume: true } as const;
+const durableMember = { ...member, needsVolume: true } as const;
 const databaseMember = { ...member, isDatabase: true } as const;
 const mysql = { respondsAfter: '8s', stopsIn: '3s', data: ['/var/lib/mysql'] };
 
 /** By kind. The first match wins. */
 export const knownImages: ReadonlyMap<string, KnownImage> = new Map(
   Object.entries<KnownImage>({
-    exporter: {
-      names: '*exporter promtail fluentd fluent-bit telegraf alloy filebeat metricbeat',
+    exporter: { names: '*exporter', respondsAfter: '1s', data: [] },
+    collector: {
+      names: 'promtail fluentd fluent-bit telegraf alloy filebeat metricbeat',
       respondsAfter: '1s',
       data: [],
     },
@@ -112,11 +116,12 @@ export const knownImages: ReadonlyMap<string, KnownImage> = new Map(
       data: ['/data'],
       writer: 'single',
     },
-    'redis-cluster': { names: 'redis-cluster redis-sentinel', respondsAfter: '3s', ...member },
+    'redis-cluster': { names: 'redis-cluster', respondsAfter: '3s', ...member },
+    'redis-sentinel': { names: 'redis-sentinel valkey-sentinel', respondsAfter: '3s', ...member },
     memcached: { names: 'memcached', respondsAfter: '1s', data: [] },
-    rabbitmq: { names: 'rabbitmq', respondsAfter: '20s', data: ['/var/lib/rabbitmq'], ...member },
-    kafka: { names: 'kafka cp-kafka redpanda', respondsAfter: '12s', stopsIn: '8s', ...member },
-    zookeeper: { names: 'zookeeper cp-zookeeper', respondsAfter: '5s', ...member },
+    rabbitmq: { names: 'rabbitmq', respondsAfter: '20s', data: ['/var/lib/rabbitmq'], ...durableMember },
+    kafka: { names: 'kafka cp-kafka redpanda', respondsAfter: '12s', stopsIn: '8s', ...durableMember },
+    zookeeper: { names: 'zookeeper cp-zookeeper', respondsAfter: '5s', ...durableMember },
     nats: { names: 'nats', respondsAfter: '1s', ...member },
     mosquitto: {
       names: 'eclipse-mosquitto mosquitto',
@@ -125,20 +130,21 @@ export const knownImages: ReadonlyMap<string, KnownImage> = new Map(
       writer: 'single',
     },
     // Monitoring, CI and secret stores.
-    prometheus: { names: 'prometheus *-prometheus', respondsAfter: '8s', writer: 'own' },
+    prometheus: { names: 'prometheus *-prometheus', respondsAfter: '8s', writer: 'own', needsVolume: true },
     alertmanager: {
       names: 'alertmanager *-alertmanager alertmanager-swarm',
       respondsAfter: '1s',
       data: ['/alertmanager'],
+      needsVolume: true,
       writer: 'own',
     },
     grafana: {
       names: 'grafana grafana-oss grafana-enterprise *-grafana',
       respondsAfter: '12s',
       data: ['/var/lib/grafana'],
-      writer: 'single',
+      ...durable,
     },
-    loki: { names: 'loki', respondsAfter: '45s', data: ['/loki'], writer: 'own' },
+    loki: { names: 'loki', respondsAfter: '45s', data: ['/loki'], writer: 'own', needsVolume: true },
     cadvisor: { names: 'cadvisor', respondsAfter: '5s', data: [] },
     'portainer/agent': { names: 'portainer/agent', respondsAfter: '3s', data: [] },
     agent: { names: 'swarmpit/agent dozzle', respondsAfter: '3s', data: [] },
@@ -146,23 +152,29 @@ export const knownImages: ReadonlyMap<string, KnownImage> = new Map(
       names: 'portainer portainer-ce portainer-ee',
       respondsAfter: '3s',
       data: ['/data'],
-      writer: 'single',
+      ...durable,
     },
-    registry: { names: 'registry', respondsAfter: '1s', data: ['/var/lib/registry'] },
-    jenkins: { names: 'jenkins', respondsAfter: '60s', data: ['/var/jenkins_home'], writer: 'single' },
-    gitea: { names: 'gitea forgejo', respondsAfter: '8s', writer: 'single' },
+    registry: { names: 'registry', respondsAfter: '1s', data: ['/var/lib/registry'], needsVolume: true },
+    jenkins: { names: 'jenkins', respondsAfter: '60s', data: ['/var/jenkins_home'], ...durable },
+    gitea: { names: 'gitea forgejo', respondsAfter: '8s', ...durable },
     gitlab: {
       names: 'gitlab gitlab-ce gitlab-ee',
       respondsAfter: '240s',
       data: ['/etc/gitlab', '/var/opt/gitlab'],
-      writer: 'single',
+      ...durable,
       hasHealthCheck: true,
     },
-    sonarqube: { names: 'sonarqube', respondsAfter: '120s', data: ['/opt/sonarqube/data'], writer: 'single' },
+    sonarqube: { names: 'sonarqube', respondsAfter: '120s', data: ['/opt/sonarqube/data'], ...durable },
     keycloak: { names: 'keycloak', respondsAfter: '20s', data: [] },
-    vaultwarden: { names: 'vaultwarden/server', respondsAfter: '3s', data: ['/data'], hasHealthCheck: true },
-    vault: { names: 'vault', respondsAfter: '2s', ...member },
-    consul: { names: 'consul', respondsAfter: '8s', data: ['/consul/data'], ...member },
+    vaultwarden: {
+      names: 'vaultwarden/server',
+      respondsAfter: '3s',
+      data: ['/data'],
+      needsVolume: true,
+      hasHealthCheck: true,
+    },
+    vault: { names: 'vault', respondsAfter: '2s', ...durableMember },
+    consul: { names: 'consul', respondsAfter: '8s', data: ['/consul/data'], ...durableMember },
   }),
 );
 

@@ -3,6 +3,7 @@
 
 import { second } from '../model/duration.ts';
 import type { ContainerSpec, ServiceSpec } from '../model/spec.ts';
+import { optionValue, settingsOf, withDataDirectory } from './data-directory.ts';
 import type { ImageProfile } from './images.ts';
 import { isIn } from './storage.ts';
 
@@ -32,29 +33,64 @@ export interface InferredRole {
 /** The profile of an image, corrected for what this service does with it. */
 export function serviceProfile(image: ImageProfile, name: string, spec: ServiceSpec): ImageProfile {
   const { container } = spec.task;
-  if (runsClientTool(image, container) || isHelper(image, name, spec))
-    return { ...image, data: undefined, writer: 'any', isDatabase: false, isClustered: false };
+  if (runsOnce(container) || runsClientTool(image, container) || isHelper(image, name, spec))
+    return { ...withoutServer(image), data: undefined, isProxy: false };
   const profile =
     image.kind === undefined && image.data === undefined ? customBuild(image, container) : image;
-  const settings = [...container.command, ...container.args, ...container.env].join(' ');
-  const [, directory] = /(?:\bPGDATA=|--datadir[= ]|--dbpath[= ])(\S*)/.exec(settings) ?? [];
+  const settings = settingsOf(container);
   return {
-    ...profile,
-    ...(directory !== undefined &&
-      profile.isDatabase && {
-        data: directory.startsWith('/') ? [directory] : undefined,
-        declaresVolume: false,
-      }),
+    ...withDataDirectory(profile, container),
     ...(profile.writer === 'single' &&
       /--replSet|REPLICA_SET_MODE=|--cluster-enabled[= ]yes|--sentinel|redis-sentinel|wsrep[-_]cluster/i.test(
         settings,
       ) && { writer: 'own', isClustered: true }),
     ...(/discovery\.type=single-node/.test(settings) && { isClustered: false }),
-    // A cache that is told to persist its data is used as a database.
-    ...(profile.kind === 'redis' && /--appendonly[= ]["']?yes/.test(settings) && { isDatabase: true }),
-    // A read replica copies its data from the primary.
-    ...(/REPLICATION_MODE=(?:slave|replica)\b/.test(settings) && { isDatabase: false }),
+    ...(persistenceOptions.get(profile.kind ?? '')?.test(settings) && { needsVolume: true }),
+    ...(storedElsewhere.test(settings) && { needsVolume: false }),
   };
+}
+
+export function withoutServer(profile: ImageProfile): ImageProfile {
+  return { ...profile, writer: 'any', isDatabase: false, needsVolume: false, isClustered: false };
+}
+
+/** The options that make a cache or an in-memory broker keep its data, by kind of image. */
+const persistenceOptions: ReadonlyMap<string, RegExp> = new Map([
+  ['redis', /--appendonly[= ]["']?yes/],
+  ['nats', /(?:^| )--?(?:js|jetstream)\b/],
+]);
+
+/** Settings of read replicas, mirrors and servers that use a database or an object store. */
+const storedElsewhere =
+  /REPLICATION_MODE=(?:slave|replica)\b|GF_DATABASE_(?:HOST|URL|TYPE=(?!sqlite))|SONAR\w*_JDBC_URL=|REGISTRY_(?:PROXY_REMOTEURL|STORAGE[=_](?:s3|gcs|azure|swift))|--enable-feature=agent|VAULT_LOCAL_CONFIG=.*\b(?:consul|s3|gcs|postgresql|mysql)\b/i;
+
+export interface Cluster {
+  /** Such as `etcd cluster`. */
+  readonly type: string;
+  /** Tells clusters of one type apart. Undefined if the stack file does not give it. */
+  readonly name: string | undefined;
+}
+
+/** The cluster that a clustered service belongs to. */
+export function clusterIdentity({ kind }: ImageProfile, { task: { container } }: ServiceSpec): Cluster {
+  const name = optionValue(
+    settingsOf(container),
+    '--replSet MONGODB_REPLICA_SET_NAME cluster.name CASSANDRA_CLUSTER_NAME --initial-cluster-token ETCD_INITIAL_CLUSTER_TOKEN',
+  );
+  const line = [...container.command, ...container.args].join(' ');
+  if (kind === 'redis-sentinel' || /--sentinel\b|(?:^|[\s/])redis-sentinel /.test(line))
+    return { type: 'Sentinel group', name };
+  return { type: kind === 'mongo' ? 'replica set' : `${kind?.replace(/-cluster$/, '')} cluster`, name };
+}
+
+const finiteCommand =
+  /^(?:\S*\/)?(?:chown|chmod|chgrp|mkdir|cp|mv|rm|ln|touch|tar|sed|echo|cd|set|exit|true|curl|wget|psql|pg_dump\w*|pg_restore|mysqldump|mongodump|mongorestore|kafka-topics\S*|(?:traefik )?storeconfig|sleep \d\d?)(?:\s|$)/;
+
+/** Whether the command consists only of programs that do their work and exit. */
+function runsOnce({ command, args }: ContainerSpec): boolean {
+  const script = [...command, ...args].join(' ').replace(/^(?:\S*\/)?(?:ba|a)?sh -\w*c /, '');
+  const commands = script.split(/&&|[;|\n]|& /).filter((each) => each.trim() !== '');
+  return commands.length > 0 && commands.every((each) => finiteCommand.test(each.trim()));
 }
 
 const databaseDirectory =
@@ -133,12 +169,15 @@ export function inferRole({ name, spec, profile, writesTo, members }: RoleEviden
   if (spec.mode.kind.endsWith('-job')) return is('job', `mode ${spec.mode.kind}`);
   if (spec.labels.some(([key]) => key === 'swarm.cronjob.schedule')) return is('job', 'has a cron schedule');
   if (!isServer && spec.task.restart?.condition === 'none') return is('job', 'is never restarted');
+  if (spec.task.restart?.condition === 'on-failure' && runsOnce(spec.task.container))
+    return is('job', 'its command ends, and is restarted only if it fails');
   if (!isServer && spec.task.restart?.condition === 'on-failure' && oneOffName.test(name))
     return is('job', 'by its name, and is restarted only if it fails');
   if (!isServer && (spec.task.restart?.delay ?? 0) >= scheduleDelay)
     return is('job', 'is scheduled by its restart delay');
   if (isProxy) return is('proxy', kind === 'proxy' ? 'by its image' : `${kind} image`);
-  if (isClustered && members > 1) return is('quorum member', `${kind} cluster of ${members}`);
+  if (isClustered && members > 1)
+    return is('quorum member', `${clusterIdentity(profile, spec).type} of ${members}`);
   if (writer !== 'any')
     return is(
       'single writer',

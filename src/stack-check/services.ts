@@ -10,7 +10,7 @@ import type { Reader } from '../store/reader.ts';
 import { runningTasks } from './containers.ts';
 import { type Dependency, dependencyFinder } from './dependencies.ts';
 import { type ImageProfile, profileOf, settingsOfImage } from './images.ts';
-import { type InferredRole, inferRole, serviceProfile } from './roles.ts';
+import { clusterIdentity, type InferredRole, inferRole, serviceProfile, withoutServer } from './roles.ts';
 import type { Settings } from './settings.ts';
 import { type OpenStack, writtenSource } from './stack-file.ts';
 import { type Storage, storageOf } from './storage.ts';
@@ -56,7 +56,8 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
     const { container } = spec.task;
     const image = new Map(spec.labels).get('com.docker.stack.image') ?? container.image.replace(/@.*$/, '');
     const inferred = serviceProfile(profileOf(image, settingsOfImage(image, settings.images)), name, spec);
-    const profile = settings.roles.get(name) === 'stateless' ? withoutData(inferred) : inferred;
+    const profile =
+      settings.roles.get(name) === 'stateless' ? { ...withoutServer(inferred), data: [] } : inferred;
     const ports = endpoint?.ports.filter(({ publishedPort }) => publishedPort > 0) ?? [];
     return {
       name,
@@ -104,10 +105,6 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
   });
 }
 
-function withoutData(profile: ImageProfile): ImageProfile {
-  return { ...profile, data: [], writer: 'any', isDatabase: false, isClustered: false };
-}
-
 /** In the order of the stack file. */
 function deployedServices(
   state: Reader,
@@ -123,12 +120,16 @@ function deployedServices(
 }
 
 /** The services that can form a cluster with this one, including itself. */
-export function clusterOf<S extends Pick<StackService, 'profile'>>(
+export function clusterOf<S extends Pick<StackService, 'profile' | 'spec'>>(
   service: S,
   all: readonly S[],
 ): readonly S[] {
-  const { kind, isClustered } = service.profile;
-  return isClustered ? all.filter(({ profile }) => profile.isClustered && profile.kind === kind) : [service];
+  if (!service.profile.isClustered) return [service];
+  const own = clusterIdentity(service.profile, service.spec);
+  return all.filter(({ profile, spec }) => {
+    const { type, name } = clusterIdentity(profile, spec);
+    return profile.isClustered && type === own.type && name === own.name;
+  });
 }
 
 /** @param isNeeded whether another service names it */
@@ -156,6 +157,13 @@ export function isLongRunning({ role, replicas }: StackService): boolean {
 export function definesHealthCheck({ spec }: StackService): boolean {
   const [first] = spec.task.container.healthCheck?.test ?? [];
   return first !== undefined && first !== 'NONE';
+}
+
+/** Whether it is a RabbitMQ server whose node name, and so its data directory, changes with each container. */
+export function lacksNodeName({ profile, spec }: StackService): boolean {
+  const { env, hostname } = spec.task.container;
+  const hasFixedName = hostname !== '' || env.some((variable) => /^RABBITMQ_NODE_?NAME=/.test(variable));
+  return profile.kind === 'rabbitmq' && profile.isClustered && !hasFixedName;
 }
 
 export function startsFirst({ spec }: StackService): boolean {

@@ -117,9 +117,9 @@ volumes: { rows: {} }`);
   test('a volume driver and a server without a volume are stated as assumptions', async () => {
     const result = await check(`
   db: { image: postgres:16, volumes: ['rows:/var/lib/postgresql/data'] }
-  charts: { image: grafana/grafana }
+  cache: { image: redis }
 volumes: { rows: { driver: rexray } }`);
-    expect(assumed(result)).toMatch(/volume driver rexray.*\ncharts has no volume/);
+    expect(assumed(result)).toMatch(/volume driver rexray.*\ncache has no volume/);
   });
 
   test('the members of a cluster need volumes, and their helpers do not', async () => {

@@ -17,6 +17,10 @@ export function adviceFor({ name, cause }: Finding, service: StackService | unde
     case 'update-loses':
     case 'bad-image-spreads':
     case 'loss-silences':
+      if (cause.includes('replicas'))
+        return 'run enough replicas, on different machines, to lose one while another is updated, or accept the risk of both at once';
+      if (cause.includes('restart_policy'))
+        return 'shorten the delay in restart_policy, or run a second replica if the service allows it';
       if (service.role === 'quorum member')
         return 'update one member at a time, with a delay that is longer than a member needs to rejoin. A health check hides a member from DNS until it passes, which can keep the cluster from forming';
       return needsTest

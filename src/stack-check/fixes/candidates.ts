@@ -6,7 +6,13 @@ import { isExternal } from '../../docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../docker/compose/read.ts';
 import { parseDuration, second } from '../../model/duration.ts';
 import type { Finding } from '../result.ts';
-import { definesHealthCheck, type StackService, startsFirst, volumeSharers } from '../services.ts';
+import {
+  definesHealthCheck,
+  lacksNodeName,
+  type StackService,
+  startsFirst,
+  volumeSharers,
+} from '../services.ts';
 import type { OpenStack } from '../stack-file.ts';
 import { isIn, isSettingsFile } from '../storage.ts';
 import type { Content } from './change.ts';
@@ -260,7 +266,8 @@ function persistence(context: FixContext): Option {
   const { name, fullName, spec, profile } = service;
   const price = `${name} starts empty once: back up its data before the change, and restore it afterwards`;
   if (!hasOneReplica(context)) return false;
-  if (profile.kind === 'rabbitmq') return set(service, { hostname: name.replace(/[_.]/g, '-') }, price);
+  const hostname = lacksNodeName(service) && set(service, { hostname: name.replace(/[_.]/g, '-') });
+  if (hostname && service.storage.some(({ holdsData }) => holdsData)) return { ...hostname, price };
   const [path, ...others] = profile.data ?? [];
   if (path === undefined || others.length > 0) return false;
   // Such a mount is meant for the data, and would have to be moved.
@@ -270,7 +277,7 @@ function persistence(context: FixContext): Option {
     { at: ['services', name, 'volumes'], value: `${volume}:${path}`, adds: true } as const,
     { at: ['volumes', volume], value: {} },
   ];
-  return together({ changes, commands: [], price }, stopFirst(service));
+  return together({ changes, commands: [], price }, hostname, stopFirst(service));
 }
 
 function unusedName(name: string, taken: ReadonlyMap<string, unknown> | undefined): string {

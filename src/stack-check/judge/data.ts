@@ -6,6 +6,7 @@ import { seconds } from '../report/format.ts';
 import {
   areRivals,
   clusterOf,
+  lacksNodeName,
   localData,
   type StackService,
   startsFirst,
@@ -30,23 +31,17 @@ export function dataLost(subject: Subject): Violation | undefined {
 }
 
 /** Explains why a new container cannot find the data of the previous one; undefined if it can. */
-function whyNotPersisted(service: StackService): Pick<Violation, 'why' | 'cause'> | undefined {
+function whyNotPersisted(service: StackService): Pick<Violation, 'why' | 'cause' | 'assumes'> | undefined {
   const { spec, profile, storage } = service;
-  const { env, mounts, hostname } = spec.task.container;
-  const hasFixedName = hostname !== '' || env.some((variable) => /^RABBITMQ_NODE_?NAME=/.test(variable));
-  if (
-    profile.kind === 'rabbitmq' &&
-    profile.isClustered &&
-    storage.some(({ holdsData }) => holdsData) &&
-    !hasFixedName
-  )
+  const { mounts } = spec.task.container;
+  if (lacksNodeName(service) && storage.some(({ holdsData }) => holdsData))
     return {
       why: 'RabbitMQ stores its data under its hostname, and without a fixed hostname each container gets a new one',
       cause: ['hostname'],
     };
   // A tmpfs mount says that the data is disposable.
   if (
-    !profile.isDatabase ||
+    !profile.needsVolume ||
     mounts.some(({ type, target }) => type === 'tmpfs' && holdsAny(target, profile.data))
   )
     return undefined;
@@ -56,12 +51,17 @@ function whyNotPersisted(service: StackService): Pick<Violation, 'why' | 'cause'
     (declaresVolume
       ? paths?.some((path) => isIn(target, path) && isIn(path, target)) === true
       : holdsAny(target, paths));
-  if (storage.some(isPersistent)) return undefined;
-  const [path] = paths ?? [];
   const near = storage.find(({ holdsData }) => holdsData);
+  // Other servers often get a volume for just the part of their directory that matters.
+  if (profile.isDatabase ? storage.some(isPersistent) : near !== undefined) return undefined;
+  const [path] = paths ?? [];
   if (path === undefined || near === undefined)
     return {
       why: `no named volume or host directory is mounted at ${path ?? 'its data directory'}, so each new container starts empty`,
+      ...assumes(
+        !profile.isDatabase &&
+          'its data must be kept, and is not stored elsewhere (set data in swarmlab.yml)',
+      ),
       cause: ['volumes'],
     };
   return {

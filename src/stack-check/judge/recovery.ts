@@ -155,7 +155,9 @@ function notRecovered(subject: Subject): Judgement {
 }
 
 /** Finds a long outage, for example because all replicas were on the lost machine. */
-function longOutage({ service, trial, seen: { requests } }: Subject): Violation | undefined {
+function longOutage(subject: Subject): Violation | undefined {
+  const { service, trial } = subject;
+  const { requests } = subject.seen;
   const { name, replicas, role, probe } = service;
   if (requests === undefined || trial.group === 'power cut') return undefined;
   // The clients of a cluster know all of its members.
@@ -177,6 +179,9 @@ function longOutage({ service, trial, seen: { requests } }: Subject): Violation 
     const why = `${replicas === 2 ? 'both' : `all ${replicas}`} replicas run on ${machine}${trial.group === 'rebooted' ? ', because swarm does not rebalance tasks' : ''}`;
     return { ...symptom, name: 'one-machine', why, cause: ['deploy', 'placement'] };
   }
+  // Each machine that rejects the replacement costs another restart delay.
+  const missing = missingPath(subject);
+  if (missing !== undefined) return missing;
   return replicas > 1
     ? {
         ...symptom,

@@ -65,18 +65,30 @@ function incomplete(subject: Subject): Violation | undefined {
     : { ...stuck, breaks, why: `the new task cannot be scheduled: ${error}`, cause: ['deploy', 'placement'] };
 }
 
-function outage({ service, trial, seen: { requests, downtime } }: Subject): Violation | undefined {
-  const { name, role, replicas, probe } = service;
-  const limit = trial.group === 'new image' ? updateLimit(service) : maxLostSecondsLeaderless;
-  const loses = { name: 'update-loses', promise: 'change', ...whyUnready(service) } as const;
-  if (expectsDowntime(service)) return undefined;
+function outage(subject: Subject): Violation | undefined {
+  const { service, trial, seen } = subject;
+  const { requests, downtime } = seen;
+  const { name, role, replicas, probe, profile } = service;
+  const isLeaderLost = trial.group !== 'new image';
+  const limit = isLeaderLost ? maxLostSecondsLeaderless : updateLimit(service);
+  const loses = { name: 'update-loses', promise: 'change' } as const;
+  // No update order protects a single replica from the loss of its machine.
+  if (expectsDowntime(service) || (isLeaderLost && replicas < 2)) return undefined;
   if (role === 'quorum member' && replicas > 2 && downtime > limit)
-    return { ...loses, breaks: `${name} has no quorum for ${seconds(downtime)} during an update` };
+    return {
+      ...loses,
+      ...whyLost(subject, downtime),
+      breaks: `${name} has no quorum for ${seconds(downtime)} during an update`,
+    };
   // The clients of a cluster know all of its members.
   if (role === 'quorum member' && probe?.kind === 'dependency') return undefined;
+  // A metrics exporter that restarts only misses a scrape.
+  if ((profile.kind === 'exporter' || profile.kind === 'cadvisor') && profile.isStartupAssumed)
+    return undefined;
   if (requests === undefined || requests.lostSeconds <= limit) return undefined;
   return {
     ...loses,
+    ...whyLost(subject, requests.lostSeconds),
     breaks: `${name} loses ${seconds(requests.lostSeconds)} of requests during an update`,
     measured: requests,
   };
@@ -94,20 +106,26 @@ function hasHealthCheck(service: StackService): boolean {
 
 type Reason = Pick<Violation, 'why' | 'cause' | 'assumes'>;
 
-function whyUnready(service: StackService): Reason {
+/** Blames the startup time only for a loss that it can account for. */
+function whyLost({ service, trial }: Subject, lostSeconds: number): Reason {
   const { respondsAfter, isStartupAssumed } = service.profile;
   const responds = isStartupAssumed ? 'is assumed to respond' : 'responds';
   if (stopsAllAtOnce(service) && !startsFirst(service))
     return { why: 'all replicas are stopped at the same time', cause: [...updateConfig, 'parallelism'] };
-  return (
-    withoutHealthCheck(
-      service,
-      `a new container counts as ready at once, but ${responds} only after ${respondsAfter}`,
-    ) ?? {
-      why: 'old replicas stop before the new ones respond',
-      cause: updateConfig,
-    }
-  );
+  const stoppedEarly = { why: 'old replicas stop before the new ones respond', cause: updateConfig };
+  const startupLoss = (service.replicas * parseDuration(respondsAfter)) / second + maxLostSeconds;
+  if (lostSeconds <= startupLoss)
+    return (
+      withoutHealthCheck(
+        service,
+        `a new container counts as ready at once, but ${responds} only after ${respondsAfter}`,
+      ) ?? stoppedEarly
+    );
+  if (trial.group === 'new image') return stoppedEarly;
+  return {
+    why: 'replicas that the update has stopped, or that ran on the lost machine, are replaced only after the managers have a new leader',
+    cause: ['deploy', 'replicas'],
+  };
 }
 
 function stopsAllAtOnce({ spec: { update }, replicas }: StackService): boolean {
