@@ -6,11 +6,12 @@ import type { Service, Task } from '../../model/objects.ts';
 import type { TaskSpec } from '../../model/spec.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
-import type { LeadershipView } from '../harness/watched-leadership.ts';
-import { isMeantToRun, isNodeLost } from '../orchestration/slots.ts';
+import type { LeadershipView, Write } from '../harness/watched-leadership.ts';
+import { isMeantToRun, isNodeLost, stoppedTasks } from '../orchestration/slots.ts';
 import { occupiesNode } from '../scheduling/assigned-tasks.ts';
 import { isSchedulable, meetsConstraints } from '../scheduling/placement-blockers.ts';
 import { immediately, type Rules, type Work, within } from './backlog.ts';
+import { hasOldSpec } from './updater.ts';
 
 const reaperInterval = 250 * millisecond;
 const defaultRestartDelay = 5 * second;
@@ -30,6 +31,30 @@ export function orchestratorRules({ state, fullyObserved }: LeadershipView): Rul
   /** The tasks that may have kept their slot occupied until the reaper deleted them, by service (R-O24). */
   const reaped = new Map<string, Map<string, Task>>();
 
+  /**
+   * By global service and node, the up-to-date task that an updater has stopped as a duplicate. The task that
+   * it kept may have been stopped already, and then the node has none until either record changes (R-O135).
+   */
+  const duplicates = new Map<string, Map<string, Task>>();
+
+  function trackDuplicates({ reactor, job, actions }: Write): void {
+    for (const { kind, id } of actions) {
+      if (kind === 'service') duplicates.delete(id);
+      else if (kind === 'node') for (const byNode of duplicates.values()) byNode.delete(id);
+    }
+    if (reactor !== 'global' || job.kind !== 'update slot') return;
+    for (const task of stoppedTasks(actions)) {
+      const service = state.get('service', task.serviceId);
+      if (service === undefined || hasOldSpec(service, task)) continue;
+      duplicates.set(service.id, (duplicates.get(service.id) ?? new Map()).set(task.nodeId, task));
+    }
+  }
+
+  /** The tasks that excuse an empty slot or node although the store does not show it. */
+  function formerTasks({ id }: Service): Task[] {
+    return [...(reaped.get(id)?.values() ?? []), ...(duplicates.get(id)?.values() ?? [])];
+  }
+
   function findStart(task: Task): Work | undefined {
     longestWait = Math.max(longestWait, delayOf(task.spec));
     const service = task.desiredState === TaskState.Ready ? state.get('service', task.serviceId) : undefined;
@@ -40,8 +65,10 @@ export function orchestratorRules({ state, fullyObserved }: LeadershipView): Rul
 
   return {
     task: [(task) => findRemoval(state, task) ?? findShutdown(state, task), findStart],
-    service: [(service) => findWrongCount(state, service, reaped.get(service.id)?.values() ?? [])],
-    applied({ reactor, actions }) {
+    service: [(service) => findWrongCount(state, service, formerTasks(service))],
+    applied(write) {
+      trackDuplicates(write);
+      const { reactor, actions } = write;
       if (reactor !== 'reaper') return;
       for (const action of actions) {
         if (action.kind !== 'task' || action.action !== 'remove' || !mayOccupySlot(action.before)) continue;
@@ -101,10 +128,10 @@ function mayOccupySlot(task: Task): boolean {
   return isMeantToRun(task) || condition !== 'any' || maxAttempts > 0;
 }
 
-function findWrongCount(state: Reader, service: Service, reaped: Iterable<Task>): Work | undefined {
+function findWrongCount(state: Reader, service: Service, former: readonly Task[]): Work | undefined {
   const { mode, name } = service.spec;
   if (mode.kind === 'replicated-job') return undefined;
-  const tasks = [...state.tasksOfService(service.id), ...reaped];
+  const tasks = [...state.tasksOfService(service.id), ...former];
   if (mode.kind !== 'replicated') return findWrongNode(state, service, tasks);
   const live = new Set<number>();
   const occupied = new Set<number>();

@@ -55,13 +55,14 @@ export function updaterRules({ state, fullyObserved }: LeadershipView): Rules {
   };
 }
 
-/**
- * Considers only the differences that always require a new task (R-O12). The tasks of a global service are
- * left out, because those on paused nodes are not updated.
- */
-function isOutdated({ spec, specVersion }: Service, task: Task): boolean {
-  if (task.specVersion === specVersion || !isMeantToRun(task) || spec.mode.kind !== 'replicated')
-    return false;
+/** The tasks of a global service are left out, because those on paused nodes are not updated. */
+function isOutdated(service: Service, task: Task): boolean {
+  return service.spec.mode.kind === 'replicated' && isMeantToRun(task) && hasOldSpec(service, task);
+}
+
+/** Considers only the differences that always require a new task (R-O12). */
+export function hasOldSpec({ spec, specVersion }: Service, task: Task): boolean {
+  if (task.specVersion === specVersion) return false;
   const { placement, container } = task.spec;
   const { registryAuth } = container;
   return !equalData(
