@@ -141,8 +141,24 @@ export const containerRuns: Invariant = {
       return violation;
     }
 
+    function report(host: string, { config }: Container, violation: string | undefined): void {
+      assert(violation === undefined, () => `container ${config.name} on ${host} ${violation}`);
+    }
+
+    function checkRun(memory: NodeMemory, host: string, container: Container, timer?: string): void {
+      if (container.taskId !== '') report(host, container, follow(memory, host, container, timer));
+    }
+
     return {
-      fault: (fault) => clocks.recordFault(fault, world.now),
+      fault(fault) {
+        clocks.recordFault(fault, world.now);
+        if (fault.kind !== 'restart') return;
+        // An agent resumes its tasks when it boots, which is not an event of the node.
+        const memory = world.stateOf(fault.host);
+        if (memory?.role !== 'node') return;
+        for (const container of memory.agent?.containers.values() ?? [])
+          checkRun(memory, fault.host, container);
+      },
       existingNode({ agent }) {
         for (const container of agent?.containers.values() ?? []) skipped.add(container);
       },
@@ -154,19 +170,12 @@ export const containerRuns: Invariant = {
           return;
         const key = taskOf(body);
         for (const container of affectedItems(memory.agent.containers, key)) {
-          let violation: string | undefined;
           if (key !== undefined && body.kind.startsWith('node.')) {
             skipped.add(container);
             runs.delete(container);
-            if (body.kind === 'node.kill' && isUp(container)) violation = 'survives `docker kill`';
-          } else if (container.taskId !== '')
-            violation = follow(
-              memory,
-              host,
-              container,
-              body.kind === 'agent.container' ? body.what : undefined,
-            );
-          assert(violation === undefined, () => `container ${container.config.name} on ${host} ${violation}`);
+            if (body.kind === 'node.kill' && isUp(container))
+              report(host, container, 'survives `docker kill`');
+          } else checkRun(memory, host, container, body.kind === 'agent.container' ? body.what : undefined);
         }
       },
     };
