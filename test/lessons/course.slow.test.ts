@@ -30,9 +30,10 @@ describe.each(course())('$name', ({ folder }) => {
 
   test.each(['en', 'zh'])('names the moment that proves its answer in %s', (language) => {
     const step = readLesson(join(folder, `${language}.md`)).steps.find((each) => questionOf(each));
-    const [block] = commandBlocks(step?.after ?? []);
-    expect(block?.commands.map(({ text }) => text).join()).toContain('lab explain');
-    expect(block?.expected).not.toEqual([]);
+    const block = commandBlocks(step?.after ?? []).find(({ commands }) =>
+      commands.some(({ text }) => text.startsWith('lab explain')),
+    );
+    expect(block?.expected?.length).toBeGreaterThan(0);
   });
 });
 

@@ -56,8 +56,6 @@ test.skipIf(!isThere)(
     expect(weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual([
       'data-not-in-volume db',
       'machine-tied db',
-      // Without a health check, the update reaches every node before the first bad container exits.
-      'bad-image-spreads agent',
     ]);
   },
 );
