@@ -2,7 +2,7 @@
 // that only events change.
 
 import { assert, unreachable } from '../sim/assert.ts';
-import { type Container, isStandalone, type KeptContainer, logKey, restoreLayer } from './container.ts';
+import { type Container, isStandalone, type KeptContainer, restoreLayer } from './container.ts';
 import type { AgentContext, AgentEvent, AgentRecord, AgentTimer } from './context.ts';
 import { handlePullTimeout, pullEnded, pullStarted } from './images.ts';
 import { handleTimer } from './lifecycle.ts';
@@ -55,9 +55,7 @@ export function bootAgent(
   const containers = new Map(kept.map((container) => [container.taskId, container]));
   for (const [key, record] of [...saved].sort(([a], [b]) => (a < b ? -1 : 1))) {
     if (record.kind === 'task') {
-      const log = saved.get(logKey(record.task.id));
-      const lines = log?.kind === 'log' ? log.lines : [];
-      recoverTask(context, state, record.task, lines, containers.get(record.task.id));
+      recoverTask(context, state, record.task, saved, containers.get(record.task.id));
       const container = state.containers.get(record.task.id);
       if (container !== undefined) restoreLayer(container, saved);
     }

@@ -358,7 +358,7 @@ export function restoreLayer(container: Container, saved: ReadonlyMap<string, Ag
   if (record?.kind === 'layer') container.layer = record.layer;
 }
 
-/** The disk key of the log of a task's container. */
-export function logKey(taskId: string): string {
-  return `log/${taskId}`;
+/** The disk key of a record of a task's container, for use before the container exists. */
+export function taskContainerKey(taskId: string, record: 'log' | 'layer'): string {
+  return `${record}/${taskId}`;
 }

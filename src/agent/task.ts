@@ -4,7 +4,6 @@
 import { millisecond, second } from '../model/duration.ts';
 import { equalAssignments } from '../model/equal.ts';
 import { ParseFailure } from '../model/failure.ts';
-import type { LogLine } from '../model/messages.ts';
 import type { Task, TaskStatus } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { expandContainerSpec } from '../model/template.ts';
@@ -18,8 +17,9 @@ import {
   isStandalone,
   type KeptContainer,
   recoverContainer,
+  taskContainerKey,
 } from './container.ts';
-import type { AgentContext } from './context.ts';
+import type { AgentContext, AgentRecord } from './context.ts';
 import { filesOf } from './files.ts';
 import { ensureImage, missingImageError } from './images.ts';
 import { dropContainer, launch, reconcile } from './lifecycle.ts';
@@ -69,10 +69,12 @@ export function recoverTask(
   context: AgentContext,
   state: AgentState,
   task: Task,
-  lines: readonly LogLine[],
+  saved: ReadonlyMap<string, AgentRecord>,
   kept: KeptContainer | undefined,
 ): void {
   addLocalTask(state, task);
+  const log = saved.get(taskContainerKey(task.id, 'log'));
+  const lines = log?.kind === 'log' ? log.lines : [];
   if (kept !== undefined) {
     const container = {
       ...createTaskContainer(context, task, kept.id),
@@ -86,9 +88,9 @@ export function recoverTask(
     return;
   }
   const { state: at } = task.status;
-  // Of a task that had ended, only the lines are still needed.
-  if (task.spec.attachment !== undefined || at < TaskState.Ready || (isTerminal(at) && lines.length === 0))
-    return;
+  // Of a task that had ended, only the lines and the files that it wrote are still needed.
+  const isEmpty = lines.length === 0 && !saved.has(taskContainerKey(task.id, 'layer'));
+  if (task.spec.attachment !== undefined || at < TaskState.Ready || (isTerminal(at) && isEmpty)) return;
   const ran = at === TaskState.Running || isTerminal(at);
   addContainer(state, recoverContainer(context, task, ran, lines));
 }
