@@ -3,6 +3,7 @@
 
 import { second } from '../../model/duration.ts';
 import type { Node } from '../../model/objects.ts';
+import { lastIndex } from '../../raft/index.ts';
 import type { LeadershipView } from '../harness/watched-leadership.ts';
 import { blocked, immediately, type Rules, type Work, within } from './backlog.ts';
 
@@ -14,7 +15,9 @@ export function roleRules({ manager }: LeadershipView): Rules {
   function findWork({ id, role, spec }: Node): Work | undefined {
     if (role === spec.role) return undefined;
     if (spec.role === 'manager') return immediately(`node ${id} is not promoted`);
-    const { members, peers, self, leadership } = manager;
+    const { members, peers, self, leadership, raft } = manager;
+    // With no write pending, an uncommitted entry is a membership change, which needs the old members' quorum.
+    if (raft.log.committed < lastIndex(raft.log)) return blocked;
     const others = [...members.values()].filter(({ nodeId }) => nodeId !== id);
     const reached = others.filter(
       ({ raftId }) => raftId === self.raftId || peers.get(raftId)?.active === true,
