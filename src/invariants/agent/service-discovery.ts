@@ -53,8 +53,16 @@ export const serviceDiscovery: Invariant = {
         const hostOf = (nodeId: string): string | undefined =>
           dispatcher.nodes.get(nodeId)?.session?.route[0];
 
+        /** A node that shuts down or leaves withdraws its endpoints, and does not report that its tasks end. */
+        function servingHost(nodeId: string): string | undefined {
+          const host = hostOf(nodeId);
+          const memory = host === undefined ? undefined : world.stateOf(host);
+          if (memory?.role !== 'node' || memory.identity?.nodeId !== nodeId) return undefined;
+          return memory.shutdown === undefined && memory.leaving === undefined ? host : undefined;
+        }
+
         function isConnected(): boolean {
-          const hosts = state.list('node').flatMap(({ id }) => hostOf(id) ?? []);
+          const hosts = state.list('node').flatMap(({ id }) => servingHost(id) ?? []);
           return (
             hosts.length === state.list('node').length &&
             hosts.every((one) =>
