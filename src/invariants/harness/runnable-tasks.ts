@@ -12,16 +12,23 @@ import type { Reader } from '../../store/reader.ts';
 
 /** Whether the image works on every machine, and all of the task's secrets, configs and networks exist. */
 export function isRunnable(swarm: Swarm, state: Reader, spec: TaskSpec): boolean {
-  const { container, networks } = spec;
+  const { container, networks, attachment } = spec;
+  return (
+    // A network attachment has no image.
+    (attachment !== undefined || hasWorkingImage(swarm, state, spec)) &&
+    container.secrets.every(({ id }) => state.get('secret', id) !== undefined) &&
+    container.configs.every(({ id }) => state.get('config', id) !== undefined) &&
+    networks.every(({ target }) => state.get('network', target) !== undefined)
+  );
+}
+
+function hasWorkingImage(swarm: Swarm, state: Reader, spec: TaskSpec): boolean {
   return (
     !hasFailingCommand(swarm, state, spec) &&
     swarm.machines.every(({ name }) => {
       const config = swarm.world.configOf(name);
-      return config.role !== 'node' || isWorking(behaviourOf(config.images, name, container.image));
-    }) &&
-    container.secrets.every(({ id }) => state.get('secret', id) !== undefined) &&
-    container.configs.every(({ id }) => state.get('config', id) !== undefined) &&
-    networks.every(({ target }) => state.get('network', target) !== undefined)
+      return config.role !== 'node' || isWorking(behaviourOf(config.images, name, spec.container.image));
+    })
   );
 }
 
