@@ -14,10 +14,11 @@ type DiskRecord = SwarmTypes['record'];
 export const agentDisk: Invariant = {
   name: "a node's disk has its tasks, managers and containers",
   watch: (assert, { world }) => ({
-    node({ agent, saving, leaving }, host, body) {
+    node({ agent, leaving }, host, body) {
       if (body.kind !== 'reply' || body.reply.method !== 'dispatcher.heartbeat') return;
-      if (agent === undefined || saving !== 'no' || leaving !== undefined) return;
-      const { synced } = world.diskStateOf(host);
+      const { synced, syncs, unsynced } = world.diskStateOf(host);
+      if (agent === undefined || leaving !== undefined) return;
+      if (syncs.length > 0 && unsynced.some(({ file }) => isAgentFile(file))) return;
       let expectedFiles = 0;
       const expect = (key: string, matches: (record: DiskRecord) => boolean): void => {
         const record = synced.get(key.startsWith(standalonePrefix) ? key : agentPrefix + key)?.records[0];
@@ -26,9 +27,7 @@ export const agentDisk: Invariant = {
         assert(record === undefined || matches(record), () => `${key} on the disk of ${host} is out of date`);
       };
       expectRecords(agent, expect);
-      const files = [...synced.keys()].filter(
-        (file) => file.startsWith(agentPrefix) || file.startsWith(standalonePrefix),
-      );
+      const files = [...synced.keys()].filter(isAgentFile);
       assert(
         files.length === expectedFiles,
         () => `${host} has ${expectedFiles} records in memory, but on its disk ${files.join(', ')}`,
@@ -36,6 +35,10 @@ export const agentDisk: Invariant = {
     },
   }),
 };
+
+function isAgentFile(file: string): boolean {
+  return file.startsWith(agentPrefix) || file.startsWith(standalonePrefix);
+}
 
 type Expect = (key: string, matches: (record: DiskRecord) => boolean) => void;
 
