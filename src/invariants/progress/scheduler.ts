@@ -15,12 +15,13 @@ export const passDelay = second;
 /** The filters that `findBlocker` does not implement. */
 const otherFilters = /platform|plugin|volume/;
 
-export function schedulerRules({ state, manager }: LeadershipView): Rules {
+export function schedulerRules({ state, manager, fullyObserved }: LeadershipView): Rules {
   /** By service and spec version, a node that can run its tasks, as of `version` of the store. */
   const candidates = { version: 0, bySpec: new Map<string, Node | undefined>() };
   /** By service, its highest spec version under this leader. A rollback restores a lower one. */
   const highestVersions = new Map<string, number>();
-  let wasVolumeRemoved = false;
+  /** In a loaded world, this leader may have seen a removal before watching began. */
+  let wasVolumeRemoved = !fullyObserved;
 
   function canRun(task: Task, node: Node): boolean {
     const nodeTasks = tasksOccupying(state, node.id);
