@@ -337,6 +337,8 @@ function shutDown(context: AgentContext, state: AgentState, local: LocalTask): S
   if (container !== undefined && !container.leaving) {
     stopContainer(context, container);
     if (container.phase === 'starting' || container.phase === 'running') return 'busy';
+    // A container that was still starting has exited at once.
+    reconcile(context, state, container);
   }
   // The engine waits for the load balancers although no program runs (moby, executor/container/controller.go,
   // `Shutdown`).

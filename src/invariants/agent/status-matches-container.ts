@@ -13,6 +13,8 @@ export const statusMatchesContainer: Invariant = {
   watch(assert) {
     /** Each task as it was when last checked. */
     const checked = new WeakMap<LocalTask, Task>();
+    /** The tasks that ended before their container was started. Only a user can start it then. */
+    const neverRan = new WeakSet<LocalTask>();
     return {
       node({ agent, images }, host, body) {
         if (agent === undefined || (body.kind === 'reply' && body.reply.method !== 'dispatcher.assignments'))
@@ -23,8 +25,10 @@ export const statusMatchesContainer: Invariant = {
           const before = checked.get(local);
           if (before === task && taskId === undefined) continue;
           checked.set(local, task);
+          if (isTerminal(task.status.state) && agent.containers.get(task.id)?.phase === 'created')
+            neverRan.add(local);
           const violation =
-            stateViolation(agent, task) ??
+            (neverRan.has(local) && before === task ? undefined : stateViolation(agent, task)) ??
             (before &&
               (transitionViolation(agent, before, task) ?? outcomeViolation(agent, images, before, task)));
           assert(
