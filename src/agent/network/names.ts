@@ -55,13 +55,17 @@ function resolveOnNetworks(
       ...virtualIpsOf(state.network, networkId, name),
       ...containersOf(state, networkId, name),
     ]);
-    if (addresses.size > 0) return { networkId, addresses: [...addresses].sort(byNumber) };
+    if (addresses.size > 0) return { networkId, addresses: inAscendingOrder(addresses) };
   }
   return undefined;
 }
 
-function byNumber(a: string, b: string): number {
-  return (parseIpv4(a) ?? 0) - (parseIpv4(b) ?? 0);
+/** Parses each address once, because `tasks.NAME` can give thousands. */
+function inAscendingOrder(addresses: ReadonlySet<string>): readonly string[] {
+  return [...addresses]
+    .map((address) => ({ address, number: parseIpv4(address) ?? 0 }))
+    .sort((a, b) => a.number - b.number)
+    .map(({ address }) => address);
 }
 
 /** A service's name resolves until its last container on the network has exited (R-N10). */

@@ -20,10 +20,10 @@ const spreadTime = 2 * second;
 /** What a fault has lost is repaired by the full syncs, which come every 30 s. */
 const repairTime = 2 * minute;
 /**
- * A lookup takes time in proportion to the number of tasks. In a large swarm the nodes are therefore compared
- * one after another, with this many tasks on each tick.
+ * Comparing a node takes time in proportion to the number of tasks. Above this product of nodes and tasks, the
+ * remaining nodes wait for the next tick, because an event that takes seconds looks like a hang to the watchdog.
  */
-const tasksPerTick = 1_000;
+const tasksPerTick = 50_000;
 
 export const serviceDiscovery: Invariant = {
   name: 'at rest, the names and load balancers on a node lead to exactly the running tasks',
