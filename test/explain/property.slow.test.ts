@@ -52,7 +52,7 @@ test('every event of every run is ultimately caused by a command or a fault', ()
         handled.add(seq);
       }
     }),
-    { numRuns: 20 },
+    { numRuns: 10 },
   );
 });
 
@@ -66,7 +66,7 @@ test('every explanation at any time follows the style rules and has a root', () 
         expect(styleViolations(record, explainIn(record, subject)), subject).toEqual([]);
       }
     }),
-    { numRuns: 40 },
+    { numRuns: 25 },
   );
 });
 

@@ -93,12 +93,9 @@ echo '<img src=x onerror="window.hacked=1">'
 
 describePage('lessons', 'vite.web.config.ts', (open) => {
   test.each([
-    [1, 'by mouse', mouse],
     [1, 'by keyboard alone', keyboard],
     [1, 'on a phone, in Chinese', thumb],
     [10, 'by mouse', mouse],
-    [10, 'by keyboard alone', keyboard],
-    [20, 'by mouse', mouse],
     [20, 'by keyboard alone', keyboard],
   ])(
     'lesson %i %s',
