@@ -120,6 +120,15 @@ test('a crashed node is declared failed everywhere', () => {
   expect(hostsThatUse(swarm, taskId)).toEqual([]);
 });
 
+test('every node keeps its balancer when one host has lost all its tasks', () => {
+  const swarm = Swarm.load(saved);
+  const taskIds = [...(swarm.memoryOf('worker1')?.agent?.containers.keys() ?? [])];
+  for (const taskId of taskIds) swarm.postCommand('worker1', { kind: 'node.kill', taskId });
+  swarm.advance(5 * second);
+  const sizes = swarm.machines.map(({ name }) => targetsOf(swarm, name).size);
+  expect(new Set(sizes)).toEqual(new Set([replicas - 2]));
+});
+
 test('the balancer of a removed service disappears on every node', () => {
   const swarm = Swarm.load(saved);
   new Client(swarm, 'manager1').removeService('web');

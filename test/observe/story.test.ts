@@ -44,6 +44,14 @@ test('the story shows how the swarm is formed', () => {
   );
 });
 
+test('the story shows once that a demoted manager leaves the Raft group', () => {
+  const lines = story({ managers: 3, workers: 0 }, (lab) => {
+    lab.node.demote('manager3');
+    lab.wait('10s');
+  });
+  expect(lines.filter((line) => line.includes('is removed as a member of the Raft group'))).toHaveLength(1);
+});
+
 test('commands appear as command lines', () => {
   expect(
     commands((lab) => {

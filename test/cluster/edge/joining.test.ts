@@ -146,6 +146,20 @@ describe('a request to join the Raft group', () => {
     expect(leftover).toMatchObject([{ role: 'manager', spec: { role: 'manager' } }]);
   });
 
+  // SwarmKit holds its membership lock during the health check, so joins take turns.
+  it('R-R121: proceeds when the join before it has failed its health check', () => {
+    const { swarm, client } = withJoiner(3);
+    swarm.addMachine({ name: 'second', role: 'worker' });
+    const token = client.cluster().joinTokens.manager;
+    cut(swarm, 'manager1', 'joiner');
+    swarm.sendCommand('joiner', { kind: 'node.join', manager: 'manager2', token, availability: 'active' });
+    swarm.advance(second);
+    const taken = timed(swarm, () => swarm.join('second', 'manager1', token));
+    expect(taken).toBeGreaterThanOrEqual(4 * second);
+    expect(taken).toBeLessThan(5 * second);
+    expect(members(swarm, 'manager1')).toEqual(['manager1', 'manager2', 'manager3', 'second']);
+  });
+
   it('R-R121: waits for its commit longer than the health check may take', () => {
     const { swarm, client } = withJoiner(3);
     const token = client.cluster().joinTokens.manager;
