@@ -1,13 +1,15 @@
 // Tests of the mutation suite itself: anchors match, real bugs are caught, and a no-op edit is not.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { applyMutant, checkAnchors, type Mutant, sample } from './mutant.ts';
 import { seedsIn, withCells } from './page.ts';
 import { raftMutants } from './raft.ts';
 import { serviceMutants } from './services.ts';
-import { root } from './sources.ts';
+import { root, sourceOf } from './sources.ts';
 import { MutantTests } from './suite.ts';
 import { catalogueTests } from './tests.ts';
 
@@ -21,6 +23,19 @@ test('every anchor is in its file exactly once, and ids are unique', () => {
   checkAnchors(allMutants);
   expect(new Set(allMutants.map(({ id }) => id)).size).toBe(allMutants.length);
   expect(raftMutants.length).toBeGreaterThanOrEqual(45);
+});
+
+test('every mutant uses only names that its file defines or imports', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mutants-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const mutant of allMutants)
+    writeFileSync(join(folder, `${mutant.id}.ts`), applyMutant(mutant, sourceOf(mutant.file)));
+  const { stdout, status } = spawnSync(
+    join(root, 'node_modules/.bin/biome'),
+    ['lint', '--only=correctness/noUndeclaredVariables', '--reporter=github', '.'],
+    { cwd: folder, encoding: 'utf8' },
+  );
+  expect(status, stdout).toBe(0);
 });
 
 test('every mutant has tests, and their files exist', () => {

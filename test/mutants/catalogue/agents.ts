@@ -10,8 +10,7 @@ export const agents: readonly Mutant[] = [
     anchor: `if (container.exitCode !== 0) return fail(context, state, local, exitError(container));
   return move(`,
     replacement: `if (container.exitCode !== 0) {
-    container.phase = 'created';
-    startContainer(context, container);
+    launch(context, state, container);
     return 'busy';
   }
   return move(`,
