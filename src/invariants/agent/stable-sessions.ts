@@ -52,6 +52,8 @@ export const stableSessions: Invariant = {
           const { route, call, sequence } = session;
           const own = agent.session;
           if (own.phase !== 'open' || own.call !== call) return;
+          // A delayed heartbeat of an earlier session is served too if the session has kept its ID.
+          if (!('call' in own.heartbeat) || own.heartbeat.call !== id) return;
           // The agent has had the reply to its last heartbeat, which says how many messages were sent.
           assert(
             last?.call !== call || own.sequence >= last.sequence,

@@ -2,8 +2,8 @@
 // agree, every node has its desired role, no node stays unknown (I-50), and every task is in its desired
 // state (the liveness property of SwarmKit's TLA+ specification). The caller decides how long to wait, as it
 // does for an election, whose length depends on random timeouts (I-26).
-// Nodes that have left, whose disks were wiped or are locked, or whose certificates have expired, are ignored:
-// only an operator can fix them.
+// Nodes that have left, whose disks were wiped or are locked, whose certificates have expired, or whose managers
+// know no members, are ignored: only an operator can fix them.
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import { canRemove } from '../../manager/membership/quorum.ts';
@@ -62,22 +62,32 @@ export function isQuorumLostForever(swarm: Swarm): boolean {
 
 /**
  * A manager that has learned of its removal has deleted its data (R-R125), even if the others never learn of
- * the removal. A manager that restarted before it received its first entries knows no members and cannot vote
- * (R-R43).
+ * the removal. A manager that knows no members cannot vote (R-R43).
  */
 function isFormerMember(swarm: Swarm, member: Member): boolean {
   const memory = swarm.memoryOf(member.host);
   return (
-    memory !== undefined && (memory.manager?.raft.id !== member.raftId || memory.manager.members.size === 0)
+    memory !== undefined && (memory.manager?.raft.id !== member.raftId || knowsNoMembers(memory.manager))
   );
 }
 
-/** Whether the machine is up but is no longer this node, is waiting for its unlock key, or has expired. */
+/**
+ * A manager that restarted before it received its first entries has no peer to ask for the leader's address. It
+ * cannot answer a heartbeat, so the leader sends it no entries (R-R45).
+ */
+function knowsNoMembers(manager: ManagerState | undefined): boolean {
+  return manager?.members.size === 0;
+}
+
+/** Whether the machine is up, but only an operator can make it work as this node again. */
 function isGone(swarm: Swarm, { host, nodeId }: Pick<Member, 'host' | 'nodeId'>): boolean {
   const memory = swarm.memoryOf(host);
   return (
     memory !== undefined &&
-    (memory.identity?.nodeId !== nodeId || memory.locked !== undefined || memory.expiredAt !== undefined)
+    (memory.identity?.nodeId !== nodeId ||
+      memory.locked !== undefined ||
+      memory.expiredAt !== undefined ||
+      knowsNoMembers(memory.manager))
   );
 }
 
@@ -99,6 +109,7 @@ function findDisagreement(swarm: Swarm, leader: ManagerState): string | undefine
       if (isGone(swarm, member)) continue;
       return `member ${raftId} on ${host} is not running`;
     }
+    if (knowsNoMembers(manager)) continue;
     if (fingerprint(manager) !== fingerprint(leader)) return `${host} has a different state from the leader`;
   }
   const stray = managers.find(([, { raft }]) => !leader.members.has(raft.id));

@@ -139,7 +139,7 @@ function checkSlots(state: Reader, service: Service, tasks: readonly Task[]): st
     );
   // The reaper may delete a failed task before its restart, and the global orchestrator ignores deletions.
   const isForgotten = !isReplicated && state.list('cluster').some(({ spec }) => spec.taskHistoryLimit === 0);
-  const mayLack = isGivenUp || isForgotten;
+  const mayLack = isGivenUp || isForgotten || (!isReplicated && hasLostDuplicates(state, service));
   // A paused node gets no task of a global service, and keeps those it has (R-O49).
   const paused = isReplicated
     ? 0
@@ -151,13 +151,32 @@ function checkSlots(state: Reader, service: Service, tasks: readonly Task[]): st
   if (slots.size - kept > wanted - paused || (slots.size < wanted - paused && !mayLack))
     return `it has tasks in ${slots.size} of ${wanted} slots`;
   // If a start-first update stops half-way, the old task runs beside the new one until the next update (O-E67, O-E97).
-  // The same happens if an update is sent twice: the second resets the status, and the first never ends (R-O93, R-O105).
-  const { updateStatus, spec, previousSpec } = service;
-  const isHalfway =
-    updateStatus === undefined ? equalData(spec, previousSpec) : !updateStatus.state.endsWith('completed');
+  const isHalfway = isUpdateRepeated(service) || service.updateStatus?.state.endsWith('completed') === false;
   return tasks.length > slots.size && !isHalfway
     ? `it has ${tasks.length} tasks in ${slots.size} slots`
     : undefined;
+}
+
+/** If an update is sent twice, the second resets the status, and the first never ends (R-O93, R-O105). */
+function isUpdateRepeated({ updateStatus, spec, previousSpec }: Service): boolean {
+  return updateStatus === undefined && equalData(spec, previousSpec);
+}
+
+/**
+ * Whether the nodes without a task of a global service may have had two that were both stopped as duplicates. The
+ * end of the update would replace them, but a repeated update never ends (R-O135).
+ */
+function hasLostDuplicates(state: Reader, service: Service): boolean {
+  if (!isUpdateRepeated(service)) return false;
+  const tasks = state.tasksOfService(service.id);
+  const isStoppedDuplicate = ({ status, spec }: Task): boolean =>
+    status.state === TaskState.Shutdown && equalData(spec, service.spec.task);
+  const served = new Set(
+    tasks.filter((task) => shouldRun(task) || isStoppedDuplicate(task)).map(({ nodeId }) => nodeId),
+  );
+  return eligibleNodesOf(state, service).every(
+    ({ id, spec }) => served.has(id) || spec.availability === 'pause',
+  );
 }
 
 /** An update waits forever for a task that fits on no node (R-O80), and never starts if there is nothing to update (R-O56). */
@@ -165,14 +184,18 @@ function checkUpdate(swarm: Swarm, state: Reader, service: Service): string | un
   const update = service.updateStatus?.state;
   if (update !== 'updating' && update !== 'rollback_started') return undefined;
   // Nodes that join later get a global service's tasks without the updater, so its rollback status stays (O-E66).
-  const { active } = swarm.leadership()?.reactors?.global.updates ?? {};
-  const neverBegan =
-    update === 'rollback_started' && service.spec.mode.kind === 'global' && active?.has(service.id) === false;
+  const isGlobal = service.spec.mode.kind === 'global';
+  const { active } = swarm.leadership()?.reactors?.[isGlobal ? 'global' : 'replicated'].updates ?? {};
+  const neverBegan = update === 'rollback_started' && isGlobal && active?.has(service.id) === false;
+  // The updater does not notice that the task it waits for is deleted (R-O80).
+  const hasLostTask = [...(active?.get(service.id)?.lanes.values() ?? [])].some(
+    ({ phase, taskId }) => phase === 'coming up' && state.get('task', taskId) === undefined,
+  );
   const tasks = state.tasksOfService(service.id);
   const isWaiting = ({ status, nodeId }: Task): boolean =>
     status.state <= TaskState.Pending ||
     (status.state < TaskState.Running && state.get('node', nodeId)?.status.state !== 'ready');
-  if (neverBegan || tasks.some(isWaiting) || !tasks.some(shouldRun)) return undefined;
+  if (neverBegan || hasLostTask || tasks.some(isWaiting) || !tasks.some(shouldRun)) return undefined;
   return `its update is ${update}`;
 }
 
