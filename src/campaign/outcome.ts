@@ -4,10 +4,10 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import { isRecord } from '../base/validate.ts';
 import { suiteText } from '../io/junit.ts';
+import type { CoveragePoint } from '../self-test/coverage.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { checkPlan } from '../session/plan/read.ts';
 import type { PropertyFailure } from '../session/properties/failure.ts';
-import type { CoveragePoint } from './coverage.ts';
 import type { FaultCounts } from './fault-counts.ts';
 import type { Result } from './result.ts';
 import { compareSeeds, isRunRecord, type RunRecord } from './shard.ts';

@@ -1,7 +1,7 @@
 // The progress line of a campaign.
 
 import { formatTime } from '../base/time.ts';
-import { type CoveragePoint, coveragePoints } from './coverage.ts';
+import { type CoveragePoint, coveragePoints } from '../self-test/coverage.ts';
 import type { SeedOutcome } from './outcome.ts';
 
 export class Tally {

@@ -3,12 +3,12 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import { BrokenInvariant } from '../invariants/harness/invariant.ts';
 import { play } from '../run/plan.ts';
+import { CoverageTracker } from '../self-test/coverage.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import type { PropertyFailure } from '../session/properties/failure.ts';
 import type { CustomProperty } from '../session/properties/properties.ts';
 import { Session } from '../session/session.ts';
 import { Terminals } from '../shell/terminals.ts';
-import { CoverageTracker } from './coverage.ts';
 import { type FailedCommand, FailedCommands } from './failed-commands.ts';
 import { FaultCounter, noFaults } from './fault-counts.ts';
 import type { Result } from './result.ts';

@@ -4,16 +4,16 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { listOf } from '../explain/explanation.ts';
 import { fileKindOf } from '../io/file-kind.ts';
 import { recordFile } from '../run/record-file.ts';
+import { generatePlan } from '../self-test/generate.ts';
+import { generateSelfTest } from '../self-test/self-test.ts';
 import { checkProperty } from '../session/conditions/parse.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { isPlan, readPlan } from '../session/plan/read.ts';
 import { statesProperty, withProperties } from '../session/properties/lines.ts';
 import { Session } from '../session/session.ts';
 import { failedCommandText, firstUnexplained, runBaseline } from './failed-commands.ts';
-import { generatePlan } from './generate.ts';
 import { runAndCheck } from './run-plan.ts';
 import { withFaults } from './seed-plan.ts';
-import { generateSelfTest } from './self-test.ts';
 
 /**
  * @param file if absent, whole swarms are generated

@@ -5,14 +5,14 @@ import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { formatTime } from '../base/time.ts';
 import { Progress, painter, print, printError } from '../io/output.ts';
+import { coveragePoints } from '../self-test/coverage.ts';
+import { selfTestName } from '../self-test/self-test.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import { coveragePoints } from './coverage.ts';
 import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './fault-counts.ts';
 import { findings, junitText, type Problem, type SeedOutcome } from './outcome.ts';
 import { reportOf } from './report.ts';
 import type { Result } from './result.ts';
 import { type RunPlanOptions, runAndCheck } from './run-plan.ts';
-import { selfTestName } from './self-test.ts';
 import { type RunRecord, seedsText } from './shard.ts';
 import { shrink } from './shrink.ts';
 

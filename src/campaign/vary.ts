@@ -1,13 +1,13 @@
 // Runs a plan. If the run reaches a rare coverage point, it is replayed up to there and continued with other
 // commands. The variations depend only on the first run, so every process gets the same result.
 
+import { generateVariation } from '../self-test/generate.ts';
+import { selfTestName } from '../self-test/self-test.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { statesProperty, withProperties } from '../session/properties/lines.ts';
 import { addFaultCounts } from './fault-counts.ts';
-import { generateVariation } from './generate.ts';
 import type { Result } from './result.ts';
 import { runAndCheck } from './run-plan.ts';
-import { selfTestName } from './self-test.ts';
 
 /** How many other continuations are tried. */
 const variations = 3;

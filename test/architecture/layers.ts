@@ -27,6 +27,7 @@ export const layers: readonly string[] = [
   'shell',
   'io',
   'run',
+  'self-test',
   'campaign',
   'stack-check',
   'lessons',

@@ -3,9 +3,9 @@
 // alternate, so that machine load affects both equally.
 
 import randomFaults from '../../sim-scenarios/random-faults.ts';
-import { generatePlan } from '../../src/campaign/generate.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { runScenario } from '../../src/index.ts';
+import { generatePlan } from '../../src/self-test/generate.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
 import type { BenchRow } from './heap.ts';
 

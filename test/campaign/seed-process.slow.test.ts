@@ -2,9 +2,9 @@
 
 import { spawnSync } from 'node:child_process';
 import { expect, test, vi } from 'vitest';
-import { generatePlan } from '../../src/campaign/generate.ts';
 import type { SeedOutcome } from '../../src/campaign/outcome.ts';
 import { runInProcesses } from '../../src/campaign/seed-process.ts';
+import { generatePlan } from '../../src/self-test/generate.ts';
 
 const children = () =>
   spawnSync('ps', ['-o', 'pid=,args=', '--ppid', String(process.pid)], { encoding: 'utf8' })

@@ -2,16 +2,16 @@
 
 import { expect, test } from 'vitest';
 import { firstUnexplained, runBaseline } from '../../src/campaign/failed-commands.ts';
-import { generatePlan, generateWorkloadPlan, workloads } from '../../src/campaign/generate.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
+import { generatePlan, generateWorkloadPlan, workloads } from '../../src/self-test/generate.ts';
 import {
   generateSelfTest,
   roundTrips,
   selfTestName,
   selfTestWorkloads,
-} from '../../src/campaign/self-test.ts';
-import { actions, initCommands, services, setupCommands, tables } from '../../src/campaign/templates.ts';
-import { featureWorkloads } from '../../src/campaign/workloads/features.ts';
+} from '../../src/self-test/self-test.ts';
+import { actions, initCommands, services, setupCommands, tables } from '../../src/self-test/templates.ts';
+import { featureWorkloads } from '../../src/self-test/workloads/features.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
 

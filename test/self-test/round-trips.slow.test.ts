@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { type RoundTrip, roundTripPlan } from '../../src/campaign/round-trips/round-trip.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
-import { roundTrips } from '../../src/campaign/self-test.ts';
+import { type RoundTrip, roundTripPlan } from '../../src/self-test/round-trips/round-trip.ts';
+import { roundTrips } from '../../src/self-test/self-test.ts';
 import { Streams } from '../../src/sim/random.ts';
 
 async function failureOf(trip: RoundTrip): Promise<string | undefined> {
