@@ -1,13 +1,11 @@
-// The commands as users get them, built once per test run. A process that compiles the sources instead takes
-// seconds to start.
+// The commands as users get them. They are built before any test that imports this module. A process that compiles
+// the sources instead takes seconds to start.
 
-import { fileURLToPath } from 'node:url';
-
-/** Directly below the root, like `dist`, because the command finds the tour relative to itself. */
-export const buildFolder = fileURLToPath(new URL('../build/', import.meta.url));
+import { join } from 'node:path';
+import { library, root } from './builds.ts';
 
 /** The path of `swarmlab`. Run it with `process.execPath`. */
-export const cli = `${buildFolder}cli.js`;
+export const cli = join(root, library.folder, 'cli.js');
 
 /** The path of `lab`, the client of `swarmlab serve`. */
-export const labClient = `${buildFolder}serve/lab-client.js`;
+export const labClient = join(root, library.folder, 'serve/lab-client.js');

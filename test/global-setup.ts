@@ -1,14 +1,30 @@
-// Builds the commands for the tests that run them as processes.
+// Brings the builds up to date that the selected tests need.
 
-import { fileURLToPath } from 'node:url';
-import { build } from 'vite';
-import { buildFolder } from './built.ts';
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { TestProject } from 'vitest/node';
+import { builds, root, update } from './builds.ts';
 
-export async function setup(): Promise<void> {
-  await build({
-    root: fileURLToPath(new URL('..', import.meta.url)),
-    logLevel: 'error',
-    // Benchmarks and mutants have their own builds in subfolders.
-    build: { outDir: buildFolder, emptyOutDir: false, license: false },
-  });
+/** The texts of the test files, and of the modules in `test/` that they import, directly or not. */
+function textsOf(testFiles: readonly string[]): string[] {
+  const files = new Set(testFiles);
+  const texts: string[] = [];
+  for (const file of files) {
+    // It describes the builds, and so contains the text that asks for each.
+    if (file === join(root, 'test/builds.ts')) continue;
+    const text = readFileSync(file, 'utf8');
+    texts.push(text);
+    for (const [, specifier = ''] of text.matchAll(/'(\.\.?\/[^']+\.tsx?)'/g)) {
+      const imported = join(dirname(file), specifier);
+      if (imported.startsWith(join(root, 'test')) && existsSync(imported)) files.add(imported);
+    }
+  }
+  return texts;
+}
+
+export function setup({ vitest }: TestProject): void {
+  const texts = textsOf(vitest.state.getPaths());
+  for (const build of builds) {
+    if (texts.some((text) => text.includes(build.neededBy))) update(build);
+  }
 }

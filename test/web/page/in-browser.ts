@@ -1,13 +1,12 @@
-// The harness of the browser tests: it builds the page, serves it, and opens it in Chromium.
+// The harness of the browser tests: it serves a build of the page, and opens it in Chromium.
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { build } from 'vite';
-import { afterAll, afterEach, beforeAll, describe, expect, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest';
+import { builds, root } from '../../builds.ts';
 import { isInstalled } from '../../installed.ts';
 import { findChromium, serveFolder } from './browser.ts';
 
@@ -40,18 +39,16 @@ export function describePage(
   configFile: string,
   tests: (open: Open, folder: string) => void,
 ): void {
+  const build = builds.find(({ config }) => config === configFile);
+  if (build === undefined) throw new Error(`test/builds.ts has no build for ${configFile}`);
   describe.skipIf(!hasBrowser)(name, () => {
-    const folder = mkdtempSync(join(tmpdir(), 'page-'));
+    const folder = join(root, build.folder);
     let browser: Browser;
     let server: Server;
     let address: string;
     const errors: string[] = [];
 
     beforeAll(async () => {
-      // Vitest sets NODE_ENV to `test`, which would select the development builds of libraries.
-      vi.stubEnv('NODE_ENV', 'production');
-      await build({ configFile, logLevel: 'error', build: { outDir: folder, emptyOutDir: true } });
-      vi.unstubAllEnvs();
       ({ address, server } = await serveFolder(folder));
       browser = await chromium.launch({ ...(executablePath !== undefined && { executablePath }) });
     }, 120_000);
@@ -64,7 +61,6 @@ export function describePage(
     afterAll(async () => {
       await browser?.close();
       server?.close();
-      rmSync(folder, { recursive: true });
     });
 
     tests(async (at, options, before = () => {}) => {
