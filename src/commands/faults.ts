@@ -1,8 +1,10 @@
 // Commands that inject and clear machine, network and clock faults.
 
-import { ScenarioFailure } from '../base/failure.ts';
+import { ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import { duration } from '../base/validate.ts';
 import type { Swarm } from '../cluster/swarm.ts';
-import { atLeast, exactly, noArguments } from '../docker/command.ts';
+import { atLeast, atMost, exactly, noArguments } from '../docker/command.ts';
+import type { Fiber } from '../engine/fiber.ts';
 import type { LinkOptions } from '../lab/link.ts';
 import { clearFaults } from '../lab/repair.ts';
 import { argument, checkPort, group, type LabCall, type LabCommand } from './command.ts';
@@ -105,16 +107,20 @@ export const faults: readonly LabCommand[] = [
   },
   {
     name: 'heal',
-    usage: '',
-    short: 'Remove all network partitions and cuts',
-    arity: noArguments,
-    run: ({ session: { lab } }) => lab.heal(),
+    usage: '[NODE[,NODE...] [NODE[,NODE...]]]',
+    short: 'Remove network partitions and cuts',
+    long: 'With one group, only the links between it and all other machines are restored. With two, only the links between the two.',
+    arity: atMost(2),
+    run: ({ args, session }) => {
+      const [between, and] = args.map((text) => group(text, session));
+      session.lab.heal(between, and);
+    },
   },
   {
     name: 'repair',
     aliases: ['mend'],
     usage: '',
-    short: 'Clear all faults: machines, network, clocks, firewalls, registry',
+    short: 'Clear all faults: machines, network, clocks, disks, firewalls, registry',
     long: 'Changes made by an operator, such as draining a node, are not undone. Wiped disks stay empty.',
     arity: noArguments,
     run: ({ session }) => clearFaults(session.swarm),
@@ -190,7 +196,41 @@ export const faults: readonly LabCommand[] = [
       session.lab.clock(host, { percent: flags.number('percent'), offset: flags.text('offset') });
     },
   },
+  {
+    name: 'slow-disk',
+    usage: 'NODE [NODE...]',
+    short: 'Make the disks of machines slow',
+    long: 'A manager syncs each Raft entry before it acknowledges it. `--latency 1ms` restores the normal speed.',
+    arity: atLeast(1),
+    flags: [{ name: 'latency', kind: time, usage: 'Time that each sync takes', defaultValue: '500ms' }],
+    run: (call) => {
+      for (const host of hostsOf(call)) call.session.lab.slowDisk(host, call.flags.text('latency'));
+    },
+  },
+  {
+    name: 'tear-write',
+    usage: 'NODE',
+    short: 'Power off a machine in the middle of its next disk write',
+    long: 'The command waits for that write. Some of the unsynced records reach the disk, and the last one is damaged. Use `lab restart` to turn the machine on again.',
+    arity: exactly(1),
+    flags: [{ name: 'timeout', kind: time, usage: 'Maximum virtual time to wait', defaultValue: '1m' }],
+    run: tearWrite,
+  },
 ];
+
+function* tearWrite(call: LabCall): Fiber<void> {
+  const { flags, session, terminal } = call;
+  const [host = ''] = hostsOf(call, rejectIfOff);
+  const { world } = session.swarm;
+  const timeout = flags.text('timeout');
+  if (!world.isWriting(host)) {
+    const deadline = world.now + duration('--timeout', timeout);
+    yield { until: () => world.isWriting(host) || terminal.interrupted(), deadline };
+  }
+  if (world.isWriting(host)) session.lab.tearWrite(host);
+  else if (!terminal.interrupted())
+    throw new WaitFailure(session.lab.time, `${host} to write to its disk`, timeout, undefined);
+}
 
 function linkOptions({ flags }: LabCall): LinkOptions {
   const latency = flags.ifGiven('latency', flags.text);

@@ -417,9 +417,41 @@ export class Lab extends Inspector {
     this.#fault({ kind: 'cut', from, to });
   }
 
-  /** Removes every cut and partition. */
-  heal(): void {
-    this.#fault({ kind: 'heal' });
+  /**
+   * Removes every cut and partition, or only those between two groups of machines, in both directions.
+   * @param and default: all other machines
+   */
+  heal(between?: readonly string[], and?: readonly string[]): void {
+    if (between === undefined) {
+      this.#fault({ kind: 'heal' });
+      return;
+    }
+    this.#checkGroup(between);
+    const others = and ?? this.#others(between);
+    this.#checkGroup(others);
+    this.#fault({ kind: 'mend', from: between, to: others });
+    this.#fault({ kind: 'mend', from: others, to: between });
+  }
+
+  /** Sets how long each sync of a machine's disk takes: `lab.slowDisk('manager1', '500ms')`. Normal is `1ms`. */
+  slowDisk(host: string, latency: string): void {
+    this.check([host]);
+    const syncLatency = duration('the latency of a disk', latency);
+    if (syncLatency < 0)
+      throw new ScenarioFailure(`the latency of a disk must be at least 0s, not ${latency}`);
+    this.#fault({ kind: 'slow-disk', host, syncLatency });
+  }
+
+  /**
+   * Waits until a machine writes to its disk, and cuts the power in the middle of that write.
+   * @throws ScenarioFailure if it writes nothing within `limit`
+   */
+  tearWrite(host: string, limit = '1m'): void {
+    this.check([host]);
+    const { world } = this.#swarm;
+    const never = () => (world.isUp(host) || this.#swarm.hasScheduledInputs ? undefined : `${host} is off`);
+    this.#until(`${host} to write to its disk`, () => world.isWriting(host), limit, { never });
+    this.#fault({ kind: 'crash', host, torn: true });
   }
 
   /**

@@ -12,6 +12,9 @@ export interface HostClock {
 
 const million = 1_000_000;
 
+/** The rate of an accurate clock, in parts per million. */
+export const normalRatePpm = million;
+
 /**
  * floor(value x num / den) without leaving the safe integers, for value < 2^53 and num, den <= 2^22 or so.
  */

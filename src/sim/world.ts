@@ -139,6 +139,16 @@ export class World<T extends WorldTypes> {
     return [...this.#hosts.keys()];
   }
 
+  /** A host itself, which callers must not change. */
+  hostOf(name: string): Readonly<Host<T>> {
+    return this.#host(name);
+  }
+
+  /** Whether a host is syncing something to its disk. */
+  isWriting(host: string): boolean {
+    return this.#host(host).disk.syncs.some((writes) => writes > 0);
+  }
+
   /** The volatile state of a host, which callers must not change; undefined while the host is down. */
   stateOf(host: string): T['state'] | undefined {
     return this.#host(host).state;

@@ -25,12 +25,21 @@ test('a layer may import the layers below it, except restricted ones, and none a
   const forbidden = [
     ...['sim'].map((other) => `raft ${other}`),
     'agent manager',
-    ...['raft', 'container', 'store', 'manager', 'agent', 'cluster', 'invariants'].map(
+    ...['raft', 'container', 'store', 'manager', 'agent', 'cluster', 'faults', 'invariants'].map(
       (other) => `docker ${other}`,
     ),
-    ...['sim', 'raft', 'container', 'store', 'manager', 'agent', 'cluster', 'invariants', 'docker'].map(
-      (other) => `bash ${other}`,
-    ),
+    ...[
+      'sim',
+      'raft',
+      'container',
+      'store',
+      'manager',
+      'agent',
+      'cluster',
+      'faults',
+      'invariants',
+      'docker',
+    ].map((other) => `bash ${other}`),
   ];
   for (const [level, layer] of layers.entries()) {
     for (const [otherLevel, other] of layers.entries()) {

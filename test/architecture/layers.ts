@@ -14,6 +14,7 @@ export const layers: readonly string[] = [
   'manager',
   'agent',
   'cluster',
+  'faults',
   'invariants',
   'engine',
   'docker',

@@ -11,7 +11,7 @@ describe('a usage error exits with 2', () => {
     ['--version', 'lab: unknown command: lab --version'],
     ['node frobnicate', "lab: unknown command: lab node frobnicate; run 'lab node --help' for a list"],
     ['crash', 'lab crash: expected at least 1 argument, got 0'],
-    ['heal now', 'lab heal: expected 0 arguments, got 1'],
+    ['repair now', 'lab repair: expected 0 arguments, got 1'],
     ['seed a b', 'lab seed: expected at most 1 argument, got 2'],
     ['node add', 'lab node add: expected 1 argument, got 0'],
     ['volume worker1', 'lab volume: expected at least 2 arguments, got 1'],
