@@ -77,6 +77,38 @@ export class Fibers {
     return world.now < limit;
   }
 
+  /**
+   * Runs until `condition` holds, and checks it after every event.
+   * @returns false if it does not hold within `limit` microseconds
+   */
+  runUntil(condition: () => boolean, limit: number): boolean {
+    const { world } = this.#swarm;
+    const end = world.now + limit;
+    while (!condition()) {
+      const { handled } = world;
+      if (!this.step(end) && world.handled === handled) return condition();
+    }
+    return true;
+  }
+
+  /**
+   * Runs the world until a fiber finishes.
+   * @param wake virtual time at which the fiber's wait is polled even if no event is due
+   * @throws LimitReached if a limit is reached first. Errors of the fiber are rethrown.
+   */
+  drive<R>(fiber: Fiber<R>, { time, events }: Limits = noLimits, wake?: number): R {
+    const alarm = wake === undefined ? undefined : this.start(sleepUntil(wake));
+    const task = this.start(fiber);
+    while (task.end === undefined && this.step(time) && this.#swarm.world.handled < events) {}
+    alarm?.cancel();
+    if (task.end === undefined) {
+      task.cancel();
+      throw new LimitReached('the command did not finish within the limits of the run');
+    }
+    if ('error' in task.end) throw task.end.error;
+    return task.end.result;
+  }
+
   #isOver(wait: Wait | undefined): boolean {
     return wait !== undefined && (wait.deadline <= this.#swarm.world.now || wait.until());
   }
@@ -162,28 +194,3 @@ export interface Limits {
 }
 
 export const noLimits: Limits = { time: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
-
-/**
- * Runs the world until a fiber finishes.
- * @param wake virtual time at which the fiber's wait is polled even if no event is due
- * @throws LimitReached if a limit is reached first. Errors of the fiber are rethrown.
- */
-export function drive<R>(
-  swarm: Swarm,
-  fiber: Fiber<R>,
-  { time, events }: Limits = noLimits,
-  wake?: number,
-): R {
-  const fibers = new Fibers(swarm);
-  if (wake !== undefined) fibers.start(sleepUntil(wake));
-  const task = fibers.start(fiber);
-  while (task.end === undefined) {
-    const withinLimits = fibers.step(time) && swarm.world.handled < events;
-    if (!withinLimits && task.end === undefined) {
-      task.cancel();
-      throw new LimitReached('the command did not finish within the limits of the run');
-    }
-  }
-  if ('error' in task.end) throw task.end.error;
-  return task.end.result;
-}

@@ -3,7 +3,7 @@
 // virtual time and do not appear in the story.
 
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
-import { drive, type Limits } from '../base/fibers.ts';
+import type { Fibers, Limits } from '../base/fibers.ts';
 import { quoted, splitCommandLine } from '../base/shell-words.ts';
 import { formatTime, standardEpoch } from '../base/time.ts';
 import { noDaemonMessage, type Swarm } from '../cluster/swarm.ts';
@@ -46,6 +46,7 @@ export interface Output {
 export class DockerClients {
   readonly swarm: Swarm;
   readonly #listener: LabListener;
+  readonly #fibers: Fibers;
   readonly #limits: Limits;
   readonly #checkLimits: () => void;
   readonly #engines = new Map<string, Endpoint>();
@@ -54,8 +55,9 @@ export class DockerClients {
   #isReadOnly = false;
 
   /** @param checkLimits throws if the scenario has reached its time or event limit */
-  constructor(swarm: Swarm, listener: LabListener, limits: Limits, checkLimits: () => void) {
+  constructor(swarm: Swarm, fibers: Fibers, listener: LabListener, limits: Limits, checkLimits: () => void) {
     this.swarm = swarm;
+    this.#fibers = fibers;
     this.#listener = listener;
     this.#limits = limits;
     this.#checkLimits = checkLimits;
@@ -139,9 +141,9 @@ export class DockerClients {
     if (this.#isReadOnly) return this.#readOnlyCommand(host, line, act);
     const isFrozen = () => this.swarm.world.isPaused(host);
     this.#listener.onCommand(host, line, stdin ?? '');
-    this.swarm.advance(clientStartupTime);
+    this.#fibers.runUntil(() => false, clientStartupTime);
     try {
-      if (isFrozen() && !this.swarm.runUntil(() => !isFrozen(), frozenHostTimeout))
+      if (isFrozen() && !this.#fibers.runUntil(() => !isFrozen(), frozenHostTimeout))
         throw new Rejection(noDaemonMessage);
       return act();
     } catch (error) {
@@ -202,7 +204,7 @@ export class DockerClients {
 
   /** @param wake virtual time at which the fiber's wait is polled even if no event is due */
   #drive<R>(fiber: Fiber<R>, wake?: number): R {
-    if (!this.#isReadOnly) return drive(this.swarm, fiber, this.#limits, wake);
+    if (!this.#isReadOnly) return this.#fibers.drive(fiber, this.#limits, wake);
     const { done, value } = fiber.next();
     if (done !== true) throw new ReadOnlyViolation('this takes time');
     return value;

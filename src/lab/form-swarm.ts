@@ -2,7 +2,7 @@
 // services.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { drive } from '../base/fibers.ts';
+import { Fibers } from '../base/fibers.ts';
 import { standardEpoch } from '../base/time.ts';
 import { assembleSwarm } from '../cluster/bootstrap.ts';
 import type { Swarm } from '../cluster/swarm.ts';
@@ -39,7 +39,7 @@ export function formSwarm(swarm: Swarm, { content, nodes = {} }: ClusterRequest)
   if (content === undefined) return;
   const services = (content.services ?? []).map(readSpec);
   scriptJobImages(swarm, services);
-  drive(swarm, createContent(clientOf(swarm), content, services));
+  new Fibers(swarm).drive(createContent(clientOf(swarm), content, services));
   const blocking = new ConvergenceCache();
   swarm.runUntil(() => {
     const state = swarm.state();

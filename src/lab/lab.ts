@@ -22,6 +22,7 @@ import { Inspector } from '../observe/inspector.ts';
 import { nodeStates, updateStates } from '../observe/views.ts';
 import type { Fault } from '../sim/fault.ts';
 import { Streams } from '../sim/random.ts';
+import { type Background, emptyBackground } from './background.ts';
 import { DockerClients } from './docker-clients.ts';
 import { type ImageScript, imageBehaviour } from './image.ts';
 import { checkFaultSize, checkNewMachine } from './limits.ts';
@@ -62,19 +63,21 @@ export class Lab extends Inspector {
   readonly #swarm: Swarm;
   readonly #limits: Limits;
   readonly #listener: LabListener;
+  readonly #background: Background;
   readonly #operators = new Map<string, Operator>();
   readonly #clients: DockerClients;
   readonly #requests: RequestSender;
   /** The script's random streams. They are outside the world, which records only what the script does. */
   readonly #random: Streams;
 
-  constructor(swarm: Swarm, limits: Limits, listener: LabListener) {
+  constructor(swarm: Swarm, limits: Limits, listener: LabListener, background = emptyBackground(swarm)) {
     super(swarm);
+    this.#background = background;
     this.#swarm = swarm;
     this.#limits = limits;
     this.#listener = listener;
     this.#random = new Streams(swarm.world.seed, () => {});
-    this.#clients = new DockerClients(swarm, listener, limits, () => this.#checkLimits());
+    this.#clients = new DockerClients(swarm, background.fibers, listener, limits, () => this.#checkLimits());
     this.#requests = new RequestSender(swarm, listener, (what, condition, limit) =>
       this.until(what, condition, limit),
     );
@@ -202,7 +205,9 @@ export class Lab extends Inspector {
     limit: string,
     { never, lacking }: WaitDiagnostics = {},
   ): void {
-    const blocker = cachedUntilChange(this.#swarm, () => never?.());
+    const cached = cachedUntilChange(this.#swarm, () => never?.());
+    // A fault schedule repairs its faults by itself.
+    const blocker = () => (this.#background.faults.isRunning ? undefined : cached());
     const isOver = () => condition() || blocker() !== undefined;
     this.#clients.readOnly(() => this.#run(isOver, duration('until', limit)));
     if (this.#clients.readOnly(condition)) return;
@@ -255,7 +260,7 @@ export class Lab extends Inspector {
     if (limit < 0) throw new ScenarioFailure(`at ${this.time}: time does not go backwards`);
     let held = false;
     const left = this.#limits.time - world.now;
-    this.#swarm.runUntil(
+    this.#background.fibers.runUntil(
       () => {
         held = condition();
         return held || world.handled >= this.#limits.events;
@@ -348,6 +353,14 @@ export class Lab extends Inspector {
   }
 
   // Faults.
+
+  /**
+   * `lab.faults.begin()` starts the fault schedule of a campaign while the script goes on. Without the call,
+   * faults begin when the script ends. In a run without a schedule it does nothing.
+   */
+  get faults(): { begin(): void } {
+    return { begin: () => this.#background.faults.begin() };
+  }
 
   /** Cuts the power. Memory and unsynced disk writes are lost. */
   crash(...hosts: string[]): void {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { drive, Fibers, LimitReached, noLimits, WorldReplaced } from '../../src/base/fibers.ts';
+import { Fibers, LimitReached, noLimits, WorldReplaced } from '../../src/base/fibers.ts';
 import { Swarm } from '../../src/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../src/engine/fiber.ts';
 import { second } from '../../src/model/duration.ts';
@@ -77,16 +77,16 @@ test('replacing the world aborts its waiting fibers', () => {
 
 test('drive returns the result, rethrows errors, and stops at its limit', () => {
   const swarm = machines();
-  expect(drive(swarm, after(swarm, 1, [], 'it'))).toBe('it');
+  expect(new Fibers(swarm).drive(after(swarm, 1, [], 'it'))).toBe('it');
   function* fails(): Fiber<void> {
     yield* sleepUntil(0);
     throw new Error('no');
   }
-  expect(() => drive(swarm, fails())).toThrow('no');
+  expect(() => new Fibers(swarm).drive(fails())).toThrow('no');
   const said: string[] = [];
-  expect(() => drive(swarm, after(swarm, 100, said, 'it'), { ...noLimits, time: 10 * second })).toThrow(
-    LimitReached,
-  );
+  expect(() =>
+    new Fibers(swarm).drive(after(swarm, 100, said, 'it'), { ...noLimits, time: 10 * second }),
+  ).toThrow(LimitReached);
   expect(said).toEqual(['it is over']);
   expect(swarm.world.now).toBe(10 * second);
 });

@@ -1,7 +1,7 @@
 // The exec and attach routes, as an API client sees them. The messages are those of moby 28.2.2.
 
 import { expect, test } from 'vitest';
-import { drive } from '../../src/base/fibers.ts';
+import { Fibers } from '../../src/base/fibers.ts';
 import { readBodyText } from '../../src/docker/client.ts';
 import { second } from '../../src/model/duration.ts';
 import { Session } from '../../src/session/session.ts';
@@ -12,8 +12,8 @@ function startBox(Cmd = ['sleep', '1d']) {
     const [method = '', target = ''] = line.split(' ');
     const headers = new Map([['content-type', 'application/json']]);
     const request = { method, target, headers, body: body === undefined ? '' : JSON.stringify(body) };
-    const response = drive(session.swarm, session.engine('manager1').request(request));
-    return `${response.status} ${drive(session.swarm, readBodyText(response))}`;
+    const response = new Fibers(session.swarm).drive(session.engine('manager1').request(request));
+    return `${response.status} ${new Fibers(session.swarm).drive(readBodyText(response))}`;
   };
   const create = (line: string, body: object): string => JSON.parse(send(line, body).slice(4)).Id;
   send('POST /images/create?fromImage=alpine&tag=latest');

@@ -1,7 +1,7 @@
 // Tab completion.
 
 import { describe, expect, test } from 'vitest';
-import { drive } from '../../src/base/fibers.ts';
+import { Fibers } from '../../src/base/fibers.ts';
 import { docker } from '../../src/docker/docker.ts';
 import { Session } from '../../src/session/session.ts';
 import { dockerHost } from '../../src/session/terminal.ts';
@@ -15,7 +15,7 @@ for (const line of [
   'network create -d overlay inside',
   'config create greeting -',
 ]) {
-  drive(session.swarm, docker(line.split(' '), dockerHost(session, terminal)));
+  new Fibers(session.swarm).drive(docker(line.split(' '), dockerHost(session, terminal)));
 }
 
 describe.each([
