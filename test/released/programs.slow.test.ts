@@ -10,51 +10,84 @@ import { runScenario } from '../../src/run/scenario.ts';
 import { runScript } from '../../src/run/script.ts';
 import { readLink } from '../../src/session/plan/link.ts';
 import { readPlan } from '../../src/session/plan/read.ts';
+import { openWorld } from '../../src/web/worker/worlds.ts';
 
 const folder = fileURLToPath(new URL('programs/', import.meta.url));
 const files = readdirSync(folder).sort((a, b) => (a < b ? -1 : 1));
 
-/** They promise something that the real thing does not do: such a promise may be broken one day, and nothing else of them. */
-const mistaken = new Set([
-  // An update takes the slots in a fixed order (R-O75).
-  'after-you.ts',
-  // Managers reconnect within seconds of a long outage (R-R232).
-  'closed-2377.ts',
-  'disruptive-servers.ts',
-  'healing-hurts.ts',
-  'lost-disk.ts',
-  'new-for-ever.ts',
-  'private-image.sh',
-  'same-tag-other-bytes.sh',
-  'works-on-one-node.ts',
-]);
-const worse =
-  /(?:defect of|bug in) swarmlab|threw \w*Error|command not found|unknown (?:command|flag|option)/;
+const stepDown = 'timed out after 5s waiting for the leader to step down';
+
+/**
+ * These files assert something that a real swarm does not do. For each scenario in them: which check fails and
+ * how its message starts, or `undefined` if it passes.
+ */
+const mistaken: Record<string, readonly (string | undefined)[]> = {
+  // An update takes the slots in random order (R-O75).
+  'after-you.ts': ['check 6: the one that waits, though a port is free: expected ["edge.1"]', undefined],
+  // After a long outage, managers take more than a few seconds to reconnect (R-R232).
+  'closed-2377.ts': [`check 5: ${stepDown}`, undefined, undefined],
+  'disruptive-servers.ts': ['check 5: its term: expected 2', undefined, `check 6: ${stepDown}`, undefined],
+  'healing-hurts.ts': [`check 4: ${stepDown}`, undefined],
+  // The old member stays reachable, because a new manager responds at its address.
+  'lost-disk.ts': [
+    'check 3: the managers of the swarm: expected ["manager1 ready in touch","manager2 ready in touch","manager3 down Unreachable"',
+  ],
+  // A node for which the network has no address rejects the task.
+  'new-for-ever.ts': ['check 6: timed out after 15s waiting for web to converge'],
+  // The error of a task whose image cannot be pulled is "No such image", not that of the pull.
+  'works-on-one-node.ts': [
+    'check 1: how many nodes reject it, as without credentials: expected 2, found 0',
+    'check 2: expected that it says: No such image',
+  ],
+};
+
+const scenarioFiles = files.filter((name) => name.endsWith('.ts'));
+const run = (name: string) => loadScenarios(folder + name).map((each) => runScenario(each, { seed: '1' }));
+
+async function runShell(name: string) {
+  let output = '';
+  const print = (text: string): void => {
+    output += text;
+  };
+  const { exitCode } = await runScript(folder + name, {
+    seed: '1',
+    invariants: false,
+    out: print,
+    err: print,
+  });
+  return { exitCode, output };
+}
 
 test('there are programs', () => {
   expect(files.length).toBe(61);
 });
 
-test.each(files.filter((name) => name.endsWith('.ts')))('%s', (name) => {
-  for (const scenario of loadScenarios(folder + name)) {
-    const { failure, promises } = runScenario(scenario, { seed: '1' });
-    if (mistaken.has(name)) {
-      expect(failure ?? '').not.toMatch(worse);
-      continue;
-    }
+test.each(scenarioFiles.filter((name) => !(name in mistaken)))('%s', (name) => {
+  for (const { failure, promises } of run(name)) {
     expect(failure).toBeUndefined();
     expect(promises).toBeGreaterThan(0);
   }
 });
 
-test.each(files.filter((name) => name.endsWith('.sh')))('%s', async (name) => {
-  let said = '';
-  const say = (text: string): void => {
-    said += text;
-  };
-  const { exitCode } = await runScript(folder + name, { seed: '1', invariants: false, out: say, err: say });
-  if (mistaken.has(name)) expect(said).not.toMatch(worse);
-  else expect(exitCode, said.slice(-500)).toBe(0);
+test.each(Object.entries(mistaken))('%s fails only where it is mistaken', (name, expected) => {
+  const failures = run(name).map(({ failure, promises }, i) =>
+    failure?.replace(/^at [\d:.]+(?=: )/, `check ${promises + 1}`).slice(0, expected[i]?.length),
+  );
+  expect(failures).toEqual(expected);
+});
+
+test.each(files.filter((name) => name.endsWith('.sh') && name !== 'private-image.sh'))('%s', async (name) => {
+  const { exitCode, output } = await runShell(name);
+  expect(exitCode, output.slice(-500)).toBe(0);
+});
+
+// It makes the mistake of works-on-one-node.ts.
+test('private-image.sh fails only where it looks for the error of the pull', async () => {
+  const { exitCode, output } = await runShell('private-image.sh');
+  expect(output.trimEnd().split('\n').at(-1)).toMatch(
+    /^Rejected .*No such image: registry\.example\.com\/app:1/,
+  );
+  expect(exitCode).toBe(1);
 });
 
 test('plan.json', async () => {
@@ -75,4 +108,10 @@ const link =
 test('a link', async () => {
   const { plan } = await readLink(link);
   expect(plan).toEqual(readPlan(readFileSync(`${folder}plan.json`, 'utf8')));
+});
+
+test('the page opens that link, and says that its version produced a different run', async () => {
+  const { branches, notice } = await openWorld({ kind: 'link', text: link });
+  expect(branches).toHaveLength(1);
+  expect(notice).toEqual({ what: 'differs', release: '0.1.0' });
 });

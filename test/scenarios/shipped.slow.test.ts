@@ -29,8 +29,7 @@ describe.each(scenarios)('%s', (name, scenario) => {
     return outcome;
   };
 
-  test.each(['1', 'any text'])('passes with seed %s', (seed) => {
-    if (name === long) return;
+  test.skipIf(name === long).each(['1', 'any text'])('passes with seed %s', (seed) => {
     const outcome = alone(seed);
     expect(outcome.failure).toBeUndefined();
     expect(outcome.promises).toBeGreaterThan(0);

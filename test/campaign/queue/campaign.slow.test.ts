@@ -243,12 +243,12 @@ describe.skipIf(!hasRedis)('a queue', () => {
 
   test('workers of another version are rejected with a clear error', async () => {
     const connection = { url: redis.address };
-    const worker = new Worker('0.0.1', async () => '', { connection, prefix: 'swarmlab' });
+    const worker = new Worker('0.1.0', async () => '', { connection, prefix: 'swarmlab' });
     await worker.waitUntilReady();
     const { trouble } = await run(drawn(1, 1));
     await worker.close();
     expect(trouble).toBe(
-      `the workers at ${redis.address} have swarmlab 0.0.1, and this is ${release}: install the same for both`,
+      `the workers at ${redis.address} have swarmlab 0.1.0, and this is ${release}: install the same for both`,
     );
   });
 });

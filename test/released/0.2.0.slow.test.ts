@@ -1,31 +1,12 @@
-// Files that users made with release 0.1.0 still give the same results. The files in `0.1.0/` never change.
+// Files that users made with release 0.2.0 still give the same results. The files in `0.2.0/` never change.
 // One of them is a test suite, which Vitest runs and the project's type check covers.
 
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { afterAll, expect, test } from 'vitest';
-import { cli } from '../built.ts';
+import { expect, test } from 'vitest';
+import { filesOf } from './files.ts';
 
-const released = join(import.meta.dirname, '0.1.0');
-const folder = mkdtempSync(join(tmpdir(), 'swarmlab-released-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-
-function swarmlab(args: readonly string[], input = '') {
-  const env = { ...process.env, TMPDIR: folder };
-  return spawnSync(process.execPath, [cli, ...args], { cwd: released, env, input, encoding: 'utf8' });
-}
-
-/** Loads a session and types `input`. Returns the output lines, with one space between columns. */
-function shell(session: string, input: string): string[] {
-  const file = join(folder, session);
-  writeFileSync(file, gunzipSync(readFileSync(join(released, `${session}.gz`))));
-  const { status, stdout, stderr } = swarmlab(['shell', '--load', file, '--speed', 'max'], input);
-  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  return stdout.split('\n').map((line) => line.replace(/ +/g, ' ').trim());
-}
+const { folder, swarmlab, shell } = filesOf('0.2.0');
 
 const listServices = "docker service ls --format '{{.Name}} {{.Replicas}} {{.Image}}'";
 

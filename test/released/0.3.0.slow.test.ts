@@ -1,0 +1,67 @@
+// Files that users made with release 0.3.0, which calls itself 0.1.0. The files in `0.3.0/` never change.
+
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { release } from '../../src/base/release.ts';
+import { readLink } from '../../src/session/plan/link.ts';
+import { openWorld } from '../../src/web/worker/worlds.ts';
+import { filesOf } from './files.ts';
+
+const { released, folder, swarmlab, shell } = filesOf('0.3.0');
+
+test('a session saved with running containers has its time, seed and fault', () => {
+  const lines = shell('containers.json', 'lab status\n');
+  expect(lines).toEqual(expect.arrayContaining(['time 00:29.492', 'seed 21', 'worker1 off ready active']));
+});
+
+test('a container that was saved in a loop writes each line once, and the others keep running', () => {
+  const commands = [
+    'sleep 90',
+    'docker exec $(docker ps -q -f name=counter) cat /data/log /run/secrets/token; echo',
+    "docker ps -f name=tool --format '{{.Names}} {{.State}}'",
+    "docker service ls -f name=web --format '{{.Name}} {{.Replicas}}'",
+  ];
+  expect(shell('containers.json', `${commands.join('\n')}\n`).filter((line) => line !== '')).toEqual([
+    ...[1, 2, 3, 4, 5, 6].map((number) => `line ${number}`),
+    's3cret',
+    'tool running',
+    'web 2/2',
+  ]);
+});
+
+test('the progress in the course is kept', () => {
+  cpSync(join(released, 'progress.json'), join(folder, 'swarmlab/progress.json'));
+  const { status, stdout } = swarmlab(['learn']);
+  expect(stdout.split('\n').filter((line) => line.includes('['))).toEqual([
+    expect.stringMatching(/ 1 .*\[done\]$/),
+    expect.stringMatching(/ 15 .*\[step 3 of \d+\]$/),
+  ]);
+  expect(status).toBe(0);
+});
+
+test('a lesson passes its check', () => {
+  expect(swarmlab(['learn', '--check', 'lesson.md'])).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('lesson.md: passed'),
+  });
+});
+
+test('a shard is read, but not merged with a shard of this version', () => {
+  const second = join(folder, 'shard-2-of-2.jsonl');
+  const options = ['--seeds', '1..4', '--shard', '2/2', '--json', '--workers', '1'];
+  writeFileSync(second, swarmlab(['check', 'web.sh', ...options]).stdout);
+  const { status, stdout, stderr } = swarmlab(['check', 'merge', 'shard-1-of-2.jsonl', second]);
+  expect(stdout).toContain('4 seeds: 4 passed');
+  expect(stdout + stderr).toMatch(/from different campaigns .* version of swarmlab/);
+  expect(status).toBe(1);
+});
+
+test('a link is recognised as that of another version, and opens', async () => {
+  const text = readFileSync(join(released, 'link.txt'), 'utf8').trim();
+  const link = await readLink(text);
+  expect(link.release).toBe('0.1.0');
+  expect(link.release).not.toBe(release);
+  const { branches } = await openWorld({ kind: 'link', text });
+  expect(branches?.map(({ run }) => run.now)).toEqual([60_000_000]);
+});
