@@ -6,15 +6,16 @@ import { MutantCampaign } from './checked.ts';
 import equivalent from './equivalent.json' with { type: 'json' };
 import { checkAnchors, type Mutant } from './mutant.ts';
 import { type Options, readOptions, usage } from './options.ts';
-import { caughtCells, checkedCells, seedsIn, withCells, withTable } from './page.ts';
+import { caughtCells, checkedCells, withCells, withTable } from './page.ts';
 import { type Equivalents, isCaught, type Result, resultText, reviewText, summaryTable } from './report.ts';
+import { readSeeds, withSeeds, writeSeeds } from './seeds.ts';
 import { MutantTests } from './suite.ts';
 import { catalogueTests, generatedTests } from './tests.ts';
 
 const page = new URL('../../docs/mutants.md', import.meta.url);
 
 /** The mutants that `swarmlab check` has found before, with their seeds. */
-const known = seedsIn(readFileSync(page, 'utf8'));
+const known = readSeeds();
 
 /** The limit for the commands in a shrunk counterexample. */
 const maxLines = 12;
@@ -96,6 +97,7 @@ function reportCatalogue({ name, catalogue, check, write }: Options, results: re
       : (['caught by', caughtCells(results)] as const);
     editPage((text) => withCells(text, `## The \`${name}\` catalogue`, catalogue, column, cells));
   }
+  if (write && check) writeSeeds(withSeeds(readSeeds(), results));
   if (!check) return caught === results.length;
   return results.every(({ mutant: { id }, campaign }) => {
     if (campaign?.failure === undefined) return !known.has(id);

@@ -1,13 +1,14 @@
 // Tests of the mutation suite itself: anchors match, real bugs are caught, and a no-op edit is not.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { applyMutant, checkAnchors, type Mutant, sample } from './mutant.ts';
-import { seedsIn, withCells } from './page.ts';
+import { withCells } from './page.ts';
 import { raftMutants } from './raft.ts';
+import { readSeeds, withSeeds } from './seeds.ts';
 import { serviceMutants } from './services.ts';
 import { root, sourceOf } from './sources.ts';
 import { MutantTests } from './suite.ts';
@@ -66,10 +67,20 @@ test('a mutant is caught, an edit that changes nothing is not, and an undefined 
   );
 });
 
-test('the page lists a `swarmlab check` seed for at least 90% of the mutants', () => {
-  const seeds = seedsIn(readFileSync(new URL('../../docs/mutants.md', import.meta.url), 'utf8'));
+test('a seed of `swarmlab check` is known for at least 90% of the mutants', () => {
+  const seeds = readSeeds();
   const found = allMutants.filter(({ id }) => Number(seeds.get(id)) <= 200);
   expect(found.length / allMutants.length).toBeGreaterThanOrEqual(0.9);
+});
+
+test('a run records the seeds that it found, forgets those that it lost, and keeps the others', () => {
+  const failure = { seed: 9, kind: 'violation', property: 'p', found: 'f' } as const;
+  const results = mutants('M-1', 'M-2').map((mutant) => ({
+    mutant,
+    campaign: { reached: 0, changed: [], skipped: [], ...(mutant.id === 'M-1' && { failure }) },
+  }));
+  const known = new Map(Object.entries({ 'M-1': 1, 'M-2': 2, 'M-3': 3 }));
+  expect(Object.fromEntries(withSeeds(known, results))).toEqual({ 'M-1': 9, 'M-3': 3 });
 });
 
 test('a sample depends only on its text', () => {
@@ -81,15 +92,15 @@ test('a sample depends only on its text', () => {
 test('a run updates its own column and keeps everything else', () => {
   const catalogue = mutants('M-1', 'M-2');
   const table =
-    '| mutant | old |\n| --- | --- |\n| M-1 | votes | a \\| b | seed 3: x |\n| M-0 | gone | c | no |\n';
+    '| mutant | old |\n| --- | --- |\n| M-1 | votes | a \\| b | 3 lines: x |\n| M-0 | gone | c | no |\n';
   const page = `# Page\n\n## One\n\n${table}\n## Two\n\nText.\n`;
-  const written = withCells(page, '## One', catalogue, '`swarmlab check`', new Map([['M-2', 'seed 5: y']]));
+  const written = withCells(page, '## One', catalogue, '`swarmlab check`', new Map([['M-2', '5 lines: y']]));
   expect(written.split('\n')).toEqual([
     ...['# Page', '', '## One', ''],
     '| mutant | injected bug | caught by | `swarmlab check` |',
     '| --- | --- | --- | --- |',
-    `| M-1 | ${catalogue[0]?.title} | a \\| b | seed 3: x |`,
-    `| M-2 | ${catalogue[1]?.title} |  | seed 5: y |`,
+    `| M-1 | ${catalogue[0]?.title} | a \\| b | 3 lines: x |`,
+    `| M-2 | ${catalogue[1]?.title} |  | 5 lines: y |`,
     ...['', '## Two', '', 'Text.', ''],
   ]);
   expect(() => withCells(page, '## Three', catalogue, 'caught by', new Map())).toThrow(

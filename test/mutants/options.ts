@@ -34,7 +34,7 @@ export interface Options {
 }
 
 /**
- * @param hasSeed whether the page has a seed that finds this mutant of a catalogue
+ * @param hasSeed whether a seed is known that finds this mutant of a catalogue
  * @throws Error for invalid arguments
  */
 export function readOptions(words: readonly string[], hasSeed: (id: string) => boolean): Options {

@@ -30,16 +30,8 @@ export function checkedCells(results: readonly Result[]): Cells {
   );
 }
 
-export function failureText({ seed, lines, property }: SeedFailure): string {
-  const length = lines === undefined ? '' : `, ${lines} ${lines === 1 ? 'line' : 'lines'}`;
-  return `seed ${seed}${length}: ${property}`;
-}
-
-/** For each mutant ID, the seed with which `swarmlab check` finds it, according to the page. */
-export function seedsIn(page: string): ReadonlyMap<string, number> {
-  return new Map(
-    [...page.matchAll(/^\| (\S+) \|.* \| seed (\d+)[,:] /gm)].map(([, id = '', seed]) => [id, Number(seed)]),
-  );
+export function failureText({ lines, property }: SeedFailure): string {
+  return lines === undefined ? property : `${lines} ${lines === 1 ? 'line' : 'lines'}: ${property}`;
 }
 
 /** Regenerates the table of a catalogue. `cells` updates one column, and all other cells are kept. */

@@ -33,7 +33,8 @@ function testsText({ finding, reached }: TestResult): string {
 }
 
 function campaignText({ failure, reached, changed }: CheckResult): string {
-  if (failure !== undefined) return `${failure.kind} at ${failureText(failure)}: ${failure.found}`;
+  if (failure !== undefined)
+    return `${failure.kind} at seed ${failure.seed}, ${failureText(failure)}: ${failure.found}`;
   if (reached === 0) return 'SURVIVED, not reached';
   const examples = changed.length === 0 ? '' : ` (first: ${changed.slice(0, 5).join(', ')})`;
   return `SURVIVED, seeds that reach it: ${reached}, with another digest: ${changed.length}${examples}`;
