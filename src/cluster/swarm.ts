@@ -140,17 +140,19 @@ export class Swarm {
   }
 
   /**
-   * Replays the whole run up to now in a new swarm.
-   * @param onInput called with that swarm before each input is replayed
+   * A new swarm at the start of this run, or at the point where it was loaded. `World.catchUp` replays the run
+   * in it.
    */
-  replay(onInput: (swarm: Swarm) => void): void {
-    const swarm = new Swarm(new World(swarmProgram, this.world.seed), this.#preVote);
-    swarm.#machines.push(...this.#machines);
-    for (const entry of this.world.journal) {
-      onInput(swarm);
-      swarm.world.repeat(entry);
-    }
-    while (swarm.world.handled < this.world.handled && swarm.world.step()) {}
+  rewound(): Swarm {
+    const { origin, seed } = this.world;
+    const swarm = this.at(origin ? World.load(swarmProgram, origin) : new World(swarmProgram, seed));
+    swarm.watch({
+      handled: ({ body }) => {
+        if (body.kind !== 'add') return;
+        swarm.#machines.push(...this.#machines.filter(({ name }) => name === body.host));
+      },
+    });
+    return swarm;
   }
 
   /** A read-only view of this swarm at another point of its run. */

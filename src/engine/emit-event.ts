@@ -1,7 +1,11 @@
-// Adds an event to an engine's event log.
+// Builds the events of an engine.
 
-import type { EngineEvent } from './event-log.ts';
+import type { EngineEvent, EventLog } from './event-log.ts';
 import type { Engine } from './node.ts';
+
+export interface RecordingEngine extends Engine {
+  readonly events: EventLog;
+}
 
 export type Attributes = readonly (readonly [name: string, value: string])[];
 
@@ -14,21 +18,21 @@ interface EventFields {
 }
 
 /**
- * Adds an event, with its attributes sorted by name.
+ * An event, with its attributes sorted by name.
  * @param time virtual time in microseconds
  */
-export function emitEvent(
-  engine: Engine,
-  time: number,
-  { type, action, id, scope, attributes }: EventFields,
-): void {
+export function createEvent(time: number, { type, action, id, scope, attributes }: EventFields): EngineEvent {
   const sorted = [...attributes].sort(([a], [b]) => (a < b ? -1 : 1));
-  const event: EngineEvent = {
+  return {
     Type: type,
     Action: action,
     Actor: { ID: id, Attributes: Object.fromEntries(sorted) },
     scope,
     at: time,
   };
-  engine.events.add(event);
+}
+
+/** @param time virtual time in microseconds */
+export function emitEvent({ events }: RecordingEngine, time: number, fields: EventFields): void {
+  events.add(createEvent(time, fields));
 }

@@ -5,12 +5,10 @@ import { engineVersion } from '../cluster/shape.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { ParseFailure } from '../model/failure.ts';
 import type { ErrorResponse } from './api.ts';
-import { EventLog } from './event-log.ts';
-import { pastEvents, recordEvents } from './events.ts';
 import { RequestFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';
 import { ConnectionLost, type Endpoint, type Headers, type Request, type Response } from './http.ts';
-import { type Engine, requireWritable, volatileStateOf, waitFor } from './node.ts';
+import { type Engine, volatileStateOf, waitFor } from './node.ts';
 import { parseQuery, unescapePart } from './query.ts';
 import { findRoute, json, type Reply, type RouteCall } from './route.ts';
 import { routes } from './routes.ts';
@@ -19,25 +17,11 @@ import { apiVersion, checkVersion } from './version.ts';
 export interface EngineOptions {
   /** Microseconds since 1970 at virtual time 0. */
   readonly epoch: () => number;
-  /** Record no events until a client first asks for them, then replay the run to recover the earlier ones. */
-  readonly lazyEvents?: true;
 }
 
-/**
- * Creates the engine of a machine, which may be up or down. Event recording starts now, unless `lazyEvents`
- * is set.
- */
-export function createEngine(swarm: Swarm, host: string, { epoch, lazyEvents }: EngineOptions): Endpoint {
-  let recorded = false;
-  const record = (): void => {
-    if (recorded) return;
-    recorded = true;
-    const past = lazyEvents ? pastEvents(engine) : [];
-    recordEvents(engine);
-    for (const event of past) engine.events.add(event);
-  };
-  const engine: Engine = { swarm, host, epoch, events: new EventLog(), startRecording: record };
-  if (!lazyEvents) record();
+/** Creates the engine of a machine, which may be up or down. It has no state of its own. */
+export function createEngine(swarm: Swarm, host: string, { epoch }: EngineOptions): Endpoint {
+  const engine: Engine = { swarm, host, epoch };
   return { request: (request) => respond(engine, request) };
 }
 
@@ -46,15 +30,7 @@ export function createEngine(swarm: Swarm, host: string, { epoch, lazyEvents }: 
  * any request that would send a command to the node.
  */
 export function createReadOnlyEngine(swarm: Swarm, host: string, { epoch }: EngineOptions): Endpoint {
-  const record = (): void => requireWritable(engine);
-  const engine: Engine = {
-    swarm,
-    host,
-    epoch,
-    events: new EventLog(),
-    startRecording: record,
-    readOnly: true,
-  };
+  const engine: Engine = { swarm, host, epoch, readOnly: true };
   return { request: (request) => respond(engine, request) };
 }
 

@@ -1,5 +1,4 @@
-// The buffer of an engine's most recent events. It is not part of the world: a new engine starts with an
-// empty one.
+// The buffer of an engine's most recent events. It is not part of the world, so it is empty in a loaded world.
 
 import type { Event, StringMap } from './api.ts';
 

@@ -1,110 +1,80 @@
-// Records the events for `docker events`: swarm changes as this manager's store applies them (R-R35), and
-// local events of the machine. The watchers poll after every world event that involves the machine. The log
-// is volatile, so it is empty after a restart.
+// The event logs of a swarm's engines, for `docker events`. Most runs never read them, so nothing is recorded
+// until a client first asks. One replay of the run then recovers the logs of all engines, and recording
+// continues from there.
 
-import type { ImageNote, PruneNote } from '../cluster/images.ts';
 import type { Swarm } from '../cluster/swarm.ts';
-import type { NodeMemory, SwarmTypes } from '../cluster/types.ts';
-import type { SimEvent } from '../sim/event.ts';
-import { type EngineEvent, EventLog } from './event-log.ts';
-import { type ExecEnd, ExecEventWatcher } from './exec-events.ts';
-import { LocalEventWatcher } from './machine-events.ts';
-import type { Engine } from './node.ts';
-import { SwarmEventWatcher } from './swarm-events.ts';
+import { assert } from '../sim/assert.ts';
+import type { EngineEvent, EventLog } from './event-log.ts';
+import { EventRecorder } from './event-recorder.ts';
+import { type Engine, requireWritable } from './node.ts';
 
-type EventBody = SimEvent<SwarmTypes>['body'];
+/** The recorders of a swarm, by host. */
+type Recorders = ReadonlyMap<string, EventRecorder>;
 
-/** Starts recording into the engine's event log. */
-export function recordEvents(engine: Engine): void {
+/** An event that a replay cannot recover, because a request caused it without changing the world. */
+interface RequestEvent {
+  readonly host: string;
+  /** How many world events had been handled before it. */
+  readonly after: number;
+  readonly event: EngineEvent;
+}
+
+const recorders = new WeakMap<Swarm, Recorders>();
+/** The request events of the swarms that are not recorded yet. */
+const requestEvents = new WeakMap<Swarm, RequestEvent[]>();
+
+/** The engine's log, which holds its past events and receives future ones. */
+export function eventLogOf(engine: Engine): EventLog {
+  requireWritable(engine);
   const { swarm, host } = engine;
-  const swarmWatch = new SwarmEventWatcher(engine);
-  const machineWatch = new LocalEventWatcher(engine);
-  const execWatch = new ExecEventWatcher(engine);
-  let known: NodeMemory | undefined;
-  const poll = (body?: EventBody): void => {
-    const memory = swarm.memoryOf(host);
-    if (memory !== known) {
-      known = memory;
-      engine.events.clear();
-      machineWatch.reset(memory);
-    }
-    swarmWatch.poll(memory);
-    if (body === undefined || !isIrrelevant(body)) machineWatch.poll(body && onlyContainerOf(body));
-  };
-  poll();
-  watchHost(swarm, host, {
-    onEvent: (body) => {
-      if (body.kind === 'node.exec') execWatch.onStart(body.taskId, body.exec);
-      execWatch.poll();
-      poll(body);
-    },
-    onNote: (note) =>
-      note.kind === 'container.exec-ended' ? execWatch.onEnd(note) : machineWatch.onNote(note),
-  });
+  const all = recorders.get(swarm) ?? record(engine, recordReplay(engine));
+  recorders.set(swarm, all);
+  requestEvents.delete(swarm);
+  const recorder = all.get(host);
+  assert(recorder !== undefined, 'every node has an event recorder');
+  return recorder.log;
 }
 
-/**
- * Replays the run to recover the events that the engine would have recorded since its machine last started.
- */
-export function pastEvents(engine: Engine): readonly EngineEvent[] {
-  const events = new EventLog();
-  let isRecording = false;
-  engine.swarm.replay((swarm) => {
-    if (isRecording || !swarm.world.hostNames().includes(engine.host)) return;
-    isRecording = true;
-    recordEvents({ ...engine, swarm, events });
-  });
-  return events.since(0);
-}
-
-/**
- * Kinds of world events that cannot cause a local event. They are the vast majority, so skipping them saves
- * time.
- */
-const irrelevantKinds = /^(raft|manager\.|call$|gossip\.|request|overlay\.|agent\.heartbeat$|node\.saved$)/;
-
-function isIrrelevant(body: EventBody): boolean {
-  if (body.kind !== 'reply') return irrelevantKinds.test(body.kind);
-  const { method } = body.reply;
-  return body.route.length > 0 || method === 'dispatcher.heartbeat' || method === 'dispatcher.report';
-}
-
-/** The key of the only container that an event can change; undefined if it may change any. */
-function onlyContainerOf(body: EventBody): string | undefined {
-  const isOwn = body.kind === 'agent.retry' || (body.kind === 'agent.container' && body.what !== 'commands');
-  return isOwn ? body.taskId : undefined;
-}
-
-interface HostWatcher {
-  /**
-   * Called after every world event that involves the machine, and after every fault, which may affect any
-   * machine.
-   */
-  readonly onEvent: (body: EventBody) => void;
-  readonly onNote: (note: ImageNote | PruneNote | ExecEnd) => void;
-}
-
-/** The watchers of each swarm, by host. A swarm is subscribed to once, however many engines it has. */
-const watched = new WeakMap<Swarm, Map<string, HostWatcher[]>>();
-
-function watchHost(swarm: Swarm, host: string, watcher: HostWatcher): void {
-  let hosts = watched.get(swarm);
-  if (hosts === undefined) {
-    const known = new Map<string, HostWatcher[]>();
-    hosts = known;
-    watched.set(swarm, known);
-    swarm.watch({
-      handled: ({ kind, to, body }) => {
-        const affected = kind === 'fault' ? [...known.values()].flat() : (known.get(to) ?? []);
-        for (const { onEvent } of affected) onEvent(body);
-      },
-      note: (source, note) => {
-        if (note.kind !== 'image' && note.kind !== 'pruned' && note.kind !== 'container.exec-ended') return;
-        for (const each of known.get(source) ?? []) each.onNote(note);
-      },
-    });
+/** Adds the event of a request that does not change the world, such as an attach. */
+export function addRequestEvent(engine: Engine, event: EngineEvent): void {
+  const { swarm, host } = engine;
+  if (recorders.has(swarm)) {
+    eventLogOf(engine).add(event);
+    return;
   }
-  const watchers = hosts.get(host);
-  if (watchers === undefined) hosts.set(host, [watcher]);
-  else watchers.push(watcher);
+  const waiting = requestEvents.get(swarm) ?? [];
+  waiting.push({ host, after: swarm.world.handled, event });
+  requestEvents.set(swarm, waiting);
+}
+
+/** Records a replay of the run, from its start or from when it was loaded. */
+function recordReplay({ swarm, epoch }: Engine): Recorders {
+  const replay = swarm.rewound();
+  const replayed = record({ swarm: replay, epoch });
+  for (const { host, after, event } of requestEvents.get(swarm) ?? []) {
+    replay.world.catchUp(swarm.world.journal, after);
+    replayed.get(host)?.log.add(event);
+  }
+  replay.world.catchUp(swarm.world.journal, swarm.world.handled);
+  assert(replay.world.digest === swarm.world.digest, 'a replay is the same run');
+  return replayed;
+}
+
+/** Starts a recorder for each node of a swarm, including those that are added later. */
+function record({ swarm, epoch }: Pick<Engine, 'swarm' | 'epoch'>, replayed?: Recorders): Recorders {
+  const all = new Map<string, EventRecorder>();
+  const add = (host: string): void => {
+    if (swarm.world.configOf(host).role === 'node')
+      all.set(host, new EventRecorder({ swarm, host, epoch }, replayed?.get(host)));
+  };
+  for (const host of swarm.world.hostNames()) add(host);
+  swarm.watch({
+    handled: (event) => {
+      if (event.kind !== 'fault') all.get(event.to)?.onEvent(event.body);
+      else if (event.body.kind === 'add') add(event.body.host);
+      else for (const recorder of all.values()) recorder.onEvent(event.body);
+    },
+    note: (host, note) => all.get(host)?.onNote(note),
+  });
+  return all;
 }

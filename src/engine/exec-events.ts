@@ -1,21 +1,27 @@
 // The events of users' execs. They are derived from the world, so that a replay recovers them.
 
 import type { CommandNote, ExecSpec } from '../agent/commands/state.ts';
-import { type Attributes, emitEvent } from './emit-event.ts';
+import { type Attributes, createEvent, type RecordingEngine } from './emit-event.ts';
+import type { EngineEvent } from './event-log.ts';
 import { type LocalContainer, labelsOf, listLocalContainers } from './local-containers.ts';
 import type { Engine } from './node.ts';
 
-export type ExecEnd = Extract<CommandNote, { readonly kind: 'container.exec-ended' }>;
+type ExecEnd = Extract<CommandNote, { readonly kind: 'container.exec-ended' }>;
 
 export class ExecEventWatcher {
-  readonly #engine: Engine;
+  readonly #engine: RecordingEngine;
   /** The containers of running execs, by exec ID. */
   readonly #running = new Map<string, LocalContainer>();
   /** An exec that cannot start ends during the world event that starts it, so ends are reported afterwards. */
   readonly #ends: ExecEnd[] = [];
 
-  constructor(engine: Engine) {
+  constructor(engine: RecordingEngine) {
     this.#engine = engine;
+  }
+
+  /** Adopts the running execs that the watcher of a replay has seen start. */
+  takeOver(replayed: ExecEventWatcher): void {
+    for (const [id, local] of replayed.#running) this.#running.set(id, local);
   }
 
   onStart(key: string, { id, argv: [program, ...args] }: ExecSpec): void {
@@ -23,7 +29,7 @@ export class ExecEventWatcher {
     if (local === undefined) return;
     this.#running.set(id, local);
     for (const action of ['exec_create', 'exec_start']) {
-      emitContainerEvent(this.#engine, local, `${action}: ${program} ${args.join(' ')}`, [['execID', id]]);
+      this.#emit(local, `${action}: ${program} ${args.join(' ')}`, [['execID', id]]);
     }
   }
 
@@ -38,20 +44,24 @@ export class ExecEventWatcher {
       const local = this.#running.get(session);
       if (local === undefined) continue;
       this.#running.delete(session);
-      emitContainerEvent(this.#engine, local, 'exec_die', [
+      this.#emit(local, 'exec_die', [
         ['execID', session],
         ['exitCode', String(exitCode)],
       ]);
     }
   }
+
+  #emit(local: LocalContainer, action: string, more: Attributes): void {
+    this.#engine.events.add(containerEvent(this.#engine, local, action, more));
+  }
 }
 
-export function emitContainerEvent(
+export function containerEvent(
   engine: Engine,
   local: LocalContainer,
   action: string,
   more: Attributes = [],
-): void {
+): EngineEvent {
   const { id, config } = local.container;
   const attributes: Attributes = [
     ...Object.entries(labelsOf(local)),
@@ -59,5 +69,5 @@ export function emitContainerEvent(
     ['name', config.name],
     ...more,
   ];
-  emitEvent(engine, engine.swarm.world.now, { type: 'container', action, id, scope: 'local', attributes });
+  return createEvent(engine.swarm.world.now, { type: 'container', action, id, scope: 'local', attributes });
 }

@@ -10,10 +10,9 @@ import type { NodeMemory } from '../cluster/types.ts';
 import { hexOf } from '../model/hex.ts';
 import { lookupLabel } from '../model/labels.ts';
 import { predefinedLabel } from '../model/validate.ts';
-import { type Attributes, emitEvent } from './emit-event.ts';
+import { type Attributes, emitEvent, type RecordingEngine } from './emit-event.ts';
 import { labelsOf } from './local-containers.ts';
 import { findLocalNetwork } from './local-networks.ts';
-import type { Engine } from './node.ts';
 import { driverOf } from './wire/network.ts';
 
 /** The exit code of a program that was killed. */
@@ -51,7 +50,7 @@ interface SeenContainer {
 }
 
 export class LocalEventWatcher {
-  readonly #engine: Engine;
+  readonly #engine: RecordingEngine;
   #memory: NodeMemory | undefined;
   #agent: AgentState | undefined;
   readonly #containers = new Map<string, SeenContainer>();
@@ -62,7 +61,7 @@ export class LocalEventWatcher {
   /** Swarm networks present on this node, by ID. */
   #overlays: ReadonlyMap<string, SeenNetwork> = new Map();
 
-  constructor(engine: Engine) {
+  constructor(engine: RecordingEngine) {
     this.#engine = engine;
   }
 
@@ -72,6 +71,19 @@ export class LocalEventWatcher {
     this.#volumes = volumesOf(memory);
     this.#networks = this.#networksOf(memory);
     this.#resetAgent(memory);
+  }
+
+  /**
+   * Adopts what the watcher of a replay knows about the past of each container, such as when it started.
+   * Call it after `reset`.
+   */
+  takeOver(replayed: LocalEventWatcher): void {
+    for (const [key, seen] of replayed.#containers) {
+      const container = this.#containers.get(key)?.container;
+      if (container === undefined) continue;
+      const connections = seen.connections === seen.container.networks ? container.networks : undefined;
+      this.#containers.set(key, { ...seen, container, connections });
+    }
   }
 
   /** Takes a new agent's existing containers and networks as the baseline. */

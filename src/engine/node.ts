@@ -9,7 +9,6 @@ import { noLeader, reachableLeader } from '../manager/router.ts';
 import type { ControlCall, ControlResult } from '../model/calls.ts';
 import type { Kind, Records } from '../model/objects.ts';
 import { assert } from '../sim/assert.ts';
-import type { EventLog } from './event-log.ts';
 import { engineFailure, managerFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';
 import { ConnectionLost } from './http.ts';
@@ -20,9 +19,6 @@ export interface Engine {
   readonly host: string;
   /** Microseconds since 1970 at virtual time 0. */
   readonly epoch: () => number;
-  readonly events: EventLog;
-  /** Ensures that `events` holds the past events and records future ones. */
-  readonly startRecording: () => void;
   /**
    * Requests are answered immediately from the current state. They may not send commands to the node or take
    * virtual time.

@@ -7,8 +7,7 @@ import type { ManagerState } from '../manager/state.ts';
 import type { Config, Network, Node, Records, Secret, Service } from '../model/objects.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Store } from '../store/store.ts';
-import { type Attributes, emitEvent } from './emit-event.ts';
-import type { Engine } from './node.ts';
+import { type Attributes, emitEvent, type RecordingEngine } from './emit-event.ts';
 import { swarmState } from './swarm-state.ts';
 
 const watchedKinds = ['node', 'service', 'network', 'secret', 'config'] as const;
@@ -17,7 +16,7 @@ type WatchedKind = (typeof watchedKinds)[number];
 type SeenRecords = { readonly [K in WatchedKind]: Map<string, Records[K]> };
 
 export class SwarmEventWatcher {
-  readonly #engine: Engine;
+  readonly #engine: RecordingEngine;
   readonly #seen: SeenRecords = {
     node: new Map(),
     service: new Map(),
@@ -28,7 +27,7 @@ export class SwarmEventWatcher {
   #store: Store | undefined;
   #version = 0;
 
-  constructor(engine: Engine) {
+  constructor(engine: RecordingEngine) {
     this.#engine = engine;
   }
 

@@ -130,7 +130,7 @@ export class DockerClients {
     if (this.#isReadOnly) return createReadOnlyEngine(this.swarm, host, { epoch: () => standardEpoch });
     let engine = this.#engines.get(host);
     if (engine === undefined) {
-      engine = createEngine(this.swarm, host, { epoch: () => standardEpoch, lazyEvents: true });
+      engine = createEngine(this.swarm, host, { epoch: () => standardEpoch });
       this.#engines.set(host, engine);
     }
     return engine;

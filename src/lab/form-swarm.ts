@@ -84,7 +84,7 @@ function scriptJobImages(swarm: Swarm, services: readonly api.ServiceSpec[]): vo
 
 function clientOf(swarm: Swarm): Client {
   const [first = { name: '' }] = swarm.machines;
-  const endpoint = createEngine(swarm, first.name, { epoch: () => standardEpoch, lazyEvents: true });
+  const endpoint = createEngine(swarm, first.name, { epoch: () => standardEpoch });
   return createClient({ address: defaultAddress, endpoint, failure: undefined }, undefined);
 }
 

@@ -7,7 +7,7 @@ import { standardEpoch } from '../base/time.ts';
 import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { type DockerConfig, emptyConfig } from '../docker/process.ts';
-import { createEngine, createReadOnlyEngine, type EngineOptions } from '../engine/engine.ts';
+import { createEngine, createReadOnlyEngine } from '../engine/engine.ts';
 import type { Endpoint } from '../engine/http.ts';
 import { ReadOnlyViolation } from '../engine/node.ts';
 import { listOf } from '../explain/explanation.ts';
@@ -19,7 +19,6 @@ import type { LabListener } from '../lab/listener.ts';
 import { RequestSender } from '../lab/traffic.ts';
 import type { WorldSetup } from '../lab/world-setup.ts';
 import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
-import { assert } from '../sim/assert.ts';
 import { createTrace } from '../sim/trace.ts';
 import type { Watcher } from '../sim/world.ts';
 import { Subjects } from './conditions/subjects.ts';
@@ -60,8 +59,6 @@ export class Session {
   #story = new Story((line) => this.#onStoryLine(line));
   #storyLines: StoryLine[] = [];
   #typed: CommandHistory | undefined = new CommandHistory();
-  /** The engines of each world, by machine. They start with the world, so that they record all its events. */
-  readonly #engines = new WeakMap<Swarm, Map<string, Endpoint>>();
   /** The worlds saved by `lab fork`, serialized, by name. */
   readonly forks = new Map<string, string>();
   /** The docker client's configuration (`~/.docker`). */
@@ -120,9 +117,8 @@ export class Session {
    * @throws ScenarioFailure if there is no such machine
    */
   engine(host: string): Endpoint {
-    const engine = this.#engines.get(this.#swarm)?.get(this.machine(host));
-    assert(engine !== undefined, 'every machine has an engine');
-    return engine;
+    const swarm = this.#swarm;
+    return createEngine(swarm, this.machine(host), { epoch: () => this.#epoch(swarm.world.now) });
   }
 
   /** A read-only engine for conditions. Where possible, it responds without advancing virtual time. */
@@ -221,7 +217,6 @@ export class Session {
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.resume(swarm);
     this.#watchInvariants(swarm);
-    this.#startEngines(swarm, { lazyEvents: true });
     this.#enter(swarm);
   }
 
@@ -295,7 +290,6 @@ export class Session {
     const swarm = Swarm.create(seed, shape, this.#watchers());
     this.#onStart?.(swarm.world);
     this.#watchInvariants(swarm);
-    this.#startEngines(swarm);
     if (!fresh) formSwarm(swarm, cluster);
     return swarm;
   }
@@ -343,19 +337,8 @@ export class Session {
     };
   }
 
-  /** Starts an engine for each machine that has none yet. */
-  #startEngines(swarm: Swarm, options: Omit<EngineOptions, 'epoch'> = {}): void {
-    const engines = this.#engines.get(swarm) ?? new Map<string, Endpoint>();
-    this.#engines.set(swarm, engines);
-    const epoch = () => this.#epoch(swarm.world.now);
-    for (const { name } of swarm.machines) {
-      if (!engines.has(name)) engines.set(name, createEngine(swarm, name, { ...options, epoch }));
-    }
-  }
-
-  /** Gives each machine an engine and a docker context of the same name, as in `docker --context worker1 ps`. */
+  /** Gives each machine a docker context of the same name, as in `docker --context worker1 ps`. */
   machinesChanged(): void {
-    this.#startEngines(this.#swarm);
     for (const { name } of this.#swarm.machines) {
       this.docker.contexts.set(name, { description: `the engine of ${name}`, host: engineAddress(name) });
     }

@@ -545,6 +545,16 @@ export class World<T extends WorldTypes> {
     return world;
   }
 
+  /** Continues a replay of `journal`, whose first entries this world has, until `handled` events are handled. */
+  catchUp(journal: readonly JournalEntry<T>[], handled: number): void {
+    for (let i = this.#journal.length; i < journal.length; i++) {
+      const entry = journal[i];
+      if (entry === undefined || entry.after > handled) break;
+      this.repeat(entry);
+    }
+    while (this.#handled < handled && this.step()) {}
+  }
+
   /** Runs the world to the point at which a journal entry was received, and schedules the entry again. */
   repeat(entry: JournalEntry<T>): void {
     while (this.#handled < entry.after && this.step()) {}

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { Swarm } from '../../src/cluster/swarm.ts';
 import type * as api from '../../src/engine/api.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import type { ImageBehaviour } from '../../src/model/image-behaviour.ts';
@@ -450,9 +451,9 @@ test('a restarted engine has no old events and none for existing objects, except
   ]);
 });
 
-test('a new engine reports no events for existing objects', () => {
+test('the engines of a loaded world report no events for existing objects', () => {
   const { bench } = setUp();
-  const again = new EngineHarness(bench.swarm);
+  const again = new EngineHarness(Swarm.load(bench.swarm.save()));
   for (const host of ['manager1', 'worker1']) {
     expect(eventsOf(bench, host).length).toBeGreaterThan(0);
     expect(eventsOf(again, host)).toEqual([]);

@@ -1,4 +1,4 @@
-// A session's engines run from its start, so `docker events` includes events from before its first call.
+// In a session, `docker events` includes events from before its first call.
 
 import { expect, test } from 'vitest';
 import type * as api from '../../src/engine/api.ts';

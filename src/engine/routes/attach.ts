@@ -3,7 +3,8 @@
 import { type Container, isStandalone } from '../../agent/container.ts';
 import { mainSession } from '../../container/system.ts';
 import { onCommandNote } from '../command-notes.ts';
-import { emitContainerEvent } from '../exec-events.ts';
+import { addRequestEvent } from '../events.ts';
+import { containerEvent } from '../exec-events.ts';
 import { RequestFailure } from '../failure.ts';
 import { findContainer, isGone, stateOf } from '../local-containers.ts';
 import { type Engine, requireWritable } from '../node.ts';
@@ -74,7 +75,7 @@ function attach(engine: Engine, call: RouteCall): Reply {
       abandonedRuns.set(container, timesAbandoned(container) + 1);
     }
   });
-  emitContainerEvent(engine, local, 'attach');
+  addRequestEvent(engine, containerEvent(engine, local, 'attach'));
   return hijackedReply(call, stream, config.tty);
 }
 
@@ -84,9 +85,10 @@ function resize(engine: Engine, { query, params: [key = ''] }: RouteCall): Reply
   const local = findContainer(engine, key);
   const { phase, id } = local.container;
   if (phase !== 'running') throw new RequestFailure(409, `container ${id} is not running`);
-  emitContainerEvent(engine, local, 'resize', [
+  const size = [
     ['height', String(height)],
     ['width', String(width)],
-  ]);
+  ] as const;
+  addRequestEvent(engine, containerEvent(engine, local, 'resize', size));
   return empty();
 }

@@ -3,6 +3,7 @@
 import { attempt, ParseFailure } from '../../model/failure.ts';
 import { repositoryOf } from '../../model/image-behaviour.ts';
 import type { EngineEvent } from '../event-log.ts';
+import { eventLogOf } from '../events.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import {
@@ -30,13 +31,13 @@ function follow(engine: Engine, { query }: RouteCall): Reply {
     throw new RequestFailure(400, `\`since\` time (${from}) cannot be after \`until\` time (${to})`);
   }
   const filters = parseFilters(query);
-  engine.startRecording();
+  const events = eventLogOf(engine);
   const epoch = engine.epoch();
   const range = {
     since: (since ?? Number.NEGATIVE_INFINITY) - epoch,
     until: (until ?? Number.POSITIVE_INFINITY) - epoch,
   };
-  const first = since === undefined && until === undefined ? engine.events.count : 0;
+  const first = since === undefined && until === undefined ? events.count : 0;
   return { status: 200, type: 'application/json', body: streamOf(engine, first, range, filters) };
 }
 
@@ -57,7 +58,8 @@ interface Range {
 
 /** @param first the number of initial events to skip, whether or not they match */
 function streamOf(engine: Engine, first: number, { since, until }: Range, filters: Filters): Stream {
-  const { events, swarm } = engine;
+  const { swarm } = engine;
+  const events = eventLogOf(engine);
   let seen = first;
   let closed = false;
   const memoryAtOpen = volatileStateOf(engine);
