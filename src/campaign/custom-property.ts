@@ -14,14 +14,14 @@ export interface LabProperty {
   /** Names the property in reports. */
   readonly name: string;
   /** `in the end` is an alias of `eventually`. */
-  readonly when: 'always' | 'eventually' | 'in the end';
+  readonly when: 'always' | 'never' | 'eventually' | 'in the end' | 'sometimes';
   /**
-   * How long the condition may be false, such as `30s`. Default: `0s` for `always`, `5m` for `eventually`.
+   * How long the condition may be false (for `never`: true), such as `30s`. Default: `5m` for `eventually`, otherwise `0s`.
    */
   readonly within?: string;
-  /** The condition. It is called after every event, must be synchronous, and may only read from `lab`. */
+  /** The condition. It is called after every event, must return a boolean, and may only read from `lab`. */
   readonly holds: (lab: Lab) => boolean;
-  /** Describes the state while the condition is false. */
+  /** Describes the state while the property is violated. */
   readonly found?: (lab: Lab) => string;
 }
 
@@ -29,12 +29,14 @@ export interface LabProperty {
 export function customProperty(property: LabProperty): CustomProperty {
   const { name, when, within, holds } = property;
   text('the name of a property', name);
-  oneOf('always', 'eventually', 'in the end')(`"when" of the property "${name}"`, when);
+  oneOf('always', 'never', 'eventually', 'in the end', 'sometimes')(`"when" of the property "${name}"`, when);
   if (typeof holds !== 'function')
     throw new ScenarioFailure(`"holds" of the property "${name}" must be a function`);
+  if (when === 'sometimes' && within !== undefined)
+    throw new ScenarioFailure(`the property "${name}": "sometimes" covers the whole run, so remove "within"`);
   return {
     text: name,
-    operator: when === 'always' ? 'always' : 'eventually',
+    operator: when === 'in the end' ? 'eventually' : when,
     within: within === undefined ? undefined : parseWithin(`"within" of the property "${name}"`, within),
     createProbe: (session) => functionProbe(property, session),
   };
@@ -52,7 +54,7 @@ function functionProbe({ holds, found }: LabProperty, { lab, swarm: { world } }:
     const inputs = world.journal.length;
     isRunning = true;
     try {
-      value = Lab.readOnly(lab, () => synchronous(holds(lab)));
+      value = Lab.readOnly(lab, () => requireBoolean(holds(lab)));
     } catch (error) {
       // There may be nothing to inspect yet, such as a service that is created later.
       if (error instanceof ScenarioFailure) return error.message.replace(/^at [\d:.]+: /, '');
@@ -64,13 +66,25 @@ function functionProbe({ holds, found }: LabProperty, { lab, swarm: { world } }:
     if (world.journal.length !== inputs) throw new InvalidCondition(changedSwarm);
     return undefined;
   };
-  return { unavailable: evaluate, holds: () => value, found: () => found?.(lab) ?? 'its condition is false' };
+  return {
+    unavailable: evaluate,
+    holds: () => value,
+    found: () => found?.(lab) ?? `its condition is ${value}`,
+  };
 }
 
-/** A Promise is truthy, so an async condition would always hold. */
-function synchronous(result: unknown): boolean {
+/** A Promise, an empty array and a count are all truthy, so they would hold by accident. */
+function requireBoolean(result: unknown): boolean {
+  if (typeof result === 'boolean') return result;
   const isThenable = typeof result === 'object' && result !== null && 'then' in result;
-  if (!isThenable) return Boolean(result);
+  if (!isThenable) {
+    const type = Array.isArray(result)
+      ? 'an array'
+      : result === null || result === undefined
+        ? result
+        : `a value of type ${typeof result}`;
+    throw new InvalidCondition(`its condition returned ${type}; it must return true or false`);
+  }
   // The failure is reported here; a rejection must not also crash the test runner.
   Promise.resolve(result).catch(() => {});
   throw new InvalidCondition(

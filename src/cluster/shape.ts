@@ -35,6 +35,9 @@ export interface ClusterShape {
 /** The name of the registry's host. */
 export const registryHost = 'registry';
 
+/** The default source machine of requests. */
+export const clientName = 'client';
+
 export const engineVersion = '28.2.2';
 /** The drivers that are built into the engine. */
 const logDrivers = 'awslogs fluentd gcplogs gelf journald json-file local splunk syslog'.split(' ');

@@ -5,7 +5,7 @@ import { formatTime } from '../base/time.ts';
 import { atLeast } from '../docker/command.ts';
 import { bool, string } from '../docker/flag.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { commandProbe, withSampler } from '../session/conditions/in-command.ts';
+import { commandProbe } from '../session/conditions/in-command.ts';
 import { conditionHelp, parseProperty } from '../session/conditions/parse.ts';
 import type { LabCall, LabCommand } from './command.ts';
 
@@ -13,7 +13,7 @@ export const expect: LabCommand = {
   name: 'expect',
   usage: 'CONDITION',
   short: 'Fail unless a condition is true now',
-  long: `It takes no virtual time, except that \`responds\` waits for one request.
+  long: `It takes no virtual time, except that \`responds\` waits for one request through each machine, and \`success\` for its window.
 For other checks use bash: test "$(docker service ls -q | wc -l)" = 3.
 
 ${conditionHelp}`,
@@ -42,16 +42,18 @@ ${conditionHelp}`,
 };
 
 /** @returns a description of the assertion */
-function* assertCondition({ args, flags, session }: LabCall): Fiber<string> {
+function* assertCondition({ args, flags, session, terminal }: LabCall): Fiber<string> {
   const { world } = session.swarm;
   const probe = commandProbe(args, session);
-  const { sampler } = probe;
-  if (sampler !== undefined) {
-    const until = () => sampler.isCurrent();
-    yield* withSampler(probe, session, { until, deadline: Number.POSITIVE_INFINITY });
+  const { measurement } = probe;
+  try {
+    const until = () => measurement?.incomplete() === undefined || terminal.interrupted();
+    if (!until()) yield { until, deadline: Number.POSITIVE_INFINITY };
+  } finally {
+    measurement?.stop();
   }
   const description = flags.text('message') || `${flags.on('not') ? 'not ' : ''}${args.join(' ')}`;
-  const unavailable = probe.unavailable?.();
+  const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
   if (unavailable === undefined && probe.holds() !== flags.on('not')) return description;
   throw new ScenarioFailure(
     `at ${formatTime(world.now)}: expected ${description}, but ${unavailable ?? probe.found()}`,
@@ -61,25 +63,34 @@ function* assertCondition({ args, flags, session }: LabCall): Fiber<string> {
 export const property: LabCommand = {
   name: 'property',
   aliases: ['promise'],
-  usage: "'[always | eventually] CONDITION [within DURATION]'",
+  usage: "'[always | never | eventually | sometimes] CONDITION [within DURATION]'",
   short: 'State a property; the run fails unless it holds',
   long: `An \`always\` property is enforced from the first time it is true. It may then be false for up to DURATION at a time.
+A \`never\` property is enforced at once. Its condition may be true for up to DURATION at a time.
 An \`eventually\` property is evaluated after the last command: all faults are repaired, and it must become true within DURATION and stay true.
+A \`sometimes\` property must be true at least once; in a campaign, in at least one run.
 
 ${conditionHelp}`,
-  arity: atLeast(1),
   flags: [
     {
       name: 'persistent',
       kind: bool,
       usage: 'Keep the property when lab cluster, lab seed or lab load-world replaces the world',
     },
+    {
+      name: 'end',
+      kind: bool,
+      usage: 'Stop monitoring this property, or without one all but `eventually`; waits while one is false',
+    },
   ],
-  run: ({ args, flags, session: { properties } }) => {
+  *run({ args, flags, session: { properties }, terminal }) {
     try {
-      properties.add(parseProperty(...args), flags.on('persistent'));
+      if (flags.on('end'))
+        yield* properties.end(args.length === 0 ? undefined : parseProperty(...args), terminal.interrupted);
+      else properties.add(parseProperty(...args), flags.on('persistent'));
     } catch (error) {
-      if (error instanceof ScenarioFailure) properties.reject(args.join(' '), error.message);
+      if (error instanceof ScenarioFailure && !flags.on('end'))
+        properties.reject(args.join(' '), error.message);
       throw error;
     }
   },

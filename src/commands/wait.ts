@@ -6,7 +6,7 @@ import { atLeast } from '../docker/command.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { second } from '../model/duration.ts';
 import { cachedUntilChange } from '../observe/blockers.ts';
-import { commandProbe, withSampler } from '../session/conditions/in-command.ts';
+import { commandProbe } from '../session/conditions/in-command.ts';
 import { conditionHelp, rejectExtra } from '../session/conditions/parse.ts';
 import { isTrue, whyFalse } from '../session/conditions/probe.ts';
 import type { LabCall, LabCommand } from './command.ts';
@@ -33,7 +33,10 @@ function* waitFor(call: LabCall): Fiber<void> {
   const { session, terminal } = call;
   const { world } = session.swarm;
   // A service's name may start with a digit too.
-  if (/^\d/.test(what) && !/\.running\b| (?:responds|answers|keeps)\b/.test(call.args.join(' '))) {
+  if (
+    /^\d/.test(what) &&
+    !/\.(?:running|success)\b| (?:responds|answers|keeps)\b/.test(call.args.join(' '))
+  ) {
     rejectExtra(rest, 'DURATION');
     const deadline = world.now + duration('a duration is like 10s', what);
     yield { until: terminal.interrupted, deadline };
@@ -62,10 +65,14 @@ function* untilCondition({ args, flags, session, terminal }: LabCall): Fiber<voi
   // Another terminal or a background job may still step in.
   const isAlone = () => terminal.isShared !== true && fibers.size - properties.fiberCount === 1;
   const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
-  yield* withSampler(probe, session, {
-    until: () => isTrue(probe) || terminal.interrupted() || isHopeless(),
-    deadline: swarm.world.now + duration('--timeout', timeout),
-  });
+  try {
+    yield {
+      until: () => isTrue(probe) || terminal.interrupted() || isHopeless(),
+      deadline: swarm.world.now + duration('--timeout', timeout),
+    };
+  } finally {
+    probe.measurement?.stop();
+  }
   if (isTrue(probe) || terminal.interrupted()) return;
   const reason = impossible() ?? stuck() ?? whyFalse(probe);
   throw new WaitFailure(lab.time, `"${args.join(' ')}"`, isHopeless() ? undefined : timeout, reason);

@@ -2,7 +2,7 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, isRecord, list, mapOf, number, oneOf, options, parsed, text } from '../base/validate.ts';
-import { type ClusterShape, type MachineShape, registryHost } from '../cluster/shape.ts';
+import { type ClusterShape, clientName, type MachineShape, registryHost } from '../cluster/shape.ts';
 import { parseGenericResources } from '../model/generic-resources.ts';
 import { makeLabels } from '../model/labels.ts';
 import { sizeLimits } from '../model/limits.ts';
@@ -102,9 +102,6 @@ const check = options<ClusterRequest>({
 function apiObject(what: string, value: unknown): void {
   if (!isRecord(value)) throw new ScenarioFailure(`${what} must be an object of the Engine API`);
 }
-
-/** The default source machine of requests. */
-export const clientName = 'client';
 
 /** @throws ScenarioFailure for an invalid cluster */
 export function clusterShape(request: ClusterRequest): ClusterShape {

@@ -4,10 +4,10 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, duration, number, options, type Shape, text, time } from '../base/validate.ts';
 import type { RequestOutcome, RequestsNote, Target } from '../cluster/requests.ts';
+import { clientName } from '../cluster/shape.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { containersOn } from '../observe/views.ts';
-import { clientName } from './cluster.ts';
 import type { LabListener } from './listener.ts';
 
 export interface RequestOptions {
@@ -355,7 +355,7 @@ function replyOf(
 }
 
 /** What `curl --fail` 7.88 prints to standard error. */
-function errorText(ending: RequestOutcome, to: string, milliseconds: number): string {
+export function errorText(ending: RequestOutcome, to: string, milliseconds: number): string {
   const [host = '', port = String(defaultPort)] = to.replace(/\/.*$/, '').split(':');
   switch (ending.kind) {
     case 'response':

@@ -1,7 +1,8 @@
 // Describes a condition of a step's goal in the learner's language, because a beginner cannot read it as bash.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import type { Comparison, Condition } from '../session/conditions/condition.ts';
+import type { Comparison } from '../session/conditions/comparison.ts';
+import { allRequests, type Condition } from '../session/conditions/condition.ts';
 import { parseCondition } from '../session/conditions/parse.ts';
 import type { Inline, Language } from './lesson.ts';
 
@@ -74,6 +75,14 @@ function ofCondition(condition: Condition): Sentences {
         en: text`${condition.service} responds to requests.`,
         zh: text`${condition.service} 能响应请求。`,
       };
+    case 'success': {
+      const { en, zh } = comparisons[condition.comparison];
+      const percent = (condition.share * 100) / allRequests;
+      return {
+        en: text`${condition.service} responds to ${en}${percent}% of its requests.`,
+        zh: text`${condition.service} 能响应${zh} ${percent}% 的请求。`,
+      };
+    }
     case 'keeps its data':
       return {
         en: text`${condition.service} keeps its data.`,

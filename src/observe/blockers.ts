@@ -1,6 +1,7 @@
 // Diagnostics for waits: why a condition cannot become true without another command or fault, and what was
 // missing at a timeout. Each function returns a reason, or undefined if it finds none.
 
+import { managersPort } from '../cluster/ports.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Service, Task } from '../model/objects.ts';
 import { isTerminal, type NodeState, taskStateName, type UpdateState } from '../model/state.ts';
@@ -25,6 +26,19 @@ export function isAbleToVote(swarm: Swarm, host: string): boolean {
   return (
     !swarm.world.isPaused(host) && (swarm.managerOf(host) ?? swarm.memoryOf(host)?.joining) !== undefined
   );
+}
+
+/** Whether a machine can connect to the manager on another. */
+export function reachesManager({ world }: Swarm, from: string, to: string): boolean {
+  return from === to || (!world.isCut(from, to) && !world.isClosed(to, managersPort, from));
+}
+
+/** How many members of a manager's Raft group, itself included, run and can exchange messages with it. */
+export function countReachedMembers(swarm: Swarm, host: string): number {
+  return [...(swarm.managerOf(host)?.members.values() ?? [])].filter(
+    ({ host: peer }) =>
+      isAbleToVote(swarm, peer) && reachesManager(swarm, host, peer) && reachesManager(swarm, peer, host),
+  ).length;
 }
 
 /** Why no leader can be elected: too few managers are running. */

@@ -1,6 +1,9 @@
-// Whether containers run at this moment, which the managers learn only from later reports.
+// Which containers run at this moment, which the managers learn only from later reports.
 
+import type { Container } from '../agent/container.ts';
+import type { Swarm } from '../cluster/swarm.ts';
 import type { SwarmWorld } from '../cluster/types.ts';
+import type { Task } from '../model/objects.ts';
 
 /** Whether a task's container runs on a machine. On a frozen machine nothing runs. */
 export function runsOn(world: SwarmWorld, host: string, taskId: string): boolean {
@@ -20,4 +23,103 @@ export function countRunningTasks(world: SwarmWorld): number {
     }
   }
   return count;
+}
+
+/** The running container of a task. */
+export interface RunningContainer {
+  readonly task: Task;
+  readonly machine: string;
+  readonly container: Container;
+  /** It is not paused, and its health check, if it has one, says `healthy`. */
+  readonly isHealthy: boolean;
+}
+
+interface ServiceContainers {
+  readonly members: Set<RunningContainer>;
+  healthy: number;
+  /** The members in the order of their machines; undefined after a change. */
+  list: readonly RunningContainer[] | undefined;
+}
+
+const trackers = new WeakMap<Swarm, ContainerTracker>();
+
+/**
+ * The running containers of all services. It is read after every event, so it rescans only the machines that
+ * have handled an event since the last read. Do not read it while an event is being handled.
+ */
+export class ContainerTracker {
+  readonly #swarm: Swarm;
+  readonly #byMachine = new Map<string, readonly RunningContainer[]>();
+  readonly #byService = new Map<string, ServiceContainers>();
+  readonly #staleMachines = new Set<string>();
+  /** The number of faults at the last full scan. A fault may affect any machine. */
+  #struck = -1;
+
+  /** A swarm has one tracker, because a watcher stays for the life of its world. */
+  static of(swarm: Swarm): ContainerTracker {
+    const tracker = trackers.get(swarm) ?? new ContainerTracker(swarm);
+    trackers.set(swarm, tracker);
+    return tracker;
+  }
+
+  private constructor(swarm: Swarm) {
+    this.#swarm = swarm;
+    swarm.watch({ event: ({ to }) => this.#staleMachines.add(to) });
+  }
+
+  /** The containers of a service, by its name. The array stays the same until one of them changes. */
+  list(service: string): readonly RunningContainer[] {
+    this.#refresh();
+    const containers = this.#containersOf(service);
+    containers.list ??= [...this.#byMachine.values()].flat().filter((each) => containers.members.has(each));
+    return containers.list;
+  }
+
+  count(service: string): { readonly healthy: number; readonly total: number } {
+    this.#refresh();
+    const { members, healthy } = this.#containersOf(service);
+    return { healthy, total: members.size };
+  }
+
+  #containersOf(service: string): ServiceContainers {
+    const known = this.#byService.get(service);
+    if (known !== undefined) return known;
+    const created: ServiceContainers = { members: new Set(), healthy: 0, list: [] };
+    this.#byService.set(service, created);
+    return created;
+  }
+
+  #refresh(): void {
+    const { world, machines } = this.#swarm;
+    if (world.struck !== this.#struck) for (const { name } of machines) this.#scan(name);
+    else for (const host of this.#staleMachines) if (this.#byMachine.has(host)) this.#scan(host);
+    this.#struck = world.struck;
+    if (this.#staleMachines.size > 0) this.#staleMachines.clear();
+  }
+
+  #scan(machine: string): void {
+    const before = this.#byMachine.get(machine) ?? [];
+    const agent = this.#swarm.world.isPaused(machine) ? undefined : this.#swarm.memoryOf(machine)?.agent;
+    const after: RunningContainer[] = [];
+    for (const container of agent?.containers.values() ?? []) {
+      const task = container.phase === 'running' ? agent?.tasks.get(container.taskId)?.task : undefined;
+      if (task === undefined) continue;
+      const { status } = container.health;
+      const isHealthy = container.paused === undefined && (status === 'none' || status === 'healthy');
+      const known = before[after.length];
+      const isSame = known?.container === container && known.isHealthy === isHealthy;
+      after.push(isSame ? known : { task, machine, container, isHealthy });
+    }
+    this.#byMachine.set(machine, after);
+    for (const [i, each] of before.entries()) if (after[i] !== each) this.#update(each, -1);
+    for (const [i, each] of after.entries()) if (before[i] !== each) this.#update(each, 1);
+  }
+
+  #update(running: RunningContainer, change: 1 | -1): void {
+    const containers = this.#containersOf(running.task.serviceAnnotations.name);
+    if (change > 0) containers.members.add(running);
+    else containers.members.delete(running);
+    if (running.isHealthy) containers.healthy += change;
+    containers.list = undefined;
+  }
 }

@@ -2,7 +2,7 @@
 
 import type { SimEvent, WorldTypes } from './event.ts';
 
-/** An observer of a run. Nothing that it does may affect the world. */
+/** An observer of a run. It may affect the world only with `inject`, which the journal records. */
 export interface Watcher<T extends WorldTypes> {
   /** Before an event is handled. */
   event?(event: SimEvent<T>): void;

@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
+import { ContainerTracker } from '../observe/running.ts';
 import {
   imageAssumptions,
   labelAssumptions,
@@ -9,7 +10,6 @@ import {
   variableAssumptions,
 } from './assumptions.ts';
 import { generateSetup, setupInSwarm } from './cluster/cluster.ts';
-import { runningTasks } from './containers.ts';
 import { deploy } from './deploy.ts';
 import { factsOf } from './judge/facts.ts';
 import { judge } from './judge/judge.ts';
@@ -139,9 +139,9 @@ async function afterReboots(topology: Topology, base: TrialBase): Promise<readon
   );
   if (spread.length === 0) return [];
   const { session } = await runTrial(rebooted(topology), base);
-  const running = runningTasks(session.swarm);
-  const together = spread.flatMap(({ id }) => {
-    const hosts = (running.get(id) ?? []).map(({ machine }) => machine);
+  const running = ContainerTracker.of(session.swarm);
+  const together = spread.flatMap(({ fullName }) => {
+    const hosts = running.list(fullName).map(({ machine }) => machine);
     return new Set(hosts).size === 1 ? hosts.slice(0, 1) : [];
   });
   const results: TrialResult[] = [];

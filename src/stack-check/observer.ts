@@ -4,8 +4,8 @@ import type { Swarm } from '../cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../engine/fiber.ts';
 import { second } from '../model/duration.ts';
 import { ConvergenceCache, isConverged } from '../observe/converged.ts';
+import { Quiescence } from '../observe/quiescence.ts';
 import { requestInterval } from './clients.ts';
-import { runningTasks } from './containers.ts';
 import { type ServiceObservation, ServiceObserver } from './service-observer.ts';
 import type { StackService } from './services.ts';
 
@@ -27,20 +27,19 @@ export class Observer {
   #leaderless = 0;
   /** Since when there has been a leader, and every service has been healthy. */
   #settledSince: number | undefined;
-  /** The latest store version, and when it was first seen. */
-  #changed = { version: -1, at: 0 };
+  readonly #quiescence: Quiescence;
+  /** Whether nothing more would change by itself at the latest sample. */
+  hasStalled = false;
   /** The services that were not healthy at the latest sample. */
   unhealthy: readonly StackService[] = [];
 
   /** @param spared machines that the trial does not affect */
   constructor(swarm: Swarm, services: readonly StackService[], spared: readonly string[]) {
-    const running = runningTasks(swarm);
     this.#swarm = swarm;
     this.#spared = spared;
+    this.#quiescence = new Quiescence(swarm);
     this.#began = swarm.world.now;
-    this.#observers = services.map(
-      (service) => new ServiceObserver(swarm, service, services, running.get(service.id) ?? []),
-    );
+    this.#observers = services.map((service) => new ServiceObserver(swarm, service, services));
   }
 
   /** Takes a sample every `requestInterval`, until it is cancelled. */
@@ -55,7 +54,6 @@ export class Observer {
   #sample(): void {
     const swarm = this.#swarm;
     const { world } = swarm;
-    const sample = { running: runningTasks(swarm), spared: this.#spared };
     const state = swarm.leader() === undefined ? undefined : swarm.state();
     if (state === undefined) this.#leaderless += requestInterval;
     const converged = this.#observers.map(({ service: { id } }) => {
@@ -64,12 +62,12 @@ export class Observer {
         state !== undefined && service !== undefined && isConverged(world, state, service, this.#convergence)
       );
     });
-    for (const [i, observer] of this.#observers.entries()) observer.sample(sample, converged[i] === true);
+    for (const [i, observer] of this.#observers.entries())
+      observer.sample(this.#spared, converged[i] === true);
     this.unhealthy = this.#observers.filter(({ isHealthy }) => !isHealthy).map(({ service }) => service);
     if (state !== undefined && this.unhealthy.length === 0) this.#settledSince ??= world.now;
     else this.#settledSince = undefined;
-    const version = Math.max(0, ...swarm.managers().map(([, { store }]) => store.version));
-    if (version !== this.#changed.version) this.#changed = { version, at: world.now };
+    this.hasStalled = this.#quiescence.isReached();
   }
 
   /** Records what is still missing at the end of a step, before the next step can repair it. */
@@ -82,11 +80,6 @@ export class Observer {
   /** For how long the swarm has been settled, in microseconds. */
   get settledFor(): number {
     return this.#settledSince === undefined ? 0 : this.#swarm.world.now - this.#settledSince;
-  }
-
-  /** For how long the store has not changed, in microseconds. */
-  get unchangedFor(): number {
-    return this.#swarm.world.now - this.#changed.at;
   }
 
   /** Whether every update has ended, successfully or not. */

@@ -34,8 +34,6 @@ const maxUpdateTime = 1800 * second;
 export const settleTime = 2 * second;
 /** How long a bad image is observed after its update has ended. */
 const badImageTime = 15 * second;
-/** The time that managers need to notice a lost machine, plus a margin. */
-const detectionTime = 30 * second;
 
 /**
  * Each step ends when the swarm has settled or stalled, or after a timeout.
@@ -67,7 +65,7 @@ export async function runTrial(
     if (group === 'bad image' && observer.areUpdatesOver) updatesOverAt ??= world.now;
     isStepOver =
       observer.settledFor >= settleTime ||
-      hasStalled(observer) ||
+      observer.hasStalled ||
       (updatesOverAt !== undefined && world.now - updatesOverAt > badImageTime);
   };
   session.fibers.start(observer.run(onSample));
@@ -87,13 +85,6 @@ export async function runTrial(
   const { observed } = observer;
   session.properties.finish();
   return { result: { trial, observed, plan, failures: session.properties.failures }, session };
-}
-
-/** Whether nothing has changed for longer than any unhealthy service can need for its next step. */
-export function hasStalled({ unchangedFor, unhealthy }: Observer): boolean {
-  return (
-    unchangedFor > detectionTime && unchangedFor > detectionTime + Math.max(0, ...unhealthy.map(longestWait))
-  );
 }
 
 function startupTime({ profile }: StackService): number {
@@ -121,14 +112,4 @@ function updateTime(service: StackService): number {
   const { parallelism = 1, delay = 0 } = service.spec.update ?? {};
   const batches = parallelism === 0 ? 1 : Math.ceil(service.replicas / parallelism);
   return batches * (stopTime(service) + readyTime(service) + delay) + monitorTime(service);
-}
-
-function longestWait(service: StackService): number {
-  const { task, update } = service.spec;
-  return Math.max(
-    (update?.delay ?? 0) + monitorTime(service),
-    task.restart?.delay ?? 0,
-    stopTime(service),
-    readyTime(service),
-  );
 }

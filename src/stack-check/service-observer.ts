@@ -3,10 +3,10 @@
 import type { Swarm } from '../cluster/swarm.ts';
 import { second } from '../model/duration.ts';
 import { TaskState, type UpdateState } from '../model/state.ts';
+import { ContainerTracker, type RunningContainer } from '../observe/running.ts';
 import { majority } from '../raft/quorum.ts';
 import type { Reader } from '../store/reader.ts';
-import { Clients, requestInterval, type Sample } from './clients.ts';
-import type { RunningTask } from './containers.ts';
+import { Clients, requestInterval } from './clients.ts';
 import { shareNetwork } from './dependencies.ts';
 import type { RequestStats } from './result.ts';
 import {
@@ -71,10 +71,10 @@ export class ServiceObserver {
   readonly #clients: Clients | undefined;
   readonly #began: number;
   /** The tasks at the start, whose machines have the data. */
-  readonly #initial: readonly RunningTask[];
+  readonly #initial: readonly RunningContainer[];
   readonly #localData: readonly Storage[];
   readonly #exclusive: readonly Storage[];
-  #ready: readonly RunningTask[] = [];
+  #ready: readonly RunningContainer[] = [];
   #isStable = true;
   #backAt: number;
   #downtime = 0;
@@ -85,12 +85,8 @@ export class ServiceObserver {
   #shortfall: Shortfall | undefined;
 
   /** @param all the observed services of the stack */
-  constructor(
-    swarm: Swarm,
-    service: StackService,
-    all: readonly StackService[],
-    initial: readonly RunningTask[],
-  ) {
+  constructor(swarm: Swarm, service: StackService, all: readonly StackService[]) {
+    const initial = ContainerTracker.of(swarm).list(service.fullName);
     const { probe, spec, storage } = service;
     // A container on the host network cannot resolve the names of services.
     const isNeighbour = (other: StackService): boolean =>
@@ -112,37 +108,37 @@ export class ServiceObserver {
   }
 
   /** @param isConverged whether the managers run the desired tasks, with no update in progress */
-  sample(sample: Sample, isConverged: boolean): void {
-    const { id, role, replicas } = this.service;
-    const running = sample.running.get(id) ?? [];
-    this.#ready = running.filter(({ isReady }) => isReady);
+  sample(spared: readonly string[], isConverged: boolean): void {
+    const { fullName, role, replicas } = this.service;
+    const running = ContainerTracker.of(this.#swarm).list(fullName);
+    this.#ready = running.filter((each) => isReady(each, this.#swarm.world.now));
     const isStable = isConverged && running.length > 0 && this.#ready.length === running.length;
     if (isStable && !this.#isStable) this.#backAt = this.#swarm.world.now;
     this.#isStable = isStable;
-    this.#clients?.send(sample, isStable);
+    this.#clients?.send(spared, isStable);
     const needed = role === 'quorum member' && replicas > 2 ? majority(replicas) : 1;
     if (this.#ready.length < needed) this.#downtime += requestInterval;
-    this.#wasReplaced ||= running.some(({ taskId }) => !this.#initial.some((task) => task.taskId === taskId));
+    this.#wasReplaced ||= running.some(({ task }) => !this.#initial.some((old) => old.task.id === task.id));
     for (const volume of this.#localData) this.#checkData(volume, running);
     for (const storage of this.#exclusive) this.#checkOverlap(storage, running);
   }
 
-  #checkData(volume: Storage, running: readonly RunningTask[]): void {
+  #checkData(volume: Storage, running: readonly RunningContainer[]): void {
     const moved = running.filter((task) => !this.#initial.some((old) => seeSameFiles(volume, old, task)));
     const [first] = moved;
     if (first === undefined || moved.length <= (this.#lostData?.replicas ?? 0)) return;
-    const from = this.#initial.find(({ slot }) => slot === first.slot)?.machine ?? 'its machine';
+    const from = this.#initial.find(({ task }) => task.slot === first.task.slot)?.machine ?? 'its machine';
     this.#lostData = { volume, from, to: first.machine, replicas: moved.length };
   }
 
-  #checkOverlap(storage: Storage, running: readonly RunningTask[]): void {
+  #checkOverlap(storage: Storage, running: readonly RunningContainer[]): void {
     if (this.#overlap !== undefined && this.#overlap.storage !== storage) return;
     const writers = running.filter((task) =>
       running.some((other) => other !== task && seeSameFiles(storage, task, other)),
     );
     if (writers.length === 0) return;
     const isGlobal = this.service.spec.mode.kind === 'global';
-    const replicas = new Set(writers.map(({ slot, machine }) => (isGlobal ? machine : slot)));
+    const replicas = new Set(writers.map(({ task, machine }) => (isGlobal ? machine : task.slot)));
     const machines = [...new Set(writers.map(({ machine }) => machine))];
     const isReplacement = replicas.size === 1;
     // A machine that is reactivated right after a drain may still be stopping its global task.
@@ -179,7 +175,7 @@ export class ServiceObserver {
       requests: this.#clients?.measured,
       downtime: this.#downtime / second,
       backAfter: this.#isStable ? (this.#backAt - this.#began) / second : undefined,
-      readyImages: this.#ready.map(({ image }) => image),
+      readyImages: this.#ready.map(({ task }) => task.spec.container.image),
       wasReplaced: this.#wasReplaced,
       lostData: this.#lostData,
       overlap: this.#overlap,
@@ -190,8 +186,13 @@ export class ServiceObserver {
   }
 }
 
+/** Whether its program has finished starting. One that is about to crash at startup never has. */
+function isReady({ container: { lacks, startedAt, behaviour } }: RunningContainer, now: number): boolean {
+  return lacks === undefined && now - startedAt >= (behaviour.serves?.after ?? 0);
+}
+
 /** A source with a template, such as `data-{{.Task.Slot}}`, names other files for each slot or machine. */
-function seeSameFiles({ source, scope }: Storage, one: RunningTask, other: RunningTask): boolean {
-  if (source.includes('.Task.') && one.slot !== other.slot) return false;
+function seeSameFiles({ source, scope }: Storage, one: RunningContainer, other: RunningContainer): boolean {
+  if (source.includes('.Task.') && one.task.slot !== other.task.slot) return false;
   return one.machine === other.machine || (scope === 'shared' && !source.includes('.Node.'));
 }

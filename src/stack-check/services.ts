@@ -6,8 +6,8 @@ import { mappingAt, stringsAt } from '../docker/compose/read.ts';
 import type { Service } from '../model/objects.ts';
 import type { PortConfig, ServiceSpec } from '../model/spec.ts';
 import { desiredTaskCount } from '../observe/converged.ts';
+import { ContainerTracker } from '../observe/running.ts';
 import type { Reader } from '../store/reader.ts';
-import { runningTasks } from './containers.ts';
 import { type Dependency, dependencyFinder } from './dependencies.ts';
 import { type ImageProfile, profileOf, settingsOfImage } from './images.ts';
 import { clusterIdentity, type InferredRole, inferRole, serviceProfile, withoutServer } from './roles.ts';
@@ -50,7 +50,7 @@ export type Probe =
 export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack): readonly StackService[] {
   const state = swarm.state();
   if (state === undefined) return [];
-  const running = runningTasks(swarm);
+  const running = ContainerTracker.of(swarm);
   const described = deployedServices(state, stack).map(({ name, service }) => {
     const { id, spec, endpoint } = service;
     const { container } = spec.task;
@@ -80,7 +80,7 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
         };
         return storageOf(mount, origin, profile, settings.storage) ?? [];
       }),
-      hosts: (running.get(id) ?? []).map(({ machine }) => machine),
+      hosts: running.list(spec.name).map(({ machine }) => machine),
     };
   });
   const dependenciesOf = dependencyFinder(described);

@@ -6,7 +6,7 @@ import { TaskState } from '../model/state.ts';
 import type { Session } from '../session/session.ts';
 import type { Terminals } from '../shell/terminals.ts';
 import { Observer } from './observer.ts';
-import { hasStalled, settleTime, type TrialResult } from './run-trial.ts';
+import { settleTime, type TrialResult } from './run-trial.ts';
 import { isLongRunning, type StackService } from './services.ts';
 import { isIngressFull, taskError } from './task-error.ts';
 import { deployTrial } from './trials.ts';
@@ -47,7 +47,7 @@ export async function settle(
     observer.run(() => {
       const { unhealthy, settledFor } = observer;
       const isHopeless = unhealthy.length > 0 && unhealthy.every(isLooping);
-      isOver = !terminals.isBusy && (settledFor >= settleTime || hasStalled(observer) || isHopeless);
+      isOver = !terminals.isBusy && (settledFor >= settleTime || observer.hasStalled || isHopeless);
     }),
   );
   await terminals.advance(swarm.world.now + startupTimeout, () => !isOver);

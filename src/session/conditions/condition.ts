@@ -1,8 +1,10 @@
 // The condition language as data. `lab wait`, `lab expect` and properties all use it (docs/properties.md).
 
 import type { NodeState, UpdateState } from '../../model/state.ts';
+import type { Comparison } from './comparison.ts';
 
-export type Comparison = '>=' | '<=' | '>' | '<' | '=';
+/** 100%, in the millionths in which a share of requests is given. */
+export const allRequests = 1_000_000;
 
 /** A statement about a swarm that is true or false at each moment. */
 export type Condition =
@@ -14,6 +16,15 @@ export type Condition =
       readonly count: number;
     }
   | { readonly kind: 'responds'; readonly service: string }
+  | {
+      readonly kind: 'success';
+      readonly service: string;
+      readonly comparison: Comparison;
+      /** Millionths. */
+      readonly share: number;
+      /** Microseconds. */
+      readonly window: number;
+    }
   | { readonly kind: 'keeps its data'; readonly service: string }
   | { readonly kind: 'has quorum' }
   | { readonly kind: 'converged'; readonly service?: string }
@@ -31,7 +42,7 @@ export type Condition =
 export type ConditionOf<K extends Condition['kind']> = Extract<Condition, { readonly kind: K }>;
 
 /** When a property's condition must be true. */
-export type Operator = 'always' | 'eventually';
+export type Operator = 'always' | 'never' | 'eventually' | 'sometimes';
 
 /** A condition with a temporal operator, such as `always web.running >= 1 within 30s`. */
 export interface Property {

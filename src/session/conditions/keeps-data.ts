@@ -2,41 +2,48 @@
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import { volumeEntries } from '../../cluster/volume-files.ts';
-import type { Fiber } from '../../engine/fiber.ts';
 import type { Task } from '../../model/objects.ts';
 import type { Mount } from '../../model/spec.ts';
+import { taskName } from '../../model/task-name.ts';
 import { backingOf, type VolumeBacking } from '../../model/volume-options.ts';
+import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
 import type { Probe } from './probe.ts';
 import { serviceProbe } from './recorded.ts';
-import { type RunningContainer, RunningContainers } from './running-containers.ts';
 
 /** For a property: the first container of each slot writes a marker to its volumes, and every later one must find it. */
 export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
-  const containers = RunningContainers.of(swarm, service);
-  const markers = new Set<string>();
+  const { world } = swarm;
+  const tracker = ContainerTracker.of(swarm);
+  /** When each marker was written. */
+  const markers = new Map<string, number>();
+  let checked: readonly RunningContainer[] = [];
   let loss: string | undefined;
-  const check = (container: RunningContainer, { source, target }: Mount): void => {
-    const key = `promised/${container.task}:${target}`;
-    const isPresent = volumeEntries(swarm.world, container.machine, source)?.has(key) === true;
-    if (!isPresent && markers.has(key)) loss ??= lossText(container, target);
-    else if (!isPresent)
-      swarm.postCommand(container.machine, { kind: 'node.write', volume: source, key, value: 'kept' });
-    markers.add(key);
+  const check = (running: RunningContainer, { source, target }: Mount): void => {
+    const { task, machine } = running;
+    const key = `promised/${taskName(task, machine)}:${target}`;
+    if (volumeEntries(world, machine, source)?.has(key) === true) markers.set(key, 0);
+    else if (!markers.has(key)) {
+      const body = { kind: 'node.write', volume: source, key, value: 'kept' } as const;
+      world.inject({ kind: 'command', host: machine, body });
+      markers.set(key, world.now);
+    } else if (markers.get(key) !== world.now) loss ??= lossText(running, target);
   };
-  function* run(onSample: () => void): Fiber<void> {
-    for (;;) {
+  const holds = (): boolean => {
+    if (tracker.list(service) !== checked) {
+      checked = tracker.list(service);
       loss = undefined;
-      for (const container of containers.list)
-        for (const mount of localVolumes(container)) check(container, mount);
-      onSample();
-      const { changes } = containers;
-      yield { until: () => containers.changes !== changes, deadline: Number.POSITIVE_INFINITY };
+      for (const running of checked) for (const mount of localVolumes(running)) check(running, mount);
     }
-  }
+    return markers.size > 0 && loss === undefined;
+  };
+  // An `eventually` property is evaluated only at the end, and needs its markers from the start.
+  swarm.watch({ handled: holds });
+  holds();
   return {
-    holds: () => markers.size > 0 && loss === undefined,
-    found: () => loss ?? `no container of ${service} with a local volume has run`,
-    sampler: { run, isCurrent: () => true },
+    unavailable: () =>
+      holds() || loss ? undefined : `no container of ${service} with a local volume has run`,
+    holds,
+    found: () => loss ?? `${service} has its data`,
   };
 }
 
@@ -45,7 +52,7 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
  * history used the same named volume on the same node, or the same export of a file server.
  */
 export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
-  const containers = RunningContainers.of(swarm, service);
+  const tracker = ContainerTracker.of(swarm);
   /** A volume keeps its first options, so the machine's volume counts before the task's mount. */
   const backingFor = ({ nodeId }: Task, mount: Mount): VolumeBacking => {
     const memories = swarm.machines.map(({ name }) => swarm.memoryOf(name));
@@ -61,9 +68,9 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
     return before?.kind === 'share' && before.url === backing.url;
   };
   const findLoss = (): string | undefined => {
-    for (const container of containers.list) {
+    for (const container of tracker.list(service)) {
       const state = swarm.state();
-      const task = state?.get('task', container.taskId);
+      const task = state?.get('task', container.task.id);
       if (state === undefined || task === undefined) continue;
       const earlier = state.tasksOfService(task.serviceId).filter((other) => isPredecessor(other, task));
       const lost = localVolumes(container).find((mount) =>
@@ -77,7 +84,7 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
     holds: () => findLoss() === undefined,
     found: () => findLoss() ?? `${service} has its data`,
   });
-  const hasVolume = () => containers.list.some((container) => localVolumes(container).length > 0);
+  const hasVolume = () => tracker.list(service).some((container) => localVolumes(container).length > 0);
   return {
     ...probe,
     unavailable: () =>
@@ -98,10 +105,10 @@ function usesVolume({ spec }: Task, { source, target }: Mount): boolean {
   return mount?.source === source || isTemplate;
 }
 
-function localVolumes({ mounts }: RunningContainer): readonly Mount[] {
+function localVolumes({ container: { mounts } }: RunningContainer): readonly Mount[] {
   return mounts.filter(({ type, driver }) => type === 'volume' && (driver === '' || driver === 'local'));
 }
 
 function lossText({ task, machine }: RunningContainer, target: string): string {
-  return `${task} on ${machine} does not have the data that was written to ${target}`;
+  return `${taskName(task, machine)} on ${machine} does not have the data that was written to ${target}`;
 }

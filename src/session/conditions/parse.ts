@@ -2,13 +2,18 @@
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import { duration, isNonNegativeInteger, nearestWord } from '../../base/validate.ts';
+import { hour, second } from '../../model/duration.ts';
 import { nodeStates, updateStates } from '../../observe/views.ts';
-import type { Comparison, Condition, Property } from './condition.ts';
+import type { Comparison } from './comparison.ts';
+import { allRequests, type Condition, type Operator, type Property } from './condition.ts';
 
 /** The syntax of conditions, for `--help`. */
 export const conditionHelp = `Conditions:
-  SERVICE.running >= N     N containers run; also <=, >, < and =
+  SERVICE.running >= N     N containers run and are healthy; also <=, >, < and =
   SERVICE responds         a client outside the swarm gets a response
+  SERVICE.success >= P% over DURATION
+                           that share of the client's requests succeeded
+  SERVICE.success = 100%   no request is lost
   SERVICE keeps its data   each task finds what its predecessor wrote
   has quorum               a leader reaches a majority of the managers
   converged [SERVICE]      all tasks run and no update is in progress
@@ -31,6 +36,14 @@ const phrases: ReadonlyMap<string, Condition> = new Map<string, Condition>([
   ['all back', { kind: 'all converged' }],
   ['all settled', { kind: 'all settled' }],
   ['all at rest', { kind: 'all settled' }],
+]);
+
+const operators: ReadonlyMap<string, Operator> = new Map<string, Operator>([
+  ['always', 'always'],
+  ['never', 'never'],
+  ['eventually', 'eventually'],
+  ['in the end', 'eventually'],
+  ['sometimes', 'sometimes'],
 ]);
 
 const comparisons: ReadonlyMap<string, Comparison> = new Map<string, Comparison>([
@@ -127,7 +140,7 @@ export function parseCondition(args: readonly string[]): Condition {
 }
 
 /**
- * Parses `[always | eventually] CONDITION [within DURATION]`.
+ * Parses `[always | never | eventually | sometimes] CONDITION [within DURATION]`.
  *
  * @throws ScenarioFailure if it is malformed
  */
@@ -135,6 +148,10 @@ export function parseProperty(...args: readonly string[]): Property {
   const text = joinArguments(args);
   const { operator, rest, within } = splitProperty(text);
   const condition = parseWords(rest.split(/\s+/));
+  if (operator === 'sometimes' && within !== undefined)
+    throw new ScenarioFailure(
+      `${JSON.stringify(text)}: "sometimes" covers the whole run, so remove "within"`,
+    );
   const isAboutTheEnd = condition.kind === 'all converged' || condition.kind === 'all settled';
   return {
     text,
@@ -176,9 +193,13 @@ interface PropertyParts {
 }
 
 function splitProperty(text: string): PropertyParts {
-  const [, always, eventually, rest = '', within] =
-    /^(?:(?:(always)|(eventually|in the end))[\s,:]+)?(.*?)(?:\s+within\s+(\S+))?$/is.exec(text) ?? [];
-  return { operator: always ? 'always' : eventually ? 'eventually' : undefined, rest, within };
+  const [, word = '', rest = '', within] =
+    /^(?:(always|never|eventually|in the end|sometimes)[\s,:]+)?(.*?)(?:\s+within\s+(\S+))?$/is.exec(text) ??
+    [];
+  // `never responds` is about a service named never.
+  if (/^(?:responds|answers|keeps its data)$/.test(rest))
+    return { operator: undefined, rest: `${word} ${rest}`.trim(), within };
+  return { operator: operators.get(word.toLowerCase()), rest, within };
 }
 
 function parseWords(words: readonly string[]): Condition {
@@ -192,7 +213,7 @@ function parseWords(words: readonly string[]): Condition {
       return { kind: 'responds', service: first };
     if (predicate === 'keeps its data') return { kind: 'keeps its data', service: first };
   }
-  const condition = phrases.get(text) ?? parseRunning(text) ?? parseForm(first, args);
+  const condition = phrases.get(text) ?? parseQuantity(text) ?? parseForm(first, args);
   if (condition !== undefined) return condition;
   const meant = nearestWord(text, [
     ...phrases.keys(),
@@ -205,17 +226,41 @@ function parseWords(words: readonly string[]): Condition {
 
 const examples = '"web.running >= 2", "web responds" or "converged web" (`lab expect --help` lists all)';
 
-function parseRunning(text: string): Condition | undefined {
-  const [, service, sign = '', count = ''] = /^([\w.-]+)\.running\b ?([^\w\s-]*) ?(.*)$/.exec(text) ?? [];
+/** `SERVICE.running` or `SERVICE.success`, with a comparison. */
+function parseQuantity(text: string): Condition | undefined {
+  const [, service, quantity, sign = '', value = ''] =
+    /^([\w.-]+)\.(running|success)\b ?([^\w\s-]*) ?(.*)$/.exec(text) ?? [];
   if (service === undefined) return undefined;
-  const usage = 'SERVICE.running >= COUNT';
+  const usage =
+    quantity === 'running' ? 'SERVICE.running >= COUNT' : 'SERVICE.success >= PERCENT% over DURATION';
   // Unquoted, the shell takes `>` and `<` for redirections.
   if (sign === '')
     throw new ScenarioFailure(`${usage}: the comparison is missing; put the condition in quotes`);
   const comparison = comparisons.get(sign);
   if (comparison === undefined)
     throw new ScenarioFailure(`${usage}: a comparison is >=, <=, >, < or =, not ${JSON.stringify(sign)}`);
-  return { kind: 'running', service, comparison, count: parseCount(count, usage) };
+  if (quantity === 'running')
+    return { kind: 'running', service, comparison, count: parseCount(value, usage) };
+  const [, percent = '', over] = /^(.*?)(?: over (.*))?$/.exec(value) ?? [];
+  const share = parseShare(percent, usage);
+  if (over === undefined && share !== allRequests)
+    throw new ScenarioFailure(`${usage}: the window is missing; add one such as "over 5m"`);
+  const window = over === undefined ? second : duration(usage, over);
+  if (window < second || window > maxWindow)
+    throw new ScenarioFailure(`${usage}: a window is from 1s to 24h, not ${JSON.stringify(over)}`);
+  return { kind: 'success', service, comparison, share, window };
+}
+
+const maxWindow = 24 * hour;
+
+/** @returns millionths */
+function parseShare(word: string, usage: string): number {
+  const [, percent] = /^(\d+(?:\.\d{1,4})?) ?%$/.exec(word) ?? [];
+  if (percent !== undefined && Number(percent) <= 100)
+    return Math.round((Number(percent) * allRequests) / 100);
+  throw new ScenarioFailure(
+    `${usage}: a share is from 0% to 100%, such as 99.5%, not ${JSON.stringify(word)}`,
+  );
 }
 
 function parseForm(keyword: string, args: readonly string[]): Condition | undefined {

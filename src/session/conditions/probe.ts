@@ -1,9 +1,12 @@
 // A probe evaluates a condition against the world of a session.
 
-import type { Fiber } from '../../engine/fiber.ts';
+import type { Operator } from './condition.ts';
+
+/** What a probe is for: a property, which watches the whole run, or `lab wait` and `lab expect`. */
+export type ProbeUse = Operator | 'command';
 
 export interface Probe {
-  /** Called after every event, so it is cheap and has no effects. Only valid while `unavailable` gives no reason. */
+  /** Called after every event, so it is cheap. Only valid while `unavailable` gives no reason. */
   readonly holds: () => boolean;
   /** What is observed now, in words. */
   readonly found: () => string;
@@ -15,15 +18,16 @@ export interface Probe {
   readonly stuck?: () => string | undefined;
   /** What keeps it false, if that says more than `found`. */
   readonly blocker?: () => string | undefined;
-  /** For a condition that has to be measured, for example by sending requests. */
-  readonly sampler?: Sampler;
+  /** For a condition that is measured by sending requests. The probe sends them from its creation on. */
+  readonly measurement?: Measurement;
 }
 
-export interface Sampler {
-  /** Takes samples until it is cancelled, and calls `onSample` after each. */
-  run(onSample: () => void): Fiber<void>;
-  /** Whether there is a sample, and no fault was injected or repaired since it began. */
-  isCurrent(): boolean;
+export interface Measurement {
+  /** Why the requests so far are too few for a verdict. More time will supply them. */
+  readonly incomplete: () => string | undefined;
+  /** Whether the value shows the effect of the last fault, and no recent failure puts it in doubt. */
+  readonly isCurrent: () => boolean;
+  readonly stop: () => void;
 }
 
 export function isTrue(probe: Probe): boolean {

@@ -9,25 +9,26 @@ import {
   leaderBlocker,
 } from '../../observe/blockers.ts';
 import type { Session } from '../session.ts';
-import type { Comparison, Condition, ConditionOf } from './condition.ts';
+import type { Condition } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe } from './keeps-data.ts';
-import type { Probe } from './probe.ts';
+import type { Probe, ProbeUse } from './probe.ts';
 import { quorumProbe } from './quorum.ts';
 import { failedProbe, imageProbe, nodeProbe, serviceProbe, tasksProbe, updateProbe } from './recorded.ts';
-import { respondsProbe } from './responds.ts';
-import { RunningContainers } from './running-containers.ts';
+import { respondsProbe, successProbe } from './requests.ts';
+import { afterStartup, runningProbe } from './running.ts';
 import { whyNotSettled } from './settled.ts';
 
-/** @param use `monitor` for a property, which watches the whole run; `command` for `lab wait` and `lab expect` */
-export function createProbe(condition: Condition, session: Session, use: 'monitor' | 'command'): Probe {
+export function createProbe(condition: Condition, session: Session, use: ProbeUse): Probe {
   const { swarm } = session;
   switch (condition.kind) {
     case 'running':
-      return runningProbe(condition, swarm);
+      return afterStartup(runningProbe(condition, swarm, use), condition.service, session, use);
     case 'responds':
-      return respondsProbe(condition.service, session);
+      return respondsProbe(condition.service, swarm, use);
+    case 'success':
+      return successProbe(condition, swarm, use);
     case 'keeps its data':
-      return (use === 'monitor' ? dataMarkerProbe : dataHistoryProbe)(condition.service, swarm);
+      return (use === 'command' ? dataHistoryProbe : dataMarkerProbe)(condition.service, swarm);
     case 'has quorum':
       return quorumProbe(swarm);
     case 'converged':
@@ -43,7 +44,7 @@ export function createProbe(condition: Condition, session: Session, use: 'monito
     case 'node':
       return nodeProbe(condition, session);
     case 'tasks':
-      return tasksProbe(condition, session);
+      return afterStartup(tasksProbe(condition, session), condition.service, session, use);
     case 'update':
       return updateProbe(condition, session);
     case 'failed':
@@ -51,22 +52,6 @@ export function createProbe(condition: Condition, session: Session, use: 'monito
     case 'image':
       return imageProbe(condition, session);
   }
-}
-
-const compare: Readonly<Record<Comparison, (found: number, wanted: number) => boolean>> = {
-  '>=': (found, wanted) => found >= wanted,
-  '<=': (found, wanted) => found <= wanted,
-  '>': (found, wanted) => found > wanted,
-  '<': (found, wanted) => found < wanted,
-  '=': (found, wanted) => found === wanted,
-};
-
-function runningProbe({ service, comparison, count }: ConditionOf<'running'>, swarm: Swarm): Probe {
-  const containers = RunningContainers.of(swarm, service);
-  return {
-    holds: () => compare[comparison](containers.count, count),
-    found: () => `${containers.count} of ${service} ${containers.count === 1 ? 'runs' : 'run'}`,
-  };
 }
 
 function convergedProbe(service: string | undefined, session: Session): Probe {

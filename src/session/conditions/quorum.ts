@@ -1,8 +1,7 @@
 // The probe of `has quorum`.
 
-import { managersPort } from '../../cluster/ports.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
-import { cachedUntilChange, isAbleToVote, leaderBlocker } from '../../observe/blockers.ts';
+import { cachedUntilChange, countReachedMembers, leaderBlocker } from '../../observe/blockers.ts';
 import { majority } from '../../raft/quorum.ts';
 import type { Probe } from './probe.ts';
 
@@ -21,14 +20,9 @@ function whyNoQuorum(swarm: Swarm): string | undefined {
   const leader = swarm.leader();
   if (leader === undefined) return 'there is no leader';
   if (world.isPaused(leader)) return `${leader} leads and is frozen`;
-  const reaches = (from: string, to: string): boolean =>
-    !world.isCut(from, to) && !world.isClosed(to, managersPort, from);
-  const members = [...(swarm.managerOf(leader)?.members.values() ?? [])];
-  const reached = members.filter(
-    ({ host }) =>
-      host === leader || (isAbleToVote(swarm, host) && reaches(leader, host) && reaches(host, leader)),
-  ).length;
-  const needed = majority(members.length);
+  const members = swarm.managerOf(leader)?.members.size ?? 0;
+  const reached = countReachedMembers(swarm, leader);
+  const needed = majority(members);
   if (reached >= needed) return undefined;
-  return `${leader} leads and reaches ${reached} of ${members.length} managers, and ${needed} are needed`;
+  return `${leader} leads and reaches ${reached} of ${members} managers, and ${needed} are needed`;
 }

@@ -14,6 +14,7 @@ const maxListed = 10;
 export class Subjects implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #services = new Set<string>();
+  readonly #removed = new Set<string>();
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
@@ -23,8 +24,16 @@ export class Subjects implements Watcher<SwarmTypes> {
 
   note(_host: string, note: SwarmTypes['note']): void {
     if (note.kind !== 'store.changed') return;
-    for (const event of note.events)
-      if (event.kind === 'service' && event.action === 'create') this.#services.add(event.after.spec.name);
+    for (const event of note.events) {
+      if (event.kind !== 'service') continue;
+      if (event.action === 'create') this.#services.add(event.after.spec.name);
+      if (event.action === 'remove') this.#removed.add(event.before.spec.name);
+    }
+  }
+
+  /** Whether a service was removed, and no other has taken its name. */
+  isRemoved(service: string): boolean {
+    return this.#removed.has(service) && this.#swarm.state()?.findByName('service', service) === undefined;
   }
 
   /** Says which name of a condition has never existed, and suggests the nearest one. */

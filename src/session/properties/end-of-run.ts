@@ -1,16 +1,19 @@
 // What happens after the last command of a run, so that every property gets a verdict (docs/properties.md, "The end of a run").
 
+import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
 import { clearFaults } from '../../lab/repair.ts';
 import { minute } from '../../model/duration.ts';
-import { whyFalse } from '../conditions/probe.ts';
+import { Quiescence, quietPeriod } from '../../observe/quiescence.ts';
+import type { Operator } from '../conditions/condition.ts';
 import type { Session } from '../session.ts';
 import type { Monitor } from './monitor.ts';
 import type { StatedProperty } from './properties.ts';
-import { Quiescence } from './quiescence.ts';
 
+/** In a swarm that keeps changing, the last command counts as having taken effect after this long. */
+const effectHorizon = 5 * minute;
 /** In a swarm that keeps changing, an `eventually` property holds once it has been true for this long. */
-const horizon = 15 * minute;
+const eventuallyHorizon = 15 * minute;
 
 /** A moment of a run. */
 export interface RunPosition {
@@ -26,48 +29,53 @@ export function positionOf({ now, handled, digest }: SwarmWorld): RunPosition {
 
 export class EndOfRun {
   readonly #stated: readonly StatedProperty[];
-  readonly #always: readonly Monitor[];
   readonly #session: Session;
-  #allTrueAt: RunPosition | undefined;
+  /** A container that was up well before the end, and exits later, is no effect of the last command. */
+  readonly #recently: number;
+  #effects: Quiescence;
+  #allMetAt: RunPosition | undefined;
 
   constructor(stated: readonly StatedProperty[], session: Session) {
     this.#stated = stated;
-    this.#always = stated.flatMap(({ monitor }) => (monitor.spec.operator === 'always' ? monitor : []));
     this.#session = session;
+    this.#recently = session.swarm.world.now - quietPeriod;
+    this.#effects = new Quiescence(session.swarm, this.#recently);
   }
 
   /**
-   * Simulates until all properties hold or one fails. The monitors report the failures.
+   * Simulates until all properties are decided or one fails. The monitors report the failures, except that of
+   * a property without evidence.
    *
-   * @param start starts to evaluate an `eventually` property
-   * @returns the first moment at which all properties were true
+   * @returns the first moment at which all properties were met
    */
-  run(start: (monitor: Monitor) => void): RunPosition | undefined {
-    const { properties } = this.#session;
-    for (const { monitor, unknownSubject } of this.#stated) {
-      const unknown = unknownSubject();
-      if (unknown !== undefined) monitor.fail('not tested', unknown);
-    }
-    const eventually = this.#stated.filter(({ monitor }) => monitor.spec.operator === 'eventually');
+  run(): RunPosition | undefined {
+    const eventually = this.#stated.filter(({ property }) => property.operator === 'eventually');
     if (eventually.length > 0) {
-      this.#awaitRecovery(() => {});
-      if (properties.hasFailed) return undefined;
+      // Without a fault there is nothing to wait for, and the wait would add to the `within` of `eventually`.
+      if (this.#active().length > 0 && hasFaults(this.#session.swarm)) this.#awaitEffects(() => {});
+      if (this.#session.properties.hasFailed) return undefined;
       this.#repair();
-      for (const { monitor } of eventually) start(monitor);
+      for (const { monitor } of eventually) monitor.start();
       this.#awaitSettling(eventually);
     }
-    this.#awaitRecovery((monitor) => monitor.stop());
-    if (properties.hasFailed) return undefined;
-    for (const monitor of this.#always)
-      if (!monitor.hasBeenTrue) failNeverTrue(monitor, whyFalse(monitor.probe));
-    return this.#allTrueAt;
+    this.#awaitEffects((monitor) => monitor.stop());
+    return this.#allMetAt;
   }
 
-  /** Simulates, without repairs, until each `always` property is true or has used up its `within`. */
-  #awaitRecovery(onDone: (monitor: Monitor) => void): void {
-    this.#simulateUntilEach(this.#always, (monitor) => {
-      const isCurrent = monitor.probe.sampler?.isCurrent() ?? true;
-      const isDone = (monitor.trueSince !== undefined && isCurrent) || monitor.isOverdue;
+  #active(operator?: Operator): readonly Monitor[] {
+    return this.#stated.flatMap(({ monitor, property }) =>
+      monitor.isActive && (operator ?? property.operator) === property.operator ? monitor : [],
+    );
+  }
+
+  /** Simulates, without repairs, until the last command has taken effect and each property is met or out of time. */
+  #awaitEffects(onDone: (monitor: Monitor) => void): void {
+    this.#simulateUntilEach(this.#active(), (monitor) => {
+      const { measurement } = monitor.probe;
+      const isEndless = this.#effects.withoutProgressFor >= effectHorizon;
+      const isCurrent = measurement?.isCurrent() ?? true;
+      const hasTakenEffect = isEndless || (this.#effects.isReached() && isCurrent);
+      const isDone = !monitor.isActive || (hasTakenEffect && isDecided(monitor));
       if (isDone) onDone(monitor);
       return isDone;
     });
@@ -76,14 +84,15 @@ export class EndOfRun {
   /** Clears all faults. An `always` property that only the repair could make true has not held under any fault. */
   #repair(): void {
     const { swarm } = this.#session;
-    const neverTrue = this.#always.flatMap((monitor) =>
-      monitor.hasBeenTrue ? [] : { monitor, reason: whyFalse(monitor.probe) },
+    const neverTrue = this.#active('always').flatMap((monitor) =>
+      monitor.hasEvidence ? [] : monitor.prepareNoEvidence(),
     );
     const { struck } = swarm.world;
     this.#session.addStoryLine('say', '', 'All faults are repaired.');
     clearFaults(swarm);
     if (swarm.world.struck === struck) return;
-    for (const { monitor, reason } of neverTrue) failNeverTrue(monitor, reason);
+    this.#effects = new Quiescence(swarm, this.#recently);
+    for (const fail of neverTrue) fail();
   }
 
   /** Simulates until each `eventually` property is true in a swarm that has stopped changing, or is violated. */
@@ -93,29 +102,55 @@ export class EndOfRun {
     this.#simulateUntilEach(eventually, ({ property, monitor }) => {
       // `all settled` is itself a statement about the final state.
       const isFinal = 'condition' in property && property.condition.kind === 'all settled';
-      const isSettled = isFinal || quiescence.isReached();
-      const since = monitor.trueSince;
-      const isDone = since !== undefined && (isSettled || swarm.world.now - since >= horizon);
-      if (isDone) monitor.stop();
-      return isDone;
+      const isSettled =
+        isFinal || (quiescence.isReached() && (monitor.probe.measurement?.isCurrent() ?? true));
+      const since = monitor.metSince;
+      if (since === undefined) return false;
+      const isEndless =
+        swarm.world.now - since >= eventuallyHorizon && quiescence.withoutProgressFor >= effectHorizon;
+      if (isSettled || isEndless) monitor.stop();
+      return !monitor.isActive;
     });
   }
 
   #simulateUntilEach<T>(items: readonly T[], isDone: (item: T) => boolean): void {
     const { properties, fibers, swarm } = this.#session;
-    let open = items;
+    const open = new Set(items);
     while (!properties.hasFailed) {
-      if (this.#stated.every(({ monitor }) => monitor.trueSince !== undefined))
-        this.#allTrueAt ??= positionOf(swarm.world);
-      open = open.filter((item) => !isDone(item));
-      if (open.length === 0) return;
+      if (this.#allMetAt === undefined && this.#stated.every(({ monitor }) => isMet(monitor)))
+        this.#allMetAt = positionOf(swarm.world);
+      for (const { monitor } of this.#stated) this.#endIfTornDown(monitor);
+      this.#effects.isReached();
+      for (const item of open) if (isDone(item)) open.delete(item);
+      if (open.size === 0) return;
       fibers.step(Number.POSITIVE_INFINITY);
     }
   }
+
+  /** Removing a service as the last act is a teardown, which ends the properties that it has met so far. */
+  #endIfTornDown(monitor: Monitor): void {
+    const { operator, service } = monitor.result;
+    if (operator === 'eventually' || service === undefined || !monitor.isActive) return;
+    if (monitor.metSince === undefined || !this.#session.subjects.isRemoved(service)) return;
+    const incomplete = monitor.probe.measurement?.incomplete();
+    if (incomplete !== undefined) monitor.fail('not tested', `${service} was removed, and ${incomplete}`);
+    monitor.stop();
+  }
 }
 
-function failNeverTrue(monitor: Monitor, reason: string): void {
-  monitor.fail(monitor.wasEvaluated ? 'violated' : 'not tested', `it was never true: ${reason}`, {
-    never: true,
-  });
+/** A `sometimes` property may be left to another run. */
+function isMet({ metSince, result }: Monitor): boolean {
+  return metSince !== undefined || result.operator === 'sometimes';
+}
+
+/** Whether a property is met, or has never been and has had its time. An outage is followed to its end. */
+export function isDecided(monitor: Monitor): boolean {
+  if (monitor.metSince === undefined) return monitor.isOverdue;
+  return monitor.probe.measurement?.incomplete() === undefined;
+}
+
+function hasFaults(swarm: Swarm): boolean {
+  const copy = swarm.at(swarm.world.fork());
+  clearFaults(copy);
+  return copy.world.struck > 0;
 }

@@ -2,42 +2,36 @@
 
 import { formatTime } from '../../base/time.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
-import type { Operator } from '../conditions/condition.ts';
 import { type Probe, whyFalse } from '../conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
-
-export interface MonitorSpec {
-  readonly text: string;
-  readonly operator: Operator;
-  /** Microseconds. */
-  readonly within: number;
-  /** The subject to pass to `lab explain`. */
-  readonly subject: string;
-}
+import { beginOutage, type Outage, type PropertyResult } from './result.ts';
 
 /** Thrown by a probe whose condition is unusable, such as a function that returns a Promise. */
 export class InvalidCondition extends Error {}
 
+/** A property is *met* while its condition is true; for `never`, while it is not. */
 export class Monitor {
-  readonly spec: MonitorSpec;
+  /** The monitor adds what it observes. */
+  readonly result: PropertyResult;
   readonly probe: Probe;
   readonly #world: SwarmWorld;
-  readonly #onFailure: (failure: PropertyFailure) => void;
+  readonly #onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void;
   /** When evaluation started; undefined before that and after a verdict. */
   #startedAt: number | undefined;
-  #falseSince = 0;
-  #trueSince: number | undefined;
-  #hasBeenTrue = false;
+  #metSince: number | undefined;
+  /** The current or latest outage. */
+  #outage: Outage | undefined;
+  #wasMet = false;
   #wasEvaluated = false;
   #hasFailed = false;
 
   constructor(
-    spec: MonitorSpec,
+    result: PropertyResult,
     probe: Probe,
     world: SwarmWorld,
-    onFailure: (failure: PropertyFailure) => void,
+    onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void,
   ) {
-    this.spec = spec;
+    this.result = result;
     this.probe = probe;
     this.#world = world;
     this.#onFailure = onFailure;
@@ -48,51 +42,57 @@ export class Monitor {
     return this.#world.now;
   }
 
-  /** Whether the condition could be evaluated at least once. */
-  get wasEvaluated(): boolean {
-    return this.#wasEvaluated;
+  get isActive(): boolean {
+    return this.#startedAt !== undefined;
   }
 
-  get hasBeenTrue(): boolean {
-    return this.#hasBeenTrue;
+  /** When the property last became met; undefined while it is not. */
+  get metSince(): number | undefined {
+    return this.#metSince;
   }
 
-  /** When the condition last became true; undefined while it is false. */
-  get trueSince(): number | undefined {
-    return this.#trueSince;
+  /** Whether the run says anything in favour of the property. */
+  get hasEvidence(): boolean {
+    return this.result.operator === 'never' ? this.#wasEvaluated : this.#wasMet;
   }
 
-  /** The last virtual time at which the condition may still be false; Infinity while no limit applies. */
+  /** The last virtual time at which the property may still be unmet; Infinity while no limit applies. */
   get deadline(): number {
-    if (this.#startedAt === undefined || this.#trueSince !== undefined) return Number.POSITIVE_INFINITY;
-    if (this.spec.operator === 'eventually') return this.#startedAt + this.spec.within;
-    // A service has to start before it can stay up, so `always` counts from the first time it is true.
-    return this.#hasBeenTrue ? this.#falseSince + this.spec.within : Number.POSITIVE_INFINITY;
+    // A service has to start before it can stay up, so `always` has no outage before it is first met.
+    if (!this.isActive || this.#metSince !== undefined || this.#outage === undefined)
+      return Number.POSITIVE_INFINITY;
+    return this.#outage.from + this.result.within;
   }
 
-  /** Whether the condition has never been true although `within` has passed since the start. */
+  /** Whether the property has never been met although `within` has passed since the start. */
   get isOverdue(): boolean {
-    return !this.#hasBeenTrue && this.#world.now >= (this.#startedAt ?? 0) + this.spec.within;
+    return !this.#wasMet && this.#world.now >= (this.#startedAt ?? 0) + this.result.within;
   }
 
   start(): void {
-    this.#startedAt = this.#world.now;
+    const { now } = this.#world;
+    this.#startedAt = now;
+    if (this.result.operator === 'eventually') this.#outage = beginOutage(this.result, now);
+    if (this.result.operator === 'never') this.#record(true);
     this.sample();
   }
 
   stop(): void {
     this.#startedAt = undefined;
+    this.probe.measurement?.stop();
   }
 
   /** Evaluates the condition. Call it after every event, and as soon as the deadline has passed. */
   sample(): void {
-    if (this.#startedAt === undefined) return;
+    if (!this.isActive) return;
     try {
       if (this.#world.now > this.deadline) this.#violate(this.deadline);
       else {
         const isAvailable = this.probe.unavailable?.() === undefined;
+        const isTrue = isAvailable && this.probe.holds();
         this.#wasEvaluated ||= isAvailable;
-        this.#record(isAvailable && this.probe.holds());
+        this.result.wasTrue ||= isTrue;
+        this.#record(isTrue !== (this.result.operator === 'never'));
       }
     } catch (error) {
       if (!(error instanceof InvalidCondition)) throw error;
@@ -100,28 +100,40 @@ export class Monitor {
     }
   }
 
-  #record(value: boolean): void {
-    if (value) {
-      this.#hasBeenTrue = true;
-      this.#trueSince ??= this.#world.now;
-    } else if (this.#trueSince !== undefined) {
-      const { now } = this.#world;
-      const time = this.#trueSince;
-      this.#trueSince = undefined;
-      this.#falseSince = now;
-      if (this.spec.operator === 'always') {
-        if (this.spec.within === 0) this.#violate(now);
-      } else if (now > this.deadline) {
-        this.fail(
-          'violated',
-          `it was true at ${formatTime(time)}, but not for good: ${whyFalse(this.probe)}`,
-        );
-      }
+  #record(isMet: boolean): void {
+    const metSince = this.#metSince;
+    if (isMet === (metSince !== undefined)) return;
+    const { now } = this.#world;
+    const { operator, within } = this.result;
+    this.#metSince = isMet ? now : undefined;
+    if (metSince === undefined) {
+      this.#wasMet = true;
+      if (this.#outage !== undefined) this.#outage.to = now;
+      if (operator === 'sometimes') this.stop();
+    } else if (operator === 'eventually') {
+      delete this.#outage?.to;
+      if (now > this.deadline)
+        this.fail('violated', `it was true at ${formatTime(metSince)}, but not for good: ${this.#found()}`);
+    } else {
+      this.#outage = beginOutage(this.result, now);
+      if (within === 0) this.#violate(now);
     }
   }
 
+  #found(): string {
+    return this.result.operator === 'never' ? this.probe.found() : whyFalse(this.probe);
+  }
+
   #violate(at: number): void {
-    this.fail(this.#wasEvaluated ? 'violated' : 'not tested', whyFalse(this.probe), { at });
+    this.fail(this.#wasEvaluated ? 'violated' : 'not tested', this.#found(), { at });
+  }
+
+  /** Returns a function that fails the property for lack of evidence, with the reason of this moment. */
+  prepareNoEvidence(): () => void {
+    const reason = whyFalse(this.probe);
+    const verdict = this.#wasEvaluated ? 'violated' : 'not tested';
+    if (this.result.operator === 'never') return () => this.fail(verdict, reason);
+    return () => this.fail(verdict, `it was never true: ${reason}`, { never: true });
   }
 
   fail(
@@ -132,7 +144,6 @@ export class Monitor {
     if (this.#hasFailed) return;
     this.#hasFailed = true;
     this.stop();
-    const { text, subject } = this.spec;
-    this.#onFailure({ promise: text, verdict, at: this.#world.now, found, subject, ...more });
+    this.#onFailure({ promise: this.result.text, verdict, at: this.#world.now, found, ...more });
   }
 }

@@ -1,15 +1,18 @@
 // The properties of a session: it monitors them during the run and gives their verdicts at its end (docs/properties.md).
 
+import { ScenarioFailure } from '../../base/failure.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { minute, second } from '../../model/duration.ts';
-import { type Condition, nodeOf, type Property, serviceOf } from '../conditions/condition.ts';
+import { equalData } from '../../model/equal.ts';
+import { type Condition, nodeOf, type Operator, type Property, serviceOf } from '../conditions/condition.ts';
 import type { Probe } from '../conditions/probe.ts';
 import { createProbe } from '../conditions/probes.ts';
 import type { Session } from '../session.ts';
-import { EndOfRun, positionOf, type RunPosition } from './end-of-run.ts';
+import { EndOfRun, isDecided, positionOf, type RunPosition } from './end-of-run.ts';
 import { type PropertyFailure, verdictText } from './failure.ts';
 import { propertyLine } from './lines.ts';
 import { Monitor } from './monitor.ts';
+import type { PropertyResult } from './result.ts';
 
 /** A property whose condition is a function, as `swarmlab/testing` accepts it. */
 export interface CustomProperty extends Omit<Property, 'condition'> {
@@ -27,6 +30,11 @@ export interface StatedProperty {
   readonly unknownSubject: () => string | undefined;
 }
 
+export interface FinishOptions {
+  /** A `sometimes` property that was never true is no failure, because another run may satisfy it. Default: false. */
+  readonly sharesSometimes?: boolean;
+}
+
 /** Defaults of `within`. A swarm of healthy services stays inside them when it loses a machine. */
 const defaultWithin: Partial<Record<Condition['kind'], number>> = {
   responds: 10 * second,
@@ -38,9 +46,11 @@ const defaultEventually = 5 * minute;
 export class Properties {
   readonly #session: Session;
   #stated: StatedProperty[] = [];
-  /** Probes with a sampler, by condition. Properties share them, or their requests would affect each other. */
-  readonly #sampled = new Map<string, Probe>();
-  #hasTimer = false;
+  /** The texts of the closed properties that held, and a way to fail each `sometimes` that was never true. */
+  readonly #held: string[] = [];
+  readonly #unmet: (() => void)[] = [];
+  readonly #results = new Set<PropertyResult>();
+  #isWatching = false;
   /** Properties that were undecided when their world was replaced, by text. */
   readonly #abandoned = new Map<string, PropertyFailure>();
   readonly #failures: PropertyFailure[] = [];
@@ -56,6 +66,11 @@ export class Properties {
     return this.#failures;
   }
 
+  /** What was observed of each property, in the order of statement. A persistent property has one entry for all worlds. */
+  get results(): readonly Readonly<PropertyResult>[] {
+    return [...this.#results];
+  }
+
   get hasFailed(): boolean {
     return this.#failures.length > 0;
   }
@@ -66,7 +81,7 @@ export class Properties {
 
   /** How many of the session's fibers only serve properties. */
   get fiberCount(): number {
-    return this.#sampled.size + (this.#hasTimer ? 1 : 0);
+    return this.#isWatching ? 1 : 0;
   }
 
   /** The end of the run as it is reported. Time that only confirmed that all properties stay true is not counted. */
@@ -76,21 +91,76 @@ export class Properties {
 
   /** Starts to monitor a property. */
   add(property: Property | CustomProperty, isPersistent = false): void {
-    const { swarm, subjects } = this.#session;
     const { text, operator } = property;
-    const condition = 'condition' in property ? property.condition : undefined;
-    const within =
-      property.within ??
-      (condition && defaultWithin[condition.kind]) ??
-      (operator === 'always' ? 0 : defaultEventually);
+    const condition = conditionOf(property);
+    const service = condition && serviceOf(condition);
+    const within = property.within ?? defaultWithinOf(operator, condition);
+    const result = { text, operator, within, ...(service && { service }), wasTrue: false, outages: [] };
+    this.#results.add(result);
+    this.#monitor(property, isPersistent, result);
+  }
+
+  #monitor(property: Property | CustomProperty, isPersistent: boolean, result: PropertyResult): void {
+    const session = this.#session;
+    const { swarm, subjects } = session;
+    const condition = conditionOf(property);
     const probe =
-      'condition' in property ? this.#probe(property.condition) : property.createProbe(this.#session);
-    const spec = { text, operator, within, subject: subjectOf(condition) };
-    const monitor = new Monitor(spec, probe, swarm.world, (failure) => this.#fail(failure));
-    this.#abandoned.delete(text);
+      'condition' in property
+        ? createProbe(property.condition, session, property.operator)
+        : property.createProbe(session);
+    const subject = subjectOf(condition);
+    const monitor = new Monitor(result, probe, swarm.world, (failure) => this.#fail({ ...failure, subject }));
+    this.#abandoned.delete(property.text);
     const unknownSubject = () => condition && subjects.unknownIn(condition);
     this.#stated.push({ property, monitor, statedAt: swarm.world.now, isPersistent, unknownSubject });
-    if (operator === 'always') this.#start(monitor);
+    if (property.operator !== 'eventually') monitor.start();
+    if (this.#isWatching) return;
+    this.#isWatching = true;
+    // A watcher, because a command such as `lab crash` changes the world without resuming any fiber.
+    swarm.watch({ handled: () => this.#sample() });
+    session.fibers.start(this.#timer());
+  }
+
+  /**
+   * Stops monitoring a property, or all but the `eventually` ones. An outage is first followed to its end.
+   * @throws ScenarioFailure if there is no such property, or it is an `eventually` property
+   */
+  *end(property: Property | undefined, isInterrupted: () => boolean): Fiber<void> {
+    if (property?.operator === 'eventually')
+      throw new ScenarioFailure(
+        `"${property.text}" is about the end of the run, so it cannot be ended earlier`,
+      );
+    const candidates = this.#stated.filter((each) => each.property.operator !== 'eventually');
+    const open = new Set(
+      candidates.filter((each) => property === undefined || isSame(each.property, property)),
+    );
+    if (open.size === 0) {
+      const stated = candidates.map((each) => JSON.stringify(each.property.text)).join(', ');
+      throw new ScenarioFailure(
+        `there is no such property to end; ${stated ? `in force: ${stated}` : 'none is in force'}`,
+      );
+    }
+    const isOver = ({ monitor }: StatedProperty) => !monitor.isActive || isDecided(monitor);
+    while (open.size > 0 && !isInterrupted()) {
+      for (const each of [...open].filter(isOver)) {
+        open.delete(each);
+        this.#stated = this.#stated.filter((other) => other !== each);
+        this.#close(each);
+      }
+      const until = () => [...open].some(isOver) || isInterrupted();
+      if (open.size > 0) yield { until, deadline: Number.POSITIVE_INFINITY };
+    }
+  }
+
+  /** Gives the verdict of a property that is no longer monitored. That of an unmet `sometimes` waits for `finish`. */
+  #close({ monitor, unknownSubject }: StatedProperty): void {
+    const { operator, text, wasTrue } = monitor.result;
+    const unknown = unknownSubject();
+    monitor.stop();
+    if (unknown !== undefined) monitor.fail('not tested', unknown);
+    else if (operator === 'sometimes' && !wasTrue) this.#unmet.push(monitor.prepareNoEvidence());
+    else if (operator !== 'sometimes' && !monitor.hasEvidence) monitor.prepareNoEvidence()();
+    else this.#held.push(text);
   }
 
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
@@ -100,33 +170,18 @@ export class Properties {
   }
 
   /** Gives every property its verdict after the last command. Lets virtual time pass as needed. */
-  finish(): void {
+  finish({ sharesSometimes = false }: FinishOptions = {}): void {
+    this.#sample();
     if (this.hasFailed) return;
     for (const failure of this.#abandoned.values()) this.#fail(failure);
-    if (this.isEmpty) return;
-    const end = new EndOfRun(this.#stated, this.#session).run((monitor) => this.#start(monitor));
+    for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
+    const end = this.isEmpty ? undefined : new EndOfRun(this.#stated, this.#session).run();
+    if (this.hasFailed) return;
+    for (const each of this.#stated) this.#close(each);
+    if (!sharesSometimes) for (const fail of this.#unmet) fail();
     if (this.hasFailed) return;
     this.#end = end;
-    for (const { property } of this.#stated) this.#session.addStoryLine('kept', '', property.text);
-  }
-
-  #probe(condition: Condition): Probe {
-    const key = JSON.stringify(condition);
-    const probe = this.#sampled.get(key) ?? createProbe(condition, this.#session, 'monitor');
-    if (probe.sampler !== undefined && !this.#sampled.has(key)) {
-      this.#sampled.set(key, probe);
-      this.#session.fibers.start(probe.sampler.run(() => this.#sample()));
-    }
-    return probe;
-  }
-
-  #start(monitor: Monitor): void {
-    // A watcher, because a command such as `lab crash` changes the world without resuming any fiber.
-    this.#session.swarm.watch({ handled: () => monitor.sample() });
-    monitor.start();
-    if (this.#hasTimer) return;
-    this.#hasTimer = true;
-    this.#session.fibers.start(this.#timer());
+    for (const text of this.#held) this.#session.addStoryLine('kept', '', text);
   }
 
   #sample(): void {
@@ -136,7 +191,7 @@ export class Properties {
   /** Samples when no event does: once per virtual second, and right after each deadline. */
   *#timer(): Fiber<void> {
     const { world } = this.#session.swarm;
-    const stated = this.#stated;
+    const stated = () => this.#stated;
     for (;;) {
       const tick = world.now - (world.now % second) + second;
       yield {
@@ -144,7 +199,7 @@ export class Properties {
         // Deadlines move with every event.
         get deadline() {
           let first = tick;
-          for (const { monitor } of stated) first = Math.min(first, monitor.deadline + 1);
+          for (const { monitor } of stated()) first = Math.min(first, monitor.deadline + 1);
           return first;
         },
       };
@@ -162,17 +217,20 @@ export class Properties {
   #enterWorld(): void {
     const previous = this.#stated;
     this.#stated = [];
-    this.#sampled.clear();
-    this.#hasTimer = false;
-    for (const { property, monitor, statedAt, isPersistent, unknownSubject } of previous) {
+    this.#isWatching = false;
+    for (const each of previous) {
+      const { property, monitor, statedAt, isPersistent, unknownSubject } = each;
       // A property that is stated right before the world is replaced is meant for the new one.
-      if (isPersistent || statedAt === monitor.now) this.#carryOver(property, isPersistent);
-      else this.#abandon(monitor, unknownSubject() ?? whyUndecided(monitor));
+      if (isPersistent || statedAt === monitor.now) {
+        if (statedAt === monitor.now) monitor.result.wasTrue = false;
+        this.#carryOver(each);
+      } else if (property.operator === 'sometimes') this.#close(each);
+      else this.#abandon(each, unknownSubject() ?? whyUndecided(monitor));
     }
   }
 
-  #carryOver(property: Property | CustomProperty, isPersistent: boolean): void {
-    this.add(property, isPersistent);
+  #carryOver({ property, monitor, isPersistent }: StatedProperty): void {
+    this.#monitor(property, isPersistent, monitor.result);
     // The plan of the new world starts without the lines of the old one.
     const { history, swarm } = this.#session;
     const line = propertyLine(property.text, isPersistent);
@@ -180,15 +238,39 @@ export class Properties {
   }
 
   /** Stating the property again withdraws this failure. */
-  #abandon({ spec: { text, subject }, now: at }: Monitor, found: string | undefined): void {
-    if (found !== undefined)
-      this.#abandoned.set(text, { promise: text, verdict: 'not tested', at, found, subject });
+  #abandon({ property, monitor: { now: at } }: StatedProperty, found: string | undefined): void {
+    if (found === undefined) return;
+    const subject = subjectOf(conditionOf(property));
+    this.#abandoned.set(property.text, { promise: property.text, verdict: 'not tested', at, found, subject });
   }
 }
 
-function whyUndecided({ spec, trueSince }: Monitor): string | undefined {
-  if (trueSince !== undefined) return undefined;
-  const when = spec.operator === 'always' ? 'while it was false' : 'before the end of the run';
+function conditionOf(property: Property | CustomProperty): Condition | undefined {
+  return 'condition' in property ? property.condition : undefined;
+}
+
+function defaultWithinOf(operator: Operator, condition: Condition | undefined): number {
+  if (operator === 'never' || operator === 'sometimes') return 0;
+  const limit = condition && defaultWithin[condition.kind];
+  if (operator === 'always') return limit ?? 0;
+  // The failures from before the repair have to leave the window first.
+  return limit ?? defaultEventually + (condition?.kind === 'success' ? condition.window : 0);
+}
+
+/** The spelling may differ, and `within` may be left out. */
+function isSame(stated: Property | CustomProperty, { operator, condition, within }: Property): boolean {
+  return (
+    stated.operator === operator &&
+    equalData(conditionOf(stated), condition) &&
+    (within ?? stated.within) === stated.within
+  );
+}
+
+function whyUndecided({ result, metSince, hasEvidence, probe }: Monitor): string | undefined {
+  if (metSince !== undefined && hasEvidence && probe.measurement?.incomplete() === undefined)
+    return undefined;
+  const isFalse = result.operator === 'always' && metSince === undefined;
+  const when = isFalse ? 'while it was false' : 'before the end of the run';
   return `its world was replaced ${when}; state it again after that, or use --persistent`;
 }
 

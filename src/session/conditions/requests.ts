@@ -1,0 +1,102 @@
+// The probes of `SERVICE responds` and `SERVICE.success`, which judge the requests of a client outside the swarm.
+
+import { clientName } from '../../cluster/shape.ts';
+import type { Swarm } from '../../cluster/swarm.ts';
+import { errorText } from '../../lab/traffic.ts';
+import { formatDuration, millisecond, second } from '../../model/duration.ts';
+import type { Batch, RequestFailure } from '../../observe/client.ts';
+import { isCertain, isPossible } from './comparison.ts';
+import { allRequests, type ConditionOf } from './condition.ts';
+import { FailureSeries } from './failure-series.ts';
+import type { Probe, ProbeUse } from './probe.ts';
+import { listenToRequests } from './service-client.ts';
+
+/** A command has not watched the run, so it tries up to this many machines at once. */
+const commandWidth = 20;
+
+export function respondsProbe(service: string, swarm: Swarm, use: ProbeUse): Probe {
+  const series = new FailureSeries();
+  let last: Batch | undefined;
+  let lastFailure: RequestFailure | undefined;
+  /** How many more requests it takes until every machine has had one since the last fault. */
+  let untried = 0;
+  const pace = { interval: second, width: use === 'command' ? commandWidth : 1 };
+  const stop = listenToRequests(swarm, service, pace, (batch, spread) => {
+    untried = (batch.struck === last?.struck ? untried : spread.machines) - 1;
+    last = batch;
+    lastFailure = batch.failure ?? lastFailure;
+    series.add(batch, spread);
+  });
+  const holds = () => last?.failure === undefined && (use === 'never' || !series.isPersistent);
+  const incomplete = () => (last === undefined ? 'no request has ended yet' : undefined);
+  return {
+    unavailable: () => whyClientIsSilent(swarm) ?? incomplete(),
+    holds,
+    found: () => {
+      if (holds()) return `${service} responds`;
+      const error = failureText(service, lastFailure);
+      return series.isPersistent ? `${series.summary}: ${error}` : error;
+    },
+    measurement: {
+      incomplete,
+      isCurrent: () => last?.struck === swarm.world.struck && untried <= 0 && !(holds() && series.isOpen),
+      stop,
+    },
+  };
+}
+
+/** One request per second would miss most of the losses of a rolling update. */
+const losslessInterval = 100 * millisecond;
+
+export function successProbe(condition: ConditionOf<'success'>, swarm: Swarm, use: ProbeUse): Probe {
+  const { service, comparison, share, window } = condition;
+  const interval = share === allRequests ? losslessInterval : second;
+  const size = Math.ceil(window / interval);
+  let count = 0;
+  /** The positions of the failed requests of the window, oldest first. */
+  const failed: number[] = [];
+  let last: Batch | undefined;
+  let lastFailure: RequestFailure | undefined;
+  const stop = listenToRequests(swarm, service, { interval, width: 1 }, (batch) => {
+    last = batch;
+    lastFailure = batch.failure ?? lastFailure;
+    // A service has to start before it can lose requests.
+    if (count === 0 && batch.failure !== undefined && use !== 'command') return;
+    count += 1;
+    if (batch.failure !== undefined) failed.push(count);
+    if (failed[0] === count - size) failed.shift();
+  });
+  // Until the first window is full, `always` holds if the rest of it may still make the condition true.
+  const compare = use === 'always' ? isPossible : isCertain;
+  const notStarted = () => `no request has succeeded: ${failureText(service, lastFailure)}`;
+  return {
+    unavailable: () => whyClientIsSilent(swarm) ?? (count === 0 ? notStarted() : undefined),
+    holds: () => {
+      const [least, most] = [Math.min(count, size) - failed.length, size - failed.length];
+      return compare(comparison, least * allRequests, most * allRequests, share * size);
+    },
+    found: () => {
+      const tally = `${failed.length} of the last ${Math.min(count, size)} requests failed`;
+      return failed.length === 0 ? tally : `${tally}: ${failureText(service, lastFailure)}`;
+    },
+    measurement: {
+      incomplete: () => {
+        const isMeasuring = count < size && (count > 0 || use === 'command');
+        return isMeasuring ? `its window of ${formatDuration(window)} was not full` : undefined;
+      },
+      // Failures that go on lower the share until they fill a window.
+      isCurrent: () => last?.struck === swarm.world.struck && failed.length === 0,
+      stop,
+    },
+  };
+}
+
+function whyClientIsSilent({ world }: Swarm): string | undefined {
+  return world.isUp(clientName) && !world.isPaused(clientName) ? undefined : 'the client is off or frozen';
+}
+
+function failureText(service: string, failure: RequestFailure | undefined): string {
+  if (failure?.target?.kind !== 'port') return `${service} publishes no TCP port`;
+  const { target, ending, time } = failure;
+  return errorText(ending, `${target.host}:${target.port}`, Math.floor(time / millisecond));
+}

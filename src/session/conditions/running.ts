@@ -1,0 +1,52 @@
+// The probe of `SERVICE.running`, and the start-up rule of the conditions that count containers or tasks.
+
+import type { Swarm } from '../../cluster/swarm.ts';
+import { TaskState } from '../../model/state.ts';
+import { ContainerTracker } from '../../observe/running.ts';
+import type { Session } from '../session.ts';
+import { isCertain, isPossible } from './comparison.ts';
+import type { ConditionOf } from './condition.ts';
+import type { Probe, ProbeUse } from './probe.ts';
+
+/** A container that is not healthy counts in whichever way is worse for the property. */
+export function runningProbe(condition: ConditionOf<'running'>, swarm: Swarm, use: ProbeUse): Probe {
+  const { service, comparison, count } = condition;
+  const tracker = ContainerTracker.of(swarm);
+  const compare = use === 'never' ? isPossible : isCertain;
+  return {
+    holds: () => {
+      const { healthy, total } = tracker.count(service);
+      return compare(comparison, healthy, total, count);
+    },
+    found: () => {
+      const { healthy, total } = tracker.count(service);
+      const running = `${total} of ${service} ${total === 1 ? 'runs' : 'run'}`;
+      const doubtful = total - healthy;
+      return doubtful === 0
+        ? running
+        : `${running}, and ${doubtful} ${doubtful === 1 ? 'is' : 'are'} not healthy`;
+    },
+  };
+}
+
+/**
+ * Every service starts from zero, which must neither violate `never web.running < 2` nor satisfy `sometimes`.
+ * The count of a new service is ignored until the condition is false, or the service has converged.
+ */
+export function afterStartup(probe: Probe, service: string, { swarm, lab }: Session, use: ProbeUse): Probe {
+  if (use !== 'never' && use !== 'sometimes') return probe;
+  const record = () => swarm.state()?.findByName('service', service);
+  const tasks = swarm.state()?.tasksOfService(record()?.id ?? '') ?? [];
+  let hasStarted =
+    tasks.some(({ status }) => status.state >= TaskState.Running) ||
+    ContainerTracker.of(swarm).count(service).healthy > 0;
+  return {
+    ...probe,
+    unavailable: () => {
+      const reason = probe.unavailable?.();
+      if (reason !== undefined) return reason;
+      hasStarted ||= !probe.holds() || (record() !== undefined && lab.converged(service));
+      return hasStarted ? undefined : `${service} has not finished starting: ${probe.found()}`;
+    },
+  };
+}

@@ -1,0 +1,39 @@
+// What was observed of a property during a run, as plain data. Campaigns sum these up.
+
+import type { Operator } from '../conditions/condition.ts';
+
+/** A stretch of virtual time, in microseconds. */
+export interface Outage {
+  readonly from: number;
+  /** Absent if it had not ended when the property got its verdict. */
+  to?: number;
+}
+
+export interface PropertyResult {
+  /** As the user wrote it. */
+  readonly text: string;
+  readonly operator: Operator;
+  /** The given or default limit, in microseconds. */
+  readonly within: number;
+  readonly service?: string;
+  /** Whether the condition was ever true. */
+  wasTrue: boolean;
+  /**
+   * Oldest first. `always`: when the condition was false after it had been true. `never`: when it was true.
+   * `eventually`: from the final repair until it was true for good. `sometimes`: none.
+   */
+  readonly outages: Outage[];
+}
+
+const maxOutages = 100;
+
+/** Begins an outage. If the list is full, the shortest earlier one is dropped. */
+export function beginOutage({ outages }: PropertyResult, from: number): Outage {
+  if (outages.length >= maxOutages) {
+    const lengths = outages.map(({ from, to = Number.POSITIVE_INFINITY }) => to - from);
+    outages.splice(lengths.indexOf(Math.min(...lengths)), 1);
+  }
+  const outage = { from };
+  outages.push(outage);
+  return outage;
+}
