@@ -96,9 +96,9 @@ describe('always', () => {
     );
   });
 
-  test('has its `within` to become true for the first time', async () => {
-    expect(await verdict('web.running >= 3 within 30s', [web])).toBe('held');
-    expect(await verdict('web.running >= 3 within 1s', [web])).toContain('never true');
+  test('may first become true while the last command takes effect', async () => {
+    expect(await verdict('web.running >= 3', [web])).toBe('held');
+    expect(await verdict('web.running >= 4 within 2m', [web])).toMatch(/^at 02:0\d.* never true/);
   });
 
   test('does not see lines that `until` has cut off', async () => {
