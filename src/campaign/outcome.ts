@@ -20,6 +20,8 @@ export interface SeedOutcome {
   readonly events: number;
   readonly digest: string;
   readonly marks: readonly CoveragePoint[];
+  /** As in `Result`. */
+  readonly exemptions?: readonly string[];
   /** Absent in files of the first release that had campaigns. */
   readonly faults?: FaultCounts;
   /** As in `RunRecord`. The command adds it when it prints the line. */
@@ -30,7 +32,7 @@ export interface SeedOutcome {
 }
 
 export function outcomeOf(seed: string, result: Result): SeedOutcome {
-  const { broken, plan, time, events, digest, marks, faults } = result;
+  const { broken, plan, time, events, digest, marks, exemptions, faults } = result;
   return {
     seed,
     passed: broken === undefined,
@@ -38,6 +40,7 @@ export function outcomeOf(seed: string, result: Result): SeedOutcome {
     events,
     digest,
     marks,
+    ...(exemptions && { exemptions }),
     faults,
     ...(broken && { broken, plan }),
   };

@@ -22,14 +22,14 @@ export function failureReport(
   session: Session,
   replay: string,
 ): string {
-  const { promise, verdict = 'violated', at, found, subject } = failure;
+  const { promise, invariant, verdict = 'violated', at, found, subject } = failure;
   const script = indented(scriptText(plan));
   if (verdict === 'not tested')
     return `${promise}: not tested: ${found}\n\nThe script:\n\n${script}\n\nRun it again:\n\n    ${replay}`;
   const story = session.story.slice(-storyLines).map(storyFormatter((_, text) => text));
   const why = explained(session, subject);
   return [
-    `${promise}: violated at ${formatTime(at)}: ${found}`,
+    `${promise}${invariant === undefined ? '' : ` (${invariant})`}: violated at ${formatTime(at)}: ${found}`,
     `This script reproduces it:\n\n${script}`,
     `The last events:\n\n${indented(story.join('\n'))}`,
     ...(why === undefined ? [] : [`\`lab explain ${subject}\` says:\n\n${indented(why)}`]),

@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { quoted } from '../base/shell-words.ts';
-import { allInvariants } from '../invariants/all.ts';
 import { messageOf } from '../io/session-file.ts';
 import { scriptText } from '../session/export/script-text.ts';
 import type { Plan } from '../session/plan/plan.ts';
@@ -36,17 +35,17 @@ export async function reportOf(
       const note = isCustom
         ? '# This replays the run, but does not check properties written in TypeScript.\n    '
         : '';
-      text = failureReport(broken, plan, session, note + replayCommand(plan, promise, run));
+      text = failureReport(broken, plan, session, note + replayCommand(plan, broken, run));
     },
   });
   return text;
 }
 
-function replayCommand(plan: Plan, property: string, run: string): string {
-  const flag = allInvariants.some(({ name }) => name === property) ? ' --invariants' : '';
+function replayCommand(plan: Plan, { promise, invariant }: PropertyFailure, run: string): string {
+  const flag = invariant === undefined ? '' : ' --invariants';
   const script = scriptText(plan);
   try {
-    const file = join(replayFolder(), fileName(property, script));
+    const file = join(replayFolder(), fileName(invariant ?? promise, script));
     writeFileSync(file, script);
     return `${run} ${quoted(file)}${flag}`;
   } catch (error) {

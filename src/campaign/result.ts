@@ -17,6 +17,8 @@ export interface Result {
   readonly faults: FaultCounts;
   /** The coverage points that the run reached. */
   readonly marks: readonly CoveragePoint[];
+  /** The exemptions without which the swarm would not count as settled, by name. Only in a self-test. */
+  readonly exemptions?: readonly string[];
   /** When it first reached one of the rarest, in microseconds. */
   readonly rarest?: number;
 }

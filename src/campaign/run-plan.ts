@@ -66,6 +66,7 @@ export async function runAndCheck(plan: Plan, options: RunPlanOptions = {}): Pro
     digest,
     faults: faults.counts,
     marks: [...marks.reached],
+    ...(session.exemptions && { exemptions: [...session.exemptions] }),
     ...(rarest !== undefined && { rarest }),
   };
 }
@@ -84,7 +85,7 @@ class TooLong extends Error {}
 function failureOf(error: unknown, at: number): PropertyFailure {
   const violated = { verdict: 'violated', at, subject: 'last' } as const;
   if (error instanceof BrokenInvariant)
-    return { promise: error.invariant, ...violated, found: error.details };
+    return { promise: error.invariant, invariant: error.id, ...violated, found: error.details };
   if (error instanceof TooLong) return { promise: 'the run ends', ...violated, found: 'it was stopped' };
   const [found = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
   const promise = error instanceof ScenarioFailure ? 'every line can be typed' : 'the simulation goes on';

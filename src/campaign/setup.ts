@@ -5,7 +5,7 @@ import { listOf } from '../explain/explanation.ts';
 import { fileKindOf } from '../io/file-kind.ts';
 import { recordFile } from '../run/record-file.ts';
 import { generatePlan } from '../self-test/generate.ts';
-import { generateSelfTest } from '../self-test/self-test.ts';
+import { generateSelfTest, selfTestProperty } from '../self-test/self-test.ts';
 import { checkProperty } from '../session/conditions/parse.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { isPlan, readPlan } from '../session/plan/read.ts';
@@ -30,7 +30,7 @@ export async function plansOf(
   if (file === undefined) {
     // A user's property refers to the services and machines of the ordinary generated plans.
     const generate = properties.length > 0 ? generatePlan : generateSelfTest;
-    return (seed) => withProperties(generate(seed), [...properties, 'all settled']);
+    return (seed) => withProperties(generate(seed), [...properties, selfTestProperty]);
   }
   const setup = await planOf(file, onWarning);
   const hasProperty = properties.length > 0 || setup.lines.some(({ type }) => statesProperty(type));

@@ -6,7 +6,7 @@ import { exitCodes } from '../base/exit-codes.ts';
 import { formatTime } from '../base/time.ts';
 import { Progress, painter, print, printError } from '../io/output.ts';
 import { coveragePoints } from '../self-test/coverage.ts';
-import { selfTestName } from '../self-test/self-test.ts';
+import { exemptionCountsText, selfTestName } from '../self-test/self-test.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './fault-counts.ts';
 import { findings, junitText, type Problem, type SeedOutcome } from './outcome.ts';
@@ -102,6 +102,8 @@ function printCoverage(outcomes: readonly SeedOutcome[], faults: FaultCounts): v
   const reached = new Set(outcomes.flatMap((outcome) => outcome.marks));
   const missed = coveragePoints.filter((point) => !reached.has(point));
   if (missed.length > 0) print(`Coverage points that no seed reached: ${missed.join('; ')}`);
+  if (outcomes.some(({ exemptions }) => exemptions !== undefined))
+    print(exemptionCountsText(outcomes.flatMap(({ exemptions = [] }) => exemptions)));
 }
 
 async function printFindings({ outcomes, skipsShrinking = false }: CampaignResult): Promise<void> {

@@ -2,9 +2,9 @@
 // commands. The variations depend only on the first run, so every process gets the same result.
 
 import { generateVariation } from '../self-test/generate.ts';
-import { selfTestName } from '../self-test/self-test.ts';
+import { selfTestName, selfTestProperty } from '../self-test/self-test.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import { statesProperty, withProperties } from '../session/properties/lines.ts';
+import { propertyLine, statesProperty, withProperties } from '../session/properties/lines.ts';
 import { addFaultCounts } from './fault-counts.ts';
 import type { Result } from './result.ts';
 import { runAndCheck } from './run-plan.ts';
@@ -22,17 +22,18 @@ export async function runWithVariations(plan: Plan): Promise<Result> {
   let all = first;
   for (let i = 1; i <= variations; i++) {
     const variation = generateVariation({ ...plan, lines }, first.rarest, `${plan.seed}/${i}`);
-    const next = await runAndCheck(withProperties(variation, ['all settled']));
+    const next = await runAndCheck(withProperties(variation, [selfTestProperty]));
     const marks = [...new Set([...all.marks, ...next.marks])];
+    const exemptions = [...new Set([all, next].flatMap((run) => run.exemptions ?? []))];
     if (next.broken !== undefined) return { ...next, marks };
     const faults = addFaultCounts(all.faults, next.faults);
-    all = { ...all, marks, faults, time: all.time + next.time, events: all.events + next.events };
+    all = { ...all, marks, exemptions, faults, time: all.time + next.time, events: all.events + next.events };
   }
   return all;
 }
 
 /** Whether the only property is that the swarm settles, which must hold whatever commands run. */
 function onlyMustSettle({ lines: [first, ...others] }: Plan): boolean {
-  const isSettledOnly = /^lab property (?:--persistent )?'all settled'$/.test(first?.type ?? '');
+  const isSettledOnly = first?.type.replace(' --persistent', '') === propertyLine(selfTestProperty);
   return isSettledOnly && !others.some(({ type }) => statesProperty(type));
 }

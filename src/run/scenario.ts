@@ -173,7 +173,7 @@ function failureText(failure: unknown, swarm: Swarm | undefined): string {
   const time = formatTime(swarm?.world.now ?? 0);
   if (failure instanceof BrokenInvariant) {
     const causes = swarm?.world.lastCauses.map((cause) => `\n  ${cause}`).join('') ?? '';
-    return `at ${time}: an invariant is violated, which is a bug in swarmlab: ${failure.invariant}: ${failure.details}${causes}`;
+    return `at ${time}: an invariant is violated, which is a bug in swarmlab: ${failure.invariant} (${failure.id}): ${failure.details}${causes}`;
   }
   if (failure instanceof Rejection) return `at ${time}: a command failed: ${failure.message}`;
   if (failure instanceof Error) return `at ${time}: the script threw ${failure.name}: ${failure.message}`;

@@ -16,6 +16,9 @@ import { resourceWorkloads } from './workloads/resources.ts';
 import { serviceWorkloads } from './workloads/services.ts';
 import type { Workload } from './workloads/workload.ts';
 
+/** What every generated swarm must satisfy, whatever commands run. */
+export const selfTestProperty = 'all settled with exemptions';
+
 export const roundTrips = { ...serviceTrips, ...orchestrationTrips, ...networkTrips, ...containerTrips };
 
 const interruptible = [
@@ -76,4 +79,12 @@ function named(name: string, plan: Plan): Plan {
 /** The name in the heading of a plan that only the self-test generates. */
 export function selfTestName({ lines }: Plan): string | undefined {
   return lines.find(({ type }) => type.startsWith(heading))?.type.slice(heading.length);
+}
+
+/** @param applied the names of the exemptions that each seed needed */
+export function exemptionCountsText(applied: readonly string[]): string {
+  const counts = [...new Set(applied)]
+    .sort()
+    .map((name) => `${name} ${applied.filter((other) => other === name).length}`);
+  return `Seeds that needed an exemption: ${counts.join('; ') || 'none'}`;
 }

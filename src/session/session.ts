@@ -250,6 +250,9 @@ export class Session {
   /** The messages of the `lab expect` commands that failed. */
   readonly failedAssertions: string[] = [];
 
+  /** The exemptions that `all settled with exemptions` has needed, by name; undefined unless it was stated. */
+  exemptions: Set<string> | undefined;
+
   /** The story so far. */
   get story(): readonly StoryLine[] {
     return this.#storyLines;

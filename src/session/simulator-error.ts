@@ -14,7 +14,7 @@ export function isSimulatorError(error: unknown): boolean {
 export function simulatorErrorText(error: unknown, { swarm: { world } }: Session): string | undefined {
   if (error instanceof BrokenInvariant) {
     const causes = world.lastCauses.map((cause) => `\n  ${cause}`).join('');
-    return `at ${formatTime(world.now)}: an invariant was violated, which is a bug in swarmlab: ${error.invariant}: ${error.details}${causes}`;
+    return `at ${formatTime(world.now)}: an invariant was violated, which is a bug in swarmlab: ${error.invariant} (${error.id}): ${error.details}${causes}`;
   }
   if (error instanceof WorldError)
     return `the simulation crashed, which is a bug in swarmlab: ${error.message}`;

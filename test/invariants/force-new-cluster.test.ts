@@ -17,6 +17,7 @@ test('a forced cluster may replace uncommitted entries, and each cluster is chec
   const heard: string[] = [];
   let clusters = 0;
   const listener: Invariant = {
+    id: 'test/listener',
     name: 'hears of everything',
     watch: () => {
       clusters += 1;

@@ -14,7 +14,11 @@ import { write } from './tampering.ts';
 
 test('a single manager is checked after its restore', () => {
   let ticks = 0;
-  const counter: Invariant = { name: 'counts', watch: () => ({ leaderTick: () => void ticks++ }) };
+  const counter: Invariant = {
+    id: 'test/counter',
+    name: 'counts',
+    watch: () => ({ leaderTick: () => void ticks++ }),
+  };
   const unchecked: string[] = [];
   const swarm = Swarm.create('1', ordinaryCluster(1, 1));
   watchInvariants(swarm, [...allInvariants, counter], (text) => unchecked.push(text));

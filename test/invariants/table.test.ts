@@ -1,44 +1,28 @@
-// The tables in docs/invariants.md are complete and correct: they list every number, every property of the
-// TLA+ specification and every invariant file, and no file that does not exist.
+// Every invariant has an ID, under which docs/invariants.md lists it.
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename, sep } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { allInvariants } from '../../src/invariants/all.ts';
+import { readSources } from '../architecture/source.ts';
+import { invariantsPage } from './page.ts';
 
-const folder = new URL('../../src/invariants/', import.meta.url);
-const page = readFileSync(new URL('../../docs/invariants.md', import.meta.url), 'utf8');
-const rows = [...page.matchAll(/^\| (?:([^|]+) \| )?([^|]+) \| `([a-z/-]+\.ts)` \|$/gm)].map(
-  ([, number = '', , file = '']) => ({ number, file }),
-);
-const sourceOf = (file: string): string => readFileSync(new URL(file, folder), 'utf8');
-const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.ts'))
-  .map((file) => file.replaceAll(sep, '/'));
-const invariantFiles = files.filter((file) => /^export const \w+: Invariant = /m.test(sourceOf(file)));
+const page = readFileSync('docs/invariants.md', 'utf8');
 
-test('every number and every TLA+ property is listed, in order', () => {
-  const numbers = Array.from({ length: 50 }, (_, i) => `I-${i + 1}`);
-  const properties = ['TLA state', 'TLA IDs', 'TLA transitions', 'TLA liveness'];
-  expect([...new Set(rows.map(({ number }) => number))].filter((number) => number !== '')).toEqual([
-    ...numbers,
-    ...properties,
-  ]);
+test('docs/invariants.md is current; `npm run docs` writes it', () => {
+  expect(page).toBe(invariantsPage(page));
 });
 
-test('the tables list exactly the invariant files and the convergence check', () => {
-  const expected = [...invariantFiles, ...files.filter((file) => basename(file) === 'convergence.ts')];
-  expect([...new Set(rows.map(({ file }) => file))].sort()).toEqual(expected.sort());
-});
-
-test('every invariant is in allInvariants, under a unique name', () => {
-  expect(allInvariants).toHaveLength(invariantFiles.length);
+test('every invariant is in allInvariants, with the path of its file as its ID, and a name of its own', () => {
+  const declared = readSources('src/invariants').flatMap(({ path, text }) =>
+    [...text.matchAll(/: Invariant = \{\n {2}id: '(.*)'/g)].map(([, id]) => {
+      expect(path).toBe(`src/invariants/${id}.ts`);
+      return id;
+    }),
+  );
+  expect(allInvariants.map(({ id }) => id).sort()).toEqual(declared.sort());
   expect(new Set(allInvariants.map(({ name }) => name)).size).toBe(allInvariants.length);
 });
 
-test('each number appears in the file listed for it', () => {
-  for (const { number, file } of rows) {
-    if (!number.startsWith('I-')) continue;
-    expect(sourceOf(file), `${number} in ${file}`).toMatch(new RegExp(`${number}\\b`));
-  }
+test('every number can be looked up', () => {
+  for (let number = 1; number <= 50; number++) expect(page).toMatch(new RegExp(`I-${number}\\b`));
 });

@@ -38,7 +38,7 @@ export function write(swarm: Swarm): void {
  * a manager for a while.
  */
 export function breakEach(cases: readonly Tampering[], wait: number): void {
-  describe.each(cases)('$invariant.name', ({ invariant, by, tamper }) => {
+  describe.each(cases)('$invariant.id', ({ invariant, by, tamper }) => {
     function watched(): Swarm {
       const swarm = Swarm.create('tampered', ordinaryCluster(3, 0));
       watchInvariants(swarm, [invariant]);
@@ -56,7 +56,7 @@ export function breakEach(cases: readonly Tampering[], wait: number): void {
         thrown = error;
       }
       expect(thrown).toBeInstanceOf(BrokenInvariant);
-      expect(thrown).toMatchObject({ invariant: invariant.name });
+      expect(thrown).toMatchObject({ id: invariant.id, invariant: invariant.name });
     });
 
     test('holds otherwise', () => {

@@ -36,7 +36,8 @@ interface Run {
 }
 
 export const containerRuns: Invariant = {
-  name: 'a container starts, is probed and exits as its image and its settings say',
+  id: 'agent/container-runs',
+  name: 'a container starts, is probed and exits at the times and with the code that its image and its settings imply',
   watch(assert, { world }) {
     const clocks = new Clocks();
     const runs = new WeakMap<Container, Run>();

@@ -8,7 +8,8 @@ import { affectedItems, taskOf } from '../harness/event-scope.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const containerStops: Invariant = {
-  name: 'an agent stops only what it was told to stop, or what is unhealthy',
+  id: 'agent/container-stops',
+  name: 'an agent stops a container only when it is asked to, or when the container is unhealthy',
   watch(assert) {
     const seen = new WeakSet<Container>();
     return {

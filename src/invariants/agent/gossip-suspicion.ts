@@ -11,7 +11,8 @@ import type { Invariant } from '../harness/invariant.ts';
 const minSuspicionTimeout = 4 * second;
 
 export const gossipSuspicion: Invariant = {
-  name: 'a suspected node may contradict for four seconds at least, and is given up if it does not',
+  id: 'agent/gossip-suspicion',
+  name: 'a suspected node has at least four seconds to refute the suspicion, and is declared failed if it does not',
   watch(assert, { world }) {
     const clocks = new Clocks();
     /** By node: its latest suspicion of each peer, and when that began. */

@@ -12,7 +12,8 @@ import { taskOf } from '../harness/event-scope.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const loadBalancing: Invariant = {
-  name: 'requests go in turn to the containers that are healthy and not stopping',
+  id: 'agent/load-balancing',
+  name: 'requests go round-robin to containers that are healthy and not stopping',
   watch(assert) {
     /** The task that each balancer picked last, as of the previous event. */
     const lastPicks = new WeakMap<Balancer, string | undefined>();

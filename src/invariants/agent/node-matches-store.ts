@@ -19,7 +19,8 @@ import { tasksOccupying } from '../scheduling/assigned-tasks.ts';
 const batchInterval = 100 * millisecond;
 
 export const nodeMatchesStore: Invariant = {
-  name: 'a connected node has what the store assigns to it, and the store has its reports',
+  id: 'agent/node-matches-store',
+  name: 'a connected node has exactly the tasks, secrets, configs, volumes, addresses and managers that the store implies, and the store has its reports',
   watch(assert, { world }) {
     /** The terms with an attempted leadership transfer, during which reports are dropped (R-R34). */
     const transfers = new Set<number>();

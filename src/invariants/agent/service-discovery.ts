@@ -26,7 +26,8 @@ const repairTime = 2 * minute;
 const tasksPerTick = 50_000;
 
 export const serviceDiscovery: Invariant = {
-  name: 'at rest, the names and load balancers on a node lead to exactly the running tasks',
+  id: 'agent/service-discovery',
+  name: 'when a service is at rest, the nodes of its tasks resolve its names and balance its virtual IPs to exactly its running tasks',
   watch(assert, { world }) {
     const disturbances = new Disturbances(world);
     /** By virtual IP, its service and ports; `shared` once it has had others, which breaks balancers (R-N8). */

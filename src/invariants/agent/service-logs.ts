@@ -8,7 +8,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { occupiesNode } from '../scheduling/assigned-tasks.ts';
 
 export const serviceLogs: Invariant = {
-  name: 'a stream of logs has the lines of all nodes, each once, or breaks',
+  id: 'agent/service-logs',
+  name: 'a log stream delivers the lines of all nodes exactly once, or fails',
   watch(assert) {
     /** The sequence number of the last message that the client has read. */
     const lastRead = new WeakMap<OpenLogs, number>();

@@ -25,7 +25,8 @@ interface Heartbeat {
 }
 
 export const stableSessions: Invariant = {
-  name: 'an agent keeps its session while nothing disturbs it, and not after a lost message',
+  id: 'agent/stable-sessions',
+  name: 'an agent keeps its session while nothing disturbs it, and gives it up when a message is lost',
   watch(assert, { world }) {
     const disturbances = new Disturbances(world);
     const agentOn = (host = ''): AgentState | undefined => {

@@ -9,7 +9,8 @@ import { affectedItems, taskOf } from '../harness/event-scope.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const statusMatchesContainer: Invariant = {
-  name: 'the state that an agent gives a task is that of its container',
+  id: 'agent/status-matches-container',
+  name: 'the task state that an agent reports matches the container',
   watch(assert) {
     /** Each task as it was when last checked. */
     const checked = new WeakMap<LocalTask, Task>();

@@ -5,7 +5,8 @@ import type { TaskStatus } from '../../model/objects.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const statusSource: Invariant = {
-  name: 'a status from a report was reported by the node of its task, in a session of its own',
+  id: 'agent/status-source',
+  name: "a reported status comes from the task's node, in a session of that node",
   watch(assert) {
     /** By task, the reports that were accepted. */
     const reports = new Map<string, { readonly status: TaskStatus; readonly nodeId: string }[]>();

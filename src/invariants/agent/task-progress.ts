@@ -8,7 +8,8 @@ import { affectedItems, taskOf } from '../harness/event-scope.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const taskProgress: Invariant = {
-  name: 'an agent continues every task and container that can continue',
+  id: 'agent/task-progress',
+  name: 'after each event, a task has taken every step that it can, and a container has a timer for what it does next',
   watch: (assert) => ({
     node({ agent }, host, body) {
       if (agent === undefined || (body.kind === 'reply' && body.reply.method !== 'dispatcher.assignments'))

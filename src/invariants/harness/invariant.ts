@@ -15,6 +15,7 @@ import type { LeadershipChecks, LeadershipView } from './watched-leadership.ts';
 
 /** An invariant was violated. This is a bug in swarmlab, never in the user's swarm. */
 export class BrokenInvariant extends Error {
+  readonly id: string;
   /** The name of the violated invariant. */
   readonly invariant: string;
   /** What happened, with hosts, IDs and numbers. */
@@ -22,10 +23,11 @@ export class BrokenInvariant extends Error {
   /** Virtual time, microseconds. */
   readonly at: number;
 
-  constructor(invariant: string, facts: string, at: number) {
-    super(`invariant broken at ${at} us: ${invariant}: ${facts}`);
+  constructor({ id, name }: Pick<Invariant, 'id' | 'name'>, facts: string, at: number) {
+    super(`invariant ${id} is violated at ${at} us: ${name}: ${facts}`);
     this.name = 'BrokenInvariant';
-    this.invariant = invariant;
+    this.id = id;
+    this.invariant = name;
     this.details = facts;
     this.at = at;
   }
@@ -145,6 +147,8 @@ export interface InvariantContext {
 }
 
 export interface Invariant {
+  /** The path of its file under `invariants/`, such as `raft/leader-lease`. */
+  readonly id: string;
   /** The statement that must be true. */
   readonly name: string;
   /** Creates the checks for one cluster. */

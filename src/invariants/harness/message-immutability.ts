@@ -11,7 +11,8 @@ const maxSamples = 4;
 const hashDepth = 5;
 
 export const messageImmutability: Invariant = {
-  name: 'nobody changes a message once it is sent',
+  id: 'harness/message-immutability',
+  name: 'a message is never modified after it is sent',
   watch(assert) {
     const samples: {
       readonly body: { readonly kind: string };

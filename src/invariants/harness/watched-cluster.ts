@@ -32,9 +32,9 @@ export class WatchedCluster {
       saved: (raftId) => this.#disks.get(raftId)?.saved,
       running: (raftId) => this.running.get(raftId),
     };
-    const all = invariants.map(({ name, watch }) =>
-      watch((condition, describe) => {
-        if (!condition) throw new BrokenInvariant(name, describe(), world.now);
+    const all = invariants.map((invariant) =>
+      invariant.watch((condition, describe) => {
+        if (!condition) throw new BrokenInvariant(invariant, describe(), world.now);
       }, context),
     );
     this.observers = new HookRegistry(all);

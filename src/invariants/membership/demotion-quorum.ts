@@ -4,7 +4,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const demotionQuorum: Invariant = {
-  name: 'a demotion is accepted only if a majority of the others is reached',
+  id: 'membership/demotion-quorum',
+  name: 'a demotion is accepted only if the leader reaches a majority of the remaining members',
   watch(assert) {
     return {
       only: { leader: ['last'] },

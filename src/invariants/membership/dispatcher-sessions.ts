@@ -11,7 +11,8 @@ const maxRegistrations = 3;
 const registrationPeriod = 8 * second;
 
 export const dispatcherSessions: Invariant = {
-  name: 'an agent is served in its present session alone, is told all its tasks, and may not register without limit',
+  id: 'membership/dispatcher-sessions',
+  name: 'an agent is served only in its current session, receives all its tasks, and is rate-limited when registering',
   watch: (assert) => ({
     leadership(leader) {
       const { host, state } = leader;

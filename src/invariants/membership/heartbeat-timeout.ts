@@ -40,7 +40,8 @@ interface Leader {
 }
 
 export const heartbeatTimeout: Invariant = {
-  name: 'a node is taken for down after three heartbeat periods of silence, not before and not later',
+  id: 'membership/heartbeat-timeout',
+  name: 'a node is marked down after three heartbeat periods of silence, no sooner and no later',
   watch(assert, { world }) {
     const clocks = new Clocks();
     const leaders = new RaftIdMap<Leader>();

@@ -11,7 +11,8 @@ import { RaftIdMap } from '../harness/raft-id-map.ts';
 const unknownIndex = Number.MAX_SAFE_INTEGER;
 
 export const membersMatchLog: Invariant = {
-  name: 'the members a manager knows are what the entries it has applied make them',
+  id: 'membership/members-match-log',
+  name: "a manager's configuration and member list result from the entries that it has applied",
   watch(assert, { history }) {
     /** By Raft ID, the index up to which a manager is ahead. */
     const ahead = new RaftIdMap<number>();

@@ -11,7 +11,8 @@ const jitter = 500 * millisecond;
 const orphanTimeout = 24 * hour;
 
 export const nodeGracePeriods: Invariant = {
-  name: 'a new leader waits six heartbeat periods for a node, and a day for its tasks',
+  id: 'membership/node-grace-periods',
+  name: "a new leader waits six heartbeat periods for a node, and 24 hours before it orphans the node's tasks",
   watch: (assert) => ({
     leadership(leader) {
       const { host, state } = leader;

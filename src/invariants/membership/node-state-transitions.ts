@@ -12,6 +12,7 @@ const legal: ReadonlyMap<NodeState, readonly NodeState[]> = new Map([
 ]);
 
 export const nodeStateTransitions: Invariant = {
+  id: 'membership/node-state-transitions',
   name: 'a node changes its state only along the legal transitions',
   watch(assert) {
     return {

@@ -5,7 +5,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { RaftIdMap } from '../harness/raft-id-map.ts';
 
 export const removedMembers: Invariant = {
-  name: 'who was removed is never a member again, and is not listened to',
+  id: 'membership/removed-members',
+  name: 'a removed member never becomes a member again, and its messages have no effect',
   watch(assert, { history }) {
     /** By Raft ID, the members that each manager had removed before the event. */
     const removed = new RaftIdMap<ReadonlySet<number>>();

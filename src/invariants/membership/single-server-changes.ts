@@ -4,7 +4,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const singleServerChanges: Invariant = {
-  name: 'members are added and removed one at a time',
+  id: 'membership/single-server-changes',
+  name: 'voters are added and removed one at a time, with at most one change uncommitted',
   watch(assert, { history }) {
     let voters: readonly number[] | undefined;
     return {

@@ -5,7 +5,8 @@ import type { NodeSession } from '../../manager/dispatcher/nodes.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const uniqueSessions: Invariant = {
-  name: 'a session is of one node and one dispatcher, and does not come back once another took its place',
+  id: 'membership/unique-sessions',
+  name: 'a session belongs to one node and one dispatcher, and its ID is never reused',
   watch(assert) {
     /** The session objects already checked. A reopened session is a new object. */
     const seen = new WeakSet<NodeSession>();

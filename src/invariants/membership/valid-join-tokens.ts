@@ -10,6 +10,7 @@ function hasLiveSession(known: KnownNode | undefined): boolean {
 }
 
 export const validJoinTokens: Invariant = {
+  id: 'membership/valid-join-tokens',
   name: 'a node joins with a valid token, and never after it was removed',
   watch(assert, { history }) {
     const tokens = new Set<string>();

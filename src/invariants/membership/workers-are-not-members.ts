@@ -3,7 +3,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const workersAreNotMembers: Invariant = {
-  name: 'a node that becomes a worker is no member of the Raft group',
+  id: 'membership/workers-are-not-members',
+  name: 'a node that becomes a worker is no longer a member of the Raft group',
   watch(assert, { history }) {
     return {
       committed({ index, events }) {

@@ -5,7 +5,8 @@ import { hashRecord } from '../../store/hash.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const immutableTaskFields: Invariant = {
-  name: 'the service, slot and spec of a task never change, nor its node once it has one',
+  id: 'orchestration/immutable-task-fields',
+  name: 'the service, slot and spec of a task never change',
   watch(assert) {
     return {
       committed({ index, events }) {

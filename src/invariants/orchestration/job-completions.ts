@@ -12,7 +12,8 @@ import { countedTasks, duplicateTasks, hasOvershot } from './duplicate-job-tasks
 import { createdTasks, isMeantToRun, slotKey, tasksInSlot } from './slots.ts';
 
 export const jobCompletions: Invariant = {
-  name: 'a job runs once in each of its places, as many at a time as it allows',
+  id: 'orchestration/job-completions',
+  name: 'a job runs once in each of its slots or nodes, within its concurrency limit',
   watch: (assert) => ({
     leadership({ state, manager }) {
       /** By job, the last iteration that had duplicate tasks. */

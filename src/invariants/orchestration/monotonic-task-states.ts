@@ -5,7 +5,8 @@ import { taskStateName } from '../../model/state.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const monotonicTaskStates: Invariant = {
-  name: 'the observed and the desired state of a task only go forward',
+  id: 'orchestration/monotonic-task-states',
+  name: "a task's state only moves forward, and its node never changes",
   watch(assert) {
     return {
       committed({ index, events }) {

@@ -14,7 +14,8 @@ const orphanTimeout = 24 * hour;
 const slack = minute;
 
 export const orphanedTasks: Invariant = {
-  name: 'a task becomes orphaned only when its node is deleted or down for a day under one leader',
+  id: 'orchestration/orphaned-tasks',
+  name: 'a task becomes orphaned only if its node is deleted, or was down for 24 hours under one leader',
   watch(assert, { history, world }) {
     const clocks = new Clocks();
     /** By node, when it went down. */

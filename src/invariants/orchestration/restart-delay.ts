@@ -25,7 +25,8 @@ interface DelayedStart {
 }
 
 export const restartDelay: Invariant = {
-  name: 'a replacement starts after its delay and the end of the old task, no sooner and no later',
+  id: 'orchestration/restart-delay',
+  name: 'a replacement starts when its delay has passed and the old task has ended, no sooner and no later',
   watch: (assert) => ({
     leadership(leader) {
       const { state } = leader;

@@ -13,7 +13,8 @@ interface Attempts {
 }
 
 export const restartPolicy: Invariant = {
-  name: 'a task is restarted as its condition and its attempts allow',
+  id: 'orchestration/restart-policy',
+  name: 'a task is restarted as its restart condition and attempt limit allow',
   watch: (assert) => ({
     leadership({ state, fullyObserved }) {
       if (!fullyObserved) return {};

@@ -7,7 +7,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { createdTasks, isMeantToRun, stoppedTasks, tasksInSlot } from './slots.ts';
 
 export const slotOrder: Invariant = {
-  name: 'a service grows into its lowest free slots, and shrinks from the highest on a node',
+  id: 'orchestration/slot-order',
+  name: 'a service scales up into its lowest free slots, and scales down from the highest slot on a node',
   watch: (assert) => ({
     leadership: ({ state }) => ({
       proposed({ reactor, job, actions, isWholeJob }) {

@@ -8,7 +8,8 @@ import type { Reader } from '../../store/reader.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const taskDeletion: Invariant = {
-  name: "a task's record goes only when it has ended or never ran",
+  id: 'orchestration/task-deletion',
+  name: "a task's record is deleted only if the task has ended or never ran",
   watch(assert, { history }) {
     /** By service, the term in which it was removed. */
     const removedIn = new Map<string, number>();

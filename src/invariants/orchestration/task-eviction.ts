@@ -12,7 +12,8 @@ import { amountOffered } from '../scheduling/resource-reservations.ts';
 import { isNodeLost, stoppedTasks, updatedTasks } from './slots.ts';
 
 export const taskEviction: Invariant = {
-  name: 'a task leaves its node only when the node is lost or no longer fits',
+  id: 'orchestration/task-eviction',
+  name: 'a task is evicted only if its node is lost or no longer fits',
   watch: (assert) => ({
     leadership({ state, fullyObserved }) {
       /** Nodes that were lost at some point since the leader was last idle. */

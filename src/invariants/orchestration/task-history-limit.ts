@@ -7,7 +7,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { createdTasks, tasksInSlot } from './slots.ts';
 
 export const taskHistoryLimit: Invariant = {
-  name: 'the history of a slot is shortened to its limit, from its oldest task on',
+  id: 'orchestration/task-history-limit',
+  name: "a slot's task history is trimmed to its limit, oldest task first",
   watch: (assert) => ({
     leadership({ state, components: { reaper } }) {
       /**

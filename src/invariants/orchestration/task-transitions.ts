@@ -7,7 +7,8 @@ import { TaskState, taskStateName } from '../../model/state.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const taskTransitions: Invariant = {
-  name: 'every step of a task is one of the component that makes it',
+  id: 'orchestration/task-transitions',
+  name: 'every task transition is made by the component that owns it',
   watch(assert, { history }) {
     return {
       committed({ index, entry, events }) {

@@ -7,7 +7,8 @@ import { type Rollout, Rollouts } from './rollouts.ts';
 import { createdTasks } from './slots.ts';
 
 export const updateFailureAction: Invariant = {
-  name: 'an update pauses or rolls back when too many of its tasks have failed, and only then',
+  id: 'orchestration/update-failure-action',
+  name: 'an update pauses or rolls back if and only if too many of its tasks have failed',
   watch: (assert) => ({
     leadership(leader) {
       if (!leader.fullyObserved) return {};

@@ -11,7 +11,8 @@ import { type Rollout, Rollouts } from './rollouts.ts';
 import { createdTasks, isMeantToRun, stoppedTasks } from './slots.ts';
 
 export const updateOrderAndDelay: Invariant = {
-  name: 'an update replaces what is out of date, in its order and with its delay, and watches before it completes',
+  id: 'orchestration/update-order-and-delay',
+  name: 'an update replaces outdated tasks in its configured order and with its delay, and monitors them before it completes',
   watch: (assert) => ({
     leadership(leader) {
       if (!leader.fullyObserved) return {};

@@ -13,6 +13,7 @@ import type { Invariant } from '../harness/invariant.ts';
 import { tasksInSlot, updatedTasks } from './slots.ts';
 
 export const updateParallelism: Invariant = {
+  id: 'orchestration/update-parallelism',
   name: 'an update replaces no more slots at a time than its parallelism allows',
   watch(assert, { history }) {
     /** By service, the tasks that its updater has created and that are not up yet. */

@@ -6,7 +6,8 @@ import { TaskState } from '../../model/state.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const wellFormedTasks: Invariant = {
-  name: 'a task has a service, a node from its assignment on, and is never observed to be removed',
+  id: 'orchestration/well-formed-tasks',
+  name: 'a task has a service, has a node from its assignment on, and never has the observed state remove',
   watch(assert, { history }) {
     return {
       committed({ index, entry, events }) {

@@ -14,7 +14,8 @@ import { volumeRules } from './volumes.ts';
 const components = [orchestratorRules, updaterRules, allocatorRules, schedulerRules, volumeRules, roleRules];
 
 export const leaderProgress: Invariant = {
-  name: 'a leader does what the store calls for in time',
+  id: 'progress/leader-progress',
+  name: 'a leader that has nothing to write has done all that the store calls for, apart from what waits for a timer',
   watch: (assert) => ({
     leadership(leader) {
       const { host, state } = leader;

@@ -3,7 +3,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const acknowledgedWrites: Invariant = {
-  name: 'a change that was answered with success is committed',
+  id: 'raft/acknowledged-writes',
+  name: 'a write that was acknowledged as successful is committed',
   watch(assert) {
     /** The IDs of all records that ever existed, except tasks: no call creates a task. */
     const known = new Set<string>();

@@ -7,7 +7,8 @@ import { lastIndex, termAt } from '../../raft/index.ts';
 import { type Invariant, leaderMessageKinds } from '../harness/invariant.ts';
 
 export const appendHandling: Invariant = {
-  name: 'a follower acknowledges and commits what an append has shown to match, and cuts only conflicts',
+  id: 'raft/append-handling',
+  name: 'a follower acknowledges and commits only what an append proves to match, and truncates only conflicting entries',
   watch(assert) {
     /** The follower's state before the message. */
     let last = 0;

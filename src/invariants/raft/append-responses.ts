@@ -6,7 +6,8 @@ import { findProgress, type Progress } from '../../raft/index.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const appendResponses: Invariant = {
-  name: 'a leader goes by the answer to its latest probe, and by no older one',
+  id: 'raft/append-responses',
+  name: 'a leader acts on the response to its latest probe and ignores older ones',
   watch(assert) {
     /** The leader's progress for the sender before the response. */
     let before: Pick<Progress, 'state' | 'match' | 'next'> | undefined;

@@ -4,7 +4,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const candidateMembership: Invariant = {
-  name: 'who stands for election is a member, and has applied all changes of the members',
+  id: 'raft/candidate-membership',
+  name: 'a candidate is a member and has applied all membership changes',
   watch(assert) {
     return {
       only: { manager: ['term', 'role'] },

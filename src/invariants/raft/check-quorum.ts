@@ -18,7 +18,8 @@ interface LeaderTerm {
 }
 
 export const checkQuorum: Invariant = {
-  name: 'a leader hears of a majority at least every two election timeouts',
+  id: 'raft/check-quorum',
+  name: 'a leader hears from a majority at least every two election timeouts',
   watch(assert) {
     const leaderTerms = new RaftIdMap<LeaderTerm>();
     return {

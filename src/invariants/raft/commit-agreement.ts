@@ -5,6 +5,7 @@ import { isSameEntry } from '../harness/history.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const commitAgreement: Invariant = {
+  id: 'raft/commit-agreement',
   name: 'an index is committed with the same entry everywhere',
   watch(assert, { history }) {
     return {

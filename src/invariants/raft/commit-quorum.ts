@@ -5,7 +5,8 @@ import type { Configuration } from '../../raft/index.ts';
 import type { Invariant, InvariantContext } from '../harness/invariant.ts';
 
 export const commitQuorum: Invariant = {
-  name: 'a leader commits what a majority of the members has saved',
+  id: 'raft/commit-quorum',
+  name: 'a leader commits an entry of its own term only when a majority has saved it',
   watch(assert, context) {
     return {
       only: { leader: ['committed'] },

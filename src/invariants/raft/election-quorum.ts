@@ -5,7 +5,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const electionQuorum: Invariant = {
-  name: 'a leader has the votes of a majority, and begins with an entry of its own',
+  id: 'raft/election-quorum',
+  name: 'a leader has the votes of a majority, and starts with an entry of its own term',
   watch: (assert, { saved }) => ({
     only: { message: ['vote-response'], leader: ['role'] },
     message({ from }, { raft, self }) {

@@ -15,7 +15,8 @@ interface ElectionTimer {
 }
 
 export const electionTimeout: Invariant = {
-  name: 'a manager without a leader campaigns after one to two election timeouts',
+  id: 'raft/election-timeout',
+  name: 'without a leader, a manager campaigns after one to two election timeouts',
   watch(assert) {
     const timers = new RaftIdMap<ElectionTimer>();
     return {

@@ -4,6 +4,7 @@ import { maxTransactionSize } from '../../store/store.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const entrySizeLimit: Invariant = {
+  id: 'raft/entry-size-limit',
   name: 'no entry is larger than 1.5 MiB',
   watch(assert) {
     return {

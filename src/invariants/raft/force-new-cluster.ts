@@ -4,7 +4,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const forceNewCluster: Invariant = {
-  name: 'a cluster that is begun by force has no write that was not committed',
+  id: 'raft/force-new-cluster',
+  name: 'a cluster created with --force-new-cluster contains no uncommitted write',
   watch: (assert) => ({
     forcedNewCluster({ committed }, { raft, self }) {
       const kept = raft.log.entries.find(({ index, kind }) => index > committed && kind === 'normal');

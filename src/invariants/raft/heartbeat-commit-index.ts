@@ -5,7 +5,8 @@ import { findProgress } from '../../raft/index.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const heartbeatCommitIndex: Invariant = {
-  name: 'a heartbeat commits only what its recipient is known to have',
+  id: 'raft/heartbeat-commit-index',
+  name: 'a heartbeat commits only entries that its recipient is known to have',
   watch(assert, { history, saved, running }) {
     return {
       only: { message: ['heartbeat'] },

@@ -5,7 +5,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const indexOrder: Invariant = {
-  name: 'base <= applied <= committed <= last, and none goes back',
+  id: 'raft/index-order',
+  name: 'compacted <= applied <= committed <= last index, and only a restart lowers the commit index',
   watch(assert) {
     return {
       manager({ host, manager, now, before }) {

@@ -6,7 +6,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const leaderAnnouncement: Invariant = {
-  name: 'reactors run on the leader of a term alone, once it has applied what it inherited',
+  id: 'raft/leader-announcement',
+  name: 'the leader components of a term run on one leader, and only after it has applied the inherited entries',
   watch(assert) {
     /** By term, the Raft ID of the leader that was announced. */
     const announced = new Map<number, number>();

@@ -4,6 +4,7 @@ import { termAt, UNKNOWN_TERM } from '../../raft/index.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const leaderAppendOnly: Invariant = {
+  id: 'raft/leader-append-only',
   name: 'a leader never removes or replaces an entry of its log',
   watch(assert) {
     return {

@@ -5,6 +5,7 @@ import { termAt } from '../../raft/index.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const leaderCompleteness: Invariant = {
+  id: 'raft/leader-completeness',
   name: 'a new leader has all committed entries',
   watch(assert, { history }) {
     return {

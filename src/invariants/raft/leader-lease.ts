@@ -6,7 +6,8 @@ import { NONE } from '../../raft/index.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const leaderLease: Invariant = {
-  name: 'who hears of a leader follows no candidate into another term',
+  id: 'raft/leader-lease',
+  name: "a manager that hears from a leader does not move to a candidate's term",
   watch(assert) {
     return {
       voteDecided({ host, request, term, leader, electionElapsed }, { raft }) {

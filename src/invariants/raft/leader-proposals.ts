@@ -4,6 +4,7 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const leaderProposals: Invariant = {
+  id: 'raft/leader-proposals',
   name: 'a transaction is proposed by the announced leader of its term',
   watch(assert) {
     return {

@@ -8,7 +8,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { RaftIdMap } from '../harness/raft-id-map.ts';
 
 export const leadershipTransfer: Invariant = {
-  name: 'a leader that hands over appends nothing, and stops trying in time',
+  id: 'raft/leadership-transfer',
+  name: 'a leader appends nothing during a leadership transfer, and abandons the transfer within an election timeout',
   watch(assert) {
     /** By Raft ID, how many ticks the transfer to the current target has taken. */
     const transfers = new RaftIdMap<{ readonly target: number; readonly term: number; ticks: number }>();

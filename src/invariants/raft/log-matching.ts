@@ -13,7 +13,8 @@ interface SeenEntry {
 }
 
 export const logMatching: Invariant = {
-  name: 'entries with the same index and term are the same, and so is everything before them',
+  id: 'raft/log-matching',
+  name: 'a log has no gaps or decreasing terms, and logs that agree on an entry agree on all before it',
   watch(assert) {
     /** By index, the entries seen there, one per term. */
     const seen = new Map<number, readonly SeenEntry[]>();

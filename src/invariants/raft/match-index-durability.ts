@@ -7,7 +7,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { RaftIdMap } from '../harness/raft-id-map.ts';
 
 export const matchIndexDurability: Invariant = {
-  name: 'a member has saved what its leader believes it to have',
+  id: 'raft/match-index-durability',
+  name: 'a member has saved its log up to the match index that its leader records for it',
   watch(assert, { saved, running }) {
     /** By leader, the match indexes that were checked last, in the order of its members. */
     const seen = new RaftIdMap<{

@@ -9,6 +9,7 @@ import type { Invariant, InvariantContext } from '../harness/invariant.ts';
 const gracePeriod = 5 * second;
 
 export const noCommitWithoutQuorum: Invariant = {
+  id: 'raft/no-commit-without-quorum',
   name: 'nothing is committed while no majority of the managers is connected',
   watch(assert, { history, running, world }) {
     /** The longest time that a message may take on any link so far. */

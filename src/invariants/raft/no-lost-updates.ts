@@ -4,7 +4,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const noLostUpdates: Invariant = {
-  name: 'who writes a record has read its newest state',
+  id: 'raft/no-lost-updates',
+  name: 'a writer has read the newest version of the record',
   watch(assert) {
     /** By ID, the index of the entry that wrote the record last. */
     const written = new Map<string, number>();

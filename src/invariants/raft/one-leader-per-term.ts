@@ -5,6 +5,7 @@ import { NONE } from '../../raft/index.ts';
 import { type Invariant, leaderMessageKinds } from '../harness/invariant.ts';
 
 export const oneLeaderPerTerm: Invariant = {
+  id: 'raft/one-leader-per-term',
   name: 'a term has at most one leader',
   watch(assert) {
     /** By term, the Raft ID of its leader. Kept across restarts. */

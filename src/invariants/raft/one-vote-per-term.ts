@@ -4,7 +4,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const oneVotePerTerm: Invariant = {
-  name: 'a member votes for at most one candidate in a term',
+  id: 'raft/one-vote-per-term',
+  name: 'a member votes for at most one candidate per term, even across restarts',
   watch(assert) {
     /** By voter, then by term, the candidate. */
     const votes = new Map<number, Map<number, number>>();

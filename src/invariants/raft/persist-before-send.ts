@@ -7,7 +7,8 @@ import type { DurableState } from '../harness/durable-state.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const persistBeforeSend: Invariant = {
-  name: 'a message leaves only after what it promises is saved',
+  id: 'raft/persist-before-send',
+  name: 'a term never decreases, and a term, vote or acknowledgement is sent only after it is saved',
   watch(assert) {
     return {
       sent(message, _manager, saved) {

@@ -28,7 +28,8 @@ interface Leader {
 }
 
 export const probeFlowControl: Invariant = {
-  name: 'a member in probe is sent one append with entries per answer, and none while it gets a snapshot',
+  id: 'raft/probe-flow-control',
+  name: 'a member in the probe state is sent one append with entries per response, and none while it receives a snapshot',
   watch(assert, { world }) {
     const leaders = new RaftIdMap<Leader>();
     return {

@@ -5,7 +5,8 @@ import { lastIndex } from '../../raft/index.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const progressBounds: Invariant = {
-  name: '0 <= match < next <= last + 1 for every member, and its window holds',
+  id: 'raft/progress-bounds',
+  name: '0 <= match < next <= last + 1, and appends are in flight only in the replicate state, 256 at most',
   watch(assert) {
     return {
       leaderEvent({ raft }, host) {

@@ -19,7 +19,8 @@ const ticksToNotice = 5;
 type Presence = ManagerState | 'off' | 'other';
 
 export const promptReplication: Invariant = {
-  name: 'a leader replicates at once to the members that it can reach, and knows which they are',
+  id: 'raft/prompt-replication',
+  name: 'without faults, a follower applies an entry within 200 ms of its append, and a leader knows which members are reachable',
   watch(assert, { world, running }) {
     const disturbances = new Disturbances(world);
     /** The current leaderships' last indexes at recent times, the oldest first. */

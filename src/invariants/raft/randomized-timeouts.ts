@@ -7,7 +7,8 @@ import type { Invariant } from '../harness/invariant.ts';
 const maxRepeats = 12;
 
 export const randomizedTimeouts: Invariant = {
-  name: 'election timeouts are drawn anew for each term',
+  id: 'raft/randomized-timeouts',
+  name: 'the election timeout is randomized again for each term',
   watch(assert) {
     /** By host. */
     const timeouts = new Map<string, number>();

@@ -4,7 +4,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const recordVersions: Invariant = {
-  name: 'the version of a record grows with every change, and lies below the entry that makes it',
+  id: 'raft/record-versions',
+  name: "a record's version increases with every change, and is below the index of the entry that makes the change",
   watch(assert) {
     return {
       committed({ index, events }) {

@@ -5,7 +5,8 @@ import { lastIndex, termAt, UNKNOWN_TERM } from '../../raft/index.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const restartDurability: Invariant = {
-  name: 'what a manager saved survives its restart',
+  id: 'raft/restart-durability',
+  name: "a manager's saved state survives its restart",
   watch(assert) {
     return {
       only: { manager: [] },

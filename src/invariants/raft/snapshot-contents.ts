@@ -5,7 +5,8 @@
 import type { Invariant } from '../harness/invariant.ts';
 
 export const snapshotContents: Invariant = {
-  name: 'a snapshot holds the state at its index',
+  id: 'raft/snapshot-contents',
+  name: 'a snapshot contains the state and the members at its index',
   watch(assert, { history }) {
     /** The snapshots already checked, because most are sent to several members. */
     const seen = new WeakSet<object>();

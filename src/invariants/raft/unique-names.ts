@@ -5,7 +5,8 @@ import type { StoreEvent } from '../../store/event.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const uniqueNames: Invariant = {
-  name: 'no two records share a name or an ID',
+  id: 'raft/unique-names',
+  name: 'no two records of a kind share a name, and no ID is reused',
   watch(assert) {
     /** By kind and name, the ID. */
     const named = new Map<string, string>();

@@ -6,6 +6,7 @@ import { lastIndex, lastTerm, NONE } from '../../raft/index.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const voteGranting: Invariant = {
+  id: 'raft/vote-granting',
   name: 'a vote goes to the first candidate whose log is not behind, and to no other',
   watch: (assert) => ({
     voteDecided({ host, request, term, vote, leader, electionElapsed }, { raft }) {

@@ -5,7 +5,8 @@ import type { AllocatorState } from '../../manager/allocator/state.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
 export const addressAccounting: Invariant = {
-  name: 'as many addresses and ports are marked as taken as are held',
+  id: 'scheduling/address-accounting',
+  name: 'the number of addresses and ports marked as taken equals the number in use',
   watch: (assert) => ({
     leadership: ({ host, components: { allocator } }) => ({
       settled() {

@@ -11,7 +11,8 @@ import { formatList } from '../harness/key-sets.ts';
 import { ingressPorts } from './complete-allocation.ts';
 
 export const allocatorMatchesStore: Invariant = {
-  name: 'the allocator holds the addresses and ports that the records have',
+  id: 'scheduling/allocator-matches-store',
+  name: "the allocator's addresses and ports match the store",
   watch: (assert) => ({
     leadership({ host, state, components: { allocator } }) {
       function compare(id: string, held: readonly string[], recorded: readonly string[]): void {

@@ -12,7 +12,8 @@ import { updatedTasks } from '../orchestration/slots.ts';
 import { tasksOccupying } from './assigned-tasks.ts';
 
 export const clusterVolumes: Invariant = {
-  name: 'a cluster volume is used as its access mode allows, and stays while it is needed',
+  id: 'scheduling/cluster-volumes',
+  name: 'a cluster volume is used as its access mode allows, and stays published while it is needed',
   watch: (assert) => ({
     leadership({ state, manager, fullyObserved, components: { scheduler } }) {
       const drained = new Set(

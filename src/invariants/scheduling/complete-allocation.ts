@@ -12,6 +12,7 @@ import type { Invariant } from '../harness/invariant.ts';
 const recentPortCount = 8;
 
 export const completeAllocation: Invariant = {
+  id: 'scheduling/complete-allocation',
   name: 'a task gets all its addresses and ports, and a service keeps its ports',
   watch: (assert) => ({
     leadership({ state }) {

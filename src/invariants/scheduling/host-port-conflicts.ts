@@ -5,7 +5,8 @@ import { newlyAssigned, tasksOccupying } from './assigned-tasks.ts';
 import { hostPorts } from './placement-blockers.ts';
 
 export const hostPortConflicts: Invariant = {
-  name: 'no two tasks of a node publish the same host port',
+  id: 'scheduling/host-port-conflicts',
+  name: 'no two tasks on a node publish the same host port',
   watch(assert, { history }) {
     return {
       committed({ index, events }) {

@@ -6,7 +6,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { newlyAssigned, tasksOccupying } from './assigned-tasks.ts';
 
 export const maxReplicasPerNode: Invariant = {
-  name: 'a node has no more tasks of a service than its limit per node',
+  id: 'scheduling/max-replicas-per-node',
+  name: 'a node has no more tasks of a service than --replicas-max-per-node allows',
   watch(assert, { history }) {
     return {
       committed({ index, events }) {

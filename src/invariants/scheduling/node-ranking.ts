@@ -23,7 +23,8 @@ const maxReadDelay = 30 * second;
 type Failures = Map<string, number[]>;
 
 export const nodeRanking: Invariant = {
-  name: 'a task goes to a node that can take it, and no other is better',
+  id: 'scheduling/node-ranking',
+  name: 'a task goes to a node that can run it, and no other node ranks higher',
   watch: (assert) => ({
     leadership(leader) {
       const { state } = leader;

@@ -7,7 +7,8 @@ import { firstGroup } from './first-task-group.ts';
 import { findBlocker, placementBlockers } from './placement-blockers.ts';
 
 export const pendingReasons: Invariant = {
-  name: 'a task waits only if no node can take it, and says truly why',
+  id: 'scheduling/pending-reasons',
+  name: 'a task stays pending only if no node can run it, and its error message gives the correct reasons',
   watch: (assert) => ({
     leadership: (leader) => ({
       proposed(write) {

@@ -8,7 +8,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { newlyAssigned, occupiesNode, tasksOccupying } from './assigned-tasks.ts';
 
 export const resourceReservations: Invariant = {
-  name: 'the tasks on a node reserve no more than it has',
+  id: 'scheduling/resource-reservations',
+  name: 'the tasks on a node reserve no more resources than it has',
   watch(assert, { history }) {
     /** Nodes whose generic resources have changed. Resources released there no longer add up (R-G7). */
     const changed = new Set<string>();

@@ -7,7 +7,8 @@ import { newlyAssigned } from './assigned-tasks.ts';
 import { isSchedulable } from './placement-blockers.ts';
 
 export const schedulableNodes: Invariant = {
-  name: 'a task is assigned only to a node that is ready and active',
+  id: 'scheduling/schedulable-nodes',
+  name: 'a task is assigned only to a node that is ready and active in the state that the scheduler sees',
   watch(assert, { history }) {
     /** By node, the index of the entry that made it unavailable. */
     const unavailableSince = new Map<string, number>();

@@ -9,7 +9,8 @@ const quietPeriod = 50 * millisecond;
 const maxBurst = second;
 
 export const schedulerDebounce: Invariant = {
-  name: 'the scheduler waits for the end of a burst of commits, for a second at most, and overwrites none of them',
+  id: 'scheduling/scheduler-debounce',
+  name: 'the scheduler waits up to one second for a burst of commits to end, and overwrites none of them',
   watch: (assert) => ({
     leadership(leader) {
       const { host } = leader;

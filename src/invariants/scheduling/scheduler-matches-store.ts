@@ -10,7 +10,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { formatList, haveSameKeys } from '../harness/key-sets.ts';
 
 export const schedulerMatchesStore: Invariant = {
-  name: 'the scheduler remembers what it would load from the records',
+  id: 'scheduling/scheduler-matches-store',
+  name: "the scheduler's in-memory state matches what it would load from the store",
   watch: (assert) => ({
     leadership: ({ host, state, components: { scheduler } }) => ({
       settled({ nodes, tasks }) {

@@ -12,7 +12,8 @@ import type { Invariant } from '../harness/invariant.ts';
 type DiskRecord = SwarmTypes['record'];
 
 export const agentDisk: Invariant = {
-  name: "a node's disk has its tasks, managers and containers",
+  id: 'state/agent-disk',
+  name: "a node's synced disk has exactly its tasks, its managers, and its containers' logs, files and states, before and after a restart",
   watch: (assert, { world }) => ({
     node({ agent, leaving }, host, body) {
       if (body.kind !== 'reply' || body.reply.method !== 'dispatcher.heartbeat') return;

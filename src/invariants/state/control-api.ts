@@ -16,7 +16,8 @@ import { reasonsToReject } from './control-rules.ts';
 type Call = ControlChange | ControlQuery;
 
 export const controlApi: Invariant = {
-  name: 'the control API accepts, rejects and answers calls as its model does',
+  id: 'state/control-api',
+  name: 'the control API accepts and rejects calls as a reference model does, stores what it acknowledges, reads back what is stored, and answers every call',
   watch(assert) {
     /** The calls that each manager has received and not answered, by ID. A follower forwards most of them. */
     const open = new WeakMap<ManagerState, Map<number, Call>>();

@@ -44,7 +44,8 @@ class LogFile {
 }
 
 export const managerDisk: Invariant = {
-  name: "a manager's disk has what the manager regards as saved",
+  id: 'state/manager-disk',
+  name: "a manager's synced log file has its term, vote and entries whenever no round waits for the disk",
   watch(assert, { world }) {
     const files = new WeakMap<ManagerState, LogFile>();
     /** The managers whose Raft state has changed since their last check. */

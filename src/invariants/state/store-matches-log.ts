@@ -13,7 +13,8 @@ import type { Invariant } from '../harness/invariant.ts';
 import { actionsOf, ReferenceStore } from './reference-store.ts';
 
 export const storeMatchesLog: Invariant = {
-  name: 'managers with the same applied index have the same store',
+  id: 'state/store-matches-log',
+  name: "a manager's records, indexes and snapshots equal a reference model that has applied the same entries",
   watch(assert, { history }) {
     /** The state before the first entry of the history. */
     let base = new ReferenceStore(0, () => [], []);

@@ -29,7 +29,7 @@ export type Condition =
   | { readonly kind: 'has quorum' }
   | { readonly kind: 'converged'; readonly service?: string }
   | { readonly kind: 'all converged' }
-  | { readonly kind: 'all settled' }
+  | { readonly kind: 'all settled'; readonly withExemptions?: true }
   | { readonly kind: 'leader'; readonly node?: string }
   | { readonly kind: 'managers'; readonly count: number }
   // What the managers have recorded.

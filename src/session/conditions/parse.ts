@@ -35,6 +35,7 @@ const phrases: ReadonlyMap<string, Condition> = new Map<string, Condition>([
   ['all converged', { kind: 'all converged' }],
   ['all back', { kind: 'all converged' }],
   ['all settled', { kind: 'all settled' }],
+  ['all settled with exemptions', { kind: 'all settled', withExemptions: true }],
   ['all at rest', { kind: 'all settled' }],
 ]);
 

@@ -12,6 +12,8 @@ export interface Probe {
   readonly found: () => string;
   /** Why the condition cannot be evaluated now, for example while no manager runs. It is then not true. */
   readonly unavailable?: () => string | undefined;
+  /** Why its value now is no evidence either way. A property that would fail now is not tested. */
+  readonly untested?: () => string | undefined;
   /** Why it cannot become true, whatever happens to the machines. */
   readonly impossible?: () => string | undefined;
   /** Why it will not become true unless a user steps in. */

@@ -1,7 +1,6 @@
 // Creates the probe of each kind of condition.
 
 import type { Swarm } from '../../cluster/swarm.ts';
-import { second } from '../../model/duration.ts';
 import {
   areRolesChanging,
   blockingTaskError,
@@ -16,7 +15,7 @@ import { quorumProbe } from './quorum.ts';
 import { failedProbe, imageProbe, nodeProbe, serviceProbe, tasksProbe, updateProbe } from './recorded.ts';
 import { respondsProbe, successProbe } from './requests.ts';
 import { afterStartup, runningProbe } from './running.ts';
-import { whyNotSettled } from './settled.ts';
+import { settledProbe } from './settled.ts';
 
 export function createProbe(condition: Condition, session: Session, use: ProbeUse): Probe {
   const { swarm } = session;
@@ -36,7 +35,7 @@ export function createProbe(condition: Condition, session: Session, use: ProbeUs
     case 'all converged':
       return allConvergedProbe(session);
     case 'all settled':
-      return settledProbe(swarm);
+      return settledProbe(condition, session);
     case 'leader':
       return leaderProbe(condition.node, swarm);
     case 'managers':
@@ -78,28 +77,6 @@ function allConvergedProbe(session: Session): Probe {
     holds: () => hasLeader() && converged.holds(),
     found: () => (hasLeader() ? converged.found() : 'there is no leader'),
   };
-}
-
-function settledProbe(swarm: Swarm): Probe {
-  // The check reads the whole swarm, so it runs at most once per virtual second.
-  let checkedAt = Number.NEGATIVE_INFINITY;
-  let reason: string | undefined;
-  const check = (): string | undefined => {
-    if (swarm.world.now >= checkedAt + second) {
-      checkedAt = swarm.world.now;
-      reason = whyNotSettled(swarm) ?? whyLeaderIsBusy(swarm);
-    }
-    return reason;
-  };
-  return { holds: () => check() === undefined, found: () => check() ?? 'the swarm has settled' };
-}
-
-/** Right after a command the store has the new spec, and the work that follows from it is only queued. */
-function whyLeaderIsBusy(swarm: Swarm): string | undefined {
-  const leadership = swarm.leadership();
-  const isBusy =
-    leadership !== undefined && (leadership.inFlight !== undefined || leadership.queue.length > 0);
-  return isBusy && leaderBlocker(swarm) === undefined ? 'the leader has changes to write' : undefined;
 }
 
 function leaderProbe(node: string | undefined, swarm: Swarm): Probe {

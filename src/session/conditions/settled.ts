@@ -13,11 +13,38 @@ import { hasOvershot } from '../../invariants/orchestration/duplicate-job-tasks.
 import { loadState } from '../../manager/scheduler/state.ts';
 import { evaluateNodes } from '../../manager/scheduler/verdict.ts';
 import { csiFails } from '../../model/csi.ts';
+import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Node, Service, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
+import { leaderBlocker } from '../../observe/blockers.ts';
 import { eligibleNodesOf, shouldRun } from '../../observe/converged.ts';
 import type { Reader } from '../../store/reader.ts';
+import type { Session } from '../session.ts';
+import type { ConditionOf } from './condition.ts';
+import type { Probe } from './probe.ts';
+
+export function settledProbe(_: ConditionOf<'all settled'>, { swarm }: Session): Probe {
+  // The check reads the whole swarm, so it runs at most once per virtual second.
+  let checkedAt = Number.NEGATIVE_INFINITY;
+  let reason: string | undefined;
+  const check = (): string | undefined => {
+    if (swarm.world.now >= checkedAt + second) {
+      checkedAt = swarm.world.now;
+      reason = whyNotSettled(swarm) ?? whyLeaderIsBusy(swarm);
+    }
+    return reason;
+  };
+  return { holds: () => check() === undefined, found: () => check() ?? 'the swarm has settled' };
+}
+
+/** Right after a command the store has the new spec, and the work that follows from it is only queued. */
+function whyLeaderIsBusy(swarm: Swarm): string | undefined {
+  const leadership = swarm.leadership();
+  const isBusy =
+    leadership !== undefined && (leadership.inFlight !== undefined || leadership.queue.length > 0);
+  return isBusy && leaderBlocker(swarm) === undefined ? 'the leader has changes to write' : undefined;
+}
 
 /** The first difference from the desired state; undefined if the swarm has settled. */
 export function whyNotSettled(swarm: Swarm): string | undefined {

@@ -9,6 +9,8 @@ export type FailedVerdict = 'violated' | 'not tested';
 export interface PropertyFailure {
   /** The property as the user wrote it, or the name of an invariant. */
   readonly promise: string;
+  /** The ID, if it is an invariant. */
+  readonly invariant?: string;
   /** Absent in the JSON of older releases, where it means `violated`. */
   readonly verdict?: FailedVerdict;
   /** Virtual time, microseconds. */

@@ -144,6 +144,10 @@ export class Monitor {
     if (this.#hasFailed) return;
     this.#hasFailed = true;
     this.stop();
-    this.#onFailure({ promise: this.result.text, verdict, at: this.#world.now, found, ...more });
+    const failure = { promise: this.result.text, verdict, at: this.#world.now, found, ...more };
+    const untested = this.probe.untested?.();
+    this.#onFailure(
+      untested === undefined ? failure : { ...failure, verdict: 'not tested', found: untested },
+    );
   }
 }
