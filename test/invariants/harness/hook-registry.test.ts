@@ -21,7 +21,7 @@ function run(...all: Checks[]): Swarm {
   const swarm = Swarm.create('observed', ordinaryCluster(3, 0));
   watchInvariants(
     swarm,
-    all.map((checks) => ({ name: 'observer', watch: () => checks })),
+    all.map((checks) => ({ id: '', name: 'observer', watch: () => checks })),
   );
   assembleSwarm(swarm);
   write(swarm);
