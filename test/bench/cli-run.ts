@@ -1,4 +1,4 @@
-// Runs a scenario file as a user does, with `swarmlab run` in a new process, and measures that process.
+// Runs the `swarmlab` command as a user does, in a new process, and measures that process.
 
 import { spawnSync } from 'node:child_process';
 
@@ -14,14 +14,14 @@ const reporter = `import { writeSync } from 'node:fs';
 process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage())));`;
 
 /** @param cli the `dist/cli.js` of a build */
-export function measureRun(cli: string, file: string): Usage {
+export function measureCommand(cli: string, args: readonly string[]): Usage {
   const preload = `data:text/javascript,${encodeURIComponent(reporter)}`;
-  const { status, stderr, output } = spawnSync(process.execPath, ['--import', preload, cli, 'run', file], {
+  const { status, stderr, output } = spawnSync(process.execPath, ['--import', preload, cli, ...args], {
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
     env: { ...process.env, NODE_OPTIONS: '' },
   });
-  if (status !== 0) throw new Error(`${cli} run ${file} failed: ${stderr}`);
+  if (status !== 0) throw new Error(`${cli} ${args.join(' ')} failed: ${stderr}`);
   const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(output[3] ?? '');
   return { cpu: (userCPUTime + systemCPUTime) / 1e6, memory: (maxRSS * 1_024) / 1e6 };
 }

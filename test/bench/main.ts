@@ -2,6 +2,7 @@
 // results. Machines differ in speed and load, so a missed budget fails the run only with --strict.
 
 import { fork } from 'node:child_process';
+import { benchCampaign } from './campaign.ts';
 import { benchCheck } from './check.ts';
 import type { BenchRow } from './heap.ts';
 import { benchInvariants } from './invariants.ts';
@@ -31,6 +32,7 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
   ['swarm3k', benchSwarm3k],
   ['overlay', benchOverlay],
   ...growthSuites,
+  ['campaign', benchCampaign],
   ['invariants', benchInvariants],
   ['check', benchCheck],
   ['page', benchPage],

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
-export const referenceCommit = '6cdc9ad';
+export const referenceCommit = '7aa0c83';
 /** Names the folder of a built checkout of that commit. */
 const variable = 'SWARMLAB_REFERENCE';
 const cache = resolve('build', `reference-${referenceCommit}`);
