@@ -145,6 +145,8 @@ export class Processes {
    * @returns whether there was one
    */
   advance(): boolean {
+    // This is called after every event of the world, and mostly all processes wait.
+    if (!this.isReady) return false;
     let moved = false;
     for (const proc of [...this.#running.values()]) {
       if (proc.status === undefined && proc.isReady) {

@@ -66,7 +66,11 @@ export class HostAgentContext implements AgentContext {
   }
 
   later(delay: number, timer: AgentTimer): number {
-    return this.#context.later(delay, extended(timer, { life: this.#memory.agentLife }));
+    const life = this.#memory.agentLife;
+    // Probes set most timers of an idle swarm, and a literal is much faster than a general copy.
+    if (timer.kind === 'agent.network' && (timer.what === 'probe' || timer.what === 'silence'))
+      return this.#context.later(delay, { kind: timer.kind, what: timer.what, life });
+    return this.#context.later(delay, extended(timer, { life }));
   }
 
   cancel(timerId: number): void {

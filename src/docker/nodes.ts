@@ -2,7 +2,7 @@
 
 import type { Info, Node, NodeSpec } from '../engine/api.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { type Client, fetchJson, fetchList, send } from './client.ts';
+import { type Client, fetchJson, fetchList, fetchText, parseResponse, send } from './client.ts';
 import { CommandFailure } from './failure.ts';
 import { entriesOf, sortedMap } from './maps.ts';
 import { objectPath } from './object-path.ts';
@@ -22,8 +22,21 @@ export function* nodeReference(client: Client, reference: string): Fiber<string>
 
 /** The identifiers of the nodes that are not down. */
 export function* activeNodes(client: Client): Fiber<ReadonlySet<string>> {
-  const nodes = yield* fetchList<Node>(client, '/nodes');
-  return new Set(nodes.filter(({ Status }) => Status.State !== 'down').map(({ ID }) => ID));
+  return yield* pollActiveNodes(client)();
+}
+
+/** `activeNodes` for repeated calls. A response is parsed only if it differs from the previous one. */
+export function pollActiveNodes(client: Client): () => Fiber<ReadonlySet<string>> {
+  let last: { readonly text: string; readonly active: ReadonlySet<string> } | undefined;
+  return function* () {
+    const text = yield* fetchText(client, '/nodes');
+    if (last?.text !== text) {
+      const nodes = parseResponse<readonly Node[] | null>(text) ?? [];
+      const active = new Set(nodes.filter(({ Status }) => Status.State !== 'down').map(({ ID }) => ID));
+      last = { text, active };
+    }
+    return last.active;
+  };
 }
 
 /**

@@ -43,7 +43,7 @@ export function encodeAs(type: Schema<unknown>, given: unknown): string {
   const { structure } = type;
   const value = given ?? (type.nil ? null : type.zero());
   if (structure.kind === 'pointer') return value === null ? 'null' : encodeAs(structure.element, value);
-  if (typeof value !== 'object' || value === null) return encodeJson(value);
+  if (!isObject(value)) return encodeJson(value);
   switch (structure.kind) {
     case 'slice':
       assert(Array.isArray(value), 'a slice is a list');
@@ -56,7 +56,7 @@ export function encodeAs(type: Schema<unknown>, given: unknown): string {
       // `join` gives a flat string, where `+=` would keep every piece in memory.
       const members: string[] = [];
       for (const { json, presence, schema } of structure.members()) {
-        const member: unknown = Reflect.get(value, json);
+        const member = value[json];
         if (presence === 'filled' && isEmpty(schema, member)) continue;
         members.push(`"${json}":${encodeAs(schema, member)}`);
       }
@@ -65,6 +65,10 @@ export function encodeAs(type: Schema<unknown>, given: unknown): string {
     default:
       return encodeJson(value);
   }
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
 }
 
 /**
@@ -84,7 +88,11 @@ export function encodeJsonEscapingHtml(value: unknown): string {
   return encodeJson(value).replace(/[<>&]/g, unicodeEscape);
 }
 
+/** Printable ASCII without quotes and backslashes, which needs no escapes. */
+const plainText = /^[ !#-[\]-~]*$/;
+
 function encodeString(text: string): string {
+  if (plainText.test(text)) return `"${text}"`;
   return JSON.stringify(text).replace(/[\u2028\u2029]/g, unicodeEscape);
 }
 

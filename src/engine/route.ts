@@ -47,7 +47,11 @@ export function typedJsonList<Item, T>(
   items: readonly Item[],
   convert: (item: Item) => NoInfer<T>,
 ): Reply {
-  const encoded = items.map((item) => encodeAs(type, convert(item)));
+  return jsonList(items.map((item) => encodeAs(type, convert(item))));
+}
+
+/** A JSON reply with a list of items that are already encoded. */
+export function jsonList(encoded: readonly string[]): Reply {
   return { status: 200, type: 'application/json', body: `[${encoded.join(',')}]\n` };
 }
 

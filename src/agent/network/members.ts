@@ -83,14 +83,11 @@ export function probe(context: AgentContext, state: AgentState): void {
     watch.probed = { host, timer };
     // A suspected node is told so in the probe, so that it can refute.
     const suspected = watch.suspected.get(host)?.version;
-    context.send(host, {
-      kind: 'gossip.ping',
-      for: context.host,
-      ...(suspected !== undefined && { suspected }),
-    });
+    const ping = { kind: 'gossip.ping', for: context.host } as const;
+    context.send(host, suspected === undefined ? ping : { ...ping, suspected });
     if (watch.count % probesPerSync === 0) syncWith(context, state, [host]);
   }
-  syncWith(context, state, sampleHosts(context, [...watch.failed.keys()], 1));
+  if (watch.failed.size > 0) syncWith(context, state, sampleHosts(context, [...watch.failed.keys()], 1));
 }
 
 /** Each pass probes every contact once, in random order. */

@@ -9,7 +9,7 @@ import type { Invocation } from '../command.ts';
 import { isOlder } from '../daemon-features.ts';
 import { CommandFailure } from '../failure.ts';
 import { encodeFilters } from '../filters.ts';
-import { activeNodes } from '../nodes.ts';
+import { pollActiveNodes } from '../nodes.ts';
 import { cachedPoll, skipUnchangedPolls, watchForChange } from '../polling.ts';
 import type { DockerHost } from '../process.ts';
 import { ProgressDisplay, type ProgressMessage, plainText } from '../progress.ts';
@@ -58,7 +58,10 @@ export function* waitOnService(client: Client, ref: string, quiet: boolean, host
   let last: { readonly service: Service; readonly snapshot: TaskListing } | undefined;
   let id = '';
   const nextService = cachedPoll(host, () => findService(client, ref));
-  const nextSnapshot = cachedPoll(host, () => fetchTasks(client, id));
+  const nextActiveNodes = pollActiveNodes(client);
+  const nextSnapshot = cachedPoll(host, function* (): Fiber<TaskListing> {
+    return { tasks: yield* fetchTasks(client, id), activeNodes: yield* nextActiveNodes() };
+  });
   for (;;) {
     const start = host.now();
     const hasChanged = watchForChange(host);
@@ -97,13 +100,12 @@ interface TaskListing {
   readonly activeNodes: ReadonlySet<string>;
 }
 
-function* fetchTasks(client: Client, service: string): Fiber<TaskListing> {
+function* fetchTasks(client: Client, service: string): Fiber<readonly Task[]> {
   const filters = encodeFilters(
     new Map([
       ['service', new Set([service])],
       ['_up-to-date', new Set(['true'])],
     ]),
   );
-  const tasks = yield* fetchJson<readonly Task[]>(client, '/tasks', { filters });
-  return { tasks, activeNodes: yield* activeNodes(client) };
+  return yield* fetchJson(client, '/tasks', { filters });
 }

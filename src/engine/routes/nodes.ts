@@ -3,7 +3,6 @@
 import type { Node } from '../../model/objects.ts';
 import type { NodeRole } from '../../model/state.ts';
 import { node, nodeSpec } from '../api/node.ts';
-import { slice } from '../api/schema.ts';
 import type * as api from '../api.ts';
 import { readBody } from '../body.ts';
 import { RequestFailure } from '../failure.ts';
@@ -16,10 +15,11 @@ import {
   parseFilters,
   valuesFor,
 } from '../filters.ts';
+import { encodeAs } from '../json.ts';
 import { find } from '../lookup.ts';
 import { type Engine, mutate, queryTables, requireManager, type Tables } from '../node.ts';
 import { boolParameter, parseVersion } from '../query.ts';
-import { empty, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
+import { empty, jsonList, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { fromNodeSpec, toNode } from '../wire/node.ts';
 import { toTlsInfo } from '../wire/tls.ts';
 
@@ -42,6 +42,26 @@ function nodeConverter(engine: Engine, { cluster, managers }: Tables): (node: No
   return (node) => toNode(node, views.get(node.id), tlsInfo, engine.epoch());
 }
 
+/**
+ * The JSON of each node record, with the other inputs that it was made from. Nodes are large and rarely change,
+ * and a command that waits for a service lists them at every poll.
+ */
+const encodedNodes = new WeakMap<Node, { readonly inputs: string; readonly json: string }>();
+
+function nodeEncoder(engine: Engine, tables: Tables): (record: Node) => string {
+  const views = new Map(tables.managers);
+  let convert: ((node: Node) => api.Node) | undefined;
+  return (record) => {
+    const inputs = JSON.stringify([engine.epoch(), tables.cluster[0]?.rootCaDigest, views.get(record.id)]);
+    const known = encodedNodes.get(record);
+    if (known?.inputs === inputs) return known.json;
+    convert ??= nodeConverter(engine, tables);
+    const json = encodeAs(node, convert(record));
+    encodedNodes.set(record, { inputs, json });
+    return json;
+  };
+}
+
 function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
   requireManager(engine);
@@ -59,7 +79,7 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
       (roles.length === 0 || roles.includes(node.role)) &&
       (memberships.length === 0 || memberships.includes('accepted')),
   );
-  return typedJson(slice(node), found.map(nodeConverter(engine, tables)));
+  return jsonList(found.map(nodeEncoder(engine, tables)));
 }
 
 function matches({ id, spec, description }: Node, filters: Filters): boolean {

@@ -192,17 +192,20 @@ export class Properties {
   *#timer(): Fiber<void> {
     const { world } = this.#session.swarm;
     const stated = () => this.#stated;
+    let tick = 0;
+    // An object with a getter is slow to create, so there is only one.
+    const wait = {
+      until: () => false,
+      // Deadlines move with every event.
+      get deadline() {
+        let first = tick;
+        for (const { monitor } of stated()) first = Math.min(first, monitor.deadline + 1);
+        return first;
+      },
+    };
     for (;;) {
-      const tick = world.now - (world.now % second) + second;
-      yield {
-        until: () => false,
-        // Deadlines move with every event.
-        get deadline() {
-          let first = tick;
-          for (const { monitor } of stated()) first = Math.min(first, monitor.deadline + 1);
-          return first;
-        },
-      };
+      tick = world.now - (world.now % second) + second;
+      yield wait;
       this.#sample();
     }
   }
