@@ -8,16 +8,20 @@ import type { ManagerOptions } from '../manager/state.ts';
 import { managerFiles } from '../manager/storage.ts';
 import type { CallError } from '../model/messages.ts';
 import type { Context } from '../sim/context.ts';
+import type { DiskFile } from '../sim/disk.ts';
 import { agentPrefix, HostAgentContext, type NodeListener } from './agent-context.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 
 export type NodeContext = Context<SwarmTypes>;
 
-const identityFile = 'node/identity';
+export const identityFile = 'node/identity';
 
 /** The node's identity in a swarm, from its disk; undefined when it is in none. */
 export function readIdentity(context: NodeContext): Identity | undefined {
-  const [stored] = context.read(identityFile).records;
+  return identityIn(context.read(identityFile));
+}
+
+export function identityIn({ records: [stored] }: DiskFile<SwarmTypes['record']>): Identity | undefined {
   return stored?.kind === 'node.identity' ? stored.identity : undefined;
 }
 

@@ -6,6 +6,7 @@ import randomFaults from '../../sim-scenarios/random-faults.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { runScenario } from '../../src/index.ts';
 import { generatePlan } from '../../src/self-test/generate.ts';
+import { selfTestProperty } from '../../src/self-test/self-test.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
 import type { BenchRow } from './heap.ts';
 
@@ -46,7 +47,7 @@ export async function benchInvariants(): Promise<BenchRow[]> {
   return [
     await rowOf('random-faults', (seed, invariants) => runScenario(randomFaults, { seed, invariants })),
     await rowOf('drawn swarms', (seed, invariants) =>
-      runAndCheck(withProperties(generatePlan(seed), ['all at rest']), { invariants }),
+      runAndCheck(withProperties(generatePlan(seed), [selfTestProperty]), { invariants }),
     ),
   ];
 }

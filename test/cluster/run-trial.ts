@@ -8,7 +8,7 @@ import { millisecond, minute, second } from '../../src/model/duration.ts';
 import { CallFailure } from '../../src/model/failure.ts';
 import type { ImageBehaviour } from '../../src/model/image-behaviour.ts';
 import type { ServiceSpec } from '../../src/model/spec.ts';
-import { whyNotSettled } from '../../src/session/conditions/settled.ts';
+import { settlementOf } from '../../src/session/conditions/settled.ts';
 import type { Fault } from '../../src/sim/fault.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client, forceNewCluster, leaveSwarm } from './client.ts';
@@ -245,7 +245,7 @@ function hasLeader(swarm: Swarm): boolean {
 /** Throws unless the healed swarm converges in time and stays converged. */
 export function expectRecovery(swarm: Swarm): void {
   heal(swarm);
-  expectHealth(swarm, () => whatIsMissing(swarm) ?? whyNotSettled(swarm));
+  expectHealth(swarm, () => whatIsMissing(swarm) ?? settlementOf(swarm).difference);
 }
 
 /**
@@ -257,7 +257,7 @@ export function expectReunion(swarm: Swarm): void {
   if (!restoreLeader(swarm)) return;
   swarm.advance(40 * second);
   expectHealth(swarm, () => {
-    const wrong = whatIsMissing(swarm) ?? whyNotSettled(swarm);
+    const wrong = whatIsMissing(swarm) ?? settlementOf(swarm).difference;
     if (wrong !== undefined) reunite(swarm);
     return wrong;
   });

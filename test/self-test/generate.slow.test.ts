@@ -8,6 +8,7 @@ import {
   generateSelfTest,
   roundTrips,
   selfTestName,
+  selfTestProperty,
   selfTestWorkloads,
 } from '../../src/self-test/self-test.ts';
 import { actions, initCommands, services, setupCommands, tables } from '../../src/self-test/templates.ts';
@@ -56,7 +57,7 @@ test.each([...workloads, ...featureWorkloads])(
 test.each(Array.from({ length: 15 }, (_, i) => String(i + 1)))(
   'the swarm of seed %s keeps all invariants and comes to rest',
   async (seed) => {
-    const { broken } = await runAndCheck(withProperties(generatePlan(seed), ['all at rest']));
+    const { broken } = await runAndCheck(withProperties(generatePlan(seed), [selfTestProperty]));
     expect(broken).toBeUndefined();
   },
 );

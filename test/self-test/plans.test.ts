@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
+import { selfTestProperty } from '../../src/self-test/self-test.ts';
 import { readPlan } from '../../src/session/plan/read.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
 
@@ -11,6 +12,6 @@ const folder = new URL('plans/', import.meta.url);
 
 test.each(readdirSync(folder))('%s', async (file) => {
   const plan = readPlan(readFileSync(new URL(file, folder), 'utf8'));
-  const { broken } = await runAndCheck(withProperties(plan, ['all at rest']));
+  const { broken } = await runAndCheck(withProperties(plan, [selfTestProperty]));
   expect(broken).toBeUndefined();
 });

@@ -3,11 +3,13 @@
 import { expect, test } from 'vitest';
 import { assembleSwarm } from '../../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../../src/cluster/swarm.ts';
-import { findUnconverged } from '../../../src/invariants/harness/convergence.ts';
 import { second } from '../../../src/model/duration.ts';
+import { settlementOf } from '../../../src/session/conditions/settled.ts';
 import { Client } from '../../cluster/client.ts';
 import { ordinaryCluster } from '../../cluster/shape.ts';
 import { serviceSpec } from '../../model/specs.ts';
+
+const findUnconverged = (swarm: Swarm) => settlementOf(swarm).difference;
 
 function settled(managers: number, seed = 'settled'): Swarm {
   const swarm = Swarm.create(seed, ordinaryCluster(managers, 2));
@@ -29,7 +31,7 @@ test.each<[string, (swarm: Swarm) => void, RegExp]>([
       swarm.fault({ kind: 'crash', host: 'manager1' });
       swarm.advance(second);
     },
-    /the leaders are \[\]/,
+    /there is no leader/,
   ],
   [
     'a manager that lags behind',
