@@ -15,6 +15,9 @@ export const Refusal = Rejection;
 /** @deprecated Use {@link Rejection}. */
 export type Refusal = Rejection;
 
+/** An assertion has no evidence either way. */
+export class NotTested extends ScenarioFailure {}
+
 /** A wait ended before its condition became true. */
 export class WaitFailure extends ScenarioFailure {
   /**

@@ -12,6 +12,7 @@ import { quoteIfNeeded } from './quote.ts';
 import { inputOf, redirected } from './redirect.ts';
 import type { Shell } from './shell.ts';
 import { runSimple } from './simple-command.ts';
+import { markTested } from './status-causes.ts';
 import { Pipe, TextInput } from './streams.ts';
 import { closeProcessSubstitutions } from './substitute.ts';
 import {
@@ -75,10 +76,12 @@ function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<
     const operator = operators[i - 1];
     if ((operator === '&&' && status !== 0) || (operator === '||' && status === 0)) continue;
     const isLast = i === pipelines.length - 1;
+    const { mark } = shell.proc.causes;
     status = isLast
       ? yield* runPipeline(shell, pipeline)
       : yield* runAsCondition(shell, () => runPipeline(shell, pipeline), operators.includes('||', i));
     shell.status = status;
+    shell.statusCauses = shell.proc.causes.behind(mark, status);
     if (status !== 0 && isLast && !pipeline.negated && countsFailures(pipeline))
       yield* onUntestedFailure(shell);
     if (shell.pendingSignals.length > 0) yield* runPendingTraps(shell);
@@ -90,8 +93,11 @@ function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<
 export function* runAsCondition(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
   shell.conditionDepth += 1;
   if (isHandled) shell.handledDepth += 1;
+  const { mark } = shell.proc.causes;
   try {
-    return yield* run();
+    const status = yield* run();
+    markTested(shell.proc.causes.behind(mark, status));
+    return status;
   } finally {
     shell.conditionDepth -= 1;
     if (isHandled) shell.handledDepth -= 1;
@@ -140,8 +146,12 @@ function* runPipeline(shell: Shell, pipeline: PipelineNode): Fiber<number> {
 }
 
 function* runAlone(shell: Shell, command: CommandNode): Fiber<number> {
+  const { mark } = shell.proc.causes;
   const status = yield* runCommand(shell, command);
-  if (command.type === 'SimpleCommand') shell.pipeStatus = [status];
+  if (command.type === 'SimpleCommand') {
+    shell.pipeStatus = [status];
+    shell.pipeCauses = shell.proc.causes.behind(mark, status);
+  }
   return status;
 }
 
@@ -168,9 +178,10 @@ function* runStages(shell: Shell, { commands, pipeStderr }: PipelineNode): Fiber
     for (const stage of stages) stage.kill('TERM');
   }
   shell.pipeStatus = [...stages.map(({ status = 0 }) => status), ...statuses];
-  const worst = shell.options.has('pipefail')
-    ? shell.pipeStatus.findLast((status) => status !== 0)
-    : undefined;
+  shell.pipeCauses = stages.flatMap(({ causes, status = 0 }) => causes.behind(0, status));
+  const failsEarly = shell.options.has('pipefail');
+  for (const stage of failsEarly ? stages : stages.slice(commands.length - 1)) shell.proc.adoptStatus(stage);
+  const worst = failsEarly ? shell.pipeStatus.findLast((status) => status !== 0) : undefined;
   return worst ?? shell.pipeStatus.at(-1) ?? 0;
 }
 

@@ -107,8 +107,10 @@ function* runToExit(shell: Shell, body: () => Fiber<number>): Fiber<number> {
 export function* runTrap(shell: Shell, name: string): Fiber<void> {
   const text = shell.traps.get(name);
   if (text === undefined || text === '') return;
-  const { status, line, isInTrap } = shell;
+  const { status, statusCauses, line, isInTrap } = shell;
   shell.isInTrap = true;
+  // A trap that logs `$?` has not dealt with the failure.
+  shell.statusCauses = [];
   // An `exit` inside the EXIT trap must not run it again.
   if (name === 'EXIT') shell.traps.delete(name);
   try {
@@ -118,6 +120,7 @@ export function* runTrap(shell: Shell, name: string): Fiber<void> {
     if (name !== 'EXIT' || !(error instanceof Exit)) throw error;
     shell.status = error.status;
   } finally {
+    shell.statusCauses = statusCauses;
     shell.line = line;
     shell.isInTrap = isInTrap;
   }

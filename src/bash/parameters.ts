@@ -6,6 +6,7 @@ import { ShellError } from './errors.ts';
 import { type Piece, patternOf, piecesOf, quoted, separators, textOf } from './expand.ts';
 import { quotedWord } from './quote.ts';
 import type { Shell } from './shell.ts';
+import { markTested } from './status-causes.ts';
 import type { PartOf } from './syntax.ts';
 import { expandArithmetic, keyOf, lookUp, setVariable, splitSubscript } from './variable-access.ts';
 import { ShellArray, type Variable } from './variables.ts';
@@ -106,7 +107,13 @@ function* readParameter(shell: Shell, parameter: string): Fiber<Value> {
 }
 
 const specials: ReadonlyMap<string, (shell: Shell) => string | undefined> = new Map([
-  ['?', ({ status }: Shell) => String(status)],
+  [
+    '?',
+    ({ status, statusCauses }: Shell) => {
+      markTested(statusCauses);
+      return String(status);
+    },
+  ],
   ['#', ({ positional }: Shell) => String(positional.length)],
   ['$', ({ mainId }: Shell) => String(mainId)],
   ['!', ({ lastJob }: Shell) => (lastJob === undefined ? '' : String(lastJob.pid))],

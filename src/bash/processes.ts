@@ -3,6 +3,7 @@
 
 import type { Fiber, Wait } from '../engine/fiber.ts';
 import { LimitExceeded } from './errors.ts';
+import { StatusCauses } from './status-causes.ts';
 
 export const signals = {
   HUP: 1,
@@ -46,6 +47,7 @@ export class Process {
   readonly pid: number;
   /** The exit status; undefined while the process runs. */
   status: number | undefined;
+  readonly causes = new StatusCauses();
   /** Returns true if the process traps the signal. */
   onSignal: ((signal: Signal) => boolean) | undefined;
   /** Called however the process ends, to close its descriptors. */
@@ -59,6 +61,12 @@ export class Process {
   constructor(pid: number, body: (self: Process) => Fiber<number>) {
     this.pid = pid;
     this.#fiber = body(this);
+  }
+
+  /** Returns the status of a child, for a command that passes it on. */
+  adoptStatus({ status, causes }: Process): number {
+    if (status !== 0) this.causes.adopt(causes);
+    return status ?? 0;
   }
 
   /** Does nothing if the process has ended. */

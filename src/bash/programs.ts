@@ -131,6 +131,7 @@ export function* runScript(shell: Shell, text: string, start: ScriptStart): Fibe
     inner.exportedFunctions.add(name);
   }
   inner.handledDepth = shell.handledDepth;
+  if (shells.test(start.name)) inner.caller = shell;
   inner.depth = shell.depth;
   inner.descriptors = shell.descriptors.copy();
   return yield* runShellToExit(inner, () =>

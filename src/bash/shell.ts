@@ -3,6 +3,7 @@
 import type { Fiber } from '../engine/fiber.ts';
 import { absolute, type FileTree } from './files.ts';
 import type { Process, Processes, Signal } from './processes.ts';
+import type { Place, StatusCause } from './status-causes.ts';
 import { Descriptors, type Input, Output } from './streams.ts';
 import type { Command, ScriptNode } from './syntax.ts';
 import { Variables } from './variables.ts';
@@ -107,6 +108,11 @@ export class Shell {
   lastJob: Process | undefined;
   status = 0;
   pipeStatus: readonly number[] = [0];
+  /** The failures that `status` and `pipeStatus` report. */
+  statusCauses: readonly StatusCause[] = [];
+  pipeCauses: readonly StatusCause[] = [];
+  /** The shell that passed this one its commands as a string, with `bash -c` or `ssh`. */
+  caller: Shell | undefined;
   /** The status of the current command's last command substitution. */
   substitutionStatus: number | undefined;
   /** The nesting depth of conditions, in which `set -e` ignores a failure. */
@@ -172,6 +178,9 @@ export class Shell {
     copy.positional = this.positional;
     copy.status = this.status;
     copy.pipeStatus = this.pipeStatus;
+    copy.statusCauses = this.statusCauses;
+    copy.pipeCauses = this.pipeCauses;
+    copy.caller = this.caller;
     copy.conditionDepth = this.conditionDepth;
     copy.handledDepth = this.handledDepth;
     copy.line = this.line;
@@ -217,6 +226,14 @@ export class Shell {
   /** The file of the code that is running: the script, a sourced file, or the file that defined the current function. */
   get source(): string {
     return this.frames[0]?.source ?? this.name;
+  }
+
+  /** The line of a script file that is running; undefined for a line that was typed. */
+  get place(): Place | undefined {
+    if (this.caller !== undefined) return this.caller.place;
+    return this.isInteractive && this.source === this.name
+      ? undefined
+      : { file: this.source, line: this.line };
   }
 
   /** Reports a failure to the system, unless the script handles it. */

@@ -7,6 +7,7 @@ import { ArithmeticError, evaluate, type VariableAccess } from '../text/arithmet
 import { ShellError } from './errors.ts';
 import { textOf } from './expand.ts';
 import type { Shell } from './shell.ts';
+import { markTested } from './status-causes.ts';
 import { commandText, parseExpandableText } from './syntax.ts';
 import { assign, ShellArray, type Variable, withCaseAttribute } from './variables.ts';
 
@@ -44,6 +45,7 @@ export function specialValue(shell: Shell, name: string): string | ShellArray | 
     case 'GROUPS':
       return ShellArray.list(['0']);
     case 'PIPESTATUS':
+      if (!shell.isInTrap) markTested(shell.pipeCauses);
       return ShellArray.list(shell.pipeStatus.map(String));
     case 'FUNCNAME':
       return frames.some(({ name: each }) => each !== 'source')

@@ -92,7 +92,8 @@ function failureOf(error: unknown, at: number): PropertyFailure {
   return { promise, ...violated, found };
 }
 
-function failedAssertion({ failedAssertions: [found], swarm }: Session): PropertyFailure | undefined {
-  if (found === undefined) return undefined;
-  return { promise: 'lab expect', verdict: 'violated', at: swarm.world.now, found, subject: 'last' };
+function failedAssertion({ failedAssertions: [check] }: Session): PropertyFailure | undefined {
+  if (check === undefined) return undefined;
+  const { command, verdict, at, message } = check;
+  return { promise: command, verdict, at, found: message, subject: 'last' };
 }

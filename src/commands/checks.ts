@@ -1,6 +1,6 @@
 // `lab expect` and `lab property`: the commands that give a run its verdict.
 
-import { ScenarioFailure } from '../base/failure.ts';
+import { NotTested, ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { atLeast } from '../docker/command.ts';
 import { bool, string } from '../docker/flag.ts';
@@ -14,6 +14,7 @@ export const expect: LabCommand = {
   usage: 'CONDITION',
   short: 'Fail unless a condition is true now',
   long: `It takes no virtual time, except that \`responds\` waits for one request through each machine, and \`success\` for its window.
+A failure fails the run, unless the script tests the exit status.
 For other checks use bash: test "$(docker service ls -q | wc -l)" = 3.
 
 ${conditionHelp}`,
@@ -28,16 +29,9 @@ ${conditionHelp}`,
     },
   ],
   *run(call) {
-    const { session, terminal } = call;
-    // Inside `lab wait until`, a failure only means that the wait continues.
-    const counts = terminal.rejectWrite === undefined;
-    try {
-      const description = yield* assertCondition(call);
-      if (counts) session.addStoryLine('kept', '', description);
-    } catch (error) {
-      if (counts && error instanceof ScenarioFailure) session.failedAssertions.push(error.message);
-      throw error;
-    }
+    const description = yield* assertCondition(call);
+    // Inside `lab wait until`, it is only the condition of the wait.
+    if (call.terminal.rejectWrite === undefined) call.session.addStoryLine('kept', '', description);
   },
 };
 
@@ -55,9 +49,8 @@ function* assertCondition({ args, flags, session, terminal }: LabCall): Fiber<st
   const description = flags.text('message') || `${flags.on('not') ? 'not ' : ''}${args.join(' ')}`;
   const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
   if (unavailable === undefined && probe.holds() !== flags.on('not')) return description;
-  throw new ScenarioFailure(
-    `at ${formatTime(world.now)}: expected ${description}, but ${unavailable ?? probe.found()}`,
-  );
+  const message = `at ${formatTime(world.now)}: expected ${description}, but ${unavailable ?? probe.found()}`;
+  throw unavailable === undefined ? new ScenarioFailure(message) : new NotTested(message);
 }
 
 export const property: LabCommand = {

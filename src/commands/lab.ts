@@ -1,6 +1,6 @@
 // Entry point of the `lab` command: parses a command line, runs it and reports errors.
 
-import { ScenarioFailure } from '../base/failure.ts';
+import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import type { Command } from '../docker/command.ts';
 import { readFlags } from '../docker/flags.ts';
@@ -8,6 +8,7 @@ import { helpText, usageLine } from '../docker/help.ts';
 import { type ParsedArgs, parseCommandLine } from '../docker/parse.ts';
 import type { DockerHost } from '../docker/process.ts';
 import type { Fiber } from '../engine/fiber.ts';
+import { openCheck } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
 import { type Attempt, dockerHost, type Terminal } from '../session/terminal.ts';
 import { expect, property } from './checks.ts';
@@ -73,11 +74,15 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     return 0;
   }
   const usageProblem = parsed.failure ?? arityFailure(command, parsed.args.length);
+  const isAssertion =
+    command === expect || (command === load && rest.some((word) => /^--(?:max|most)-failed\b/.test(word)));
+  // Inside `lab wait until`, a failure only means that the wait continues.
+  const isChecked = terminal.rejectWrite === undefined;
+  const assertion = isAssertion && isChecked ? openCheck(command.name, session, terminal) : undefined;
   if (usageProblem !== undefined) {
     // A check that never ran must not let the run pass.
     if (command === property) session.properties.reject(rest.join(' '), usageProblem);
-    if (command === expect && !terminal.rejectWrite)
-      session.failedAssertions.push(`${path}: ${usageProblem}`);
+    assertion?.fail('not tested', usageProblem);
     terminal.err(`${path}: ${usageProblem}\nUsage:  ${usageLine(path, asHelp(command))}\n`);
     return usageError;
   }
@@ -91,9 +96,15 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     const fiber = command.run({ args, flags: readFlags(flags, given), session, terminal, attempt });
     if (fiber === undefined) return 0;
     yield* fiber;
+    assertion?.succeed();
     return terminal.interrupted() ? interrupted : 0;
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
+    const hasTimedOut = command === wait && error instanceof WaitFailure && isChecked;
+    (hasTimedOut ? openCheck(command.name, session, terminal) : assertion)?.fail(
+      error instanceof NotTested ? 'not tested' : 'violated',
+      error.message,
+    );
     terminal.err(`${path}: ${error.message}\n`);
     return 1;
   }

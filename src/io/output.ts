@@ -31,7 +31,9 @@ export function outcomeText(name: string, outcome: Outcome, wall: number, paint:
   ];
   const promises = `${outcome.promises} ${outcome.promises === 1 ? 'check' : 'checks'} held`;
   const unchecked = outcome.unchecked === undefined ? '' : `; not checked: ${outcome.unchecked}`;
-  return `${name}: ${verdict}, ${promises} (${facts.join(', ')})${unchecked}`;
+  const { timedOutWaits: count } = outcome;
+  const waits = count === undefined ? '' : `, ${count} ${count === 1 ? 'wait' : 'waits'} timed out`;
+  return `${name}: ${verdict}, ${promises}${waits} (${facts.join(', ')})${unchecked}`;
 }
 
 /** Writes the output of a script to the real streams, byte for byte. */

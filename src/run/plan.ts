@@ -30,7 +30,10 @@ export async function runPlan(plan: Plan, options: PlanOptions): Promise<ScriptO
     err(`at ${formatTime(session.swarm.world.now)}: ${why}\n`);
     return outcomeOf(session, 1);
   }
-  const failures = [...session.failedAssertions, ...session.properties.failures.map(propertyFailureText)];
+  const failures = [
+    ...session.failedAssertions.map(({ message }) => message),
+    ...session.properties.failures.map(propertyFailureText),
+  ];
   for (const failure of failures) err(`${failure}\n`);
   options.onPlan?.(withEndOf(plan, session.plan));
   const exitCode = printExplanation(session, options);

@@ -15,6 +15,7 @@ import { Tools } from '../bash/tools/tools.ts';
 import { mirrorFolder } from '../io/folder.ts';
 import { watchScript } from '../io/watchdog.ts';
 import { hour, second } from '../model/duration.ts';
+import { checkText } from '../session/checks.ts';
 import { embeddedPlan } from '../session/export/embedded.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { readPlan } from '../session/plan/read.ts';
@@ -97,7 +98,8 @@ export async function runScript(file: string, options: ScriptOptions): Promise<S
     plan = session.history && session.plan;
     if (exitCode === 0) session.properties.finish();
     for (const failure of session.properties.failures) err(`${propertyFailureText(failure)}\n`);
-    if (exitCode === 0 && session.properties.hasFailed) exitCode = 1;
+    for (const check of session.failedAssertions) err(`${checkText(check)}\n`);
+    if (session.properties.hasFailed || session.failedAssertions.length > 0) exitCode ||= 1;
   } catch (error) {
     err(`${isAtLineStart ? '' : '\n'}${locationOf(file, system)}: ${failureText(error, session)}\n`);
     exitCode = 1;

@@ -26,7 +26,7 @@ export interface ScriptOutcome extends Outcome {
 }
 
 export function outcomeOf(
-  { beginning, properties, heldCount, unchecked }: Session,
+  { beginning, properties, heldCount, timedOutWaits, unchecked }: Session,
   exitCode: number,
 ): ScriptOutcome {
   return {
@@ -34,6 +34,7 @@ export function outcomeOf(
     seed: beginning.seed,
     ...properties.endOfRun,
     promises: heldCount,
+    ...(timedOutWaits > 0 && { timedOutWaits }),
     ...(unchecked !== undefined && { unchecked }),
     passed: exitCode === 0,
     failure: exitCode === 0 ? undefined : `exit code ${exitCode}`,

@@ -21,6 +21,7 @@ import type { WorldSetup } from '../lab/world-setup.ts';
 import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
 import { createTrace } from '../sim/trace.ts';
 import type { Watcher } from '../sim/world.ts';
+import type { Check } from './checks.ts';
 import { Subjects } from './conditions/subjects.ts';
 import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
@@ -247,8 +248,18 @@ export class Session {
 
   /** How many assertions and properties held, in all worlds of the session. */
   heldCount = 0;
-  /** The messages of the `lab expect` commands that failed. */
-  readonly failedAssertions: string[] = [];
+  /** The assertions that have not succeeded, and the waits that have failed, in all worlds of the session. */
+  readonly openChecks = new Set<Check>();
+
+  /** The assertions that fail the run. Read them at its end: until then one may still finish, or be tested. */
+  get failedAssertions(): readonly Check[] {
+    return [...this.openChecks].filter(({ command, isTested }) => command !== 'lab wait' && !isTested);
+  }
+
+  /** How many waits have timed out or given up without a test of their status. */
+  get timedOutWaits(): number {
+    return [...this.openChecks].filter(({ command, isTested }) => command === 'lab wait' && !isTested).length;
+  }
 
   /** The exemptions that `all settled with exemptions` has needed, by name; undefined unless it was stated. */
   exemptions: Set<string> | undefined;

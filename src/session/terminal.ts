@@ -2,6 +2,7 @@
 // whatever runs the command: a script, the shell or the server.
 
 import type { Screen } from '../base/screen.ts';
+import type { Place, StatusCause } from '../bash/status-causes.ts';
 import type { DockerHost, InputStream } from '../docker/process.ts';
 import { type Fiber, sleepUntil } from '../engine/fiber.ts';
 import { connect } from '../lab/connect.ts';
@@ -36,6 +37,10 @@ export interface Terminal {
    * with the reason if a command is rejected.
    */
   readonly rejectWrite?: (refused: string) => void;
+  /** The line of the script that runs the command. */
+  readonly place?: Place | undefined;
+  /** Has the shell note whether the command's exit status is tested. Absent where there is no shell. */
+  readonly followStatus?: (cause: StatusCause) => void;
   /** Runs a shell command line as a condition, stopping at `deadline`. Absent where there is no shell. */
   readonly attempt?: (line: string, deadline: number) => Fiber<Attempt>;
 }

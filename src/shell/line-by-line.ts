@@ -9,7 +9,7 @@ import type { Fiber } from '../engine/fiber.ts';
 import { lineByLine } from '../session/export/script-text.ts';
 import type { Session } from '../session/session.ts';
 
-/** @returns the status of the last command. In this mode, as in a plan, an earlier failed `lab expect` makes it 1. */
+/** @returns the status of the last command. */
 export function* runMainScript(shell: Shell, text: string, session: Session): Fiber<number> {
   const lines = text.split(/\r?\n/);
   if (!lines.some((line) => line.trim() === lineByLine) || !isValid(text)) return yield* runText(shell, text);
@@ -27,7 +27,7 @@ export function* runMainScript(shell: Shell, text: string, session: Session): Fi
     shell.lineOffset = i + 1 - command.split('\n').length;
     shell.status = yield* runText(shell, command);
   }
-  return shell.status || Number(session.failedAssertions.length > 0);
+  return shell.status;
 }
 
 /** A script with a syntax error is rejected as a whole, before any line runs. */

@@ -26,8 +26,9 @@ export function* wait(shell: Shell, args: readonly string[]): Fiber<number> {
   if (isAny && all.length > 0) {
     yield until(() => shell.pendingSignals.length > 0 || all.some((proc) => proc?.status !== undefined));
     const done = all.find((proc) => proc?.status !== undefined);
-    if (done !== undefined) forget(shell, done);
-    return done?.status ?? 127;
+    if (done === undefined) return 127;
+    forget(shell, done);
+    return shell.proc.adoptStatus(done);
   }
   let status = isAny ? 127 : 0;
   for (const [i, proc] of all.entries()) {
@@ -40,7 +41,7 @@ export function* wait(shell: Shell, args: readonly string[]): Fiber<number> {
     // A trapped signal interrupts the wait.
     const [signal] = shell.pendingSignals;
     if (proc.status === undefined && signal !== undefined) return 128 + signals[signal];
-    if (words.length > 0) status = proc.status ?? 0;
+    if (i === words.length - 1) status = shell.proc.adoptStatus(proc);
     forget(shell, proc);
   }
   return status;
@@ -121,5 +122,5 @@ export function* foreground(shell: Shell, [word = '%%']: readonly string[]): Fib
     throw error;
   }
   forget(shell, proc);
-  return proc.status ?? 0;
+  return shell.proc.adoptStatus(proc);
 }

@@ -64,6 +64,7 @@ class Runner {
         const { status } = child;
         if (status === undefined) continue;
         this.#running.delete(child);
+        this.#call.shell.proc.adoptStatus(child);
         if (status === 0 || this.isStopped) continue;
         this.isStopped = status === 255 || status === 126 || status === 127;
         this.#call.status = status === 255 ? 124 : this.isStopped ? status : 123;

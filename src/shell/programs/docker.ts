@@ -208,6 +208,8 @@ function terminalOf(
     env,
     cwd: shell.cwd,
     interrupted,
+    place: shell.place,
+    followStatus: (cause) => shell.proc.causes.add(cause),
     ...(shell.system.rejectWrite && { rejectWrite: shell.system.rejectWrite }),
   };
 }

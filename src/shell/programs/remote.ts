@@ -93,6 +93,7 @@ export function remotePrograms({ session, typing }: ProgramContext): readonly (r
       errors.print(`Connection to ${target.replace(/^.*@/, '')} closed by remote host.\n`);
       return noConnection;
     } finally {
+      shell.proc.adoptStatus(child);
       child.kill('KILL');
     }
   };

@@ -67,6 +67,7 @@ export function timePrograms({ session }: ProgramContext): readonly (readonly [s
       child.kill('KILL');
       return 128 + signals.KILL;
     } finally {
+      shell.proc.adoptStatus(child);
       child.kill('KILL');
     }
   }
