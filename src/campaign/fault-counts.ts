@@ -4,24 +4,13 @@
 import { registryHost } from '../cluster/shape.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
+import { countKeys, isFault, isReverse, recordOf } from '../faults/records.ts';
 import type { Intervention, SimEvent } from '../sim/event.ts';
-import type { Fault, LinkSettings } from '../sim/fault.ts';
-import { defaultSyncLatency } from '../sim/host.ts';
-import { localNetwork } from '../sim/network.ts';
+import type { Fault } from '../sim/fault.ts';
 import type { Watcher } from '../sim/world.ts';
 
-const countedKinds = [
-  'crash',
-  'cut',
-  'pause',
-  'clock',
-  'drain',
-  'link',
-  'port',
-  'disk',
-  'container',
-  'registry',
-] as const;
+/** Those of the world's own faults, and of the faults that enter it as commands or configuration. */
+const countedKinds = [...countKeys, 'drain', 'container', 'registry'] as const;
 
 /**
  * `crash` includes the generators' `restart`, which is a crash that is repaired at once. `link` is a slow or
@@ -56,18 +45,12 @@ export function faultCountsText({ total, byKind, leader }: FaultCounts): string 
   return `${total} (${kinds.join(', ')}), ${leader} on the leader`;
 }
 
-type LinkFault = Extract<Fault, { readonly kind: 'link' }>;
-
 const containerFaults: ReadonlySet<string> = new Set(['node.kill', 'node.signal', 'node.stop', 'node.hang']);
 
 export class FaultCounter implements Watcher<SwarmTypes> {
   #counts = noFaults;
   #swarm: Swarm;
-  /**
-   * The link fault of the previous event. `lab link` sets one direction and then the other, which is one
-   * fault.
-   */
-  #lastLink: LinkFault | undefined;
+  #previous: Fault | undefined;
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
@@ -101,52 +84,17 @@ export class FaultCounter implements Watcher<SwarmTypes> {
 
   /** Called before the fault takes effect. */
   #inspect(fault: Intervention<SwarmTypes>): void {
-    const { world } = this.#swarm;
-    const lastLink = this.#lastLink;
-    this.#lastLink = undefined;
-    const cutsLink = (from: readonly string[], to: readonly string[]): boolean =>
-      from.some((one) => to.some((other) => one !== other && !world.isCut(one, other)));
-    switch (fault.kind) {
-      case 'crash':
-      case 'stop':
-        if (world.isUp(fault.host)) this.#count('crash', [fault.host]);
-        return;
-      case 'pause':
-        if (world.isUp(fault.host) && !world.isPaused(fault.host)) this.#count('pause', [fault.host]);
-        return;
-      case 'clock':
-        if (fault.ratePpm !== 1_000_000 || fault.offset !== 0) this.#count('clock', [fault.host]);
-        return;
-      case 'wipe':
-        this.#count('disk', [fault.host]);
-        return;
-      case 'slow-disk':
-        if (fault.syncLatency > defaultSyncLatency) this.#count('disk', [fault.host]);
-        return;
-      case 'close':
-        if (!world.isClosed(fault.host, fault.port)) this.#count('port', [fault.host]);
-        return;
-      case 'cut':
-        if (cutsLink(fault.from, fault.to)) this.#count('cut', smallerSides([fault.from, fault.to]));
-        return;
-      case 'partition': {
-        const { groups } = fault;
-        if (groups.some((group) => groups.some((other) => group !== other && cutsLink(group, other))))
-          this.#count('cut', smallerSides(groups));
-        return;
-      }
-      case 'link':
-        if (!isDegraded(fault.settings) || (lastLink !== undefined && isReverse(fault, lastLink))) return;
-        this.#lastLink = fault;
-        this.#count('link', smallerSides([fault.from, fault.to]));
-        return;
-      case 'configure':
-        if (fault.config.role === 'registry' && fault.config.state.down && !this.#swarm.isRegistryDown)
-          this.#count('registry', [registryHost]);
-        return;
-      default:
-        return;
+    const previous = this.#previous;
+    this.#previous = undefined;
+    if (fault.kind === 'configure' && fault.config.role === 'registry') {
+      if (fault.config.state.down && !this.#swarm.isRegistryDown) this.#count('registry', [registryHost]);
     }
+    if (!isFault(fault) || isReverse(fault, previous)) return;
+    const { count } = recordOf(fault);
+    const targets = count?.hits(fault, this.#swarm.world);
+    if (count === undefined || targets === undefined) return;
+    this.#previous = fault;
+    this.#count(count.as, targets);
   }
 
   #count(kind: CountedKind, targets: readonly string[]): void {
@@ -158,32 +106,4 @@ export class FaultCounter implements Watcher<SwarmTypes> {
       leader: hitsLeader ? 1 : 0,
     });
   }
-}
-
-/**
- * The targets of a network fault: all machines outside the largest group, or all machines if no group is the
- * largest.
- */
-function smallerSides(groups: readonly (readonly string[])[]): readonly string[] {
-  return groups
-    .filter((group) => groups.some((other) => other !== group && other.length >= group.length))
-    .flat();
-}
-
-function isReverse(one: LinkFault, other: LinkFault): boolean {
-  return one.from.join() === other.to.join() && one.to.join() === other.from.join();
-}
-
-/** The largest IP packet, in bytes. */
-const maxPacket = 65_535;
-
-function isDegraded(settings: Partial<LinkSettings>): boolean {
-  const { latency = 0, jitter = 0, loss, duplicate, reorder, mtu = maxPacket } = settings;
-  const healthy = localNetwork();
-  return (
-    latency > healthy.latency ||
-    jitter > healthy.jitter ||
-    mtu < maxPacket ||
-    [loss, duplicate, reorder].some((ratio) => ratio !== undefined && ratio.num > 0)
-  );
 }

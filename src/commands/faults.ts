@@ -5,8 +5,8 @@ import { duration } from '../base/validate.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { atLeast, atMost, exactly, noArguments } from '../docker/command.ts';
 import type { Fiber } from '../engine/fiber.ts';
+import { clearFaults } from '../faults/repair.ts';
 import type { LinkOptions } from '../lab/link.ts';
-import { clearFaults } from '../lab/repair.ts';
 import { argument, checkPort, group, type LabCall, type LabCommand } from './command.ts';
 import { clockSpeed, integerRange, percent, signedDuration, time } from './flag-types.ts';
 

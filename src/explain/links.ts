@@ -2,6 +2,7 @@
 // that starts with the actor and uses the run's actual numbers.
 
 import { shortImage } from '../docker/tasks.ts';
+import { recordOf } from '../faults/records.ts';
 import type { Node, Task } from '../model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../model/state.ts';
 import type { Fault } from '../sim/fault.ts';
@@ -36,7 +37,8 @@ export function rootLink(record: RunRecord, event: Event): Step {
     if (fault.kind === 'add') return link('command', actor, msg('hostAdded', actor));
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
     if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
-    if (isMaintenance(fault)) return link('command', actor, msg('sentence', faultSummary(fault)));
+    if (recordOf(fault).isMaintenance?.(fault))
+      return link('command', actor, msg('sentence', faultSummary(fault)));
     return link('fault', actor, msg('injectedFault', faultSummary(fault)));
   }
   if (event.kind === 'command') {
@@ -59,12 +61,6 @@ export function rootLink(record: RunRecord, event: Event): Step {
   }
   const [actor, sentence] = timerText(event);
   return link(undefined, actor, sentence);
-}
-
-/** Whether a change to a machine is a repair or ordinary administration, which the world also records as faults. */
-function isMaintenance(fault: Fault): boolean {
-  if (fault.kind === 'stop') return fault.exited === true;
-  return ['restart', 'resume', 'mend', 'heal', 'open', 'firewall'].includes(fault.kind);
 }
 
 /** What a container's image does at one of its timers; undefined for a health check that the image passes. */

@@ -4,6 +4,7 @@
 import type { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
 import { shortImage } from '../docker/tasks.ts';
+import { faultText, isFault } from '../faults/records.ts';
 import type { ManagerNote } from '../manager/context.ts';
 import { minute, second } from '../model/duration.ts';
 import type { Node, Service, Task } from '../model/objects.ts';
@@ -13,7 +14,6 @@ import type { SimEvent } from '../sim/event.ts';
 import type { Watcher } from '../sim/world.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
-import { faultText } from './fault-text.ts';
 import { isNotable, type TaskChange, taskChanges } from './task-changes.ts';
 import { volumeChanges } from './volume-changes.ts';
 
@@ -95,8 +95,7 @@ export class Story implements Watcher<SwarmTypes> {
       if (body.kind === 'write-files')
         this.#line('fault', 'fault', `the swarm folder of ${body.host} is changed`);
       // Adding and configuring machines is setup, not a fault.
-      else if (body.kind !== 'add' && body.kind !== 'configure')
-        this.#line('fault', 'fault', faultText(body));
+      else if (isFault(body)) this.#line('fault', 'fault', faultText(body));
     } else if (event.kind === 'command') this.#setupCommand(event.to, event.body);
     else if (event.kind === 'message' && event.body.kind === 'raft') {
       const { kind } = event.body.message;

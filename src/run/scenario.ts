@@ -16,7 +16,7 @@ import {
 import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { BrokenInvariant } from '../invariants/harness/invariant.ts';
-import { watchInvariants } from '../invariants/harness/watch.ts';
+import { watchInvariants, withUnchecked } from '../invariants/harness/watch.ts';
 import { clusterShape } from '../lab/cluster.ts';
 import { formSwarm } from '../lab/form-swarm.ts';
 import { Lab } from '../lab/lab.ts';
@@ -109,7 +109,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     onStart?.(world);
     if (given.invariants === true) {
       watchInvariants(swarm, undefined, (text) => {
-        unchecked ??= text;
+        unchecked = withUnchecked(unchecked, text);
       });
     }
     formSwarm(swarm, scenario.cluster);

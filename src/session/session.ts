@@ -11,7 +11,7 @@ import { createEngine, createReadOnlyEngine } from '../engine/engine.ts';
 import type { Endpoint } from '../engine/http.ts';
 import { ReadOnlyViolation } from '../engine/node.ts';
 import { listOf } from '../explain/explanation.ts';
-import { watchInvariants } from '../invariants/harness/watch.ts';
+import { watchInvariants, withUnchecked } from '../invariants/harness/watch.ts';
 import { clusterShape } from '../lab/cluster.ts';
 import { formSwarm } from '../lab/form-swarm.ts';
 import { Lab } from '../lab/lab.ts';
@@ -295,7 +295,7 @@ export class Session {
   #watchInvariants(swarm: Swarm): void {
     if (!this.#invariants) return;
     watchInvariants(swarm, undefined, (text) => {
-      this.unchecked ??= text;
+      this.unchecked = withUnchecked(this.unchecked, text);
     });
   }
 

@@ -144,8 +144,8 @@ export class Network {
     return this.#links.get(from)?.get(to)?.state.cut ?? false;
   }
 
-  latency(from: string, to: string): number {
-    return this.#links.get(from)?.get(to)?.state.settings.latency ?? localNetwork().latency;
+  settingsOf(from: string, to: string): LinkSettings {
+    return this.#links.get(from)?.get(to)?.state.settings ?? localNetwork();
   }
 
   /** Restores every cut link. Link settings are unchanged. */

@@ -8,6 +8,7 @@ import { type Program, type SharedStorage, WorldContext, type WorldOperations } 
 import { Digest, hashText } from './digest.ts';
 import { beginSync, type Disk, type DiskContent, diskContent, endSync, flushDisk } from './disk.ts';
 import type { Delivery, FaultEvent, Input, JournalEntry, PlanStep, SimEvent, WorldTypes } from './event.ts';
+import type { LinkSettings } from './fault.ts';
 import { applyFault, type FaultTarget } from './faults.ts';
 import { admits, disabledFirewall, type Firewall } from './firewall.ts';
 import { History } from './history.ts';
@@ -190,9 +191,9 @@ export class World<T extends WorldTypes> {
     return this.#network.isCut(from, to);
   }
 
-  /** The minimum latency from one host to the other, in microseconds. */
-  latency(from: string, to: string): number {
-    return this.#network.latency(from, to);
+  /** The settings of the link from one host to the other. */
+  linkOf(from: string, to: string): LinkSettings {
+    return this.#network.settingsOf(from, to);
   }
 
   /**

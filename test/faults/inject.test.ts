@@ -46,7 +46,7 @@ test.each(faultKinds.filter((kind) => kind !== 'drain'))('%s has the effect of i
   const state = () =>
     machines.map((name) => {
       const { up, paused, clock, closed, disk } = swarm.world.hostOf(name);
-      const links = machines.map((to) => [swarm.world.isCut(name, to), swarm.world.latency(name, to)]);
+      const links = machines.map((to) => [swarm.world.isCut(name, to), swarm.world.linkOf(name, to).latency]);
       return [up, paused, clock.ratePpm, closed.size, disk.syncLatency, links];
     });
   const repaired = state();

@@ -6,6 +6,8 @@ import type { ManagerState } from '../../src/manager/state.ts';
 import type { ManagerCall, Member } from '../../src/model/calls.ts';
 import type { Kind, Records } from '../../src/model/objects.ts';
 import { createDisk } from '../../src/sim/disk.ts';
+import { createHost } from '../../src/sim/host.ts';
+import { localNetwork } from '../../src/sim/network.ts';
 import type { StoreEvent } from '../../src/store/event.ts';
 import { apply, begin, createStore, reader } from '../../src/store/store.ts';
 import { makeService, makeTask, type NewRecord, type TaskFields } from '../manager/fixtures.ts';
@@ -61,6 +63,9 @@ export class CommitFeed {
           isUp: () => true,
           isPaused: () => false,
           isCut: () => false,
+          isClosed: () => false,
+          linkOf: localNetwork,
+          hostOf: (name) => createHost(name, { role: 'client', addr: '' }),
           diskStateOf: () => createDisk(0),
           stateOf: () => undefined,
         },

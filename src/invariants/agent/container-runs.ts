@@ -22,6 +22,7 @@ type Span = readonly [number, number];
 
 /** A run of a task's container as last seen. Times are virtual. */
 interface Run {
+  readonly createdAt: number;
   phase: Container['phase'];
   /** When the phase began. */
   since: number;
@@ -39,7 +40,7 @@ export const containerRuns: Invariant = {
   id: 'agent/container-runs',
   name: 'a container starts, is probed and exits at the times and with the code that its image and its settings imply',
   watch(assert, { world }) {
-    const clocks = new Clocks();
+    const clocks = new Clocks(world);
     const runs = new WeakMap<Container, Run>();
     /** The containers that were there before watching began, or that a user has interfered with. */
     const skipped = new WeakSet<Container>();
@@ -48,7 +49,8 @@ export const containerRuns: Invariant = {
       const taken = world.now - since;
       if (clocks.wasPausedSince(host, since)) return undefined;
       const isInTime =
-        clocks.minDuration(min) - millisecond <= taken && taken <= clocks.maxDuration(max) + millisecond;
+        clocks.minDuration(min, since) - millisecond <= taken &&
+        taken <= clocks.maxDuration(max, since) + millisecond;
       return isInTime
         ? undefined
         : `${what} after ${taken} us, not ${min === max ? min : `${min} to ${max}`} us`;
@@ -113,14 +115,19 @@ export const containerRuns: Invariant = {
       let run = runs.get(container);
       if (run === undefined) {
         if (phase !== 'starting' || container.starts > 1 || skipped.has(container)) return undefined;
-        run = { phase, since: world.now, failures: 0, hasPassed: false };
+        run = { phase, createdAt: world.now, since: world.now, failures: 0, hasPassed: false };
         runs.set(container, run);
         return findMissingResource(memory, container);
       }
       if (stopping !== undefined) run.stoppedAt ??= world.now;
       let violation: string | undefined;
       const probe = probes.log.at(-1);
-      if (probe !== undefined && probe !== run.probe && behaviour.needs === undefined && !clocks.haveJumped)
+      if (
+        probe !== undefined &&
+        probe !== run.probe &&
+        behaviour.needs === undefined &&
+        !clocks.haveJumpedSince(run.createdAt)
+      )
         violation = findWrongProbe(host, container, run, probe);
       if (phase === run.phase) return violation;
       if (phase === 'running') {
@@ -152,7 +159,7 @@ export const containerRuns: Invariant = {
 
     return {
       fault(fault) {
-        clocks.recordFault(fault, world.now);
+        clocks.recordFault(fault);
         if (fault.kind !== 'restart') return;
         // An agent resumes its tasks when it boots, which is not an event of the node.
         const memory = world.stateOf(fault.host);

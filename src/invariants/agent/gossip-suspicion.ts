@@ -14,7 +14,7 @@ export const gossipSuspicion: Invariant = {
   id: 'agent/gossip-suspicion',
   name: 'a suspected node has at least four seconds to refute the suspicion, and is declared failed if it does not',
   watch(assert, { world }) {
-    const clocks = new Clocks();
+    const clocks = new Clocks(world);
     /** By node: its latest suspicion of each peer, and when that began. */
     const known = new WeakMap<
       NetworkState,
@@ -52,13 +52,13 @@ export const gossipSuspicion: Invariant = {
         () => `${self} does not declare ${host} failed, although the suspicion timed out unrefuted`,
       );
       assert(
-        clocks.haveJumped || world.now - since >= clocks.minDuration(minSuspicionTimeout),
+        clocks.haveJumpedSince(since) || world.now - since >= clocks.minDuration(minSuspicionTimeout, since),
         () => `${self} declares ${host} failed after only ${world.now - since} us`,
       );
     }
 
     return {
-      fault: (fault) => clocks.recordFault(fault, world.now),
+      fault: (fault) => clocks.recordFault(fault),
       existingNode: ({ agent }) => agent && recordSuspicions(agent.network, Number.NEGATIVE_INFINITY),
       network({ agent }, host, body) {
         if (agent === undefined) return;

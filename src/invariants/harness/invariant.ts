@@ -3,6 +3,7 @@
 // swarm.
 
 import type { NodeMemory, SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
+import type { FaultWorld } from '../../faults/records.ts';
 import type { RaftMessage } from '../../manager/peer.ts';
 import type { ManagerState } from '../../manager/state.ts';
 import type { ControlCall, ControlReply, ManagerCall } from '../../model/calls.ts';
@@ -136,10 +137,7 @@ export interface InvariantContext {
     History,
     'last' | 'entry' | 'state' | 'members' | 'removed' | 'votersAt' | 'firstIndexWithVoters'
   >;
-  readonly world: Pick<
-    SwarmWorld,
-    'now' | 'handled' | 'isUp' | 'isPaused' | 'isCut' | 'stateOf' | 'diskStateOf'
-  >;
+  readonly world: FaultWorld & Pick<SwarmWorld, 'now' | 'handled' | 'stateOf' | 'diskStateOf'>;
   /** What a manager would find on its disk if it crashed now; undefined for a manager that was never seen. */
   saved(raftId: number): DurableState | undefined;
   /** The running manager with this Raft ID. */

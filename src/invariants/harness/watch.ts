@@ -3,6 +3,7 @@
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { NodeMemory, SwarmTypes } from '../../cluster/types.ts';
+import { isFault, recordOf } from '../../faults/records.ts';
 import type { ManagerState } from '../../manager/state.ts';
 import type { ControlReply } from '../../model/calls.ts';
 import { lastIndex } from '../../raft/index.ts';
@@ -11,7 +12,6 @@ import type { Delivery, Intervention, SimEvent } from '../../sim/event.ts';
 import type { Fault } from '../../sim/fault.ts';
 import type { Watcher } from '../../sim/world.ts';
 import { allInvariants } from '../all.ts';
-import { isLasting } from './disturbances.ts';
 import { controlCallOf, isHeartbeat, scopeOf } from './event-scope.ts';
 import type { Invariant } from './invariant.ts';
 import { RaftIdMap } from './raft-id-map.ts';
@@ -24,10 +24,19 @@ import { type Output, WatchedManager } from './watched-manager.ts';
  */
 const sampleEvery = 61;
 
+const suspendedChecks =
+  'the invariants of sessions, replication, names, load balancers and delays while a clock, link, port or disk fault was in effect';
+
+/** Adds a sentence of `onUnchecked` to those that a run already has, unless it is among them. */
+export function withUnchecked(known: string | undefined, text: string): string {
+  if (known === undefined) return text;
+  return known.includes(text) ? known : `${known}; ${text}`;
+}
+
 /**
  * Checks `invariants` after every event of the swarm from now on. The first violation throws a
  * `BrokenInvariant` from the call that is running the swarm.
- * @param onUnchecked called when some checks have to stop, with a sentence that says which and why
+ * @param onUnchecked called when some checks stop or pause, with a sentence that says which and why
  */
 export function watchInvariants(
   swarm: Swarm,
@@ -81,7 +90,9 @@ class Watch implements Watcher<SwarmTypes> {
   }
 
   #recordSetting(fault: Intervention<SwarmTypes>): void {
-    if (isLasting(fault)) this.#settings.push(fault);
+    if (!isFault(fault) || recordOf(fault).setting === undefined) return;
+    this.#settings.push(fault);
+    if (recordOf(fault).setting?.disturbs(fault, this.#swarm.world)) this.#onUnchecked(suspendedChecks);
   }
 
   #addCluster(managers: readonly ManagerState[]): WatchedCluster {
@@ -144,14 +155,14 @@ class Watch implements Watcher<SwarmTypes> {
 
   #onFault(fault: Intervention<SwarmTypes>): void {
     if (fault.kind === 'write-files') this.#onRestore(fault.host, fault.files);
-    else if (fault.kind !== 'add' && fault.kind !== 'configure') {
+    else if (isFault(fault)) {
       for (const { machineChecks } of this.#clusters) for (const check of machineChecks.fault) check(fault);
     }
     this.#recordSetting(fault);
     if (!('host' in fault)) return;
     const watched = this.#managers.get(fault.host);
-    if (watched?.watchedLeadership !== undefined && (fault.kind === 'clock' || fault.kind === 'pause'))
-      watched.watchedLeadership.hasSteadyClock = false;
+    if (fault.kind === 'clock' || fault.kind === 'pause' || fault.kind === 'resume')
+      watched?.watchedLeadership?.onClockChange();
     const manager = this.#swarm.managerOf(fault.host);
     if (manager === undefined) this.#removeManager(fault.host);
     else if (manager === watched?.manager) watched.checkRaftState(undefined);
@@ -253,16 +264,11 @@ class Watch implements Watcher<SwarmTypes> {
     const lostLog = lastIndex(log) === 0 && cluster.disk(id).saved.lastIndex > 0;
     if (lostLog && cluster !== this.#clusters.at(-1))
       this.#stopManagerChecks(cluster, `${host} rejoined without its log`);
-    const watched = new WatchedManager(host, manager, cluster, () => this.#hasSteadyClock(host));
+    const watched = new WatchedManager(host, manager, cluster);
     this.#managers.set(host, watched);
     cluster.running.set(id, manager);
     watched.begin();
     return watched;
-  }
-
-  #hasSteadyClock(host: string): boolean {
-    const isSet = this.#settings.some((fault) => fault.kind === 'clock' && fault.host === host);
-    return !isSet && !this.#swarm.world.isPaused(host);
   }
 
   /**

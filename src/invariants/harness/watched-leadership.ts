@@ -5,6 +5,7 @@ import type { SwarmWorld } from '../../cluster/types.ts';
 import type { ReactorJob, States } from '../../manager/reactors.ts';
 import type { InFlight, Leadership, ManagerState } from '../../manager/state.ts';
 import type { ManagerCall, ManagerReply } from '../../model/calls.ts';
+import { normalRatePpm, readClock } from '../../sim/clock.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
 import { reader } from '../../store/store.ts';
@@ -48,7 +49,7 @@ export interface LeadershipChecks {
 export type LeadershipView = Readonly<
   Pick<
     WatchedLeadership,
-    'host' | 'manager' | 'components' | 'state' | 'fullyObserved' | 'hasSteadyClock' | 'now'
+    'host' | 'manager' | 'components' | 'state' | 'fullyObserved' | 'isSteadySince' | 'now' | 'clockReading'
   >
 >;
 
@@ -58,8 +59,7 @@ interface LeadershipOptions {
   readonly leadership: Leadership;
   readonly components: States;
   readonly fullyObserved: boolean;
-  readonly hasSteadyClock: boolean;
-  readonly world: Pick<SwarmWorld, 'now'>;
+  readonly world: Pick<SwarmWorld, 'now' | 'hostOf'>;
 }
 
 export class WatchedLeadership {
@@ -71,12 +71,9 @@ export class WatchedLeadership {
   readonly state: Reader;
   /** Whether the leadership began after watching did, so that all its writes are known. */
   readonly fullyObserved: boolean;
-  /**
-   * Whether the leader's clock equals virtual time and its timers fire on time. Durations are checked only
-   * then.
-   */
-  hasSteadyClock: boolean;
-  readonly #world: Pick<SwarmWorld, 'now'>;
+  /** Until when the leader's clock was wrong or its machine paused; undefined if never in this leadership. */
+  #unsteadyUntil: number | undefined;
+  readonly #world: Pick<SwarmWorld, 'now' | 'hostOf'>;
   readonly #checks: { readonly [Name in keyof LeadershipChecks]-?: NonNullable<LeadershipChecks[Name]>[] };
   #inFlight: InFlight | undefined;
   #write: Write | undefined;
@@ -93,8 +90,8 @@ export class WatchedLeadership {
     this.leadership = options.leadership;
     this.components = options.components;
     this.fullyObserved = options.fullyObserved;
-    this.hasSteadyClock = options.hasSteadyClock;
     this.#world = options.world;
+    if (!this.#isSteady()) this.onClockChange();
     this.state = reader(this.manager.store);
     const { task, service, node } = this.manager.store.tables;
     this.#changed = {
@@ -121,6 +118,29 @@ export class WatchedLeadership {
   /** Virtual time, microseconds. */
   get now(): number {
     return this.#world.now;
+  }
+
+  /** What the leader's own clock shows. It keeps the offset of a repaired clock fault. */
+  get clockReading(): number {
+    return readClock(this.#world.hostOf(this.host).clock, this.now);
+  }
+
+  /**
+   * Whether the leader's clock has kept pace with virtual time, and its timers have fired on time, from `since`
+   * on. A duration is checked only then.
+   */
+  isSteadySince(since: number): boolean {
+    return this.#unsteadyUntil === undefined || this.#unsteadyUntil < since;
+  }
+
+  /** Called after the leader's clock was set, or its machine paused or resumed. */
+  onClockChange(): void {
+    this.#unsteadyUntil = this.#isSteady() ? this.now : Number.POSITIVE_INFINITY;
+  }
+
+  #isSteady(): boolean {
+    const { clock, paused } = this.#world.hostOf(this.host);
+    return clock.ratePpm === normalRatePpm && !paused;
   }
 
   /** Called after each event of the leader. */

@@ -25,17 +25,14 @@ export class WatchedManager {
   raftSummary: RaftSummary;
   watchedLeadership: WatchedLeadership | undefined;
   readonly #disk: DiskTracker;
-  readonly #isSteady: () => boolean;
   #voteRequest: VoteRequestContext | undefined;
 
-  /** @param isSteady whether its clock equals virtual time and its timers fire on time */
-  constructor(host: string, manager: ManagerState, epoch: WatchedCluster, isSteady: () => boolean) {
+  constructor(host: string, manager: ManagerState, epoch: WatchedCluster) {
     this.host = host;
     this.manager = manager;
     this.cluster = epoch;
     this.raftSummary = summarizeRaft(manager);
     this.#disk = epoch.disk(manager.raft.id);
-    this.#isSteady = isSteady;
   }
 
   /** Called when the manager has started, or when watching begins. */
@@ -130,9 +127,8 @@ export class WatchedManager {
     this.watchedLeadership = undefined;
     if (leadership === undefined || components === undefined) return;
     const { world, observers } = cluster;
-    const hasSteadyClock = this.#isSteady();
     this.watchedLeadership = new WatchedLeadership(
-      { host, manager, leadership, components, fullyObserved, hasSteadyClock, world },
+      { host, manager, leadership, components, fullyObserved, world },
       observers.byHook.leadership,
     );
     for (const check of observers.byHook.sessions) check(manager, host);

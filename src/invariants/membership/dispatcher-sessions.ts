@@ -39,7 +39,7 @@ export const dispatcherSessions: Invariant = {
         ];
         accepted.set(known, { times, replaces: known.session?.id });
         assert(
-          !leader.hasSteadyClock || times.length <= maxRegistrations,
+          !leader.isSteadySince(leader.now - registrationPeriod) || times.length <= maxRegistrations,
           () => `${host} lets node ${nodeId} register ${times.length} times in a row`,
         );
       }

@@ -43,7 +43,7 @@ export const heartbeatTimeout: Invariant = {
   id: 'membership/heartbeat-timeout',
   name: 'a node is marked down after three heartbeat periods of silence, no sooner and no later',
   watch(assert, { world }) {
-    const clocks = new Clocks();
+    const clocks = new Clocks(world);
     const leaders = new RaftIdMap<Leader>();
     /**
      * Terms whose leader attempted a leadership transfer, during which it dropped its node updates (R-R34).
@@ -97,7 +97,7 @@ export const heartbeatTimeout: Invariant = {
         const last = leader.contacts.get(nodeId);
         if (last === undefined || last.mayBeEarlier || clocks.wasPausedSince(host, last.at)) continue;
         const periods = session === undefined ? newLeaderGracePeriods : gracePeriods;
-        const end = last.at + clocks.maxDuration(periods * (last.period + jitter)) + slack;
+        const end = last.at + clocks.maxDuration(periods * (last.period + jitter), last.at) + slack;
         leader.nextDeadline = Math.min(leader.nextDeadline, end);
         assert(
           timer === undefined || world.now <= end,
@@ -110,7 +110,7 @@ export const heartbeatTimeout: Invariant = {
     return {
       only: { called: ['dispatcher.heartbeat'] },
       fault(fault) {
-        clocks.recordFault(fault, world.now);
+        clocks.recordFault(fault);
       },
       committed({ index, entry, events, at, fullyObserved }) {
         if (!fullyObserved || entry?.kind !== 'normal' || entry.data === null) return;
@@ -122,7 +122,7 @@ export const heartbeatTimeout: Invariant = {
           const last = leader.contacts.get(event.id);
           if (last?.session === undefined || last.mayBeEarlier) continue;
           assert(
-            at - last.at >= clocks.minDuration(gracePeriods * (last.period - jitter)),
+            at - last.at >= clocks.minDuration(gracePeriods * (last.period - jitter), last.at),
             () =>
               `entry ${index} marks node ${event.id} down only ${at - last.at} us after its last heartbeat`,
           );

@@ -17,7 +17,8 @@ export const nodeGracePeriods: Invariant = {
     leadership(leader) {
       const { host, state } = leader;
       const { dispatcher } = leader.components;
-      const graceEnd = leader.now + newLeaderGracePeriods * (dispatcher.period - jitter);
+      const began = leader.now;
+      const graceEnd = began + newLeaderGracePeriods * (dispatcher.period - jitter);
       const seenReady = new Set<string>();
       /** By node, the deadline for orphaning its tasks. */
       const down = new Map<string, number>();
@@ -31,7 +32,7 @@ export const nodeGracePeriods: Invariant = {
             if (status.state === 'ready') seenReady.add(id);
             if (status.state !== 'down') continue;
             down.set(id, leader.now + orphanTimeout);
-            if (!leader.fullyObserved || !leader.hasSteadyClock || seenReady.has(id)) continue;
+            if (!leader.fullyObserved || !leader.isSteadySince(began) || seenReady.has(id)) continue;
             assert(
               leader.now >= graceEnd,
               () => `${host} marks node ${id} down ${graceEnd - leader.now} us too early`,
@@ -48,7 +49,7 @@ export const nodeGracePeriods: Invariant = {
         },
         idle() {
           for (const [id, due] of down) {
-            if (leader.now <= due || !leader.hasSteadyClock) continue;
+            if (leader.now <= due || !leader.isSteadySince(due - orphanTimeout)) continue;
             down.delete(id);
             const isBack = dispatcher.batch.queued.nodes.has(id);
             assert(

@@ -17,14 +17,14 @@ export const orphanedTasks: Invariant = {
   id: 'orchestration/orphaned-tasks',
   name: 'a task becomes orphaned only if its node is deleted, or was down for 24 hours under one leader',
   watch(assert, { history, world }) {
-    const clocks = new Clocks();
+    const clocks = new Clocks(world);
     /** By node, when it went down. */
     const down = new Map<string, number>();
     let term = 0;
     let termBegan = 0;
     return {
       fault(fault) {
-        clocks.recordFault(fault, world.now);
+        clocks.recordFault(fault);
       },
       committed({ index, entry, events, at, fullyObserved }) {
         if (entry !== undefined && entry.term !== term) {
@@ -43,7 +43,7 @@ export const orphanedTasks: Invariant = {
           const since = Math.max(down.get(after.nodeId) ?? at, termBegan);
           assert(
             history.state.get('node', after.nodeId) === undefined ||
-              at - since >= clocks.minDuration(orphanTimeout - slack),
+              at - since >= clocks.minDuration(orphanTimeout - slack, since),
             () =>
               `entry ${index} orphans task ${after.id} of node ${after.nodeId}, which exists and has not been down for 24 hours`,
           );

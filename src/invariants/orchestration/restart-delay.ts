@@ -59,7 +59,7 @@ export const restartDelay: Invariant = {
 
       function checkStart({ task, since, delay, old }: DelayedStart, { reactor, job }: Write): void {
         const waited = leader.now - since;
-        if (job.kind === 'start' && leader.hasSteadyClock) {
+        if (job.kind === 'start' && leader.isSteadySince(since)) {
           assert(
             waited >= delay,
             () => `task ${task.id} starts after ${waited} us, but its delay is ${delay} us`,
@@ -109,7 +109,7 @@ export const restartDelay: Invariant = {
           for (const { task, since, delay, old, isUpdate } of delayedStarts.values()) {
             const longest = Math.max(delay, old !== undefined || isUpdate ? maxWait : 0);
             assert(
-              !leader.hasSteadyClock || leader.now - since <= longest,
+              !leader.isSteadySince(since) || leader.now - since <= longest,
               () => `task ${task.id} has waited to start for ${leader.now - since} us`,
             );
           }

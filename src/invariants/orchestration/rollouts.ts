@@ -24,6 +24,8 @@ interface NewTask {
 export interface Rollout {
   readonly updater: Update;
   readonly serviceId: string;
+  /** When it was first seen, in virtual time. */
+  readonly began: number;
   readonly isRollback: boolean;
   /** The update or rollback config of the current spec (R-O73). */
   readonly config: UpdateConfig;
@@ -62,6 +64,7 @@ export class Rollouts {
     const rollout: Rollout = {
       updater,
       serviceId,
+      began: this.#leader.now,
       isRollback,
       config,
       monitor,

@@ -34,7 +34,7 @@ export const updateFailureAction: Invariant = {
           assert(
             exceedsFailureRatio(
               rollout,
-              (upAt, endedAt) => !leader.hasSteadyClock || endedAt - upAt <= finalMonitor,
+              (upAt, endedAt) => !leader.isSteadySince(rollout.began) || endedAt - upAt <= finalMonitor,
             ),
             () => `the update of service ${serviceId} stops, but too few of its tasks have failed`,
           );
@@ -57,7 +57,7 @@ export const updateFailureAction: Invariant = {
               rollout === undefined ||
               rollout.hasFailed ||
               rollout.config.failureAction === 'continue' ||
-              !leader.hasSteadyClock
+              !leader.isSteadySince(rollout.began)
             )
               continue;
             // A pause is not written if the same update was submitted again, which resets the status (R-O93).

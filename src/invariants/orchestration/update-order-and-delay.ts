@@ -20,7 +20,7 @@ export const updateOrderAndDelay: Invariant = {
       const rollouts = new Rollouts(leader);
 
       function checkReplacement(
-        { serviceId, config, inProgress }: Rollout,
+        { serviceId, began, config, inProgress }: Rollout,
         task: Task,
         slot: readonly Task[],
         stops: readonly Task[],
@@ -34,7 +34,7 @@ export const updateOrderAndDelay: Invariant = {
           keepable === undefined,
           () => `task ${keepable?.id} is replaced, but already meets the new constraints`,
         );
-        if (config.parallelism === 0 || !leader.hasSteadyClock || inProgress.size < config.parallelism)
+        if (config.parallelism === 0 || !leader.isSteadySince(began) || inProgress.size < config.parallelism)
           return;
         for (const newTask of inProgress)
           if (newTask.upAt !== undefined && leader.now >= newTask.upAt + config.delay)
@@ -46,11 +46,11 @@ export const updateOrderAndDelay: Invariant = {
         );
       }
 
-      function checkCompletion({ serviceId, config, finalMonitor, newTasks }: Rollout): void {
+      function checkCompletion({ serviceId, began, config, finalMonitor, newTasks }: Rollout): void {
         for (const [id, { upAt = leader.now, endedAt, old }] of newTasks) {
           const monitored = leader.now - upAt - config.delay;
           assert(
-            !leader.hasSteadyClock || monitored >= finalMonitor,
+            !leader.isSteadySince(began) || monitored >= finalMonitor,
             () => `the update of service ${serviceId} is complete ${monitored} us after its last slot`,
           );
           const leftover = old.flatMap((task) => state.get('task', task.id) ?? []).find(isMeantToRun);

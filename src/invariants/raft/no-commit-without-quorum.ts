@@ -1,6 +1,7 @@
 // Nothing is committed without a quorum (I-49; R-R143): while no manager can reach a majority of the members,
 // the history does not grow. Entries that a majority had already acknowledged may still be committed.
 
+import { recordOf } from '../../faults/records.ts';
 import type { ManagerState } from '../../manager/state.ts';
 import { second } from '../../model/duration.ts';
 import type { Invariant, InvariantContext } from '../harness/invariant.ts';
@@ -12,7 +13,7 @@ export const noCommitWithoutQuorum: Invariant = {
   id: 'raft/no-commit-without-quorum',
   name: 'nothing is committed while no majority of the managers is connected',
   watch(assert, { history, running, world }) {
-    /** The longest time that a message may take on any link so far. */
+    /** The longest time that a message or a write may take, on any link or disk so far. */
     let slowest = 0;
     let lostAt: number | undefined;
     const updateConnectivity = (): void => {
@@ -25,11 +26,7 @@ export const noCommitWithoutQuorum: Invariant = {
     };
     return {
       fault(fault) {
-        if (fault.kind === 'link') {
-          // A reordered message takes up to four more latencies.
-          const { latency = 0, jitter = 0 } = fault.settings;
-          slowest = Math.max(slowest, 5 * latency + jitter);
-        }
+        slowest = Math.max(slowest, recordOf(fault).setting?.delay?.(fault) ?? 0);
         updateConnectivity();
         // A resumed machine handles the messages that arrived while it was paused, even from machines that
         // have since gone down.

@@ -50,7 +50,7 @@ export const promptReplication: Invariant = {
               const run = known?.state === state ? known : { state, ticks: 0 };
               seen.set(raftId, run);
               run.ticks += 1;
-              if (state === 'other' || !view.hasSteadyClock) continue;
+              if (state === 'other' || !view.isSteadySince(world.now - ticksToNotice * second)) continue;
               if (state === 'off') {
                 assert(
                   run.ticks < ticksToNotice || !peer.active,

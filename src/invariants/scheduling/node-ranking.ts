@@ -30,6 +30,8 @@ export const nodeRanking: Invariant = {
       const { state } = leader;
       /** By service and spec version. */
       const failures = new Map<string, Failures>();
+      /** The scheduler misjudges the age of a failure from before a clock fault. */
+      const firstFailures = new Map<string, number>();
 
       function failuresOf(task: Task): Failures {
         const byNode: Failures = failures.get(specKey(task)) ?? new Map();
@@ -50,6 +52,7 @@ export const nodeRanking: Invariant = {
             const hasFailed =
               after.status.state === TaskState.Failed || after.status.state === TaskState.Rejected;
             if (!hasFailed || !occupiesNode(before)) continue;
+            if (!firstFailures.has(specKey(after))) firstFailures.set(specKey(after), leader.now);
             const byNode = failuresOf(after);
             const times = recent(byNode.get(after.nodeId));
             times.push(leader.now);
@@ -72,7 +75,8 @@ export const nodeRanking: Invariant = {
             );
             return;
           }
-          if (!leader.fullyObserved || !leader.hasSteadyClock) return;
+          if (!leader.fullyObserved || !leader.isSteadySince(firstFailures.get(specKey(task)) ?? leader.now))
+            return;
           const byNode = failuresOf(task);
           for (const times of byNode.values()) if (oldestAge(recent(times)) >= failureWindow) return;
           const better = betterNode(state, task, chosen, byNode);

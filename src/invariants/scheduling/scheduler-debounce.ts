@@ -26,9 +26,10 @@ export const schedulerDebounce: Invariant = {
           const { now } = leader;
           if (now - last > quietPeriod) first = now;
           last = now;
-          const waited = now - (scheduler.debounce?.since ?? now);
+          const waited =
+            scheduler.debounce === undefined ? 0 : leader.clockReading - scheduler.debounce.since;
           assert(
-            !leader.hasSteadyClock || waited <= maxBurst,
+            !leader.isSteadySince(now - waited) || waited <= maxBurst,
             () => `${host} has delayed a pass for ${waited} us`,
           );
         },
@@ -37,7 +38,7 @@ export const schedulerDebounce: Invariant = {
           if (scheduler.inbox.length === 0) {
             const waited = leader.now - last;
             assert(
-              !leader.hasSteadyClock || waited >= quietPeriod || last - first > maxBurst,
+              !leader.isSteadySince(first - maxBurst) || waited >= quietPeriod || last - first > maxBurst,
               () => `${host} begins a pass ${waited} us after a commit`,
             );
             return;

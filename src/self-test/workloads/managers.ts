@@ -26,6 +26,8 @@ export const managerWorkloads: readonly Workload[] = [
       [3, 'manager', `${write} & sleep {moment}; lab isolate {manager}`],
       [2, 'manager', `${write} & sleep {moment}; lab crash {each}; lab repair`],
       [3, 'manager', 'lab crash {manager}; lab restart {each}'],
+      [1, 'manager', `${write} & lab tear-write {manager} --timeout 2s; lab restart {each}`],
+      [1, 'manager', 'lab slow-disk {manager} --latency {sync}'],
       // A leader that is cut off writes what the others never get, and misses two elections.
       [2, 'first', `lab isolate manager1; ${write} & sleep 25; lab crash {each}; lab repair`],
       [2, 'manager', 'lab isolate {each}; sleep 15; lab heal'],

@@ -1,10 +1,10 @@
 // Converts faults and image settings to the equivalent `lab` command lines.
 
 import type { SwarmTypes } from '../../cluster/types.ts';
+import { isFault, recordOf } from '../../faults/records.ts';
 import type { ImageScript } from '../../lab/image.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { Intervention } from '../../sim/event.ts';
-import type { LinkSettings, Ratio } from '../../sim/fault.ts';
 import { quotedForTerminal } from './input.ts';
 
 /**
@@ -15,44 +15,8 @@ export function lineOfFault(
   fault: Intervention<SwarmTypes>,
   isKnown: (host: string) => boolean,
 ): string | undefined {
-  const list = (hosts: readonly string[]): string => hosts.filter(isKnown).join(',');
-  switch (fault.kind) {
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-    case 'wipe':
-      return `lab ${fault.kind} ${fault.host}`;
-    case 'heal':
-      return 'lab heal';
-    case 'partition':
-      return `lab partition ${fault.groups.map(list).join(' ')}`;
-    case 'cut':
-      return `lab cut ${list(fault.from)} ${list(fault.to)}`;
-    case 'close':
-    case 'open':
-      return `lab ${fault.kind}-port ${fault.host} ${fault.port}`;
-    case 'clock':
-      return `lab clock ${fault.host} --percent ${fault.ratePpm / 10_000} --offset ${formatDuration(fault.offset)}`;
-    case 'link':
-      return `lab link ${list(fault.from)} ${list(fault.to)}${linkFlags(fault.settings)}`;
-    case 'add':
-      return lineOfMachine(fault.host, fault.config);
-    default:
-      return undefined;
-  }
-}
-
-function linkFlags({ latency, jitter, loss, duplicate, reorder, mtu }: Partial<LinkSettings>): string {
-  const percent = (ratio: Ratio | undefined) => ratio && String((100 * ratio.num) / ratio.den);
-  return flags({
-    latency: latency === undefined ? undefined : formatDuration(latency),
-    jitter: jitter === undefined ? undefined : formatDuration(jitter),
-    loss: percent(loss),
-    duplicate: percent(duplicate),
-    reorder: percent(reorder),
-    mtu: mtu?.toString(),
-  });
+  if (fault.kind === 'add') return lineOfMachine(fault.host, fault.config);
+  return isFault(fault) ? recordOf(fault).line?.(fault, (hosts) => hosts.filter(isKnown).join()) : undefined;
 }
 
 function lineOfMachine(name: string, config: SwarmTypes['config']): string | undefined {

@@ -2,8 +2,10 @@
 
 import { quoted } from '../../base/shell-words.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
+import { isFault, isReverse } from '../../faults/records.ts';
 import type { ImageScript } from '../../lab/image.ts';
 import type { SimEvent } from '../../sim/event.ts';
+import type { Fault } from '../../sim/fault.ts';
 import type { Watcher, World } from '../../sim/world.ts';
 import { isMutation } from './changes.ts';
 import { CommandHistory } from './command-history.ts';
@@ -22,8 +24,7 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   /** The latest docker command. It is recorded only once it changes something. */
   #pending: PendingCommand | undefined;
   #isRegistryDown = false;
-  /** The reverse direction of the last link fault. One `lab link` line covers both, so it is skipped. */
-  #reverseLink = '';
+  #previous: Fault | undefined;
 
   /** @param world a world whose machines have already been added */
   constructor(world: World<SwarmTypes>) {
@@ -48,9 +49,9 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     if (kind === 'command') this.#command(to, body);
     if (kind !== 'fault') return;
     if (body.kind === 'configure') this.#configured(body.config);
-    else if (body.kind === 'link' && this.#reverseLink === `${body.from}/${body.to}`) this.#reverseLink = '';
+    else if (isFault(body) && isReverse(body, this.#previous)) this.#previous = undefined;
     else {
-      this.#reverseLink = body.kind === 'link' ? `${body.to}/${body.from}` : '';
+      this.#previous = isFault(body) ? body : undefined;
       this.#lab(lineOfFault(body, (host) => this.#world.configOf(host).role !== 'client'));
     }
   }

@@ -2,7 +2,7 @@
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
-import { clearFaults } from '../../lab/repair.ts';
+import { clearFaults } from '../../faults/repair.ts';
 import { minute } from '../../model/duration.ts';
 import { Quiescence, quietPeriod } from '../../observe/quiescence.ts';
 import type { Operator } from '../conditions/condition.ts';

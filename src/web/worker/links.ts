@@ -15,7 +15,7 @@ export function linksOf({ machines, world }: Swarm): readonly LinkViewModel[] {
     machines.flatMap(({ name: to }): readonly LinkViewModel[] => {
       if (from === to) return [];
       if (world.isCut(from, to)) return [{ from, to, state: 'cut' }];
-      return world.latency(from, to) >= slowLink ? [{ from, to, state: 'slow' }] : [];
+      return world.linkOf(from, to).latency >= slowLink ? [{ from, to, state: 'slow' }] : [];
     }),
   );
 }

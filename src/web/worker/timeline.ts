@@ -5,13 +5,13 @@ import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
 import { compareNatural } from '../../docker/format.ts';
 import { shortImage } from '../../docker/tasks.ts';
+import { capitalizedFaultText, isFault } from '../../faults/records.ts';
 import { isUnusable } from '../../manager/orchestrator/placement.ts';
 import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import { countTasks } from '../../model/service-counts.ts';
 import { TaskState } from '../../model/state.ts';
-import { capitalizeFaultText, faultText } from '../../observe/fault-text.ts';
 import { majorityOf, quorumOf, raftGroups, reachableFrom } from '../../observe/raft-groups.ts';
 import { runsOn } from '../../observe/running.ts';
 import { isUnschedulable, stackOf } from '../../observe/service-view.ts';
@@ -122,14 +122,11 @@ export class Timeline implements Watcher<SwarmTypes> {
     if (event.kind === 'command' && event.body.kind === 'node.init') this.#inits.add(event.body.command);
     if (event.kind !== 'fault') return;
     const { body } = event;
-    if (body.kind === 'add' || body.kind === 'configure' || body.kind === 'write-files') return;
+    if (!isFault(body)) return;
     if (body.kind === 'crash') this.#crash(body.host);
     else if (body.kind === 'restart') this.#record({ what: 'power-back', machine: body.host });
     else if (body.kind === 'heal') this.#record({ what: 'mended' });
-    else
-      this.#record(
-        cutOff(body) ?? { what: 'fault', text: capitalizeFaultText(faultText(body)), fault: body },
-      );
+    else this.#record(cutOff(body) ?? { what: 'fault', text: capitalizedFaultText(body), fault: body });
     this.#checksQuorum = true;
     this.#touchAll();
   }

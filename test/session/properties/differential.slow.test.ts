@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
-import { clearFaults } from '../../../src/lab/repair.ts';
+import { clearFaults } from '../../../src/faults/repair.ts';
 import { second } from '../../../src/model/duration.ts';
 import { TaskState } from '../../../src/model/state.ts';
 import { type Line, runLines, type Setup } from './run.ts';

@@ -1,11 +1,11 @@
 // English messages for the links of a chain: commands, faults, image behaviour and committed changes.
 
-import { capitalizeFaultText, faultText } from '../../../observe/fault-text.ts';
+import { capitalizedFaultText } from '../../../faults/records.ts';
 import type { Fault } from '../../../sim/fault.ts';
 
 export const causes = {
   injectedFault: (fault: string) => `${fault}: an injected fault.`,
-  fault: (fault: Fault) => capitalizeFaultText(faultText(fault)),
+  fault: (fault: Fault) => capitalizedFaultText(fault),
   isolated: (host: string) => `The network cuts off ${host}`,
   networkSplit: (groups: readonly string[]) => `The network splits: ${groups.join(' | ')}`,
   programWrites: (host: string, key: string, volume: string) =>

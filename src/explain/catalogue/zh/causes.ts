@@ -1,12 +1,12 @@
 // Chinese messages for the links of a chain: commands, faults, image behaviour and committed changes.
 
+import { chineseFaultText } from '../../../faults/records.ts';
 import type { causes as english } from '../en/causes.ts';
-import { faultText } from './faults.ts';
 import { zh } from './spacing.ts';
 
 export const causes: typeof english = {
   injectedFault: (fault) => zh`${fault}，这是注入的故障。`,
-  fault: (fault) => faultText(fault),
+  fault: (fault) => chineseFaultText(fault),
   isolated: (host) => zh`${host} 被网络隔离`,
   networkSplit: (groups) => zh`网络分区：${groups.join(' | ')}`,
   programWrites: (host, key, volume) => zh`${host} 上的程序把 ${key} 写入 ${volume}。`,

@@ -1,6 +1,6 @@
 // Chinese texts of the Story panel.
 
-import { faultText } from '../../../../explain/catalogue/zh/faults.ts';
+import { chineseFaultText } from '../../../../faults/records.ts';
 import type { storyTexts as english } from '../en/story.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list } from './format.ts';
@@ -58,7 +58,7 @@ export const storyTexts: typeof english = {
       case 'mended':
         return say`网络已恢复。`;
       case 'fault':
-        return say`${faultText(timelineEvent.fault)}。`;
+        return say`${chineseFaultText(timelineEvent.fault)}。`;
       case 'believed':
         return say`管理节点认为 ${b(timelineEvent.machine)} ${beliefs[timelineEvent.belief]}。`;
       case 'asks':

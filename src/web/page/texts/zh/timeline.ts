@@ -1,6 +1,6 @@
 // Chinese texts of the timeline.
 
-import { faultText } from '../../../../explain/catalogue/zh/faults.ts';
+import { chineseFaultText } from '../../../../faults/records.ts';
 import { moment } from '../../timeline/format-time.ts';
 import type { timelineTexts as english } from '../en/timeline.ts';
 import { seconds } from './format.ts';
@@ -47,7 +47,7 @@ export const timelineTexts: typeof english = {
       case 'mended':
         return '隔断已修复';
       case 'fault':
-        return faultText(timelineEvent.fault);
+        return chineseFaultText(timelineEvent.fault);
       default:
         return '';
     }

@@ -1,0 +1,25 @@
+// Clears all injected faults: machines, network, clocks, disks, firewalls and the registry. Changes made with
+// docker commands, such as a drain, stay.
+
+import type { Swarm } from '../cluster/swarm.ts';
+import type { Fault } from '../sim/fault.ts';
+import { isFault, recordOf } from './records.ts';
+
+export function clearFaults(swarm: Swarm): void {
+  const { world } = swarm;
+  const repairs = new Map<string, Fault | undefined>();
+  for (const { input } of world.journal) {
+    if (input.kind !== 'fault' || !isFault(input.fault)) continue;
+    const repair = recordOf(input.fault).repair?.(input.fault);
+    if (repair !== undefined) repairs.set(...repair);
+  }
+  for (const fault of repairs.values()) {
+    if (fault === undefined) continue;
+    if (fault.kind === 'restart' && world.isUp(fault.host)) continue;
+    if (fault.kind === 'resume' && !world.isPaused(fault.host)) continue;
+    swarm.fault(fault);
+  }
+  for (const { name: host } of swarm.machines)
+    if (world.hasExited(host)) swarm.fault({ kind: 'restart', host });
+  if (swarm.isRegistryDown) swarm.setRegistryDown(false);
+}
