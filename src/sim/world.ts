@@ -3,18 +3,16 @@
 // be saved between any two events. A loaded world continues exactly as if it had never been interrupted.
 
 import { assert } from './assert.ts';
-import { worldTime } from './clock.ts';
-import { type Program, type SharedStorage, WorldContext, type WorldOperations } from './context.ts';
+import { type Program, type SharedStorage, WorldContext } from './context.ts';
 import { Digest, hashText } from './digest.ts';
-import { beginSync, type Disk, type DiskContent, diskContent, endSync, flushDisk } from './disk.ts';
+import { endSync, flushDisk } from './disk.ts';
 import type { Delivery, FaultEvent, Input, JournalEntry, PlanStep, SimEvent, WorldTypes } from './event.ts';
-import type { LinkSettings } from './fault.ts';
 import { applyFault, type FaultTarget } from './faults.ts';
-import { admits, disabledFirewall, type Firewall } from './firewall.ts';
 import { History } from './history.ts';
 import type { Host } from './host.ts';
-import { epochOf, HostCache, type HostEntry, type Route } from './host-cache.ts';
+import { epochOf, type Route } from './host-cache.ts';
 import { Network } from './network.ts';
+import { createOperations } from './operations.ts';
 import { PendingEvents } from './pending-events.ts';
 import { Streams } from './random.ts';
 import {
@@ -26,6 +24,7 @@ import {
   type WorldParts,
 } from './saved.ts';
 import { type Watcher, Watchers } from './watcher.ts';
+import { WorldView } from './world-view.ts';
 
 export { WorldError } from './history.ts';
 export type { SavedWorld } from './saved.ts';
@@ -41,16 +40,12 @@ const faultDepth = 8;
 /** Represents the sender and recipient of a fault in the digest, since a fault has neither. */
 const noHostHash = hashText('');
 
-export class World<T extends WorldTypes> {
+export class World<T extends WorldTypes> extends WorldView<T> {
   readonly seed: string;
-  readonly #program: Program<T>;
-  readonly #hosts = new Map<string, Host<T>>();
   readonly #shared: SharedStorage = new Map();
   readonly #pendingEvents = new PendingEvents<T>();
-  readonly #digest = new Digest();
   readonly #streams: Streams;
-  readonly #network: Network;
-  readonly #hostCache: HostCache<T>;
+  readonly #digest: Digest;
   readonly #watchers = new Watchers<T>();
   readonly #journal: JournalEntry<T>[] = [];
   readonly #context: WorldContext<T>;
@@ -62,12 +57,17 @@ export class World<T extends WorldTypes> {
   #faultsApplied = 0;
 
   constructor(program: Program<T>, seed: string) {
-    this.#program = program;
+    const digest = new Digest();
+    const streams = new Streams(seed, (drawn) => digest.mix(drawn));
+    super(program, new Network(streams));
     this.seed = seed;
-    this.#streams = new Streams(seed, (drawn) => this.#digest.mix(drawn));
-    this.#network = new Network(this.#streams);
-    this.#hostCache = new HostCache(this.#hosts, this.#network);
-    this.#context = new WorldContext<T>(this.#createOperations());
+    this.#digest = digest;
+    this.#streams = streams;
+    const { hostCache, hosts } = this;
+    const parts = { pendingEvents: this.#pendingEvents, watchers: this.#watchers, shared: this.#shared };
+    this.#context = new WorldContext(
+      createOperations({ world: this, program, hosts, hostCache, streams, digest, ...parts }),
+    );
     this.#faultTarget = this.#createFaultTarget();
   }
 
@@ -132,89 +132,6 @@ export class World<T extends WorldTypes> {
     return this.#shared;
   }
 
-  get hostCount(): number {
-    return this.#hosts.size;
-  }
-
-  hostNames(): readonly string[] {
-    return [...this.#hosts.keys()];
-  }
-
-  /** A host itself, which callers must not change. */
-  hostOf(name: string): Readonly<Host<T>> {
-    return this.#host(name);
-  }
-
-  /** Whether a host is syncing something to its disk. */
-  isWriting(host: string): boolean {
-    return this.#host(host).disk.syncs.some((writes) => writes > 0);
-  }
-
-  /** The volatile state of a host, which callers must not change; undefined while the host is down. */
-  stateOf(host: string): T['state'] | undefined {
-    return this.#host(host).state;
-  }
-
-  configOf(host: string): T['config'] {
-    return this.#host(host).config;
-  }
-
-  diskOf(host: string): DiskContent<T['record']> {
-    return diskContent(this.#host(host).disk);
-  }
-
-  /** A host's disk itself, which callers must not change. Unlike `diskOf`, it shows what is synced. */
-  diskStateOf(host: string): Readonly<Disk<T['record']>> {
-    return this.#host(host).disk;
-  }
-
-  /** How often a host has booted. */
-  bootsOf(host: string): number {
-    return this.#host(host).boots;
-  }
-
-  isUp(host: string): boolean {
-    return this.#host(host).up;
-  }
-
-  /** Whether the machine is on, although its program has exited and `isUp` is false. */
-  hasExited(host: string): boolean {
-    return this.#host(host).exited === true;
-  }
-
-  isPaused(host: string): boolean {
-    return this.#host(host).paused;
-  }
-
-  /** Whether a cut would stop a message that is sent now from one host to the other. */
-  isCut(from: string, to: string): boolean {
-    return this.#network.isCut(from, to);
-  }
-
-  /** The settings of the link from one host to the other. */
-  linkOf(from: string, to: string): LinkSettings {
-    return this.#network.settingsOf(from, to);
-  }
-
-  /**
-   * Whether a firewall drops what arrives at a host on a port, such as `2377/tcp`.
-   * @param from the sending host; default: whether it is dropped from all
-   */
-  isClosed(host: string, port: string, from?: string): boolean {
-    return this.#host(host).closed.has(port) || !this.admits(this.firewallOf(host), host, port, from);
-  }
-
-  firewallOf(host: string): Firewall {
-    return this.#host(host).firewall ?? disabledFirewall;
-  }
-
-  /** Whether `firewall` would admit a connection to a port of `host`, as `isClosed` takes them. */
-  admits(firewall: Firewall, host: string, port: string, from?: string): boolean {
-    if (!firewall.enabled) return true;
-    const address = (name: string): string => this.#program.addressOf?.(this.configOf(name)) ?? '';
-    return admits(firewall, port, from && address(from), address(host));
-  }
-
   watch(watcher: Watcher<T>): void {
     this.#watchers.add(watcher);
     this.#context.watched = true;
@@ -277,13 +194,13 @@ export class World<T extends WorldTypes> {
    * silently.
    */
   #deliver(event: Delivery<T>, wasDeferred: boolean): boolean {
-    const site = this.#hostCache.find(event.to);
+    const site = this.hostCache.find(event.to);
     if (site === undefined) return false;
     const { host } = site;
     if (!host.up && !(host.exited && event.kind === 'message' && event.from !== event.to)) return false;
     if (event.kind === 'timer' && this.#pendingEvents.takeCancelled(event.seq)) return false;
     const isRemote = event.kind === 'message' && event.from !== event.to;
-    const route = isRemote ? this.#hostCache.incoming(site, event.from) : undefined;
+    const route = isRemote ? this.hostCache.incoming(site, event.from) : undefined;
     if (!wasDeferred) {
       if (!this.#isDeliverable(event, host, route)) return false;
       if (event.kind === 'sync') endSync(host.disk);
@@ -297,8 +214,8 @@ export class World<T extends WorldTypes> {
     this.#begin(event, site.nameHash, (route?.from ?? site).nameHash);
     this.#context.enter(site, event);
     try {
-      if (host.up) this.#program.handle(this.#context, host.state, event.body);
-      else this.#program.refuse?.(this.#context, event.body);
+      if (host.up) this.program.handle(this.#context, host.state, event.body);
+      else this.program.refuse?.(this.#context, event.body);
     } catch (error) {
       throw this.#history.explain(error, event);
     }
@@ -314,9 +231,9 @@ export class World<T extends WorldTypes> {
 
   #isFirewalled({ body, from }: Delivery<T>, { name, closed, firewall, state }: Host<T>): boolean {
     if (closed.size === 0 && !firewall?.enabled) return false;
-    const port = this.#program.portOf?.(body, state) ?? '';
+    const port = this.program.portOf?.(body, state) ?? '';
     if (port === '') return false;
-    return this.#program.bypassesFirewall?.(body) ? closed.has(port) : this.isClosed(name, port, from);
+    return this.program.bypassesFirewall?.(body) ? closed.has(port) : this.isClosed(name, port, from);
   }
 
   #begin(event: SimEvent<T>, toHash: number, fromHash: number): void {
@@ -345,22 +262,12 @@ export class World<T extends WorldTypes> {
       get now() {
         return world.#now;
       },
-      hosts: this.#hosts,
-      network: this.#network,
+      hosts: this.hosts,
+      network: this.network,
       agenda: this.#pendingEvents,
       streams: this.#streams,
       boot: (host, event) => world.#boot(host, event),
     };
-  }
-
-  #hostEntry(name: string): HostEntry<T> {
-    const site = this.#hostCache.find(name);
-    if (site === undefined) throw new Error(`there is no host ${name}`);
-    return site;
-  }
-
-  #host(name: string): Host<T> {
-    return this.#hostEntry(name).host;
   }
 
   #boot(host: Host<T>, event: SimEvent<T>, kept?: T['kept']): void {
@@ -368,91 +275,13 @@ export class World<T extends WorldTypes> {
     if (host.exited) delete host.exited;
     host.paused = false;
     host.boots += 1;
-    this.#context.enter(this.#hostEntry(host.name), event);
-    host.state = this.#program.boot(this.#context, kept);
-  }
-
-  /** The part of this world that programs use through their context. */
-  #createOperations(): WorldOperations<T> {
-    return {
-      shared: this.#shared,
-      hostAt: (address) =>
-        this.hostNames().find((name) => this.#program.addressOf?.(this.configOf(name)) === address),
-      indexOf: (host) => this.hostNames().indexOf(host),
-      send: (site, to, cause, body) => this.#send(site, to, cause, body),
-      later: (host, delay, cause, body) => this.#setTimer(host, delay, cause, body),
-      cancel: (timerId) => this.#pendingEvents.cancel(timerId),
-      exit: (host, restartAfter) => {
-        this.#pendingEvents.addFault(this.#now, { kind: 'stop', host, exited: true });
-        if (restartAfter !== undefined)
-          this.#pendingEvents.addFault(this.#now + restartAfter, { kind: 'restart', host });
-      },
-      sync: (host, cause, body) => this.#sync(host, cause, body),
-      random: (stream, bound, cause) => this.#draw(stream, bound, cause),
-      mix: (value) => this.#digest.mix(value),
-      note: (host, note, cause) => {
-        for (const watcher of this.#watchers.note) watcher.note?.(host, note, cause);
-      },
-    };
-  }
-
-  #draw(stream: string, bound: number, cause: number): number {
-    const drawn = this.#streams.stream(stream).draw(bound);
-    for (const watcher of this.#watchers.draw) watcher.draw?.(stream, bound, drawn, cause);
-    return drawn;
-  }
-
-  #send(site: HostEntry<T>, to: string, cause: number, body: T['body']): void {
-    const due = this.#dispatch(site, to, cause, body);
-    for (const watcher of this.#watchers.sent) watcher.sent?.(site.host.name, to, body, due);
-  }
-
-  /**
-   * Queues a message for delivery.
-   * @returns its arrival time; undefined if it is lost
-   */
-  #dispatch(site: HostEntry<T>, to: string, cause: number, body: T['body']): number | undefined {
-    const { host } = site;
-    const from = host.name;
-    if (to === from) {
-      this.#pendingEvents.add(this.#now, cause, to, from, 'message', host.boots, body);
-      return this.#now;
-    }
-    const route = this.#hostCache.outgoing(site, to);
-    if (route === undefined) return undefined;
-    const { link } = route;
-    const { mtu } = link.state.settings;
-    if (mtu !== undefined && (this.#program.packetOf?.(body) ?? 0) > mtu) return undefined;
-    const at = link.arrival(this.#now);
-    if (at === undefined) return undefined;
-    const epoch = epochOf(route);
-    this.#pendingEvents.add(at, cause, to, from, 'message', epoch, body);
-    const duplicateAt = link.duplicate(this.#now);
-    if (duplicateAt !== undefined)
-      this.#pendingEvents.add(duplicateAt, cause, to, from, 'message', epoch, body);
-    return at;
-  }
-
-  #setTimer(host: Host<T>, delay: number, cause: number, body: T['body']): number {
-    // Not an assert, which would build the message for every timer.
-    if (!Number.isSafeInteger(delay) || delay < 0) {
-      throw new Error(`a delay is a whole number of microseconds, got ${delay}`);
-    }
-    const at = this.#now + worldTime(host.clock, delay);
-    return this.#pendingEvents.add(at, cause, host.name, '', 'timer', host.boots, body);
-  }
-
-  #sync(host: Host<T>, cause: number, body: T['body']): void {
-    const { disk } = host;
-    beginSync(disk);
-    const at = Math.max(this.#now, disk.busyUntil) + disk.syncLatency;
-    disk.busyUntil = at;
-    this.#pendingEvents.add(at, cause, host.name, '', 'sync', host.boots, body);
+    this.#context.enter(this.hostEntry(host.name), event);
+    host.state = this.program.boot(this.#context, kept);
   }
 
   /** Everything that can change the future, as JSON data. Watchers are not part of it. */
   save(): SavedWorld<T> {
-    return encodeWorld(this.#parts(), this.#program);
+    return encodeWorld(this.#parts(), this.program);
   }
 
   /**
@@ -469,7 +298,7 @@ export class World<T extends WorldTypes> {
 
   /** An independent copy of this world, without its watchers. */
   fork(): World<T> {
-    const fork = World.#fromParts(this.#program, copyWorld(this.#parts()));
+    const fork = World.#fromParts(this.program, copyWorld(this.#parts()));
     fork.#origin = this.#origin;
     return fork;
   }
@@ -481,8 +310,8 @@ export class World<T extends WorldTypes> {
       handled: this.#handled,
       digest: this.#digest.save(),
       agenda: this.#pendingEvents.save(),
-      hosts: [...this.#hosts.values()],
-      links: this.#network.save(),
+      hosts: [...this.hosts.values()],
+      links: this.network.save(),
       streams: this.#streams.save(),
       journal: this.#journal,
       ...(this.#shared.size > 0 && { shared: this.#shared }),
@@ -496,9 +325,9 @@ export class World<T extends WorldTypes> {
     world.#handled = parts.handled;
     world.#digest.load(parts.digest);
     world.#pendingEvents.load(parts.agenda);
-    for (const host of parts.hosts) world.#hosts.set(host.name, host);
+    for (const host of parts.hosts) world.hosts.set(host.name, host);
     for (const [name, entries] of parts.shared ?? []) world.#shared.set(name, entries);
-    world.#network.load(parts.links);
+    world.network.load(parts.links);
     world.#streams.load(parts.streams);
     for (const entry of parts.journal) world.#journal.push(entry);
     return world;
@@ -510,11 +339,11 @@ export class World<T extends WorldTypes> {
    */
   #restartPrograms(hosts: readonly LastingHost<T>[]): void {
     for (const { kept, ...host } of hosts) {
-      this.#hosts.set(host.name, { ...host, state: undefined, backlog: [] });
+      this.hosts.set(host.name, { ...host, state: undefined, backlog: [] });
     }
     for (const { name, up, paused, kept } of hosts) {
       if (!up) continue;
-      const host = this.#host(name);
+      const { host } = this.hostEntry(name);
       flushDisk(host.disk);
       const body = { kind: 'restart', host: name } as const;
       const event = {

@@ -1,7 +1,8 @@
 // A minimal docker client for tests: looks up records by name or ID and changes them, through the node's
 // manager and over the network. Rejections are thrown as CallFailure.
 
-import { noDaemonMessage, type Swarm } from '../../src/cluster/swarm.ts';
+import { noDaemonMessage } from '../../src/cluster/node-commands.ts';
+import type { Swarm } from '../../src/cluster/swarm.ts';
 import type { NodeAnswer } from '../../src/cluster/types.ts';
 import { encodeBase64 } from '../../src/model/base64.ts';
 import type { ControlResult, ManagerView } from '../../src/model/calls.ts';

@@ -89,6 +89,49 @@ describe('machines', () => {
     );
   });
 
+  test('heal of some links', () => {
+    const isCut = (one: string, other: string) => [world().isCut(one, other), world().isCut(other, one)];
+    quietly('isolate worker1 worker2', 'heal worker1 manager1,manager2');
+    expect([isCut('worker1', 'manager2'), isCut('worker1', 'manager3')]).toEqual([
+      [false, false],
+      [true, true],
+    ]);
+    quietly('heal worker1', 'wait node worker2 down', 'expect node worker1 ready');
+    expect(isCut('worker1', 'registry')).toEqual([false, false]);
+  });
+
+  test.each(['slow-disk manager2 --latency 1ms', 'repair'])('slow-disk, then %s', (repair) => {
+    const timeOfWrite = () => {
+      const begun = time();
+      expect(stage.docker(`node update --label-add at=${begun} worker1`).exitCode).toBe(0);
+      return time() - begun;
+    };
+    // The leader commits with the other follower.
+    quietly('slow-disk manager2 --latency 300ms');
+    expect(timeOfWrite()).toBeLessThan(50_000);
+    quietly('wait 1s', 'slow-disk manager3');
+    expect(timeOfWrite()).toBeGreaterThan(300_000);
+    quietly(repair, 'wait 1s');
+    expect(timeOfWrite()).toBeLessThan(50_000);
+  });
+
+  test('tear-write', () => {
+    const tornFiles = () => [...world().diskStateOf('manager2').synced.values()].filter(({ torn }) => torn);
+    quietly('wait 10s');
+    expect(stage.lab('tear-write manager2 --timeout 5s').err).toContain(
+      'timed out after 5s waiting for manager2 to write to its disk',
+    );
+    expect(world().isUp('manager2')).toBe(true);
+    stage.docker('service create -d --name web --replicas 3 nginx');
+    quietly('tear-write manager2');
+    expect([world().isUp('manager2'), tornFiles().length]).toEqual([false, 1]);
+    expect(stage.lab('tear-write manager2').err).toContain('manager2 is off');
+    expect(stage.lab('story').out).toContain('manager2 loses power in the middle of a write');
+    quietly('repair', 'wait converged web', 'wait 40s');
+    const versions = stage.session.swarm.managers().map(([, { store }]) => store.version);
+    expect([versions.length, new Set(versions).size, tornFiles()]).toEqual([3, 1, []]);
+  });
+
   test('close-port, open-port', () => {
     webOnPort8080();
     quietly('close-port worker1 8080/tcp');

@@ -7,7 +7,9 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import tour from '../../sim-scenarios/tour.ts';
 import { loadScenarios } from '../../src/io/load-scenario.ts';
+import { FaultInjector } from '../../src/lab/fault-injector.ts';
 import { Lab } from '../../src/lab/lab.ts';
+import { Waiter } from '../../src/lab/waiter.ts';
 import { Inspector } from '../../src/observe/inspector.ts';
 import type { StoryLine } from '../../src/observe/story.ts';
 import { storyText } from '../../src/observe/story-text.ts';
@@ -44,10 +46,11 @@ test.each(whole.map((code, i) => [i + 1, code] as const))('example %i passes', (
 });
 
 test('the docs mention every method of the lab object', () => {
+  const internal = ['constructor', 'check', 'checkLimits', 'waitUntil'];
   const deprecated = ['refusal', 'draw'];
-  const methods = [Lab.prototype, Inspector.prototype]
-    .flatMap((prototype) => Object.getOwnPropertyNames(prototype))
-    .filter((name) => name !== 'constructor' && name !== 'check' && !deprecated.includes(name));
+  const methods = [Lab, FaultInjector, Waiter, Inspector]
+    .flatMap(({ prototype }) => Object.getOwnPropertyNames(prototype))
+    .filter((name) => !internal.includes(name) && !deprecated.includes(name));
   expect(methods.filter((name) => !docs.includes(`lab.${name}`))).toEqual([]);
 });
 

@@ -1,0 +1,81 @@
+// Read access to the machines, managers and state of a swarm. It takes no virtual time and changes nothing.
+
+import type { Leadership, ManagerState } from '../manager/state.ts';
+import type { World } from '../sim/world.ts';
+import type { Reader } from '../store/reader.ts';
+import { reader } from '../store/store.ts';
+import { ManagerHosts } from './manager-hosts.ts';
+import type { MachineShape } from './shape.ts';
+import type { NodeMemory, SwarmTypes } from './types.ts';
+
+export class SwarmView {
+  readonly world: World<SwarmTypes>;
+  protected readonly shapes: MachineShape[] = [];
+  readonly #managerHosts: ManagerHosts;
+
+  protected constructor(world: World<SwarmTypes>) {
+    this.world = world;
+    this.#managerHosts = new ManagerHosts(world);
+  }
+
+  get machines(): readonly MachineShape[] {
+    return this.shapes;
+  }
+
+  /** A node's volatile state; undefined while its machine is down. */
+  memoryOf(host: string): NodeMemory | undefined {
+    const state = this.world.stateOf(host);
+    return state?.role === 'node' ? state : undefined;
+  }
+
+  /** The manager of a host; undefined if none runs there. */
+  managerOf(host: string): ManagerState | undefined {
+    const manager = this.memoryOf(host)?.manager;
+    return manager?.expelled ? undefined : manager;
+  }
+
+  /** The managers that run, by host, in the order in which their machines were added. */
+  managers(): readonly (readonly [host: string, manager: ManagerState])[] {
+    const found: [string, ManagerState][] = [];
+    for (const name of this.#managerHosts.among(this.shapes)) {
+      const manager = this.managerOf(name);
+      if (manager !== undefined) found.push([name, manager]);
+    }
+    return found;
+  }
+
+  /**
+   * The host of the announced leader. If several managers believe that they lead, the one with the highest
+   * term wins.
+   */
+  leader(): string | undefined {
+    let leader: string | undefined;
+    let highest = -1;
+    for (const name of this.#managerHosts.among(this.shapes)) {
+      const term = this.managerOf(name)?.leadership?.term;
+      if (term === undefined || term <= highest) continue;
+      leader = name;
+      highest = term;
+    }
+    return leader;
+  }
+
+  /** The state of that leader and its components; undefined while there is no leader. */
+  leadership(): Leadership | undefined {
+    const leader = this.leader();
+    return leader === undefined ? undefined : this.managerOf(leader)?.leadership;
+  }
+
+  /** The most advanced committed state of all running managers; undefined if none runs. */
+  state(): Reader | undefined {
+    // This is called after every event of a wait, so it must not create lists.
+    let best: ManagerState | undefined;
+    for (const name of this.#managerHosts.among(this.shapes)) {
+      const manager = this.managerOf(name);
+      if (manager !== undefined && (best === undefined || manager.store.version > best.store.version)) {
+        best = manager;
+      }
+    }
+    return best && reader(best.store);
+  }
+}
