@@ -52,6 +52,19 @@ export class Fibers {
     return first;
   }
 
+  /** Runs these fibers as one fiber of another scheduler, until all have finished. */
+  *asFiber(): Fiber<void> {
+    while (this.size > 0) {
+      yield { until: () => this.#isReady(), deadline: this.deadline };
+      this.poll();
+    }
+  }
+
+  #isReady(): boolean {
+    for (const { wait } of this.#running) if (this.#isOver(wait)) return true;
+    return false;
+  }
+
   /** Resumes every fiber whose wait is over. Call it after every event and whenever time has advanced. */
   poll(): void {
     for (let moved = true; moved; ) {

@@ -39,7 +39,7 @@ export async function plansOf(
 
 async function planOf(file: string, onWarning: (text: string) => void): Promise<Plan> {
   // With another seed a service may take longer to start, and the faults must not come early.
-  const { text, hasFailed } = await recordFile(file, { recordsWaits: true });
+  const { text, hasFailed } = await recordFile(file);
   const { plan, saved } = planIn(file, text);
   // A property that is violated even without faults is a finding. Any other failure is an error in the file.
   if (hasFailed && (await runAndCheck(plan)).broken?.verdict !== 'violated')

@@ -13,6 +13,7 @@ import type { Session } from '../session/session.ts';
 import { type Attempt, dockerHost, type Terminal } from '../session/terminal.ts';
 import { expect, property } from './checks.ts';
 import { asHelp, type LabCommand, type LabFlag } from './command.ts';
+import { faultSchedule } from './fault-schedule.ts';
 import { faults } from './faults.ts';
 import { image } from './image.ts';
 import { readOnlyCommands } from './inspect.ts';
@@ -30,6 +31,7 @@ export const labCommands: readonly LabCommand[] = [
   property,
   load,
   ...faults,
+  faultSchedule,
   ...readOnlyCommands,
   ...worlds,
 ].sort((a, b) => (a.name < b.name ? -1 : 1));

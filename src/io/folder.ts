@@ -41,6 +41,12 @@ export function mirrorFolder(folder: string): (files: FileTree) => void {
   };
 }
 
+/** A folder of the disk, read on first use. */
+export function readFolder(folder: string): Folder {
+  const root = realPathOf(folder);
+  return new Mirror(root, root, 0).folder;
+}
+
 /** One directory of the disk and its counterpart in memory. */
 class Mirror {
   readonly folder: Folder;

@@ -24,10 +24,10 @@ export interface RecordedFile {
 
 const seed = '1';
 
-type Recording = Pick<RunOptions, 'onPlan' | 'recordsWaits'>;
+type Recording = Pick<RunOptions, 'onPlan'>;
 
 /** @throws ScenarioFailure if the file cannot be read, or fails before a plan is recorded */
-export async function recordFile(file: string, { recordsWaits = false } = {}): Promise<RecordedFile> {
+export async function recordFile(file: string): Promise<RecordedFile> {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true)
     throw new ScenarioFailure(`${file}: there is no such file`);
   try {
@@ -35,7 +35,7 @@ export async function recordFile(file: string, { recordsWaits = false } = {}): P
     if (kind === 'plan') return { text: readSessionFile(file), hasFailed: false };
     const plans: Plan[] = [];
     const record = kind === 'script' ? recordScript : recordScenario;
-    const outcome = await record(file, { onPlan: (plan) => plans.push(plan), recordsWaits });
+    const outcome = await record(file, { onPlan: (plan) => plans.push(plan) });
     if (!outcome.passed) printError(`${withLocation(file, outcome.stack)}: ${outcome.failure}`);
     const [plan] = plans;
     if (plan === undefined) throw new ScenarioFailure('no plan was recorded because of the error above');

@@ -17,11 +17,13 @@ import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { BrokenInvariant } from '../invariants/harness/invariant.ts';
 import { watchInvariants, withUnchecked } from '../invariants/harness/watch.ts';
+import type { Background } from '../lab/background.ts';
 import { clusterShape } from '../lab/cluster.ts';
 import { formSwarm } from '../lab/form-swarm.ts';
 import { Lab } from '../lab/lab.ts';
+import type { LabListener } from '../lab/listener.ts';
 import type { Outcome, Scenario } from '../lab/scenario.ts';
-import { Story, type StoryLine } from '../observe/story.ts';
+import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { ScenarioRecorder } from '../session/plan/scenario-recorder.ts';
 import { createTrace } from '../sim/trace.ts';
@@ -39,7 +41,7 @@ export interface RunOptions {
   readonly onStart?: (world: SwarmWorld) => void;
   /** Called after the run with a plan that replays it. */
   readonly onPlan?: (plan: Plan) => void;
-  /** The plan also has the waits for convergence, so that it fits other seeds. Default: false. */
+  /** The plan also has the waits for convergence. Default: false. */
   readonly recordsWaits?: boolean;
   /** Called with the world after the run, whether it passed or failed. Not called if no world was created. */
   readonly onEnd?: (world: SwarmWorld) => void;
@@ -94,12 +96,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
   });
   try {
     checkRun('runScenario', given);
-    rejectMisspelt('the scenario', scenario, ['title', 'cluster', 'script', 'limits']);
-    checkLimits('limits', scenario.limits ?? {});
-    const limits: Limits = {
-      time: duration('limits.time', scenario.limits?.time ?? defaultTimeLimit),
-      events: scenario.limits?.events ?? defaultEventLimit,
-    };
+    const limits = limitsOf(scenario);
     const watchers = [
       ...(story ? [story] : []),
       ...(given.trace ? [createTrace<SwarmTypes>(given.trace)] : []),
@@ -118,32 +115,11 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
       const { cluster } = scenario;
       if (recorder) onPlan?.(recorder.history.plan({ seed: given.seed, cluster, fresh: false }, world.now));
     };
-    const lab = new Lab(swarm, limits, {
-      onSay: (text) => story?.addLine(world.now, 'say', '', text),
-      onRaft: (who, text) => story?.addLine(world.now, 'raft', who, text),
-      onRequest: (who, text) => story?.addLine(world.now, 'request', who, text),
-      onAssertion: (description) => {
-        promises += 1;
-        story?.addLine(world.now, 'kept', '', description);
-      },
-      onCommand: (host, command, stdin) => {
-        story?.addLine(world.now, 'command', 'operator', `on ${host}: ${command}`);
-        recorder?.docker(host, command, stdin);
-      },
-      ...(recorder && { onImage: (name, script, on) => recorder.image(name, script, on) }),
-      onConverged: (service, limit) => {
-        if (given.recordsWaits === true) recorder?.converged(service, limit);
-      },
-      onStderr: (host, text) => story?.addLine(world.now, 'trouble', host, text),
-    });
-    const result: unknown = scenario.script(lab);
-    if (isThenable(result)) {
-      // The promise may reject after the run has ended, which would be an unhandled rejection.
-      result.then(undefined, () => {});
-      throw new ScenarioFailure(
-        'the script is async, but virtual time passes in the calls of the lab: write it without async and await',
-      );
-    }
+    const addLine: ScenarioContext['addLine'] = (kind, who, text) => {
+      if (kind === 'kept') promises += 1;
+      story?.addLine(world.now, kind, who, text);
+    };
+    playScenario(scenario, { swarm, limits, addLine, recorder, recordsWaits: given.recordsWaits === true });
     return ended();
   } catch (error) {
     return ended(error);
@@ -151,6 +127,51 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     emitPlan();
     if (swarm !== undefined) onEnd?.(swarm.world);
   }
+}
+
+/** @throws ScenarioFailure if the scenario is malformed */
+export function limitsOf(scenario: Scenario): Limits {
+  rejectMisspelt('the scenario', scenario, ['title', 'cluster', 'script', 'limits']);
+  checkLimits('limits', scenario.limits ?? {});
+  return {
+    time: duration('limits.time', scenario.limits?.time ?? defaultTimeLimit),
+    events: scenario.limits?.events ?? defaultEventLimit,
+  };
+}
+
+interface ScenarioContext {
+  readonly swarm: Swarm;
+  readonly limits: Limits;
+  /** Adds a line to the story. */
+  readonly addLine: (kind: StoryKind, who: string, text: string) => void;
+  readonly recorder: ScenarioRecorder | undefined;
+  readonly recordsWaits?: boolean;
+  readonly background?: Background;
+}
+
+/** Calls the script of a scenario in a swarm that has been formed. */
+export function playScenario(scenario: Scenario, context: ScenarioContext): void {
+  const { swarm, limits, addLine, recorder, recordsWaits = false, background } = context;
+  const listener: LabListener = {
+    onSay: (text) => addLine('say', '', text),
+    onRaft: (who, text) => addLine('raft', who, text),
+    onRequest: (who, text) => addLine('request', who, text),
+    onAssertion: (description) => addLine('kept', '', description),
+    onCommand: (host, command, stdin) => {
+      addLine('command', 'operator', `on ${host}: ${command}`);
+      recorder?.docker(host, command, stdin);
+    },
+    ...(recorder && { onImage: (name, script, on) => recorder.image(name, script, on) }),
+    ...(recordsWaits && { onConverged: (service, limit) => recorder?.converged(service, limit) }),
+    onStderr: (host, text) => addLine('trouble', host, text),
+  };
+  const result: unknown = scenario.script(new Lab(swarm, limits, listener, background));
+  if (!isThenable(result)) return;
+  // The promise may reject after the run has ended, which would be an unhandled rejection.
+  result.then(undefined, () => {});
+  throw new ScenarioFailure(
+    'the script is async, but virtual time passes in the calls of the lab: write it without async and await',
+  );
 }
 
 function isThenable(
@@ -165,7 +186,7 @@ function isSimulatorBug(failure: Error): boolean {
 }
 
 /** Prefixes the virtual time, except for a `ScenarioFailure`, which includes it where it matters. */
-function failureText(failure: unknown, swarm: Swarm | undefined): string {
+export function failureText(failure: unknown, swarm: Swarm | undefined): string {
   if (failure instanceof ScenarioFailure) return failure.message;
   if (failure instanceof WorldError) {
     return `the simulation broke, which is a bug in swarmlab: ${failure.message}`;

@@ -1,16 +1,21 @@
-// What the script runner and the plan runner share. Both run commands in a session, so they add output
-// streams to the options of a scenario run, and an exit code to its outcome.
+// Runs a test for `swarmlab run`: passes its output on, prints why it failed, and gives its exit code.
 
 import { ScenarioFailure } from '../base/failure.ts';
+import { formatTime } from '../base/time.ts';
 import { explain } from '../explain/explain.ts';
 import { explanationText } from '../explain/text.ts';
 import { typedCommands } from '../explain/typed-commands.ts';
 import type { Outcome } from '../lab/scenario.ts';
+import { checkText } from '../session/checks.ts';
+import { propertyFailureText } from '../session/properties/failure.ts';
 import type { Session } from '../session/session.ts';
+import { simulatorErrorText } from '../session/simulator-error.ts';
 import type { RunOptions } from './scenario.ts';
+import { runTest, type Test, type TestOptions } from './test.ts';
 
 export interface ScriptOptions
-  extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onStart' | 'onPlan' | 'recordsWaits'> {
+  extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onStart' | 'onPlan'>,
+    Pick<TestOptions, 'onSession'> {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   /** The subject to explain once the run has ended. */
@@ -25,7 +30,34 @@ export interface ScriptOutcome extends Outcome {
   readonly exitCode: number;
 }
 
-export function outcomeOf(
+export async function runAndPrint(test: Test, options: ScriptOptions): Promise<ScriptOutcome> {
+  let isAtLineStart = true;
+  const tracked = (print: (text: string) => void) => (text: string) => {
+    if (text !== '') isAtLineStart = text.endsWith('\n');
+    print(text);
+  };
+  const [out, err] = [tracked(options.out), tracked(options.err)];
+  const { session, failure, error, location, plan } = await runTest(test, { ...options, out, err });
+  const stop =
+    error === undefined ? failure?.wasStopped && failure.message : simulatorErrorText(error, session);
+  if (error !== undefined && stop === undefined) throw error;
+  const problems = [
+    ...(stop === undefined ? [] : [`${location ?? `at ${formatTime(session.swarm.world.now)}`}: ${stop}`]),
+    ...session.properties.failures.map(propertyFailureText),
+    ...session.failedAssertions.map(checkText),
+    ...(session.faults.problem === undefined
+      ? []
+      : [`the faults were not tested: ${session.faults.problem}`]),
+  ];
+  if (stop !== undefined && !isAtLineStart) err('\n');
+  for (const problem of problems) err(`${problem}\n`);
+  const status = failure?.exitCode ?? Number(problems.length > 0);
+  const explained = stop === undefined ? printExplanation(session, options) : 0;
+  options.onPlan?.(plan() ?? session.plan);
+  return outcomeOf(session, status || explained);
+}
+
+function outcomeOf(
   { beginning, properties, heldCount, timedOutWaits, unchecked }: Session,
   exitCode: number,
 ): ScriptOutcome {
@@ -47,7 +79,7 @@ export function outcomeOf(
  *
  * @returns the exit code: 1 if the subject does not exist
  */
-export function printExplanation(session: Session, { explain: subject, out, err }: ScriptOptions): number {
+function printExplanation(session: Session, { explain: subject, out, err }: ScriptOptions): number {
   if (subject === undefined) return 0;
   try {
     out(`\n${explanationText(explain(session.swarm.world, subject, typedCommands(session.story)))}\n`);

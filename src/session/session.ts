@@ -23,6 +23,7 @@ import { createTrace } from '../sim/trace.ts';
 import type { Watcher } from '../sim/world.ts';
 import type { Check } from './checks.ts';
 import { Subjects } from './conditions/subjects.ts';
+import { FaultInjector, type FaultSource } from './faults/injector.ts';
 import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
 import { Properties } from './properties/properties.ts';
@@ -42,6 +43,10 @@ export interface SessionOptions {
   readonly trace?: (line: string) => void;
   /** Called with each new or loaded world, before it runs. */
   readonly onStart?: (world: SwarmWorld) => void;
+  /** The faults that `faults` injects once they begin. Default: none. */
+  readonly faults?: FaultSource | undefined;
+  /** Every new world gets the first seed, whatever `lab cluster` and `lab seed` say. Default: false. */
+  readonly keepsSeed?: boolean;
 }
 
 export class Session {
@@ -49,6 +54,8 @@ export class Session {
   readonly #invariants: boolean;
   readonly #trace: ((line: string) => void) | undefined;
   readonly #onStart: SessionOptions['onStart'];
+  readonly #keepsSeed: boolean;
+  readonly faults: FaultInjector;
   readonly #listeners = new Set<(line: StoryLine) => void>();
   readonly #worldListeners: (() => void)[] = [];
   #beginning: WorldSetup;
@@ -67,8 +74,17 @@ export class Session {
 
   constructor(
     beginning: WorldSetup,
-    { epoch = () => standardEpoch, invariants = false, trace, onStart }: SessionOptions = {},
+    {
+      epoch = () => standardEpoch,
+      invariants = false,
+      trace,
+      onStart,
+      faults,
+      keepsSeed = false,
+    }: SessionOptions = {},
   ) {
+    this.#keepsSeed = keepsSeed;
+    this.faults = new FaultInjector(this, faults);
     this.#epoch = epoch;
     this.#invariants = invariants;
     this.#trace = trace;
@@ -161,7 +177,8 @@ export class Session {
   }
 
   /** Replaces the world with a new one. */
-  reset(beginning: WorldSetup): void {
+  reset(setup: WorldSetup): void {
+    const beginning = this.#keepsSeed ? { ...setup, seed: this.#beginning.seed } : setup;
     const [storyLines, story] = [this.#storyLines, this.#story];
     let swarm: Swarm;
     try {

@@ -9,10 +9,14 @@ import type { Fiber } from '../engine/fiber.ts';
 import { lineByLine } from '../session/export/script-text.ts';
 import type { Session } from '../session/session.ts';
 
+export function isLineByLine(text: string): boolean {
+  return text.split('\n').some((line) => line.trim() === lineByLine);
+}
+
 /** @returns the status of the last command. */
 export function* runMainScript(shell: Shell, text: string, session: Session): Fiber<number> {
   const lines = text.split(/\r?\n/);
-  if (!lines.some((line) => line.trim() === lineByLine) || !isValid(text)) return yield* runText(shell, text);
+  if (!isLineByLine(text) || !isValid(text)) return yield* runText(shell, text);
   const isMomentOver = (): boolean => {
     const { now, nextAt = Number.POSITIVE_INFINITY } = session.swarm.world;
     return nextAt > now;

@@ -20,8 +20,6 @@ const mutatingPrograms: ReadonlySet<string> = new Set(
 const filePrograms: ReadonlySet<string> = new Set('cp mv rm tar scp gzip gunzip'.split(' '));
 /** Commands that only wait or assert, even if something else changes the swarm meanwhile. */
 const readOnlyLine = /^lab (?:wait|expect)\b/;
-/** The arguments of a `lab wait` for a time, or for a command, which may use the script's functions. */
-const timeOrCommand = /^(?:to|until|[\d.][\w.]*)$/;
 /** The largest file that a plan embeds, in bytes. */
 const maxFileSize = 100_000;
 
@@ -30,23 +28,20 @@ const notFound = 127;
 
 export class Recorder {
   readonly #session: Session;
-  readonly #recordsWaits: boolean;
   /** The content of files that the plan already writes, by machine and path. */
   readonly #written = new Map<string, string>();
   /** Whether a command has named the swarm folder. Any file that is copied from then on may be a backup. */
   #hasBackups = false;
 
-  /** @param recordsWaits also records each `lab wait CONDITION` of the main shell */
-  constructor(session: Session, recordsWaits = false) {
+  constructor(session: Session) {
     this.#session = session;
-    this.#recordsWaits = recordsWaits;
   }
 
   /** Wraps a program so that its calls are recorded. */
   program(name: string, program: Program): Program {
     if (filePrograms.has(name)) return this.#fileProgram(name, program);
     if (!mutatingPrograms.has(name)) return program;
-    const [session, recordsWaits, recordLine] = [this.#session, this.#recordsWaits, this.#record.bind(this)];
+    const [session, recordLine] = [this.#session, this.#record.bind(this)];
     return function* (call) {
       const { history, swarm } = session;
       const { journal, now } = swarm.world;
@@ -61,14 +56,12 @@ export class Recorder {
         const hasActed =
           session.swarm === swarm && journal.slice(before).some((entry) => isChange(entry, name));
         const isHandled = call.shell.handledDepth > 0 || call.shell.system.rejectWrite !== undefined;
-        // A campaign has to know of the script's properties, and of a setup command that failed.
+        // A replay has the script's properties too, and shows its errors.
         const matters =
           status === 0
             ? statesProperty(`${name} ${call.args[0]}`)
             : !isHandled && (name === 'docker' || name === 'lab');
-        if (recordsWaits && status === 0 && name === 'lab' && isConditionWait(call)) {
-          history?.add(now, call.shell.host, [name, ...call.args.map(quotedForTerminal)].join(' '));
-        } else if ((hasActed || matters) && history !== undefined) {
+        if ((hasActed || matters) && history !== undefined) {
           const line = lineOf(name, call, files, input.recorded);
           recordLine(
             now,
@@ -150,11 +143,6 @@ class RecordingInput extends Input {
     this.recorded += text;
     return text;
   }
-}
-
-/** A wait in a subshell may run in the background, where it does not hold up the commands that follow. */
-function isConditionWait({ args: [command, ...words], shell }: Call): boolean {
-  return command === 'wait' && shell.id === shell.mainId && !timeOrCommand.test(words[0] ?? '');
 }
 
 function isChange({ input }: JournalEntry<SwarmTypes>, name: string): boolean {

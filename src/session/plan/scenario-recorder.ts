@@ -19,15 +19,21 @@ interface PendingCommand {
 }
 
 export class ScenarioRecorder implements Watcher<SwarmTypes> {
-  readonly history = new CommandHistory();
+  readonly history: CommandHistory;
+  readonly #isPaused: () => boolean;
   readonly #world: World<SwarmTypes>;
   /** The latest docker command. It is recorded only once it changes something. */
   #pending: PendingCommand | undefined;
   #isRegistryDown = false;
   #previous: Fault | undefined;
 
-  /** @param world a world whose machines have already been added */
-  constructor(world: World<SwarmTypes>) {
+  /**
+   * @param world a world whose machines have already been added
+   * @param isPaused true while changes to the world are not the scenario's own
+   */
+  constructor(world: World<SwarmTypes>, history = new CommandHistory(), isPaused = () => false) {
+    this.history = history;
+    this.#isPaused = isPaused;
     this.#world = world;
     world.watch(this);
   }
@@ -46,6 +52,7 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   }
 
   event({ kind, to, body }: SimEvent<SwarmTypes>): void {
+    if (this.#isPaused()) return;
     if (kind === 'command') this.#command(to, body);
     if (kind !== 'fault') return;
     if (body.kind === 'configure') this.#configured(body.config);

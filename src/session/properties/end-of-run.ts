@@ -119,23 +119,23 @@ export class EndOfRun {
     while (!properties.hasFailed) {
       if (this.#allMetAt === undefined && this.#stated.every(({ monitor }) => isMet(monitor)))
         this.#allMetAt = positionOf(swarm.world);
-      for (const { monitor } of this.#stated) this.#endIfTornDown(monitor);
+      for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#session);
       this.#effects.isReached();
       for (const item of open) if (isDone(item)) open.delete(item);
       if (open.size === 0) return;
       fibers.step(Number.POSITIVE_INFINITY);
     }
   }
+}
 
-  /** Removing a service as the last act is a teardown, which ends the properties that it has met so far. */
-  #endIfTornDown(monitor: Monitor): void {
-    const { operator, service } = monitor.result;
-    if (operator === 'eventually' || service === undefined || !monitor.isActive) return;
-    if (monitor.metSince === undefined || !this.#session.subjects.isRemoved(service)) return;
-    const incomplete = monitor.probe.measurement?.incomplete();
-    if (incomplete !== undefined) monitor.fail('not tested', `${service} was removed, and ${incomplete}`);
-    monitor.stop();
-  }
+/** Removing a service as the last act is a teardown, which ends the properties that it has met so far. */
+export function endIfTornDown(monitor: Monitor, { subjects }: Session): void {
+  const { operator, service } = monitor.result;
+  if (operator === 'eventually' || service === undefined || !monitor.isActive) return;
+  if (monitor.metSince === undefined || !subjects.isRemoved(service)) return;
+  const incomplete = monitor.probe.measurement?.incomplete();
+  if (incomplete !== undefined) monitor.fail('not tested', `${service} was removed, and ${incomplete}`);
+  monitor.stop();
 }
 
 /** A `sometimes` property may be left to another run. */

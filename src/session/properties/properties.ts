@@ -8,7 +8,7 @@ import { type Condition, nodeOf, type Operator, type Property, serviceOf } from 
 import type { Probe } from '../conditions/probe.ts';
 import { createProbe } from '../conditions/probes.ts';
 import type { Session } from '../session.ts';
-import { EndOfRun, isDecided, positionOf, type RunPosition } from './end-of-run.ts';
+import { EndOfRun, endIfTornDown, isDecided, positionOf, type RunPosition } from './end-of-run.ts';
 import { type PropertyFailure, verdictText } from './failure.ts';
 import { propertyLine } from './lines.ts';
 import { Monitor } from './monitor.ts';
@@ -161,6 +161,17 @@ export class Properties {
     else if (operator === 'sometimes' && !wasTrue) this.#unmet.push(monitor.prepareNoEvidence());
     else if (operator !== 'sometimes' && !monitor.hasEvidence) monitor.prepareNoEvidence()();
     else this.#held.push(text);
+  }
+
+  /** Ends the properties of the services that the workload has removed as its last act. */
+  endTornDown(): void {
+    for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#session);
+  }
+
+  /** Notes that a fault has hit the swarm while the current properties apply. */
+  noteFault(): void {
+    for (const { monitor, property } of this.#stated)
+      if (monitor.isActive || property.operator === 'eventually') monitor.result.sawFault = true;
   }
 
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */

@@ -18,6 +18,8 @@ export interface PropertyResult {
   readonly service?: string;
   /** Whether the condition was ever true. */
   wasTrue: boolean;
+  /** Set once a fault of the schedule has hit the swarm while the property applied. */
+  sawFault?: true;
   /**
    * Oldest first. `always`: when the condition was false after it had been true. `never`: when it was true.
    * `eventually`: from the final repair until it was true for good. `sometimes`: none.
@@ -36,4 +38,9 @@ export function beginOutage({ outages }: PropertyResult, from: number): Outage {
   const outage = { from };
   outages.push(outage);
   return outage;
+}
+
+/** Whether `within` limits each outage during the run, as opposed to the time to settle after it. */
+export function limitsOutages({ operator }: Pick<PropertyResult, 'operator'>): boolean {
+  return operator === 'always' || operator === 'never';
 }

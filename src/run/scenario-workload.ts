@@ -1,0 +1,51 @@
+// A scenario as a workload: its calls let time pass beside the properties and faults of a session.
+
+import type { Scenario } from '../lab/scenario.ts';
+import { storyText } from '../observe/story-text.ts';
+import { ScenarioRecorder } from '../session/plan/scenario-recorder.ts';
+import { isSimulatorError } from '../session/simulator-error.ts';
+import { failureText, limitsOf, playScenario } from './scenario.ts';
+import type { Workload } from './workload.ts';
+
+/** Ends the script once a property is violated. */
+class Violation extends Error {}
+
+/**
+ * @param locate the place in the scenario's file of an error with this stack
+ * @throws ScenarioFailure if the scenario is malformed
+ */
+export function scenarioWorkload(
+  scenario: Scenario,
+  locate: (stack: string | undefined) => string,
+): Workload {
+  const limits = limitsOf(scenario);
+  return {
+    setup: { cluster: scenario.cluster, fresh: false },
+    start: (session, { out }) => ({
+      location: () => locate(undefined),
+      run: () => {
+        const { swarm, properties, history, faults } = session;
+        if (out !== undefined) session.listen((line) => out(`${storyText(line, (_, text) => text)}\n`));
+        let isRunning = true;
+        const recorder = new ScenarioRecorder(swarm.world, history, () => !isRunning || faults.isActing);
+        swarm.watch({
+          handled: () => {
+            if (isRunning && properties.hasFailed && !faults.isActing) throw new Violation();
+          },
+        });
+        try {
+          const addLine = session.addStoryLine.bind(session);
+          playScenario(scenario, { swarm, limits, addLine, recorder, background: session });
+          return undefined;
+        } catch (error) {
+          if (isSimulatorError(error)) throw error;
+          if (properties.hasFailed) return undefined;
+          const location = locate(error instanceof Error ? error.stack : undefined);
+          return { exitCode: 1, message: failureText(error, swarm), location, wasStopped: true };
+        } finally {
+          isRunning = false;
+        }
+      },
+    }),
+  };
+}

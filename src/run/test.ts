@@ -1,0 +1,84 @@
+// The runner: executes a workload with a seed, beside a fault schedule, and gives its properties their verdicts.
+// `swarmlab run`, campaigns, property tests and lessons only choose what to pass to it.
+
+import { parseProperty } from '../session/conditions/parse.ts';
+import type { FaultSource } from '../session/faults/injector.ts';
+import type { Plan } from '../session/plan/plan.ts';
+import { propertyLine } from '../session/properties/lines.ts';
+import type { CustomProperty, FinishOptions } from '../session/properties/properties.ts';
+import { Session, type SessionOptions } from '../session/session.ts';
+import type { Workload, WorkloadFailure, WorkloadIo } from './workload.ts';
+
+export interface Test {
+  readonly workload: Workload;
+  /** With `faults`, it is also the seed of every world that the workload creates. */
+  readonly seed: string;
+  readonly faults?: FaultSource | undefined;
+  /** They apply from the start and to every world, in addition to those that the workload states. */
+  readonly properties?: readonly (string | CustomProperty)[] | undefined;
+}
+
+export interface TestOptions
+  extends WorkloadIo,
+    FinishOptions,
+    Pick<SessionOptions, 'invariants' | 'trace' | 'onStart'> {
+  /** Called before the workload starts. */
+  readonly onSession?: (session: Session) => void;
+}
+
+export interface TestRun {
+  /** In its final state, with the verdicts of its properties and assertions. */
+  readonly session: Session;
+  readonly failure: WorkloadFailure | undefined;
+  /** What the simulator has thrown, such as a violated invariant. */
+  readonly error: unknown;
+  /** Where the workload was when it ended. */
+  readonly location: string | undefined;
+  /** When the workload ended, in microseconds. */
+  readonly workloadEnd: number;
+  /** The record of the run; undefined if its world was saved without commands. */
+  plan(): Plan | undefined;
+}
+
+/** @throws ScenarioFailure if a property is malformed, or the first world cannot be created */
+export async function runTest(test: Test, options: TestOptions = {}): Promise<TestRun> {
+  const { workload, faults, properties = [] } = test;
+  const session = new Session(
+    { ...workload.setup, seed: workload.seed ?? test.seed },
+    { ...options, faults, keepsSeed: faults !== undefined && workload.seed === undefined },
+  );
+  options.onSession?.(session);
+  for (const property of properties) state(property, session);
+  const execution = workload.start(session, options);
+  const now = (): number => session.swarm.world.now;
+  let failure: WorkloadFailure | undefined;
+  let error: unknown;
+  let workloadEnd: number | undefined;
+  let planEnd: number | undefined;
+  try {
+    failure = await execution.run();
+    workloadEnd = now();
+    if (failure === undefined) session.faults.finish();
+    // A replay evaluates the properties again.
+    planEnd = now();
+    if (failure === undefined || failure.isComplete) session.properties.finish(options);
+  } catch (thrown) {
+    error = thrown;
+  }
+  return {
+    session,
+    failure,
+    error,
+    location: failure?.location ?? execution.location(),
+    workloadEnd: workloadEnd ?? now(),
+    plan: () => session.history?.plan(session.beginning, planEnd ?? now()),
+  };
+}
+
+function state(property: string | CustomProperty, { properties, history, swarm }: Session): void {
+  if (typeof property !== 'string') properties.add(property, true);
+  else {
+    properties.add(parseProperty(property), true);
+    history?.add(0, swarm.machines[0]?.name ?? '', propertyLine(property));
+  }
+}

@@ -1,0 +1,211 @@
+// Injects and repairs the faults of a test beside its workload, and records them as a schedule that repeats the run.
+
+import { ScenarioFailure } from '../../base/failure.ts';
+import { type FiberHandle, Fibers } from '../../base/fibers.ts';
+import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
+import {
+  injectFault,
+  injectionLine,
+  lasts,
+  repairFault,
+  repairLine,
+  type TargetedFault,
+} from '../../faults/inject.ts';
+import { minute, second } from '../../model/duration.ts';
+import { assert } from '../../sim/assert.ts';
+import { limitsOutages } from '../properties/result.ts';
+import type { Session } from '../session.ts';
+import { layoutOf, selectMachines } from './layout.ts';
+import { endOf, type FaultSchedule, type ScheduledFault, scheduleText } from './schedule.ts';
+
+/** Decides the faults of a run. It starts when faults begin, and hands them to `injector.play`. */
+export type FaultSource = (injector: FaultInjector, session: Session) => Fiber<void>;
+
+/** A fault whose machines are chosen when it starts. */
+export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
+  readonly targets: () => readonly string[];
+}
+
+/** The source of a given schedule. Its targets may be selectors (`selectMachines`), and each must hit a machine. */
+export function fromSchedule({ faults, until = 0 }: FaultSchedule): FaultSource {
+  return function* (injector, { swarm }) {
+    const select = (selector: string) => selectMachines(layoutOf(swarm), selector).map(({ name }) => name);
+    const hits = yield* injector.play(
+      faults.map((fault) => ({ ...fault, targets: () => [...new Set(fault.targets.flatMap(select))] })),
+    );
+    yield* injector.waitUntil(until);
+    const missed = faults.filter((_, i) => hits[i] === undefined);
+    if (missed.length > 0)
+      throw new ScenarioFailure(`"${scheduleText({ faults: missed })}" changed nothing at that moment`);
+  };
+}
+
+/** About as long as Swarm takes to notice a lost machine and to replace its tasks. */
+const reactionTime = 30 * second;
+/** How long a torn write waits for the next write of its machine. */
+const writeTimeout = 30 * second;
+/** How long the repair of a drain is tried again. It needs a leader. */
+const repairTimeout = 5 * minute;
+
+export class FaultInjector {
+  readonly #session: Session;
+  readonly #source: FaultSource | undefined;
+  /** The source and each fault. They share one fiber of the session, so their order among its others is fixed. */
+  #fibers: Fibers | undefined;
+  #injected: ScheduledFault[] = [];
+  #active: readonly ScheduledFault[] = [];
+  #until: number | undefined;
+  /** The terminal on which a plan of the run has the faults: one that the workload does not keep busy. */
+  #terminal = '';
+  /** When faults began, in microseconds of virtual time. */
+  beganAt: number | undefined;
+  /** Whether they began by `lab faults begin`, and not at the end of the workload. */
+  isDuringWorkload = false;
+  /** True while the injector itself changes the world. */
+  isActing = false;
+  /** Called with the command line that does what the injector has just done. */
+  onLine: (line: string) => void = () => {};
+  /** Why the source could not do what it was asked to. */
+  problem: string | undefined;
+
+  constructor(session: Session, source: FaultSource | undefined) {
+    this.#session = session;
+    this.#source = source;
+    // Faults begin again in the new world.
+    session.onWorldReplaced(() => {
+      [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
+      [this.#injected, this.#active] = [[], []];
+    });
+  }
+
+  /** The faults that have been injected, each with the machines that it hit and its planned duration. */
+  get schedule(): FaultSchedule {
+    return { faults: this.#injected, ...(this.#until !== undefined && { until: this.#until }) };
+  }
+
+  /** Whether a fault or a repair is still to come. */
+  get isRunning(): boolean {
+    return this.#fibers !== undefined && this.#fibers.size > 0;
+  }
+
+  /** Microseconds since faults began. */
+  get elapsed(): number {
+    const { now } = this.#session.swarm.world;
+    return now - (this.beganAt ?? now);
+  }
+
+  /** How long a fault has to last, in microseconds, so that Swarm must recover by itself to meet every limit. */
+  get outlastingTime(): number {
+    const limits = this.#session.properties.results.filter(limitsOutages).map(({ within }) => within);
+    return Math.max(reactionTime, ...limits) + reactionTime;
+  }
+
+  /** Starts the faults. Does nothing if they have begun, or if there is no source. */
+  begin(isDuringWorkload = true): void {
+    const session = this.#session;
+    if (this.#source === undefined || this.beganAt !== undefined) return;
+    this.beganAt = session.swarm.world.now;
+    this.isDuringWorkload = isDuringWorkload;
+    this.#terminal = session.swarm.machines.at(isDuringWorkload ? -1 : 0)?.name ?? '';
+    const fibers = new Fibers(session.swarm);
+    this.#fibers = fibers;
+    this.#start(this.#source(this, session));
+    session.fibers.start(fibers.asFiber());
+  }
+
+  /** Begins the faults if the workload has not, and runs until they are over or a property is violated. */
+  finish(): void {
+    const { fibers, properties } = this.#session;
+    if (this.#source === undefined) return;
+    properties.endTornDown();
+    this.begin(false);
+    while (this.isRunning && !properties.hasFailed) fibers.step(Number.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Injects and repairs faults at their times.
+   * @returns when all are over: for each, what it hit, or undefined if it changed nothing
+   */
+  *play(faults: readonly PlannedFault[]): Fiber<readonly (ScheduledFault | undefined)[]> {
+    const running = faults.map((fault) => this.#start(this.#play(fault)));
+    yield* sleepUntil(Number.POSITIVE_INFINITY, () => running.every(({ end }) => end !== undefined));
+    return running.map(({ end }) => (end !== undefined && 'result' in end ? end.result : undefined));
+  }
+
+  /** Keeps the run going until `time` after faults began. */
+  *waitUntil(time: number): Fiber<void> {
+    if (time <= this.elapsed) return;
+    this.#until = time;
+    yield* this.#sleepUntil(time);
+  }
+
+  #start<R>(fiber: Fiber<R>): FiberHandle<R> {
+    assert(this.#fibers !== undefined, 'faults have begun');
+    return this.#fibers.start(fiber, (end) => {
+      if (!('error' in end)) return;
+      if (!(end.error instanceof ScenarioFailure)) throw end.error;
+      this.problem ??= end.error.message;
+    });
+  }
+
+  *#sleepUntil(time: number): Fiber<void> {
+    yield* sleepUntil((this.beganAt ?? 0) + time);
+  }
+
+  *#play({ kind, targets, start, duration }: PlannedFault): Fiber<ScheduledFault | undefined> {
+    const { swarm } = this.#session;
+    yield* this.#sleepUntil(start);
+    swarm.advance(0);
+    const wanted = { kind, targets: targets() };
+    const isWriting = () => wanted.targets.some((name) => swarm.world.isWriting(name));
+    if (kind === 'torn-write' && !isWriting()) {
+      yield* sleepUntil(swarm.world.now + writeTimeout, isWriting);
+      // A replay wakes at a time, not at an event.
+      yield* sleepUntil(swarm.world.now + 1);
+    }
+    const hit = this.#act(() => injectFault(swarm, wanted));
+    if (hit === undefined) return undefined;
+    const fault = { ...hit, start: this.elapsed, ...(duration !== undefined && lasts(kind) && { duration }) };
+    this.#injected.push(fault);
+    this.#session.properties.noteFault();
+    this.#record(fault, injectionLine(fault, this.#machines));
+    if (!lasts(kind)) return fault;
+    this.#active = [...this.#active, fault];
+    if (duration === undefined) return fault;
+    yield* this.#sleepUntil(fault.start + duration);
+    yield* this.#repair(fault);
+    return fault;
+  }
+
+  *#repair(fault: ScheduledFault): Fiber<void> {
+    const { swarm } = this.#session;
+    this.#active = this.#active.filter(
+      (other) => other.duration === undefined || endOf(other) > this.elapsed,
+    );
+    const deadline = swarm.world.now + repairTimeout;
+    this.#record(fault, repairLine(fault, this.#machines, this.#active));
+    while (!this.#act(() => repairFault(swarm, fault, this.#active)) && swarm.world.now < deadline)
+      yield* sleepUntil(swarm.world.now + second);
+  }
+
+  #act<R>(action: () => R): R {
+    this.isActing = true;
+    try {
+      return action();
+    } finally {
+      this.isActing = false;
+    }
+  }
+
+  get #machines(): readonly string[] {
+    return this.#session.swarm.machines.map(({ name }) => name);
+  }
+
+  #record({ kind }: TargetedFault, line: string | undefined): void {
+    if (line === undefined) return;
+    const { swarm, history } = this.#session;
+    const leader = kind === 'drain' ? swarm.leader() : undefined;
+    history?.add(swarm.world.now, leader ?? this.#terminal, line);
+    this.onLine(line);
+  }
+}

@@ -1,0 +1,136 @@
+// A fault schedule: which faults hit which machines, when, and for how long. It is plain data, and has two text
+// forms: that of `swarmlab run --faults`, and `lab` lines for people to read.
+
+import { ScenarioFailure } from '../../base/failure.ts';
+import { duration, oneOf } from '../../base/validate.ts';
+import { injectionLine, lasts, repairLine, type TargetedFault } from '../../faults/inject.ts';
+import { faultKinds, isFaultKind } from '../../faults/kinds.ts';
+import { formatDuration, hour, second } from '../../model/duration.ts';
+
+/** Times are in microseconds, counted from the moment at which faults begin. */
+export interface ScheduledFault extends TargetedFault {
+  readonly start: number;
+  /** Absent if the fault is never repaired, or is over at once. */
+  readonly duration?: number;
+}
+
+export interface FaultSchedule {
+  readonly faults: readonly ScheduledFault[];
+  /** The run lasts at least until then. Default: until the last fault is over. */
+  readonly until?: number;
+}
+
+export const emptySchedule: FaultSchedule = { faults: [] };
+
+/** When a fault is repaired; its start if it never is. */
+export function endOf({ start, duration = 0 }: ScheduledFault): number {
+  return start + duration;
+}
+
+/** Such as `crash worker1,worker2 at 12s for 1m30s; wait until 3m`, or `none`. */
+export function scheduleText({ faults, until }: FaultSchedule): string {
+  const parts = faults.map(({ kind, targets, start, duration }) =>
+    [
+      kind,
+      targets.join(),
+      'at',
+      timeText(start),
+      ...(duration === undefined ? [] : ['for', timeText(duration)]),
+    ].join(' '),
+  );
+  if (until !== undefined) parts.push(`wait until ${timeText(until)}`);
+  return parts.join('; ') || 'none';
+}
+
+/** `2m` rather than Go's `2m0s`. */
+export function timeText(time: number): string {
+  return formatDuration(time)
+    .replace(/(?<=m)0s$/, '')
+    .replace(/(?<=h)0m$/, '');
+}
+
+/**
+ * Reads the form of `scheduleText`. `at` may be left out.
+ * @param what names the text in error messages
+ * @throws ScenarioFailure if it is malformed
+ */
+export function parseSchedule(what: string, text: string): FaultSchedule {
+  if (text.trim() === 'none') return emptySchedule;
+  const parts = text
+    .split(/[;\n]/)
+    .map((part) =>
+      part
+        .trim()
+        .replace(/\s*,\s*/g, ',')
+        .replace(/\s+/g, ' '),
+    )
+    .filter((part) => part !== '');
+  if (parts.length === 0)
+    throw new ScenarioFailure(`${what} is empty: for a run without faults, give "none"`);
+  const waits = parts.flatMap((part) => /^wait until (\S+)$/.exec(part)?.[1] ?? []);
+  return {
+    faults: parts.filter((part) => !/^wait until \S+$/.test(part)).map((part) => parseFault(what, part)),
+    ...(waits.length > 0 && { until: Math.max(...waits.map((time) => parseTime(what, time))) }),
+  };
+}
+
+function parseFault(what: string, text: string): ScheduledFault {
+  const [, kind, targets, start = '0s', length] =
+    /^(\S+) (\S+)(?: at (\S+))?(?: for (\S+))?$/.exec(text) ?? [];
+  if (kind !== undefined) oneOf(...faultKinds)(`${what}: the kind of a fault`, kind);
+  if (kind === undefined || !isFaultKind(kind) || targets === undefined) {
+    throw new ScenarioFailure(
+      `${what}: ${JSON.stringify(text)} is not a fault: write it like "crash worker1,worker2 at 10s for 2m"`,
+    );
+  }
+  if (length !== undefined && !lasts(kind))
+    throw new ScenarioFailure(`${what}: a ${kind} is over at once: remove "for ${length}"`);
+  return {
+    kind,
+    targets: targets.split(','),
+    start: parseTime(what, start),
+    ...(length !== undefined && { duration: parseTime(what, length) }),
+  };
+}
+
+/** A day of faults would reach the time limit of a script. */
+const maxTime = 12 * hour;
+
+/** @throws ScenarioFailure unless the text is a duration that a fault may have */
+export function parseTime(what: string, text: unknown): number {
+  const time = duration(what, text);
+  if (time >= 0 && time <= maxTime) return time;
+  throw new ScenarioFailure(`${what}: a time must be from 0s to ${timeText(maxTime)}, not ${String(text)}`);
+}
+
+/**
+ * The schedule as command lines, with `sleep` between them.
+ * @param end the lines stop at this time, such as that of a violation
+ */
+export function scheduleLines(
+  { faults, until = 0 }: FaultSchedule,
+  machines: readonly string[],
+  end = Number.POSITIVE_INFINITY,
+): readonly string[] {
+  const isActive = (time: number) => (fault: ScheduledFault) =>
+    fault.start <= time && (fault.duration === undefined || endOf(fault) > time);
+  const steps = faults
+    .flatMap((fault) => [
+      { at: fault.start, line: injectionLine(fault, machines) },
+      ...(fault.duration === undefined
+        ? []
+        : [{ at: endOf(fault), line: repairLine(fault, machines, faults.filter(isActive(endOf(fault)))) }]),
+    ])
+    .concat({ at: until, line: undefined })
+    .sort((one, other) => one.at - other.at);
+  const lines: string[] = [];
+  let now = 0;
+  for (const { at, line } of steps) {
+    const next = Math.min(at, Math.max(now, end));
+    if (next > now) lines.push(`sleep ${next / second}`);
+    now = next;
+    if (at > end) break;
+    if (line !== undefined) lines.push(line);
+  }
+  return lines;
+}
