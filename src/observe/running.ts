@@ -2,8 +2,9 @@
 
 import type { Container } from '../agent/container.ts';
 import type { Swarm } from '../cluster/swarm.ts';
-import type { SwarmWorld } from '../cluster/types.ts';
+import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import type { Task } from '../model/objects.ts';
+import type { SimEvent } from '../sim/event.ts';
 
 /** Whether a task's container runs on a machine. On a frozen machine nothing runs. */
 export function runsOn(world: SwarmWorld, host: string, taskId: string): boolean {
@@ -64,7 +65,11 @@ export class ContainerTracker {
 
   private constructor(swarm: Swarm) {
     this.#swarm = swarm;
-    swarm.watch({ event: ({ to }) => this.#staleMachines.add(to) });
+    swarm.watch({
+      event: ({ to, body }) => {
+        if (!isBackgroundTraffic(body)) this.#staleMachines.add(to);
+      },
+    });
   }
 
   /** The containers of a service, by its name. The array stays the same until one of them changes. */
@@ -121,5 +126,22 @@ export class ContainerTracker {
     else containers.members.delete(running);
     if (running.isHealthy) containers.healthy += change;
     containers.list = undefined;
+  }
+}
+
+/** The most frequent events of an idle swarm. None of them changes a container or an agent's tasks. */
+function isBackgroundTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
+  switch (body.kind) {
+    case 'gossip.ping':
+    case 'gossip.pong':
+    case 'gossip.news':
+    case 'manager.tick':
+    case 'raft':
+    case 'call':
+      return true;
+    case 'agent.network':
+      return body.what === 'probe' || body.what === 'news';
+    default:
+      return false;
   }
 }

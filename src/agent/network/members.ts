@@ -35,6 +35,18 @@ const probesPerSync = 30;
 /** A failed node is removed after this long (R-N4). */
 const reapTime = 24 * hour;
 
+const probeStreams = new Map<string, string>();
+
+/** The name of a node's random stream. Every probe needs it, and looking up a newly built string is slow. */
+function probeStream({ host }: AgentContext): string {
+  let name = probeStreams.get(host);
+  if (name === undefined) {
+    name = `probe/${host}`;
+    probeStreams.set(host, name);
+  }
+  return name;
+}
+
 /** Starts probing if any peer has endpoints. Call it after every gossip message. */
 export function startProbing(context: AgentContext, state: AgentState): void {
   const { network } = state;
@@ -42,11 +54,11 @@ export function startProbing(context: AgentContext, state: AgentState): void {
   network.watch = {
     turns: [],
     probed: undefined,
-    count: context.random(`probe/${context.host}`, probesPerSync),
+    count: context.random(probeStream(context), probesPerSync),
     suspected: new Map(),
     failed: new Map(),
   };
-  const stagger = context.random(`probe/${context.host}`, probeInterval);
+  const stagger = context.random(probeStream(context), probeInterval);
   context.later(stagger, { kind: 'agent.network', what: 'probe' });
 }
 
@@ -97,7 +109,7 @@ function nextProbeTarget(context: AgentContext, state: AgentState, watch: Watch)
   if (!watch.turns.some(isAlive))
     watch.turns.splice(0, watch.turns.length, ...contactsAmong(context, state, network.liveMembers));
   while (watch.turns.length > 0) {
-    const [host] = watch.turns.splice(context.random(`probe/${context.host}`, watch.turns.length), 1);
+    const [host] = watch.turns.splice(context.random(probeStream(context), watch.turns.length), 1);
     if (host !== undefined && isAlive(host)) return host;
   }
   return undefined;
