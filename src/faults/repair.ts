@@ -6,7 +6,17 @@ import type { Fault } from '../sim/fault.ts';
 import { isFault, recordOf } from './records.ts';
 
 export function clearFaults(swarm: Swarm): void {
-  const { world } = swarm;
+  for (const repair of dueRepairs(swarm)) swarm.fault(repair);
+  if (swarm.isRegistryDown) swarm.setRegistryDown(false);
+}
+
+/** Whether `clearFaults` would change anything. */
+export function hasFaults(swarm: Swarm): boolean {
+  return swarm.isRegistryDown || !dueRepairs(swarm).next().done;
+}
+
+/** Lazy, because one repair can make another unnecessary. */
+function* dueRepairs({ world, machines }: Swarm): Generator<Fault> {
   const repairs = new Map<string, Fault | undefined>();
   for (const { input } of world.journal) {
     if (input.kind !== 'fault' || !isFault(input.fault)) continue;
@@ -17,9 +27,7 @@ export function clearFaults(swarm: Swarm): void {
     if (fault === undefined) continue;
     if (fault.kind === 'restart' && world.isUp(fault.host)) continue;
     if (fault.kind === 'resume' && !world.isPaused(fault.host)) continue;
-    swarm.fault(fault);
+    yield fault;
   }
-  for (const { name: host } of swarm.machines)
-    if (world.hasExited(host)) swarm.fault({ kind: 'restart', host });
-  if (swarm.isRegistryDown) swarm.setRegistryDown(false);
+  for (const { name: host } of machines) if (world.hasExited(host)) yield { kind: 'restart', host };
 }

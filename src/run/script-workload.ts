@@ -7,7 +7,7 @@ import { LimitExceeded } from '../bash/errors.ts';
 import { runShellToExit } from '../bash/lifecycle.ts';
 import type { Process } from '../bash/processes.ts';
 import { createShell } from '../bash/programs.ts';
-import type { CommandFailure } from '../bash/shell.ts';
+import type { CommandFailure, Shell } from '../bash/shell.ts';
 import { Printer, TextInput } from '../bash/streams.ts';
 import { Tools } from '../bash/tools/tools.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
@@ -17,7 +17,7 @@ import { isLineByLine, runMainScript } from '../shell/line-by-line.ts';
 import { scriptFolder } from '../shell/machine-files.ts';
 import { Interrupt } from '../shell/program-context.ts';
 import { Recorder } from '../shell/recorder.ts';
-import { stopOnFailedSetup } from '../shell/setup-guard.ts';
+import { startsWithCluster, stopOnFailedSetup } from '../shell/setup-guard.ts';
 import { LabSystem, loginEnvironment } from '../shell/system.ts';
 import {
   type Execution,
@@ -59,6 +59,7 @@ export function scriptWorkload(
 ): Workload {
   return {
     setup: { cluster: script.cluster ?? { managers: 3, workers: 3 }, fresh: false },
+    replacesWorld: startsWithCluster(script.text),
     start: (session, io) => {
       const execution = new ScriptExecution(script, session, io);
       fill(execution.system.filesOf(session.swarm.machines[0]?.name ?? ''));
@@ -127,6 +128,7 @@ class ScriptExecution implements Execution {
         env: loginEnvironment,
       });
       stopOnFailedSetup(system, shell);
+      if (startsWithCluster(text)) countSecondsInNextWorld(shell, session);
       shell.descriptors.set(0, new TextInput(''));
       shell.descriptors.set(1, new Printer(out));
       shell.descriptors.set(2, new Printer(printError));
@@ -163,6 +165,14 @@ class ScriptExecution implements Execution {
     const { text, commands } = this.#lastError;
     return (this.system.commands - commands <= 1 && errorLine(text)) || `exit status ${status}`;
   }
+}
+
+/** `$SECONDS` does not count the time in which a script's first swarm forms. */
+function countSecondsInNextWorld(shell: Shell, session: Session): void {
+  const first = shell.startedAt;
+  session.onWorldReplaced(() => {
+    if (shell.startedAt === first) shell.startedAt = session.date;
+  });
 }
 
 function nameOf(file: string): string {

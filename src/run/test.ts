@@ -1,6 +1,7 @@
 // The runner: executes a workload with a seed, beside a fault schedule, and gives its properties their verdicts.
 // `swarmlab run`, campaigns, property tests and lessons only choose what to pass to it.
 
+import type { Property } from '../session/conditions/condition.ts';
 import { parseProperty } from '../session/conditions/parse.ts';
 import type { FaultSource } from '../session/faults/injector.ts';
 import type { Plan } from '../session/plan/plan.ts';
@@ -43,12 +44,18 @@ export interface TestRun {
 /** @throws ScenarioFailure if a property is malformed, or the first world cannot be created */
 export async function runTest(test: Test, options: TestOptions = {}): Promise<TestRun> {
   const { workload, faults, properties = [] } = test;
+  const { setup, replacesWorld = false } = workload;
   const session = new Session(
-    { ...workload.setup, seed: workload.seed ?? test.seed },
+    { ...setup, fresh: setup.fresh || replacesWorld, seed: workload.seed ?? test.seed },
     { ...options, faults, keepsSeed: faults !== undefined && workload.seed === undefined },
   );
   options.onSession?.(session);
-  for (const property of properties) state(property, session);
+  const parsed = properties.map((each) => (typeof each === 'string' ? parseProperty(each) : each));
+  const stateAll = (): void => {
+    for (const property of parsed.splice(0)) state(property, session);
+  };
+  if (replacesWorld) session.onWorldReplaced(stateAll);
+  else stateAll();
   const execution = workload.start(session, options);
   const now = (): number => session.swarm.world.now;
   let failure: WorkloadFailure | undefined;
@@ -75,10 +82,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
   };
 }
 
-function state(property: string | CustomProperty, { properties, history, swarm }: Session): void {
-  if (typeof property !== 'string') properties.add(property, true);
-  else {
-    properties.add(parseProperty(property), true);
-    history?.add(0, swarm.machines[0]?.name ?? '', propertyLine(property));
-  }
+function state(property: Property | CustomProperty, { properties, history, swarm }: Session): void {
+  properties.add(property, true);
+  if ('condition' in property) history?.add(0, swarm.machines[0]?.name ?? '', propertyLine(property.text));
 }

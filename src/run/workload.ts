@@ -7,6 +7,8 @@ import type { Session } from '../session/session.ts';
 export interface Workload {
   /** The world in which it starts. */
   readonly setup: Omit<WorldSetup, 'seed'>;
+  /** Whether it replaces that world before it uses it, so that no swarm has to be formed there. */
+  readonly replacesWorld?: boolean;
   /** Set for a recording, which fits only the seed that it was made with. */
   readonly seed?: string;
   start(session: Session, io: WorkloadIo): Execution;

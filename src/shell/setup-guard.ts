@@ -1,4 +1,5 @@
-// Stops a script when a command that selects its world fails. Otherwise it would continue in the default swarm, and could pass there.
+// The commands with which a script selects its world. If one fails, the script stops. Otherwise it would continue in the
+// default swarm, and could pass there.
 
 import { Exit, LimitExceeded } from '../bash/errors.ts';
 import type { Program, Shell } from '../bash/shell.ts';
@@ -27,4 +28,17 @@ export function stopOnFailedSetup(system: LabSystem, main: Shell): void {
     const found = program(name);
     return name === 'lab' && found !== undefined ? guarded(found) : found;
   };
+}
+
+/** Lines that cannot use the world: the usual shell options, and assignments without substitutions. */
+const preamble = /^\s*(?:set(?: +(?:-[euxEo]+|pipefail|errexit|nounset))+|\w+=[\w.:/-]*)?\s*$/;
+const plainClusterCommand = /^\s*lab cluster(?: +(?!-h|--help)[\w.,:=/-]+)*(?: +> *\/dev\/null)?\s*$/;
+
+/** Whether a script certainly replaces its first world, or stops, before it uses that world. */
+export function startsWithCluster(script: string): boolean {
+  const lines = script
+    .replaceAll(/(?:^| )#.*/gm, '')
+    .replaceAll('\\\n', '')
+    .split('\n');
+  return plainClusterCommand.test(lines.find((line) => !preamble.test(line)) ?? '');
 }

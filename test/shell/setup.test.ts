@@ -8,6 +8,9 @@ import { afterAll, expect, test, vi } from 'vitest';
 import type { RunFlags } from '../../src/cli/run-common.ts';
 import { planCommand } from '../../src/cli/run-plan.ts';
 import { scriptCommand } from '../../src/cli/run-script.ts';
+import { scriptWorkload } from '../../src/run/script-workload.ts';
+import { runTest } from '../../src/run/test.ts';
+import { startsWithCluster } from '../../src/shell/setup-guard.ts';
 import { runWith } from './run.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-setup-'));
@@ -75,4 +78,37 @@ test('a script can handle the failure itself', async () => {
     exitCode: 0,
     out: '1\n',
   });
+});
+
+test.each([
+  [
+    '#!/bin/bash\n# why\nset -euo pipefail\nN=3\n\nlab cluster --workers 2 \\\n  --label worker1:zone=a # two\n',
+    true,
+  ],
+  ['docker node ls\nlab cluster', false],
+  ['# joined? \\\ndocker node ls\nlab cluster', false],
+  ['N=$(docker node ls -q)\nlab cluster', false],
+  ['lab cluster --workers x || true', false],
+  ['lab cluster --help', false],
+  ['lab cluster &', false],
+  ['set -n\nlab cluster', false],
+])('whether %j replaces its first world before it uses it', (script, expected) => {
+  expect(startsWithCluster(script)).toBe(expected);
+});
+
+test('a script that starts with lab cluster runs as one that does so later', async () => {
+  const script = 'lab cluster --workers 1\ndocker service create -q --name web nginx; date';
+  const [first, later] = [await runWith(script), await runWith(`true\n${script}`)];
+  expect([first.all, first.digest]).toEqual([later.all, later.digest]);
+  expect((await runWith('lab cluster\nsleep 3; echo $SECONDS')).out).toBe('3\n');
+});
+
+test('the properties of a test apply to the swarm that a script starts with, not to the default', async () => {
+  const failuresOf = async (text: string) => {
+    const workload = scriptWorkload({ file: 'test.sh', text }, () => {});
+    const { session } = await runTest({ workload, seed: '1', properties: ['never managers 3'] });
+    return session.properties.failures.map(({ verdict }) => verdict);
+  };
+  expect(await failuresOf('lab cluster --managers 1')).toEqual([]);
+  expect(await failuresOf('lab cluster --managers 3')).toEqual(['violated']);
 });

@@ -1,8 +1,7 @@
 // What happens after the last command of a run, so that every property gets a verdict (docs/properties.md, "The end of a run").
 
-import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmWorld } from '../../cluster/types.ts';
-import { clearFaults } from '../../faults/repair.ts';
+import { clearFaults, hasFaults } from '../../faults/repair.ts';
 import { minute } from '../../model/duration.ts';
 import { Quiescence, quietPeriod } from '../../observe/quiescence.ts';
 import type { Operator } from '../conditions/condition.ts';
@@ -147,10 +146,4 @@ function isMet({ metSince, result }: Monitor): boolean {
 export function isDecided(monitor: Monitor): boolean {
   if (monitor.metSince === undefined) return monitor.isOverdue;
   return monitor.probe.measurement?.incomplete() === undefined;
-}
-
-function hasFaults(swarm: Swarm): boolean {
-  const copy = swarm.at(swarm.world.fork());
-  clearFaults(copy);
-  return copy.world.struck > 0;
 }
