@@ -4,6 +4,7 @@
 import { duplicateTasks, hasOvershot } from '../invariants/orchestration/duplicate-job-tasks.ts';
 import type { Service, Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
+import { jobProgress } from '../observe/converged.ts';
 import { msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
 import type { Diagnosis, Step } from './diagnosis.ts';
@@ -20,11 +21,9 @@ export function explainJob(record: RunRecord, service: Service): Diagnosis {
   const tasks = [...(record.state()?.tasksOfService(service.id) ?? [])].filter(
     (task) => task.jobIteration === iteration,
   );
-  const complete = tasks.filter(({ status }) => status.state === TaskState.Complete);
   const inProgress = tasks.filter(isInProgress);
-  const total = mode.kind === 'replicated-job' ? mode.totalCompletions : complete.length + inProgress.length;
-  const done = msg('jobProgress', complete.length, total);
-  const finished = complete.length >= total;
+  const { complete, total, isDone: finished } = jobProgress(service, tasks);
+  const done = msg('jobProgress', complete, total);
   const line =
     finished && inProgress.length === 0
       ? msg('jobDone', name, done)

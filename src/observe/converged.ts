@@ -39,7 +39,7 @@ export function isConverged(
 ): boolean {
   if (service.jobStatus !== undefined) {
     const tasks = state.tasksOfService(service.id);
-    if (blocking.undone.get(service) !== tasks && isDone(service, tasks)) return true;
+    if (blocking.undone.get(service) !== tasks && jobProgress(service, tasks).isDone) return true;
     blocking.undone.set(service, tasks);
     return false;
   }
@@ -84,10 +84,31 @@ export function eligibleNodesOf(state: Reader, { spec }: Service): readonly Node
   return state.list('node').filter((node) => !isUnusable(node) && meetsConstraints(constraints, node));
 }
 
-/** A job is done when the required number of tasks of its current iteration have completed. */
-function isDone({ spec: { mode }, jobStatus }: Service, all: readonly Task[]): boolean {
+export interface JobProgress {
+  readonly complete: number;
+  readonly total: number;
+  readonly isDone: boolean;
+}
+
+/**
+ * The progress of the current iteration of a job (R-O59). A global job needs one completion on each node that
+ * got a task, except where the orchestrator has given it up because the node was lost or drained (R-O65).
+ */
+export function jobProgress({ spec: { mode }, jobStatus }: Service, all: readonly Task[]): JobProgress {
   const tasks = all.filter(({ jobIteration }) => jobIteration === jobStatus?.iteration);
-  const complete = tasks.filter(({ status }) => status.state === TaskState.Complete).length;
-  if (mode.kind === 'replicated-job') return complete >= mode.totalCompletions;
-  return tasks.length > 0 && tasks.every((task) => task.status.state === TaskState.Complete);
+  const completed = tasks.filter(({ status }) => status.state === TaskState.Complete);
+  if (mode.kind === 'replicated-job') {
+    const total = mode.totalCompletions;
+    return { complete: completed.length, total, isDone: completed.length >= total };
+  }
+  const oldestFirst = tasks.toSorted((a, b) => a.meta.createdAt - b.meta.createdAt);
+  const newest = new Map(oldestFirst.map((task) => [task.nodeId, task]));
+  const doneNodes = new Set(completed.map(({ nodeId }) => nodeId));
+  const open = [...newest.values()].filter(
+    ({ nodeId, desiredState, status: { state } }) =>
+      !doneNodes.has(nodeId) &&
+      (desiredState <= TaskState.Complete || state === TaskState.Failed || state === TaskState.Rejected),
+  );
+  const complete = doneNodes.size;
+  return { complete, total: complete + open.length, isDone: complete > 0 && open.length === 0 };
 }
