@@ -3,7 +3,7 @@
 import type { Container } from '../agent/container.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { isConnected } from '../manager/peers.ts';
-import { second } from '../model/duration.ts';
+import { minute, second } from '../model/duration.ts';
 import type { Node, Service, Task } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { majority } from '../raft/quorum.ts';
@@ -13,6 +13,9 @@ import { countReachedMembers, isAbleToVote, reachesManager } from './blockers.ts
 /** Longer than the managers need to notice a silent node (three heartbeats of 5 s), and than an agent's longest backoff. */
 export const quietPeriod = 30 * second;
 
+/** A command that sleeps longer than this, such as `sleep 1d`, only keeps its container alive. */
+const longestSleep = 15 * minute;
+
 export class Quiescence {
   readonly #swarm: Swarm;
   readonly #awaitsExitsFrom: number;
@@ -20,12 +23,14 @@ export class Quiescence {
   #isReached = false;
   #versions = '';
   #quietSince: number;
+  /** When every command that slept at the last change will have continued. It may then exit. */
+  #wakeAt = 0;
   #updatedTasks = 0;
   #busySince: number;
 
   /**
-   * @param awaitsExitsFrom virtual time. A container whose image is set to exit or to turn unhealthy is a
-   *   pending change if it started then or later.
+   * @param awaitsExitsFrom virtual time. That a container may later exit or turn unhealthy by itself is a
+   *   pending change only if it started then or later.
    */
   constructor(swarm: Swarm, awaitsExitsFrom = Number.NEGATIVE_INFINITY) {
     this.#swarm = swarm;
@@ -66,17 +71,26 @@ export class Quiescence {
     const containers = swarm.machines.flatMap(({ name }) =>
       swarm.world.isPaused(name) ? [] : [...(swarm.memoryOf(name)?.agent?.containers.values() ?? [])],
     );
+    const awaited = containers.filter(({ startedAt }) => startedAt >= this.#awaitsExitsFrom);
     const isPending =
       versions !== this.#versions ||
       swarm.hasScheduledInputs ||
-      containers.some((container) => willChange(container, this.#awaitsExitsFrom)) ||
+      containers.some(isChanging) ||
+      awaited.some(isSetToFail) ||
       willManagersAct(swarm, state);
     this.#versions = versions;
-    if (isPending) this.#quietSince = now;
+    if (isPending) {
+      this.#quietSince = now;
+      this.#wakeAt = awaited
+        .flatMap(({ commands }) => [...(commands?.table.processes.values() ?? [])])
+        .map(({ waiting }) => waiting?.until ?? 0)
+        .reduce((latest, until) => (until > now + longestSleep ? latest : Math.max(latest, until)), 0);
+    }
     const quietFor = now - this.#quietSince;
     // A health check notices a change only at its next run.
     return (
       quietFor >= quietPeriod + pause &&
+      now > this.#wakeAt + second &&
       containers.every(
         ({ healthCheck: check }) => check === undefined || quietFor >= check.interval + check.timeout,
       )
@@ -128,13 +142,14 @@ function isStarting({ desiredState, status: { state } }: Task): boolean {
   return state >= TaskState.Assigned && state < TaskState.Running;
 }
 
-/** The image's behaviour says in advance whether a container will exit or become unhealthy. */
-function willChange(container: Container, awaitsExitsFrom: number): boolean {
-  const { phase, stopped, healthCheck, health, startedAt, behaviour } = container;
+function isChanging({ phase, stopped, healthCheck, health }: Container): boolean {
   if (phase !== 'running') return phase === 'starting';
-  if (stopped || (healthCheck !== undefined && (health.failures > 0 || health.hungAt !== undefined)))
-    return true;
-  const turnsUnhealthy = behaviour.health?.kind === 'never' || behaviour.health?.until !== undefined;
-  const exits = behaviour.run !== undefined && behaviour.run.kind !== 'forever';
-  return startedAt >= awaitsExitsFrom && (exits || (healthCheck !== undefined && turnsUnhealthy));
+  return stopped || (healthCheck !== undefined && (health.failures > 0 || health.hungAt !== undefined));
+}
+
+/** The image's behaviour says in advance whether a container will exit or become unhealthy. */
+function isSetToFail({ phase, healthCheck, behaviour: { run, health } }: Container): boolean {
+  const turnsUnhealthy =
+    healthCheck !== undefined && (health?.kind === 'never' || health?.until !== undefined);
+  return phase === 'running' && (turnsUnhealthy || (run !== undefined && run.kind !== 'forever'));
 }

@@ -23,7 +23,7 @@ import type { SettledSwarm } from './settle.ts';
 import { openStack, type StackFile } from './stack-file.ts';
 import { survivalTrials } from './survive.ts';
 import { lostAfterwards, rebooted, type Topology, trialsOf } from './trials.ts';
-import { baselineTrial, checkBaseline, userProperties } from './user-properties.ts';
+import { baselineTrial, checkBaseline, unmetProperties, userProperties } from './user-properties.ts';
 
 export interface CheckSettings extends Partial<Settings> {
   readonly seed?: string;
@@ -98,14 +98,21 @@ async function runTrials(
     ...settings.survive.flatMap((line) => survivalTrials(line, topology, nodes)),
   ].filter(({ group }) => isWanted(group));
   const properties = userProperties(settings.properties, up);
-  if (properties.length > 0) checkBaseline((await runTrial(baselineTrial, base, properties)).result);
+  const baseline = properties.length > 0 ? [(await runTrial(baselineTrial, base, properties)).result] : [];
+  baseline.forEach(checkBaseline);
   const results: TrialResult[] = [];
   for (const [i, trial] of (base.services.length === 0 ? [] : trials).entries()) {
     settings.onTrial?.(trial.name, i + 1, trials.length);
     results.push((await runTrial(trial, base, properties)).result);
   }
   if (isWanted('rebooted')) results.push(...(await afterReboots(topology, base)));
-  const { cells, findings } = judge(settled, [deployment, ...results], topology.managers.length);
+  // A part of the trials, as in the search for a fix, says nothing about `sometimes`.
+  const failures = settings.groups ? [] : unmetProperties(properties, [...baseline, ...results]);
+  const { cells, findings } = judge(
+    settled,
+    [{ ...deployment, failures }, ...results],
+    topology.managers.length,
+  );
   const located = findings.map((finding) => {
     const line = lineOf(finding);
     return line === undefined ? finding : { ...finding, line };

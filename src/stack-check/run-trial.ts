@@ -24,6 +24,8 @@ export interface TrialResult {
   readonly plan: Plan;
   /** The user's properties that did not hold. */
   readonly failures: readonly PropertyFailure[];
+  /** The user's properties whose condition was ever true. */
+  readonly wereTrue: readonly string[];
 }
 
 /** The longest time for one step, in addition to the startup time of the slowest image. */
@@ -83,8 +85,10 @@ export async function runTrial(
   }
   const { plan } = session;
   const { observed } = observer;
-  session.properties.finish();
-  return { result: { trial, observed, plan, failures: session.properties.failures }, session };
+  session.properties.finish({ sharesSometimes: true });
+  const { failures, results } = session.properties;
+  const wereTrue = results.flatMap(({ text, wasTrue }) => (wasTrue ? text : []));
+  return { result: { trial, observed, plan, failures, wereTrue }, session };
 }
 
 function startupTime({ profile }: StackService): number {

@@ -69,7 +69,7 @@ export async function settle(
   return {
     session,
     services: all,
-    deployment: { trial: deployTrial, observed, plan: session.plan, failures: [] },
+    deployment: { trial: deployTrial, observed, plan: session.plan, failures: [], wereTrue: [] },
     failed,
     starved: new Set(starved.map(({ name }) => name)),
   };

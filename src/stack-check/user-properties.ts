@@ -4,7 +4,7 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { nearestWord } from '../base/validate.ts';
 import { type Property, serviceOf } from '../session/conditions/condition.ts';
 import { parseProperty } from '../session/conditions/parse.ts';
-import { verdictText } from '../session/properties/failure.ts';
+import { type PropertyFailure, verdictText } from '../session/properties/failure.ts';
 import type { TrialResult } from './run-trial.ts';
 import type { StackService } from './services.ts';
 import type { Trial } from './trials.ts';
@@ -26,6 +26,17 @@ export function userProperties(
 /** @throws ScenarioFailure for a property that does not hold in the trial without faults */
 export function checkBaseline({ failures: [failure] }: TrialResult): void {
   if (failure !== undefined) throw new ScenarioFailure(`even without a fault, ${verdictText(failure)}`);
+}
+
+/** The `sometimes` properties that no trial has satisfied. */
+export function unmetProperties(
+  properties: readonly Property[],
+  results: readonly TrialResult[],
+): readonly PropertyFailure[] {
+  const met = new Set(results.flatMap(({ wereTrue }) => wereTrue));
+  return properties
+    .filter(({ operator, text }) => operator === 'sometimes' && !met.has(text))
+    .map(({ text }) => ({ promise: text, at: 0, found: 'it was not true in any trial', subject: 'last' }));
 }
 
 function withFullName(property: Property, services: readonly StackService[]): Property {

@@ -5,14 +5,19 @@ import type { Swarm } from '../../cluster/swarm.ts';
 import { errorText } from '../../lab/traffic.ts';
 import { formatDuration, millisecond, second } from '../../model/duration.ts';
 import type { Batch, RequestFailure } from '../../observe/client.ts';
+import { quietPeriod } from '../../observe/quiescence.ts';
 import { isCertain, isPossible } from './comparison.ts';
 import { allRequests, type ConditionOf } from './condition.ts';
 import { FailureSeries } from './failure-series.ts';
 import type { Probe, ProbeUse } from './probe.ts';
+import { hasRun } from './running.ts';
 import { listenToRequests } from './service-client.ts';
 
 /** A command has not watched the run, so it tries up to this many machines at once. */
 const commandWidth = 20;
+
+/** The time in which gossip tells every machine of a new container. */
+const gossipTime = second;
 
 export function respondsProbe(service: string, swarm: Swarm, use: ProbeUse): Probe {
   const series = new FailureSeries();
@@ -29,8 +34,12 @@ export function respondsProbe(service: string, swarm: Swarm, use: ProbeUse): Pro
   });
   const holds = () => last?.failure === undefined && (use === 'never' || !series.isPersistent);
   const incomplete = () => (last === undefined ? 'no request has ended yet' : undefined);
+  // A fault on the next line overtakes the first request. The outage that it causes must not pass for a start-up.
+  const { struck } = swarm.world;
+  const wasUp = use === 'always' && hasRun(swarm, service, gossipTime);
   return {
-    unavailable: () => whyClientIsSilent(swarm) ?? incomplete(),
+    unavailable: () =>
+      whyClientIsSilent(swarm) ?? (wasUp && swarm.world.struck !== struck ? undefined : incomplete()),
     holds,
     found: () => {
       if (holds()) return `${service} responds`;
@@ -38,7 +47,7 @@ export function respondsProbe(service: string, swarm: Swarm, use: ProbeUse): Pro
       return series.isPersistent ? `${series.summary}: ${error}` : error;
     },
     measurement: {
-      incomplete,
+      incomplete: () => (whyClientIsSilent(swarm) === undefined ? incomplete() : undefined),
       isCurrent: () => last?.struck === swarm.world.struck && untried <= 0 && !(holds() && series.isOpen),
       stop,
     },
@@ -52,40 +61,48 @@ export function successProbe(condition: ConditionOf<'success'>, swarm: Swarm, us
   const { service, comparison, share, window } = condition;
   const interval = share === allRequests ? losslessInterval : second;
   const size = Math.ceil(window / interval);
+  /** A service has to start before it can lose requests. Virtual time; undefined until a request succeeds. */
+  let countsFrom = use === 'command' || hasRun(swarm, service, gossipTime) ? swarm.world.now : undefined;
   let count = 0;
   /** The positions of the failed requests of the window, oldest first. */
   const failed: number[] = [];
   let last: Batch | undefined;
-  let lastFailure: RequestFailure | undefined;
+  let lastFailed: Batch | undefined;
   const stop = listenToRequests(swarm, service, { interval, width: 1 }, (batch) => {
     last = batch;
-    lastFailure = batch.failure ?? lastFailure;
-    // A service has to start before it can lose requests.
-    if (count === 0 && batch.failure !== undefined && use !== 'command') return;
+    if (batch.failure === undefined) countsFrom ??= batch.sentAt + gossipTime;
+    else lastFailed = batch;
+    if (countsFrom === undefined || batch.sentAt < countsFrom) return;
     count += 1;
     if (batch.failure !== undefined) failed.push(count);
     if (failed[0] === count - size) failed.shift();
   });
   // Until the first window is full, `always` holds if the rest of it may still make the condition true.
   const compare = use === 'always' ? isPossible : isCertain;
-  const notStarted = () => `no request has succeeded: ${failureText(service, lastFailure)}`;
+  const error = () => failureText(service, lastFailed?.failure);
   return {
-    unavailable: () => whyClientIsSilent(swarm) ?? (count === 0 ? notStarted() : undefined),
+    unavailable: () =>
+      whyClientIsSilent(swarm) ??
+      (countsFrom === undefined ? `no request has succeeded: ${error()}` : undefined),
     holds: () => {
       const [least, most] = [Math.min(count, size) - failed.length, size - failed.length];
       return compare(comparison, least * allRequests, most * allRequests, share * size);
     },
     found: () => {
-      const tally = `${failed.length} of the last ${Math.min(count, size)} requests failed`;
-      return failed.length === 0 ? tally : `${tally}: ${failureText(service, lastFailure)}`;
+      if (failed.length > 0)
+        return `${failed.length} of the last ${Math.min(count, size)} requests failed: ${error()}`;
+      return count < size ? `${count} of the ${size} requests of the window have ended` : 'no request failed';
     },
     measurement: {
       incomplete: () => {
-        const isMeasuring = count < size && (count > 0 || use === 'command');
+        const isMeasuring =
+          count < size && countsFrom !== undefined && whyClientIsSilent(swarm) === undefined;
         return isMeasuring ? `its window of ${formatDuration(window)} was not full` : undefined;
       },
-      // Failures that go on lower the share until they fill a window.
-      isCurrent: () => last?.struck === swarm.world.struck && failed.length === 0,
+      // Failures that go on may lower the share further.
+      isCurrent: () =>
+        last?.struck === swarm.world.struck &&
+        (lastFailed === undefined || last.sentAt - lastFailed.sentAt >= quietPeriod),
       stop,
     },
   };

@@ -29,6 +29,15 @@ export function runningProbe(condition: ConditionOf<'running'>, swarm: Swarm, us
   };
 }
 
+/** Whether a task of a service was running `ago` microseconds ago, or earlier. */
+export function hasRun(swarm: Swarm, service: string, ago = 0): boolean {
+  const state = swarm.state();
+  if (state === undefined) return ContainerTracker.of(swarm).count(service).healthy > 0;
+  return state
+    .tasksOfService(state.findByName('service', service)?.id ?? '')
+    .some(({ status }) => status.state >= TaskState.Running && status.timestamp <= swarm.world.now - ago);
+}
+
 /**
  * Every service starts from zero, which must neither violate `never web.running < 2` nor satisfy `sometimes`.
  * The count of a new service is ignored until the condition is false, or the service has converged.
@@ -36,10 +45,7 @@ export function runningProbe(condition: ConditionOf<'running'>, swarm: Swarm, us
 export function afterStartup(probe: Probe, service: string, { swarm, lab }: Session, use: ProbeUse): Probe {
   if (use !== 'never' && use !== 'sometimes') return probe;
   const record = () => swarm.state()?.findByName('service', service);
-  const tasks = swarm.state()?.tasksOfService(record()?.id ?? '') ?? [];
-  let hasStarted =
-    tasks.some(({ status }) => status.state >= TaskState.Running) ||
-    ContainerTracker.of(swarm).count(service).healthy > 0;
+  let hasStarted = hasRun(swarm, service);
   return {
     ...probe,
     unavailable: () => {

@@ -98,12 +98,27 @@ describe('a false property does not hold', () => {
       `docker service create -q --name web alpine sleep 1d; docker service update -q --update-order start-first --args "sh -c 'sleep 70; exit 1'" web`,
     ],
     [
+      'the fault follows the property at once',
+      [],
+      `${pinned}; lab property web responds; lab crash worker1; sleep 60; lab repair`,
+    ],
+    [
+      'the very first request is lost',
+      [],
+      `${pinned}; lab property 'web.success = 100%'; lab pause worker1; sleep 5; lab repair`,
+    ],
+    [
+      'one request in fifty fails for good',
+      'eventually web.success = 100% within 1m',
+      `lab image nginx --error-percent 2; ${web}`,
+    ],
+    [
       'a global job fails on one node',
       'eventually converged job within 1m',
       'lab image job --exit 0 --after 1s; lab image job --exit 1 --on worker1; docker service create -d --name job --mode global-job --restart-condition none job',
     ],
   ])('%s', async (_name, properties, script) => {
-    expect(await run(properties, script)).toContain(`"${[properties].flat()[0]}" is violated`);
+    expect(await run(properties, script)).toContain(`${[properties].flat()[0] ?? ''}" is violated`);
   });
 });
 
