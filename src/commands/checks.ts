@@ -64,6 +64,7 @@ An \`eventually\` property is evaluated after the last command: all faults are r
 A \`sometimes\` property must be true at least once; in a campaign, in at least one run.
 
 ${conditionHelp}`,
+  arity: atLeast(1),
   flags: [
     {
       name: 'persistent',
@@ -73,13 +74,17 @@ ${conditionHelp}`,
     {
       name: 'end',
       kind: bool,
-      usage: 'Stop monitoring this property, or without one all but `eventually`; waits while one is false',
+      usage:
+        'Stop monitoring this property, or with `all` every one but `eventually`; waits for an outage to end',
     },
   ],
   *run({ args, flags, session: { properties }, terminal }) {
     try {
       if (flags.on('end'))
-        yield* properties.end(args.length === 0 ? undefined : parseProperty(...args), terminal.interrupted);
+        yield* properties.end(
+          args.join() === 'all' ? undefined : parseProperty(...args),
+          terminal.interrupted,
+        );
       else properties.add(parseProperty(...args), flags.on('persistent'));
     } catch (error) {
       if (error instanceof ScenarioFailure && !flags.on('end'))

@@ -1,139 +1,164 @@
-// Compares the verdicts with those of a naive evaluator. It shares no code with the monitors: it runs the plan without properties, records
-// the state after every event, and reads the verdict off the whole timeline.
+// Compares the verdicts with those of a naive evaluator, for every kind of condition under every operator.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Swarm } from '../../../src/cluster/swarm.ts';
-import { clearFaults } from '../../../src/faults/repair.ts';
-import { second } from '../../../src/model/duration.ts';
-import { TaskState } from '../../../src/model/state.ts';
-import { type Line, runLines, type Setup } from './run.ts';
+import type { Condition, Operator } from '../../../src/session/conditions/condition.ts';
+import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
+import { type Line, runLines } from './run.ts';
 
-const machines = ['manager1', 'manager2', 'manager3', 'worker1'];
-const cluster = { managers: 3, workers: 1 };
+/** Undefined where the condition cannot be evaluated. */
+type Meaning = (state: Snapshot, operator: Operator) => boolean | undefined;
 
-function snapshot(swarm: Swarm) {
-  const { world } = swarm;
-  const state = swarm.state();
-  const containers = machines
-    .filter((name) => !world.isPaused(name))
-    .flatMap((name) => [...(swarm.memoryOf(name)?.agent?.containers.values() ?? [])]);
-  const isRunning = ({ status, desiredState }: { status: { state: number }; desiredState: number }) =>
-    status.state === TaskState.Running && desiredState === TaskState.Running;
-  return {
-    at: world.now,
-    containers: containers.filter(({ phase }) => phase === 'running').length,
-    tasks: state?.list('task').filter(isRunning).length,
-    managers: machines.filter((name) => name.startsWith('manager') && world.isUp(name)).length,
-    hasLeader: machines.some((name) => swarm.managerOf(name)?.leadership !== undefined),
-    worker: state?.list('node').find((node) => node.description?.hostname === 'worker1')?.status.state,
+/** Doubt counts against the property: `never` looks for any count that is possible, the others need all. */
+function running(isWanted: (count: number) => boolean): Meaning {
+  return ({ healthy, containers }, operator) => {
+    const counts = Array.from({ length: containers - healthy + 1 }, (_, more) => healthy + more);
+    return operator === 'never' ? counts.some(isWanted) : counts.every(isWanted);
   };
 }
-type Snapshot = ReturnType<typeof snapshot>;
 
-const conditions: Record<string, (state: Snapshot) => boolean> = {
-  'web.running >= 1': ({ containers }) => containers >= 1,
-  'web.running > 1': ({ containers }) => containers > 1,
-  'web.running = 3': ({ containers }) => containers === 3,
-  'web.running <= 3': ({ containers }) => containers <= 3,
-  'wbe.running <= 3': () => true,
-  'tasks web 3': ({ tasks }) => tasks === 3,
-  'managers 3': ({ managers }) => managers === 3,
-  leader: ({ hasLeader }) => hasLeader,
-  'node worker1 ready': ({ worker }) => worker === 'ready',
+const ofService =
+  (meaning: Meaning): Meaning =>
+  (state, operator) =>
+    state.hasService ? meaning(state, operator) : undefined;
+
+const success: Meaning = ({ replies }, operator) => {
+  if (!replies.includes(true)) return undefined;
+  const window = replies.slice(replies.indexOf(true) + 1).slice(-10);
+  const good = window.filter(Boolean).length;
+  return operator === 'always' ? window.length - good <= 2 : good >= 8;
+};
+
+const conditions: Record<Condition['kind'], Record<string, Meaning>> = {
+  running: {
+    'web.running >= 1': running((count) => count >= 1),
+    'web.running > 3': running((count) => count > 3),
+    'web.running = 3': running((count) => count === 3),
+    'web.running <= 3': running((count) => count <= 3),
+    'web.running < 3': running((count) => count < 3),
+  },
+  responds: { 'web responds': ({ replies }) => replies.at(-1) },
+  success: { 'web.success >= 80% over 10s': success },
+  'keeps its data': { 'web keeps its data': ({ hasData }) => hasData },
+  'has quorum': { 'has quorum': ({ hasQuorum }) => hasQuorum },
+  converged: { 'converged web': ofService(({ isConverged }) => isConverged) },
+  'all converged': {
+    'all converged': ({ leader, isConverged, hasService }) =>
+      leader !== undefined && (isConverged || !hasService),
+  },
+  'all settled': { 'all settled': ({ isConverged, nodes }) => isConverged && nodes?.length === 4 },
+  leader: {
+    leader: ({ leader }) => leader !== undefined,
+    'leader manager2': ({ leader }) => leader === 'manager2',
+  },
+  managers: {
+    'managers 3': ({ managers }) => managers === 3,
+    'managers 2': ({ managers }) => managers === 2,
+  },
+  node: { 'node worker1 ready': ({ nodes }) => nodes?.includes('worker1') },
+  tasks: { 'tasks web 3': ofService(({ tasks }) => tasks === 3) },
+  update: { 'update web completed': ofService(({ update }) => update === 'completed') },
+  failed: { 'failed web': ofService(({ hasFailed }) => hasFailed) },
+  image: { 'image web nginx:1': ofService(({ images }) => images === 'nginx:1') },
 };
 
 const machine = fc.constantFrom(...machines);
 const action = fc.oneof(
   fc.tuple(fc.constantFrom('crash', 'pause', 'isolate'), machine).map((words) => `lab ${words.join(' ')}`),
-  fc.constant(`lab crash ${machines.join(' ')}`),
-  fc.constant('lab mend'),
+  fc.constantFrom(`lab crash ${machines.join(' ')}`, 'lab repair'),
   fc.constantFrom(1, 3, 4).map((replicas) => `docker service scale -d web=${replicas} &`),
+  fc.constantFrom(
+    'docker service update -d --image nginx:2 web &',
+    'docker node update --availability drain manager2 &',
+  ),
 );
 const plans = fc.record({
   seed: fc.nat(999).map(String),
-  isCrashLoop: fc.constantFrom(false, false, false, true),
+  behaviour: fc.constantFrom('', '', '--healthy-after 4s', '--exit 1 --after 9s'),
   steps: fc.array(fc.record({ action, gap: fc.constantFrom(1, 2, 8, 25, 45) }), {
     minLength: 1,
     maxLength: 4,
   }),
-});
-const properties = fc.record({
-  operator: fc.constantFrom('always', 'always', 'eventually'),
-  condition: fc.constantFrom(...Object.keys(conditions)),
   within: fc.constantFrom(0, 2, 8, 20, 40),
 });
-type Property = typeof properties extends fc.Arbitrary<infer T> ? T : never;
 
-/** The run from the moment at which the property is stated; `end` is the index of its state after the last line. */
-async function record(lines: readonly Line[], setup: Setup, repairs: boolean) {
-  const states: Snapshot[] = [];
-  const { swarm } = await runLines(lines, {
-    ...setup,
-    onSession: ({ swarm }) => {
-      states.push(snapshot(swarm));
-      swarm.watch({ handled: () => void states.push(snapshot(swarm)) });
-    },
-  });
-  if (repairs) clearFaults(swarm);
-  const end = states.push(snapshot(swarm)) - 1;
-  swarm.advance(100 * second);
-  return { states, end };
-}
-type Timeline = Awaited<ReturnType<typeof record>>;
-
-function naiveVerdict({ operator, condition, within }: Property, { states, end }: Timeline): string {
-  if (condition.startsWith('wbe')) return 'not tested';
-  const values = states.map((state) => conditions[condition]?.(state));
-  const timeOf = (index: number) => states[index]?.at ?? Number.POSITIVE_INFINITY;
-  const limit = within * second;
-  if (operator === 'eventually') {
-    const trueFrom = Math.max(end, values.lastIndexOf(false) + 1);
-    return timeOf(trueFrom) <= timeOf(end) + limit ? 'held' : 'violated';
-  }
-  const first = values.indexOf(true);
-  if (first < 0 || (first > end && timeOf(first) > timeOf(0) + limit)) return 'violated';
-  for (let i = first + 1; i <= end; i++) {
-    if (values[i] || !values[i - 1]) continue;
-    if (limit === 0 || timeOf(values.indexOf(true, i)) > timeOf(i) + limit)
-      return `violated at ${timeOf(i) + limit}`;
-  }
-  return 'held';
+/** `never` and `sometimes` ignore a count until it is false for the first time, or the service has converged. */
+function withoutStartup(values: readonly (boolean | undefined)[], { states }: Timeline) {
+  const start = values.findIndex((value, i) => value === false || states[i]?.isConverged);
+  return values.map((value, i) => (start >= 0 && i >= start ? value : undefined));
 }
 
-test('verdicts equal those of a naive evaluator', async () => {
-  const seen = new Set<string>();
-  const check = fc.asyncProperty(
-    plans,
-    fc.array(properties, { minLength: 5, maxLength: 5 }),
-    async ({ seed, isCrashLoop, steps }, stated) => {
-      const image = isCrashLoop ? 'lab image nginx --exit 1 --after 9s; ' : '';
-      const lines: Line[] = [['5s', `${image}docker service create -d --name web --replicas 3 nginx`]];
-      let time = 6;
-      for (const { action, gap } of steps) {
-        time += gap;
-        lines.push([`${time}s`, action]);
-      }
-      // The run ends 200 ms after the last action, usually in the middle of a fault.
-      const setup = { ...cluster, seed, until: `${time}.2s` };
-      const timelines = {
-        always: await record(lines, setup, false),
-        eventually: await record(lines, setup, true),
-      };
-      for (const property of stated) {
-        const { operator, condition, within } = property;
+function countRelapses({ states }: Timeline): number {
+  return (states.at(-1)?.replies ?? []).filter((isGood, i, all) => !isGood && all[i - 1]).length;
+}
+
+const seen = new Set<string>();
+
+test.each(Object.entries(conditions))(
+  'the verdicts of `%s` equal those of a naive evaluator',
+  async (kind, forms) => {
+    const check = fc.asyncProperty(
+      plans,
+      fc.constantFrom(...Object.entries(forms)),
+      async (plan, [condition, meaning]) => {
+        const { seed, behaviour, steps, within } = plan;
+        const isCrashLoop = behaviour.includes('--exit');
+        const create =
+          'docker service create -d --name web --replicas 3 -p 80:80 --mount source=data,target=/data nginx:1';
+        const lines: Line[] = [['5s', `${behaviour && `lab image nginx:1 ${behaviour}; `}${create}`]];
+        let time = 6;
+        for (const { action, gap } of steps) {
+          time += gap;
+          lines.push([`${time}s`, action]);
+        }
+        // The run ends 200 ms after the last action, usually in the middle of a fault.
+        const setup = { managers: 3, workers: 1, seed, until: `${time}.2s` };
+        const sendsRequests = kind === 'responds' || kind === 'success';
+        const tail = isCrashLoop ? 345 : 200;
+        const unrepaired = await record(lines, setup, { sendsRequests, repairs: false, tail });
+        // `all settled` is about the state after the repair.
+        const operators: Operator[] = kind === 'all settled' ? [] : ['always', 'never', 'sometimes'];
         // In a crash loop, a condition that stays true is watched for 15 minutes, which only takes time here.
-        if (isCrashLoop && operator === 'eventually' && !/ (?:[>=]|tasks)|^tasks/.test(condition)) continue;
-        const text = `${operator} ${condition} within ${within}s`;
-        const session = await runLines([['0s', `lab property '${text}'`], ...lines], setup);
-        const [failure] = session.properties.failures;
-        const hasTime = failure?.verdict === 'violated' && operator === 'always' && !failure.never;
-        const verdict = `${failure?.verdict ?? 'held'}${hasTime ? ` at ${failure.at}` : ''}`;
-        expect(verdict, text).toBe(naiveVerdict(property, timelines[operator]));
-        seen.add(`${operator} ${failure?.verdict ?? 'held'}`);
-      }
-    },
-  );
-  await fc.assert(check, { numRuns: 25 });
-  expect(seen.size).toBe(6);
+        if (!isCrashLoop || /^(?:converged|all converged|tasks)$/.test(kind)) operators.push('eventually');
+        for (const operator of operators) {
+          const timeline =
+            operator === 'eventually'
+              ? await record(lines, setup, { sendsRequests, repairs: true, tail })
+              : unrepaired;
+          const text = `${operator} ${condition}${operator === 'sometimes' ? '' : ` within ${within}s`}`;
+          const all = timeline.states.map((state) => meaning(state, operator));
+          const skipsStartup = /^(?:running|tasks)$/.test(kind) && /^(?:never|sometimes)$/.test(operator);
+          const expected = naiveVerdict(
+            operator,
+            within,
+            skipsStartup ? withoutStartup(all, timeline) : all,
+            timeline,
+          );
+          // The evaluator knows only a necessary condition of `all settled`, and of a `responds` that keeps failing.
+          if (kind === 'all settled' && expected === 'held') {
+            expect(
+              (await runLines([['0s', 'lab property all settled'], ...lines], setup)).properties.failures,
+            ).toEqual([]);
+            continue;
+          }
+          const [failure] = (await runLines([['0s', `lab property '${text}'`], ...lines], setup)).properties
+            .failures;
+          if (kind === 'responds' && countRelapses(timeline) > 4 && failure !== undefined) continue;
+          const hasTime =
+            failure?.verdict === 'violated' && /^(?:always|never)$/.test(operator) && !failure.never;
+          const verdict = failure === undefined ? 'held' : hasTime ? `violated at ${failure.at}` : 'failed';
+          expect(verdict, text).toBe(expected);
+          seen.add(`${operator} ${verdict === 'held'}`);
+        }
+      },
+    );
+    await fc.assert(check, {
+      numRuns: 1 + Object.keys(forms).length,
+      endOnFailure: true,
+    });
+  },
+);
+
+test('each operator has both held and failed', () => {
+  expect(seen.size).toBe(8);
 });
