@@ -95,6 +95,17 @@ test('an accepted finding is listed apart, and gets no fix', async () => {
   expect(accepted.map((each) => each.weakness.service)).toEqual(['db', 'web', 'web']);
 });
 
+test('any trial satisfies a `sometimes` property', async () => {
+  const properties = ['sometimes managers 2', 'sometimes managers 7'];
+  const { weaknesses } = await checkStack(
+    { ...stack, text: 'services: { web: { image: nginx } }' },
+    { properties },
+  );
+  expect(weaknesses.filter(({ name }) => name === 'promise-broken').map(({ breaks }) => breaks)).toEqual([
+    'the property "sometimes managers 7" is violated',
+  ]);
+});
+
 test('a user property is checked in every trial', async () => {
   const { weaknesses } = await checkStack(stack, { properties: ['web answers within 5s'] });
   expect(weaknesses.find(({ name }) => name === 'promise-broken')).toMatchObject({

@@ -121,6 +121,8 @@ describe('a property is not tested', () => {
   test.each([
     [custom(async () => false), 'its condition returned a Promise'],
     [custom(() => Promise.reject(new Error('late')), 'eventually'), 'its condition returned a Promise'],
+    [custom((lab) => lab.nodes()), 'its condition returned an array; it must return true or false'],
+    [custom((lab) => lab.nodes().length), 'its condition returned a value of type number'],
     [custom(() => JSON.parse('{')), 'its condition threw SyntaxError'],
     [custom((lab) => lab.running('wbe').length < 9), 'there is no service wbe'],
     [custom((lab) => lab.crash('worker1') ?? true), 'its condition changed the swarm'],

@@ -32,7 +32,10 @@ export class EndOfRun {
   /** A container that was up well before the end, and exits later, is no effect of the last command. */
   readonly #recently: number;
   #effects: Quiescence;
+  /** When all properties that had been started were first met. */
   #allMetAt: RunPosition | undefined;
+  /** What only confirmed the verdicts before the repair. */
+  #uncounted = { time: 0, events: 0 };
 
   constructor(stated: readonly StatedProperty[], session: Session) {
     this.#stated = stated;
@@ -53,12 +56,17 @@ export class EndOfRun {
       // Without a fault there is nothing to wait for, and the wait would add to the `within` of `eventually`.
       if (this.#active().length > 0 && hasFaults(this.#session.swarm)) this.#awaitEffects(() => {});
       if (this.#session.properties.hasFailed) return undefined;
+      const { now, handled } = this.#session.swarm.world;
+      const { time = now, events = handled } = this.#allMetAt ?? {};
+      this.#uncounted = { time: now - time, events: handled - events };
+      this.#allMetAt = undefined;
       this.#repair();
       for (const { monitor } of eventually) monitor.start();
       this.#awaitSettling(eventually);
     }
     this.#awaitEffects((monitor) => monitor.stop());
-    return this.#allMetAt;
+    const [end, { time, events }] = [this.#allMetAt, this.#uncounted];
+    return end && { ...end, time: end.time - time, events: end.events - events };
   }
 
   #active(operator?: Operator): readonly Monitor[] {
@@ -138,8 +146,8 @@ export function endIfTornDown(monitor: Monitor, { subjects }: Session): void {
 }
 
 /** A `sometimes` property may be left to another run. */
-function isMet({ metSince, result }: Monitor): boolean {
-  return metSince !== undefined || result.operator === 'sometimes';
+function isMet({ isActive, metSince, result }: Monitor): boolean {
+  return !isActive || metSince !== undefined || result.operator === 'sometimes';
 }
 
 /** Whether a property is met, or has never been and has had its time. An outage is followed to its end. */

@@ -19,6 +19,7 @@ describe('the parser', () => {
 
   test('tells keywords from services of the same name', () => {
     expect(parseCondition(['image responds'])).toEqual({ kind: 'responds', service: 'image' });
+    expect(parseCondition(['never responds'])).toEqual({ kind: 'responds', service: 'never' });
     expect(parseCondition(['converged', 'answers'])).toEqual({ kind: 'converged', service: 'answers' });
   });
 
@@ -33,6 +34,11 @@ describe('the parser', () => {
     [['converged', ''], 'has an empty argument: is a variable unset?'],
     [['covnerged web'], 'did you mean "converged web"?'],
     [['web respond'], 'did you mean "web responds"?'],
+    [['web.success >= 99%'], 'the window is missing; add one such as "over 5m"'],
+    [['web.success >= 99 over 1m'], 'a share is from 0% to 100%, such as 99.5%, not "99"'],
+    [['web.success >= 101% over 1m'], 'a share is from 0% to 100%'],
+    [['web.success >= 99% over 0s'], 'a window is from 1s to 24h, not "0s"'],
+    [['sometimes leader within 1m'], '"sometimes" covers the whole run'],
     [['always'], '"always" is not a condition'],
     [[''], 'a condition is missing'],
     [['leader within -1s'], 'a duration cannot be negative'],

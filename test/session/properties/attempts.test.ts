@@ -85,7 +85,7 @@ describe('a false property does not hold', () => {
     [
       'the property is ended in the middle of an outage',
       'web.running >= 1 within 30s',
-      `${pinned}; lab crash worker1; sleep 5; lab property --end; lab restart worker1`,
+      `${pinned}; lab crash worker1; sleep 5; lab property --end all; lab restart worker1`,
     ],
     [
       'a final drain comes before the removal of another service',

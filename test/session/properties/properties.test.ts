@@ -153,6 +153,12 @@ describe('eventually', () => {
     expect(await verdict('eventually converged web', lines, small)).toBe('held');
   });
 
+  test('does not report the time that confirmed an `always` property before the repair', async () => {
+    const stated: Line = ['0s', "lab property 'all converged'; lab property has quorum"];
+    const session = await runLines([stated, ['30s', 'lab crash worker1']]);
+    expect(session.properties.endOfRun.time).toBe(30_000_000);
+  });
+
   test('does not report the time that confirmed it', async () => {
     const session = await runLines([['0s', "lab property 'all converged'"], web], { until: '30s' });
     expect(session.swarm.world.now).toBeGreaterThanOrEqual(60_000_000);
