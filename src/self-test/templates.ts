@@ -205,6 +205,7 @@ export const tables: { readonly [name: string]: readonly Template[] } = {
   setting: [
     [4, '--snapshot-interval {entries}'],
     [2, '--autolock=true'],
+    '--snapshot-interval 0',
     '--autolock=false',
     '--task-history-limit {few}',
     '--dispatcher-heartbeat 2s',

@@ -7,7 +7,7 @@ import type { Swarm } from '../../src/cluster/swarm.ts';
 import { minute, second } from '../../src/model/duration.ts';
 import { Client, leaveSwarm, readLogs } from './client.ts';
 import { assembledSwarm, createRunning, machines, record, refusal, runningTasks } from './helpers.ts';
-import { expectRecovery, setUpTrial } from './run-trial.ts';
+import { expectRecovery } from './recovery.ts';
 
 const port = '2377/tcp';
 
@@ -43,16 +43,6 @@ function managerOfAgent(swarm: Swarm, host: string): string | undefined {
 }
 
 const names = ['manager1', 'manager2', 'manager3', 'worker1', 'worker2'];
-const service = {
-  name: 'web',
-  mode: 3,
-  image: 'good',
-  constraint: '',
-  order: 'stop-first',
-  onFailure: 'pause',
-  parallelism: 1,
-  takes: '',
-} as const;
 
 test('only replies reach a closed port, and the swarm recovers once all ports are open', () => {
   const steps = fc.array(
@@ -62,14 +52,8 @@ test('only replies reach a closed port, and the swarm recovers once all ports ar
   const told = new Set<string>();
   fc.assert(
     fc.property(fc.nat(1_000), fc.constantFrom(1, 2, 3), steps, (seed, managers, drawn) => {
-      const swarm = setUpTrial({
-        seed,
-        managers,
-        workers: 2,
-        snapshotInterval: 0,
-        services: [service],
-        deeds: [],
-      });
+      const swarm = assembledSwarm(managers, 2, `ports-${seed}`);
+      createRunning(swarm, 'manager1', 'web', 3);
       const closed = new Set<string>();
       const arrived = record(swarm, ({ kind, from, to, body }) =>
         kind === 'message' && from !== to && closed.has(to) ? body.kind : undefined,
@@ -89,6 +73,7 @@ test('only replies reach a closed port, and the swarm recovers once all ports ar
       const kinds = new Set(arrived.map(({ kept }) => kept));
       for (const kind of ['call', 'raft', 'raft.check'] as const) expect(kinds).not.toContain(kind);
       for (const kind of kinds) told.add(kind);
+      expect(swarm.runUntil(() => swarm.leader() !== undefined, 3 * minute)).toBe(true);
       expectRecovery(swarm);
     }),
     { numRuns: 30 },

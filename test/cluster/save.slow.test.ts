@@ -11,10 +11,10 @@ import { second } from '../../src/model/duration.ts';
 import type { Mount } from '../../src/model/spec.ts';
 import { World } from '../../src/sim/world.ts';
 import { serviceSpec } from '../model/specs.ts';
+import { plans, swarmAfter } from '../self-test/generated.ts';
 import { Client } from './client.ts';
 import { assembledSwarm } from './helpers.ts';
-import { expectRecovery, perform, setUpTrial } from './run-trial.ts';
-import { trials } from './trial.ts';
+import { expectRecovery } from './recovery.ts';
 
 /** A round trip through serialization. */
 function reload(swarm: Swarm): Swarm {
@@ -30,30 +30,23 @@ function pass(swarm: Swarm, events: number): void {
   for (let i = 0; i < events; i++) swarm.world.step();
 }
 
-/** Saving is slow, so a few actions must do. */
-const short = trials.map((trial) => ({ ...trial, deeds: trial.deeds.slice(0, 8) }));
-const pauses = fc.array(fc.nat(400), { minLength: 1, maxLength: 2 });
-
-test('a swarm that is saved and loaded at any event continues unchanged', () => {
-  fc.assert(
-    fc.property(short, pauses, (trial, events) => {
-      const course = (between: (swarm: Swarm) => Swarm): Swarm => {
-        let swarm = setUpTrial(trial);
-        for (const deed of trial.deeds) {
-          perform(swarm, { ...trial, deeds: [deed] });
-          for (const count of events) {
-            pass(swarm, count);
-            swarm = between(swarm);
-          }
-        }
-        swarm.advance(20 * second);
-        return swarm;
-      };
-      const straight = course((swarm) => swarm);
-      const interrupted = course(reload);
-      expect(interrupted.world.digest).toBe(straight.world.digest);
-      expect(interrupted.world.now).toBe(straight.world.now);
-      expect(interrupted.world.handled).toBe(straight.world.handled);
+test('a swarm that is saved and loaded at any event continues unchanged', async () => {
+  const pauses = fc.array(fc.tuple(fc.nat(), fc.nat(400)), { minLength: 8, maxLength: 12 });
+  await fc.assert(
+    fc.asyncProperty(plans(), pauses, async (plan, drawn) => {
+      const straight = await swarmAfter(plan);
+      straight.advance(20 * second);
+      const { journal, handled, digest } = straight.world;
+      // Shortly after an input, work is in progress. The first three seconds only form the swarm.
+      const inputs = journal.filter(({ at }) => at >= 3 * second);
+      const stops = drawn.map(([input, events]) => (inputs[input % inputs.length]?.after ?? 0) + events);
+      let swarm = straight.rewound();
+      for (const stop of stops.sort((a, b) => a - b)) {
+        swarm.world.catchUp(journal, Math.min(stop, handled));
+        swarm = reload(straight.at(swarm.world));
+      }
+      swarm.world.catchUp(journal, handled);
+      expect([swarm.world.digest, swarm.world.handled]).toEqual([digest, handled]);
     }),
     { numRuns: 4 },
   );
@@ -97,16 +90,16 @@ test('jobs, volumes in transition and log streams are saved too', () => {
   );
 });
 
-test('a fork and its original are independent', () => {
-  fc.assert(
-    fc.property(short, fc.nat(300), (trial, events) => {
-      const original = setUpTrial(trial);
+test('a fork and its original are independent', async () => {
+  await fc.assert(
+    fc.asyncProperty(plans(), fc.nat(300), async (plan, events) => {
+      const original = await swarmAfter(plan);
       pass(original, events);
       const fork = reload(original);
       const twin = reload(original);
       const { digest } = original.world;
       fork.fault({ kind: 'crash', host: 'manager1' });
-      perform(fork, trial);
+      fork.advance(30 * second);
       expect(original.world.digest).toBe(digest);
       original.advance(30 * second);
       twin.advance(30 * second);
@@ -117,11 +110,10 @@ test('a fork and its original are independent', () => {
   );
 });
 
-test('the seed and the journal determine a run', () => {
-  fc.assert(
-    fc.property(short, (trial) => {
-      const swarm = setUpTrial(trial);
-      perform(swarm, trial);
+test('the seed and the journal determine a run', async () => {
+  await fc.assert(
+    fc.asyncProperty(plans(), async (plan) => {
+      const swarm = await swarmAfter(plan);
       const { seed, journal, now } = swarm.world;
       // A command returns with its answer, when other events of that microsecond may be left. The replay
       // handles them too.
@@ -135,11 +127,10 @@ test('the seed and the journal determine a run', () => {
   );
 });
 
-test('programs that restart at any event keep all invariants and all running containers', () => {
-  fc.assert(
-    fc.property(short, fc.nat(400), (trial, events) => {
-      const swarm = setUpTrial(trial);
-      perform(swarm, trial);
+test('programs that restart at any event keep all invariants and all running containers', async () => {
+  await fc.assert(
+    fc.asyncProperty(plans(), fc.nat(400), async (plan, events) => {
+      const swarm = await swarmAfter(plan);
       pass(swarm, events);
       const loaded = Swarm.load({ ...swarm.save(), memoryForm: 'another' });
       watchInvariants(loaded);

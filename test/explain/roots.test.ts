@@ -8,8 +8,7 @@ import type { SwarmWorld } from '../../src/cluster/types.ts';
 import { causesOf } from '../../src/explain/causes.ts';
 import { chainOf } from '../../src/explain/explanation.ts';
 import { type Change, RunRecord } from '../../src/explain/record.ts';
-import { perform, setUpTrial } from '../cluster/run-trial.ts';
-import { trials } from '../cluster/trial.ts';
+import { plans, swarmAfter } from '../self-test/generated.ts';
 import { play } from './harness.ts';
 
 /** The most changes to trace per run. */
@@ -45,11 +44,10 @@ function expectOwnRoots(world: SwarmWorld): void {
 
 const numRuns = Number(process.env.WALKS ?? 6);
 
-test('after random faults and commands, every change is traced to one of them', () => {
-  fc.assert(
-    fc.property(trials, (trial) => {
-      const swarm = setUpTrial(trial);
-      perform(swarm, trial);
+test('after random faults and commands, every change is traced to one of them', async () => {
+  await fc.assert(
+    fc.asyncProperty(plans(), async (plan) => {
+      const swarm = await swarmAfter(plan);
       expectOwnRoots(swarm.world);
     }),
     { numRuns },

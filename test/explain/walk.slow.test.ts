@@ -6,8 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { subjects } from '../../src/explain/explain.ts';
 import { RunRecord } from '../../src/explain/record.ts';
-import { perform, setUpTrial } from '../cluster/run-trial.ts';
-import { trials } from '../cluster/trial.ts';
+import { plans, swarmAfter } from '../self-test/generated.ts';
 import { falseClaims } from './claims.ts';
 import { explainIn, play } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
@@ -15,11 +14,10 @@ import { styleViolations } from './style-rules.ts';
 /** Limited because each subject may try advice in its own copy of the world. */
 const maxSubjects = 12;
 
-test('no explanation contradicts the world after random faults and commands', () => {
-  fc.assert(
-    fc.property(trials, (trial) => {
-      const swarm = setUpTrial(trial);
-      perform(swarm, trial);
+test('no explanation contradicts the world after random faults and commands', async () => {
+  await fc.assert(
+    fc.asyncProperty(plans(), async (plan) => {
+      const swarm = await swarmAfter(plan);
       const record = RunRecord.of(swarm.world);
       // Tasks are the most numerous subjects and come last, so sample some of each kind.
       const all = subjects(record).flatMap((name, i) =>

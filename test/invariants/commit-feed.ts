@@ -60,6 +60,7 @@ export class CommitFeed {
             return feed.now;
           },
           handled: 0,
+          journal: [],
           isUp: () => true,
           isPaused: () => false,
           isCut: () => false,

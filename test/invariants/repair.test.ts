@@ -7,6 +7,7 @@ import { clearFaults } from '../../src/faults/repair.ts';
 import { containerRuns } from '../../src/invariants/agent/container-runs.ts';
 import { serviceDiscovery } from '../../src/invariants/agent/service-discovery.ts';
 import { stableSessions } from '../../src/invariants/agent/stable-sessions.ts';
+import { Disturbances } from '../../src/invariants/harness/disturbances.ts';
 import type { Invariant } from '../../src/invariants/harness/invariant.ts';
 import { watchInvariants } from '../../src/invariants/harness/watch.ts';
 import { restartDelay } from '../../src/invariants/orchestration/restart-delay.ts';
@@ -95,6 +96,16 @@ test('the repair of one fault does not switch on what another still disturbs', (
   lab.wait('1m');
   lab.docker('service update --force web');
   expect(swarm.leader()).toBe('manager1');
+});
+
+test('a watch that begins after a fault allows for that fault', () => {
+  const { lab, swarm } = start(containerRuns);
+  const before = swarm.world.now;
+  lab.isolate('worker1');
+  lab.heal();
+  lab.wait('1s');
+  const disturbances = new Disturbances(swarm.world);
+  expect([before, before + 1].map((since) => disturbances.isCalmSince(since, []))).toEqual([false, true]);
 });
 
 test('delays are checked again under a leader whose clock was repaired', () => {

@@ -1,6 +1,6 @@
 // Tracks faults, for the checks that apply only while machines can talk to each other undisturbed.
 
-import { recordOf } from '../../faults/records.ts';
+import { isFault, recordOf } from '../../faults/records.ts';
 import type { Fault } from '../../sim/fault.ts';
 import type { InvariantContext } from './invariant.ts';
 
@@ -9,10 +9,13 @@ export class Disturbances {
   /** The faults of clocks, links, ports and disks that are not repaired yet. */
   #inEffect: readonly Fault[] = [];
   /** The time of the last fault or repair, or until which a repaired fault may still hold something up. */
-  #last = Number.NEGATIVE_INFINITY;
+  #last: number;
 
   constructor(world: InvariantContext['world']) {
     this.#world = world;
+    // Watching may begin shortly after a fault, as in a world that was loaded.
+    const latest = world.journal.findLast(({ input }) => input.kind === 'fault' && isFault(input.fault));
+    this.#last = latest?.at ?? Number.NEGATIVE_INFINITY;
   }
 
   record(fault: Fault): void {

@@ -12,7 +12,7 @@ export const managers: readonly Mutant[] = [
     for (const message of round.messages) {
       if (message.kind === 'append-response') sendToPeer(context, manager, message);
     }`,
-    caughtIn: 'test/cluster/property.slow.test.ts',
+    caughtIn: 'test/self-test/recovery.slow.test.ts',
   },
   {
     id: 'M-4',
@@ -23,7 +23,7 @@ export const managers: readonly Mutant[] = [
     for (const message of round.messages) {
       if (message.kind === 'vote-response') sendToPeer(context, manager, message);
     }`,
-    caughtIn: 'test/cluster/property.slow.test.ts',
+    caughtIn: 'test/self-test/recovery.slow.test.ts',
   },
   {
     id: 'M-46',
@@ -39,7 +39,7 @@ export const managers: readonly Mutant[] = [
     file: 'src/manager/round.ts',
     anchor: 'index: applied,',
     replacement: 'index: applied - 1,',
-    caughtIn: 'test/cluster/property.slow.test.ts',
+    caughtIn: 'test/self-test/recovery.slow.test.ts',
   },
   {
     id: 'M-48',
@@ -47,7 +47,7 @@ export const managers: readonly Mutant[] = [
     file: 'src/manager/round.ts',
     anchor: 'const { applied } = raft.log;',
     replacement: 'const applied = raft.log.committed;',
-    caughtIn: 'test/cluster/property.slow.test.ts',
+    caughtIn: 'test/self-test/recovery.slow.test.ts',
   },
   {
     id: 'M-50',
@@ -55,7 +55,7 @@ export const managers: readonly Mutant[] = [
     file: 'src/manager/round.ts',
     anchor: 'if (raft.log.applied >= lastIndex(raft.log)) startLeadership(context, manager);',
     replacement: 'startLeadership(context, manager);',
-    caughtIn: 'test/cluster/property.slow.test.ts',
+    caughtIn: 'test/self-test/recovery.slow.test.ts',
   },
   {
     id: 'M-51',
@@ -75,7 +75,7 @@ export const managers: readonly Mutant[] = [
     return;
   }
   const events = apply(manager.store, data.actions, { version: entry.index });`,
-    caughtIn: 'test/cluster/property.slow.test.ts',
+    caughtIn: 'test/self-test/recovery.slow.test.ts',
   },
   {
     id: 'M-53',
@@ -87,7 +87,7 @@ export const managers: readonly Mutant[] = [
     if (action.action !== 'remove') manager.store.tables[action.kind].set(action.id, action.after);
   }
   if (propose(manager.raft, raftEnvironment(context), data) === 'ok') {`,
-    caughtIn: 'test/cluster/property.slow.test.ts',
+    caughtIn: 'test/self-test/recovery.slow.test.ts',
   },
   {
     id: 'M-56',
