@@ -3,8 +3,17 @@
 
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const sources = fileURLToPath(new URL('../src/', import.meta.url));
+
+/** Quick files come last, so that no worker is idle while another finishes a long file. */
+class SlowFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification) => (moduleId.endsWith('.slow.test.ts') ? 0 : 1);
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+  }
+}
 
 export default defineConfig({
   resolve: {
@@ -15,6 +24,7 @@ export default defineConfig({
     include: ['test/**/*.test.ts'],
     globalSetup: ['test/global-setup.ts'],
     setupFiles: ['test/setup.ts'],
+    sequence: { sequencer: SlowFirst },
     testTimeout: 120_000,
     // Node.js loads the sources, not Vitest. So watch mode would not see them change.
     server: { deps: { external: [new RegExp(`^${sources.replace(/\W/g, '\\$&')}`)] } },

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { subjects } from '../../src/explain/explain.ts';
 import { RunRecord } from '../../src/explain/record.ts';
 import { minute, second } from '../../src/model/duration.ts';
+import { isFullRun } from '../full-run.ts';
 import { explainIn, playUntil, shippedScenarios } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
 
@@ -52,7 +53,7 @@ test('every event of every run is ultimately caused by a command or a fault', ()
         handled.add(seq);
       }
     }),
-    { numRuns: 10 },
+    { numRuns: isFullRun ? 20 : 10 },
   );
 });
 
@@ -66,7 +67,7 @@ test('every explanation at any time follows the style rules and has a root', () 
         expect(styleViolations(record, explainIn(record, subject)), subject).toEqual([]);
       }
     }),
-    { numRuns: 25 },
+    { numRuns: isFullRun ? 40 : 25 },
   );
 });
 

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../src/io/load-scenario.ts';
 import type { Outcome } from '../../src/lab/scenario.ts';
 import { runScenario } from '../../src/run/scenario.ts';
+import { isFullRun } from '../full-run.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios/', import.meta.url));
 const scenarios = readdirSync(folder)
@@ -29,11 +30,14 @@ describe.each(scenarios)('%s', (name, scenario) => {
     return outcome;
   };
 
-  test.skipIf(name === long).each(['1', 'any text'])('passes with seed %s', (seed) => {
-    const outcome = alone(seed);
-    expect(outcome.failure).toBeUndefined();
-    expect(outcome.promises).toBeGreaterThan(0);
-  });
+  test.skipIf(name === long).each(['1', 'any text', ...(isFullRun ? ['2'] : [])])(
+    'passes with seed %s',
+    (seed) => {
+      const outcome = alone(seed);
+      expect(outcome.failure).toBeUndefined();
+      expect(outcome.promises).toBeGreaterThan(0);
+    },
+  );
 
   test('gives the same run for the same seed, observed or not, and a different run for another seed', () => {
     const lines: string[] = [];

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { course } from '../../../src/cli/lesson-files.ts';
 import {
   commandBlocks,
   type Language,
@@ -17,6 +18,7 @@ import {
 import { parseLesson } from '../../../src/lessons/parse.ts';
 import { en as t } from '../../../src/web/page/texts/en.ts';
 import { en, zh } from '../../../src/web/page/texts/lessons.ts';
+import { isFullRun } from '../../full-run.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
 
@@ -91,13 +93,23 @@ echo '<img src=x onerror="window.hacked=1">'
 \`\`\`
 `;
 
+type Play = readonly [lesson: number, how: string, visitor: Visitor];
+
+const somePlays: readonly Play[] = [
+  [1, 'by keyboard alone', keyboard],
+  [1, 'on a phone, in Chinese', thumb],
+  [10, 'by mouse', mouse],
+  [20, 'by keyboard alone', keyboard],
+];
+
+const allPlays: readonly Play[] = [
+  ...somePlays.filter(([, , visitor]) => visitor !== mouse),
+  [10, 'by keyboard alone', keyboard],
+  ...course().map(({ number }): Play => [number, 'by mouse', mouse]),
+];
+
 describePage('lessons', 'vite.web.config.ts', (open) => {
-  test.each([
-    [1, 'by keyboard alone', keyboard],
-    [1, 'on a phone, in Chinese', thumb],
-    [10, 'by mouse', mouse],
-    [20, 'by keyboard alone', keyboard],
-  ])(
+  test.each(isFullRun ? allPlays : somePlays)(
     'lesson %i %s',
     async (number, how, visitor) => {
       const w = visitor.texts === t ? en : zh;

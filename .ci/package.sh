@@ -1,0 +1,111 @@
+# Uses the package as a user does: installed in an empty project, outside the checkout.
+# shellcheck shell=bash disable=SC2154
+
+# install_package PACKAGE...: installs into a new project, and enters it.
+install_package() {
+  cd "$(mktemp -d -p "$scratch")" || return
+  echo '{ "private": true }' >package.json
+  npm install --silent "$@"
+}
+
+installed() { node_modules/.bin/swarmlab "$@"; }
+
+# exits_with CODE COMMAND...
+exits_with() {
+  local code=0
+  "${@:2}" || code=$?
+  test "$code" = "$1"
+}
+
+check_size() {
+  local kilobytes
+  kilobytes=$(du --summarize --block-size=1000 node_modules | cut -f 1)
+  echo "installed: $kilobytes kB on disk, of at most 30000"
+  ((kilobytes <= 30000))
+}
+
+run_tour() {
+  local built packed
+  built=$(swarmlab run "$checkout/sim-scenarios/tour.ts" --quiet --json | digest)
+  packed=$(npx swarmlab run node_modules/swarmlab/sim-scenarios/tour.ts --quiet --json | digest)
+  test "$packed" = "$built"
+}
+
+run_own_scenario() {
+  local tsc=("$checkout/node_modules/.bin/tsc" mine.ts --noEmit --strict --target es2023 --types '')
+  cat >mine.ts <<'SCENARIO'
+import { type Lab, runScenario, type Scenario } from 'swarmlab';
+import { restart, SWARM_CONFIG } from 'swarmlab/raft';
+
+const deploy = (lab: Lab): void => {
+  lab.service.create('web', { image: 'nginx', replicas: 3 });
+  lab.untilConverged('web');
+};
+
+export const exported = [runScenario, restart, SWARM_CONFIG];
+
+export default {
+  title: 'A scenario of one’s own',
+  cluster: { managers: 3, workers: 1 },
+  script(lab) {
+    deploy(lab);
+    lab.expectEqual('the number of web tasks', lab.running('web').length, 3);
+  },
+} satisfies Scenario;
+SCENARIO
+  "${tsc[@]}" --module nodenext
+  "${tsc[@]}" --module esnext --moduleResolution bundler
+  installed run mine.ts --seed 7 --quiet
+  node --input-type=module -e "
+    import { runScenario } from 'swarmlab';
+    import { restart, SWARM_CONFIG } from 'swarmlab/raft';
+    if (typeof runScenario !== 'function' || typeof restart !== 'function' || SWARM_CONFIG.electionTimeout !== 10) process.exit(1);
+  "
+}
+
+use_package() {
+  local nodes
+  installed --version
+  run_tour
+  run_own_scenario
+  installed run node_modules/swarmlab/sim-scenarios/by-hand.sh --quiet
+  installed learn --check 1 --seeds 1..1
+  nodes=$(printf 'docker node ls -q | wc -l\nexit 3\n' | exits_with 3 installed shell --managers 1 --workers 1)
+  test "$nodes" = 2
+  # BullMQ is optional. Without it, the worker connects to nothing.
+  exits_with 1 node -e "require.resolve('bullmq')" 2>/dev/null
+  exits_with 1 installed worker --queue redis://localhost 2>&1 | grep 'npm install bullmq ioredis'
+  node --import "$checkout/test/strip-types.js" "$checkout/test/web/page/installed.ts" node_modules/.bin/swarmlab
+}
+
+# Needs vitest and fast-check in the project.
+run_property_test() {
+  local replay
+  cp "$checkout/test/testing/example.slow.test.ts" .
+  echo "import fc from 'fast-check'; fc.configureGlobal({ seed: 1 });" >seed.mjs
+  echo "export default { test: { setupFiles: ['./seed.mjs'] } };" >vitest.config.mjs
+  node_modules/.bin/vitest run --silent --reporter=tap-flat
+  # With a property that is false, the test fails and names a script that fails in the same way.
+  sed -i 's/>= 1 within 30s/>= 3/' example.slow.test.ts
+  exits_with 1 node_modules/.bin/vitest run >report 2>&1
+  replay=$(grep -o -m 1 'npx swarmlab run .*\.sh' report)
+  # shellcheck disable=SC2086
+  exits_with 1 $replay 2>&1 | grep 'the property "web.running >= 3" is violated'
+}
+
+# Needs bullmq and ioredis in the project.
+run_queue() {
+  local port redis
+  port=$(node -e "const s = net.createServer().listen(0, '127.0.0.1', () => { console.log(String(s.address().port)); s.close(); })")
+  mkfifo log
+  redis-server --bind 127.0.0.1 --port "$port" --save '' >log &
+  redis=$!
+  # shellcheck disable=SC2064
+  trap "kill $redis" EXIT
+  exec 3<log
+  grep -m 1 'Ready to accept' <&3
+  node_modules/.bin/swarmlab worker --queue "redis://127.0.0.1:$port" &
+  # shellcheck disable=SC2064
+  trap "kill $! $redis" EXIT
+  timeout 300 node_modules/.bin/swarmlab check --seeds 1..2 --queue "redis://127.0.0.1:$port"
+}

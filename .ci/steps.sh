@@ -1,0 +1,112 @@
+# What `.ci/run` and `.ci/full` share: the installation, and running steps side by side.
+#
+# The step NAME is the function step_NAME, with `_` for `-`. It fails when any of its commands does.
+# shellcheck shell=bash
+
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+mkdir "$scratch/results"
+checkout=$PWD
+started=()
+
+# Tests and conformance suites fail instead of skipping when a program is missing.
+export CI=true
+# The tests use the build that `step_install` makes.
+export TEST_DIST=true
+export npm_config_audit=false npm_config_fund=false npm_config_update_notifier=false
+
+swarmlab() { node --max-semi-space-size=64 "$checkout/dist/cli.js" "$@"; }
+
+vitest() { NO_COLOR=1 node_modules/.bin/vitest run --config test/vitest.config.ts --root . "$@"; }
+
+# Prints the digest in the output of `swarmlab run --json`.
+digest() { tail -n 1 | jq --exit-status --raw-output .digest; }
+
+# skip REASON: ends a step that cannot run on this machine.
+skip() {
+  echo "$1"
+  echo skipped >"$scratch/skipped-$step"
+  exit
+}
+
+step_programs() {
+  local missing=() as_root=() program
+  # Docker's library for Python is a client that a test talks to the server with.
+  /usr/bin/python3 -c 'import docker' 2>/dev/null || missing+=(python3-docker)
+  # Makes the pseudo-terminals in which tests type at the shell.
+  command -v script >/dev/null || missing+=(bsdutils)
+  command -v column >/dev/null || missing+=(bsdextrautils)
+  command -v envsubst >/dev/null || missing+=(gettext-base)
+  for program in chromium redis-server jq gawk; do
+    command -v "$program" >/dev/null || missing+=("$program")
+  done
+  if ((${#missing[@]} == 0)); then return; fi
+  if ((EUID != 0)); then as_root=(sudo); fi
+  "${as_root[@]}" apt-get update -qq
+  "${as_root[@]}" apt-get install -qq -y --no-install-recommends "${missing[@]}" >/dev/null
+}
+
+# Builds `dist`, which `npm ci` does too, and packs it. Chosen steps use the packages that are installed.
+step_install() {
+  if ((${#chosen[@]} > 0)) && [ -d node_modules ]; then npm run --silent build >/dev/null; else npm ci; fi
+  npm pack --silent --ignore-scripts --pack-destination "$scratch"
+}
+
+run_step() {
+  local step=$1 start=$SECONDS log=$scratch/$1.log result=passed line
+  # Not `command || result=...`, which would turn `set -e` off inside the command.
+  set +e
+  (
+    set -eE
+    trap 'echo "failed: $BASH_COMMAND" >&2' ERR
+    "step_${step//-/_}"
+  ) >"$log" 2>&1 </dev/null
+  # shellcheck disable=SC2181
+  if (($? != 0)); then result=FAILED; elif [ -e "$scratch/skipped-$step" ]; then result=skipped; fi
+  times >"$log.times"
+  line=$(awk -F '[ms ]+' -v step="$step" -v result=$result -v wall=$((SECONDS - start)) \
+    'NR == 2 { printf "%-7s %-22s %4d s, %4d s of CPU", result, step, wall, ($1 + $3) * 60 + $2 + $4 }' "$log.times")
+  printf '\n== %s\n%s\n' "$line" "$(cat "$log")"
+  echo "$line" >"$scratch/results/$step"
+}
+
+# together STEP...: runs the steps in this order, three at a time; many wait for downloads or other processes, so two
+# would leave the cores idle. Exits if one has failed.
+together() {
+  local step
+  for step; do
+    while (($(jobs -pr | wc -l) >= 3)); do wait -n || true; done
+    echo "-- started: $step"
+    started+=("$step")
+    # A step counts as failed until it has ended, so one that is killed fails too.
+    echo "FAILED  $step" >"$scratch/results/$step"
+    run_step "$step" &
+  done
+  wait
+  if grep -rq '^FAILED' "$scratch/results"; then
+    summary FAILED
+    exit 1
+  fi
+}
+
+summary() {
+  printf '\n== %s after %d s\n' "$1" "$SECONDS"
+  (cd "$scratch/results" && cat "${started[@]}")
+}
+
+# main STEP...: installs and builds. Then it runs these steps, or else each line of `stages`, one after the other.
+# shellcheck disable=SC2048,SC2086,SC2154
+main() {
+  local step stage
+  chosen=("$@")
+  for step; do
+    if [[ " ${stages[*]} " != *" $step "* ]]; then
+      echo "there is no step '$step': choose from ${stages[*]}" >&2
+      exit 2
+    fi
+  done
+  together programs install
+  if (($# > 0)); then stages=("$*"); fi
+  for stage in "${stages[@]}"; do together $stage; done
+  summary passed
+}

@@ -1,0 +1,17 @@
+name: nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  full:
+    uses: ./.github/workflows/script.yml
+    with:
+      script: .ci/full
+      # Each run has other seeds and mutants: 1001, 2001 and so on.
+      first-seed: ${{ github.run_number }}001

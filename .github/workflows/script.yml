@@ -1,0 +1,42 @@
+# Runs a script of .ci/ with the oldest and the newest Node.js that `engines` admits.
+name: script
+
+on:
+  workflow_call:
+    inputs:
+      script:
+        type: string
+        required: true
+      first-seed:
+        type: string
+        default: '1'
+
+permissions:
+  contents: read
+
+jobs:
+  script:
+    name: Node.js ${{ matrix.node }}
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        node: ['20.19', '26']
+    # Tests compare the simulated shell with the tools of Debian 12.
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      options: --init --shm-size=1g
+    steps:
+      - uses: actions/checkout@v5
+      - name: Install the docker client that the conformance suite compares with
+        shell: bash
+        run: |
+          curl -fsSL https://download.docker.com/linux/static/stable/x86_64/docker-28.2.2.tgz |
+            tar -xz -C /usr/local/bin --strip-components=1 docker/docker
+      - name: Run ${{ inputs.script }}
+        env:
+          SCRIPT: ${{ inputs.script }}
+          FIRST_SEED: ${{ inputs.first-seed }}
+        run: |
+          git config --global --add safe.directory '*'
+          "$SCRIPT"
