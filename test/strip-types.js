@@ -9,11 +9,17 @@ import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire, register } from 'node:module';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 
 // Node.js loads this file a second time, in the thread that runs the hook.
-if (isMainThread) register(import.meta.url);
+if (isMainThread) {
+  // Node.js 26 warns about `register`, and Node.js 20 does not have its successor.
+  process.noDeprecation = true;
+  register(import.meta.url);
+  process.noDeprecation = false;
+}
 
 const thisFile = fileURLToPath(import.meta.url);
 const root = resolve(thisFile, '../..');

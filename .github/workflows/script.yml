@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ['20.19', '26']
+        node: ['20.19.3', '26']
     # Tests compare the simulated shell with the tools of Debian 12.
     container:
       image: node:${{ matrix.node }}-bookworm

@@ -17,10 +17,15 @@ export function loadScenarios(file: string): readonly Scenario[] {
     throw new ScenarioFailure(`${file}: a scenario is a .ts or .js module`);
   }
   let module: unknown;
+  const { stackTraceLimit } = Error;
   try {
+    // In newer versions of Node.js, the loader's own frames push the file out of the default ten.
+    Error.stackTraceLimit = Math.max(stackTraceLimit, 50);
     module = load(path);
   } catch (error) {
     throw new ScenarioFailure(loadFailure(file, path, error));
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
   }
   // The export of a CommonJS module, of an ES module, or of an ES module that was compiled to CommonJS.
   const defaultExport = defaultOf(module);
@@ -68,12 +73,15 @@ function loadJavaScript(path: string, requireHere: NodeJS.Require): unknown {
   return module.exports;
 }
 
+/** An ES module has used a name of CommonJS. Only newer versions of Node.js add "in ES module scope". */
+const commonJsNameError = /^(?:require|module|exports|__filename|__dirname) is not defined\b/;
+
 /** Whether Node.js failed to load a module, as opposed to the module throwing when it ran. */
 function isLoaderError(error: unknown): boolean {
   return (
     error instanceof SyntaxError ||
     (error instanceof Error &&
-      (/ in ES module scope/.test(error.message) ||
+      (commonJsNameError.test(error.message) ||
         ('code' in error && /^(?:ERR_|MODULE_NOT_FOUND$)/.test(String(error.code)))))
   );
 }
