@@ -9,7 +9,7 @@ on:
         required: true
       first-seed:
         type: string
-        default: '1'
+        default: "1"
 
 permissions:
   contents: read
@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ['20.19.3', '26']
+        node: ["20.19.3", "26"]
     # Tests compare the simulated shell with the tools of Debian 12.
     container:
       image: node:${{ matrix.node }}-bookworm
